@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import argparse
 import json
-import shlex
 import sys
 from contextlib import redirect_stdout, suppress
 from pathlib import Path
@@ -13,7 +12,7 @@ from typing import TYPE_CHECKING, Any
 from k8slab import storage
 from k8slab.cli import images
 from k8slab.cli.common import Commands
-from k8slab.cli.diagnose import ERROR, FOUND, hint_at_pasted, locate_errors
+from k8slab.cli.diagnose import ERROR, FOUND, hint_at_pasted, locate_errors, read_sources
 from k8slab.errors import CommandError, K8sLabError
 
 if TYPE_CHECKING:
@@ -50,18 +49,27 @@ def add(commands: Commands) -> None:
     )
     command.add_argument("--rps", type=float, default=50, help="requests per second (default: %(default)s)")
     command.add_argument("--workers", type=int, default=3, help="minimum number of workers (default: %(default)s)")
-    command.add_argument("--no-fixes", action="store_true", help="do not look for changes that pass the experiments")
+    fixes = command.add_mutually_exclusive_group()
+    fixes.add_argument("--no-fixes", action="store_true", help="do not test a change that removes the weaknesses")
+    fixes.add_argument(
+        "--patch", metavar="DIR", type=Path, help="write that change to a new folder, as a kustomization"
+    )
+    command.add_argument(
+        "-v", "--verbose", action="store_true", help="also show the deployment, all runs and assumptions"
+    )
     command.add_argument("-o", "--output", choices=("text", "json", "html"), default="text", help="default: text")
-    command.add_argument("--html", metavar="FILE", help="also write the scorecard to this file")
+    command.add_argument("--html", metavar="FILE", help="also write the report to this file")
     images.add_option(command)
     command.set_defaults(run=_chaos, error_code=ERROR)
 
 
 def _chaos(arguments: argparse.Namespace) -> int:
+    from k8slab.analysis.assumptions import on_command_line
+    from k8slab.chaos.options import parse_options
+    from k8slab.cli import chaos_patch
+    from k8slab.cli.chaos_processes import on_all_cores
     from k8slab.demo.report import page
-    from k8slab.diagnosis.assumptions import on_command_line
-    from k8slab.lab.chaos.options import parse_options
-    from k8slab.lab.chaos.suite import run_chaos
+    from k8slab.lab.chaos_report import run_chaos
 
     names = None if arguments.experiments is None else arguments.experiments.replace(",", " ").split()
     options = parse_options(
@@ -69,13 +77,22 @@ def _chaos(arguments: argparse.Namespace) -> int:
     )
     if arguments.html and not Path(arguments.html).parent.is_dir():
         raise K8sLabError(f"cannot write {arguments.html}: its folder does not exist")
+    if arguments.patch:
+        chaos_patch.expect_new(arguments.patch)
     with redirect_stdout(sys.stderr), on_command_line():
-        report = run_chaos(_deployed(arguments), options, not arguments.no_fixes, None if sys.stderr.isatty() else _log)
+        sources = [(name, read_sources(name, arguments)) for name in arguments.filename]
+        lab, notes = _deployed(arguments, [one for _name, files in sources for one in files])
+        report = run_chaos(
+            lab, options, not arguments.no_fixes, _log if arguments.verbose else None, on_all_cores, notes
+        )
     # Character references keep the page intact in a pipe whose encoding is not UTF-8.
     html = page("Chaos experiments", report.html).encode("ascii", "xmlcharrefreplace").decode()
-    print({"text": report.text, "json": json.dumps(report.to_dict(), indent=2), "html": html}[arguments.output])
+    text = report.verbose if arguments.verbose else report.text
+    print({"text": text, "json": json.dumps(report.to_dict(), indent=2), "html": html}[arguments.output])
     if arguments.html:
         storage.write(Path(arguments.html), html)
+    if arguments.patch:
+        print(chaos_patch.write(arguments.patch, report._change, sources, arguments.namespace), file=sys.stderr)
     return 0 if report.passed else FOUND
 
 
@@ -95,15 +112,14 @@ def _objectives(texts: list[str]) -> dict[str, dict[str, Any]]:
     return found
 
 
-def _deployed(arguments: argparse.Namespace) -> Lab:
-    """Return a lab that is sized and prepared as for the demo, with the manifests applied."""
+def _deployed(arguments: argparse.Namespace, files: list[tuple[str, str]]) -> tuple[Lab, list[str]]:
+    """Return a lab that is sized and prepared as for the demo, with the manifests applied, and what was made up."""
     from k8slab.demo.application import Application
     from k8slab.demo.manifests import joined
     from k8slab.demo.story import Story, StuckError, deploy
     from k8slab.demo.worker_sizing import fitting, lab_setup
     from k8slab.lab import Lab
 
-    files = [one for name in arguments.filename for one in _sources(name, arguments)]
     hint_at_pasted(files)
     application = Application(joined(files))
     shapes = fitting(application.objects, arguments.workers, application.asks_a_cloud)
@@ -115,25 +131,11 @@ def _deployed(arguments: argparse.Namespace) -> Lab:
     if arguments.namespace:
         lab.kubectl(["create", "namespace", arguments.namespace], echo=False)
         lab.namespace = arguments.namespace
+    story = Story(lab, print if arguments.verbose else str)
     try:
         with suppress(StuckError):  # The report has the diagnosis of an application that does not start.
-            deploy(Story(lab, print), application, START_TIME)
+            deploy(story, application, START_TIME)
     except CommandError as error:
         raise K8sLabError(locate_errors(lab, files) or str(error)) from None
-    return lab
-
-
-def _sources(name: str, arguments: argparse.Namespace) -> list[tuple[str, str]]:
-    """Return the names and texts of the manifests at a path. A chart is rendered with its default values."""
-    from k8slab.demo.manifests import CHART, sources
-    from k8slab.lab import Lab
-    from k8slab.terminal.command_line import run_script
-
-    path = Path(name)
-    if not (path / CHART).is_file() and not (path.suffix == ".tgz" and path.is_file()):
-        return sources([name], arguments.recursive)
-    words = ["helm", "template", "app", path.resolve().as_posix(), "--include-crds"]
-    output = run_script(Lab(workers=0), shlex.join([*words, "-n", arguments.namespace or "default"]))
-    if output.exit_code:
-        raise K8sLabError(f"cannot render the chart {name}: {output.stderr.strip().removeprefix('Error: ')}")
-    return [(f"the output of helm template {name}", output.stdout)]
+    workers = len(lab.list("nodes", selector="!node-role.kubernetes.io/control-plane"))
+    return lab, [*story.notices, f"The number of worker nodes is {workers}. Set yours with `--workers`."]

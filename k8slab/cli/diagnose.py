@@ -5,9 +5,11 @@ from __future__ import annotations
 import argparse
 import json
 import os
+import shlex
 import sys
 from collections.abc import Iterator
 from contextlib import redirect_stdout
+from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple
 
 from k8slab.cli import images
@@ -45,7 +47,7 @@ def add(commands: Commands) -> None:
         action="append",
         default=[],
         help="manifests to run in a simulated cluster, or a dump from kubectl get: a file, a URL, a folder (also "
-        "with a kustomization), or - for standard input; may be repeated",
+        "with a kustomization), a Helm chart, or - for standard input; may be repeated",
     )
     command.add_argument("-R", "--recursive", action="store_true", help="include subfolders")
     command.add_argument("--context", metavar="NAME", help="read the real cluster of this kubeconfig context")
@@ -59,7 +61,7 @@ def add(commands: Commands) -> None:
 
 
 def _diagnose(arguments: argparse.Namespace) -> int:
-    from k8slab.diagnosis.assumptions import on_command_line
+    from k8slab.analysis.assumptions import on_command_line
 
     if arguments.images and not arguments.filename:
         raise K8sLabError("--images applies only to manifests, which you name with -f FILE")
@@ -88,10 +90,10 @@ def _from_cluster(arguments: argparse.Namespace) -> Lab:
 def _from_files(arguments: argparse.Namespace) -> Lab:
     """Return a twin of a dump, or a new lab in which manifests have run."""
     from k8slab.demo.application import Application
-    from k8slab.demo.manifests import joined, sources
+    from k8slab.demo.manifests import joined
     from k8slab.lab import Lab
 
-    files = sources(arguments.filename, arguments.recursive)
+    files = [one for name in arguments.filename for one in read_sources(name, arguments)]
     hint_at_pasted(files)
     text = joined(files)
     application = Application(text)
@@ -135,6 +137,22 @@ def _run(lab: Lab, verb: str, manifest: str, files: list[tuple[str, str]]) -> No
         parts = ((one, part.text) for one in _documents(files) for part in Application(one.text).parts)
         errors = "".join(_rejection(lab, verb, one, text) for one, text in parts if text.strip() in manifest)
         raise K8sLabError(_message(errors or output.stderr))
+
+
+def read_sources(name: str, arguments: argparse.Namespace) -> list[tuple[str, str]]:
+    """Return the names and texts of the manifests at a path. A chart is rendered with its default values."""
+    from k8slab.demo.manifests import CHART, sources
+    from k8slab.lab import Lab
+    from k8slab.terminal.command_line import run_script
+
+    path = Path(name)
+    if not (path / CHART).is_file() and not (path.suffix == ".tgz" and path.is_file()):
+        return sources([name], arguments.recursive)
+    words = ["helm", "template", "app", path.resolve().as_posix(), "--include-crds"]
+    output = run_script(Lab(workers=0), shlex.join([*words, "-n", arguments.namespace or "default"]))
+    if output.exit_code:
+        raise K8sLabError(f"cannot render the chart {name}: {output.stderr.strip().removeprefix('Error: ')}")
+    return [(f"the output of helm template {name}", output.stdout)]
 
 
 def hint_at_pasted(files: list[tuple[str, str]]) -> None:

@@ -36,6 +36,8 @@ SUFFIX = 5
 # i18n: engine
 NOTE = "installed with the cluster"
 STANDARD = "standard"
+CONTROLLERS = ("traefik", "cert-manager")
+"""The optional add-ons that have a controller. Its Deployment and its namespace have the add-on's name."""
 
 
 def default_storage_class(components: object = None) -> str:

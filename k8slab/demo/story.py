@@ -53,6 +53,8 @@ class Story:
     def __init__(self, lab: Lab, say: Callable[[str], object]) -> None:
         self.lab, self._say = lab, say
         self.chapters: list[Chapter] = []
+        self.notices: list[str] = []
+        """The lines that say what the demo has supplied or left out."""
         self.space = "default"
         """The namespace for objects that specify none."""
 
@@ -69,6 +71,11 @@ class Story:
             parts[-1] += "\n" + text
         else:
             parts.append(text)
+
+    def notice(self, text: str) -> None:
+        """Print a line about something that the demo has supplied or left out, and keep it in ``notices``."""
+        self.line(text)
+        self.notices.append(text)
 
     def show(self, picture: Display) -> None:
         """Put a picture into the current chapter of the report."""
@@ -126,7 +133,7 @@ def _prepare(story: Story, application: Application) -> None:
     lab = story.lab
     if application.filled:
         filled = ", ".join(f"{place}: {value}" for place, value in application.filled.items())
-        story.line(f"Filled in these placeholders: {filled}")
+        story.notice(f"Filled in these placeholders: {filled}")
     known = {namespace.metadata.name for namespace in lab.list("namespaces")}
     for name in application.namespaces():
         if name not in known:
@@ -149,13 +156,13 @@ def _prepare(story: Story, application: Application) -> None:
         _apply(story, application.definitions, "apply --server-side")
         lab.run(DEFINED)
     for operator in application.operators(lab.cluster.server.scheme):
-        story.line(f"Installed an operator that the manifest needs: {operator.name}")
+        story.notice(f"Installed an operator that the manifest needs: {operator.name}")
         for text in (operator.definitions, operator.manifest) if operator.image else (addons.manifest(operator.name),):
             _apply(story, text)
         lab.run(DEFINED)
     foreign = application.foreign(lab.cluster.server.scheme)
     if foreign:
-        story.line(f"Skipped these kinds, because nothing defines them: {', '.join(foreign)}")
+        story.notice(f"Skipped these kinds, because nothing defines them: {', '.join(foreign)}")
 
 
 def _load(story: Story, images: list[str]) -> None:
@@ -164,7 +171,7 @@ def _load(story: Story, images: list[str]) -> None:
     for image in images:
         with suppress(InvalidReference):
             if image in cluster.images and cluster.images.loaded(image) is None:
-                story.line(f"Loaded onto the nodes, because it is never pulled: {image}")
+                story.notice(f"Loaded onto the nodes, because it is never pulled: {image}")
                 for node in cluster.kubelets:
                     cluster.faults.order_runtime(node, "pull", image)
 
@@ -199,6 +206,8 @@ def _provide(story: Story) -> None:
     found = list(missing(story.lab))
     if found:
         story.line(PROMISED)
+        names = ", ".join(each.name for each in found)
+        story.notices.append(f"Created with made-up contents, because the manifests use but lack them: {names}")
     for each in found:
         if each.command:
             story.kubectl(each.command)
@@ -210,10 +219,10 @@ def _store(story: Story) -> None:
     """Install the provisioners and create the host directories that volumes are still waiting for."""
     lab = story.lab
     for name in storage.provisioners(lab):
-        story.line(f"Installed for the pending volume claims: a stand-in for {name}")
+        story.notice(f"Installed for the pending volume claims: a stand-in for {name}")
         _apply(story, storage.provisioner(name))
     for path in storage.directories(lab):
-        story.line(f"Created on the nodes, because a volume needs it: {path}")
+        story.notice(f"Created on the nodes, because a volume needs it: {path}")
         for node in lab.cluster.kubelets:
             lab.cluster.faults.write_file(node, f"{path}/", "")
 
@@ -223,7 +232,7 @@ def _tell_unsimulated(story: Story) -> None:
     story.lab.run(NOTICED)
     for event in story.lab.list("events"):
         if event.reason == NOT_SIMULATED:
-            story.line(f"{event.involvedObject.kind} {event.involvedObject.name}: {event.message}")
+            story.notice(f"{event.involvedObject.kind} {event.involvedObject.name}: {event.message}")
 
 
 def _ready(lab: Lab, timeout: float) -> None:

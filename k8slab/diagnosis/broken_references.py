@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from typing import Any
 
-from k8slab.diagnosis.fields import condition, field, matches
-from k8slab.diagnosis.findings import as_sentence
-from k8slab.diagnosis.graph import Graph, Reference, selector_of
-from k8slab.diagnosis.near_misses import absence, corrected_labels, label_text, listed, similar_pods
+from k8slab.analysis.fields import condition, field, matches
+from k8slab.analysis.findings import as_sentence
+from k8slab.analysis.graph import Graph, Reference, selector_of
+from k8slab.analysis.near_misses import absence, corrected_labels, label_text, listed, similar_pods
 from k8slab.i18n import _
 
 

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections import Counter
 from typing import Any
 
-from k8slab.diagnosis.behaviour.table import CALL, HOST_PORT, READY, ROUTE, SERVICE, Table
-from k8slab.diagnosis.findings import Finding
-from k8slab.diagnosis.graph import POD_SPECS, Key, key_of
-from k8slab.diagnosis.near_misses import listed
+from k8slab.analysis.behaviour.table import CALL, HOST_PORT, READY, ROUTE, SERVICE, Table
+from k8slab.analysis.findings import Finding
+from k8slab.analysis.graph import POD_SPECS, Key, key_of
+from k8slab.analysis.near_misses import listed
 from k8slab.i18n import _
 
 _API = Key("Service", "default", "kubernetes")
@@ -31,11 +31,8 @@ def coverage(table: Table, namespace: str | None) -> tuple[str, ...]:
     if not view.is_live:
         return (*found, _("Not tested: requests, logs and open ports, because the real programs do not run here."))
     if images := table.placeholders(keys):
-        found.append(
-            _("Not tested: the programs of {images}, which give fixed answers here and call nothing.").format(
-                images=listed(images)
-            )
-        )
+        text = _("Not tested: the programs of {images}, which give fixed answers here and call nothing.")
+        found.append(text.format(images=listed(images)))
     text = _("Not tested: other paths of `{name}`, which answers `/` with the status {status}.")
     refusing = {row.key: result.status for row, result in rows if result.status in (401, 403, 404)}
     proxies = {key_of(one) for one in view.proxies}

@@ -7,14 +7,15 @@ from collections import Counter
 from dataclasses import replace
 from typing import Any
 
-from k8slab.diagnosis.behaviour.table import Table
+from k8slab.analysis.behaviour.table import Table
+from k8slab.analysis.findings import PROBLEM, Diagnosis, Evidence, Finding, problems
+from k8slab.analysis.graph import POD_SPECS, Key, key_of
+from k8slab.analysis.near_misses import absence
+from k8slab.analysis.observer import Observer, Subject
+from k8slab.analysis.trial import Trials
 from k8slab.diagnosis.coverage import coverage, failed_tests
-from k8slab.diagnosis.findings import PROBLEM, Diagnosis, Evidence, Finding, problems
-from k8slab.diagnosis.graph import POD_SPECS, Key, key_of
-from k8slab.diagnosis.near_misses import absence
-from k8slab.diagnosis.observer import Observer, Subject
 from k8slab.diagnosis.rules import RULES, examine, outages
-from k8slab.diagnosis.trial import Trials
+from k8slab.diagnosis.rules.connections import errors_of
 from k8slab.errors import K8sLabError
 from k8slab.i18n import _
 
@@ -29,18 +30,27 @@ def diagnose(lab: Subject, target: str | None, namespace: str | None, verify: bo
     with lab.cluster.gate.lock:
         view = Observer(lab, examine)
         result = _examined(view, _resolve(lab, view, target, namespace or "default") if target else None, namespace)
-        table, found = Table(view), result.findings
+        table, found = Table(view), [_without_rejected(view, one) for one in result.findings]
         if not found:
             is_explained = any(one.is_failure for one in result.notes)
             notes = [*result.notes, *(() if is_explained else failed_tests(table, namespace))]
             return replace(result, notes=notes, coverage=coverage(table, namespace))
-        trials, further = Trials(lab, table), list[Finding]()
+        trials, further = Trials(lab, table, outages, errors_of), list[Finding]()
         for index, one in enumerate(found[:MAX_SHOWN]):
             found[index] = _with_evidence(view, one)
             if verify and index < MAX_TRIED:
                 found[index], fork = trials.judge(found[index])
                 further += _behind(fork, view.target, namespace, one, [*found, *further]) if fork else ()
         return replace(result, findings=_assumptions_once([*found, *further]))
+
+
+def _without_rejected(view: Observer, finding: Finding) -> Finding:
+    """Remove the commands that the API server rejects from a finding's fixes. A guess is shown only after a trial."""
+    fixes = (
+        replace(one, commands=()) if not one.is_guess and any(map(view.is_rejected, one.commands)) else one
+        for one in finding.fixes
+    )
+    return replace(finding, fixes=tuple(fixes))
 
 
 def _assumptions_once(found: list[Finding]) -> list[Finding]:
@@ -63,11 +73,8 @@ def _behind(
     if target and target not in view.graph.objects:
         return []
     found = _examined(view, view.graph.objects.get(target), namespace).findings
-    found = [
-        one
-        for one in found
-        if {*one.affected} & {*first.affected} and not any(each.is_same_cause(one) for each in known)
-    ]
+    related = (one for one in found if {*one.affected} & {*first.affected})
+    found = [one for one in related if not any(each.is_same_cause(one) for each in known)]
     detail = _("This shows only after the fix for {object}.").format(object=first.object)
     return [_with_evidence(view, replace(one, details=(*one.details, detail))) for one in found[:MAX_TRIED]]
 
@@ -96,12 +103,8 @@ def _examined(view: Observer, obj: Any, namespace: str | None) -> Diagnosis:
 
 def _survey(view: Observer, namespace: str | None) -> list[Finding]:
     """Return the findings for all objects that no workload controls. Causes that affect more objects come first."""
-    found = [
-        finding
-        for key, obj in view.graph.objects.items()
-        if namespace in (None, key.namespace) and _is_examined(view, obj)
-        for finding in view.examine(obj)
-    ]
+    objects = (obj for key, obj in view.graph.objects.items() if namespace in (None, key.namespace))
+    found = [finding for obj in objects if _is_examined(view, obj) for finding in view.examine(obj)]
     impact = Counter[tuple[Key, str, str]]()
     for identity, key in {(one.identity, key) for one in found for key in one.affected}:
         # A Service's clients may not be visible, and a Pod already counts through its workload.

@@ -18,9 +18,9 @@ with lazy_imports(globals()):
     from k8slab.i18n import _
 
 if TYPE_CHECKING:
-    from k8slab.diagnosis.findings import Diagnosis
-    from k8slab.diagnosis.graph import Key
-    from k8slab.diagnosis.observer import Subject
+    from k8slab.analysis.findings import Diagnosis
+    from k8slab.analysis.graph import Key
+    from k8slab.analysis.observer import Subject
     from k8slab.network.request_trace import Journey
     from k8slab.scheduler.counterfactual import Counterfactual
     from k8slab.scheduler.explanation import Explanation

@@ -11,12 +11,12 @@ from k8slab.errors import K8sLabError
 from k8slab.lazy import lazy_imports
 
 with lazy_imports(globals()):
+    from k8slab.analysis.fields import matches
+    from k8slab.analysis.graph import key_of
     from k8slab.api.selector import from_labels
-    from k8slab.diagnosis.fields import matches
-    from k8slab.diagnosis.graph import key_of
 
 if TYPE_CHECKING:
-    from k8slab.diagnosis.findings import Finding
+    from k8slab.analysis.findings import Finding
 
 WORKLOADS = ("Pod", "Deployment", "StatefulSet", "DaemonSet", "Job", "CronJob")
 #: The kinds that a workload creates from its template, so that a hint can speak of both as one.

@@ -11,6 +11,7 @@ from __future__ import annotations
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from k8slab.cluster.addons import CONTROLLERS
 from k8slab.lab.naming import CommandError
 
 if TYPE_CHECKING:
@@ -19,8 +20,6 @@ if TYPE_CHECKING:
 #: For each add-on, the manifests that it consists of, in the order in which they are applied.
 ADDONS = {"gateway-api": ("gateway-api",), "traefik": ("gateway-api", "traefik"), "cert-manager": ("cert-manager",)}
 ALIASES = {"ingress-controller": "traefik"}
-#: The manifests that have a controller. Its Deployment and its namespace have the manifest's name.
-CONTROLLERS = ("traefik", "cert-manager")
 
 
 def manifest(name: str) -> str:

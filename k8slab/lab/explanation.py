@@ -29,7 +29,7 @@ with lazy_imports(globals()):
     from k8slab.widgets.decision import Source as DecisionSource
 
 if TYPE_CHECKING:
-    from k8slab.diagnosis.findings import Finding
+    from k8slab.analysis.findings import Finding
     from k8slab.lab.stress.report import StressReport
     from k8slab.views.diagnosis import DiagnosisDisplay
 
@@ -134,8 +134,8 @@ class Explanation(Networked, Travel):
 
     def _present_causes(self, obj: Any) -> list[Finding]:
         """Return the diagnostic findings to show automatically for an object, without testing fixes."""
-        from k8slab.diagnosis.findings import EXPECTED
-        from k8slab.diagnosis.graph import key_of
+        from k8slab.analysis.findings import EXPECTED
+        from k8slab.analysis.graph import key_of
 
         if not hasattr(obj, "metadata"):
             return []
@@ -192,7 +192,7 @@ class Explanation(Networked, Travel):
 
     def _latest_warning(self, finding: Finding) -> list[str]:
         """Quote the newest warning about the objects that show a finding's symptom, if there is one."""
-        from k8slab.diagnosis.secret_masking import SecretMask
+        from k8slab.analysis.secret_masking import SecretMask
 
         affected = {(key.kind, key.namespace, key.name) for key in finding.affected}
 

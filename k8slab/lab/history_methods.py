@@ -7,7 +7,7 @@ from __future__ import annotations
 import pickle
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Self
+from typing import TYPE_CHECKING, Any, Self, cast
 
 from k8slab.cluster.cluster import replay
 from k8slab.cluster.controlplane import audit_log
@@ -26,7 +26,8 @@ with lazy_imports(globals()):
 
 if TYPE_CHECKING:
     from k8slab.cluster.cluster import Cluster
-    from k8slab.lab.chaos.report import ChaosReport
+    from k8slab.lab.chaos_report import ChaosReport
+    from k8slab.lab.lab import Lab
     from k8slab.lab.real_cluster.mirror import Mirror
     from k8slab.lab.sweep import Sweep
 
@@ -183,7 +184,7 @@ class Travel(Core):
             objectives: The allowed ``"lost"`` requests or ``"downtime"``, and ``"keep_data"``, for ``"all"``, an
                 experiment, a workload, ``"databases"``, or an experiment and a workload. An example is
                 ``{"drain statefulset/db": {"downtime": "1m"}}``.
-            fixes: Whether to suggest a change for each failed experiment, and to repeat the experiment with it.
+            fixes: Whether to combine the fixes of all weaknesses into one change, and repeat the experiments with it.
             check: A function that gets the fork after each run. It fails the run by returning False or a reason, or
                 by raising an error.
             namespace: The namespace of the target. Without a target, only this namespace is tested.
@@ -191,7 +192,7 @@ class Travel(Core):
             progress: A function that gets the finished steps, their total and the current step, instead of a bar.
 
         Returns:
-            The report, which a notebook shows as a scorecard.
+            The report, which lists the weaknesses, worst first.
 
         Raises:
             CommandError: An argument is invalid.
@@ -203,10 +204,11 @@ class Travel(Core):
             >>> lab.chaos(experiments=["delete-pod"], fixes=False).passed
             False
         """
-        from k8slab.lab.chaos.options import parse_options
-        from k8slab.lab.chaos.suite import run_chaos
+        from k8slab.chaos.options import parse_options
+        from k8slab.lab.chaos_report import run_chaos
 
-        return run_chaos(self, parse_options(target, experiments, objectives, check, namespace, rps), fixes, progress)
+        options = parse_options(target, experiments, objectives, check, namespace, rps)
+        return run_chaos(cast("Lab", self), options, fixes, progress)
 
     def _fork_with(self, replayed: Cluster) -> Self:
         """Return a lab with this lab's help policy, for a cluster that was replayed from its journal."""

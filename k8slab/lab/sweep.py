@@ -7,8 +7,8 @@ from __future__ import annotations
 import inspect
 import re
 import sys
-from collections.abc import Callable, Iterable, Mapping, Sequence
-from contextlib import redirect_stdout
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from contextlib import contextmanager, redirect_stdout
 from io import StringIO
 from itertools import islice, product
 from math import prod
@@ -125,14 +125,21 @@ def run_on_fork(
 
     Raises CommandError if the experiment changes the user's ``lab``.
     """
-    before, fork, output = _state(lab), start.fork(), StringIO()
-    with redirect_stdout(output):
+    fork, output = start.fork(), StringIO()
+    with unchanged(lab), redirect_stdout(output):
         run = _run(fork, function, values, seed, Measurement(fork, workload), names)
+    return run, output.getvalue(), (fork.cluster.dump_journal(), Library(fork.cluster.extensions.brought))
+
+
+@contextmanager
+def unchanged(lab: Any) -> Iterator[None]:
+    """Raise CommandError if the experiment in a block changes the user's lab."""
+    before = _state(lab)
+    yield
     if _state(lab) != before:
         raise CommandError(
             "the experiment changed the original lab: use only the fork that it gets as its first argument"
         )
-    return run, output.getvalue(), (fork.cluster.dump_journal(), Library(fork.cluster.extensions.brought))
 
 
 def _state(lab: Any) -> tuple[float, int]:

@@ -1,16 +1,17 @@
-"""The scorecard of `lab.chaos`, as text and as HTML that needs no scripts. Both take `ChaosReport.to_dict`."""
+"""The report of `lab.chaos`, as text and as HTML that needs no scripts. Both take `ChaosReport.to_dict`."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from k8slab.i18n import _
-from k8slab.sim.clock import SECOND
-from k8slab.sim.duration import format_duration
+from k8slab.analysis.assumptions import is_on_command_line
+from k8slab.analysis.findings import PROBLEM, Finding
+from k8slab.chaos.measurement import duration
+from k8slab.i18n import _, ngettext
 from k8slab.views.charts.model import Chart
 from k8slab.views.charts.plot import sparkline
-from k8slab.views.diagnosis import CAUSE_CSS, Lessons, lesson_html, prose
+from k8slab.views.diagnosis import CAUSE_CSS, FINDING_CSS, Lessons, finding_html, prose
 from k8slab.views.frame import columns, esc, table
 from k8slab.views.panel import bold, div, heading, legend, line, panel, span, swatch, tables
 
@@ -26,9 +27,6 @@ _CSS = """
 .k8s-axis>:last-child{white-space:nowrap}
 .k8s-why{display:grid;grid-template-columns:minmax(0,1fr);gap:3px;padding:5px 10px;
  border-top:1px solid var(--k8s-hairline)}
-.k8s-panel .k8s-why summary{margin:0;color:var(--k8s-ink)}
-.k8s-why details>div{margin:5px 0}
-.k8s-why a{color:var(--k8s-accent);text-decoration:underline}
 .k8s-diff{display:grid;max-height:340px;overflow:auto;padding:5px 0;border-radius:5px;background:var(--k8s-panel)}
 .k8s-diff>div{padding:0 8px;white-space:pre}
 .k8s-command{user-select:all}
@@ -61,44 +59,61 @@ def controls_html(progress: tuple[int, int, str] | None = None, has_report: bool
     return panel(*parts, css=_CONTROLS_CSS)
 
 
-def duration(seconds: float) -> str:
-    """Format seconds, with tenths only for short times.
-
-    >>> duration(0.3), duration(354.9)
-    ('0.3s', '5m55s')
-    """
-    return f"{round(seconds, 1):g}s" if seconds < 100 else format_duration(round(seconds) * SECOND)
-
-
-def scorecard_text(report: Data) -> str:
-    """Return a table of the experiments, followed by the explanation of each that did not pass."""
-    parts = [report["summary"], columns(_table(report["rows"])) if report["rows"] else ""]
-    for row in (one for one in report["rows"] if not one["passed"]):
-        lines = [row["result"], row["cause"], _others(report, row)]
-        if fix := row["fix"]:
-            label = _("Fix ({verdict})").format(verdict=fix["verdict"])
-            lines += [_("{label}: {text}").format(label=label, text=fix["description"]), *_trial(fix)]
-            lines += [f"  {text}" for text in fix["diff"].splitlines()]
-        lines += [row["lesson"] and _("Lesson: {name}").format(name=row["lesson"])]
-        parts.append("\n  ".join((f"{row['experiment']} {row['target']}", *filter(None, lines))))
-    for title, notes in ((_("Not tested"), report["untested"]), (_("Assumptions"), report["assumptions"])):
+def report_text(report: Data, weaknesses: Sequence[Finding], is_verbose: bool = False) -> str:
+    """Return the weaknesses, what was not tested, and the change. Without weaknesses, the runs take their place."""
+    parts = [_headline(report, weaknesses)]
+    for number, one in enumerate(weaknesses, 1):
+        parts.append(f"{number}. {one}" if one.level == PROBLEM else _("By design: {text}").format(text=one))
+    is_whole, rows = is_verbose or not weaknesses, report["runs" if is_verbose else "rows"]
+    parts.append(columns(_table(rows)) if rows and is_whole else "")
+    results = [f"{row['experiment']} {row['target']}: {row['result']}" for row in rows if row["passed"] is False]
+    for title, notes in (
+        (_("Failed runs"), results if is_whole else []),
+        (_("Not tested"), _untested(report)),
+        (_("Assumptions"), report["assumptions"]),
+    ):
         parts.append("\n  - ".join((title, *notes)) if notes else "")
+    if rows and not is_verbose:
+        text = _("`{option}` shows all runs, and how they were measured.")
+        parts.append(text.format(option="--verbose" if is_on_command_line() else "print(report.verbose)"))
+    parts.append(f"{_('The change, with all fixes:')}\n{report['diff']}" if report["diff"] else "")
     return "\n\n".join(filter(None, parts))
 
 
-def scorecard_html(report: Data, charts: Sequence[Chart | None], lessons: Lessons) -> str:
-    """Return a card for each experiment. An element with ``data-run`` stands for the row with that index."""
-    parts = [div("title", prose(report["summary"]))]
+def _headline(report: Data, weaknesses: Sequence[Finding]) -> str:
+    count = sum(one.level == PROBLEM for one in weaknesses)
+    text = ngettext("Found {n} weakness.", "Found {n} weaknesses, worst first.", count).format(n=count)
+    return f"{text} {report['summary']}" if count else str(report["summary"])
+
+
+def _untested(report: Data) -> list[str]:
+    """Return the parts and the runs that were not tested. Runs with the same reason share it."""
+    return list(
+        dict.fromkeys((*report["untested"], *(one["result"] for one in report["runs"] if one["passed"] is None)))
+    )
+
+
+def report_html(report: Data, weaknesses: Sequence[Finding], charts: Sequence[Chart | None], lessons: Lessons) -> str:
+    """Return a card for each weakness and experiment. An element with ``data-run`` stands for that row."""
+    parts = [div("title", prose(_headline(report, weaknesses))), *(finding_html(one, lessons) for one in weaknesses)]
+    if report["diff"]:
+        lines = (line({"+": "good", "-": "bad"}.get(text[0], "muted"), text) for text in report["diff"].splitlines())
+        diff = div("diff code", *lines, tabindex=0, role="group", aria_label=_("The change"))
+        commands = tables(_("As kubectl commands"), *(line("card code command", one) for one in report["commands"]))
+        parts.append(tables(_("The change"), diff, commands))
+    parts += [heading(_("The worst run of each experiment"))] if weaknesses else []
     for index, (row, chart) in enumerate(zip(report["rows"], charts, strict=True)):
         state = {True: "pass", False: "fail", None: ""}[row["passed"]]
-        why = "" if row["passed"] else div("why", *_explanation(report, row, lessons))
+        why = "" if row["passed"] else div("why", div("", prose(row["result"])))
         parts.append(div(f"card score {state}", div("run", *_figures(row, chart), data_run=index), why))
     if report["rows"]:
         parts.append(legend([(swatch("green"), _("answered")), (swatch("vermillion"), _("lost"))]))
-        parts += [heading(_("Not tested")), *_notes(report["untested"])] if report["untested"] else []
+        parts += [heading(_("Not tested")), *_notes(untested)] if (untested := _untested(report)) else []
         head, *body = _table(report["runs"])
         parts += [tables(_("Assumptions"), *_notes(report["assumptions"])), tables(_("All runs"), table(head, body))]
-    return panel(*parts, css=CAUSE_CSS + _CSS)
+    else:
+        parts += _notes(report["assumptions"])
+    return panel(*parts, css=CAUSE_CSS + FINDING_CSS + _CSS)
 
 
 def _verdict(row: Data) -> str:
@@ -119,20 +134,6 @@ def _loss(row: Data) -> str:
     return _("{lost} lost within {time}").format(lost=lost, time=time) if row["lost"] else _("no request lost")
 
 
-def _others(report: Data, row: Data) -> str:
-    failed = (one for one in report["runs"] if one["experiment"] == row["experiment"] and one["passed"] is False)
-    names = dict.fromkeys(one["target"] for one in failed if one["target"] != row["target"])
-    return _("It also fails for {names}.").format(names=", ".join(f"`{name}`" for name in names)) if names else ""
-
-
-def _trial(fix: Data) -> Iterator[str]:
-    if fix["lost"] is not None:
-        yield _("Worst run with this change: {figures}.").format(figures=_loss(fix))
-    if fix["remaining"]:
-        yield _("What remains: {text}").format(text=fix["remaining"])
-    yield from (_("Side effect: {text}").format(text=one) for one in fix["effects"])
-
-
 def _figures(row: Data, chart: Chart | None) -> Iterator[str]:
     colour, mark = {True: ("good", "✓"), False: ("bad", "✗"), None: ("muted", "–")}[row["passed"]]
     yield div("", bold(row["experiment"]), line("muted", row["target"]))
@@ -151,23 +152,6 @@ def _as_shares(chart: Chart) -> Chart:
     shares = tuple((time, bad and max(bad / (good + bad), 0.2)) for (time, good), (_time, bad) in pairs)
     rest = tuple((time, 1 - share) for time, share in shares)
     return chart._replace(lines=(answered._replace(points=rest), lost._replace(points=shares)))
-
-
-def _explanation(report: Data, row: Data, lessons: Lessons) -> Iterator[str]:
-    yield div("", prose(row["cause"])) if row["cause"] else ""
-    yield div("muted" if row["cause"] else "", prose(f"{row['result']} {_others(report, row)}"))
-    if fix := row["fix"]:
-        verdict = span("good", "✓ " + fix["verdict"]) if fix["verified"] else span("muted", fix["verdict"])
-        yield f"<details><summary>{bold(_('The fix'))} {verdict}</summary>{''.join(_fix(fix))}</details>"
-    yield lesson_html(*lessons(row["lesson"])) if row["lesson"] else ""
-
-
-def _fix(fix: Data) -> Iterator[str]:
-    yield from (div("", prose(text)) for text in (fix["description"], *_trial(fix)))
-    if fix["diff"]:
-        lines = (line({"+": "good", "-": "bad"}.get(text[0], "muted"), text) for text in fix["diff"].splitlines())
-        yield div("diff code", *lines, tabindex=0, role="group", aria_label=_("The fix"))
-        yield tables(_("As kubectl commands"), *(line("card code command", one) for one in fix["commands"]))
 
 
 def _notes(notes: Sequence[str]) -> Iterator[str]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Sequence
 
-from k8slab.diagnosis.findings import Diagnosis, Evidence, Finding, Fix, as_sentence
+from k8slab.analysis.findings import PROBLEM, Diagnosis, Evidence, Finding, Fix, as_sentence
 from k8slab.i18n import _, ngettext
 from k8slab.views.display import Display
 from k8slab.views.frame import esc
@@ -26,7 +26,7 @@ CAUSE_CSS = f"""
 .k8s-panel code{{font:12px/1.45 {MONO};padding:0 3px;border-radius:3px;color:inherit;white-space:normal;
  background:var(--k8s-hairline)}}
 """
-_CSS = f"""
+FINDING_CSS = f"""
 .k8s-finding{{margin-top:8px;padding:8px 10px 4px;border-left:4px solid var(--k8s-vermillion)}}
 .k8s-finding>.k8s-symptom{{margin:2px 0 6px}}
 .k8s-finding details,.k8s-lesson{{border-top:1px solid var(--k8s-hairline)}}
@@ -34,6 +34,8 @@ _CSS = f"""
 .k8s-finding summary:hover{{color:var(--k8s-accent)}}
 .k8s-finding summary:focus-visible,.k8s-output:focus-visible{{outline:2px solid var(--k8s-accent);outline-offset:-1px}}
 .k8s-finding summary span{{font-weight:400}}
+.k8s-design{{border-left-color:var(--k8s-orange)}}
+.k8s-cost{{color:var(--k8s-muted)}}
 .k8s-folded{{padding-top:4px}}
 .k8s-folded>details{{border:0}}
 .k8s-folded>details>summary{{padding:0 0 2px;font-weight:400}}
@@ -73,10 +75,10 @@ def diagnosis_html(found: Diagnosis, lessons: Lessons, notice: str = "") -> str:
         line("title", found.summary),
         *(div("muted", prose(text)) for text in found.coverage),
         line("muted", notice),
-        *(_finding(one, lessons, index == 0) for index, one in enumerate(found.findings[:MAX_FINDINGS])),
+        *(finding_html(one, lessons, index == 0) for index, one in enumerate(found.findings[:MAX_FINDINGS])),
         line("muted", more.format(n=omitted) if omitted else ""),
         *(div("card", prose(_("Note: {text}").format(text=text))) for text in notes),
-        css=CAUSE_CSS + _CSS,
+        css=CAUSE_CSS + FINDING_CSS,
     )
 
 
@@ -95,7 +97,10 @@ def prose(text: str) -> str:
     return re.sub(r"`([^`]+)`", r"<code>\1</code>", esc(text))
 
 
-def _finding(finding: Finding, lessons: Lessons, is_first: bool) -> str:
+def finding_html(finding: Finding, lessons: Lessons, is_first: bool = False) -> str:
+    """Return a finding's card, which is folded unless it is the first. A weakness always shows its cause and cost."""
+    if finding.cost:
+        return _weakness(finding, lessons)
     where = _("in the namespace {name}").format(name=finding.namespace) if finding.namespace else ""
     field = _("Where to change it: `{field}`").format(field=finding.field) if finding.field else ""
     cause = [div("", prose(text)) for text in (finding.explanation, *finding.details, field) if text]
@@ -116,6 +121,20 @@ def _finding(finding: Finding, lessons: Lessons, is_first: bool) -> str:
     if is_first:
         return div("card finding", div("", name), symptom, body)
     return div("card finding folded", f"<details><summary>{name}{symptom}</summary>{body}</details>")
+
+
+def _weakness(finding: Finding, lessons: Lessons) -> str:
+    verdict = _verdict(finding.fix) if finding.fix and finding.fix.tried else ""
+    summary = div("", prose(finding.explanation)), div("cost", prose(finding.cost), " ", verdict)
+    details = (div("", prose(text)) for text in finding.details)
+    body = div("reveal", *details, *(_fix(finding.fix) if finding.fix else ()))
+    body += lesson_html(*lessons(finding.lesson)) if finding.lesson else ""
+    level = "" if finding.level == PROBLEM else "design"
+    title = _("By design: {text}").format(text=finding.title) if level else finding.title
+    return div(
+        f"card finding folded {level}",
+        f"<details><summary>{bold(title)}{''.join(summary)}</summary>{body}</details>",
+    )
 
 
 def _evidence(evidence: Evidence) -> str:

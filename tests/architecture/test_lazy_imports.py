@@ -25,7 +25,10 @@ from k8slab.rules.validation import kinds
 ROOT = Path(__file__).parents[2]
 #: The packages and libraries that `Lab()` must not load, because they would slow down every start.
 NOT_AT_START = (
-    *(f"k8slab.{name}" for name in "cli course demo diagnosis grader helm hints i18n kernel serve".split()),
+    *(
+        f"k8slab.{name}"
+        for name in "analysis chaos cli course demo diagnosis grader helm hints i18n kernel serve".split()
+    ),
     *(f"k8slab.{name}" for name in "terminal widgets kubectl.verbs lab.real_cluster lab.scenario rules.cel".split()),
     *"IPython anywidget babel cryptography ipywidgets nbformat networkx papermill".split(),
 )

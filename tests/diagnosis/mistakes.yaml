@@ -41,9 +41,14 @@ file-at-another-path:
   cause: Deployment/web volumeMounts
   says: [/config/app.conf]
 post-start: {container: {lifecycle: {postStart: {exec: {command: [sh, -c, exit 1]}}}}, cause: Deployment/web postStart, effect: postStart}
-liveness-path: {container: {livenessProbe: {httpGet: {path: /live, port: 80}}}, cause: Deployment/web path, says: [/live, "404"]}
-liveness-port: {container: {livenessProbe: {tcpSocket: {port: 8080}, periodSeconds: 2}}, cause: Deployment/web port, says: [nothing listens, "`80`"]}
-readiness-port: {container: {readinessProbe: {tcpSocket: {port: 8080}}}, cause: Deployment/web port, says: ["8080"]}
+liveness-path: {container: {livenessProbe: {httpGet: {path: /live, port: 80}}}, cause: Deployment/web path, says: [/live, "404"], effect: may no longer notice}
+liveness-port: {container: {ports: [{containerPort: 80}], livenessProbe: {tcpSocket: {port: 8080}, periodSeconds: 2}}, cause: Deployment/web port, says: [nothing listens, "`80`"]}
+readiness-port: {container: {readinessProbe: {tcpSocket: {port: 8080}}}, cause: Deployment/web port, says: ["8080"], effect: may no longer notice}
+probe-path-typo: {container: {readinessProbe: {httpGet: {path: /indx.html, port: 80}}, livenessProbe: {httpGet: {path: /index.html, port: 80}}}, cause: Deployment/web path}
+probe-of-a-declared-port:
+  container: {ports: [{containerPort: 80}, {containerPort: 9090}], readinessProbe: {tcpSocket: {port: 9090}}}
+  cause: Deployment/web port
+  effect: may no longer notice
 probe-port-name: {container: {ports: [{name: http, containerPort: 80}], readinessProbe: {httpGet: {port: web}}}, cause: Deployment/web port}
 probe-command: {container: {readinessProbe: {exec: {command: [cat, /tmp/ready]}}}, cause: Deployment/web command, says: [/tmp/ready], verified: false}
 slow-start:
@@ -293,7 +298,7 @@ finalizer:
   ask: namespace/old
   cause: ConfigMap/held finalizers
 late-probe: {container: {readinessProbe: {httpGet: {port: 80}, initialDelaySeconds: 600}}, cause: Deployment/web initialDelaySeconds}
-startup-probe-port: {container: {startupProbe: {tcpSocket: {port: 81}, failureThreshold: 100}}, cause: Deployment/web port}
+startup-probe-port: {steps: [expose deployment web --port=80], container: {startupProbe: {tcpSocket: {port: 81}, failureThreshold: 100}}, cause: Deployment/web port}
 long-grace-period:
   objects: [{kind: Pod, name: slow, spec: {terminationGracePeriodSeconds: 3600, containers: [{name: a, image: "busybox:1.37", command: [sleep, 1d]}]}}]
   steps: [wait pod/slow --for=condition=Ready, delete pod slow --wait=false]
@@ -421,3 +426,110 @@ new-default-priority:
   cause: Deployment/batch priorityClassName
   says: [global default]
   effect: Deployment/batch
+mount-hides-a-file:
+  objects: [{kind: ConfigMap, name: site, data: {nginx.conf: "events {}\nhttp { include mime.types; server { listen 80; } }"}}]
+  container: {volumeMounts: [{name: site, mountPath: /etc/nginx}]}
+  pod: {volumes: [{name: site, configMap: {name: site}}]}
+  cause: Deployment/web volumeMounts[0]
+  says: [hides the image's own file `/etc/nginx/mime.types`, subPath]
+mount-hides-the-main-file:
+  objects: [{kind: ConfigMap, name: site, data: {default.conf: "server { listen 80; }"}}]
+  container: {volumeMounts: [{name: site, mountPath: /etc/nginx}]}
+  pod: {volumes: [{name: site, configMap: {name: site}}]}
+  cause: Deployment/web volumeMounts[0]
+  says: [/etc/nginx/nginx.conf, Does the program read]
+  verified: false
+include-of-a-file-that-never-existed:
+  objects: [{kind: ConfigMap, name: site, data: {default.conf: "server { listen 80;\ninclude /etc/nginx/conf.d/tls.inc; }"}}]
+  container: {volumeMounts: [{name: site, mountPath: /etc/nginx/conf.d}]}
+  pod: {volumes: [{name: site, configMap: {name: site}}]}
+  cause: ConfigMap/site default.conf
+  verified: false
+data-beside-its-volume:
+  objects: [{kind: PersistentVolumeClaim, name: data, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}]
+  container: {image: "mysql:8.4", env: [{name: MYSQL_ROOT_PASSWORD, value: x}], volumeMounts: [{name: data, mountPath: /data}]}
+  pod: {volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]}
+  cause: Deployment/web mountPath
+  says: [writes to `/var/lib/mysql`, Recreate]
+data-on-its-volume-by-a-variable:
+  objects: [{kind: PersistentVolumeClaim, name: data, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}]
+  container: {image: "postgres:16", env: [{name: POSTGRES_PASSWORD, value: x}, {name: PGDATA, value: /data/pg}], volumeMounts: [{name: data, mountPath: /data}]}
+  pod: {volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]}
+host-path-on-two-nodes:
+  replicas: 2
+  container: {volumeMounts: [{name: files, mountPath: /srv}]}
+  pod: {volumes: [{name: files, hostPath: {path: /srv/files}}]}
+  cause: Deployment/web volumes
+  says: [do not share their files]
+  verified: false
+host-path-of-the-node:
+  replicas: 2
+  container: {volumeMounts: [{name: logs, mountPath: /node}]}
+  pod: {volumes: [{name: logs, hostPath: {path: /var/log}}]}
+two-budgets:
+  replicas: 3
+  steps: [create pdb first --selector=app=web --max-unavailable=1, create pdb second --selector=app=web --min-available=1]
+  ask: pdb/first
+  cause: PodDisruptionBudget/second selector
+  effect: It deletes
+autoscaler-of-a-job:
+  objects:
+  - {kind: Job, name: work, spec: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: "busybox:1.37", command: [sleep, 1d]}]}}}}
+  - {kind: HorizontalPodAutoscaler, name: work, spec: {maxReplicas: 3, scaleTargetRef: {apiVersion: batch/v1, kind: Job, name: work}}}
+  ask: hpa/work
+  cause: HorizontalPodAutoscaler/work scaleTargetRef
+  says: [no `scale` subresource]
+  verified: false
+autoscaler-with-an-old-api-group:
+  container: {resources: {requests: {cpu: 100m}}}
+  objects: [{kind: HorizontalPodAutoscaler, name: web, spec: {maxReplicas: 3, scaleTargetRef: {apiVersion: extensions/v1beta1, kind: Deployment, name: web}}}]
+  ask: hpa/web
+  cause: HorizontalPodAutoscaler/web apiVersion
+autoscaler-with-a-lowercase-kind:
+  container: {resources: {requests: {cpu: 100m}}}
+  objects: [{kind: HorizontalPodAutoscaler, name: web, spec: {maxReplicas: 3, scaleTargetRef: {apiVersion: apps/v1, kind: deployment, name: web}}}]
+  ask: hpa/web
+  cause: HorizontalPodAutoscaler/web scaleTargetRef
+  says: [no matches for kind]
+mount-hides-the-probed-index:
+  container: {readinessProbe: {httpGet: {port: 80}}, volumeMounts: [{name: site, mountPath: /usr/share/nginx/html}]}
+  pod: {volumes: [{name: site, emptyDir: {}}]}
+  cause: Deployment/web volumeMounts[0]
+  verified: false
+mount-hides-the-probed-page:
+  container: {readinessProbe: {httpGet: {port: 80, path: /index.html}}, volumeMounts: [{name: site, mountPath: /usr/share/nginx/html}]}
+  pod: {volumes: [{name: site, emptyDir: {}}]}
+  cause: Deployment/web volumeMounts[0]
+  says: [/usr/share/nginx/html/index.html]
+  verified: false
+mount-hides-the-only-server-block:
+  container: {readinessProbe: {tcpSocket: {port: 80}}, volumeMounts: [{name: site, mountPath: /etc/nginx/conf.d}]}
+  objects: [{kind: ConfigMap, name: site, data: {gzip.conf: "gzip on;"}}]
+  pod: {volumes: [{name: site, configMap: {name: site}}]}
+  cause: Deployment/web volumeMounts[0]
+  says: [default.conf]
+  verified: false
+# The documentation of the image postgres says that this mount keeps no data up to version 17.
+data-volume-above-that-of-the-image:
+  objects: [{kind: PersistentVolumeClaim, name: data, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}]
+  container: {image: "postgres:16", env: [{name: POSTGRES_PASSWORD, value: x}], volumeMounts: [{name: data, mountPath: /var/lib/postgresql}]}
+  pod: {volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]}
+  cause: Deployment/web mountPath
+  says: [VOLUME, subPath]
+data-on-its-volume-by-an-argument:
+  objects: [{kind: PersistentVolumeClaim, name: data, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}]
+  container: {image: "mongo:7", args: [--dbpath, /mnt/db], volumeMounts: [{name: data, mountPath: /mnt/db}]}
+  pod: {volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]}
+data-on-its-volume-by-a-file:
+  objects:
+  - {kind: PersistentVolumeClaim, name: data, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
+  - {kind: ConfigMap, name: settings, data: {my.cnf: "[mysqld]\ndatadir = /mnt/db/mysql\n"}}
+  container:
+    image: "mysql:8.4"
+    env: [{name: MYSQL_ROOT_PASSWORD, value: x}]
+    volumeMounts: [{name: data, mountPath: /mnt/db}, {name: settings, mountPath: /etc/mysql/conf.d}]
+  pod: {volumes: [{name: data, persistentVolumeClaim: {claimName: data}}, {name: settings, configMap: {name: settings}}]}
+host-path-for-logs:
+  replicas: 2
+  container: {volumeMounts: [{name: files, mountPath: /srv}]}
+  pod: {volumes: [{name: files, hostPath: {path: /data/logs/web}}]}

@@ -8,8 +8,8 @@ import yaml
 
 from k8slab import Program
 from k8slab.cli import main
+from tests.chaos.applications import deployed, server
 from tests.diagnosis.applications import deployment, kubectl, service, started
-from tests.lab.chaos.applications import deployed, server
 
 SHOP = "example/shop:v2"
 DECLARED = {"ports": [{"containerPort": 80}]}

@@ -7,13 +7,14 @@ from dataclasses import replace
 import pytest
 
 from k8slab import Lab
+from k8slab.analysis.behaviour.table import Table
+from k8slab.analysis.graph import Graph
+from k8slab.analysis.observer import Observer
+from k8slab.analysis.trial import Trials
 from k8slab.course.incidents import Incident
-from k8slab.diagnosis.behaviour.table import Table
 from k8slab.diagnosis.engine import diagnose, find
-from k8slab.diagnosis.graph import Graph
-from k8slab.diagnosis.observer import Observer
-from k8slab.diagnosis.rules import examine
-from k8slab.diagnosis.trial import Trials
+from k8slab.diagnosis.rules import examine, outages
+from k8slab.diagnosis.rules.connections import errors_of
 from k8slab.errors import K8sLabError
 from tests.diagnosis.mistakes import MISTAKES, build, manifest
 
@@ -31,7 +32,7 @@ def test_many_pods_with_one_cause_are_one_finding_with_a_chain_and_evidence():
     assert finding.chain[0] == "the Service `web` has no endpoints" and "404" in finding.sentence
     evidence = finding.evidence[0]
     assert any("statuscode: 404" in evidence.lines[index] for index in evidence.marked)
-    assert json.loads(json.dumps(diagnosis.to_dict()))["findings"][0]["fix"]["verified"] is True
+    assert json.loads(json.dumps(diagnosis.to_dict()))["findings"][0]["fix"]["works"] is True
     for command in finding.fix.commands:
         assert lab.node("control-plane-1").run(command).exit_code == 0
     assert lab.run_until_ready("5m")
@@ -158,5 +159,5 @@ def test_a_guess_is_not_verified_just_because_new_pods_have_logged_no_errors():
     front = next(one.metadata.name for one in lab.list("services", lab.namespace) if one.spec.type == "NodePort")
     right = finding.fixes[0]
     wrong = replace(right, commands=tuple(re.sub(r'(?<="DB_HOST":")[^"]+', front, one) for one in right.commands))
-    trials = Trials(lab, Table(Observer(lab, examine)))
+    trials = Trials(lab, Table(Observer(lab, examine)), outages, errors_of)
     assert trials.judge(replace(finding, fixes=(wrong, right))).finding.fix.commands == right.commands

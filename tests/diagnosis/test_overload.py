@@ -6,17 +6,18 @@ from tests.network.busy_shop import late_autoscaler, lost_replica, shop, short_s
 CONTAINER = "spec.template.spec.containers[0]"
 
 
-def expect_fix(lab, target, field):
-    """Expect one finding, with evidence and a verified fix. Return it."""
+def expect_fix(lab, target, field, verified=True):
+    """Expect one finding, with evidence and by default a verified fix. Return it."""
     (finding,) = lab.diagnose().findings
-    assert (finding.object, finding.field, finding.fix.verified) == (target, field, True), str(finding)
+    assert (finding.object, finding.field, finding.fix.verified) == (target, field, verified), str(finding)
     assert all(one.marked for one in finding.evidence), str(finding)
     return finding
 
 
 def test_a_liveness_cascade():
-    finding = expect_fix(lost_replica(), "Deployment/shop", f"{CONTAINER}.livenessProbe")
+    finding = expect_fix(lost_replica(), "Deployment/shop", f"{CONTAINER}.livenessProbe", verified=False)
     assert "tcpSocket" in finding.fix.commands[0]
+    assert finding.fix.works and "what the `livenessProbe`" in " ".join(finding.fix.effects)
 
 
 def test_a_cpu_limit_with_retries():

@@ -2,6 +2,9 @@
 
 import pytest
 
+from k8slab.analysis.addresses import addresses
+from k8slab.analysis.observer import Observer
+from k8slab.analysis.template import Template
 from tests.diagnosis.applications import apply, caller, deployment, kubectl, secret, service, started
 from tests.diagnosis.mistakes import manifest
 
@@ -19,7 +22,7 @@ def test_data_that_a_new_pod_lacks_is_a_side_effect(volume, is_lost):
     spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
     options = {"volumeMounts": [{"name": "v", "mountPath": "/uploads"}], "readinessProbe": {"tcpSocket": {"port": 81}}}
     claim = {"kind": "PersistentVolumeClaim", "name": "data", "spec": spec}
-    lab = started(claim, deployment("web", pod={"volumes": [{"name": "v", **volume}]}, **options))
+    lab = started(claim, service("web"), deployment("web", pod={"volumes": [{"name": "v", **volume}]}, **options))
     kubectl(lab, "exec deployment/web -- sh -c 'echo cat > /uploads/photo'")
     fix = first_fix(lab)
     apply(lab, fix)
@@ -37,10 +40,8 @@ def test_the_files_that_a_script_collects_are_data():
 
 
 def test_a_database_without_rows_loses_nothing():
-    probe = {"tcpSocket": {"port": 5433}}
-    assert first_fix(
-        started(deployment("db", "postgres:16", env={"POSTGRES_PASSWORD": "x"}, readinessProbe=probe))
-    ).verified
+    options = {"readinessProbe": {"tcpSocket": {"port": 5433}}, "ports": [{"containerPort": 5432}]}
+    assert first_fix(started(deployment("db", "postgres:16", env={"POSTGRES_PASSWORD": "x"}, **options))).verified
 
 
 def test_dropped_arguments_are_listed():
@@ -161,3 +162,34 @@ def test_a_replaced_pod_on_a_lost_node_does_not_hide_a_working_fix():
     assert "0 of 1 Pods ready" not in found["Node"].sentence and found["Deployment"].fix.verified
     apply(lab, found["Deployment"].fix)
     assert lab.get("deployment/web").status.readyReplicas == 1
+
+
+@pytest.mark.parametrize("verify", [True, False])
+def test_workloads_with_the_same_labels_get_a_fix_that_the_api_server_accepts(verify):
+    stray = deployment("web", "redis:7") | {"name": "cache"}
+    lab = started(deployment("web"), stray, service("web"))
+    fix = lab.diagnose("service/web", verify=verify).findings[0].fix
+    apply(lab, fix)
+    assert fix.verified == verify and not lab.diagnose("service/web").findings
+
+
+def test_a_rejected_command_is_never_offered():
+    view = Observer(started(deployment("web")))
+    patch = "kubectl patch deployment web --type=json -p '[{}]'"
+    assert view.is_rejected(patch.format('{"op":"replace","path":"/spec/template/metadata/labels","value":{}}'))
+    assert not view.is_rejected(patch.format('{"op":"replace","path":"/spec/replicas","value":2}'))
+
+
+@pytest.mark.parametrize(
+    ("command", "hosts"),
+    [
+        ("chown app:1000 /tmp; curl -X POST http://api/", ["api"]),
+        ("echo --listen=tcp:8080 postgres:16", []),
+        ("echo --db-host=store:5432 api:80", ["api", "store"]),
+        ("nc -z queue 5672", ["queue"]),
+    ],
+)
+def test_an_argument_is_a_host_only_with_evidence(command, hosts):
+    view = Observer(started(service("api"), deployment("web", "busybox:1.37", f"sleep 1d; {command}")))
+    (pod,) = view.graph.all("Pod", "default")
+    assert sorted(one.host for one in addresses(Template(view, pod), pod.spec.containers[0])) == hosts

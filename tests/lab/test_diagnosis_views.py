@@ -6,9 +6,9 @@ import ipywidgets
 import pytest
 
 from k8slab import Lab
-from k8slab.diagnosis import trial
-from k8slab.diagnosis.findings import Diagnosis, Evidence, Finding, Fix
-from k8slab.diagnosis.graph import Key
+from k8slab.analysis import trial
+from k8slab.analysis.findings import Diagnosis, Evidence, Finding, Fix
+from k8slab.analysis.graph import Key
 from k8slab.errors import K8sLabError
 from k8slab.lab.lesson_links import lesson_link
 from k8slab.views.diagnosis import diagnosis_html

@@ -6,8 +6,8 @@ from pathlib import Path
 import pytest
 
 from k8slab import K8sLabError, Lab
+from k8slab.analysis import observer
 from k8slab.cli import main
-from k8slab.diagnosis import observer
 from k8slab.lab.scenario.lines import run_line
 from k8slab.terminal.command_line import run_script
 from k8slab.terminal.host_disk import NOT_TYPED

@@ -10,8 +10,8 @@ from xml.etree import ElementTree
 import pytest
 
 from k8slab import Lab
+from k8slab.analysis.graph import read_graph
 from k8slab.course.incidents import Incident
-from k8slab.diagnosis.graph import read_graph
 from k8slab.views.interactive import ViewInput, draw_mode
 from k8slab.views.map import layout
 from k8slab.views.map.model import Map

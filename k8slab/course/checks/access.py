@@ -60,10 +60,10 @@ def permissions(lab: Lab, user: str, groups: Iterable[str] = ()) -> list[Permiss
     ``system:serviceaccount:NAMESPACE:NAME``; its groups are added.
     """
     # These are imported late, because the grader loads checks without the API server.
+    from k8slab.analysis.behaviour.rbac import USER, Subject, requests_of
     from k8slab.api.rbac_v1 import PolicyRule
     from k8slab.apiserver.authorization import Attributes
     from k8slab.apiserver.rbac.rules import allows
-    from k8slab.diagnosis.behaviour.rbac import USER, Subject, requests_of
 
     identity = Subject.of(USER, user).user(tuple(groups))
     operations = [

@@ -10,7 +10,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any, TypeVar, cast
 
 from k8slab.course.checks.answers import is_blank, is_manifest_name
 from k8slab.course.checks.prepared import FOREIGN, diagnosis_is_hint, prepare, since
@@ -19,11 +19,14 @@ from k8slab.errors import K8sLabError
 from k8slab.hints.manifest import for_rejection
 from k8slab.hints.state import WORKLOADS, for_cluster, for_finding
 from k8slab.i18n import ENGLISH, using
+from k8slab.sim.gc_tuning import seldom
 from k8slab.sim.journal import Journal
 
 if TYPE_CHECKING:
+    from k8slab.chaos.measurement import Outcome
+    from k8slab.chaos.suite import Suite
     from k8slab.lab import Lab
-    from k8slab.lab.chaos.report import ChaosReport
+    from k8slab.lab.chaos_report import ChaosReport
 
 Value = TypeVar("Value")
 
@@ -210,21 +213,33 @@ class Case:
         Raises:
             Failed: An experiment failed or could not be run, or the application does not work to begin with.
         """
-        from k8slab.lab.chaos.options import parse_options
-        from k8slab.lab.chaos.suite import run_chaos
+        from k8slab.chaos.options import parse_options
+        from k8slab.lab.chaos_report import ChaosReport, prepared
 
         options.pop("fixes", None)
-        report = run_chaos(
-            lab, parse_options(target, **options), False, lambda *_step: None, on_failure=self.labs.append
-        )
-        if report.passed:
-            return report
-        if not report.rows:
-            raise Failed(report.summary)
-        row = report.rows[-1]
-        experiment, disrupted, result = row["experiment"], row["target"], row["result"]
-        hint = "" if diagnosis_is_hint(self._scenario) else row["cause"]
-        raise Failed(f"the experiment `{experiment}` on `{disrupted}` did not pass. {result}", hint)
+        with lab.lock:
+            suite = prepared(lab, parse_options(target, **options))
+        return ChaosReport(suite.app, self._expect_passed(lab, suite, suite.app.options.experiments), lab._help)
+
+    def _expect_passed(self, lab: Lab, suite: Suite, experiments: Iterable[str]) -> list[Outcome]:
+        """Run experiments on the application of a lab, and fail at the first run that does not pass."""
+        from k8slab.chaos.suite import execute
+        from k8slab.lab.chaos_report import ChaosReport
+
+        if suite.app.obstacle:
+            self.labs.append(lab)
+            raise Failed(suite.app.obstacle)
+        # A fork has the class of its lab.
+        keep = cast(Any, self.labs.append)
+        runs, passed = suite.runs(experiments), []
+        for outcome in suite.outcomes(runs, lambda app, new: (execute(app, run, keep) for run in new)):
+            if not outcome.passed:
+                (row,) = ChaosReport(suite.app, [outcome], lab._help).rows
+                experiment, disrupted, result = row["experiment"], row["target"], row["result"]
+                hint = "" if diagnosis_is_hint(self._scenario) else row["cause"]
+                raise Failed(f"the experiment `{experiment}` on `{disrupted}` did not pass. {result}", hint)
+            passed.append(outcome)
+        return passed
 
     def _join(self, lab: Lab, allow: Sequence[str] = ()) -> None:
         """Register the learner's controllers and scheduler plugins with a lab."""
@@ -434,7 +449,8 @@ class Check:
     def run(self, case: Case) -> Verdict:
         """Run the check and return its verdict. Any ``K8sLabError``, such as a rejected manifest, fails the check."""
         try:
-            self.function(case)
+            with seldom():
+                self.function(case)
         except K8sLabError as error:
             verdict = Verdict(self, False, str(error), case.picture(), case._hint(error))
             verdict.points = self.points * error.share if isinstance(error, Failed) else 0.0

@@ -23,6 +23,7 @@ from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any
 
+from k8slab.analysis.behaviour import requests
 from k8slab.api.podphase import is_terminal
 from k8slab.api.resources import amounts, pod_requests
 from k8slab.course.checks.access import Connection as Connection
@@ -45,7 +46,6 @@ from k8slab.course.checks.equivalence import runs_all_year as runs_all_year
 from k8slab.course.checks.equivalence import same_schedule as same_schedule
 from k8slab.course.checks.time_limits import expect_restart_after_hang as expect_restart_after_hang
 from k8slab.course.checks.time_limits import longest_delay as longest_delay
-from k8slab.diagnosis.behaviour import requests
 from k8slab.network import hops
 from k8slab.views.state import is_ready as is_ready
 

@@ -9,11 +9,11 @@ import contextlib
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
+from k8slab.analysis.behaviour.protections import ADMISSION_KINDS
+from k8slab.analysis.behaviour.requests import stop_loads
 from k8slab.course.checks.task import Task, type_lines
 from k8slab.course.incidents.effects import Effect, written
 from k8slab.course.incidents.plan import ENTRY_NODE, Plan
-from k8slab.diagnosis.behaviour.protections import ADMISSION_KINDS
-from k8slab.diagnosis.behaviour.requests import stop_loads
 from k8slab.errors import K8sLabError
 
 if TYPE_CHECKING:

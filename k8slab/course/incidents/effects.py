@@ -8,6 +8,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise
 from typing import TYPE_CHECKING, Any, NamedTuple
 
+from k8slab.analysis.behaviour.differences import differences
+from k8slab.analysis.behaviour.requests import stop_loads
 from k8slab.api.codec import encode_json
 from k8slab.cluster.cluster import enter
 from k8slab.cluster.faults.names import describe_fault
@@ -15,8 +17,6 @@ from k8slab.course.incidents import users
 from k8slab.course.incidents.commands import CommandLog
 from k8slab.course.incidents.plan import Plan
 from k8slab.course.incidents.state import State
-from k8slab.diagnosis.behaviour.differences import differences
-from k8slab.diagnosis.behaviour.requests import stop_loads
 from k8slab.errors import K8sLabError
 from k8slab.sim.journal import Entry
 

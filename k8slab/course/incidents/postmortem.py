@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
+from k8slab.analysis.behaviour.requests import stop_loads
 from k8slab.course.checks.task import Task, filled
 from k8slab.course.incidents import effects, users
 from k8slab.course.incidents.cautions import with_boot_cautions, with_cautions
@@ -19,7 +20,6 @@ from k8slab.course.incidents.scenario import NOTE
 from k8slab.course.lessons.predict import marked
 from k8slab.course.lessons.steps import lesson_titles
 from k8slab.course.lessons.track_choice import chosen_track
-from k8slab.diagnosis.behaviour.requests import stop_loads
 from k8slab.i18n import _, ngettext, translate, translate_engine
 from k8slab.network.tally import Tally
 from k8slab.sim.clock import SECOND

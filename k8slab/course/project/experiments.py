@@ -5,23 +5,29 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
+from k8slab.chaos.options import OUTAGES, parse_options
 from k8slab.course.checks.check import Case
 from k8slab.course.project.shop import HOST, Shop
 from k8slab.i18n import N_
 
 if TYPE_CHECKING:
+    from k8slab.chaos.suite import Suite
     from k8slab.lab import Lab
 
 #: Each part gets its own requests, because the page fails for as long as the database may be down.
 TARGETS = ["http://web/healthz", "http://api/healthz", "svc/db"]
 UPDATES, FAILURES = ["rollout", "bad-rollout", "delete-pod"], ["drain", "node-failure", "zone-failure"]
 #: A single database cannot serve while it restarts, or while its node is down.
-OBJECTIVES = {
+OBJECTIVES: dict[str, dict[str, str | bool]] = {
     "databases": {"downtime": "1m"},
-    **{f"{name} databases": {"downtime": "10m"} for name in ("bad-rollout", "node-failure", "zone-failure")},
+    "bad-rollout databases": {"downtime": "10m"},
+    # A StatefulSet's Pod leaves a failed node only if an administrator confirms that it has stopped.
+    **{f"{name} databases": {"downtime": "10m", "force_delete": True} for name in ("node-failure", "zone-failure")},
 }
 RPS = 10
-_CUSTOMER = "loyal-customer"
+_CUSTOMER, _PAGE = "loyal-customer", f"http://{HOST}/"
+#: The latest prepared shops by their journals, with and without loading the whole page. Several checks use each.
+_PREPARED: dict[tuple[str, bool], dict[bool, Suite]] = {}
 
 
 def targets(lab: Lab, experiments: Sequence[str]) -> list[str]:
@@ -30,16 +36,36 @@ def targets(lab: Lab, experiments: Sequence[str]) -> list[str]:
     Unlike kube-proxy, the Ingress controller sends no request to a terminating Pod. The whole page costs three times as
     much to simulate as `/healthz`, so only the shortest experiment loads it, unless there is no route to `/healthz`.
     """
-    is_enough = "delete-pod" not in experiments and "<main>ok</main>" in Shop(Case({}), lab.fork()).visit("/healthz")
-    return [f"http://{HOST}/{'healthz' if is_enough else ''}", *TARGETS]
+    return [_PAGE if "delete-pod" in experiments else _cheapest_entry(Shop(Case({}), lab.fork())), *TARGETS]
+
+
+def _cheapest_entry(shop: Shop) -> str:
+    return f"{_PAGE}healthz" if "<main>ok</main>" in shop.visit("/healthz") else _PAGE
 
 
 def expect_survival(shop: Shop, *experiments: str) -> None:
     """Fail unless the shop meets the objectives in these experiments, and keeps an order that was placed before."""
+    key = shop.lab.cluster.dump_journal(), (needs_page := not {*experiments} <= {*OUTAGES})
+    # A failed check does not put its shop back, so that the next one can show its own failed run.
+    suites = _PREPARED.pop(key, None) or _prepared(shop, needs_page)
+    shop.case._expect_passed(shop.lab, suites["delete-pod" in experiments], experiments)
+    for old in list(_PREPARED)[:-1]:
+        del _PREPARED[old]
+    _PREPARED[key] = suites
+
+
+def _prepared(shop: Shop, needs_page: bool) -> dict[bool, Suite]:
+    """Place an order, and prepare the shop once for both sets of `targets`."""
+    from k8slab.chaos.suite import Suite
+    from k8slab.lab.chaos_report import prepared
+
     shop.order(_CUSTOMER)
     shop.expect_visible(_CUSTOMER)
-    urls = targets(shop.lab, experiments)
-    shop.case.chaos(shop.lab, urls, experiments=list(experiments), objectives=OBJECTIVES, rps=RPS, check=_has_order)
+    entry = _cheapest_entry(shop)
+    page = _PAGE if needs_page else entry
+    options = parse_options([*dict.fromkeys((page, entry)), *TARGETS], None, OBJECTIVES, _has_order, rps=RPS)
+    app = prepared(shop.lab, options).app
+    return {True: Suite(app.without({entry} - {page})), False: Suite(app.without({page} - {entry}))}
 
 
 def _has_order(lab: Lab) -> bool | str:

@@ -7,14 +7,17 @@ from __future__ import annotations
 import html
 import re
 import shlex
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
+from k8slab.analysis.behaviour.requests import ask
 from k8slab.api import documents
 from k8slab.course.checks import observe
 from k8slab.course.checks.check import Case, Failed
 from k8slab.course.project.files import ANSWER, Files, validated
 from k8slab.hints.manifest import field, for_rejection, objects_in
+from k8slab.sim.deep_copy import copier
 
 if TYPE_CHECKING:
     from k8slab.lab import Lab
@@ -26,8 +29,8 @@ PORTS = {"web": 80, "api": 80, "db": 6379}
 START_TIMEOUT = 120
 ROUTE_HINT = "Route all paths of this host to the Service `web`. `kubectl describe ingress` shows your rules."
 
-#: The latest started lab by seed and files, because nearly all checks begin with it.
-_STARTED: dict[str, Lab] = {}
+#: The latest lab of each kind that checks begin with: what it was made from, and a function that forks it.
+_KEPT: dict[str, tuple[str, Callable[[], Lab]]] = {}
 
 
 def new_lab(seed: int) -> Lab:
@@ -83,19 +86,35 @@ def _expect_unique(files: Files) -> None:
             places[key] = file
 
 
-def started(case: Case) -> Shop:
-    """Return the shop on a new cluster, once it is ready. Raises K8sLabError."""
-    files = files_of(case)
-    key = repr((case.seed, files))
-    if key not in _STARTED:
-        shop = Shop(case, new_lab(case.seed))
-        apply(shop.lab, files)
+def kept(kind: str, inputs: object, make: Callable[[], Lab]) -> Lab:
+    """Return a fork of the lab that ``make`` returns. It is called again only for other inputs."""
+    if kind not in _KEPT or _KEPT[kind][0] != repr(inputs):
+        _KEPT[kind] = repr(inputs), copier(make())
+    return _KEPT[kind][1]()
+
+
+def empty(case: Case) -> Shop:
+    """Return the shop on a new cluster, before its files are applied."""
+    return Shop(case, kept("empty", case.seed, partial(new_lab, case.seed)))
+
+
+def started(case: Case, verify: Callable[[Shop], None]) -> Shop:
+    """Return the shop on a new cluster, once it is ready and has passed ``verify``. Raises K8sLabError."""
+
+    def install() -> Lab:
+        shop = empty(case)
+        apply(shop.lab, files_of(case))
         shop.wait()
-        _STARTED.clear()
-        _STARTED[key] = shop.lab
-    shop = Shop(case, _STARTED[key].fork())
-    shop.expect_endpoints()
-    return shop
+        return shop.lab
+
+    def verified() -> Lab:
+        shop = Shop(case, kept("installed", inputs, install))
+        shop.expect_endpoints()
+        verify(shop)
+        return shop.lab
+
+    inputs = case.seed, files_of(case)
+    return Shop(case, kept("verified", inputs, verified))
 
 
 class Shop:
@@ -191,7 +210,9 @@ class Shop:
 
     def shows(self, text: str) -> bool:
         """Return whether every replica of the front end shows a text."""
-        pages = self.responses("web")
+        pages = [
+            ask(self.lab.cluster, pod, port, host=pod.status.podIP).answer.body for pod, port in self.endpoints("web")
+        ]
         return bool(pages) and all(text in page for page in pages)
 
     def order(self, customer: str) -> None:

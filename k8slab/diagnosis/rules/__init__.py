@@ -8,8 +8,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from k8slab.diagnosis.findings import Finding
-from k8slab.diagnosis.observer import Observer, Rule
+from k8slab.analysis.findings import Finding
+from k8slab.analysis.observer import Observer, Rule
 from k8slab.diagnosis.rules import (
     admission,
     autoscaling,

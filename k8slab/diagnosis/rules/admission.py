@@ -6,15 +6,15 @@ import re
 from dataclasses import replace
 from typing import Any
 
+from k8slab.analysis.commands import compact, describe, fix, kubectl, listing, merge, patch
+from k8slab.analysis.fields import condition, field, matches
+from k8slab.analysis.findings import Evidence, Finding, because, problem, problems, waiting
+from k8slab.analysis.graph import POD_SPECS, Key, key_of, named_by
+from k8slab.analysis.near_misses import absence, listed
+from k8slab.analysis.observer import Observer
+from k8slab.analysis.template import ROLLED_OUT, Template, containers, is_ready
 from k8slab.api import quantity
-from k8slab.diagnosis.commands import compact, describe, fix, kubectl, listing, merge, patch
-from k8slab.diagnosis.fields import condition, field, matches
-from k8slab.diagnosis.findings import Evidence, Finding, because, problem, problems, waiting
-from k8slab.diagnosis.graph import POD_SPECS, Key, key_of, named_by
-from k8slab.diagnosis.near_misses import absence, listed
-from k8slab.diagnosis.observer import Observer
 from k8slab.diagnosis.rules import configuration
-from k8slab.diagnosis.rules.template import ROLLED_OUT, Template, containers, is_ready
 from k8slab.i18n import _
 
 _LIMITS, _ADMISSION, _ACCOUNTS = "placement-and-limits", "admission-control", "authentication"
@@ -32,14 +32,10 @@ def rejected(view: Observer, creator: Any) -> list[Finding]:
     if "Claim" not in message and creator.kind != "CronJob":
         # An Event can be older than the fix, so a dry run asks for the present answer.
         source = field(creator, POD_SPECS[creator.kind].removesuffix(".spec"))
-        metadata = {
-            "generateName": "test-",
-            "namespace": template.namespace,
-            "labels": field(source, "metadata.labels"),
-        }
+        labels = field(source, "metadata.labels")
+        metadata = {"generateName": "test-", "namespace": template.namespace, "labels": labels}
         claims = [
-            {"name": name, "emptyDir": {}}
-            for _path, name in matches(creator, "spec.volumeClaimTemplates[].metadata.name")
+            {"name": one.metadata.name, "emptyDir": {}} for one in field(creator, "spec.volumeClaimTemplates", ())
         ]
         spec = source.spec.replace(volumes=(*(source.spec.volumes or ()), *claims))
         answer = view.dry_run(compact({"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec}))
@@ -69,10 +65,8 @@ def _missing_object(template: Template, message: str, evidence: Evidence) -> lis
 
 def _quota(template: Template, message: str, evidence: Evidence) -> list[Finding]:
     if found := re.search(r"failed quota: ([^:]+): must specify (.*)", message, re.DOTALL):
-        wanted = [
-            (part or "requests", name)
-            for part, name in re.findall(r"(?:(requests|limits)\.)?(cpu|memory) for", found[2])
-        ]
+        named = re.findall(r"(?:(requests|limits)\.)?(cpu|memory) for", found[2])
+        wanted = [(part or "requests", name) for part, name in named]
         changes = {
             f"{path}.resources.{part}.{name}": field(container, f"resources.requests.{name}", _DEFAULTS[name])
             for path, container in containers(template.spec)
@@ -107,12 +101,8 @@ def _limit_range(template: Template, message: str, evidence: Evidence) -> list[F
     bound, resource, kind, amount = (
         found.groups()[:4] if found and found[1] else ("default", found and found[5], "Container", "")
     )
-    places = [
-        (one, path)
-        for one in ranges
-        for path, item in matches(one, "spec.limits[]")
-        if item.type == kind and field(item, f"{bound}.{resource}")
-    ]
+    items = ((one, path, item) for one in ranges for path, item in matches(one, "spec.limits[]"))
+    places = [(one, path) for one, path, item in items if item.type == kind and field(item, f"{bound}.{resource}")]
     owner, path = places[0] if places else (next(iter(ranges), None), "")
     cause = _("its resources violate the LimitRange `{name}`: {message}").format(
         name=field(owner, "metadata.name", ""), message=message
@@ -122,31 +112,22 @@ def _limit_range(template: Template, message: str, evidence: Evidence) -> list[F
         for part in ("requests", "limits"):
             value = field(container, f"resources.{part}.{resource}")
             if bound == "default" and value and part == "requests":
-                changes[f"{place}.resources.limits.{resource}"] = field(
-                    container, f"resources.limits.{resource}", value
-                )
+                limit = f"resources.limits.{resource}"
+                changes[f"{place}.{limit}"] = field(container, limit, value)
             elif amount and value and quantity.compare(value, amount) == (1 if bound == "max" else -1):
                 changes[f"{place}.resources.{part}.{resource}"] = amount
     parts = (evidence, owner and describe(owner, resource))
-    comply = fix(
-        _("Set resources within the range, if they are enough for the application."),
-        template.change(changes) if changes else (),
-    )
+    text = _("Set resources within the range, if they are enough for the application.")
+    comply = fix(text, template.change(changes) if changes else ())
     # A LimitRange that is newer than Pods which once ran is the change that broke them.
-    if (
-        bound == "max"
-        and path
-        and changes
-        and (owner.metadata.creationTimestamp or "") > template.source.metadata.creationTimestamp
-        and template.view.warnings(template.source, "SuccessfulCreate")
-    ):
-        largest = max((field(template.spec, one) for one in changes), key=quantity.milli)
-        raised = fix(
-            _("Raise the maximum to what the Pods need."),
-            patch(owner, {f"{path}.max.{resource}": largest}),
-            template.restart(),
+    is_newer = path and (owner.metadata.creationTimestamp or "") > template.source.metadata.creationTimestamp
+    if bound == "max" and changes and is_newer and template.view.warnings(template.source, "SuccessfulCreate"):
+        path, largest = (
+            f"{path}.max.{resource}",
+            max((field(template.spec, one) for one in changes), key=quantity.milli),
         )
-        return [problem(owner, f"{path}.max.{resource}", cause, _LIMITS, *parts, raised)]
+        raised = fix(_("Raise the maximum to what the Pods need."), patch(owner, {path: largest}), template.restart())
+        return [problem(owner, path, cause, _LIMITS, *parts, raised)]
     return [template.problem(next(iter(changes), "containers[0].resources"), cause, _LIMITS, *parts, comply)]
 
 
@@ -157,7 +138,7 @@ def _pod_security(template: Template, message: str, evidence: Evidence) -> list[
     changes: dict[str, Any] = dict.fromkeys(("hostNetwork", "hostPID", "hostIPC"))
     changes |= dict.fromkeys(dict(matches(template.spec, "containers[].ports[].hostPort")))
     for path, _container in containers(template.spec):
-        context = {"privileged": None, "capabilities.add": None}
+        context: dict[str, Any] = {"privileged": None, "capabilities.add": None}
         strict = {
             "allowPrivilegeEscalation": False,
             "capabilities.drop": ["ALL"],
@@ -165,41 +146,29 @@ def _pod_security(template: Template, message: str, evidence: Evidence) -> list[
             "runAsUser": field(template.spec, "securityContext.runAsUser") or 1000,
             "seccompProfile.type": "RuntimeDefault",
         }
-        changes |= {
-            f"{path}.securityContext.{name}": value
-            for name, value in (context | (strict if found[1] == "restricted" else {})).items()
-        }
+        context |= strict if found[1] == "restricted" else {}
+        changes |= {f"{path}.securityContext.{name}": value for name, value in context.items()}
     text = _("Make the Pods meet the level. Their image must then work without these privileges.")
     cause = _("the namespace enforces the Pod Security level `{level}`, which they violate: {violations}")
     cause = cause.format(level=found[1], violations=re.sub(r" \([^()]*\)", "", found[2]))
     label = describe(Key("Namespace", "", template.namespace), "pod-security")
-    return [
-        template.problem(
-            "containers[0].securityContext", cause, "pod-security", evidence, label, fix(text, template.change(changes))
-        )
-    ]
+    comply = fix(text, template.change(changes))
+    return [template.problem("containers[0].securityContext", cause, "pod-security", evidence, label, comply)]
 
 
 def _webhook(template: Template, message: str, evidence: Evidence) -> list[Finding]:
     view, found = template.view, re.search(r'failed calling webhook "([^"]+)": (.*)', message, re.DOTALL)
-    for owner in (one for kind in _WEBHOOKS for one in view.graph.all(kind)) if found else ():
-        for path, hook in matches(owner, "webhooks[]"):
-            if hook.name == found[1]:
-                if deadlock := _blocks_itself(template, owner, path, evidence):
-                    return deadlock
-                cause = _("the API server cannot call the webhook `{name}`: {message}").format(
-                    name=hook.name, message=found[2]
-                )
-                own = problem(
-                    owner,
-                    f"{path}.clientConfig",
-                    cause,
-                    _ADMISSION,
-                    evidence,
-                    fix(_("Correct the webhook's address and CA bundle.")),
-                )
-                return _unreachable(view, owner, path, evidence, template.restart()) or [own]
-    return []
+    owners = (one for kind in _WEBHOOKS for one in view.graph.all(kind))
+    hooks = ((one, path) for one in owners for path, hook in matches(one, "webhooks[]") if hook.name == found[1])
+    owner, path = next(hooks, (None, "")) if found else (None, "")
+    if owner is None:
+        return []
+    cause = _("the API server cannot call the webhook `{name}`: {message}").format(name=found[1], message=found[2])
+    advice = fix(_("Correct the webhook's address and CA bundle."))
+    known = _blocks_itself(template, owner, path, evidence) or _unreachable(
+        view, owner, path, evidence, template.restart()
+    )
+    return known or [problem(owner, f"{path}.clientConfig", cause, _ADMISSION, evidence, advice)]
 
 
 def _blocks_itself(template: Template, owner: Any, path: str, evidence: Evidence) -> list[Finding]:
@@ -239,21 +208,9 @@ def _unreachable(view: Observer, owner: Any, path: str, evidence: Evidence | Non
         return because(symptom, [_followed_by(one, then) if one.key == key_of(owner) else one for one in causes])
     cause = _("the webhook `{name}` must approve requests, but its Service `{service}` does not exist")
     text = _("Install the webhook's server again. If it was removed on purpose, delete its configuration.")
-    parts = (
-        *absence(view.graph, key),
-        evidence,
-        listing("Service", key.namespace),
-        fix(text, kubectl("delete", owner), then),
-    )
-    return [
-        problem(
-            owner,
-            f"{path}.clientConfig",
-            cause.format(name=hook.name, service=f"{key.namespace}/{key.name}"),
-            _ADMISSION,
-            *parts,
-        )
-    ]
+    delete, cause = fix(text, kubectl("delete", owner), then), cause.format(name=hook.name, service="/".join(key[1:]))
+    parts = *absence(view.graph, key), evidence, listing("Service", key.namespace), delete
+    return [problem(owner, f"{path}.clientConfig", cause, _ADMISSION, *parts)]
 
 
 def webhooks(view: Observer, owner: Any) -> list[Finding]:
@@ -261,13 +218,8 @@ def webhooks(view: Observer, owner: Any) -> list[Finding]:
 
     Servers that respond to a dry run are skipped.
     """
-    served = view.registered_webhooks
-    return [
-        one
-        for path, hook in matches(owner, "webhooks[]")
-        if hook.name not in served
-        for one in _unreachable(view, owner, path, None, [])
-    ]
+    paths = (path for path, hook in matches(owner, "webhooks[]") if hook.name not in view.registered_webhooks)
+    return [one for path in paths for one in _unreachable(view, owner, path, None, [])]
 
 
 def api_service(view: Observer, obj: Any) -> list[Finding]:

@@ -2,20 +2,22 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from shlex import join
 from typing import Any
 
+from k8slab.analysis.assumptions import assuming
+from k8slab.analysis.commands import choice, describe, fix, kubectl, listing, merge, patch, setting, try_other
+from k8slab.analysis.fields import condition, field, matches
+from k8slab.analysis.findings import Finding, because, problem, problems, waiting
+from k8slab.analysis.graph import POD_SPECS, key_of, named_by
+from k8slab.analysis.near_misses import absence, closest, is_misspelling, listed, not_found
+from k8slab.analysis.observer import Observer
+from k8slab.analysis.template import Template, is_ready
+from k8slab.analysis.workloads import budgets_of
 from k8slab.api.selector import selector_text
 from k8slab.containers.assumptions import Fact
-from k8slab.diagnosis.assumptions import assuming
-from k8slab.diagnosis.commands import choice, describe, fix, guess, listing, merge, patch
-from k8slab.diagnosis.fields import condition, field, matches
-from k8slab.diagnosis.findings import Finding, because, problem, problems, waiting
-from k8slab.diagnosis.graph import POD_SPECS, key_of, named_by
-from k8slab.diagnosis.near_misses import absence, closest, is_misspelling, label_text
-from k8slab.diagnosis.observer import Observer
-from k8slab.diagnosis.rules.services import intended_pods
-from k8slab.diagnosis.rules.template import Template, is_ready
+from k8slab.diagnosis.rules.services import reselection
 from k8slab.i18n import _
 
 _LESSON = "scaling-and-updates"
@@ -25,33 +27,19 @@ def autoscaler(view: Observer, obj: Any) -> list[Finding]:
     """Diagnose why a HorizontalPodAutoscaler does not scale."""
     key, name = next(named_by(obj)).target, obj.metadata.name
     symptom, target = _("the autoscaler `{name}` does not scale").format(name=name), view.graph.objects.get(key)
-    if view.graph.is_missing(key):
-        workloads = {
-            one.metadata.name: one
-            for kind in ("Deployment", "StatefulSet")
-            for one in view.graph.all(kind, key.namespace)
-        }
+    message = field(condition(obj, "AbleToScale", "False"), "message", "")
+    if (is_missing := view.graph.is_missing(key)) or (target is None and "no matches for kind" in message):
+        cause = not_found(key) if is_missing else _("it reports: {message}").format(message=message)
+        kinds = ("Deployment", "StatefulSet")
+        workloads = {one.metadata.name: one for kind in kinds for one in view.graph.all(kind, key.namespace)}
         meant = workloads.get(key.name) or workloads.get(closest(key.name, workloads, 0.5))
         reference = meant and {"apiVersion": "apps/v1", "kind": meant.kind, "name": meant.metadata.name}
-        use = meant and guess(
-            _("Use the {kind} `{name}`.").format(**reference), patch(obj, {"spec.scaleTargetRef": reference})
-        )
+        use = meant and try_other(meant.kind, meant.metadata.name, patch(obj, {"spec.scaleTargetRef": reference}))
         use = use and choice(meant.metadata.name, is_misspelling(key.name, meant.metadata.name), use)
-        cause = _("the {kind} `{name}` does not exist").format(kind=key.kind, name=key.name)
-        return because(
-            symptom,
-            [
-                problem(
-                    obj,
-                    "spec.scaleTargetRef",
-                    cause,
-                    _LESSON,
-                    *absence(view.graph, key),
-                    describe(obj, "AbleToScale"),
-                    use,
-                )
-            ],
-        )
+        parts = (*absence(view.graph, key), describe(obj, "AbleToScale"), use)
+        return because(symptom, [problem(obj, "spec.scaleTargetRef", cause, _LESSON, *parts)])
+    if target is not None and (found := _without_scale(obj, target)):
+        return because(symptom, found)
     if target is not None and target.kind in POD_SPECS:
         broken = [one for one in problems(view.examine(target)) if not one.under_load]
         found = _without_requests(Template(view, target), obj) or broken
@@ -63,21 +51,14 @@ def autoscaler(view: Observer, obj: Any) -> list[Finding]:
     if failed and failed.reason == "ScalingDisabled":
         start = fix(_("Scale it up."), merge(key, {"spec": {"replicas": obj.spec.minReplicas or 1}}))
         cause = _("the {kind} `{name}` is scaled to zero").format(kind=key.kind, name=key.name)
-        return because(
-            symptom,
-            [
-                problem(key, "spec.replicas", cause, _LESSON, describe(obj, "ScalingDisabled"), start).note(
-                    view.is_asked(obj), is_failure=False
-                )
-            ],
-        )
+        stopped = problem(key, "spec.replicas", cause, _LESSON, describe(obj, "ScalingDisabled"), start)
+        return because(symptom, [stopped.note(view.is_asked(obj), is_failure=False)])
     if failed:
         cause = _("it reports: {message}").format(message=failed.message)
         if view.is_new(obj) or (target is not None and all(view.is_new(pod, 90) for pod in view.graph.pods(target))):
             return because(symptom, [waiting(obj, cause)])
-        apis = [
-            one for api in view.graph.all("APIService") if "metrics" in api.metadata.name for one in view.examine(api)
-        ]
+        servers = (one for one in view.graph.all("APIService") if "metrics" in one.metadata.name)
+        apis = [one for server in servers for one in view.examine(server)]
         advice = fix(_("Check the metric's name, and that a server provides it, such as metrics-server."))
         path = "spec.metrics" if failed.type == "ScalingActive" else "spec.scaleTargetRef"
         return because(symptom, apis or [problem(obj, path, cause, _LESSON, describe(obj, failed.reason), advice)])
@@ -94,6 +75,24 @@ def autoscaler(view: Observer, obj: Any) -> list[Finding]:
     return []
 
 
+def _without_scale(obj: Any, target: Any) -> list[Finding]:
+    """Diagnose a target that has no `scale` subresource, or that is named with another API group."""
+    is_failed, path = field(condition(obj, "AbleToScale", "False"), "reason") == "FailedGetScale", "spec.scaleTargetRef"
+    names, evidence = {"kind": target.kind, "name": target.metadata.name}, describe(obj, "FailedGetScale")
+    if is_failed and field(obj, f"{path}.apiVersion", "").rpartition("/")[0] != target.apiVersion.rpartition("/")[0]:
+        cause = _("the {kind} `{name}` is in `{version}`, which `scaleTargetRef` does not name")
+        use = setting(obj, f"{path}.apiVersion", target.apiVersion)
+        return [
+            problem(obj, f"{path}.apiVersion", cause.format(version=target.apiVersion, **names), _LESSON, evidence, use)
+        ]
+    if target.kind not in ("DaemonSet", "Job", "CronJob", "Pod") and (target.kind in POD_SPECS or not is_failed):
+        return []
+    cause = _("the {kind} `{name}` has no `scale` subresource, so its number of Pods cannot be set").format(**names)
+    detail = target.kind == "DaemonSet" and _("A DaemonSet runs one Pod on each node.")
+    advice = fix(_("Run the Pods with a Deployment or a StatefulSet, or delete the autoscaler."))
+    return [problem(obj, path, cause, _LESSON, detail, evidence, advice)]
+
+
 def _without_requests(template: Template, obj: Any) -> list[Finding]:
     if "missing request" not in field(condition(obj, "ScalingActive", "False"), "message", ""):
         return []
@@ -104,32 +103,18 @@ def _without_requests(template: Template, obj: Any) -> list[Finding]:
                 cause = _(
                     "utilization is a share of the request, and the container `{name}` has no `{resource}` request"
                 )
-                commands = template.set(
-                    "resources", ["-c", container.name, f"--requests={metric.name}={amount}"], {path: amount}
-                )
+                commands = template.resize(container.name, "requests", metric.name, amount)
                 add = fix(_("Set a request near what the container usually needs."), commands)
-                return [
-                    template.problem(
-                        path,
-                        cause.format(name=container.name, resource=metric.name),
-                        _LESSON,
-                        describe(obj, "missing request"),
-                        add,
-                    )
-                ]
+                cause = cause.format(name=container.name, resource=metric.name)
+                return [template.problem(path, cause, _LESSON, describe(obj, "missing request"), add)]
     return []
 
 
 def _keeps_unready(view: Observer, obj: Any, unready: list[Any]) -> list[Finding]:
     """Diagnose a budget that keeps a drain from evicting Pods that are not ready."""
     healthy, desired = field(obj, "status.currentHealthy", 0), field(obj, "status.desiredHealthy", 0)
-    nodes = [
-        pod.spec.nodeName
-        for pod in unready
-        if field(pod, "status.phase") == "Running"
-        and not pod.metadata.deletionTimestamp
-        and field(view.graph.get("Node", "", pod.spec.nodeName), "spec.unschedulable")
-    ]
+    running = (pod for pod in unready if field(pod, "status.phase") == "Running" and not pod.metadata.deletionTimestamp)
+    nodes = [pod.spec.nodeName for pod in running if _is_cordoned(view, pod)]
     if not nodes or healthy >= desired or obj.spec.unhealthyPodEvictionPolicy == "AlwaysAllow":
         return []
     cause = _("it also protects Pods that are not ready, as long as only {healthy} of the required {desired} are ready")
@@ -144,6 +129,26 @@ def _keeps_unready(view: Observer, obj: Any, unready: list[Any]) -> list[Finding
     return [problem(obj, "spec.unhealthyPodEvictionPolicy", cause, _LESSON, evidence, allow)]
 
 
+def _is_cordoned(view: Observer, pod: Any) -> bool:
+    return bool(field(view.graph.get("Node", "", pod.spec.nodeName), "spec.unschedulable"))
+
+
+def _overlap(view: Observer, obj: Any, pods: list[Any]) -> list[Finding]:
+    """Diagnose a Pod with several budgets. The one that selects the most Pods, or else the last, is blamed."""
+    pod, budgets = next(((pod, each) for pod in pods if (each := budgets_of(view.graph, pod))[1:]), (None, []))
+    if pod is None:
+        return []
+    widest = max(reversed(budgets), key=lambda one: len(view.graph.pods(one)))
+    cause = _("the Pod `{name}` cannot be evicted, which blocks `kubectl drain`: the budgets {budgets} all select it")
+    cause = cause.format(name=pod.metadata.name, budgets=listed(one.metadata.name for one in budgets))
+    # Deleting a wider budget would leave its other Pods unprotected.
+    is_spare = any(one is not widest and view.graph.pods(one) == view.graph.pods(widest) for one in budgets)
+    text = _("Let only one PodDisruptionBudget select each Pod: narrow a selector, or delete a budget.")
+    keep = fix(text, kubectl("delete", widest) if is_spare else ())
+    found = problem(widest, "spec.selector", cause, "nodes", listing(obj.kind, obj.metadata.namespace), keep)
+    return [replace(found, is_failure=False)]
+
+
 def budget(view: Observer, obj: Any) -> list[Finding]:
     """Diagnose a PodDisruptionBudget that selects no Pods or allows no evictions."""
     pods, name = view.graph.pods(obj), obj.metadata.name
@@ -151,13 +156,10 @@ def budget(view: Observer, obj: Any) -> list[Finding]:
     if not pods:
         cause = _("the selector `{selector}` of the {kind} `{name}` matches no Pod")
         cause = cause.format(selector=selector_text(obj.spec.selector), kind=obj.kind, name=name)
-        pod, labels, is_evident = intended_pods(view, obj, field(obj, "spec.selector.matchLabels", {}))
-        use = labels and guess(
-            _("Select `{labels}`.").format(labels=label_text(labels)),
-            patch(obj, {"spec.selector": {"matchLabels": labels}}),
-        )
-        use = use and choice(view.graph.workload(pod).metadata.name, is_evident, use)
+        *_meant, use = reselection(view, obj, field(obj, "spec.selector.matchLabels", {}))
         return [problem(obj, "spec.selector", cause, _LESSON, evidence, use).note(unless=view.is_asked(obj))]
+    if found := _overlap(view, obj, pods):
+        return found
     if field(obj, "status.disruptionsAllowed"):
         return []
     symptom = _("the PodDisruptionBudget `{name}` allows no eviction, which blocks `kubectl drain`").format(name=name)
@@ -168,16 +170,8 @@ def budget(view: Observer, obj: Any) -> list[Finding]:
     cause = _("its `{field}` of {value} requires all {count} Pods to stay").format(
         field=path[5:], value=field(obj, path), count=len(pods)
     )
-    allow = fix(
-        _("Allow one Pod to be unavailable, or run more replicas."),
-        patch(obj, {"spec.minAvailable": None, "spec.maxUnavailable": 1}),
-    )
-    is_draining = any(field(view.graph.get("Node", "", pod.spec.nodeName), "spec.unschedulable") for pod in pods)
-    return because(
-        symptom,
-        [
-            problem(obj, path, cause, _LESSON, evidence, allow).note(
-                is_draining or view.is_asked(obj) or field(view.target, "kind") == "Node", is_failure=False
-            )
-        ],
-    )
+    text = _("Allow one Pod to be unavailable, or run more replicas.")
+    allow = fix(text, patch(obj, {"spec.minAvailable": None, "spec.maxUnavailable": 1}))
+    is_draining = any(_is_cordoned(view, pod) for pod in pods) or field(view.target, "kind") == "Node"
+    blocking = problem(obj, path, cause, _LESSON, evidence, allow)
+    return because(symptom, [blocking.note(is_draining or view.is_asked(obj), is_failure=False)])

@@ -7,14 +7,14 @@ from dataclasses import replace
 from shlex import join
 from typing import NamedTuple
 
+from k8slab.analysis.commands import describe, fix, guess, kubectl, shown, ssh
+from k8slab.analysis.fields import field
+from k8slab.analysis.findings import Evidence, Finding, Fix, problem, waiting
+from k8slab.analysis.near_misses import listed
+from k8slab.analysis.template import Template, containers, is_ready, statuses
 from k8slab.api import core_v1 as core
 from k8slab.containers.images import Image, InvalidReference, Reference, parse_reference
 from k8slab.containers.images.built import user_files
-from k8slab.diagnosis.commands import describe, fix, guess, kubectl, shown, ssh
-from k8slab.diagnosis.fields import field
-from k8slab.diagnosis.findings import Evidence, Finding, Fix, problem, waiting
-from k8slab.diagnosis.near_misses import listed
-from k8slab.diagnosis.rules.template import Template, containers, is_ready
 from k8slab.i18n import _
 from k8slab.runtime.built_image import account
 
@@ -125,8 +125,7 @@ def _deliveries(template: Template, places: _Places, policy: str | None, keep: d
 
 def rebuilt(template: Template, pod: core.Pod) -> list[Finding]:
     """Find containers that do not have the newest build of their tag. That is only a note if nothing fails."""
-    statuses = (*field(pod, "status.initContainerStatuses", ()), *field(pod, "status.containerStatuses", ()))
-    running = {one.name: one.imageID.rpartition("@")[2] for one in statuses if one.ready and one.imageID}
+    running = {one.name: one.imageID.rpartition("@")[2] for one in statuses(pod) if one.ready and one.imageID}
     found = (_rebuilt(template, pod, one, running.get(one.name, "")) for _path, one in containers(pod.spec))
     return [one.note(unless=template.is_asked or not is_ready(pod), is_failure=False) for one in found if one]
 

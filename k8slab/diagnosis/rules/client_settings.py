@@ -7,17 +7,17 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from itertools import pairwise
 from shlex import quote
 from typing import Any, NamedTuple
 from urllib.parse import unquote
 
-from k8slab.diagnosis.commands import choice, compact, describe, fix, kubectl
-from k8slab.diagnosis.fields import field, matches
-from k8slab.diagnosis.findings import Evidence, Finding, problem
-from k8slab.diagnosis.near_misses import is_misspelling, listed
-from k8slab.diagnosis.rules.configuration import LESSON, Value, mounted_files, rewrite, variables
-from k8slab.diagnosis.rules.template import Template
+from k8slab.analysis.commands import choice, compact, describe, fix, kubectl
+from k8slab.analysis.fields import field
+from k8slab.analysis.findings import Evidence, Finding, problem
+from k8slab.analysis.near_misses import is_misspelling, listed
+from k8slab.analysis.settings import Value, is_literal, mounted_files, rewrite, values
+from k8slab.analysis.template import Template
+from k8slab.diagnosis.rules.configuration import LESSON
 from k8slab.i18n import _
 
 USER, PASSWORD, DATABASE = "user", "password", "database"
@@ -67,30 +67,6 @@ def origin(value: Value) -> str:
     name = value.name or value.path.rpartition(".")[2]
     text = _("`{name}` in the {kind} `{source}`")
     return text.format(name=name, kind=value.source.kind, source=value.source.metadata.name)
-
-
-def values(template: Template, container: Any) -> list[Value]:
-    """Return a container's variables and arguments. As the kubelet does, it expands ``$(NAME)`` in them."""
-    found: dict[str, Value] = {}
-
-    def expanded(value: Value) -> Value:
-        text = re.sub(r"\$\((\w+)\)", lambda one: found[one[1]].text if one[1] in found else one[0], value.text)
-        return value._replace(text=text) if value.source is template.owner else value
-
-    order = {one.name: index for index, one in enumerate(container.env or ())}
-    for value in sorted(variables(template, container), key=lambda one: order.get(one.name, -1)):
-        found[value.name] = expanded(value)
-    path = f"{template.prefix}.{template.at(container.name)}."
-    words = (one for name in ("command", "args") for one in matches(container, f"{name}[]", path))
-    return [*found.values(), *(expanded(Value("", text, template.owner, place)) for place, text in words)]
-
-
-def is_literal(value: Value, container: Any) -> bool:
-    """Return whether a value reaches the program as it is, because no shell expands it."""
-    words = [*(container.command or ()), *(container.args or ())]
-    return bool(value.name) or not any(
-        one.endswith("sh") and re.fullmatch(r"-\w*c", two) for one, two in pairwise(words)
-    )
 
 
 def oddity(text: str, value: Value, container: Any) -> str:
@@ -153,10 +129,8 @@ def _parsed(template: Template, container: Any, found: list[Value]) -> Iterator[
     for value in (*found, *mounted_files(template, container)):
         if url := _URL.search(value.text[:20_000]):
             yield from (Setting(role, unquote(text), value) for role, text in url.groupdict().items() if text)
-    lines = [
-        (" ".join(one.text for one in words), words),
-        *((one.text, [one]) for one in mounted_files(template, container)),
-    ]
+    lines = [(" ".join(one.text for one in words), words)]
+    lines += [(one.text, [one]) for one in mounted_files(template, container)]
     for (line, parts), (role, pattern) in ((one, each) for one in lines for each in _OPTIONS):
         if option := pattern.search(line[:20_000]):
             text = option[1].strip("'\"")
@@ -178,11 +152,8 @@ def refused(client: Template, container: Any, server: Template, errors: list[str
     theirs = [one for one in theirs if one.role != PASSWORD or not given or one in given]
     user, database = _built_in(main)
     is_root = any(one.role == USER and one.text == "root" for one in own)
-    roles = (
-        (DATABASE, USER, PASSWORD)
-        if re.search('unknown database|database "', " ".join(errors), re.IGNORECASE)
-        else (USER, PASSWORD, DATABASE)
-    )
+    is_about_database = re.search('unknown database|database "', " ".join(errors), re.IGNORECASE)
+    roles = (DATABASE, USER, PASSWORD) if is_about_database else (USER, PASSWORD, DATABASE)
     # An initialization script can create further users and databases, whose passwords are not compared.
     scripts = {word for one in mounted_files(server, main) for word in re.findall(r"[\w-]+", one.text[:20_000])}
     if any(one.role == USER and one.text in scripts - {user} for one in own):

@@ -3,89 +3,21 @@
 from __future__ import annotations
 
 import re
-from base64 import b64decode
 from collections.abc import Iterator
-from contextlib import suppress
 from shlex import quote
-from typing import Any, NamedTuple
+from typing import Any
 
-from k8slab.diagnosis.commands import choice, describe, fix, guess, kubectl, listing, merge
-from k8slab.diagnosis.fields import field, matches
-from k8slab.diagnosis.findings import Finding, Fix, because, problem, problems
-from k8slab.diagnosis.graph import Key, Reference, named_by
-from k8slab.diagnosis.near_misses import (
-    absence,
-    closest,
-    elsewhere,
-    is_only_spelling,
-    listed,
-    names,
-)
-from k8slab.diagnosis.rules.template import Template
+from k8slab.analysis.commands import choice, describe, fix, guess, kubectl, listing, merge, try_other
+from k8slab.analysis.fields import field, matches
+from k8slab.analysis.findings import Finding, Fix, because, problem, problems
+from k8slab.analysis.graph import Key, Reference, named_by
+from k8slab.analysis.near_misses import absence, closest, elsewhere, is_only_spelling, listed, names, not_found
+from k8slab.analysis.settings import data_of, variables
+from k8slab.analysis.template import Template
 from k8slab.i18n import _
 
 LESSON = "configuration-and-storage"
 _NEW_USER = 1000
-
-
-class Value(NamedTuple):
-    """A variable, argument or mounted file of a container, and the object and field that it comes from."""
-
-    name: str
-    text: str
-    source: Any
-    path: str
-
-
-def data_of(obj: Any) -> dict[str, str]:
-    """Return the entries of a ConfigMap, or the decoded entries of a Secret."""
-    found = {**dict.fromkeys(field(obj, "binaryData", {}), ""), **field(obj, "data", {})}
-    for key, text in found.items() if obj is not None and obj.kind == "Secret" else ():
-        with suppress(ValueError):
-            found[key] = (text if isinstance(text, bytes) else b64decode(text)).decode()
-    return {key: text if isinstance(text, str) else "" for key, text in found.items()}
-
-
-def variables(template: Template, container: Any) -> Iterator[Value]:
-    """Yield a container's environment variables, with their values as a new Pod would get them."""
-    graph, path = template.view.graph, f"{template.prefix}.{template.at(container.name)}"
-    for kind, reference in (("ConfigMap", "configMap"), ("Secret", "secret")):
-        for entry in container.envFrom or ():
-            source = graph.get(kind, template.namespace, field(entry, f"{reference}Ref.name", ""))
-            yield from (Value((entry.prefix or "") + k, v, source, f"data.{k}") for k, v in data_of(source).items())
-        for entry in container.env or ():
-            selector = field(entry, f"valueFrom.{reference}KeyRef")
-            source = selector and graph.get(kind, template.namespace, selector.name)
-            if source and selector.key in (data := data_of(source)):
-                yield Value(entry.name, data[selector.key], source, f"data.{selector.key}")
-    for index, entry in enumerate(container.env or ()):
-        if entry.value:
-            yield Value(entry.name, entry.value, template.owner, f"{path}.env[{index}].value")
-
-
-def mounted_files(template: Template, container: Any) -> Iterator[Value]:
-    """Yield the files that a container gets from ConfigMaps, by their paths."""
-    volumes = {volume.name: volume.configMap for volume in template.spec.volumes or () if volume.configMap}
-    for mount in (one for one in container.volumeMounts or () if one.name in volumes):
-        source = template.view.graph.get("ConfigMap", template.namespace, volumes[mount.name].name)
-        renamed = {item.key: item.path for item in volumes[mount.name].items or ()}
-        for key, text in data_of(source).items():
-            name = renamed.get(key, key)
-            if mount.subPath in (None, "", name):
-                path = mount.mountPath if mount.subPath else f"{mount.mountPath.rstrip('/')}/{name}"
-                yield Value(path, text, source, f"data.{key}")
-
-
-def rewrite(template: Template, value: Value, text: str) -> list[str]:
-    """Return the commands that set a container's variable, argument or mounted file to `text`.
-
-    There are none for a Secret, because they would reveal its value.
-    """
-    if value.source is template.owner:
-        return template.change({value.path.removeprefix(f"{template.prefix}."): text})
-    if value.source.kind == "Secret":
-        return []
-    return [merge(value.source, {"data": {value.path.removeprefix("data."): text}}), *template.restart()]
 
 
 def blocked(template: Template, pod: Any, container: Any, status: Any) -> list[Finding]:
@@ -127,16 +59,13 @@ def missing(template: Template, reference: Reference, evidence: Any, lesson: str
     unused = [name for name in others if key._replace(name=name) not in used]
     earlier = template.earlier(path)
     meant = earlier if earlier in others else closest(key.name, unused, 0.55) or closest(key.name, others, 0.85)
-    cause = _("the {kind} `{name}` does not exist").format(kind=key.kind, name=key.name)
+    cause = not_found(key)
     parts = (*absence(graph, key), evidence, listing(key.kind, key.namespace, meant))
     if meant:
-        changes = {
-            one.field.removeprefix(f"{template.prefix}."): meant
-            for one in named_by(template.owner)
-            if one.target == key
-        }
+        paths = (one.field for one in named_by(template.owner) if one.target == key)
+        changes = {one.removeprefix(f"{template.prefix}."): meant for one in paths}
         changes |= {"serviceAccount": None} if key.kind == "ServiceAccount" else {}
-        use = guess(_("Use the {kind} `{name}`.").format(kind=key.kind, name=meant), template.change(changes))
+        use = try_other(key.kind, meant, template.change(changes))
         use = choice(meant, meant == earlier or is_only_spelling(key.name, meant, others), use)
         return template.problem(path, cause, lesson, *parts, use, _creation(template, key))
     return problem(key, "", cause, lesson, *parts, _creation(template, key))
@@ -227,10 +156,8 @@ def _volume_or_sandbox(template: Template, pod: Any, message: str) -> list[Findi
         causes = problems(view.examine(node)) if node else []
         is_node = re.search("network|cni", message, re.IGNORECASE) and node
         own = problem(node, "", _reported(message), "pod-network", evidence) if is_node else None
-        return because(
-            _("its sandbox cannot be created"),
-            causes or [own or template.problem("", _reported(message), "kubelet", evidence)],
-        )
+        causes = causes or [own or template.problem("", _reported(message), "kubelet", evidence)]
+        return because(_("its sandbox cannot be created"), causes)
     return [template.problem("volumes", _reported(message), "storage", evidence)]
 
 

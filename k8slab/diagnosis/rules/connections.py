@@ -7,13 +7,13 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Any
 
-from k8slab.containers.assumptions import Fact
-from k8slab.diagnosis.assumptions import assuming
-from k8slab.diagnosis.commands import choice, create, fix, guess, listing, logs
-from k8slab.diagnosis.fields import field
-from k8slab.diagnosis.findings import Evidence, Finding, because, problem, problems
-from k8slab.diagnosis.graph import key_of
-from k8slab.diagnosis.near_misses import (
+from k8slab.analysis.addresses import Address, addresses, proxied_paths
+from k8slab.analysis.assumptions import assuming
+from k8slab.analysis.commands import choice, create, fix, guess, listing, logs
+from k8slab.analysis.fields import field
+from k8slab.analysis.findings import Evidence, Finding, because, problem, problems
+from k8slab.analysis.graph import key_of
+from k8slab.analysis.near_misses import (
     absence,
     closest,
     elsewhere,
@@ -23,12 +23,13 @@ from k8slab.diagnosis.near_misses import (
     listed,
     names,
 )
-from k8slab.diagnosis.observer import Observer
+from k8slab.analysis.observer import Observer
+from k8slab.analysis.settings import rewrite
+from k8slab.analysis.template import Template, declared_ports, is_ready
+from k8slab.containers.assumptions import Fact
 from k8slab.diagnosis.rules import client_settings, dns, failed_requests, network_policies, rbac, storage
-from k8slab.diagnosis.rules.addresses import Address, addresses, proxied_paths
 from k8slab.diagnosis.rules.client_settings import REFUSAL
-from k8slab.diagnosis.rules.configuration import LESSON, outdated_values, rewrite
-from k8slab.diagnosis.rules.template import Template, declared_ports, is_ready
+from k8slab.diagnosis.rules.configuration import LESSON, outdated_values
 from k8slab.i18n import _, translate_engine
 from k8slab.network.request_trace import PORTS
 from k8slab.runtime.exchange import LOOPBACK
@@ -46,11 +47,8 @@ def errors_of(view: Observer, pod: Any) -> list[str]:
     for container in pod.spec.containers:
         lines = view.log(pod, container.name)[-3:]
         found += failed_requests.logged(view, pod, lines)
-        found += [
-            one
-            for one in map(view.unmasked, lines)
-            if REFUSAL.search(one) or (_ERROR.search(one) and _NO_CONNECTION.search(one))
-        ]
+        texts = map(view.unmasked, lines)
+        found += [one for one in texts if REFUSAL.search(one) or (_ERROR.search(one) and _NO_CONNECTION.search(one))]
     return found + view.server_errors(pod)
 
 
@@ -167,40 +165,20 @@ def _connection(template: Template, pod: Any, address: Address, evidence: Eviden
         )
         value = address.port_value
         right, is_evident = intended_port(service, port)
-        text = (
-            re.sub(rf"\b{port}\b", str(right), value.text)
-            if str(port) in value.text
-            else _renamed(address, f"{address.host}:{right}")
-        )
+        replaced = re.sub(rf"\b{port}\b", str(right), value.text)
+        text = replaced if str(port) in value.text else _renamed(address, f"{address.host}:{right}")
         # A variable for only the host cannot take a port.
         commands = [] if value.text == address.host else rewrite(template, value, text)
         use = fix(_("Connect to the port {port}.").format(port=right), commands)
         use = choice(f"{address.host}:{right}", is_evident, use)
-        return [
-            problem(
-                value.source,
-                value.path,
-                cause,
-                "services",
-                evidence,
-                listing("Service", address.service.namespace, address.service.name),
-                use,
-            )
-        ]
+        source = listing("Service", address.service.namespace, address.service.name)
+        return [problem(value.source, value.path, cause, "services", evidence, source, use)]
     found = network_policies.to_service(view, pod, service, port) or problems(view.examine(service))
     if found or way is None or way.hops[-1].action == "deny":
         return found
     last, value = way.hops[-1], address.value
-    return [
-        problem(
-            value.source,
-            value.path,
-            translate_engine(last.detail),
-            "services",
-            evidence,
-            fix(translate_engine(last.remedy)),
-        )
-    ]
+    cause, remedy = translate_engine(last.detail), fix(translate_engine(last.remedy))
+    return [problem(value.source, value.path, cause, "services", evidence, remedy)]
 
 
 def _renamed(address: Address, host: str) -> str:
@@ -214,17 +192,13 @@ def _correction(
     use = guess(_("Connect to `{host}`.").format(host=host), rewrite(template, value, _renamed(address, host)))
     origin = value.name and _("The address comes from `{name}`.").format(name=value.name)
     advice = fix(_("Use the name of a Service. From another namespace, that is `NAME.NAMESPACE`."))
-    return [
-        problem(value.source, value.path, cause, "dns", origin, *parts, host and choice(host, is_evident, use), advice)
-    ]
+    fixes = host and choice(host, is_evident, use), advice
+    return [problem(value.source, value.path, cause, "dns", origin, *parts, *fixes)]
 
 
 def _localhost(template: Template, pod: Any, address: Address, errors: list[str], evidence: Evidence) -> list[Finding]:
-    services = [
-        one
-        for one in template.view.graph.all("Service", template.namespace)
-        if address.port in (port.port for port in one.spec.ports or ())
-    ]
+    every = template.view.graph.all("Service", template.namespace)
+    services = [one for one in every if address.port in (port.port for port in one.spec.ports or ())]
     own = [*(template.view.listeners(pod) or ()), *(one.containerPort for one in declared_ports(pod.spec))]
     is_named = is_ready(pod) and any(
         re.search(rf"[: ]{address.port}\b", one) for one in errors if _NO_CONNECTION.search(one)

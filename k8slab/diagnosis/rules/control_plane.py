@@ -6,12 +6,13 @@ import re
 from shlex import join
 from typing import Any
 
-from k8slab.diagnosis.commands import fix, guess, listing, replace_text, shown, ssh
-from k8slab.diagnosis.fields import field
-from k8slab.diagnosis.findings import Finding, because, problem, problems
-from k8slab.diagnosis.graph import Key
-from k8slab.diagnosis.near_misses import changed_lines
-from k8slab.diagnosis.observer import Observer
+from k8slab.analysis.commands import fix, guess, listing, replace_text, shown, ssh
+from k8slab.analysis.fields import field
+from k8slab.analysis.findings import Finding, because, problem, problems
+from k8slab.analysis.graph import Key
+from k8slab.analysis.near_misses import changed_lines
+from k8slab.analysis.observer import Observer
+from k8slab.analysis.template import is_control_plane
 from k8slab.i18n import _
 from k8slab.kubelet.host.kubeadm_manifests import control_plane_manifests
 
@@ -25,11 +26,7 @@ def outages(view: Observer) -> list[Finding]:
     """Return the problems of the control plane, which affect every object."""
     if "outages" not in view.cache:
         view.cache["outages"] = []
-        nodes = [
-            one
-            for one in view.graph.all("Node")
-            if "node-role.kubernetes.io/control-plane" in (one.metadata.labels or {})
-        ]
+        nodes = filter(is_control_plane, view.graph.all("Node"))
         found = [one for node in nodes if view.is_live for one in _on_node(view, node)]
         # An API server with the usual manifest fails only as a result, when etcd has lost its quorum elsewhere.
         found = [one for one in found if "kube-apiserver" not in one.key.name or one.details] or found
@@ -56,22 +53,10 @@ def _on_node(view: Observer, node: Any) -> list[Finding]:
     if message := view.certificate_error():
         cause = _("the API server's certificate has expired: {message}").format(message=message)
         restart = "crictl stop $(crictl ps --name 'kube-(api|contr|sched)|etcd' -q)"
-        renew = fix(
-            _("Renew the certificates, and restart the control plane."),
-            ssh(name, "kubeadm certs renew all"),
-            ssh(name, restart),
-            ssh(name, "cp /etc/kubernetes/admin.conf /root/.kube/config"),
-        )
-        return [
-            problem(
-                node,
-                "/etc/kubernetes/pki",
-                cause,
-                "kubeadm",
-                shown(ssh(name, "kubeadm certs check-expiration"), "invalid"),
-                renew,
-            )
-        ]
+        commands = "kubeadm certs renew all", restart, "cp /etc/kubernetes/admin.conf /root/.kube/config"
+        renew = fix(_("Renew the certificates, and restart the control plane."), (ssh(name, one) for one in commands))
+        evidence = shown(ssh(name, "kubeadm certs check-expiration"), "invalid")
+        return [problem(node, "/etc/kubernetes/pki", cause, "kubeadm", evidence, renew)]
     return _etcd_alarm(view, name) or ([] if view.is_api_down else found)
 
 
@@ -84,11 +69,8 @@ def _deviations(view: Observer, node: Any, component: str) -> list[tuple[str, st
     address = next((one.address for one in field(node, "status.addresses", ()) if one.type == "InternalIP"), "")
     usual = control_plane_manifests(None, address, {node.metadata.name: address})[f"{component}.yaml"]
     text = view.machine(node.metadata.name).manifests.get(f"{component}.yaml", "")
-    return [
-        pair
-        for pair in changed_lines(text, usual)
-        if not re.search("initial-cluster|--name=|image:.*:v[\\d.]+$", pair[0])
-    ]
+    own = re.compile("initial-cluster|--name=|image:.*:v[\\d.]+$")
+    return [pair for pair in changed_lines(text, usual) if not own.search(pair[0])]
 
 
 def _stopped(view: Observer, node: Any, component: str) -> Finding:
@@ -109,14 +91,10 @@ def _stopped(view: Observer, node: Any, component: str) -> Finding:
     line = next((one for one in reversed(log) if re.search(r"^[EFW]\d{4}|[Ee]rror|fatal", one)), "")
     cause = _("`{component}` fails on `{name}`: {message}") if line else _("`{component}` does not run on `{name}`")
     changes = sorted(_deviations(view, node, component), key=lambda pair: pair[0].split("=")[-1] not in line)
-    details = [
-        _("`{path}` has `{line}`, where it is usually `{usual}`.").format(path=path, line=own, usual=usual)
-        for own, usual in changes[:2]
-    ]
-    fixes = [
-        guess(_("Use `{line}`, as kubeadm does.").format(line=usual), ssh(name, replace_text(path, own, usual)))
-        for own, usual in changes
-    ]
+    detail = _("`{path}` has `{line}`, where it is usually `{usual}`.")
+    details = [detail.format(path=path, line=own, usual=usual) for own, usual in changes[:2]]
+    text = _("Use `{line}`, as kubeadm does.")
+    fixes = [guess(text.format(line=usual), ssh(name, replace_text(path, own, usual))) for own, usual in changes]
     if flag := re.search(r"unknown flag: (--[\w-]+)", line):
         fixes.append(
             guess(_("Remove `{field}`.").format(field=flag[1]), ssh(name, join(["sed", "-i", f"/{flag[1]}/d", path])))
@@ -135,16 +113,8 @@ def _etcd_alarm(view: Observer, node: str) -> list[Finding]:
     commands = [ssh(node, f"{_ETCDCTL} {one}") for one in (f"compact {revision}", "defrag --cluster", "alarm disarm")]
     cause = _("the database of etcd has reached its quota, so etcd has raised the alarm `NOSPACE` and rejects writes")
     free = fix(_("Compact and defragment the database, and then disarm the alarm."), commands)
-    return [
-        problem(
-            _key("etcd", node),
-            f"{_FOLDER}/etcd.yaml",
-            cause,
-            "etcd",
-            shown(ssh(node, f"{_ETCDCTL} alarm list"), "NOSPACE"),
-            free,
-        )
-    ]
+    evidence = shown(ssh(node, f"{_ETCDCTL} alarm list"), "NOSPACE")
+    return [problem(_key("etcd", node), f"{_FOLDER}/etcd.yaml", cause, "etcd", evidence, free)]
 
 
 def silent(view: Observer, component: str, controller: str = "") -> list[Finding]:
@@ -163,11 +133,8 @@ def silent(view: Observer, component: str, controller: str = "") -> list[Finding
             )
             corrected = "--controllers=" + ",".join(one for one in values if one != entry)
             enable = fix(_("Enable the controller."), ssh(node, replace_text(path, flag, corrected)))
-            return [
-                problem(
-                    pod, path, cause, "controllers", shown(ssh(node, f"grep -e --controllers {path}"), entry), enable
-                )
-            ]
+            source = shown(ssh(node, f"grep -e --controllers {path}"), entry)
+            return [problem(pod, path, cause, "controllers", source, enable)]
     found = [one for pod in pods for one in problems(view.examine(pod))]
     cause = _("`{component}` does not do its work").format(component=component)
     key = Key("Pod", "kube-system", pods[0].metadata.name if pods else component)
@@ -185,7 +152,4 @@ def idle_controller(view: Observer, creator: Any) -> list[Finding]:
     if view.is_new(creator, 15) or not (is_stale or is_miscounted) or not view.is_live:
         return []
     found = silent(view, "kube-controller-manager", creator.kind.lower())
-    return because(
-        _("no controller creates the missing Pods"),
-        [one for one in found if one.field or not pods],
-    )
+    return because(_("no controller creates the missing Pods"), [one for one in found if one.field or not pods])

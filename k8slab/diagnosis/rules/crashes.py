@@ -2,24 +2,34 @@
 
 from __future__ import annotations
 
-import json
 import re
 from collections.abc import Callable
 from dataclasses import replace
+from functools import partial
 from shlex import join
 from typing import Any, NamedTuple
 
 from msgspec import structs
 
+from k8slab.analysis.assumptions import assuming
+from k8slab.analysis.commands import choice, describe, fix, guess, logs
+from k8slab.analysis.fields import field, last_applied
+from k8slab.analysis.findings import Evidence, Finding, Fix, problem
+from k8slab.analysis.near_misses import closest, is_misspelling
+from k8slab.analysis.settings import mounted_files, rewrite, variables
+from k8slab.analysis.template import Template, statuses
 from k8slab.api import quantity
 from k8slab.containers.assumptions import Fact
-from k8slab.diagnosis.assumptions import assuming
-from k8slab.diagnosis.commands import choice, describe, fix, guess, logs
-from k8slab.diagnosis.fields import field
-from k8slab.diagnosis.findings import Evidence, Finding, Fix, problem
-from k8slab.diagnosis.near_misses import closest, is_misspelling
-from k8slab.diagnosis.rules import client_settings, configuration, connections, failed_requests, images, probes, rbac
-from k8slab.diagnosis.rules.template import Template
+from k8slab.diagnosis.rules import (
+    client_settings,
+    configuration,
+    connections,
+    failed_requests,
+    images,
+    probes,
+    rbac,
+    storage,
+)
 from k8slab.i18n import _
 
 _ERROR = re.compile(r"error|fatal|emerg|panic|exception|fail|denied|not |cannot|can't|invalid|must", re.IGNORECASE)
@@ -28,6 +38,7 @@ _UNSET = re.compile(
     r"|KeyError|unbound variable|is empty",
     re.IGNORECASE,
 )
+_MISSING = re.compile(r"no such file|can't open|ENOENT|cannot find|not found|could not open", re.IGNORECASE)
 _VARIABLE = re.compile(r"\b[A-Z][A-Z0-9]*(?:_[A-Z0-9]+)+\b|\b(?:PORT|HOST|TOKEN|PASSWORD|SECRET|URL|MODE|USER)\b")
 #: The images whose own command is a shell, and which are often run only for `kubectl exec`.
 _SHELL_IMAGE = re.compile(r"(?:^|/)(?:busybox|alpine|ubuntu|debian|fedora|centos|bash|netshoot)(?:[:@]|$)")
@@ -76,8 +87,7 @@ class Crash(NamedTuple):
 def explain(template: Template, pod: Any, container: Any, ended: Any) -> list[Finding]:
     """Explain why a container ended, with the first rule that applies."""
     view, name = template.view, container.name
-    statuses = (*field(pod, "status.initContainerStatuses", ()), *field(pod, "status.containerStatuses", ()))
-    is_running = any(one.name == name and field(one, "state.running") for one in statuses)
+    is_running = any(one.name == name and field(one, "state.running") for one in statuses(pod))
     ended = structs.replace(ended, message=view.mask.log(ended.message or ""))
     log = view.log(pod, name, previous=is_running) or ended.message.splitlines()
     crash = Crash(template, pod, container, ended, template.at(name), log)
@@ -91,26 +101,13 @@ def _out_of_memory(crash: Crash) -> list[Finding]:
     limit, evidence = field(crash.container, "resources.limits.memory"), describe(crash.pod, "OOM", "memory:")
     if not limit:
         advice = fix(_("Set a memory request for what it needs, so that it is placed on a node with enough memory."))
-        return crash.problem(
-            "resources", _("it was OOMKilled when its node ran out of memory"), "kubelet", evidence, advice
-        )
+        cause = _("it was OOMKilled when its node ran out of memory")
+        return crash.problem("resources", cause, "kubelet", evidence, advice)
     earlier = crash.template.earlier(f"{crash.path}.resources.limits.memory")
-    larger = [
-        one
-        for one in (earlier, "128Mi", "512Mi", "2Gi", "8Gi")
-        if one and quantity.value(one) > 1.5 * quantity.value(limit)
-    ]
-    fixes = [
-        guess(
-            _("Raise the memory limit to {amount}.").format(amount=amount),
-            crash.template.set(
-                "resources",
-                ["-c", crash.container.name, f"--limits=memory={amount}"],
-                {f"{crash.path}.resources.limits.memory": amount},
-            ),
-        )
-        for amount in larger
-    ]
+    amounts = (one for one in (earlier, "128Mi", "512Mi", "2Gi", "8Gi") if one)
+    larger = (one for one in amounts if quantity.value(one) > 1.5 * quantity.value(limit))
+    text, resize = _("Raise the memory limit to {amount}."), partial(crash.template.resize, crash.container.name)
+    fixes = [guess(text.format(amount=amount), resize("limits", "memory", amount)) for amount in larger]
     cause = _("it needs more memory than its limit of {amount}, and is OOMKilled").format(amount=limit)
     unit = _("The suffix `m` means thousandths of a byte, and `Mi` mebibytes.") if str(limit).endswith("m") else ""
     advice = fix(_("Raise the memory limit, or find out why the application's memory keeps growing."))
@@ -133,15 +130,21 @@ def _killed_by_kubelet(crash: Crash) -> list[Finding]:
     return probes.failing(crash.template, crash.pod, crash.container, kinds) if is_stopped else []
 
 
+def _hidden_file(crash: Crash) -> list[Finding]:
+    """Find a file of the image that a volume hides, and that the error names."""
+    errors = [line for line in (*crash.log[-12:], crash.ended.message or "") if _MISSING.search(line)]
+    found = storage.hidden_file(crash.template, crash.pod, crash.container, errors) if errors else None
+    return [replace(found, evidence=(crash.evidence(errors[-1]), *found.evidence))] if found else []
+
+
 def _command(crash: Crash) -> list[Finding]:
     message, container = crash.ended.message or "", crash.container
     program = re.search(r'exec:? "?([^":]+)"?: ', message)
     path = "command" if container.command else "args" if container.args else "image"
     if crash.ended.reason == "StartError" and not program:
         cause = _("the container runtime cannot start it: {message}").format(message=message[-250:])
-        return crash.problem(
-            "volumeMounts" if "mount" in message else "", cause, "pods", describe(crash.pod, "Message:")
-        )
+        place = "volumeMounts" if "mount" in message else ""
+        return crash.problem(place, cause, "pods", describe(crash.pod, "Message:"))
     line = "" if program else crash.line("not found|No such file|Permission denied")
     if not program and not (crash.ended.exitCode in (126, 127) and line):
         return []
@@ -188,7 +191,7 @@ def _is_mistyped(program: str) -> bool:
 
 def _variable(crash: Crash) -> list[Finding]:
     start = next((index for index, line in enumerate(crash.log) if _UNSET.search(line)), len(crash.log))
-    known = {one.name: one for one in configuration.variables(crash.template, crash.container)}
+    known = {one.name: one for one in variables(crash.template, crash.container)}
     mentioned = [(name, line) for line in crash.log[start : start + 4] for name in _VARIABLE.findall(line)]
     name, line = next(((name, line) for name, line in mentioned if name not in known), ("", ""))
     if not name:
@@ -214,13 +217,8 @@ def _permissions(crash: Crash) -> list[Finding]:
         return []
     if re.search(r"bind|listen", line):
         cause = _("its user may not listen on a port below 1024")
-        return crash.problem(
-            "securityContext",
-            cause,
-            "pod-security",
-            crash.evidence(line),
-            fix(_("Make the application listen on a higher port.")),
-        )
+        advice = fix(_("Make the application listen on a higher port."))
+        return crash.problem("securityContext", cause, "pod-security", crash.evidence(line), advice)
     path = next(iter(re.findall(r"(?<![\w.:/])/[\w./-]+", line.partition(": ")[2] or line)[-1:]), "")
     template, mounts = crash.template, crash.mounts
     folder = path.rpartition("/")[0] or path
@@ -229,21 +227,15 @@ def _permissions(crash: Crash) -> list[Finding]:
         cause = _("it writes to `{path}`, which is on a read-only file system").format(path=path)
         place = "volumeMounts" if mount else "securityContext.readOnlyRootFilesystem"
     else:
-        cause, place = (
-            _("its user or its capabilities do not allow an operation on `{path}`").format(path=path),
-            "securityContext",
-        )
+        cause = _("its user or its capabilities do not allow an operation on `{path}`").format(path=path)
+        place = "securityContext"
     fixes: list[Fix] = []
     if mount and mount.readOnly:
-        fixes.append(
-            guess(
-                _("Mount the volume writable."), crash.change(**{f"volumeMounts[{mounts.index(mount)}].readOnly": None})
-            )
-        )
+        writable = crash.change(**{f"volumeMounts[{mounts.index(mount)}].readOnly": None})
+        fixes.append(guess(_("Mount the volume writable."), writable))
     elif mount:
-        fixes.append(
-            guess(_("Give the Pod's group access to its volumes."), template.change({"securityContext.fsGroup": 1000}))
-        )
+        grouped = template.change({"securityContext.fsGroup": 1000})
+        fixes.append(guess(_("Give the Pod's group access to its volumes."), grouped))
     for folders in ([folder], [folder, "/run"], [folder, "/run", "/tmp"]) if path and not mount else ():
         added = {f"writable-{index}": one for index, one in enumerate(dict.fromkeys(folders), 1)}
         changes = {
@@ -267,18 +259,14 @@ def _port_in_use(crash: Crash) -> list[Finding]:
 
 
 def _configuration_file(crash: Crash) -> list[Finding]:
-    for file in configuration.mounted_files(crash.template, crash.container):
-        if line := crash.line(rf"{re.escape(file.name)}(:|\W+(on )?line )\d+"):
-            applied = (file.source.metadata.annotations or {}).get(
-                "kubectl.kubernetes.io/last-applied-configuration", ""
+    for file in mounted_files(crash.template, crash.container):
+        # A line that names a file which a volume may hide is not the mistake.
+        if (line := crash.line(rf"{re.escape(file.name)}(:|\W+(on )?line )\d+")) and not _may_be_hidden(crash, line):
+            applied = field(last_applied(file.source), "data")
+            earlier = (
+                applied.get(file.path.removeprefix("data."), file.text) if isinstance(applied, dict) else file.text
             )
-            try:
-                earlier = json.loads(applied)["data"][file.path.removeprefix("data.")]
-            except (ValueError, KeyError, TypeError):
-                earlier = file.text
-            restore = guess(
-                _("Restore the text that was last applied."), configuration.rewrite(crash.template, file, earlier)
-            )
+            restore = guess(_("Restore the text that was last applied."), rewrite(crash.template, file, earlier))
             cause = _("the file `{path}` from the ConfigMap `{name}` has an error: {message}")
             cause = cause.format(path=file.name, name=file.source.metadata.name, message=line)
             advice = fix(_("Correct that line in the ConfigMap, and restart the Pods."))
@@ -287,12 +275,24 @@ def _configuration_file(crash: Crash) -> list[Finding]:
     return []
 
 
+def _may_be_hidden(crash: Crash, line: str) -> bool:
+    """Check whether a line names a missing file below a volume, in an image whose own files are not all known."""
+    known, path = crash.template.view.knowledge(crash.pod, crash.container.name), _missing_path(crash, line)
+    is_below = any(path.startswith(one.mountPath.rstrip("/") + "/") for one in crash.mounts)
+    return bool(_MISSING.search(line)) and is_below and (known is None or known.assumes(Fact.KIND))
+
+
+def _missing_path(crash: Crash, line: str) -> str:
+    """Return the last path in a line that is not that of a mounted file."""
+    mounted = {one.name for one in mounted_files(crash.template, crash.container)}
+    return next((one for one in reversed(re.findall(r"(?<![\w.:/])/[\w./-]+", line)) if one not in mounted), "")
+
+
 def _missing_file(crash: Crash) -> list[Finding]:
     line = crash.line("[Nn]o such file|can't open|ENOENT")
-    path = next(iter(re.findall(r"(?<![\w.:/])/[\w./-]+", line)[-1:]), "")
-    if not path:
+    if not (path := _missing_path(crash, line)):
         return []
-    files = [one.name for one in configuration.mounted_files(crash.template, crash.container)]
+    files = [one.name for one in mounted_files(crash.template, crash.container)]
     mounts, (folder, _slash, name) = crash.mounts, path.rpartition("/")
     similar = next((one for one in files if one.endswith(f"/{name}")), "") or closest(path, files)
     hiding = next((one.mountPath for one in mounts if path.startswith(one.mountPath.rstrip("/") + "/")), "")
@@ -300,14 +300,8 @@ def _missing_file(crash: Crash) -> list[Finding]:
         similar and _("A mounted file has the path `{path}`.").format(path=similar),
         hiding and _("The volume at `{path}` hides the image's own files in that directory.").format(path=hiding),
     )
-    moves = [
-        guess(
-            _("Mount the volume at `{path}`.").format(path=folder),
-            crash.change(**{f"volumeMounts[{index}].mountPath": folder}),
-        )
-        for index, one in enumerate(mounts)
-        if not hiding
-    ]
+    text, indexes = _("Mount the volume at `{path}`.").format(path=folder), range(0 if hiding else len(mounts))
+    moves = [guess(text, crash.change(**{f"volumeMounts[{index}].mountPath": folder})) for index in indexes]
     cause = _("the file `{path}` does not exist in the container").format(path=path)
     advice = fix(_("Mount the file at this path, or correct the path. `subPath` mounts one file and hides no others."))
     found = crash.problem("volumeMounts", cause, configuration.LESSON, *details, crash.evidence(line), *moves, advice)
@@ -319,10 +313,8 @@ def _finished(crash: Crash) -> list[Finding]:
         return []
     cause = _("its command exits with code 0, and `restartPolicy: Always` starts it again")
     text = _("Give it a command that keeps running. For a task that finishes, use a Job.")
-    words, path = (
-        [*(crash.container.args or crash.container.command or ())],
-        "args" if crash.container.args else "command",
-    )
+    path = "args" if crash.container.args else "command"
+    words = [*field(crash.container, path, ())]
     if not words:
         is_shell = _SHELL_IMAGE.search(crash.container.image) and not crash.container.ports
         effects = () if is_shell else (_("The container then only sleeps, and runs no application."),)
@@ -337,21 +329,15 @@ def _finished(crash: Crash) -> list[Finding]:
 
 def _service_link(crash: Crash) -> list[Finding]:
     """Find a variable that the kubelet sets for a Service, and whose value the application rejects."""
-    own = {one.name for one in configuration.variables(crash.template, crash.container)}
+    own = {one.name for one in variables(crash.template, crash.container)}
     for name, text in crash.template.view.environment(crash.pod, crash.container.name).items():
-        if (
-            name.endswith("_PORT")
-            and text.startswith("tcp://")
-            and name not in own
-            and (line := crash.line(re.escape(text)))
-        ):
+        is_link = name.endswith("_PORT") and text.startswith("tcp://") and name not in own
+        if is_link and (line := crash.line(re.escape(text))):
             cause = _(
                 "it cannot use the value `{value}` of `{name}`, which Kubernetes sets for the Service of that name"
             )
-            turn_off = fix(
-                _("Turn off the variables for Services."), crash.template.change({"enableServiceLinks": False})
-            )
-            cause = cause.format(name=name, value=text)
+            commands, cause = crash.template.change({"enableServiceLinks": False}), cause.format(name=name, value=text)
+            turn_off = fix(_("Turn off the variables for Services."), commands)
             return [crash.template.problem("enableServiceLinks", cause, "services", crash.evidence(line), turn_off)]
     return []
 
@@ -376,10 +362,8 @@ def _any_error(crash: Crash) -> list[Finding]:
     earlier = template.earlier(f"{crash.path}.image")
     back = images.set_image(template, crash.container.name, earlier) if earlier else None
     evidence = (describe(crash.pod, "Exit Code", "Warning"), crash.evidence(line))
-    cause, involved = (
-        cause.format(code=code, line=line),
-        client_settings.involved(template, crash.container, crash.log[-4:]),
-    )
+    cause = cause.format(code=code, line=line)
+    involved = client_settings.involved(template, crash.container, crash.log[-4:])
     remarks = client_settings.remarks(involved)
     if not involved and failed_requests.logged(template.view, crash.pod, crash.log):
         remarks = failed_requests.configured_urls(template, crash.container)[1]
@@ -391,6 +375,7 @@ def _any_error(crash: Crash) -> list[Finding]:
 _RULES: tuple[Callable[[Crash], list[Finding]], ...] = (
     _out_of_memory,
     _killed_by_kubelet,
+    _hidden_file,
     _command,
     lambda crash: rbac.refused(crash.template, crash.pod, crash.container, crash.log),
     _service_link,
@@ -407,5 +392,7 @@ _RULES: tuple[Callable[[Crash], list[Finding]], ...] = (
 _FACTS: dict[Callable[[Crash], list[Finding]], Fact] = {
     _out_of_memory: Fact.MEMORY,
     _port_in_use: Fact.PORTS,
-    **dict.fromkeys((_service_link, _variable, _permissions, _configuration_file, _finished, _any_error), Fact.KIND),
+    **dict.fromkeys(
+        (_hidden_file, _service_link, _variable, _permissions, _configuration_file, _finished, _any_error), Fact.KIND
+    ),
 }

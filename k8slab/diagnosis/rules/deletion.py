@@ -5,14 +5,14 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
+from k8slab.analysis.assumptions import assuming
+from k8slab.analysis.commands import describe, fix, kubectl, merge, shown
+from k8slab.analysis.fields import condition, field
+from k8slab.analysis.findings import Finding, because, problem, problems, waiting
+from k8slab.analysis.graph import key_of, named_by
+from k8slab.analysis.observer import Observer
+from k8slab.analysis.template import Template, has_ended
 from k8slab.containers.assumptions import Fact
-from k8slab.diagnosis.assumptions import assuming
-from k8slab.diagnosis.commands import describe, fix, kubectl, merge, shown
-from k8slab.diagnosis.fields import condition, field
-from k8slab.diagnosis.findings import Finding, because, problem, problems, waiting
-from k8slab.diagnosis.graph import key_of, named_by
-from k8slab.diagnosis.observer import Observer
-from k8slab.diagnosis.rules.template import Template, has_ended
 from k8slab.i18n import _
 
 _LESSON = "controllers"

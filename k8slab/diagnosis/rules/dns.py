@@ -5,14 +5,14 @@ from __future__ import annotations
 import re
 from typing import Any
 
-from k8slab.diagnosis.commands import describe, fix, kubectl, listing, merge, shown
-from k8slab.diagnosis.fields import field
-from k8slab.diagnosis.findings import Evidence, Finding, because, problem, problems
-from k8slab.diagnosis.graph import Key, key_of
-from k8slab.diagnosis.observer import Observer
+from k8slab.analysis.addresses import Address
+from k8slab.analysis.commands import describe, fix, kubectl, listing, merge, shown
+from k8slab.analysis.fields import field
+from k8slab.analysis.findings import Evidence, Finding, because, problem, problems
+from k8slab.analysis.graph import Key, key_of
+from k8slab.analysis.observer import Observer
+from k8slab.analysis.template import Template, is_ready
 from k8slab.diagnosis.rules import network_policies
-from k8slab.diagnosis.rules.addresses import Address
-from k8slab.diagnosis.rules.template import Template, is_ready
 from k8slab.i18n import _
 from k8slab.network.names import CLUSTER_DOMAIN, COREFILE
 
@@ -68,22 +68,16 @@ def corefile(view: Observer, obj: Any) -> list[Finding]:
     """Return a finding if CoreDNS's Corefile does not serve the cluster's domain."""
     text = field(obj, "data.Corefile", "")
     zones = re.search(r"(?m)^\s*kubernetes\b([^{\n]*)", text)
-    if (
-        key_of(obj) != _CONFIGURATION
-        or not view.is_live
-        or (zones and CLUSTER_DOMAIN in (zones[1].split() or [CLUSTER_DOMAIN]))
-    ):
+    is_served = zones and CLUSTER_DOMAIN in (zones[1].split() or [CLUSTER_DOMAIN])
+    if key_of(obj) != _CONFIGURATION or not view.is_live or is_served:
         return []
     cause = _("the Corefile does not make CoreDNS answer for `{domain}`, where Pods look up Services").format(
         domain=CLUSTER_DOMAIN
     )
     corrected = text.replace(zones[0], zones[0].replace(zones[1].split()[0], CLUSTER_DOMAIN, 1)) if zones else COREFILE
     restart = kubectl("rollout restart", _CONFIGURATION._replace(kind="Deployment"))
-    correct = fix(
-        _("Correct the `kubernetes` plugin, and restart CoreDNS."),
-        merge(obj, {"data": {"Corefile": corrected}}),
-        restart,
-    )
+    rewrite = merge(obj, {"data": {"Corefile": corrected}})
+    correct = fix(_("Correct the `kubernetes` plugin, and restart CoreDNS."), rewrite, restart)
     return [problem(obj, "data.Corefile", cause, "dns", describe(obj, "kubernetes "), correct)]
 
 
@@ -103,6 +97,5 @@ def pod_name(view: Observer, address: Address, service: Any, evidence: Evidence)
     )
     names = {"actual": owner.spec.serviceName or "", "name": service.metadata.name}
     source = shown(kubectl("get", owner, "-o", "yaml"), " serviceName:")
-    return [
-        problem(owner, "spec.serviceName", cause.format(**names), "dns", evidence, source, fix(text.format(**names)))
-    ]
+    advice = fix(text.format(**names))
+    return [problem(owner, "spec.serviceName", cause.format(**names), "dns", evidence, source, advice)]

@@ -6,21 +6,21 @@ import re
 from dataclasses import replace
 from typing import Any
 
+from k8slab.analysis.addresses import Address
+from k8slab.analysis.assumptions import assuming
+from k8slab.analysis.behaviour import requests
+from k8slab.analysis.commands import choice, describe, guess, logs
+from k8slab.analysis.fields import matches
+from k8slab.analysis.findings import Evidence, Finding, problem, waiting
+from k8slab.analysis.graph import key_of
+from k8slab.analysis.near_misses import listed
+from k8slab.analysis.observer import PATIENCE, Observer
+from k8slab.analysis.secret_masking import MASK
+from k8slab.analysis.settings import Value, values
+from k8slab.analysis.template import Template, target_port
 from k8slab.containers.assumptions import Fact
-from k8slab.diagnosis.assumptions import assuming
-from k8slab.diagnosis.behaviour import requests
-from k8slab.diagnosis.commands import choice, describe, guess, logs
-from k8slab.diagnosis.fields import matches
-from k8slab.diagnosis.findings import Evidence, Finding, problem, waiting
-from k8slab.diagnosis.graph import key_of
-from k8slab.diagnosis.near_misses import listed
-from k8slab.diagnosis.observer import PATIENCE, Observer
 from k8slab.diagnosis.rules import client_settings
-from k8slab.diagnosis.rules.addresses import Address
-from k8slab.diagnosis.rules.configuration import Value, outdated_values
-from k8slab.diagnosis.rules.network_policies import target_port
-from k8slab.diagnosis.rules.template import Template
-from k8slab.diagnosis.secret_masking import MASK
+from k8slab.diagnosis.rules.configuration import outdated_values
 from k8slab.i18n import _
 from k8slab.runtime.exchange import LOOPBACK
 
@@ -37,18 +37,14 @@ _CLIENT_ERROR = re.compile(
 
 def logged(view: Observer, pod: Any, lines: list[str]) -> list[str]:
     """Return the last lines of a log that report a failed request."""
-    texts = ((line, view.unmasked(line)) for line in lines[-4:])
-    return [
-        line
-        for line, text in texts
-        if _TOOL_ERROR.search(text) or (_CLIENT_ERROR.search(text) and not view.listeners(pod))
-    ]
+    patterns = (_TOOL_ERROR,) if view.listeners(pod) else (_TOOL_ERROR, _CLIENT_ERROR)
+    return [line for line in lines[-4:] if any(one.search(view.unmasked(line)) for one in patterns)]
 
 
 def configured_urls(template: Template, container: Any) -> tuple[list[Value], list[str]]:
     """Return the variables and arguments that contain a URL, and a sentence for each."""
     found, sentences = [], []
-    for value in client_settings.values(template, container):
+    for value in values(template, container):
         if url := re.search(r"\b([a-z]+://)(?:\S*@)?([^\s\"';?]+)", value.text[:20_000]):
             shown = MASK if value.source.kind == "Secret" else template.view.mask.log(url[1] + url[2])
             found.append(value)
@@ -103,18 +99,12 @@ def missing_path(
     value, service = address.value, view.graph.objects[address.service]
     url = re.search(rf"http://{re.escape(address.host)}(?::\d+)?(/[\w./-]+)(?![\w./$-])", value.text)
     port = next((target_port(one, backend) for one in service.spec.ports or () if one.port == address.port), None)
-    if (
-        not url
-        or not port
-        or not re.search(r"\b404\b|(?<!\d )failed", errors[-1])
-        or view.status(backend, port, url[1]) != 404
-    ):
+    is_missing = re.search(r"\b404\b|(?<!\d )failed", errors[-1])
+    if not url or not port or not is_missing or view.status(backend, port, url[1]) != 404:
         return []
-    cause = _("`{name}` answers the path `{path}` from {setting} with the status 404").format(
-        name=service.metadata.name,
-        path=MASK if value.source.kind == "Secret" else url[1],
-        setting=client_settings.origin(value),
-    )
+    path, setting = MASK if value.source.kind == "Secret" else url[1], client_settings.origin(value)
+    cause = _("`{name}` answers the path `{path}` from {setting} with the status 404")
+    cause = cause.format(name=service.metadata.name, path=path, setting=setting)
     return [assuming(view, backend, "", problem(value.source, value.path, cause, "debugging", evidence), Fact.KIND)]
 
 
@@ -129,15 +119,10 @@ def host_ports(template: Template, pod: Any) -> list[Finding]:
         cause = cause.format(port=port.hostPort, target=port.containerPort)
         detail = ports and _("The application's ports are {ports}.").format(ports=listed(ports))
         text = _("Set `{field}` to `{value}`.")
-        uses = (
-            choice(
-                str(one),
-                len(ports) == 1,
-                guess(text.format(field="containerPort", value=one), template.change({place: one})),
-            )
-            for one in ports
-            if port.containerPort not in ports
+        tries = (
+            (one, guess(text.format(field="containerPort", value=one), template.change({place: one}))) for one in ports
         )
+        uses = (choice(str(one), len(ports) == 1, use) for one, use in tries if port.containerPort not in ports)
         found = template.problem(place, cause, "services", detail, describe(pod, "Port"), *uses)
         if port.containerPort not in ports:
             found = assuming(view, pod, "", found, Fact.PORTS, str(port.containerPort))

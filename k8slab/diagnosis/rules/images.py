@@ -6,13 +6,13 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
+from k8slab.analysis.commands import choice, describe, fix, guess, kubectl, listing
+from k8slab.analysis.fields import field, matches
+from k8slab.analysis.findings import Finding, Fix, problem
+from k8slab.analysis.graph import Key
+from k8slab.analysis.near_misses import absence, closest, is_misspelling
+from k8slab.analysis.template import Template
 from k8slab.containers import catalog
-from k8slab.diagnosis.commands import choice, describe, fix, guess, kubectl, listing
-from k8slab.diagnosis.fields import field, matches
-from k8slab.diagnosis.findings import Finding, Fix, problem
-from k8slab.diagnosis.graph import Key
-from k8slab.diagnosis.near_misses import absence, closest, is_misspelling
-from k8slab.diagnosis.rules.template import Template
 from k8slab.i18n import _
 
 _TAG_WORDS = ("latest", "alpine", "stable", "slim")
@@ -105,16 +105,11 @@ def _credentials(template: Template, pod: Any, image: str, evidence: Any) -> Fin
         return None
     refused = _("the registry refuses to send `{image}`").format(image=image)
     unused = [name for name in usable if name not in named]
-    uses = [
-        choice(
-            name,
-            is_misspelling(named[0], name) if named else len(unused) == 1,
-            guess(
-                _("Use the Secret `{name}`.").format(name=name), template.change({"imagePullSecrets": [{"name": name}]})
-            ),
-        )
-        for name in unused[:2]
-    ]
+    uses = []
+    for name in unused[:2]:
+        commands = template.change({"imagePullSecrets": [{"name": name}]})
+        is_evident = is_misspelling(named[0], name) if named else len(unused) == 1
+        uses.append(choice(name, is_evident, guess(_("Use the Secret `{name}`.").format(name=name), commands)))
     key = Key("Secret", namespace, named[0] if named else "registry-credentials")
     options = (f"--docker-server={registry or 'docker.io'}", "--docker-username=USER", "--docker-password=PASSWORD")
     command = kubectl("create", key._replace(name="docker-registry"), key.name, *options)

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from typing import Any
 
-from k8slab.diagnosis.commands import describe, fix, guess, merge
-from k8slab.diagnosis.fields import condition, field
-from k8slab.diagnosis.findings import Finding, because, problem, problems, waiting
-from k8slab.diagnosis.observer import Observer
+from k8slab.analysis.commands import describe, fix, guess, merge
+from k8slab.analysis.fields import condition, field
+from k8slab.analysis.findings import Finding, because, problem, problems, waiting
+from k8slab.analysis.observer import Observer
+from k8slab.analysis.template import Template, has_ended
 from k8slab.diagnosis.rules import admission
-from k8slab.diagnosis.rules.template import Template, has_ended
 from k8slab.diagnosis.rules.workloads import of_pods
 from k8slab.i18n import _
 
@@ -27,11 +27,8 @@ def job(view: Observer, obj: Any) -> list[Finding]:
     if obj.spec.parallelism == 0:
         cause = _("the Job `{name}` starts no Pods, because its `parallelism` is 0").format(name=obj.metadata.name)
         start = fix(_("Resume it."), merge(obj, {"spec": {"parallelism": 1}}))
-        return [
-            problem(obj, "spec.parallelism", cause, _LESSON, describe(obj, "Parallelism"), start).note(
-                view.is_asked(obj)
-            )
-        ]
+        stopped = problem(obj, "spec.parallelism", cause, _LESSON, describe(obj, "Parallelism"), start)
+        return [stopped.note(view.is_asked(obj))]
     name, failed = obj.metadata.name, condition(obj, "Failed", "True")
     pods = sorted(view.graph.pods(obj), key=lambda pod: pod.metadata.creationTimestamp or "")
     active = [pod for pod in pods if not has_ended(pod)]
@@ -66,11 +63,8 @@ def _gave_up(view: Observer, obj: Any, failed: Any) -> Finding:
 def _suspended(view: Observer, obj: Any) -> list[Finding]:
     cause = _("the {kind} `{name}` is suspended, so it starts nothing").format(kind=obj.kind, name=obj.metadata.name)
     resume = fix(_("Resume it."), merge(obj, {"spec": {"suspend": False}}))
-    return [
-        problem(obj, "spec.suspend", cause, _LESSON, describe(obj, "Suspend"), resume).note(
-            view.is_asked(obj), is_failure=False
-        )
-    ]
+    found = problem(obj, "spec.suspend", cause, _LESSON, describe(obj, "Suspend"), resume)
+    return [found.note(view.is_asked(obj), is_failure=False)]
 
 
 def cron_job(view: Observer, obj: Any) -> list[Finding]:
@@ -94,11 +88,8 @@ def cron_job(view: Observer, obj: Any) -> list[Finding]:
     if view.warnings(obj, "MissSchedule") and field(obj, "spec.startingDeadlineSeconds", 99) < _SHORTEST_DEADLINE:
         cause = _("the CronJob `{name}` misses its runs, because `startingDeadlineSeconds` is too short")
         longer = guess(_("Allow more time."), merge(obj, {"spec": {"startingDeadlineSeconds": 200}}))
-        return [
-            problem(
-                obj, "spec.startingDeadlineSeconds", cause.format(name=name), _LESSON, describe(obj, "Miss"), longer
-            )
-        ]
+        evidence = describe(obj, "Miss")
+        return [problem(obj, "spec.startingDeadlineSeconds", cause.format(name=name), _LESSON, evidence, longer)]
     text = _("the CronJob `{name}` has not run yet; its schedule is `{schedule}`")
     note = waiting(obj, text.format(name=name, schedule=obj.spec.schedule)).note(is_failure=False)
     if warnings := view.warnings(obj, "UnparseableSchedule", "InvalidSchedule", "UnknownTimeZone"):

@@ -6,15 +6,15 @@ from collections.abc import Callable
 from dataclasses import replace
 from typing import Any
 
+from k8slab.analysis.addresses import addresses
+from k8slab.analysis.commands import create, describe, fix, guess, listing, patch
+from k8slab.analysis.fields import field, matches
+from k8slab.analysis.findings import Finding, problem, problems, waiting
+from k8slab.analysis.graph import Graph, Key, key_of
+from k8slab.analysis.near_misses import listed
+from k8slab.analysis.observer import Observer
+from k8slab.analysis.template import Template, containers, has_ended, is_ready, target_port
 from k8slab.api.selector import from_label_selector, selector_text
-from k8slab.diagnosis.commands import create, describe, fix, guess, listing, patch
-from k8slab.diagnosis.fields import field, matches
-from k8slab.diagnosis.findings import Finding, problem, problems, waiting
-from k8slab.diagnosis.graph import Graph, Key, key_of
-from k8slab.diagnosis.near_misses import listed
-from k8slab.diagnosis.observer import Observer
-from k8slab.diagnosis.rules.addresses import addresses
-from k8slab.diagnosis.rules.template import Template, containers, declared_ports, has_ended, is_ready
 from k8slab.i18n import _
 from k8slab.network.policy import EGRESS, INGRESS, Party, verdict
 
@@ -37,13 +37,6 @@ class _Policies:
         return self._graph.get("Namespace", "", name)
 
 
-def target_port(port: Any, pod: Any) -> int | None:
-    """Return a Service port's numeric `targetPort` in a Pod, or None if the named port is missing."""
-    wanted = port.targetPort or port.port
-    named = (one.containerPort for one in declared_ports(pod.spec) if one.name == wanted)
-    return wanted if isinstance(wanted, int) else next(named, None)
-
-
 def _blocking(view: Observer, client: Any, server: Any, port: int, protocol: str, direction: str) -> list[Any]:
     """Return the NetworkPolicies that block a connection in one direction (ingress or egress)."""
     ends = [
@@ -51,10 +44,8 @@ def _blocking(view: Observer, client: Any, server: Any, port: int, protocol: str
     ]
     found = verdict(_Policies(view.graph), *ends, port, protocol, direction)  # type: ignore[arg-type,call-arg]
     names = [] if found.allowed else found.policy.split(", ")
-    return sorted(
-        (view.graph.get("NetworkPolicy", *name.split("/")) for name in names),
-        key=lambda one: not field(one, f"spec.{direction.lower()}"),
-    )
+    policies = (view.graph.get("NetworkPolicy", *name.split("/")) for name in names)
+    return sorted(policies, key=lambda one: not field(one, f"spec.{direction.lower()}"))
 
 
 def _clients(view: Observer) -> list[Any]:
@@ -92,11 +83,8 @@ def _is_closed(view: Observer, server: Any, port: int, protocol: str) -> bool:
     others = (pod for pod in _clients(view) if pod.status.podIP != server.status.podIP)
     policies = _blocking(view, stranger(server), server, port, protocol, INGRESS)
     has_range = any(next(matches(one, "spec.ingress[].from_[].ipBlock"), None) for one in policies)
-    return (
-        bool(policies)
-        and not has_range
-        and all(_blocking(view, pod, server, port, protocol, INGRESS) for pod in others)
-    )
+    blocked = (_blocking(view, pod, server, port, protocol, INGRESS) for pod in others)
+    return bool(policies) and not has_range and all(blocked)
 
 
 def to_service(view: Observer, client: Any, service: Any, port: int, protocol: str = "TCP") -> list[Finding]:
@@ -119,11 +107,8 @@ def closed_service(view: Observer, service: Any, server: Any) -> list[Finding]:
     if "callers" not in view.cache:
         view.cache["callers"] = callers = dict[Key, list[Any]]()
         for pod in _clients(view):
-            for key in {
-                one.service: None
-                for _path, each in containers(pod.spec)
-                for one in addresses(Template(view, pod), each)
-            }:
+            called = (one for _path, each in containers(pod.spec) for one in addresses(Template(view, pod), each))
+            for key in dict.fromkeys(one.service for one in called):
                 callers.setdefault(key, []).append(pod)
     clients = view.cache["callers"].get(key_of(service), [])
     for port in service.spec.ports or ():
@@ -140,12 +125,8 @@ def _denial(
 ) -> Finding:
     first, rules, peers = policies[0], direction.lower(), "from" if direction == INGRESS else "to"
     own, other = (server, client) if direction == INGRESS else (client, server)
-    names = {
-        "name": first.metadata.name,
-        "port": f"{port}/{protocol}",
-        "own": Template(view, own).owner.metadata.name,
-        "other": other and Template(view, other).owner.metadata.name,
-    }
+    names = {"name": first.metadata.name, "port": f"{port}/{protocol}", "own": view.graph.workload(own).metadata.name}
+    names["other"] = other and view.graph.workload(other).metadata.name
     if direction == EGRESS:
         cause = _(
             "the NetworkPolicy `{name}` selects `{own}`, and no rule allows egress to `{other}` on the port {port}"
@@ -166,57 +147,30 @@ def _denial(
     rule, existing = {peers: [peer], "ports": ports}, field(first, f"spec.{rules}", ())
     key = Key("NetworkPolicy", own.metadata.namespace, f"allow-{rules}-{names['own'].replace('*', 'all')}-{port}")
     spec = {"podSelector": {"matchLabels": Template(view, own).labels}, "policyTypes": [direction], rules: [rule]}
-    text = (
-        _("Allow just this connection.")
-        if other
-        else _("Allow this port for the Pods that need it; here, those of the namespace.")
-    )
+    text = _("Allow this port for the Pods that need it; here, those of the namespace.")
+    text = _("Allow just this connection.") if other else text
     # A rule in the existing policy is simplest, but it applies to all the Pods that this policy selects.
     extend = fix(text, patch(first, {f"spec.{rules}[{len(existing)}]": rule})) if existing else None
     narrow = fix(text, create("networking.k8s.io/v1", key, spec=spec))
-    inside = {
-        "podSelector": {},
-        "policyTypes": [direction],
-        rules: [{peers: [{"podSelector": {}}]}, *([rule] if port == 53 else [])],
-    }
+    neighbours = [{peers: [{"podSelector": {}}]}, *([rule] if port == 53 else [])]
+    inside = {"podSelector": {}, "policyTypes": [direction], rules: neighbours}
     wider = guess(
         _("Allow connections between the Pods of this namespace."),
         create("networking.k8s.io/v1", key._replace(name=f"allow-{rules}-in-namespace"), spec=inside),
     )
-    selectors = [
-        one.podSelector
-        for _path, one in matches(first, f"spec.{rules}[].{'from_' if direction == INGRESS else 'to'}[]")
-        if one.podSelector and not one.namespaceSelector
-    ]
-    unmatched = [
-        selector_text(one)
-        for one in selectors
-        if not view.graph.select(first.metadata.namespace, from_label_selector(one))
-    ]
+    sources = matches(first, f"spec.{rules}[].{'from_' if direction == INGRESS else 'to'}[]")
+    selectors = [one.podSelector for _path, one in sources if one.podSelector and not one.namespaceSelector]
+    space = first.metadata.namespace
+    unmatched = [selector_text(one) for one in selectors if not view.graph.select(space, from_label_selector(one))]
     detail = unmatched and _("No Pod in its namespace has the labels {labels}, which a rule allows.").format(
         labels=listed(unmatched)
     )
     allowed = [one for _path, one in matches(first, f"spec.{rules}[].ports[].port")]
-    other_ports = (
-        allowed
-        and port not in allowed
-        and _("Its rules allow the ports {ports}. They refer to the Pod's port, not the Service's.").format(
-            ports=listed(allowed)
-        )
-    )
+    remark = _("Its rules allow the ports {ports}. They refer to the Pod's port, not the Service's.")
+    other_ports = allowed and port not in allowed and remark.format(ports=listed(allowed))
     evidence = describe(first, "Selector", "To Port", "<none> (Selected")
-    return problem(
-        first,
-        f"spec.{rules}",
-        cause.format(**names),
-        _LESSON,
-        detail,
-        other_ports,
-        evidence,
-        extend,
-        narrow,
-        wider if not existing else None,
-    )
+    fixes = extend, narrow, None if existing else wider
+    return problem(first, f"spec.{rules}", cause.format(**names), _LESSON, detail, other_ports, evidence, *fixes)
 
 
 def policy(view: Observer, obj: Any) -> list[Finding]:

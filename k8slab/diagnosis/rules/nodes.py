@@ -3,23 +3,24 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from shlex import join
 from typing import Any
 
-from k8slab.diagnosis.commands import describe, fix, guess, kubectl, listing, replace_text, shown, ssh
-from k8slab.diagnosis.fields import condition, field
-from k8slab.diagnosis.findings import Finding, Fix, as_sentence, because, expected, problem, problems, waiting
-from k8slab.diagnosis.graph import Key
-from k8slab.diagnosis.near_misses import changed_lines, names
-from k8slab.diagnosis.observer import Observer
+from k8slab.analysis.commands import describe, fix, guess, kubectl, listing, replace_text, shown, ssh
+from k8slab.analysis.fields import condition, field
+from k8slab.analysis.findings import Evidence, Finding, Fix, as_sentence, because, expected, problem, problems, waiting
+from k8slab.analysis.graph import Key
+from k8slab.analysis.near_misses import changed_lines, names
+from k8slab.analysis.observer import Observer
 from k8slab.i18n import _, translate_engine
 
 _LESSON = "node-failure"
 _KUBELET_FILES = re.compile(
     r"/var/lib/kubelet/(config\.yaml|kubeadm-flags\.env)|.*/kubelet\.service(\.d/.*\.conf)?|/etc/default/kubelet"
 )
+_PLUGINS = "kindnet|flannel|calico|cilium|weave"
 #: Packets are sent from this many nodes, to this many endpoints of a Service.
 _SAMPLES = 6
 
@@ -46,11 +47,8 @@ def node(view: Observer, obj: Any) -> list[Finding]:
         return found
     if not obj.spec.unschedulable:
         return []
-    budgets = [
-        one
-        for one in view.graph.all("PodDisruptionBudget")
-        if any(pod.spec.nodeName == name for pod in view.graph.pods(one))
-    ]
+    every = view.graph.all("PodDisruptionBudget")
+    budgets = [one for one in every if any(pod.spec.nodeName == name for pod in view.graph.pods(one))]
     return [one for budget in budgets for one in problems(view.examine(budget))] or [
         expected(obj, _("the node `{name}` is cordoned, so it gets no new Pods").format(name=name))
     ]
@@ -64,73 +62,32 @@ def _services(view: Observer, obj: Any, machine: Any) -> list[Finding]:
             start = fix(
                 _("Start the service, and enable it for the next boot."), ssh(name, f"systemctl enable --now {service}")
             )
-            return [
-                problem(
-                    obj,
-                    f"{service}.service",
-                    cause,
-                    _LESSON,
-                    shown(ssh(name, f"systemctl status {service}"), "Active:"),
-                    start,
-                )
-            ]
+            status = shown(ssh(name, f"systemctl status {service}"), "Active:")
+            return [problem(obj, f"{service}.service", cause, _LESSON, status, start)]
     failed = next((one for one in ("containerd", "kubelet") if machine.services[one].state != "active"), "")
     if not failed:
         return []
-    lines = (
-        machine.journal(8).splitlines()
-        if failed == "kubelet"
-        else (view.output(ssh(name, "journalctl -u containerd -n 8")) or "").splitlines()
-    )
-    line = next(
-        (one for one in reversed(lines) if re.search("err=|Failed to|rror|failed to", one)), "".join(lines[-1:])
-    )
+    log = machine.journal(8) if failed == "kubelet" else view.output(ssh(name, "journalctl -u containerd -n 8"))
+    lines = (log or "").splitlines()
+    errors = (one for one in reversed(lines) if re.search("err=|Failed to|rror|failed to", one))
+    line = next(errors, "".join(lines[-1:]))
     message = line.partition('err="')[2].removesuffix('"') or line
     cause = _("the service `{service}` exits when it starts on `{name}`: {message}").format(
         service=failed, name=name, message=message[:300]
     )
-    evidence, restart = (
-        shown(ssh(name, f"journalctl -u {failed} -n 8"), line[-50:]),
-        ssh(name, f"systemctl daemon-reload && systemctl restart {failed}"),
-    )
+    evidence = shown(ssh(name, f"journalctl -u {failed} -n 8"), line[-50:])
+    restart = ssh(name, f"systemctl daemon-reload && systemctl restart {failed}")
     if "swap on" in message:
-        return [
-            problem(
-                obj,
-                "swap",
-                cause,
-                "kubeadm",
-                evidence,
-                fix(_("Turn swap off, also in `/etc/fstab`."), ssh(name, "swapoff -a"), restart),
-            )
-        ]
+        turn_off = fix(_("Turn swap off, also in `/etc/fstab`."), ssh(name, "swapoff -a"), restart)
+        return [problem(obj, "swap", cause, "kubeadm", evidence, turn_off)]
     changes = [*_differences(view, machine)]
-    fixes = [
-        guess(
-            _("Use `{line}`, as the other nodes do.").format(line=usual),
-            ssh(name, replace_text(path, own, usual)),
-            restart,
-        )
-        for path, own, usual in changes
-    ]
-    details = [
-        _("`{path}` has `{line}`, where it is usually `{usual}`.").format(path=path, line=own, usual=usual)
-        for path, own, usual in changes[:2]
-    ]
+    text = _("Use `{line}`, as the other nodes do.")
+    fixes = [guess(text.format(line=one[2]), ssh(name, replace_text(*one)), restart) for one in changes]
+    detail = _("`{path}` has `{line}`, where it is usually `{usual}`.")
+    details = [detail.format(path=path, line=own, usual=usual) for path, own, usual in changes[:2]]
     advice = fix(_("Correct what the message names, and restart the service."))
-    return [
-        problem(
-            obj,
-            changes[0][0] if changes else f"{failed}.service",
-            cause,
-            _LESSON,
-            *details,
-            evidence,
-            *fixes,
-            guess(_("Restart the service."), restart),
-            advice,
-        )
-    ]
+    parts = *details, evidence, *fixes, guess(_("Restart the service."), restart), advice
+    return [problem(obj, changes[0][0] if changes else f"{failed}.service", cause, _LESSON, *parts)]
 
 
 def _differences(view: Observer, machine: Any) -> Iterator[tuple[str, str, str]]:
@@ -146,42 +103,7 @@ def _not_ready(view: Observer, obj: Any, machine: Any) -> list[Finding]:
     name, state = obj.metadata.name, condition(obj, "Ready", "False") or condition(obj, "Ready", "Unknown")
     message, evidence = field(state, "message", ""), describe(obj, "  Ready ")
     if "NetworkPluginNotReady" in message:
-        agents = [
-            one
-            for one in view.graph.all("DaemonSet")
-            if re.search("kindnet|flannel|calico|cilium|weave", one.metadata.name)
-        ]
-        moved = [
-            path for path in (machine.files if machine else ()) if path.endswith(".conflist") or ".conflist." in path
-        ]
-        fixes: list[Fix] = [
-            guess(
-                _("Move the file back."),
-                ssh(
-                    name,
-                    join(
-                        [
-                            "mv",
-                            path,
-                            "/etc/cni/net.d/" + path.rpartition("/")[2].partition(".conflist")[0] + ".conflist",
-                        ]
-                    ),
-                ),
-            )
-            for path in moved
-        ]
-        pods = [pod for agent in agents for pod in view.graph.pods(agent) if pod.spec.nodeName == name]
-        fixes += [
-            guess(_("Restart the plugin's Pod, which writes the file again."), kubectl("delete", pod)) for pod in pods
-        ]
-        cause = _("it has no CNI plugin: `/etc/cni/net.d` holds no valid configuration")
-        parts = (
-            evidence,
-            shown(ssh(name, "find /etc/cni -type f"), ".conf"),
-            *fixes,
-            fix(_("Install a CNI plugin, or restore its configuration.")),
-        )
-        return [problem(obj, "/etc/cni/net.d", cause, "pod-network", *parts)]
+        return [_without_plugin(view, obj, machine.files if machine else (), evidence)]
     if view.is_new(obj, 30):
         return [waiting(obj, _("it has only just joined"))]
     errors = [line for line in machine.journal(20).splitlines() if line.startswith("E")] if machine else []
@@ -189,17 +111,22 @@ def _not_ready(view: Observer, obj: Any, machine: Any) -> list[Finding]:
     if field(state, "status") == "Unknown" and machine:
         cause = _("its kubelet runs, but does not reach the API server")
     advice = fix(_("Check the kubelet's log, its kubeconfig and certificate, and the network to the control plane."))
-    return [
-        problem(
-            obj,
-            "",
-            cause,
-            _LESSON,
-            evidence,
-            shown(ssh(name, "journalctl -u kubelet -n 20"), *(line[-50:] for line in errors[-1:])),
-            advice,
-        )
-    ]
+    journal = shown(ssh(name, "journalctl -u kubelet -n 20"), *(line[-50:] for line in errors[-1:]))
+    return [problem(obj, "", cause, _LESSON, evidence, journal, advice)]
+
+
+def _without_plugin(view: Observer, obj: Any, files: Iterable[str], evidence: Evidence) -> Finding:
+    name, folder, fixes = obj.metadata.name, "/etc/cni/net.d", list[Fix]()
+    for path in (one for one in files if one.endswith(".conflist") or ".conflist." in one):
+        stem = path.rpartition("/")[2].partition(".conflist")[0]
+        fixes.append(guess(_("Move the file back."), ssh(name, join(["mv", path, f"{folder}/{stem}.conflist"]))))
+    agents = (one for one in view.graph.all("DaemonSet") if re.search(_PLUGINS, one.metadata.name))
+    for pod in (pod for agent in agents for pod in view.graph.pods(agent) if pod.spec.nodeName == name):
+        fixes.append(guess(_("Restart the plugin's Pod, which writes the file again."), kubectl("delete", pod)))
+    cause = _("it has no CNI plugin: `/etc/cni/net.d` holds no valid configuration")
+    search = shown(ssh(name, "find /etc/cni -type f"), ".conf")
+    advice = fix(_("Install a CNI plugin, or restore its configuration."))
+    return problem(obj, folder, cause, "pod-network", evidence, search, *fixes, advice)
 
 
 def _pressure(view: Observer, obj: Any) -> Iterator[Finding]:
@@ -216,23 +143,11 @@ def _pressure(view: Observer, obj: Any) -> Iterator[Finding]:
         for path in [one for one in paths if one.startswith("/")][:1]:
             text = _("Delete the large file `{path}`, if it is not needed.").format(path=path)
             remove = fix(text, ssh(name, join(["rm", path])), ssh(name, "systemctl restart kubelet"))
-            parts += [
-                shown(search, path),
-                replace(remove, effects=(_("It deletes `{name}`.").format(name=path),)),
-            ]
-        yield problem(
-            obj,
-            kind,
-            cause,
-            "kubelet",
-            *parts,
-            fix(
-                _(
-                    "Free the resource, and set limits for the Pods that use it up. The condition stays for five "
-                    "more minutes."
-                )
-            ),
+            parts += [shown(search, path), replace(remove, effects=(_("It deletes `{name}`.").format(name=path),))]
+        text = _(
+            "Free the resource, and set limits for the Pods that use it up. The condition stays for five more minutes."
         )
+        yield problem(obj, kind, cause, "kubelet", *parts, fix(text))
 
 
 def way_to(view: Observer, service: Any, endpoints: int) -> list[Finding]:
@@ -256,16 +171,9 @@ def way_to(view: Observer, service: Any, endpoints: int) -> list[Finding]:
         cause, remedy = translate_engine(hop.detail), fix(as_sentence(translate_engine(hop.remedy)))
         reason, facts = (hop.cause.name, dict(hop.cause.facts)) if hop.cause else ("", {})
         if reason == "no-local-endpoint":
-            found = problem(
-                service,
-                "spec.internalTrafficPolicy",
-                cause,
-                "services",
-                describe(service, "Traffic Policy"),
-                fix(
-                    remedy.description, kubectl("patch", service, "-p", '{"spec":{"internalTrafficPolicy":"Cluster"}}')
-                ),
-            )
+            everywhere = kubectl("patch", service, "-p", '{"spec":{"internalTrafficPolicy":"Cluster"}}')
+            parts = describe(service, "Traffic Policy"), fix(remedy.description, everywhere)
+            found = problem(service, "spec.internalTrafficPolicy", cause, "services", *parts)
             return [found.note(unless=view.target is not None)]
         if reason in ("unknown-service", "no-backend", "old-rules", "no-endpoint"):
             return because(cause, _kube_proxy(view, sender, remedy))
@@ -286,8 +194,5 @@ def _kube_proxy(view: Observer, sender: Any, remedy: Fix) -> list[Finding]:
     cause = _("kube-proxy does not update the rules on `{name}`").format(name=name)
     restart = [guess(_("Restart the Pods."), kubectl("delete", pod)) for pod in pods]
     key = Key("DaemonSet", "kube-system", "kube-proxy") if not pods else sender
-    return [
-        problem(
-            key, "", cause, "services", listing("Pod", "kube-system", "kube-proxy", option="-o wide"), *restart, remedy
-        )
-    ]
+    evidence = listing("Pod", "kube-system", "kube-proxy", option="-o wide")
+    return [problem(key, "", cause, "services", evidence, *restart, remedy)]

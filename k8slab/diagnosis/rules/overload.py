@@ -6,15 +6,15 @@ import re
 from dataclasses import replace
 from typing import Any
 
+from k8slab.analysis.assumptions import assuming
+from k8slab.analysis.commands import describe, fix, guess, kubectl, merge, shown
+from k8slab.analysis.fields import condition, field
+from k8slab.analysis.findings import Finding, because, problem
+from k8slab.analysis.graph import key_of, named_by
+from k8slab.analysis.observer import RECENT, Observer, Overload
+from k8slab.analysis.template import Template
 from k8slab.api import quantity
 from k8slab.containers.assumptions import Fact
-from k8slab.diagnosis.assumptions import assuming
-from k8slab.diagnosis.commands import describe, fix, guess, kubectl, merge, shown
-from k8slab.diagnosis.fields import condition, field
-from k8slab.diagnosis.findings import Finding, Fix, because, problem
-from k8slab.diagnosis.graph import key_of, named_by
-from k8slab.diagnosis.observer import RECENT, Observer, Overload
-from k8slab.diagnosis.rules.template import Template
 from k8slab.i18n import _
 
 _TIMEOUT = re.compile(r"^Liveness probe failed.*(deadline exceeded|timed out|did not complete)")
@@ -57,15 +57,11 @@ def _liveness(template: Template, pod: Any, load: Overload) -> Finding:
     text = _("Use a `tcpSocket` probe, which a busy server passes.") if port else _("Remove the liveness probe.")
     replicas = 2 * field(template.owner, "spec.replicas", 1)
     both = f"{text} {_('Run {count} replicas.').format(count=replicas)}"
-    return template.problem(
-        path,
-        _("its `livenessProbe` times out while the server is busy, so the kubelet restarts healthy containers"),
-        "outage-liveness",
-        _("Each restart sends more requests to the remaining Pods, whose probes then time out too."),
-        describe(pod, "Liveness probe failed", "failed liveness probe"),
-        fix(text, commands),
-        guess(both, commands, merge(template.owner, {"spec": {"replicas": replicas}})),
-    )
+    cause = _("its `livenessProbe` times out while the server is busy, so the kubelet restarts healthy containers")
+    detail = _("Each restart sends more requests to the remaining Pods, whose probes then time out too.")
+    evidence = describe(pod, "Liveness probe failed", "failed liveness probe")
+    more = guess(both, commands, merge(template.owner, {"spec": {"replicas": replicas}}))
+    return template.problem(path, cause, "outage-liveness", detail, evidence, fix(text, commands), more)
 
 
 def _capacity(template: Template, pod: Any, load: Overload) -> Finding | None:
@@ -80,16 +76,18 @@ def _capacity(template: Template, pod: Any, load: Overload) -> Finding | None:
     if load.is_throttled and (limit := field(template.spec, path)):
         stat = kubectl("exec", pod, "-c", load.container, "--", "cat", "/sys/fs/cgroup/cpu.stat")
         cause = _("the container `{name}` is throttled at its CPU limit of {limit}")
-        return template.problem(
-            path,
-            cause.format(name=load.container, limit=limit),
-            "outage-cpu-limit",
-            _("A CPU limit applies even when the node is idle."),
-            retries,
-            shown(stat.replace(" exec pod ", " exec ", 1), "nr_periods", "nr_throttled"),
-            *(_raise_limit(template, load.container, path, factor * quantity.milli(limit)) for factor in (2, 4, 8)),
-            fix(_("Raise the CPU limit, or run more replicas.")),
+        text, values = _("Set `{field}` to `{value}`."), (f"{factor * quantity.milli(limit)}m" for factor in (2, 4, 8))
+        raised = (
+            guess(text.format(field="limits.cpu", value=one), template.resize(load.container, "limits", "cpu", one))
+            for one in values
         )
+        evidence = shown(stat.replace(" exec pod ", " exec ", 1), "nr_periods", "nr_throttled")
+        parts = _("A CPU limit applies even when the node is idle."), retries, evidence, *raised
+        advice, cause = (
+            fix(_("Raise the CPU limit, or run more replicas.")),
+            cause.format(name=load.container, limit=limit),
+        )
+        return template.problem(path, cause, "outage-cpu-limit", *parts, advice)
     if scaler is not None:
         return None  # the autoscaler's own rule says why it adds no replicas
     replicas = field(workload, "spec.replicas", 1)
@@ -97,22 +95,9 @@ def _capacity(template: Template, pod: Any, load: Overload) -> Finding | None:
         guess(_("Run {count} replicas.").format(count=count), merge(workload, {"spec": {"replicas": count}}))
         for count in (2 * replicas, 4 * replicas)
     )
-    return problem(
-        workload,
-        "spec.replicas",
-        _("its Pods get more requests than they can serve"),
-        "scaling-and-updates",
-        retries,
-        shown(kubectl("top", pod), pod.metadata.name),
-        *more,
-        fix(_("Run more replicas.")),
-    )
-
-
-def _raise_limit(template: Template, container: str, path: str, millicores: int) -> Fix:
-    value = f"{millicores}m"
-    commands = template.set("resources", ["-c", container, f"--limits=cpu={value}"], {path: value})
-    return guess(_("Set `{field}` to `{value}`.").format(field="limits.cpu", value=value), commands)
+    cause, evidence = _("its Pods get more requests than they can serve"), shown(kubectl("top", pod), pod.metadata.name)
+    advice = fix(_("Run more replicas."))
+    return problem(workload, "spec.replicas", cause, "scaling-and-updates", retries, evidence, *more, advice)
 
 
 def _autoscaler(view: Observer, scaler: Any, *details: object) -> Finding | None:

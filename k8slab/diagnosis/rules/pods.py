@@ -5,15 +5,16 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
+from k8slab.analysis.commands import describe, fix, guess, kubectl, listing, logs
+from k8slab.analysis.fields import field, matches
+from k8slab.analysis.findings import Finding, because, problem, problems, waiting
+from k8slab.analysis.graph import key_of
+from k8slab.analysis.observer import PATIENCE, Observer
+from k8slab.analysis.template import ZONE, Template, containers, is_ready, statuses
 from k8slab.api import quantity
 from k8slab.api.conditions import is_true
 from k8slab.api.resources import is_sidecar
 from k8slab.api.timestamps import parse
-from k8slab.diagnosis.commands import describe, fix, guess, kubectl, listing, logs
-from k8slab.diagnosis.fields import field, matches
-from k8slab.diagnosis.findings import Finding, because, problem, problems, waiting
-from k8slab.diagnosis.graph import key_of
-from k8slab.diagnosis.observer import PATIENCE, Observer
 from k8slab.diagnosis.rules import (
     built_images,
     configuration,
@@ -25,14 +26,12 @@ from k8slab.diagnosis.rules import (
     probes,
     rbac,
     scheduling,
+    storage,
 )
 from k8slab.diagnosis.rules.control_plane import outages
-from k8slab.diagnosis.rules.template import Template, containers, is_ready
 from k8slab.i18n import _
 from k8slab.kubelet.pod.static_pods import is_mirror
 from k8slab.sim.clock import SECOND
-
-_ZONE = "topology.kubernetes.io/zone"
 
 
 def pod(view: Observer, obj: Any) -> list[Finding]:
@@ -60,7 +59,7 @@ def pod(view: Observer, obj: Any) -> list[Finding]:
     if found or phase == "Failed":
         return [*built_images.rebuilt(template, obj), *found] if problems(found) else found
     if is_ready(obj):
-        rules = () if is_mirror(obj) else (_running, built_images.rebuilt, built_images.other_tags)
+        rules = () if is_mirror(obj) else (_running, storage.unsafe_data, built_images.rebuilt, built_images.other_tags)
         return [one for rule in rules for one in rule(template, obj)]
     return _readiness_gates(template, obj) or [_unexplained(template, obj)]
 
@@ -88,8 +87,7 @@ def _running(template: Template, obj: Any) -> list[Finding]:
 
 
 def _containers(template: Template, obj: Any) -> list[Finding]:
-    statuses = (*field(obj, "status.initContainerStatuses", ()), *field(obj, "status.containerStatuses", ()))
-    by_name, found = {one.name: one for one in statuses}, list[Finding]()
+    by_name, found = {one.name: one for one in statuses(obj)}, list[Finding]()
     for path, container in containers(obj.spec):
         status, is_init = by_name.get(container.name), path.startswith("init") and not is_sidecar(container)
         if is_init and field(status, "state.terminated.exitCode") == 0:
@@ -143,7 +141,7 @@ def _failure(view: Observer, obj: Any, status: Any) -> Any:
 def _single_zone(template: Template) -> list[str]:
     """Return a remark if all replicas of a workload are in one of several zones."""
     graph = template.view.graph
-    zones = {one.metadata.name: (one.metadata.labels or {}).get(_ZONE) for one in graph.all("Node")}
+    zones = {one.metadata.name: (one.metadata.labels or {}).get(ZONE) for one in graph.all("Node")}
     used = [zones.get(pod.spec.nodeName) for pod in graph.pods(template.owner)]
     if len(used) < 2 or len(set(used)) > 1 or not used[0] or len(set(filter(None, zones.values()))) < 2:
         return []
@@ -153,10 +151,8 @@ def _single_zone(template: Template) -> list[str]:
 
 def _outdated(template: Template, obj: Any) -> list[Finding]:
     """Find a StatefulSet's broken Pod of an old revision, which blocks the update that may fix it."""
-    own, newest = (
-        (obj.metadata.labels or {}).get("controller-revision-hash"),
-        field(template.owner, "status.updateRevision"),
-    )
+    own = (obj.metadata.labels or {}).get("controller-revision-hash")
+    newest = field(template.owner, "status.updateRevision")
     if template.owner.kind != "StatefulSet" or own == newest or not newest or is_ready(obj):
         return []
     if template.view.is_new(obj, PATIENCE / 3) or not template.history:
@@ -170,10 +166,8 @@ def _outdated(template: Template, obj: Any) -> list[Finding]:
 def _ended_by_kubelet(template: Template, obj: Any) -> list[Finding]:
     view, message = template.view, (obj.status.message or "").strip()
     cause = _("the kubelet ended the Pod `{name}` with `{reason}`: {message}")
-    cause, evidence = (
-        cause.format(name=obj.metadata.name, reason=obj.status.reason, message=message),
-        describe(obj, "Message:"),
-    )
+    cause = cause.format(name=obj.metadata.name, reason=obj.status.reason, message=message)
+    evidence = describe(obj, "Message:")
     node = view.graph.get("Node", "", obj.spec.nodeName or "")
     if node is not None and "exceed" not in message and (found := problems(view.examine(node))):
         return because(_("the Pod `{name}` was evicted").format(name=obj.metadata.name), found)
@@ -181,9 +175,8 @@ def _ended_by_kubelet(template: Template, obj: Any) -> list[Finding]:
         path, size = next(matches(template.spec, "volumes[].emptyDir.sizeLimit"), ("volumes", "1Gi"))
         larger = guess(_("Raise the limit."), template.change({path: quantity.total([size] * 10)}))
     elif "ephemeral" in message and "exceed" in message:
-        path, limits = next(
-            matches(template.spec, "containers[].resources.limits"), ("containers[0].resources.limits", None)
-        )
+        limited = matches(template.spec, "containers[].resources.limits")
+        path, limits = next(limited, ("containers[0].resources.limits", None))
         size = quantity.total([field(limits, "ephemeral-storage", "1Gi")] * 10)
         larger = guess(_("Raise the limit."), template.change({f"{path}.ephemeral-storage": size}))
     else:
@@ -195,17 +188,15 @@ def _ended_by_kubelet(template: Template, obj: Any) -> list[Finding]:
 
 def _unfinished_job(template: Template, obj: Any) -> list[Finding]:
     """Find a helper container that keeps a Job's Pod running after its work is done."""
-    statuses = field(obj, "status.containerStatuses", ())
-    done = [one for one in statuses if template.view.age(field(one, "state.terminated.finishedAt")) > PATIENCE]
-    running = next((one.name for one in statuses if field(one, "state.running")), "")
+    own = field(obj, "status.containerStatuses", ())
+    done = [one for one in own if template.view.age(field(one, "state.terminated.finishedAt")) > PATIENCE]
+    running = next((one.name for one in own if field(one, "state.running")), "")
     if not done or not running or template.owner.kind not in ("Job", "CronJob"):
         return []
     path, spec = template.at(running), template.spec
     sidecars = [*(spec.initContainers or ()), field(spec, path).replace(restartPolicy="Always")]
-    move = fix(
-        _("Make it a sidecar: an init container with `restartPolicy: Always`."),
-        template.change({"initContainers": sidecars, path: None}),
-    )
+    text = _("Make it a sidecar: an init container with `restartPolicy: Always`.")
+    move = fix(text, template.change({"initContainers": sidecars, path: None}))
     cause = _("the container `{name}` keeps running after `{other}` has finished").format(
         name=running, other=done[0].name
     )
@@ -226,18 +217,14 @@ def _unexplained(template: Template, obj: Any) -> Finding:
     """Return a fallback finding, with warnings and logs, for an unready Pod that no rule explains."""
     view, name = template.view, obj.metadata.name
     started = [field(one, "state.running.startedAt") for one in field(obj, "status.containerStatuses", ())]
-    delays = [
-        delay for kind in probes.KINDS for _path, delay in matches(obj.spec, f"containers[].{kind}.initialDelaySeconds")
-    ]
+    paths = (f"containers[].{kind}.initialDelaySeconds" for kind in probes.KINDS)
+    delays = [delay for path in paths for _path, delay in matches(obj.spec, path)]
     patience = 2 * PATIENCE + max(delays, default=0)
     if view.is_new(obj, patience) or any(time and view.age(time) < PATIENCE for time in started):
         return waiting(obj, _("the Pod `{name}` is still starting").format(name=name))
     running = [one.name for path, one in containers(obj.spec) if view.log(obj, one.name)]
-    inits = [
-        one.name
-        for one in field(obj, "status.initContainerStatuses", ())
-        if field(one, "state.running") and not one.ready
-    ]
+    first = field(obj, "status.initContainerStatuses", ())
+    inits = [one.name for one in first if field(one, "state.running") and not one.ready]
     cause = _("the Pod `{name}` is not ready, and no rule explains why").format(name=name)
     if inits:
         cause = _("the init container `{name}` does not finish, so the other containers cannot start").format(

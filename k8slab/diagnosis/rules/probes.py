@@ -7,14 +7,14 @@ from collections.abc import Iterator
 from shlex import join
 from typing import Any
 
+from k8slab.analysis.assumptions import assuming
+from k8slab.analysis.commands import choice, describe, fix, guess, logs
+from k8slab.analysis.fields import field
+from k8slab.analysis.findings import Finding, Fix, because, problems
+from k8slab.analysis.near_misses import listed
+from k8slab.analysis.template import Template
 from k8slab.containers.assumptions import Fact
-from k8slab.diagnosis.assumptions import assuming
-from k8slab.diagnosis.commands import choice, describe, fix, guess, logs
-from k8slab.diagnosis.fields import field
-from k8slab.diagnosis.findings import Finding, Fix, because, problems
-from k8slab.diagnosis.near_misses import listed
-from k8slab.diagnosis.rules import connections
-from k8slab.diagnosis.rules.template import Template
+from k8slab.diagnosis.rules import connections, storage
 from k8slab.i18n import _
 
 KINDS = ("startupProbe", "livenessProbe", "readinessProbe")
@@ -35,10 +35,8 @@ def failing(template: Template, pod: Any, container: Any, kinds: tuple[str, ...]
         if not message and delay > view.age(field(status, "state.running.startedAt")) > 45 and view.listeners(pod):
             path = f"{template.at(container.name)}.{kind}.initialDelaySeconds"
             cause = _("its `{probe}` starts only after {seconds} seconds, although the application already listens")
-            sooner = fix(
-                _("Set `{field}` to `{value}`.").format(field="initialDelaySeconds", value=5),
-                template.change({path: 5}),
-            )
+            text = _("Set `{field}` to `{value}`.").format(field="initialDelaySeconds", value=5)
+            sooner = fix(text, template.change({path: 5}))
             cause = cause.format(probe=kind, seconds=delay)
             late = template.problem(path, cause, "kubelet", describe(pod, "delay="), sooner)
             return [assuming(view, pod, container.name, late, Fact.START_UP)]
@@ -60,21 +58,12 @@ def _explained(template: Template, pod: Any, container: Any, kind: str, message:
     number, open_ports = declared.get(port, port), template.view.listeners(pod)
     later = template.view.listeners_after_restart(pod) if port and not open_ports and kind != "readinessProbe" else None
     ports = [*(open_ports or later or ())] or [one.containerPort for one in container.ports or ()]
-    evidence, status = (
-        describe(pod, "probe failed", "probe errored", kind.removesuffix("Probe").capitalize() + ":"),
-        re.search(r"statuscode: (\d+)", message),
-    )
+    evidence = describe(pod, "probe failed", "probe errored", kind.removesuffix("Probe").capitalize() + ":")
+    status, command = re.search(r"statuscode: (\d+)", message), join(field(probe, "exec.command", ()))
+    values = {"probe": kind, "port": port, "path": url, "host": field(probe, f"{handler}.host"), "command": command}
 
     def found(place: str, cause: str, *parts: Any, fact: Fact = Fact.KIND, subject: str = "") -> list[Finding]:
-        cause = cause.format(
-            probe=kind,
-            port=port,
-            path=url,
-            host=field(probe, f"{handler}.host"),
-            status=status and status[1],
-            message=message[:200],
-            command=join(field(probe, "exec.command", ())),
-        )
+        cause = cause.format(status=status and status[1], message=message[:200], **values)
         finding = template.problem(f"{path}.{place}".rstrip("."), cause, "kubelet", evidence, *parts)
         return [assuming(template.view, pod, container.name, finding, fact, subject)]
 
@@ -83,6 +72,14 @@ def _explained(template: Template, pod: Any, container: Any, kind: str, message:
             text = _("Set `{field}` to `{value}`.").format(field=place, value=value)
             yield guess(text, template.change({f"{path}.{place}": value}))
 
+    hidden = None
+    if status and (status[1], url) == ("403", "/"):
+        hidden = storage.empty_site(template)
+    elif (status and status[1] == "404") or ("refused" in message and not open_ports and not later):
+        hidden = storage.hidden_from_server(template, pod, container, url if status else "")
+    if hidden:
+        causes = [assuming(template.view, pod, container.name, hidden, Fact.KIND)]
+        return because(_("its `{probe}` fails").format(probe=kind), causes)
     advice = fix(_("Make the probe check a port and path on which the application responds."))
     if status and status[1] in ("404", "403", "401", "400", "405"):
         paths = [template.earlier(f"{path}.httpGet.path"), *(field(container, f"{one}.httpGet.path") for one in KINDS)]
@@ -114,11 +111,8 @@ def _explained(template: Template, pod: Any, container: Any, kind: str, message:
         return found("timeoutSeconds", cause, *longer, fact=Fact.CPU if template.view.overloads(pod) else Fact.KIND)
     patient = {handler: field(probe, handler), "periodSeconds": 5, "failureThreshold": 120}
     text = _("Give the application time to start, with a `startupProbe` that allows ten minutes.")
-    startup = (
-        guess(text, template.change({f"{template.at(container.name)}.startupProbe": patient}))
-        if kind != "readinessProbe"
-        else None
-    )
+    commands = template.change({f"{template.at(container.name)}.startupProbe": patient})
+    startup = None if kind == "readinessProbe" else guess(text, commands)
     log = logs(pod, container.name)
     if "refused" in message and startup:
         cause = _("its `{probe}` gives up before the application listens on the port {port}")
@@ -126,12 +120,7 @@ def _explained(template: Template, pod: Any, container: Any, kind: str, message:
     if handler == "exec":
         cause = _("the command `{command}` of its `{probe}` fails")
         missing = template.view.missing_program(pod, container.name, field(probe, "exec.command", ()))
-        return found(
-            "exec.command",
-            cause,
-            startup,
-            fix(_("Make the probe run a command that succeeds when the application is healthy.")),
-            fact=Fact.PROGRAMS if missing else Fact.KIND,
-            subject=missing,
-        )
+        advice = fix(_("Make the probe run a command that succeeds when the application is healthy."))
+        fact = Fact.PROGRAMS if missing else Fact.KIND
+        return found("exec.command", cause, startup, advice, fact=fact, subject=missing)
     return found("", _("its `{probe}` fails: {message}"), log, startup, advice)

@@ -6,23 +6,17 @@ import re
 from dataclasses import replace
 from typing import Any
 
+from k8slab.analysis.behaviour.rbac import is_system
+from k8slab.analysis.commands import choice, describe, fix, kubectl, listing, logs, merge, patch, shown, try_other
+from k8slab.analysis.fields import field, matches
+from k8slab.analysis.findings import Finding, Fix, because, problem
+from k8slab.analysis.graph import Key, key_of, named_by
+from k8slab.analysis.near_misses import absence, closest, elsewhere, is_misspelling, names
+from k8slab.analysis.observer import Observer
+from k8slab.analysis.template import Template
 from k8slab.api.request import UserInfo
 from k8slab.apiserver.authorization import Attributes
 from k8slab.apiserver.rbac.rules import allows
-from k8slab.diagnosis.behaviour.rbac import is_system
-from k8slab.diagnosis.commands import choice, describe, fix, guess, kubectl, listing, logs, merge, patch, shown
-from k8slab.diagnosis.fields import field, matches
-from k8slab.diagnosis.findings import Finding, Fix, because, problem
-from k8slab.diagnosis.graph import Key, key_of, named_by
-from k8slab.diagnosis.near_misses import (
-    absence,
-    closest,
-    elsewhere,
-    is_misspelling,
-    names,
-)
-from k8slab.diagnosis.observer import Observer
-from k8slab.diagnosis.rules.template import Template
 from k8slab.i18n import _
 
 LESSON = "rbac-and-admission"
@@ -53,11 +47,8 @@ def refused(template: Template, pod: Any, container: Any, log: list[str]) -> lis
             if template.spec.automountServiceAccountToken is False:
                 return [template.problem(path, cause, LESSON, evidence, fix(text, template.change({path: True})))]
             mount = fix(text, merge(account, {path: True}), template.restart())
-            return [
-                problem(
-                    account, path, cause, LESSON, evidence, shown(kubectl("get", account, "-o", "yaml"), path), mount
-                )
-            ]
+            source = shown(kubectl("get", account, "-o", "yaml"), path)
+            return [problem(account, path, cause, LESSON, evidence, source, mount)]
     return []
 
 
@@ -77,28 +68,16 @@ def _forbidden(template: Template, account: Key, wanted: Attributes, evidence: A
             is_forgotten = is_real and other.namespace == account.namespace and account.name == "default"
             if is_forgotten and _is_meant_for(template, other, _role(view, binding_)):
                 cause = _("the Pods do not run as `{name}`, which has this permission").format(name=other.name)
-                use = fix(
-                    _("Use the {kind} `{name}`.").format(kind=other.kind, name=other.name),
-                    template.change({"serviceAccountName": other.name, "serviceAccount": None}),
-                )
+                commands = template.change({"serviceAccountName": other.name, "serviceAccount": None})
+                use = fix(_("Use the {kind} `{name}`.").format(kind=other.kind, name=other.name), commands)
                 use = choice(other.name, is_misspelling(other.name, template.owner.metadata.name), use)
-                return [
-                    template.problem("serviceAccountName", cause, LESSON, evidence, describe(binding_, other.name), use)
-                ]
+                source = describe(binding_, other.name)
+                return [template.problem("serviceAccountName", cause, LESSON, evidence, source, use)]
             if not is_real and is_misspelling(subject.name, account.name):
-                cause = _("the {kind} `{name}` names the {subject} instead").format(
-                    kind=binding_.kind,
-                    name=binding_.metadata.name,
-                    subject=f"{subject.kind} `{other.namespace}/{other.name}`",
-                )
-                correct = fix(
-                    _("Correct the subject."),
-                    merge(
-                        binding_,
-                        {"subjects": [account._asdict() if one is subject else one for one in binding_.subjects]},
-                    ),
-                    retry,
-                )
+                cause, named = _("the {kind} `{name}` names the {subject} instead"), f"`{other.namespace}/{other.name}`"
+                cause = cause.format(kind=binding_.kind, name=binding_.metadata.name, subject=f"{subject.kind} {named}")
+                subjects = [account._asdict() if one is subject else one for one in binding_.subjects]
+                correct = fix(_("Correct the subject."), merge(binding_, {"subjects": subjects}), retry)
                 return [problem(binding_, path, cause, LESSON, evidence, describe(binding_, subject.name), correct)]
     resource = "/".join(filter(None, (wanted.resource, wanted.subresource)))
     rule = {"apiGroups": [wanted.group], "resources": [resource], "verbs": [wanted.verb]}
@@ -112,32 +91,22 @@ def _forbidden(template: Template, account: Key, wanted: Attributes, evidence: A
                 kind=role.kind, name=role.metadata.name, group=wanted.group or '""'
             )
             add = fix(
-                _("Add a rule for just this request."),
-                patch(role, {f"rules[{len(role.rules or ())}]": rule}),
-                retry,
+                _("Add a rule for just this request."), patch(role, {f"rules[{len(role.rules or ())}]": rule}), retry
             )
             similar = closest(resource, [name for one in role.rules or () for name in one.resources or ()], 0.85)
             detail = similar and _("It names `{similar}`, but the request needs `{resource}`.").format(
                 similar=similar, resource=resource
             )
-            return [
-                problem(role, "rules", cause, LESSON, detail, evidence, describe(role, wanted.resource), add, grant)
-            ]
+            source = describe(role, wanted.resource)
+            return [problem(role, "rules", cause, LESSON, detail, evidence, source, add, grant)]
     for binding_ in (one for one in own if one in granting):
         cause = _("the RoleBinding `{name}` grants that only in the namespace `{namespace}`").format(
             name=binding_.metadata.name, namespace=binding_.metadata.namespace
         )
         return [problem(binding_, "metadata.namespace", cause, LESSON, evidence, grant)]
+    source = listing("RoleBinding", account.namespace, option="-o wide")
     return [
-        problem(
-            account,
-            "",
-            _("no RoleBinding or ClusterRoleBinding grants that"),
-            LESSON,
-            evidence,
-            listing("RoleBinding", account.namespace, option="-o wide"),
-            grant,
-        )
+        problem(account, "", _("no RoleBinding or ClusterRoleBinding grants that"), LESSON, evidence, source, grant)
     ]
 
 
@@ -156,29 +125,20 @@ def _grant(template: Template, account: Key, wanted: Attributes) -> Fix:
     users = (pod for pod in graph.all("Pod", account.namespace) if pod.spec.serviceAccountName == account.name)
     own = account._replace(name=template.owner.metadata.name)
     last, text = template.restart(), _("Grant just this permission.")
-    if (
-        account.name == "default"
-        and own not in graph.objects
-        and any(graph.workload(pod) is not template.owner for pod in users)
-    ):
+    is_shared = account.name == "default" and any(graph.workload(pod) is not template.owner for pod in users)
+    if is_shared and own not in graph.objects:
         account, first = own, [kubectl("create", own)]
         last = template.change({"serviceAccountName": own.name, "serviceAccount": None})
         text = _("Give it a ServiceAccount of its own, with just this permission.")
     name = "-".join(filter(None, (account.name, wanted.verb, wanted.resource, wanted.subresource)))
     role = Key("Role" if wanted.namespace else "ClusterRole", wanted.namespace, name)
-    resource = f"{wanted.resource}.{wanted.group}".rstrip(".") + (
-        f"/{wanted.subresource}" if wanted.subresource else ""
-    )
-    only = (
-        [f"--resource-name={wanted.name}"]
-        if wanted.name and wanted.resource == "secrets" and wanted.verb != "create"
-        else []
-    )
+    resource = f"{wanted.resource}.{wanted.group}".rstrip(".") + f"/{wanted.subresource}".rstrip("/")
+    is_one_secret = wanted.name and wanted.resource == "secrets" and wanted.verb != "create"
+    only = [f"--resource-name={wanted.name}"] if is_one_secret else []
     subject = f"--serviceaccount={account.namespace}:{account.name}"
     binding_ = kubectl("create", role._replace(kind=f"{role.kind}Binding"), f"--{role.kind.lower()}={name}", subject)
-    return fix(
-        text, first, kubectl("create", role, f"--verb={wanted.verb}", f"--resource={resource}", *only), binding_, last
-    )
+    create = kubectl("create", role, f"--verb={wanted.verb}", f"--resource={resource}", *only)
+    return fix(text, first, create, binding_, last)
 
 
 def _role(view: Observer, obj: Any) -> Any:
@@ -187,33 +147,16 @@ def _role(view: Observer, obj: Any) -> Any:
 
 def _missing_role(view: Observer, obj: Any, evidence: Any, then: list[str]) -> list[Finding]:
     key = next(named_by(obj)).target
-    other = (
-        Key("Role", obj.metadata.namespace, key.name) if key.kind == "ClusterRole" else Key("ClusterRole", "", key.name)
-    )
-    meant = (
-        other
-        if other in view.graph.objects
-        else key._replace(name=closest(key.name, names(view.graph, key.kind, key.namespace)))
-    )
+    other = Key("ClusterRole", "", key.name) if key.kind == "Role" else Key("Role", obj.metadata.namespace, key.name)
+    similar = key._replace(name=closest(key.name, names(view.graph, key.kind, key.namespace)))
+    meant = other if other in view.graph.objects else similar
     cause = _("the {binding} `{name}` refers to the {kind} `{role}`, which does not exist").format(
         binding=obj.kind, name=obj.metadata.name, kind=key.kind, role=key.name
     )
-    use = guess(
-        _("Use the {kind} `{name}`.").format(kind=meant.kind, name=meant.name),
-        patch(obj, {"roleRef.kind": meant.kind, "roleRef.name": meant.name}),
-        then,
-    )
+    use = try_other(meant.kind, meant.name, patch(obj, {"roleRef.kind": meant.kind, "roleRef.name": meant.name}), then)
+    fixes = [choice(meant.name, is_misspelling(key.name, meant.name), use)] if meant.name else []
     return [
-        problem(
-            obj,
-            "roleRef",
-            cause,
-            LESSON,
-            *absence(view.graph, key),
-            evidence,
-            describe(obj, key.name),
-            choice(meant.name, is_misspelling(key.name, meant.name), use) if meant.name else None,
-        )
+        problem(obj, "roleRef", cause, LESSON, *absence(view.graph, key), evidence, describe(obj, key.name), *fixes)
     ]
 
 
@@ -277,10 +220,8 @@ def role_rules(view: Observer, obj: Any) -> list[Finding]:
             changes = {f"{path}.resources": rest, f"rules[{len(obj.rules)}]": added} if rest else {path: added}
             correct = fix(_("Correct the rule."), patch(obj, changes))
             # Roles for many versions of Kubernetes also list groups that were removed, such as `extensions`.
-            is_covered = any(
-                meant[0].group in (one.apiGroups or ()) and meant[0].plural in (one.resources or ())
-                for one in obj.rules
-            )
+            in_group = (one for one in obj.rules if meant[0].group in (one.apiGroups or ()))
+            is_covered = any(meant[0].plural in (one.resources or ()) for one in in_group)
             if not is_covered:
                 return [problem(obj, path, cause, LESSON, describe(obj, name), correct)]
     return []

@@ -2,18 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from dataclasses import replace
 from typing import Any
 
-from k8slab.containers.assumptions import Fact
-from k8slab.diagnosis.assumptions import assuming
-from k8slab.diagnosis.behaviour import requests
-from k8slab.diagnosis.behaviour.requests import Reply, Route
-from k8slab.diagnosis.commands import choice, create, describe, fix, guess, listing, logs, patch
-from k8slab.diagnosis.fields import field, matches
-from k8slab.diagnosis.findings import Finding, because, problem, problems
-from k8slab.diagnosis.graph import Key, Reference, named_by
-from k8slab.diagnosis.near_misses import (
+from k8slab.analysis.assumptions import assuming
+from k8slab.analysis.behaviour.table import route_replies
+from k8slab.analysis.commands import choice, create, describe, fix, guess, listing, logs, patch, setting, try_other
+from k8slab.analysis.fields import field, matches
+from k8slab.analysis.findings import Finding, because, problem, problems
+from k8slab.analysis.graph import Key, Reference, named_by
+from k8slab.analysis.near_misses import (
     absence,
     closest,
     elsewhere,
@@ -21,10 +19,12 @@ from k8slab.diagnosis.near_misses import (
     is_only_spelling,
     listed,
     names,
+    not_found,
 )
-from k8slab.diagnosis.observer import Observer
+from k8slab.analysis.observer import Observer
+from k8slab.analysis.template import is_ready, target_port
+from k8slab.containers.assumptions import Fact
 from k8slab.diagnosis.rules import network_policies
-from k8slab.diagnosis.rules.template import is_ready
 from k8slab.i18n import _
 
 _LESSON = "ingress-and-gateway"
@@ -48,12 +48,10 @@ def gateway_object(view: Observer, obj: Any) -> list[Finding]:
     """Return the problems of a Gateway or a route, from its references and status conditions."""
     found = _references(view, obj)
     patterns = ("status.conditions[]", "status.listeners[].conditions[]", "status.parents[].conditions[]")
-    failed = [
-        one
-        for pattern in patterns
-        for _path, one in matches(obj, pattern)
-        if field(one, "status") == "False" and field(one, "type") in ("Accepted", "ResolvedRefs")
-    ]
+    conditions = (
+        one for pattern in patterns for _path, one in matches(obj, pattern) if field(one, "status") == "False"
+    )
+    failed = [one for one in conditions if field(one, "type") in ("Accepted", "ResolvedRefs")]
     if failed and not problems(found):
         found.append(_refused(view, obj, failed[0]))
     if obj.kind == "HTTPRoute" and not found:
@@ -67,23 +65,15 @@ def _refused(view: Observer, obj: Any, failed: Any) -> Finding:
     evidence, references = describe(obj, reason), [*named_by(obj)]
     gateway = next((view.graph.objects.get(one.target) for one in references if one.target.kind == "Gateway"), None)
     listeners = dict(matches(gateway, "spec.listeners[]"))
-    foreign = next(
-        (
-            one.target
-            for one in references
-            if one.target.kind in ("Service", "Secret") and one.target.namespace != namespace
-        ),
-        None,
-    )
+    used = (one.target for one in references if one.target.kind in ("Service", "Secret"))
+    foreign = next((one for one in used if one.namespace != namespace), None)
     if reason == "RefNotPermitted" and foreign:
         spec = {
             "from": [{"group": "gateway.networking.k8s.io", "kind": obj.kind, "namespace": namespace}],
             "to": [{"group": "", "kind": foreign.kind, "name": foreign.name}],
         }
-        grant = fix(
-            _("Allow the reference with a ReferenceGrant."),
-            create("gateway.networking.k8s.io/v1beta1", foreign._replace(kind="ReferenceGrant"), spec=spec),
-        )
+        command = create("gateway.networking.k8s.io/v1beta1", foreign._replace(kind="ReferenceGrant"), spec=spec)
+        grant = fix(_("Allow the reference with a ReferenceGrant."), command)
         cause = _("no ReferenceGrant in the namespace `{namespace}` allows it to use `{name}`").format(
             namespace=foreign.namespace, name=foreign.name
         )
@@ -94,14 +84,8 @@ def _refused(view: Observer, obj: Any, failed: Any) -> Finding:
         cause = _("the `allowedRoutes` of the Gateway `{name}` do not include the namespace `{namespace}`").format(
             name=gateway.metadata.name, namespace=namespace
         )
-        return problem(
-            gateway,
-            path,
-            cause,
-            _LESSON,
-            evidence,
-            fix(_("Allow routes from that namespace."), patch(gateway, {f"{path}.namespaces": allowed})),
-        )
+        allow = fix(_("Allow routes from that namespace."), patch(gateway, {f"{path}.namespaces": allowed}))
+        return problem(gateway, path, cause, _LESSON, evidence, allow)
     offered = [
         f"{field(one, 'name')}: {field(one, 'hostname', '*')}:{field(one, 'port')}" for one in listeners.values()
     ]
@@ -118,7 +102,7 @@ def _references(view: Observer, obj: Any) -> list[Finding]:
     for reference in named_by(obj):
         key, target = reference.target, view.graph.objects.get(reference.target)
         if view.graph.is_missing(key):
-            cause = _("the {kind} `{name}` does not exist").format(kind=key.kind, name=key.name)
+            cause = not_found(key)
             found.append(_wrong_name(view, obj, reference, cause))
         elif target is not None and key.kind == "Service":
             found += _backend(view, obj, reference.field.rpartition(".")[0], target)
@@ -129,28 +113,14 @@ def _references(view: Observer, obj: Any) -> list[Finding]:
     return found
 
 
-def replies(view: Observer, obj: Any) -> Iterator[tuple[Route, Reply]]:
-    """Request each route of an Ingress or HTTPRoute from the controllers, if any is running."""
-    entries = [
-        (pod, number)
-        for service in (view.proxies if view.is_live else ())
-        for pod in [*filter(is_ready, view.graph.pods(service))][:1]
-        for port in service.spec.ports or ()
-        if port.port in (80, 443) and (number := network_policies.target_port(port, pod))
-    ]
-    for route in requests.routes(obj) if entries else ():
-        if not route.is_conditional and (reply := requests.ask_route(view.cluster, entries, route)):
-            yield route, reply
-
-
 def _wrong_answers(view: Observer, obj: Any) -> list[Finding]:
     """Find a route that answers with an error, although its Service works."""
-    for route, reply in () if view.is_new(obj, 15) else replies(view, obj):
+    for route, reply in () if view.is_new(obj, 15) else route_replies(view, obj):
         status, service = reply.answer.status, view.graph.objects.get(route.backend) if route.backend else None
         pod = next(filter(is_ready, view.graph.pods(service)), None) if service else None
         if pod is None or (status != 404 and status < 500):
             continue
-        ports = [*filter(None, (network_policies.target_port(one, pod) for one in service.spec.ports or ()))]
+        ports = [*filter(None, (target_port(one, pod) for one in service.spec.ports or ()))]
         own, root = ({view.status(pod, port, path) for port in ports} for path in (route.path, "/"))
         names = {"path": route.path, "status": status, "name": service.metadata.name}
         if status == 404 and 404 in own and any(200 <= one < 400 for one in root):
@@ -173,31 +143,18 @@ def _wrong_name(view: Observer, obj: Any, reference: Reference, cause: str) -> F
     key, path = reference.target, reference.field
     others = [name for name in names(view.graph, key.kind, key.namespace) if name != "kubernetes"]
     meant = closest(key.name, others, 0.5) or (others[0] if len(others) == 1 else "")
-    use = meant and guess(_("Use the {kind} `{name}`.").format(kind=key.kind, name=meant), patch(obj, {path: meant}))
+    use = meant and try_other(key.kind, meant, patch(obj, {path: meant}))
     # A cluster's only controller is the one that an Ingress is meant for.
-    use = use and choice(
-        meant, is_only_spelling(key.name, meant, others) or (key.kind.endswith("Class") and len(others) == 1), use
-    )
+    is_evident = is_only_spelling(key.name, meant, others) or (key.kind.endswith("Class") and len(others) == 1)
+    use = use and choice(meant, is_evident, use)
     namespace = elsewhere(view.graph, key) if key.kind == "Gateway" else ""
-    move = namespace and guess(
-        _("Set `{field}` to `{value}`.").format(field="namespace", value=namespace),
-        patch(obj, {path.replace(".name", ".namespace"): namespace}),
-    )
+    move = namespace and replace(setting(obj, path.replace(".name", ".namespace"), namespace), is_guess=True)
     move = move and choice(f"{namespace}/{key.name}", False, move)
     advice = _("Create the {kind} `{name}`, or name one that exists.").format(kind=key.kind, name=key.name)
     if key.kind.endswith("Class"):
         advice = _("Install a controller, and name its class.")
-    return problem(
-        obj,
-        path,
-        cause,
-        _LESSON,
-        *absence(view.graph, key),
-        listing(key.kind, key.namespace, meant),
-        move,
-        use,
-        fix(advice),
-    )
+    evidence = listing(key.kind, key.namespace, meant)
+    return problem(obj, path, cause, _LESSON, *absence(view.graph, key), evidence, move, use, fix(advice))
 
 
 def _backend(view: Observer, obj: Any, path: str, service: Any) -> list[Finding]:

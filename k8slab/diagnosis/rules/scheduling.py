@@ -9,25 +9,19 @@ from functools import partial
 from typing import Any
 
 from k8slab.advice.scheduling import fix_text
+from k8slab.analysis.commands import choice, describe, fix, guess, kubectl, listing, merge
+from k8slab.analysis.fields import condition, field, matches
+from k8slab.analysis.findings import Finding, Fix, because, problem, problems, waiting
+from k8slab.analysis.graph import Key, key_of, named_by
+from k8slab.analysis.near_misses import absence, corrected_labels, is_misspelling, label_text, listed
+from k8slab.analysis.observer import Observer
+from k8slab.analysis.template import Template, containers, declared_ports, has_ended, is_control_plane
 from k8slab.api.conditions import is_true
 from k8slab.api.nodeselector import NodeRequirement, node_matches
 from k8slab.api.resources import amounts, pod_requests
 from k8slab.api.selector import from_label_selector, selector_text
 from k8slab.api.taints import untolerated
-from k8slab.diagnosis.commands import choice, describe, fix, guess, kubectl, listing, merge
-from k8slab.diagnosis.fields import condition, field, matches
-from k8slab.diagnosis.findings import Finding, Fix, because, problem, problems, waiting
-from k8slab.diagnosis.graph import Key, key_of, named_by
-from k8slab.diagnosis.near_misses import (
-    absence,
-    corrected_labels,
-    is_misspelling,
-    label_text,
-    listed,
-)
-from k8slab.diagnosis.observer import Observer
 from k8slab.diagnosis.rules import configuration, control_plane
-from k8slab.diagnosis.rules.template import Template, containers, has_ended
 from k8slab.i18n import _
 from k8slab.scheduler.rejections import format_amount
 
@@ -36,11 +30,6 @@ _LESSON, _REQUIRED = "scheduler", "requiredDuringSchedulingIgnoredDuringExecutio
 _HIGHEST_USER_PRIORITY = 1_000_000_000
 #: An obstacle: how unlikely it is to be the mistake, and a function that describes it.
 Obstacle = tuple[int, Callable[[], list[Finding]]]
-
-
-def is_control_plane(node: Any) -> bool:
-    """Check whether a node belongs to the control plane."""
-    return "node-role.kubernetes.io/control-plane" in (node.metadata.labels or {})
 
 
 def pending(template: Template, pod: Any) -> list[Finding]:
@@ -56,11 +45,8 @@ def pending(template: Template, pod: Any) -> list[Finding]:
     for reference in (one for one in named_by(pod) if one.target.kind == "PersistentVolumeClaim"):
         claim = view.graph.objects.get(reference.target)
         if view.graph.is_missing(reference.target):
-            return [
-                configuration.missing(
-                    template, reference._replace(field=template.prefix + reference.field[4:]), _report(pod)
-                )
-            ]
+            in_template = reference._replace(field=template.prefix + reference.field[4:])
+            return [configuration.missing(template, in_template, _report(pod))]
         if claim is not None and (found := problems(view.examine(claim))):
             return [_from_template(template, claim, one) for one in found]
         volumes.append(view.graph.get("PersistentVolume", "", field(claim, "spec.volumeName", "")))
@@ -173,10 +159,7 @@ def untolerated_taint(template: Template, node: Any, taint: Any, *evidence: Any)
     ]
     similar = [one for one in template.spec.tolerations or () if one.key == taint.key]
     detail = similar and _("Its toleration for `{key}` has another value or effect.").format(key=taint.key)
-    tolerate = fix(
-        fix_text("taint"),
-        template.change({"tolerations": [*(template.spec.tolerations or ()), *added]}),
-    )
+    tolerate = fix(fix_text("taint"), template.change({"tolerations": [*(template.spec.tolerations or ()), *added]}))
     # A taint reserves its node, so something must show that these Pods are meant to run there.
     is_meant = similar or template.spec.nodeSelector or field(template.spec, "affinity.nodeAffinity")
     tolerate = choice(node.metadata.name, bool(is_meant) or template.owner.kind == "DaemonSet", tolerate)
@@ -201,10 +184,8 @@ def unmatched_nodes(template: Template, nodes: list[Any], pod: Any = None, neede
     else:
         path, similar = f"affinity.nodeAffinity.{_REQUIRED}", {}
         terms = [one for _path, one in matches(template.spec, f"{path}.nodeSelectorTerms[].matchExpressions[]")]
-        text, keys = (
-            ", ".join(f"{one.key} {one.operator} {' '.join(one.values or ())}".strip() for one in terms),
-            [one.key for one in terms],
-        )
+        text = ", ".join(f"{one.key} {one.operator} {' '.join(one.values or ())}".strip() for one in terms)
+        keys = [one.key for one in terms]
     cause = _("its `{field}` requires `{labels}`, which no available node has")
     if needed:
         cause = _("its `{field}` requires `{labels}`, but its volume can be used only on `{node}`")
@@ -212,11 +193,7 @@ def unmatched_nodes(template: Template, nodes: list[Any], pod: Any = None, neede
     values = [f"{key}={labels[key]}" for node in nodes for key in keys if key in (labels := node.metadata.labels or {})]
     values = [label_text(similar)] if similar else values
     detail = _("Nodes have the labels {labels}.").format(labels=listed(values)) if values and not needed else ""
-    use = (
-        guess(fix_text("similar-labels", labels=label_text(similar)), template.change({path: similar}))
-        if similar
-        else None
-    )
+    use = similar and guess(fix_text("similar-labels", labels=label_text(similar)), template.change({path: similar}))
     use = use and choice(label_text(similar), all(map(is_misspelling, wanted.values(), similar.values())), use)
     remove = fix(fix_text("node-selector"), template.change({path: None}))
     evidence = (pod and _report(pod), listing("Node", "", option=f"-L {','.join(keys) or 'kubernetes.io/os'}"))
@@ -259,36 +236,22 @@ def _too_large(template: Template, pod: Any, node: Any, resource: str) -> list[F
     meant = own // (1000 if resource == "cpu" else 1024) if is_unit and wanted > largest else 0
     step = 50 if resource == "cpu" else 64 << 20 if resource in ("memory", "ephemeral-storage") else 1
     share = min(own // 2, largest // 2, sum(sizes.values()) // (2 * replicas or 1))
-    fixes = []
-    for amount in dict.fromkeys(
-        filter(None, (meant, share // step * step, max(free, 0) // (2 * replicas or 1) // step * step))
-    ):
-        changes = {f"{path}.resources.requests.{resource}": text(amount)}
-        commands = template.set("resources", ["-c", container.name, f"--requests={resource}={text(amount)}"], changes)
-        fixes.append(guess(fix_text("large-request", amount=text(amount)), commands))
+    fitting = meant, share // step * step, max(free, 0) // (2 * replicas or 1) // step * step
+    smaller = (
+        map(text, dict.fromkeys(filter(None, fitting))) if resource in ("cpu", "memory", "ephemeral-storage") else ()
+    )
+    resize = partial(template.resize, container.name, "requests", resource)
+    fixes = [guess(fix_text("large-request", amount=amount), resize(amount)) for amount in smaller]
     detail = meant and _("The unit may be wrong: the request was probably meant to be {amount}.").format(
         amount=text(meant)
     )
-    fixes = fixes if resource in ("cpu", "memory", "ephemeral-storage") else []
-    advice = fix(fix_text("full"))
-    return [
-        template.problem(
-            f"{path}.resources.requests.{resource}",
-            cause,
-            _LESSON,
-            detail,
-            _report(pod),
-            *fixes,
-            *_without_surge(template),
-            advice,
-        )
-    ]
+    parts = detail, _report(pod), *fixes, *_without_surge(template), fix(fix_text("full"))
+    return [template.problem(f"{path}.resources.requests.{resource}", cause, _LESSON, *parts)]
 
 
 def _request(container: Any, resource: str) -> int:
-    return amounts({**field(container, "resources.limits", {}), **field(container, "resources.requests", {})}).get(
-        resource, 0
-    )
+    requests = {**field(container, "resources.limits", {}), **field(container, "resources.requests", {})}
+    return amounts(requests).get(resource, 0)
 
 
 def _no_surge(template: Template) -> dict[str, Any]:
@@ -297,13 +260,9 @@ def _no_surge(template: Template) -> dict[str, Any]:
 
 
 def _without_surge(template: Template) -> list[Any]:
-    if (
-        template.owner.kind != "Deployment"
-        or len(template.view.graph.pods(template.owner)) <= template.owner.spec.replicas
-    ):
-        return []
-    commands = template.change({}, **_no_surge(template))
-    return [guess(fix_text("surge"), commands)]
+    owner = template.owner
+    has_surge = owner.kind == "Deployment" and len(template.view.graph.pods(owner)) > owner.spec.replicas
+    return [guess(fix_text("surge"), template.change({}, **_no_surge(template)))] if has_surge else []
 
 
 def _preempted(template: Template, pod: Any, resource: str) -> list[Finding]:
@@ -312,11 +271,8 @@ def _preempted(template: Template, pod: Any, resource: str) -> list[Finding]:
     events = [one for one in view.all_events if one.reason == "Preempted" and one.involvedObject.name.startswith(name)]
     if not events:
         return []
-    placed = [
-        one
-        for one in view.graph.all("Pod")
-        if one.spec.nodeName and one.metadata.namespace != "kube-system" and not has_ended(one)
-    ]
+    bound = (one for one in view.graph.all("Pod") if one.spec.nodeName and not has_ended(one))
+    placed = [one for one in bound if one.metadata.namespace != "kube-system"]
     # The Events name the preemptors. A new default priority can make the victims' replacements their equals.
     higher = [one for one in placed if any(one.metadata.uid in (event.message or "") for event in events)]
     higher = higher or [one for one in placed if (one.spec.priority or 0) > (pod.spec.priority or 0)]
@@ -332,26 +288,12 @@ def _preempted(template: Template, pod: Any, resource: str) -> list[Finding]:
         "`{priority}` is the global default, but Pods that are older than this PriorityClass kept their priority."
     )
     # Suspending a CronJob would not stop the Job that it has already created.
-    jobs = [
-        Key("Job", rival.metadata.namespace, one.name)
-        for one in rival.metadata.ownerReferences or ()
-        if one.kind == "Job"
-    ]
-    text = fix_text("preempting-job")
-    return [
-        problem(
-            other.owner,
-            f"{other.prefix}.priorityClassName",
-            cause,
-            "outage-priority" if is_default else _LESSON,
-            _report(pod),
-            evidence,
-            is_default and detail.format(priority=rival.spec.priorityClassName),
-            *(fix(text, merge(job, {"spec": {"suspend": True}})) for job in jobs),
-            _higher_priority(template, rival.spec.priority or 0),
-            fix(fix_text("preempted")),
-        )
-    ]
+    jobs = [Key("Job", other.namespace, one.name) for one in rival.metadata.ownerReferences or () if one.kind == "Job"]
+    suspend = (fix(fix_text("preempting-job"), merge(job, {"spec": {"suspend": True}})) for job in jobs)
+    fixes = *suspend, _higher_priority(template, rival.spec.priority or 0), fix(fix_text("preempted"))
+    parts = _report(pod), evidence, is_default and detail.format(priority=rival.spec.priorityClassName), *fixes
+    lesson = "outage-priority" if is_default else _LESSON
+    return [problem(other.owner, f"{other.prefix}.priorityClassName", cause, lesson, *parts)]
 
 
 def _higher_priority(template: Template, rival: int) -> Fix | None:
@@ -374,25 +316,14 @@ def _between_pods(template: Template, pod: Any, message: str) -> list[Finding]:
     spec, lesson = template.spec, "placement-and-limits"
     if "free ports" in message:
         ports = dict(matches(spec, "containers[].ports[].hostPort"))
-        cause = _("it needs the `hostPort` {ports}, which is in use on every node that could run it").format(
-            ports=listed(
-                port.hostPort for _path, one in containers(pod.spec) for port in one.ports or () if port.hostPort
-            )
-        )
+        used = listed(port.hostPort for port in declared_ports(pod.spec) if port.hostPort)
+        cause = _("it needs the `hostPort` {ports}, which is in use on every node that could run it").format(ports=used)
         remove = fix(fix_text("host-port"), template.change(dict.fromkeys([*ports, "hostNetwork"])))
         return [template.problem(next(iter(ports), "hostNetwork"), cause, lesson, _report(pod), remove)]
     if "ReadWriteOncePod" in message:
         cause = _("another Pod uses its claim, whose access mode is ReadWriteOncePod")
-        return [
-            template.problem(
-                "volumes",
-                cause,
-                "storage",
-                _report(pod),
-                *_without_surge(template),
-                fix(fix_text("shared-claim")),
-            )
-        ]
+        fixes = *_without_surge(template), fix(fix_text("shared-claim"))
+        return [template.problem("volumes", cause, "storage", _report(pod), *fixes)]
     if "topology spread" in message and spec.topologySpreadConstraints:
         keys = listed(one.topologyKey for one in spec.topologySpreadConstraints)
         cause = _("no node satisfies its topology spread constraint for {keys}")
@@ -407,18 +338,12 @@ def _between_pods(template: Template, pod: Any, message: str) -> list[Finding]:
         if words in message and (terms := field(spec, f"affinity.{name}.{_REQUIRED}")):
             cause = _("its required `podAntiAffinity` avoids Pods with `{labels}`, and every `{key}` already has one")
             if name == "podAffinity":
-                is_absent = not template.view.graph.select(
-                    template.namespace, from_label_selector(terms[0].labelSelector)
-                )
-                cause = _(
-                    "its required `podAffinity` needs a Pod with `{labels}` in the same `{key}`, and no "
-                    "node offers that"
-                )
-                cause = (
-                    _("its required `podAffinity` needs a Pod with `{labels}`, and there is none")
-                    if is_absent
-                    else cause
-                )
+                cause = _("its required `podAffinity` needs a Pod with `{labels}`, and there is none")
+                if template.view.graph.select(template.namespace, from_label_selector(terms[0].labelSelector)):
+                    cause = _(
+                        "its required `podAffinity` needs a Pod with `{labels}` in the same `{key}`, and no "
+                        "node offers that"
+                    )
             preferred = {
                 _REQUIRED.replace("required", "preferred"): [{"weight": 100, "podAffinityTerm": one} for one in terms]
             }

@@ -2,24 +2,22 @@
 
 from __future__ import annotations
 
-import json
 import re
 from collections.abc import Mapping
-from contextlib import suppress
 from itertools import product
 from typing import Any
 
-from k8slab.api.balancing import PORT_IN_USE
-from k8slab.containers.assumptions import Fact
-from k8slab.diagnosis.assumptions import assuming
-from k8slab.diagnosis.behaviour import requests
-from k8slab.diagnosis.commands import choice, describe, fix, guess, kubectl, listing, logs, merge, patch, shown
-from k8slab.diagnosis.fields import field, matches
-from k8slab.diagnosis.findings import EXPECTED, Finding, because, problem, problems, waiting
-from k8slab.diagnosis.graph import POD_SPECS, Key, key_of
-from k8slab.diagnosis.near_misses import (
+from k8slab.analysis.assumptions import assuming
+from k8slab.analysis.behaviour import requests
+from k8slab.analysis.behaviour.table import manual_replies
+from k8slab.analysis.commands import choice, describe, fix, guess, kubectl, listing, logs, merge, patch, setting, shown
+from k8slab.analysis.fields import condition, field, last_applied
+from k8slab.analysis.findings import EXPECTED, Finding, Fix, because, problem, problems, waiting
+from k8slab.analysis.graph import POD_SPECS, Key, key_of
+from k8slab.analysis.near_misses import (
     corrected_labels,
     is_misspelling,
+    is_mistyped,
     is_variant,
     label_text,
     listed,
@@ -27,10 +25,11 @@ from k8slab.diagnosis.near_misses import (
     similar_pods,
     similarity,
 )
-from k8slab.diagnosis.observer import Observer
-from k8slab.diagnosis.rules import control_plane, dns, failed_requests, network_policies, nodes
-from k8slab.diagnosis.rules.network_policies import target_port
-from k8slab.diagnosis.rules.template import Template, declared_ports, has_ended, is_ready
+from k8slab.analysis.observer import Observer
+from k8slab.analysis.template import Template, declared_ports, has_ended, is_ready, target_port
+from k8slab.api.balancing import PORT_IN_USE
+from k8slab.containers.assumptions import Fact
+from k8slab.diagnosis.rules import control_plane, dns, failed_requests, network_policies, nodes, storage
 from k8slab.i18n import _
 
 _LESSON = "services"
@@ -72,24 +71,14 @@ def _without_selector(view: Observer, obj: Any) -> list[Finding]:
         cause = _("the `externalName` `{name}` is not a full name, and DNS adds no search domain to it").format(
             name=target
         )
-        full = f"{labels[0]}.{labels[1]}.svc.cluster.local"
-        text = _("Set `{field}` to `{value}`.").format(field="externalName", value=full)
-        return [
-            problem(
-                obj,
-                "spec.externalName",
-                cause,
-                "dns",
-                describe(obj, target),
-                fix(text, patch(obj, {"spec.externalName": full})),
-            )
-        ]
+        complete = setting(obj, "spec.externalName", f"{labels[0]}.{labels[1]}.svc.cluster.local")
+        return [problem(obj, "spec.externalName", cause, "dns", describe(obj, target), complete)]
     if re.fullmatch(r"[\d.]+", target):
         cause = _("the `externalName` of the Service `{name}` is an IP address, but DNS treats it as a host name")
         advice = fix(_("Use a host name, or a Service without a selector and an EndpointSlice with that address."))
         return [problem(obj, "spec.externalName", cause.format(name=name), "dns", describe(obj, target), advice)]
     wanted = {port.name or "" for port in obj.spec.ports or ()}
-    for one in _slices(view, obj):
+    for one in view.slices(obj):
         if one.ports and wanted and not wanted & {port.name or "" for port in one.ports}:
             cause = _("no port of the EndpointSlice `{name}` has the name of a port of its Service")
             rename = fix(_("Give the ports the same name."), patch(one, {"ports[0].name": min(wanted)}))
@@ -101,47 +90,30 @@ def _without_selector(view: Observer, obj: Any) -> list[Finding]:
             )
             advice = fix(_("Correct the addresses and ports in its EndpointSlice, or give it a selector."))
             return [problem(obj, "", cause.format(port=number, name=name), _LESSON, describe(obj, "Endpoints"), advice)]
-    if target or _slices(view, obj) or not view.graph.knows("EndpointSlice") or name == "kubernetes":
+    if target or view.slices(obj) or not view.graph.knows("EndpointSlice") or name == "kubernetes":
         return []
     cause = _("the Service `{name}` has no endpoints, because it has no selector and no EndpointSlice").format(
         name=name
     )
-    pod, selector, is_evident = intended_pods(view, obj, {"app": name})
-    use = pod and guess(
-        _("Select `{labels}`.").format(labels=label_text(selector)), patch(obj, {"spec.selector": selector})
+    _pod, selector, use = reselection(view, obj, {"app": name})
+    found = problem(obj, "spec.selector", cause, _LESSON, describe(obj, "Selector", "Endpoints"), use)
+    return [found.note(unless=bool(selector) or view.target is not None)]
+
+
+def reselection(view: Observer, obj: Any, selector: Mapping[str, str]) -> tuple[Any, dict[str, str], Fix | None]:
+    """Return the Pod that a Service or a budget was probably meant to select, its labels, and the fix that does so."""
+    pod, labels, is_evident = _intended_pods(view, obj, selector)
+    if not pod or not labels:
+        return pod, labels, None
+    command = patch(obj, {"spec.selector": labels if obj.kind == "Service" else {"matchLabels": labels}})
+    command = (
+        kubectl("set selector", obj, label_text(labels)) if obj.kind == "Service" and obj.spec.selector else command
     )
-    use = use and choice(view.graph.workload(pod).metadata.name, is_evident, use)
-    return [
-        problem(obj, "spec.selector", cause, _LESSON, describe(obj, "Selector", "Endpoints"), use).note(
-            unless=bool(selector) or view.target is not None
-        )
-    ]
+    use = guess(_("Select `{labels}`.").format(labels=label_text(labels)), command)
+    return pod, labels, choice(view.graph.workload(pod).metadata.name, is_evident, use)
 
 
-def manual_replies(view: Observer, obj: Any) -> dict[int, list[requests.Reply]]:
-    """Request each port of a Service without a selector, if all its endpoints are in the Pod network."""
-    if obj.spec.selector or not view.is_live or obj.spec.clusterIP in (None, "", "None") or view.is_new(obj, 10):
-        return {}
-    network, slices = view.cluster.cni, (one for one in _slices(view, obj) if one.addressType == "IPv4")
-    addresses = [address for one in slices for _path, address in matches(one, "endpoints[].addresses[]")]
-    node = next((name for name in network.stacks if view.machine(name)), "")
-    if not node or not addresses or not all(network.within(one, (network.pods,)) for one in addresses):
-        return {}
-    ports = (one.port for one in obj.spec.ports or () if one.protocol == "TCP")
-    return {one: found for one in ports if (found := requests.ask_address(view.cluster, node, obj.spec.clusterIP, one))}
-
-
-def _slices(view: Observer, obj: Any) -> list[Any]:
-    if "slices" not in view.cache:
-        view.cache["slices"] = index = dict[tuple[str, str], list[Any]]()
-        for one in view.graph.all("EndpointSlice"):
-            index.setdefault(
-                (one.metadata.namespace, (one.metadata.labels or {}).get("kubernetes.io/service-name")), []
-            ).append(one)
-    return view.cache["slices"].get((obj.metadata.namespace, obj.metadata.name), [])
-
-
-def intended_pods(view: Observer, obj: Any, selector: Mapping[str, str]) -> tuple[Any, dict[str, str], bool]:
+def _intended_pods(view: Observer, obj: Any, selector: Mapping[str, str]) -> tuple[Any, dict[str, str], bool]:
     """Guess which Pod a selector that matches nothing was meant to select.
 
     Return that Pod or None, a corrected selector, and whether a name or a label shows that the guess is right.
@@ -185,56 +157,26 @@ def _no_pods(view: Observer, obj: Any) -> list[Finding]:
                 return view.examine(workload)
             cause = _("the {kind} `{name}` is scaled to zero").format(kind=workload.kind, name=workload.metadata.name)
             start = fix(_("Scale it up."), kubectl("scale", workload, "--replicas=1"))
-            return [
-                problem(
-                    workload,
-                    "spec.replicas",
-                    cause,
-                    "first-cluster",
-                    listing(workload.kind, key.namespace, "0/0"),
-                    start,
-                )
-            ]
+            evidence = listing(workload.kind, key.namespace, "0/0")
+            return [problem(workload, "spec.replicas", cause, "first-cluster", evidence, start)]
     evidence = describe(obj, "Selector", "Endpoints")
     for gone in (key._replace(kind=kind) for kind in POD_SPECS):
         if gone in view.reported and graph.is_missing(gone):
             cause = _("the {kind} `{name}` was deleted").format(kind=gone.kind, name=gone.name)
-            restore = fix(
-                _(
-                    "Apply its manifest again, or restore a backup of etcd. If it is no longer needed, delete "
-                    "the Service."
-                )
+            text = _(
+                "Apply its manifest again, or restore a backup of etcd. If it is no longer needed, delete the Service."
             )
-            return [
-                problem(
-                    gone,
-                    "",
-                    cause,
-                    "etcd",
-                    evidence,
-                    shown(f"kubectl events -n {key.namespace}", f"{gone.kind}/{gone.name}"),
-                    restore,
-                )
-            ]
+            events = shown(f"kubectl events -n {key.namespace}", f"{gone.kind}/{gone.name}")
+            return [problem(gone, "", cause, "etcd", evidence, events, fix(text))]
     cause = _("its selector `{selector}` matches no Pod").format(selector=label_text(selector))
-    pod, labels, is_evident = intended_pods(view, obj, selector)
-    details = (
-        [_("The Pod `{name}` has the labels `{labels}`.").format(name=pod.metadata.name, labels=label_text(labels))]
-        if pod
-        else []
-    )
+    pod, labels, use = reselection(view, obj, selector)
+    text = _("The Pod `{name}` has the labels `{labels}`.")
+    details = [text.format(name=pod.metadata.name, labels=label_text(labels))] if pod else []
     actual = listing("Pod", key.namespace, pod and pod.metadata.name, option="--show-labels")
     for namespace in names(graph, "Namespace"):
         if graph.pods(obj.replace(metadata=obj.metadata.replace(namespace=namespace))) and namespace != key.namespace:
-            details.append(
-                _("Pods in the namespace `{namespace}` match, but a Service selects only in its own.").format(
-                    namespace=namespace
-                )
-            )
-    use = labels and guess(
-        _("Select `{labels}`.").format(labels=label_text(labels)), kubectl("set selector", obj, label_text(labels))
-    )
-    use = use and choice(graph.workload(pod).metadata.name, is_evident, use)
+            text = _("Pods in the namespace `{namespace}` match, but a Service selects only in its own.")
+            details.append(text.format(namespace=namespace))
     advice = fix(_("Make the selector equal to labels of the Pods, or create the Pods."))
     return [problem(obj, "spec.selector", cause, _LESSON, *details[:2], evidence, actual, use, advice)]
 
@@ -260,18 +202,11 @@ def _port(view: Observer, obj: Any, path: str, pod: Any) -> Finding | None:
     numbers = [one.containerPort for one in declared]
 
     def wrong(name: str, cause: str, values: list[Any], *details: str) -> Finding:
-        text, place = _("Set `{field}` to `{value}`."), f"{path}.{name}"
+        place = f"{path}.{name}"
         # Of several ports, the one that resembles the Service's own is meant. Another may be for administrators.
-        alike = [one for one in values if one == port.port or _is_mistyped(one, port.targetPort)]
-        meant = (
-            alike
-            or [one for one in values if one in numbers and len(numbers) == 1]
-            or (values if len(values) == 1 else [])
-        )
-        fixes = (
-            (one, fix(text.format(field=name, value=one), patch(obj, {place: one}))) for one in (meant or values)[:2]
-        )
-        uses = (choice(str(one), bool(meant), use) for one, use in fixes)
+        alike = [one for one in values if one == port.port or is_mistyped(one, port.targetPort)]
+        meant = alike or [one for one in values if [one] in (numbers, values)]
+        uses = (choice(str(one), bool(meant), setting(obj, place, one)) for one in (meant or values)[:2])
         return problem(obj, place, cause, _LESSON, *details, evidence, *uses)
 
     if number is None:
@@ -301,23 +236,19 @@ def _port(view: Observer, obj: Any, path: str, pod: Any) -> Finding | None:
     return _no_server(Template(view, pod), obj, number, listeners)
 
 
-def _is_mistyped(port: int | str, written: int | str) -> bool:
-    return sorted(str(port)) == sorted(str(written)) or is_misspelling(str(port), str(written))
-
-
 def _no_server(template: Template, obj: Any, number: int, listeners: dict[int, str]) -> Finding | None:
     """Return a diagnosis if a Pod listens on no port, or only on its loopback address; else None."""
     view, pod, name = template.view, template.source, template.source.metadata.name
     if listeners.get(number, "").startswith("127."):
         cause = _("the application listens only on 127.0.0.1, which other Pods cannot reach")
-        evidence, advice = (
-            logs(pod, pod.spec.containers[0].name, "127.0.0.1"),
-            _("Make the application listen on 0.0.0.0."),
-        )
+        evidence = logs(pod, pod.spec.containers[0].name, "127.0.0.1")
+        advice = _("Make the application listen on 0.0.0.0.")
     elif listeners or view.status(pod, number):
         return None
     elif view.is_new(pod):
         return waiting(obj, _("the Pod `{name}` is still starting").format(name=name))
+    elif hidden := storage.hidden_from_server(template, pod, pod.spec.containers[0]):
+        return assuming(view, pod, "", hidden, Fact.KIND)
     else:
         cause = _("nothing in the Pod `{name}` listens on the `targetPort` {port}, or on any other port")
         cause, evidence = cause.format(name=name, port=number), describe(obj, "Port:", "Endpoints")
@@ -334,11 +265,17 @@ def _stray(view: Observer, obj: Any, stray: Any, server: Any) -> Finding:
     evidence = listing("Pod", template.namespace, stray.metadata.name, option=f"-l {label_text(selector)}")
     narrower = {**selector, **Template(view, server).labels}
     if not narrower.items() <= stray.metadata.labels.items():
-        use = fix(
-            _("Select `{labels}`.").format(labels=label_text(narrower)),
-            kubectl("set selector", obj, label_text(narrower)),
-        )
+        text = _("Select `{labels}`.").format(labels=label_text(narrower))
+        use = fix(text, kubectl("set selector", obj, label_text(narrower)))
         return problem(obj, "spec.selector", cause, _LESSON, evidence, use)
+    # A workload's own selector is immutable, so the labels in it cannot be removed from its Pods.
+    if selector.keys() & field(template.owner, "spec.selector.matchLabels", {}).keys():
+        meant = Template(view, server)
+        path, narrower = meant.prefix.removesuffix("spec") + "metadata.labels", {"workload": meant.owner.metadata.name}
+        label = patch(meant.owner, {f"{path}.workload": narrower["workload"]})
+        text = _("Give the Pods of `{name}` a label of their own, and select it.").format(name=narrower["workload"])
+        use = fix(text, label, kubectl("set selector", obj, label_text({**selector, **narrower})))
+        return problem(obj, "spec.selector", cause, "labels-and-namespaces", evidence, use)
     path = template.prefix.removesuffix("spec") + "metadata.labels"
     labels = {key: value for key, value in field(template.owner, path).items() if key not in selector}
     relabel = fix(
@@ -354,19 +291,13 @@ def _stray(view: Observer, obj: Any, stray: Any, server: Any) -> Finding:
 
 def _endpoints(view: Observer, obj: Any, ready: list[Any]) -> list[Finding]:
     """Return a diagnosis if a Service's ready Pods are missing from its EndpointSlices."""
-    listed_ = {address for one in _slices(view, obj) for each in one.endpoints or () for address in each.addresses}
-    since = [
-        one.lastTransitionTime
-        for pod in ready
-        if pod.status.podIP not in listed_
-        for one in pod.status.conditions
-        if one.type == "Ready"
-    ]
+    listed_ = {address for one in view.slices(obj) for each in one.endpoints or () for address in each.addresses}
+    absent = (pod for pod in ready if pod.status.podIP not in listed_)
+    since = [condition(pod, "Ready", "True").lastTransitionTime for pod in absent]
     if not view.is_live or view.is_new(obj, 10) or not any(view.age(time) > 10 for time in since):
         return []
-    return because(
-        _("its EndpointSlices lack ready Pods"), control_plane.silent(view, "kube-controller-manager", "endpointslice")
-    )
+    causes = control_plane.silent(view, "kube-controller-manager", "endpointslice")
+    return because(_("its EndpointSlices lack ready Pods"), causes)
 
 
 def _exposure(view: Observer, obj: Any) -> list[Finding]:
@@ -376,36 +307,21 @@ def _exposure(view: Observer, obj: Any) -> list[Finding]:
         if conflicts := view.warnings(obj, PORT_IN_USE):
             cause = _("the Service `{name}` gets no external IP address, because its port on localhost is in use")
             return [problem(obj, "spec.ports", cause.format(name=name), _LESSON, conflicts[0], evidence)]
-        cause = _(
-            "the Service `{name}` gets no external IP address, because no controller creates its load balancer"
-        ).format(name=name)
-        use = fix(
-            _("Use its node port, or install a load balancer controller."), merge(obj, {"spec": {"type": "NodePort"}})
-        )
-        return [
-            problem(obj, "spec.type", cause, _LESSON, evidence, use).note(
-                unless=view.is_asked(obj) and not view.is_new(obj)
-            )
-        ]
-    with suppress(ValueError):
-        applied = json.loads(
-            (obj.metadata.annotations or {}).get("kubectl.kubernetes.io/last-applied-configuration", "")
-        )
-        if obj.spec.type == "ClusterIP" and field(applied, "spec.type") in ("NodePort", "LoadBalancer"):
-            cause = _(
-                "the Service `{name}` cannot be reached from outside: it was applied as `{type}`, and then changed "
-                "to `ClusterIP`"
-            )
-            restore = fix(
-                _("Restore the type and the ports, unless the change was intended."),
-                merge(obj, {"spec": {one: applied["spec"].get(one) for one in ("type", "ports")}}),
-            )
-            return [
-                problem(
-                    obj, "spec.type", cause.format(name=name, type=applied["spec"]["type"]), _LESSON, evidence, restore
-                )
-            ]
-    return []
+        cause = _("the Service `{name}` gets no external IP address, because no controller creates its load balancer")
+        text = _("Use its node port, or install a load balancer controller.")
+        use = fix(text, merge(obj, {"spec": {"type": "NodePort"}}))
+        found = problem(obj, "spec.type", cause.format(name=name), _LESSON, evidence, use)
+        return [found.note(unless=view.is_asked(obj) and not view.is_new(obj))]
+    applied = field(last_applied(obj), "spec", {})
+    if obj.spec.type != "ClusterIP" or field(applied, "type") not in ("NodePort", "LoadBalancer"):
+        return []
+    cause = _(
+        "the Service `{name}` cannot be reached from outside: it was applied as `{type}`, and then changed "
+        "to `ClusterIP`"
+    )
+    text = _("Restore the type and the ports, unless the change was intended.")
+    restore = fix(text, merge(obj, {"spec": {one: applied.get(one) for one in ("type", "ports")}}))
+    return [problem(obj, "spec.type", cause.format(name=name, type=applied["type"]), _LESSON, evidence, restore)]
 
 
 def _responses(view: Observer, obj: Any, servers: list[Any], replicas: list[Any]) -> list[Finding]:
@@ -432,12 +348,6 @@ def _responses(view: Observer, obj: Any, servers: list[Any], replicas: list[Any]
 
 
 def _status(template: Template, status: int) -> Finding | None:
-    pod = template.source
-    for path, mount in matches(template.spec, "containers[].volumeMounts[]") if status == 403 else ():
-        if mount.mountPath.rstrip("/").endswith(("html", "htdocs", "www")):
-            cause = _("its Pods respond with the status 403: the volume at `{path}` has no readable `index.html`")
-            advice = fix(_("Put an `index.html` into the volume, or mount the volume at another path."))
-            return template.problem(
-                path, cause.format(path=mount.mountPath), "storage", describe(pod, mount.mountPath), advice
-            )
+    if status == 403:
+        return storage.empty_site(template)
     return failed_requests.server_error(template, status) if status >= 500 else None

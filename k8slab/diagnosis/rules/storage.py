@@ -1,20 +1,27 @@
-"""Rules for PersistentVolumeClaims that are not bound, and for volumes that no longer hold an application's data."""
+"""Rules for claims that are not bound, and for volumes that hide an image's files or do not hold the expected data."""
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
+from dataclasses import replace
 from typing import Any
 
+from k8slab.analysis import volumes
+from k8slab.analysis.assumptions import assuming
+from k8slab.analysis.commands import choice, describe, fix, guess, kubectl, listing, merge, patch, shown, try_other
+from k8slab.analysis.databases import find_database
+from k8slab.analysis.fields import field, matches
+from k8slab.analysis.findings import Finding, because, expected, problem, problems, waiting
+from k8slab.analysis.graph import Key, key_of, named_by
+from k8slab.analysis.near_misses import absence, closest, is_misspelling, is_only_spelling, listed, names, not_found
+from k8slab.analysis.observer import Observer
+from k8slab.analysis.settings import mounted_files
+from k8slab.analysis.template import Template, containers
 from k8slab.api import quantity
 from k8slab.api.selector import from_label_selector
 from k8slab.api.storageclasses import default_class
-from k8slab.diagnosis.commands import choice, describe, fix, guess, kubectl, listing, merge, patch, shown
-from k8slab.diagnosis.fields import field
-from k8slab.diagnosis.findings import Finding, because, expected, problem, waiting
-from k8slab.diagnosis.graph import Key, key_of, named_by
-from k8slab.diagnosis.near_misses import absence, closest, is_misspelling, is_only_spelling, listed, names
-from k8slab.diagnosis.observer import Observer
-from k8slab.diagnosis.rules.template import Template, containers
+from k8slab.containers.assumptions import Fact
 from k8slab.i18n import _
 
 _LESSON = "storage"
@@ -24,7 +31,8 @@ def claim(view: Observer, obj: Any) -> list[Finding]:
     """Return the reasons why a PersistentVolumeClaim is not bound; empty if it is bound."""
     phase, name = field(obj, "status.phase"), obj.metadata.name
     if phase == "Bound":
-        return []
+        users = _users(view, obj)[:1] if view.is_asked(obj) else []
+        return problems(one for pod in users for one in unsafe_data(Template(view, pod), pod))
     symptom = _("the PersistentVolumeClaim `{name}` is {phase}").format(name=name, phase=phase or "Pending")
     found = _unbound(view, obj) if view.graph.knows("StorageClass") else []
     if not found and (warnings := view.warnings(obj)):
@@ -33,36 +41,30 @@ def claim(view: Observer, obj: Any) -> list[Finding]:
     return because(symptom, found) or [waiting(obj, symptom)]
 
 
+def _users(view: Observer, obj: Any) -> list[Any]:
+    pods = view.graph.all("Pod", obj.metadata.namespace)
+    return [pod for pod in pods if key_of(obj) in (one.target for one in named_by(pod))]
+
+
 def _unbound(view: Observer, obj: Any) -> list[Finding]:
     graph, wanted = view.graph, obj.spec.storageClassName or ""
     storage_class, evidence = graph.get("StorageClass", "", wanted), describe(obj, "Warning", "Normal")
-    users = [
-        pod for pod in graph.all("Pod", obj.metadata.namespace) if key_of(obj) in (one.target for one in named_by(pod))
-    ]
     if obj.spec.volumeName and graph.is_missing(key := Key("PersistentVolume", "", obj.spec.volumeName)):
-        cause = _("the {kind} `{name}` does not exist").format(kind=key.kind, name=key.name)
+        cause = not_found(key)
         return [problem(obj, "spec.volumeName", cause, _LESSON, *absence(graph, key), evidence, listing(key.kind, ""))]
-    if field(storage_class, "volumeBindingMode") == "WaitForFirstConsumer" and not users:
+    if field(storage_class, "volumeBindingMode") == "WaitForFirstConsumer" and not _users(view, obj):
         return [expected(obj, _("its StorageClass `{name}` binds it only when a Pod uses it").format(name=wanted))]
     is_static = (
         storage_class is None or storage_class.provisioner == "kubernetes.io/no-provisioner" or obj.spec.volumeName
     )
-    volumes = [one for one in graph.all("PersistentVolume") if obj.spec.volumeName in (None, "", one.metadata.name)]
-    rated = [
-        [*_mismatches(obj, one)] for one in volumes if obj.spec.volumeName or field(one, "status.phase") != "Bound"
-    ]
+    offered = [one for one in graph.all("PersistentVolume") if obj.spec.volumeName in (None, "", one.metadata.name)]
+    free = (one for one in offered if obj.spec.volumeName or field(one, "status.phase") != "Bound")
+    rated = [[*_mismatches(obj, one)] for one in free]
     if is_static and rated and len(best := min(rated, key=len)) <= (2 if storage_class or not wanted else 1):
         return best
     classes, default = names(graph, "StorageClass"), default_class(graph.all("StorageClass"))
     other = closest(wanted, classes) or field(default, "metadata.name") or next(iter(classes), "")
-    use = (
-        other
-        and other != wanted
-        and guess(
-            _("Use the {kind} `{name}`.").format(kind="StorageClass", name=other),
-            patch(obj, {"spec.storageClassName": other}),
-        )
-    )
+    use = other and other != wanted and try_other("StorageClass", other, patch(obj, {"spec.storageClassName": other}))
     use = use and choice(other, is_only_spelling(wanted, other, classes), use)
     parts = (evidence, listing("StorageClass", "", other), use)
     if storage_class is None:
@@ -76,32 +78,18 @@ def _unbound(view: Observer, obj: Any) -> list[Finding]:
         cause = _("its StorageClass `{name}` creates no volumes, and no matching PersistentVolume is available").format(
             name=wanted
         )
-        return [
-            problem(obj, "spec.storageClassName", cause, _LESSON, *parts, fix(_("Create a matching PersistentVolume.")))
-        ]
-    if (
-        view.warnings(obj, "ExternalProvisioning")
-        and not view.warnings(obj, "Provisioning")
-        and not view.is_new(obj, 30)
-    ):
+        advice = fix(_("Create a matching PersistentVolume."))
+        return [problem(obj, "spec.storageClassName", cause, _LESSON, *parts, advice)]
+    is_waiting = view.warnings(obj, "ExternalProvisioning") and not view.warnings(obj, "Provisioning")
+    if is_waiting and not view.is_new(obj, 30):
         cause = _("the provisioner `{provisioner}` of the StorageClass `{name}` is not running")
+        cause = cause.format(provisioner=storage_class.provisioner, name=wanted)
         advice = fix(_("Install that provisioner, or use another StorageClass."))
-        return [
-            problem(
-                storage_class,
-                "provisioner",
-                cause.format(provisioner=storage_class.provisioner, name=wanted),
-                _LESSON,
-                *parts,
-                advice,
-            )
-        ]
+        return [problem(storage_class, "provisioner", cause, _LESSON, *parts, advice)]
     if "ReadWriteMany" in obj.spec.accessModes and (failures := view.warnings(obj, "ProvisioningFailed")):
         cause = _("its controller reports: {message}").format(message=failures[0])
-        once = fix(
-            _("Request `ReadWriteOnce`, or use a StorageClass for shared volumes."),
-            patch(obj, {"spec.accessModes": ["ReadWriteOnce"]}),
-        )
+        text = _("Request `ReadWriteOnce`, or use a StorageClass for shared volumes.")
+        once = fix(text, patch(obj, {"spec.accessModes": ["ReadWriteOnce"]}))
         return [problem(obj, "spec.accessModes", cause, _LESSON, evidence, once)]
     return []
 
@@ -136,18 +124,11 @@ def _mismatches(obj: Any, volume: Any) -> Iterator[Finding]:
         if not fits:
             cause = _("its `{field}` asks for {wanted}, but the PersistentVolume `{name}` has {offered}")
             value = ({"matchLabels": offered} if offered else None) if path == "selector" else offered
-            match = fix(
-                _("Make the claim match the volume, or create a volume that matches."),
-                patch(obj, {f"spec.{path}": value}),
-            )
-            yield problem(
-                obj,
-                f"spec.{path}",
-                cause.format(field=path, name=name, wanted=_text(wanted), offered=_text(offered)),
-                _LESSON,
-                evidence,
-                choice(name, obj.spec.volumeName == name or is_misspelling(_text(wanted), _text(offered)), match),
-            )
+            text = _("Make the claim match the volume, or create a volume that matches.")
+            is_meant = obj.spec.volumeName == name or is_misspelling(_text(wanted), _text(offered))
+            match = choice(name, is_meant, fix(text, patch(obj, {f"spec.{path}": value})))
+            cause = cause.format(field=path, name=name, wanted=_text(wanted), offered=_text(offered))
+            yield problem(obj, f"spec.{path}", cause, _LESSON, evidence, match)
 
 
 def _text(value: Any) -> str:
@@ -176,12 +157,99 @@ def moved_data(template: Template) -> list[Finding]:
         return []
     cause = _("the last rollout of `{name}` changed `{field}`, so it no longer finds its files")
     cause = cause.format(name=template.owner.metadata.name, field=path.rpartition(".")[2])
-    restore = fix(
-        _("Restore the previous value. The data is still on the old volume."),
-        template.change({path: field(template.history[0], path)}),
-    )
-    evidence = (
-        describe(template.source, " from ", "EmptyDir", "ClaimName"),
-        shown(kubectl("rollout history", template.owner)),
-    )
+    text = _("Restore the previous value. The data is still on the old volume.")
+    restore = fix(text, template.change({path: field(template.history[0], path)}))
+    mounted = describe(template.source, " from ", "EmptyDir", "ClaimName")
+    evidence = mounted, shown(kubectl("rollout history", template.owner))
     return [template.problem(path, cause, _LESSON, *evidence, restore)]
+
+
+def hidden_file(template: Template, pod: Any, container: Any, errors: list[str]) -> Finding | None:
+    """Find a file of the image that a volume hides, and that one of some error lines names."""
+    known, text = template.view.knowledge(pod, container.name), " ".join(errors)
+    path, own = f"{template.at(container.name)}.volumeMounts", known.image.program.files if known else {}
+    mounts, files = list(field(template.spec, path, ())), [one.name for one in mounted_files(template, container)]
+    named = (one for one in re.findall(r"/[\w./-]*\w", text) if one in own and one not in files)
+    below = ((name, one) for name in named for one in mounts if name.startswith(one.mountPath.rstrip("/") + "/"))
+    name, mount = next(below, ("", None))
+    if mount is None:
+        return None
+    folder, place = mount.mountPath.rstrip("/") + "/", f"{path}[{mounts.index(mount)}]"
+    cause = _("the volume at `{path}` hides the image's own file `{file}`").format(path=mount.mountPath, file=name)
+    single = [mount.replace(mountPath=one, subPath=one.removeprefix(folder)) for one in files if one.startswith(folder)]
+    text = _("Mount each file with `subPath`, which hides no others. Such a file is not updated in a running Pod.")
+    apart = single and guess(text, template.change({path: [*(one for one in mounts if one is not mount), *single]}))
+    # A file that replaces none of the image's may be meant for another directory, where the program would read it.
+    if apart and not any(one.mountPath in own for one in single):
+        apart = replace(
+            apart, question=_("Does the program read these files in `{path}`?").format(path=mount.mountPath)
+        )
+    advice = fix(_("Mount the volume at a directory of its own, or mount single files with `subPath`."))
+    return template.problem(
+        place, cause, "configuration-and-storage", describe(pod, f"{mount.mountPath} from"), apart, advice
+    )
+
+
+def hidden_from_server(template: Template, pod: Any, container: Any, page: str = "") -> Finding | None:
+    """Find the volume that hides a web server's page, or without ``page`` the file that makes the server listen."""
+    known = template.view.knowledge(pod, container.name)
+    files = known.image.program.files.items() if known and not (container.command or container.args) else ()
+    listening = [path for path, text in files if re.search(r"(?m)^\s*listen ", str(text))]
+    pages = [path for path, _text in files if path.endswith(page)]
+    return hidden_file(template, pod, container, pages if page else listening)
+
+
+def empty_site(template: Template) -> Finding | None:
+    """Explain the status 403 by a volume at a web server's root directory, if there is one."""
+    for path, mount in matches(template.spec, "containers[].volumeMounts[]"):
+        if mount.mountPath.rstrip("/").endswith(("html", "htdocs", "www")):
+            cause = _("its Pods respond with the status 403: the volume at `{path}` has no readable `index.html`")
+            advice = fix(_("Put an `index.html` into the volume, or mount the volume at another path."))
+            evidence = describe(template.source, mount.mountPath)
+            return template.problem(path, cause.format(path=mount.mountPath), _LESSON, evidence, advice)
+    return None
+
+
+def unsafe_data(template: Template, pod: Any) -> list[Finding]:
+    """Find data that a working Pod keeps in the wrong place. Nothing fails until a Pod is replaced or needs it."""
+    found = [*_separate_directories(template, pod), *_misplaced_data(template, pod)]
+    return [replace(one, is_failure=False) for one in found]
+
+
+def _separate_directories(template: Template, pod: Any) -> Iterator[Finding]:
+    graph = template.view.graph
+    for mount in (one for one in volumes.mounts_of(graph, pod) if one.kind == volumes.HOST):
+        for other in volumes.on_other_nodes(graph, pod, mount)[:1]:
+            nodes = listed(sorted((pod.spec.nodeName, other.spec.nodeName)))
+            cause = _("the Pods on {nodes} do not share their files, because a `hostPath` is a directory of each node")
+            advice = fix(_("Use a volume that all nodes can reach, such as NFS, or run the Pods on one node."))
+            evidence = listing("Pod", template.namespace, pod.metadata.name, other.metadata.name, option="-o wide")
+            parts = cause.format(nodes=nodes), _LESSON, evidence, advice
+            if bound := field(graph.get("PersistentVolumeClaim", template.namespace, mount.claim), "spec.volumeName"):
+                yield problem(Key("PersistentVolume", "", bound), "spec.hostPath", *parts)
+            else:
+                yield problem(template.owner, f"{template.prefix}.volumes", *parts)
+
+
+def _misplaced_data(template: Template, pod: Any) -> Iterator[Finding]:
+    view = template.view
+    is_tested = view.is_live and not view.is_quick and any(one.keeps_data for one in volumes.mounts_of(view.graph, pod))
+    if not is_tested or not (database := find_database(view.cluster, pod)) or not database.client:
+        return
+    path, directory = view.data_location(pod, database)
+    mounts = volumes.mounts_of(view.graph, pod, database.container)
+    mount = (above := database.shadowed(mounts, directory)) or volumes.misplaced(mounts, path)
+    if mount and path and not path.startswith("/run/"):
+        place = f"{template.at(database.container)}.volumeMounts[{mount.number}]"
+        cause = _("`{name}` loses its data with its Pod: it writes to `{directory}`, but its volume is at `{path}`")
+        cause = cause.format(name=template.owner.metadata.name, directory=directory, path=mount.path)
+        text = _("Back up the data, and then mount the volume at `{path}`.").format(path=directory)
+        # A rolling update would run two servers on the volume.
+        strategy = {"spec.strategy": {"type": "Recreate"}} if template.owner.kind == "Deployment" else {}
+        changes = {f"{place}.{name}": value for name, value in volumes.moved(mount, directory).items()}
+        move, detail = fix(text, template.change(changes, **strategy)), above and volumes.shadowing()
+        evidence = describe(pod, f"{mount.path} from")
+        found = template.problem(f"{place}.mountPath", cause, _LESSON, detail, evidence, move)
+        found = assuming(view, pod, database.container, found, Fact.KIND)
+        # An image that only resembles a known one may well write to that volume.
+        yield found.note(unless=not found.assumption)

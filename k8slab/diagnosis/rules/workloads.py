@@ -5,18 +5,18 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
+from k8slab.analysis.commands import create, describe, fix, kubectl, listing, merge, shown
+from k8slab.analysis.fields import condition, field
+from k8slab.analysis.findings import EXPECTED, Finding, because, expected, problem, problems, waiting
+from k8slab.analysis.graph import POD_SPECS, Key, key_of
+from k8slab.analysis.near_misses import absence
+from k8slab.analysis.observer import Observer
+from k8slab.analysis.template import Template, has_ended, is_control_plane, is_ready, revision, statuses
 from k8slab.api.conditions import is_true
 from k8slab.api.nodeselector import node_matches
 from k8slab.api.ownership import is_controlled_by
 from k8slab.api.taints import untolerated
-from k8slab.diagnosis.commands import create, describe, fix, kubectl, listing, merge, shown
-from k8slab.diagnosis.fields import condition, field
-from k8slab.diagnosis.findings import EXPECTED, Finding, because, expected, problem, problems, waiting
-from k8slab.diagnosis.graph import POD_SPECS, Key, key_of
-from k8slab.diagnosis.near_misses import absence
-from k8slab.diagnosis.observer import Observer
 from k8slab.diagnosis.rules import admission, control_plane, overload, scheduling
-from k8slab.diagnosis.rules.template import Template, has_ended, is_ready, revision
 from k8slab.i18n import _
 
 
@@ -25,11 +25,10 @@ def of_pods(view: Observer, pods: list[Any]) -> list[Finding]:
     examples: dict[Any, Any] = {}
     for pod in pods:
         node = view.graph.get("Node", "", pod.spec.nodeName or "")
-        statuses = (*field(pod, "status.initContainerStatuses", ()), *field(pod, "status.containerStatuses", ()))
         state = (
             (is_ready(pod), field(pod, "status.phase"), bool(pod.metadata.deletionTimestamp)),
             node and (is_true(field(node, "status.conditions"), "Ready") or node.metadata.name),
-            *((one.restartCount > 0, field(one, "state.waiting.reason")) for one in statuses),
+            *((one.restartCount > 0, field(one, "state.waiting.reason")) for one in statuses(pod)),
         )
         examples.setdefault(state, pod)
     return [one for pod in examples.values() for one in view.examine(pod)]
@@ -92,11 +91,8 @@ def _rollout(view: Observer, workload: Any) -> list[Finding]:
         )
         resume = fix(_("Resume the rollout."), kubectl("rollout resume", workload))
         found = problem(workload, "spec.paused", cause, lesson, describe(workload, "Paused"), resume)
-        return [
-            found.note(
-                unless=is_behind and (view.target is not None or not view.graph.pods(workload)), is_failure=False
-            )
-        ]
+        is_meant = view.target is None and bool(view.graph.pods(workload))
+        return [found.note(unless=is_behind and not is_meant, is_failure=False)]
     strategy = field(workload, "spec.updateStrategy")
     is_held = field(strategy, "type") == "OnDelete" or field(strategy, "rollingUpdate.partition")
     if is_held and is_behind and field(workload, "status.currentRevision") != field(workload, "status.updateRevision"):
@@ -104,11 +100,8 @@ def _rollout(view: Observer, workload: Any) -> list[Finding]:
         rolling = {"spec": {"updateStrategy": {"type": "RollingUpdate", "rollingUpdate": {"partition": 0}}}}
         update = fix(_("Update all Pods with a rolling update."), merge(workload, rolling))
         evidence = describe(workload, "Update Strategy", "Partition")
-        return [
-            problem(workload, "spec.updateStrategy", cause, lesson, evidence, update).note(
-                view.is_asked(workload), is_failure=False
-            )
-        ]
+        found = problem(workload, "spec.updateStrategy", cause, lesson, evidence, update)
+        return [found.note(view.is_asked(workload), is_failure=False)]
     return []
 
 
@@ -118,15 +111,9 @@ def _headless_service(view: Observer, workload: Any) -> list[Finding]:
         return []
     cause = _("the Pods of `{workload}` have no DNS names, because the headless Service `{name}` does not exist")
     spec = {"clusterIP": "None", "selector": Template(view, workload).labels}
-    found = problem(
-        key,
-        "",
-        cause.format(workload=workload.metadata.name, name=key.name),
-        "dns",
-        *absence(view.graph, key),
-        listing("Service", key.namespace),
-        fix(_("Create the headless Service."), create("v1", key, spec=spec)),
-    )
+    add = fix(_("Create the headless Service."), create("v1", key, spec=spec))
+    cause = cause.format(workload=workload.metadata.name, name=key.name)
+    found = problem(key, "", cause, "dns", *absence(view.graph, key), listing("Service", key.namespace), add)
     return [found.note(unless=view.is_asked(workload))]
 
 
@@ -143,10 +130,9 @@ def daemon_set(view: Observer, workload: Any) -> list[Finding]:
         own = [taint for taint in node.spec.taints or () if not taint.key.startswith("node.kubernetes.io/")]
         if taint := untolerated(own, template.spec.tolerations):
             symptom = _("the DaemonSet `{name}` does not run on `{node}`").format(name=name, node=node.metadata.name)
-            is_problem = not desired or (view.is_asked(workload) and not scheduling.is_control_plane(node))
-            found += because(
-                symptom, [scheduling.untolerated_taint(template, node, taint).note(is_problem, is_failure=False)]
-            )
+            is_problem = not desired or (view.is_asked(workload) and not is_control_plane(node))
+            cause = scheduling.untolerated_taint(template, node, taint)
+            found += because(symptom, [cause.note(is_problem, is_failure=False)])
     return found
 
 

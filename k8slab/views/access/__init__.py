@@ -5,10 +5,10 @@ from __future__ import annotations
 from shlex import join
 from typing import Any
 
+from k8slab.analysis.behaviour.rbac import ACCOUNT, COMMON, GROUP, VERBS, Answer, Binding, Policy, Subject, Target
 from k8slab.api.request import ADMIN
 from k8slab.apiserver.authorization import Attributes
 from k8slab.apiserver.rbac.authorizer import MASTERS
-from k8slab.diagnosis.behaviour.rbac import ACCOUNT, COMMON, GROUP, VERBS, Answer, Binding, Policy, Subject, Target
 from k8slab.i18n import _
 from k8slab.views import matrix
 from k8slab.views.display import Display

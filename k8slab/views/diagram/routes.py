@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
+from k8slab.analysis.fields import field, matches
+from k8slab.analysis.graph import Key, named_by
 from k8slab.api.scheme import NoMatch
-from k8slab.diagnosis.fields import field, matches
-from k8slab.diagnosis.graph import Key, named_by
 from k8slab.i18n import _
 from k8slab.views.diagram.model import BAD, PLAIN, Box, Link, in_order, name_of, title_of
 

@@ -9,7 +9,7 @@ from itertools import combinations
 from types import MappingProxyType
 from typing import Any
 
-from k8slab.diagnosis.graph import workload_of as workload_of
+from k8slab.analysis.graph import workload_of as workload_of
 from k8slab.i18n import _, ngettext
 from k8slab.views.diagram.model import (
     BAD,

@@ -9,9 +9,9 @@ from collections.abc import Callable, Iterator
 from functools import cached_property, partial
 from typing import Any
 
-from k8slab.diagnosis.findings import Finding
-from k8slab.diagnosis.graph import read_graph
-from k8slab.diagnosis.near_misses import names
+from k8slab.analysis.findings import Finding
+from k8slab.analysis.graph import read_graph
+from k8slab.analysis.near_misses import names
 from k8slab.errors import K8sLabError
 from k8slab.i18n import _
 from k8slab.views.diagnosis import CAUSE_CSS, prose

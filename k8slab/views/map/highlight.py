@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from k8slab.analysis.graph import Key, key_of
+from k8slab.analysis.near_misses import label_text
 from k8slab.api.selector import Selector, parse_labels
-from k8slab.diagnosis.graph import Key, key_of
-from k8slab.diagnosis.near_misses import label_text
 from k8slab.errors import ApiError
 from k8slab.i18n import _
 from k8slab.views.map.kinds import pod_selector, rules

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import Any, NamedTuple
 
+from k8slab.analysis.fields import condition, field, matches
+from k8slab.analysis.graph import POD_SPECS, selector_of
 from k8slab.api.selector import Selector, parse_labels, selector_text
-from k8slab.diagnosis.fields import condition, field, matches
-from k8slab.diagnosis.graph import POD_SPECS, selector_of
 from k8slab.i18n import _, ngettext
 from k8slab.views.state import is_ready, node_state, node_status
 

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from itertools import count, pairwise
 from typing import NamedTuple
 
-from k8slab.diagnosis.graph import Key
+from k8slab.analysis.graph import Key
 from k8slab.views.map.kinds import ENTRY, SELECTING, USED, VOLUME, WORKLOAD
 from k8slab.views.map.model import Card, Link, Map
 

@@ -8,11 +8,11 @@ from collections.abc import Collection, Iterable
 from dataclasses import dataclass, field, replace
 from typing import Any, NamedTuple
 
-from k8slab.diagnosis import fields
+from k8slab.analysis import fields
+from k8slab.analysis.findings import Finding
+from k8slab.analysis.graph import POD_SPECS, Graph, Key, key_of, named_by, selector_of
+from k8slab.analysis.settings import data_of
 from k8slab.diagnosis.broken_references import name_error, selector_error
-from k8slab.diagnosis.findings import Finding
-from k8slab.diagnosis.graph import POD_SPECS, Graph, Key, key_of, named_by, selector_of
-from k8slab.diagnosis.rules.configuration import data_of
 from k8slab.i18n import _
 from k8slab.views.diagram.model import in_order, is_system
 from k8slab.views.map.kinds import CUSTOM, ENTRY, LOOKS, OTHER, USED, VOLUME, WORKLOAD, Look, readiness, status

@@ -9,8 +9,8 @@ from itertools import pairwise
 from math import dist
 from typing import Any
 
-from k8slab.diagnosis.graph import Key, key_of
-from k8slab.diagnosis.near_misses import label_text
+from k8slab.analysis.graph import Key, key_of
+from k8slab.analysis.near_misses import label_text
 from k8slab.i18n import _
 from k8slab.views.frame import Svg, esc, text_width
 from k8slab.views.icons import draw_icon

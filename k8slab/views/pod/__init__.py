@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from textwrap import shorten
 from typing import Any
 
-from k8slab.diagnosis.fields import condition, field
+from k8slab.analysis.fields import condition, field
 from k8slab.i18n import _, ngettext
 from k8slab.kubelet.pod.container import INIT
 from k8slab.kubelet.pod.steps import EXITED, KILLING, UNHEALTHY, Step

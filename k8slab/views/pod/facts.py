@@ -6,10 +6,10 @@ from collections.abc import Iterator
 from functools import cached_property
 from typing import Any, NamedTuple
 
+from k8slab.analysis.fields import field
+from k8slab.analysis.graph import named_by
 from k8slab.api import quantity
 from k8slab.api.codec import to_dict
-from k8slab.diagnosis.fields import field
-from k8slab.diagnosis.graph import named_by
 from k8slab.diagnosis.help_policy import HelpPolicy
 from k8slab.i18n import _
 from k8slab.kubelet.pod.container import RUNNING

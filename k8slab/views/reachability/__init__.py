@@ -7,11 +7,11 @@ from typing import Any
 
 import yaml
 
+from k8slab.analysis.behaviour import reachability as model
+from k8slab.analysis.behaviour.reachability import DNS, INTERNET, Column, Probe, Workload
+from k8slab.analysis.findings import as_sentence
+from k8slab.analysis.graph import workload_of
 from k8slab.api.codec import to_dict
-from k8slab.diagnosis.behaviour import reachability as model
-from k8slab.diagnosis.behaviour.reachability import DNS, INTERNET, Column, Probe, Workload
-from k8slab.diagnosis.findings import as_sentence
-from k8slab.diagnosis.graph import workload_of
 from k8slab.errors import K8sLabError
 from k8slab.i18n import _, translate_engine
 from k8slab.network.hops import Hop
@@ -98,7 +98,7 @@ def _draw(view: ViewInput, cluster: Any) -> Display:
     if not rows:
         text = _("No workload has this name.") if everything else _("No Pod is running here yet.")
         return Display(text, panel(controls, line("muted", text), theme=view.theme), {})
-    prober = model.Prober(cluster, view.policy)
+    prober = model.Prober(cluster, view.policy.journey)
     tested = related | {one.key: one for one in heads}
     cells = {(row.key, key): prober.probes(row, head) for row in rows for key, head in tested.items()}
     outcomes = {

@@ -3,11 +3,11 @@
 import pytest
 
 from k8slab import Lab
+from k8slab.analysis.findings import Finding
+from k8slab.analysis.graph import Key
 from k8slab.course.checks.answers import objects_in
 from k8slab.course.checks.check import Case, Failed
 from k8slab.course.lessons.shell import make_shell, plain_answers
-from k8slab.diagnosis.findings import Finding
-from k8slab.diagnosis.graph import Key
 from k8slab.grader.run_cache import _read
 from k8slab.hints import state as hints
 from k8slab.hints.state import for_finding

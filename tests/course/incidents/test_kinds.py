@@ -4,10 +4,10 @@ import re
 
 import pytest
 
+from k8slab.analysis.behaviour.requests import stop_loads
 from k8slab.course.incidents import Incident
 from k8slab.course.incidents.catalogue import bundled_faults
 from k8slab.course.incidents.validation import problems
-from k8slab.diagnosis.behaviour.requests import stop_loads
 from k8slab.diagnosis.engine import diagnose, find
 from tests.sampling import sample
 

@@ -8,9 +8,10 @@ import base64
 import json
 import re
 
+from k8slab.analysis.fields import field
 from k8slab.course.checks.check import Case, check
 from k8slab.course.project.files import ANSWER
-from k8slab.course.project.milestones.run import running
+from k8slab.course.project.milestones.run import running, with_order
 from k8slab.course.project.shop import Shop
 
 
@@ -60,8 +61,7 @@ def password(case: Case) -> None:
 
 
 def _moved(case: Case) -> Shop:
-    shop = running(case)
-    shop.order("first-customer")
+    shop = with_order(case)
     node = shop.pods("db")[0].spec.nodeName
     shop.kubectl("cordon", node)
     shop.replace("db")
@@ -102,3 +102,6 @@ def single_writer(case: Case) -> None:
     case.expect(after is not before, "`kubectl rollout restart` does not replace the database's Pod", hint)
     is_in_turn = before.started_at < before.finished_at <= after.started_at
     case.expect(is_in_turn, "during an update, the new database started before the old one had stopped", hint)
+    # The simulated Redis stops within a moment, whereas a real one first saves its data.
+    strategy = field(shop.lab.get(f"{owner.kind}/{owner.name}"), "spec.strategy.type", "Recreate")
+    case.expect(strategy == "Recreate", "an update creates the new database's Pod while the old one still exists", hint)

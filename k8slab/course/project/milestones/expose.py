@@ -7,13 +7,12 @@ from __future__ import annotations
 from k8slab.course.checks import observe
 from k8slab.course.checks.check import Case, check
 from k8slab.course.project.files import ANSWER
-from k8slab.course.project.milestones.run import running
+from k8slab.course.project.milestones.run import with_order
 from k8slab.course.project.shop import HOST, ROUTE_HINT, Shop, excerpt
 
 
 def _published(case: Case) -> Shop:
-    shop = running(case)
-    shop.order("first-customer")
+    shop = with_order(case)
     page = shop.visit("/")
     is_shop = "first-customer</li>" in page
     case.expect(is_shop, f"`http://{HOST}/` shows `{excerpt(page)}` instead of the shop", ROUTE_HINT)

@@ -1,4 +1,7 @@
-"""Milestone 5: each part has only the privileges and the connections that it needs."""
+"""Milestone 5: each part has only the privileges and the connections that it needs.
+
+Each check starts with an order, because a shop that blocks everything is not a solution.
+"""
 
 # i18n: results
 
@@ -12,7 +15,7 @@ from typing import Any
 from k8slab.course.checks import observe
 from k8slab.course.checks.check import Case, check
 from k8slab.course.project.files import ANSWER
-from k8slab.course.project.milestones.run import running
+from k8slab.course.project.milestones.run import with_order
 from k8slab.course.project.shop import Shop
 
 #: The ranges that are not routed on the internet. Those for documentation stand for the internet in the lab.
@@ -27,13 +30,6 @@ _PRIVATE = (
 )
 
 
-def _working(case: Case) -> Shop:
-    """Return the shop if it takes orders, because a shop that blocks everything is not a solution."""
-    shop = running(case)
-    shop.order("first-customer")
-    return shop
-
-
 def _containers(shop: Shop) -> Iterator[tuple[Any, str]]:
     return ((pod, one.name) for pod in observe.pods(shop.lab) for one in pod.spec.containers)
 
@@ -41,7 +37,7 @@ def _containers(shop: Shop) -> Iterator[tuple[Any, str]]:
 @check("All Pods meet the `restricted` Pod Security Standard", points=4, answers=(ANSWER,))
 def restricted(case: Case) -> None:
     """Enforce the standard, which makes the API server warn about each Pod that violates it."""
-    shop = _working(case)
+    shop = with_order(case)
     label = "pod-security.kubernetes.io/enforce"
     shop.kubectl("label", "namespace", "default", f"{label}-", f"{label}-version-")
     warnings = shop.kubectl("label", "namespace", "default", f"{label}=restricted").stderr
@@ -56,7 +52,7 @@ def restricted(case: Case) -> None:
 @check("No container can change its image's files or has an API token", points=4, answers=(ANSWER,))
 def confined(case: Case) -> None:
     """Try both in every container."""
-    shop = _working(case)
+    shop = with_order(case)
     for pod, container in _containers(shop):
         name = pod.metadata.name
         case.expect(
@@ -74,7 +70,7 @@ def confined(case: Case) -> None:
 @check("Only the front end reaches the API, and only the API reaches the database", points=5, answers=(ANSWER,))
 def isolated(case: Case) -> None:
     """Try connections from every Pod, from Pods that could be created later, and from outside."""
-    shop = _working(case)
+    shop = with_order(case)
     for part, client in (("api", "web"), ("db", "api")):
         clients = {pod.metadata.uid for pod in shop.pods(client)}
         for pod in shop.pods(part):
@@ -90,7 +86,7 @@ def isolated(case: Case) -> None:
 @check("No Pod can connect to the internet", points=3, answers=(ANSWER,))
 def no_internet(case: Case) -> None:
     """Try connections to addresses outside the cluster."""
-    shop = _working(case)
+    shop = with_order(case)
     for pod in observe.pods(shop.lab):
         for one in observe.connections(shop.lab, pod, "Egress", future=True):
             case.expect(

@@ -4,13 +4,18 @@
 
 from __future__ import annotations
 
+from typing import TYPE_CHECKING
+
 from k8slab.api import resources
 from k8slab.course.checks import observe
 from k8slab.course.checks.check import Case, check
 from k8slab.course.project.experiments import expect_survival
 from k8slab.course.project.files import ANSWER
 from k8slab.course.project.milestones.run import running
-from k8slab.course.project.shop import Shop, apply, files_of, new_lab
+from k8slab.course.project.shop import Shop, apply, empty, files_of, kept
+
+if TYPE_CHECKING:
+    from k8slab.lab import Lab
 
 _MI = 2**20
 #: The minimum requests of a Pod, and the budget of the shop, in millicores and MiB.
@@ -58,14 +63,18 @@ def drains(case: Case) -> None:
 
 def _installed_in_one_zone(case: Case) -> Shop:
     """Install the shop while the other zones are cordoned, so that its replicas are not spread by luck."""
-    running(case)
-    shop = Shop(case, new_lab(case.seed))
-    with observe.only_schedulable(shop.lab, *_ONE_ZONE):
-        apply(shop.lab, files_of(case))
-        shop.lab.run("1m")
-    shop.wait()
-    shop.expect_endpoints()
-    return shop
+
+    def install() -> Lab:
+        running(case)
+        shop = empty(case)
+        with observe.only_schedulable(shop.lab, *_ONE_ZONE):
+            apply(shop.lab, files_of(case))
+            shop.lab.run("1m")
+        shop.wait()
+        shop.expect_endpoints()
+        return shop.lab
+
+    return Shop(case, kept("one_zone", (case.seed, files_of(case)), install))
 
 
 @check("The shop survives the failure of any node", points=3, answers=(ANSWER,))

@@ -7,7 +7,7 @@ from __future__ import annotations
 from k8slab.course.checks.check import Case, check
 from k8slab.course.project.experiments import expect_survival
 from k8slab.course.project.files import ANSWER
-from k8slab.course.project.milestones.run import running
+from k8slab.course.project.milestones.run import running, with_order
 
 _HINT = "A new Pod needs a readiness probe, and a terminating Pod needs a `preStop` pause until its traffic has ended."
 
@@ -15,8 +15,7 @@ _HINT = "A new Pod needs a readiness probe, and a terminating Pod needs a `preSt
 @check("The front end and the API run version 2", points=2, answers=(ANSWER,))
 def version(case: Case) -> None:
     """Ask every replica for its version."""
-    shop = running(case)
-    shop.order("first-customer")
+    shop = with_order(case)
     hint = "Set the environment variable `VERSION`. Its value is a string, so it needs quotes."
     case.expect(shop.shows("version 2,"), "the front end does not run version 2", hint)
     case.expect(all('"version": "2"' in one for one in shop.responses("api")), "the API does not run version 2", hint)

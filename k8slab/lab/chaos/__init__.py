@@ -1,1 +1,0 @@
-"""Chaos experiments (`lab.chaos`). `suite.py` runs them, and is the place to start reading."""
