@@ -93,3 +93,13 @@ renamed-service:
           name: front
   points: 0
   told: has no Service `web`
+
+rolling-update-without-a-surge:
+  thought: Without a surge, there is never a second Pod.
+  cells:
+    db:
+      replace:
+      - '    type: Recreate'
+      - '    rollingUpdate: {maxSurge: 0, maxUnavailable: 1}'
+  points: 17
+  told: while the old one still exists

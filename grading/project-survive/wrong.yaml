@@ -55,3 +55,31 @@ renamed-service:
           name: front
   points: 0
   told: has no Service `web`
+
+database-stays-on-a-failed-node:
+  thought: A database should never be evicted.
+  cells:
+    db:
+      replace:
+      - '      automountServiceAccountToken: false'
+      - |2-
+              automountServiceAccountToken: false
+              tolerations: [{key: node.kubernetes.io/unreachable, operator: Exists}]
+  points: 13
+  told: as long as the node was off
+
+autoscaler-with-a-minimum-of-one:
+  thought: The autoscaler adds replicas when they are needed.
+  cells:
+    web:
+      replace:
+      - 'apiVersion: policy/v1'
+      - |-
+        apiVersion: autoscaling/v2
+        kind: HorizontalPodAutoscaler
+        metadata: {name: web}
+        spec: {minReplicas: 1, maxReplicas: 3, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}}
+        ---
+        apiVersion: policy/v1
+  points: 7
+  told: one replica

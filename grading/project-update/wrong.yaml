@@ -100,3 +100,18 @@ one-replica-with-a-long-pause:
       spec: {selector: {app: web}, ports: [{port: 80, targetPort: 8080}]}
   points: 15
   told: '`http://shop.example.com/` lost'
+
+late-probe-that-checks-nothing:
+  thought: Waiting ten seconds is as good as asking the server.
+  cells:
+    web:
+      replace:
+      - |2-
+                  httpGet:
+                    path: /healthz
+                    port: 8080
+      - |2-
+                  exec: {command: ['true']}
+                  initialDelaySeconds: 10
+  points: 10
+  told: bad-rollout
