@@ -14,7 +14,7 @@ site-ready:
 task-localhost:
 - says: nginx answered
   output: Welcome\n.* UTC 20
-- says: Everything outside a volume is private
+- says: each container has its own files
   probe: containers_have_their_own_files
 clash-log:
 - says: One runs, and the other keeps crashing
