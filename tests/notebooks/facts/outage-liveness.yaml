@@ -13,8 +13,8 @@ trigger:
 diagnose:
 - says: The kubelet stopped it each time
   output: livenessProbe
-- says: as the diagnosis has verified on a fork
-  output: (?s)Fix \(verified on a copy.*tcpSocket
+- says: as the diagnosis has tested on a fork
+  output: (?s)Fix \(works, with side effects.*tcpSocket.*may no longer notice a failure
 trigger-again:
 - says: No container restarts
   output: 1/1 +Running +0 +\d
