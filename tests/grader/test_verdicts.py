@@ -27,6 +27,8 @@ def judged(template, monkeypatch):
 
     monkeypatch.setattr(server.Bench, "_judged", noting)
     monkeypatch.setattr(template.bench, "_known", {})
+    # With the disk cache, an earlier grading makes the reference solution run here, which changes the order of checks.
+    monkeypatch.setattr(template, "shelf", None)
 
     def one(settings, manifest):
         asked.clear()
