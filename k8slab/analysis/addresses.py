@@ -4,13 +4,16 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.analysis.graph import Key
 from k8slab.analysis.near_misses import is_misspelling, names
 from k8slab.analysis.settings import Value, arguments, is_literal, mounted_files, values, variables
 from k8slab.analysis.template import Template
 from k8slab.network.request_trace import PORTS
+
+if TYPE_CHECKING:
+    from k8slab.api.core_v1 import Container
 
 _HOST = r"(?P<host>[a-zA-Z][\w.-]*\w|127\.0\.0\.1)"
 _OPTIONS = r"(?: +-\S+(?: +\d+| +-(?= ))?)*"
@@ -79,7 +82,7 @@ def addresses(template: Template, container: Any) -> list[Address]:
     return [one for one in found.values() if one.value.name or _is_host(template, container, one)][:20]
 
 
-def _is_host(template: Template, container: Any, address: Address) -> bool:
+def _is_host(template: Template, container: Container, address: Address) -> bool:
     """Check for evidence that an argument names a host, because `app:1000` and `-X POST` only look like one."""
     view = template.view
     host = re.escape(address.host)
@@ -94,7 +97,7 @@ def _is_host(template: Template, container: Any, address: Address) -> bool:
     servers = (name for kind in ("Service", "Deployment", "StatefulSet") for name in names(view.graph, kind))
     if any(name != template.owner.metadata.name and is_misspelling(key.name, name) for name in servers):
         return True
-    log = view.log(template.source, container.name) if template.source.kind == "Pod" else []
+    log = view.log(template.source, container.name or "") if template.source.kind == "Pod" else []
     return key in view.graph.objects or any(_UNRESOLVED.search(one) and re.search(rf"\b{host}\b", one) for one in log)
 
 

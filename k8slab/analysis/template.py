@@ -18,7 +18,7 @@ from k8slab.i18n import _
 from k8slab.kubelet.pod.static_pods import is_mirror
 
 if TYPE_CHECKING:
-    from k8slab.api.core_v1 import Pod
+    from k8slab.api.core_v1 import Node, Pod, ServicePort
 
 ROLLED_OUT = ("Deployment", "StatefulSet", "DaemonSet")
 ZONE, HOSTNAME = "topology.kubernetes.io/zone", "kubernetes.io/hostname"
@@ -45,14 +45,14 @@ def declared_ports(spec: Any) -> list[Any]:
     return [port for _path, container in containers(spec) for port in container.ports or ()]
 
 
-def target_port(port: Any, pod: Any) -> int | None:
+def target_port(port: ServicePort, pod: Pod) -> int | None:
     """Return a Service port's numeric `targetPort` in a Pod, or None if the named port is missing."""
     wanted = port.targetPort or port.port
     named = (one.containerPort for one in declared_ports(pod.spec) if one.name == wanted)
     return wanted if isinstance(wanted, int) else next(named, None)
 
 
-def is_control_plane(node: Any) -> bool:
+def is_control_plane(node: Node) -> bool:
     """Check whether a node belongs to the control plane."""
     return "node-role.kubernetes.io/control-plane" in (node.metadata.labels or {})
 

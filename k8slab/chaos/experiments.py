@@ -24,7 +24,7 @@ from k8slab.runtime.program import Program
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
-    from k8slab.api.core_v1 import Container
+    from k8slab.api.core_v1 import Container, Pod
 
 #: In seconds: the time that an operation may take, and how long a bad version stays, a drained node stays cordoned,
 #: and a failed node stays off at least and at most. Its Pods are evicted after 350 seconds.
@@ -164,8 +164,8 @@ def _kubectl(fork: Lab, *words: str) -> None:
         raise CommandError(output.stderr.strip())
 
 
-def _delete(fork: Lab, pod: Any, *flags: str) -> None:
-    where = pod.metadata.name, "-n", pod.metadata.namespace
+def _delete(fork: Lab, pod: Pod, *flags: str) -> None:
+    where = pod.metadata.name or "", "-n", pod.metadata.namespace or ""
     _kubectl(fork, "delete", "pod", *where, "--wait=false", "--ignore-not-found", *flags)
 
 

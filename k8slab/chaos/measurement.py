@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field
 from math import ceil, inf
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.analysis import volumes
 from k8slab.analysis.behaviour import stored_data
@@ -25,6 +25,9 @@ from k8slab.network.load import Load
 from k8slab.network.tally import Loss, Tally
 from k8slab.sim.clock import SECOND
 from k8slab.sim.duration import format_duration
+
+if TYPE_CHECKING:
+    from k8slab.api.core_v1 import Pod
 
 #: The kinds of failures, from the most to the least serious.
 DATA, TWO_SERVERS, UNREPLICATED, TWO_NODES, CHECK, BLOCKED, UNFINISHED, REQUESTS = range(8)
@@ -184,7 +187,7 @@ def _own_losses(app: Application, run: Disruption, key: Key, losses: Sequence[Lo
     return tuple(one for one in own if (one.place not in survivors if one.place.startswith(prefix) else not survivors))
 
 
-def place_of(pod: Any) -> str:
+def place_of(pod: Pod) -> str:
     """Return the name under which a load counts the requests to a Pod."""
     return f"pod/{pod.metadata.namespace}/{pod.metadata.name}"
 

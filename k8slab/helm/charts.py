@@ -318,7 +318,7 @@ def is_bundled(url: str) -> bool:
     return url.rstrip("/") == REPOSITORY_URL
 
 
-def index_of(inv: Any, url: str, updates: bool = False) -> Index:
+def index_of(inv: Invocation, url: str, updates: bool = False) -> Index:
     """Return a repository's index. With `updates`, it is downloaded first. Raises HelmError and Unsupported."""
     if is_bundled(url):
         return index()

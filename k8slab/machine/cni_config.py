@@ -7,7 +7,10 @@ from __future__ import annotations
 
 import json
 from functools import lru_cache
-from typing import Any
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from k8slab.api.core_v1 import Pod
 
 DIRECTORY = "/etc/cni/net.d"
 BINARIES = {
@@ -38,10 +41,12 @@ class Configurations:
         """The plugin of the first valid file in alphabetical order, or "" if there is none."""
         return self.plugins.get(min(self.plugins.keys() - self.broken, default=""), "")
 
-    def install(self, plugin: str, pod: Any = None) -> None:
+    def install(self, plugin: str, pod: Pod | None = None) -> None:
         """Record that a plugin's Pod wrote its file. Calico's init container takes the name from CNI_CONF_NAME."""
-        installers = (pod.spec.initContainers or ()) if pod and plugin == "calico" else ()
-        env = {each.name: each.value for one in installers for each in one.env or ()}
+        env = {}
+        if plugin == "calico" and pod and pod.spec:
+            installers = pod.spec.initContainers or ()
+            env = {variable.name: variable.value for installer in installers for variable in installer.env or ()}
         usual = "05-cilium.conflist" if plugin == "cilium" else f"10-{plugin}.conflist"
         path = f"{DIRECTORY}/{env.get('CNI_CONF_NAME') or usual}"
         self.plugins.pop(path, None)

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator
 from functools import cached_property
 from itertools import product
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.analysis.addresses import addresses
 from k8slab.analysis.behaviour import reachability, requests, stored_data
@@ -19,6 +19,9 @@ from k8slab.analysis.observer import Observer
 from k8slab.analysis.template import Template, containers, declared_ports, has_ended, is_ready, target_port
 from k8slab.apiserver.authorization import Attributes
 from k8slab.runtime.exchange import LOOPBACK
+
+if TYPE_CHECKING:
+    from k8slab.api.object_types import APIObject
 
 #: The kinds of rows.
 READY, SERVICE, ROUTE, HOST_PORT, CALL = "ready", "service", "route", "host port", "call"
@@ -177,7 +180,7 @@ class Table:
         return [one.image for pod in pods for one in pod.spec.containers if self.view.is_placeholder(pod, one.name)]
 
 
-def route_replies(view: Observer, obj: Any) -> Iterator[tuple[requests.Route, requests.Reply]]:
+def route_replies(view: Observer, obj: APIObject) -> Iterator[tuple[requests.Route, requests.Reply]]:
     """Request each route of an Ingress or HTTPRoute from the controllers, if any is running."""
     entries = [
         (pod, number)
@@ -191,7 +194,7 @@ def route_replies(view: Observer, obj: Any) -> Iterator[tuple[requests.Route, re
             yield route, reply
 
 
-def manual_replies(view: Observer, obj: Any) -> dict[int, list[requests.Reply]]:
+def manual_replies(view: Observer, obj: APIObject) -> dict[int, list[requests.Reply]]:
     """Request each port of a Service without a selector, if all its endpoints are in the Pod network."""
     if obj.spec.selector or not view.is_live or obj.spec.clusterIP in (None, "", "None") or view.is_new(obj, 10):
         return {}

@@ -222,7 +222,8 @@ class Transfer:
         answer = http_client.send(self.shell, self._connect_url(), request, self.wait, self.most, name=self.url.host)
         is_aborted = answer.status >= 400 and self.options.has("f", "fail")
         self.connections.release(self.url, request, answer, is_aborted)
-        self.connects += answer.status > 0 and not self.connections.was_reused
+        if answer.status > 0 and not self.connections.was_reused:
+            self.connects += 1
         return answer
 
     def _follows(self, answer: Answer) -> bool:

@@ -67,14 +67,14 @@ def _liveness(template: Template, pod: Any, load: Overload) -> Finding:
     return template.problem(path, cause, "outage-liveness", detail, evidence, fix(text, commands), more)
 
 
-def _connections(view: Observer, workload: APIObject, pod: Any, load: Overload) -> Finding | None:
+def _connections(view: Observer, workload: APIObject, pod: APIObject, load: Overload) -> Finding | None:
     """Diagnose clients that keep their connections to an overloaded Pod, while other ready Pods have none."""
     ready = [one for one in view.graph.pods(workload) if is_ready(one) and not one.metadata.deletionTimestamp]
     idle = [one for one in ready if one.status.podIP not in load.connected]
     # After the clients have reconnected, a Pod's earlier losses say nothing about their connections.
     if pod.status.podIP not in load.connected or not idle or not load.is_saturated:
         return None
-    namespace, lesson = pod.metadata.namespace, "outage-connections"
+    namespace, lesson = pod.metadata.namespace or "", "outage-connections"
     evidence = shown(kubectl("top", Key("Pod", namespace, "")), pod.metadata.name, idle[0].metadata.name)
     for service in view.graph.all("Service", namespace):
         if service.spec.sessionAffinity == "ClientIP" and pod in view.graph.pods(service):

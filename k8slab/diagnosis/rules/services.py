@@ -117,7 +117,7 @@ def reselection(view: Observer, obj: APIObject, selector: Mapping[str, str]) -> 
     return pod, labels, choice(view.graph.workload(pod).metadata.name, is_evident, use)
 
 
-def _intended_pods(view: Observer, obj: Any, selector: Mapping[str, str]) -> tuple[Any, dict[str, str], bool]:
+def _intended_pods(view: Observer, obj: Service, selector: Mapping[str, str]) -> tuple[Any, dict[str, str], bool]:
     """Guess which Pod a selector that matches nothing was meant to select.
 
     Return that Pod or None, a corrected selector, and whether a name or a label shows that the guess is right.

@@ -25,7 +25,7 @@ from k8slab.containers.assumptions import Fact
 from k8slab.i18n import _
 
 if TYPE_CHECKING:
-    from k8slab.api.core_v1 import PersistentVolumeClaim, Pod
+    from k8slab.api.core_v1 import Container, PersistentVolumeClaim, Pod
     from k8slab.api.object_types import APIObject
 
 _LESSON = "storage"
@@ -168,10 +168,12 @@ def moved_data(template: Template) -> list[Finding]:
     return [template.problem(path, cause, _LESSON, *evidence, restore)]
 
 
-def hidden_file(template: Template, pod: Pod, container: Any, errors: list[str]) -> Finding | None:
+def hidden_file(template: Template, pod: Pod, container: Container, errors: list[str]) -> Finding | None:
     """Find a file of the image that a volume hides, and that one of some error lines names."""
-    known, text = template.view.knowledge(pod, container.name), " ".join(errors)
-    path, own = f"{template.at(container.name)}.volumeMounts", known.image.program.files if known else {}
+    container_name = container.name or ""
+    known, text = template.view.knowledge(pod, container_name), " ".join(errors)
+    path = f"{template.at(container_name)}.volumeMounts"
+    own = known.image.program.files if known else {}
     mounts, files = list(field(template.spec, path, ())), [one.name for one in mounted_files(template, container)]
     named = (one for one in re.findall(r"/[\w./-]*\w", text) if one in own and one not in files)
     below = ((name, one) for name in named for one in mounts if name.startswith(one.mountPath.rstrip("/") + "/"))
@@ -194,9 +196,9 @@ def hidden_file(template: Template, pod: Pod, container: Any, errors: list[str])
     )
 
 
-def hidden_from_server(template: Template, pod: Pod, container: Any, page: str = "") -> Finding | None:
+def hidden_from_server(template: Template, pod: Pod, container: Container, page: str = "") -> Finding | None:
     """Find the volume that hides a web server's page, or without ``page`` the file that makes the server listen."""
-    known = template.view.knowledge(pod, container.name)
+    known = template.view.knowledge(pod, container.name or "")
     files = known.image.program.files.items() if known and not (container.command or container.args) else ()
     listening = [path for path, text in files if re.search(r"(?m)^\s*listen ", str(text))]
     pages = [path for path, _text in files if path.endswith(page)]
