@@ -37,6 +37,21 @@ def test_each_goes_as_it_says(name, fresh):
     assert all(page.say or page.question for page in pages)
 
 
+def test_no_slide_shows_a_result_twice():
+    steps = [(name, step) for name in names() for step in find(name).steps if step.lines]
+    assert [(name, step.lines[-1]) for name, step in steps if step.lines[-1] in step.expect] == []
+
+
+def test_kept_connections_lose_a_third_before_and_after_scaling(fresh):
+    pages = rehearse(fresh.fork(), find("outage-connections"))
+    lost = [int(pages[number].lines[-1].output.split()[-1].rstrip("%")) for number in (1, 3)]
+    # Two replicas serve 100 of the 150 requests per second.
+    assert lost == pytest.approx([33, 33], abs=5)
+    _header, *pods = pages[-1].lines[-1].output.splitlines()
+    millicores = [int(pod.split()[1].rstrip("m")) for pod in pods]
+    assert len(millicores) == 7 and min(millicores) > 20
+
+
 def test_a_question_is_a_page_and_its_answer_the_next(fresh):
     show = Performance(fresh.fork(), read(SMALL))
     assert show.page.say == "Small" and show.page.last == 3

@@ -16,7 +16,7 @@ steps:
   - wait 20s
   - traffic
   expect:
-    traffic: "Lost: 3"
+    kubectl get deployment shop: 2/2
 - predict:
     question: Two overloaded replicas lose a third of the requests, which arrive on 50 long-lived connections. You scale to six replicas. How many requests are still being lost a minute later?
     choices:
@@ -34,7 +34,6 @@ steps:
   - traffic
   expect:
     kubectl get deployment shop: 6/6
-    traffic: "Lost: 3"
 - say: Two Pods do all the work. A Service chooses a Pod once for each connection.
   notes: Another Pod does not have the connection's TCP state, so the connection cannot be moved.
   do: kubectl top pods
@@ -43,7 +42,6 @@ steps:
   do:
   - kubectl set env deployment/shop MAX_REQUESTS=30
   - wait 1m
-  - traffic
   expect:
     traffic: "Lost: 0%"
 - say: From now on, a new replica gets work without a restart of the others.
@@ -51,5 +49,3 @@ steps:
   - kubectl scale deployment shop --replicas=7
   - wait 1m
   - kubectl top pods
-  expect:
-    kubectl get deployment shop: 7/7
