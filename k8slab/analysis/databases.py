@@ -6,7 +6,7 @@ import re
 from collections import Counter
 from collections.abc import Iterator
 from shlex import quote
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from k8slab.analysis.behaviour.stored_data import processes
 from k8slab.analysis.observer import Subject
@@ -89,14 +89,14 @@ class Database(NamedTuple):
     container: str
     client: Client | None
 
-    def write(self, lab: Subject, pod: Any, number: int) -> str:
+    def write(self, lab: Subject, pod: Pod, number: int) -> str:
         """Try to write a record in a Pod, and return the record. A read-only replica refuses it."""
         record = f"chaos-record-{number}"
         if self.client:
             self._run(lab, pod, f"{self.client.command} {self.client.write.replace('RECORD', record)}")
         return record
 
-    def read(self, lab: Subject, pods: list[Any]) -> Counter[str]:
+    def read(self, lab: Subject, pods: list[Pod]) -> Counter[str]:
         """Return the number of Pods that have each record."""
         if self.client is None:
             return Counter()
@@ -122,12 +122,12 @@ class Database(NamedTuple):
         mount = covering(mounts, directory) if self.client and directory == self.client.directory else None
         return mount if mount and mount.keeps_data and mount.path.rstrip("/") != directory else None
 
-    def _run(self, lab: Subject, pod: Any, script: str) -> str:
-        where = ["-n", pod.metadata.namespace, pod.metadata.name, "-c", self.container]
+    def _run(self, lab: Subject, pod: Pod, script: str) -> str:
+        where = ["-n", pod.metadata.namespace or "", pod.metadata.name or "", "-c", self.container]
         return str(lab.kubectl(["exec", *where, "--", "sh", "-c", script], echo=False).stdout)
 
 
-def find_database(cluster: Any, pod: Any) -> Database | None:
+def find_database(cluster: Cluster, pod: Pod) -> Database | None:
     """Return the database server that a Pod runs, or None. A container that only uses a client does not count."""
     for spec, process in processes(cluster, pod):
         program, ports = process.program, list(process.bound(cluster.clock.now))
@@ -152,7 +152,7 @@ def _writes_elsewhere(spec: Container, process: Process, directory: str) -> bool
     return any("$" in path or mount_of(mounts, path) != mount_of(mounts, directory) for path in named)
 
 
-def _redis_passwords(cluster: Any, spec: Any, process: Any) -> Iterator[str]:
+def _redis_passwords(cluster: Cluster, spec: Container, process: Process) -> Iterator[str]:
     line, files = " ".join((*(spec.command or ()), *(spec.args or ()))), process.files_at(cluster.clock.now)
     for text in (line, *(files.get(word, "") for word in line.split())):
         for word in re.findall(r"""(?m)(?:^|--)requirepass\s+["']?(\$\(cat \S+\)|[^\s"']+)""", text):

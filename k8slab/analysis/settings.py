@@ -7,11 +7,14 @@ from base64 import b64decode
 from collections.abc import Iterator
 from contextlib import suppress
 from itertools import pairwise
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.analysis.commands import merge
 from k8slab.analysis.fields import field, matches
 from k8slab.analysis.template import Template
+
+if TYPE_CHECKING:
+    from k8slab.api.core_v1 import Container
 
 
 class Value(NamedTuple):
@@ -49,9 +52,9 @@ def variables(template: Template, container: Any) -> Iterator[Value]:
             yield Value(entry.name, entry.value, template.owner, f"{path}.env[{index}].value")
 
 
-def arguments(template: Template, container: Any) -> list[Value]:
+def arguments(template: Template, container: Container) -> list[Value]:
     """Return the words of a container's command and arguments, as they are written."""
-    path = f"{template.prefix}.{template.at(container.name)}."
+    path = f"{template.prefix}.{template.at(container.name or '')}."
     words = (one for name in ("command", "args") for one in matches(container, f"{name}[]", path))
     return [Value("", text, template.owner, place) for place, text in words]
 

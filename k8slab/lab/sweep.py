@@ -12,7 +12,7 @@ from contextlib import contextmanager, redirect_stdout
 from io import StringIO
 from itertools import islice, product
 from math import prod
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from k8slab.cluster.cluster import replay
 from k8slab.cluster.extensions.components import Library
@@ -25,6 +25,9 @@ from k8slab.sim.journal import Journal
 from k8slab.views.display import Display
 from k8slab.views.sweep import ERROR, SEED, Run, sweep_html, sweep_text
 from k8slab.widgets.progress import Progress
+
+if TYPE_CHECKING:
+    from k8slab.lab.lab import Lab
 
 MAX_RUNS = 1000
 #: A placeholder. The braces of JSON, JSONPath and shell variables do not match.
@@ -132,7 +135,7 @@ def run_on_fork(
 
 
 @contextmanager
-def unchanged(lab: Any) -> Iterator[None]:
+def unchanged(lab: Lab) -> Iterator[None]:
     """Raise CommandError if the experiment in a block changes the user's lab."""
     before = _state(lab)
     yield
@@ -142,7 +145,7 @@ def unchanged(lab: Any) -> Iterator[None]:
         )
 
 
-def _state(lab: Any) -> tuple[float, int]:
+def _state(lab: Lab) -> tuple[float, int]:
     lab.cluster.gate.account()
     return lab.now, len(lab.cluster.journal)
 

@@ -21,6 +21,7 @@ from k8slab.i18n import _
 
 if TYPE_CHECKING:
     from k8slab.analysis.findings import Evidence
+    from k8slab.api.rbac_v1 import ClusterRoleBinding, RoleBinding
 
 LESSON = "rbac-and-admission"
 _FORBIDDEN = re.compile(
@@ -148,9 +149,12 @@ def _role(view: Observer, obj: Any) -> Any:
     return view.graph.objects.get(next(named_by(obj)).target)
 
 
-def _missing_role(view: Observer, obj: Any, evidence: Evidence | None, then: list[str]) -> list[Finding]:
+def _missing_role(
+    view: Observer, obj: RoleBinding | ClusterRoleBinding, evidence: Evidence | None, then: list[str]
+) -> list[Finding]:
     key = next(named_by(obj)).target
-    other = Key("ClusterRole", "", key.name) if key.kind == "Role" else Key("Role", obj.metadata.namespace, key.name)
+    namespace = obj.metadata.namespace or ""
+    other = Key("ClusterRole", "", key.name) if key.kind == "Role" else Key("Role", namespace, key.name)
     similar = key._replace(name=closest(key.name, names(view.graph, key.kind, key.namespace)))
     meant = other if other in view.graph.objects else similar
     cause = _("the {binding} `{name}` refers to the {kind} `{role}`, which does not exist").format(

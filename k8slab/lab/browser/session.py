@@ -17,6 +17,7 @@ from k8slab.views.browser.page import Page, PageAttributes
 from k8slab.views.browser.sanitizer import Form
 
 if TYPE_CHECKING:
+    from k8slab.lab.lab import Lab
     from k8slab.views.browser.sanitizer import Fields
 
 MAX_HISTORY, MAX_FORM_LENGTH = 50, 100_000
@@ -120,7 +121,7 @@ class Browser(PageAttributes):
             elif self.auto_reload and not self.loaded.is_post and self._moment() != self._loaded_at:
                 self._preview(self.loaded.url)
 
-    def _moved_to(self, lab: Any) -> Browser:
+    def _moved_to(self, lab: Lab) -> Browser:
         """Return a browser with this one's address, history and cookies on another branch, which it does not change."""
         moved = Browser(lab)
         moved.auto_reload = self.auto_reload
