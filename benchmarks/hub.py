@@ -17,8 +17,8 @@ from typing import NamedTuple
 from benchmarks import homework
 from benchmarks.measure import Figure, detail
 from k8slab.grader import intake
-from k8slab.hub.client import Client, Unavailable
-from k8slab.hub.protocol import Receipt
+from k8slab.hub_client.client import Client, Unavailable
+from k8slab.hub_client.protocol import Receipt
 from tests.hub.real_hub import ROOT, RealHub
 
 LEARNERS = 200

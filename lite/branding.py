@@ -11,7 +11,7 @@ from pathlib import Path
 import k8slab
 
 NAME = "k8slab"
-LOGO = Path(k8slab.__file__).parent / "kernel/logo/logo-svg.svg"
+LOGO = Path(k8slab.__file__).parent / "kernel/kernelspec/logo-svg.svg"
 #: The plugins that show Jupyter's logos and titles, and the "Not Trusted" badge: no notebook is signed in a browser.
 DISABLED_PLUGINS = [
     "@jupyterlite/application-extension:logo",

@@ -14,7 +14,7 @@ from tornado import web
 
 from k8slab.hub.classroom import Work
 from k8slab.hub.handler import Handler, Upload
-from k8slab.hub.protocol import MAX_NOTEBOOK_BYTES, AnswerReport, Refused, StepReport
+from k8slab.hub_client.protocol import MAX_NOTEBOOK_BYTES, AnswerReport, Refused, StepReport
 
 T = TypeVar("T")
 

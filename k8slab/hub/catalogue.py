@@ -8,7 +8,7 @@ from pathlib import Path
 from k8slab.course.lessons.questions import Question, load_questions
 from k8slab.course.structure.syllabus import Course, ExerciseEntry, LessonEntry, read_course
 from k8slab.errors import K8sLabError
-from k8slab.hub.protocol import Refused
+from k8slab.hub_client.protocol import Refused
 
 
 class Catalogue:

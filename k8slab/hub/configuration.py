@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 
 from k8slab import storage, textfile
 from k8slab.errors import K8sLabError
-from k8slab.hub.protocol import ACCESS_SCOPE, INSTRUCTOR_SCOPE, INSTRUCTORS, SERVICE
+from k8slab.hub_client.protocol import ACCESS_SCOPE, INSTRUCTOR_SCOPE, INSTRUCTORS, SERVICE
 
 if TYPE_CHECKING:
     from traitlets.config import Config

@@ -13,8 +13,8 @@ from pathlib import Path
 from typing import NamedTuple
 
 from k8slab import storage
-from k8slab.hub.protocol import Refused
 from k8slab.hub.submissions import TIMESTAMP, Version, folder_name
+from k8slab.hub_client.protocol import Refused
 
 ZIP_NAME = "feedback-nbgrader.zip"
 MAX_ZIP_BYTES, MAX_FILE_BYTES, MAX_UNPACKED_BYTES = 256 * 2**20, 64 * 2**20, 2**30

@@ -10,7 +10,7 @@ from tornado import web
 from tornado.http1connection import HTTP1Connection
 
 from k8slab.hub.classroom import Classroom
-from k8slab.hub.protocol import ACCESS_SCOPE, INSTRUCTOR_SCOPE, Refused
+from k8slab.hub_client.protocol import ACCESS_SCOPE, INSTRUCTOR_SCOPE, Refused
 from k8slab.storage import NO_ROOM
 
 

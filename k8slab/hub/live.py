@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from k8slab import storage
-from k8slab.hub.protocol import AnswerReport, StepReport
+from k8slab.hub_client.protocol import AnswerReport, StepReport
 
 #: The seconds for which a report counts. An open lesson repeats its step every minute.
 STEP_SECONDS, ANSWER_SECONDS = 15 * 60, 3 * 3600

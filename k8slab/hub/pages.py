@@ -14,8 +14,8 @@ from k8slab.course.lessons.predict import marked
 from k8slab.hub.classroom import Work
 from k8slab.hub.feedback import MAX_ZIP_BYTES, ZIP_NAME
 from k8slab.hub.handler import Handler, Upload
-from k8slab.hub.protocol import Refused
 from k8slab.hub.submissions import zipped
+from k8slab.hub_client.protocol import Refused
 from k8slab.views.theme import report_css
 
 _NO_REQUESTS = "default-src 'none'; style-src 'unsafe-inline'; img-src data:; base-uri 'none'; frame-ancestors 'none'"

@@ -5,7 +5,7 @@ from __future__ import annotations
 import time
 from collections.abc import Callable
 
-from k8slab.hub.protocol import Refused
+from k8slab.hub_client.protocol import Refused
 
 
 class RateLimit:

@@ -10,7 +10,7 @@ import msgspec
 from tornado.httpclient import AsyncHTTPClient, HTTPClientError
 from tornado.log import app_log
 
-from k8slab.hub.protocol import INSTRUCTORS
+from k8slab.hub_client.protocol import INSTRUCTORS
 
 
 class _User(msgspec.Struct):

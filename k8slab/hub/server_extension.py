@@ -14,7 +14,7 @@ from tornado import web
 from tornado.httpclient import HTTPClientError
 from tornado.simple_httpclient import SimpleAsyncHTTPClient
 
-from k8slab.hub.protocol import URL_VARIABLE
+from k8slab.hub_client.protocol import URL_VARIABLE
 
 
 class ForwardingHandler(APIHandler):

@@ -21,7 +21,7 @@ from urllib.parse import unquote
 import msgspec
 
 from k8slab import storage
-from k8slab.hub.protocol import Receipt, Refused
+from k8slab.hub_client.protocol import Receipt, Refused
 from k8slab.storage.files import flush
 
 NOTEBOOK, TIMESTAMP, SECRET = "exercise.ipynb", "timestamp.txt", "submission_secret.txt"

@@ -18,7 +18,7 @@ from k8slab.course.publishing.folder import START, prepare
 from k8slab.course.publishing.handout import release_course
 from k8slab.course.structure.content import content
 from k8slab.hub import configuration
-from k8slab.hub.protocol import URL_VARIABLE
+from k8slab.hub_client.protocol import URL_VARIABLE
 from k8slab.kernel.launch import jupyter_environment
 
 #: The learner's copy of the course, in their home folder.
@@ -34,6 +34,9 @@ from k8slab.kernel.hub import configure
 c = get_config()  # noqa: F821
 configure(c, Path(__file__).with_name("{COURSE}"))
 
+# Every account of this machine can log in, unless you name the users or groups that are allowed.
+# c.Authenticator.allowed_users = {{"LOGIN", "OTHER-LOGIN"}}
+
 # Without a certificate, passwords travel unencrypted.
 # c.JupyterHub.ssl_key = "key.pem"
 # c.JupyterHub.ssl_cert = "certificate.pem"
@@ -45,7 +48,7 @@ def configure(config: Any, course: Path | None = None, service_port: int = 0) ->
 
     The service is added if ``k8slab hub`` has created its folder next to the course. It listens on ``service_port``.
     """
-    config.Authenticator.allow_all = True
+    config.JupyterHub.setdefault("authenticator_class", "k8slab.hub.authenticator.LocalAccounts")
     # -P keeps a folder named k8slab in the learner's home from replacing the package.
     config.Spawner.cmd = [sys.executable, "-P", "-m", "k8slab.kernel.hub", *([str(course.resolve())] if course else [])]
     if course and (course.parent / configuration.DATA).is_dir():

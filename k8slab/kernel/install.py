@@ -13,6 +13,8 @@ from k8slab.installer import install_command
 
 NAME = "k8slab"
 LOAD = "import k8slab; k8slab.load_ipython_extension(get_ipython()); del k8slab"
+#: The folder that the wheel installs. A test compares its ``kernel.json`` with `SPEC`.
+FOLDER = Path(__file__).with_name("kernelspec")
 
 #: ``python`` is replaced by the interpreter of the environment that the specification is installed in.
 SPEC = {
@@ -26,19 +28,23 @@ SPEC = {
 def install(user: bool = False, prefix: str | None = None) -> str:
     """Install the specification for this environment (or ``prefix``, or this user); returns the folder."""
     try:
-        from ipykernel.kernelspec import get_kernel_dict
         from jupyter_client.kernelspec import KernelSpecManager
+
+        text = spec_text(sys.executable if user else "python")
     except ModuleNotFoundError:
         raise K8sLabError(f"Jupyter is not installed here: {install_command('k8slab[lab]')}") from None
 
-    # Copy the metadata of this environment's ipykernel, such as its support for encrypted connections.
-    metadata = get_kernel_dict().get("metadata", {})
-    argv = [sys.executable if user else "python", *SPEC["argv"][1:]]
     with tempfile.TemporaryDirectory() as folder:
-        Path(folder, "kernel.json").write_text(
-            json.dumps({**SPEC, "argv": argv, "metadata": metadata}, indent=1), encoding="utf-8"
-        )
-        for logo in sorted(Path(__file__).parent.joinpath("logo").glob("logo-*")):
+        Path(folder, "kernel.json").write_text(text, encoding="utf-8")
+        for logo in sorted(FOLDER.glob("logo-*")):
             shutil.copy(logo, folder)
         where = None if user else prefix or sys.prefix
         return KernelSpecManager().install_kernel_spec(folder, NAME, user=user, prefix=where)
+
+
+def spec_text(python: str = "python") -> str:
+    """Return ``kernel.json`` with the metadata of the installed ipykernel, such as its support for encryption."""
+    from ipykernel.kernelspec import get_kernel_dict
+
+    metadata = get_kernel_dict().get("metadata", {})
+    return json.dumps({**SPEC, "argv": [python, *SPEC["argv"][1:]], "metadata": metadata}, indent=1)

@@ -12,12 +12,13 @@ from contextlib import suppress
 from pathlib import Path
 from types import FrameType
 
+from k8slab import storage
 from k8slab.course.publishing.folder import START, prepare
 from k8slab.errors import K8sLabError
 from k8slab.i18n import _, using
 from k8slab.installer import install_command
 from k8slab.kernel import locales, real_shells
-from k8slab.kernel.install import install
+from k8slab.kernel.install import NAME, install, spec_text
 
 SETTINGS = Path(__file__).parent / "settings"
 
@@ -67,6 +68,12 @@ def _launch(folder: Path, port: int, browser: bool, source: Path | None, code: s
 
 def _make_kernel_known() -> None:
     """Install the kernel into this environment, or for this user if the environment is not writable."""
+    installed = Path(sys.prefix, "share/jupyter/kernels", NAME, "kernel.json")
+    if installed.is_file():
+        # The wheel's specification works too, so a full disk or a read-only environment is no error.
+        with suppress(OSError):
+            storage.update(installed, spec_text())
+        return
     try:
         install()
     except OSError:

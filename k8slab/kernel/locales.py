@@ -7,12 +7,12 @@ import locale
 import os
 import re
 import sys
-import tempfile
 from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+from contextlib import ExitStack, contextmanager, suppress
 from importlib.metadata import entry_points
 from pathlib import Path
 
+from k8slab import storage
 from k8slab.course.structure.syllabus import read_course
 from k8slab.course.translation.edition import languages
 from k8slab.errors import K8sLabError
@@ -74,9 +74,13 @@ def configured(code: str, environment: dict[str, str]) -> Iterator[dict[str, str
     if (chosen := chosen_in_jupyterlab()) and language_code(chosen) != code:
         note = _("JupyterLab's own menus are set to {locale}. To change that, use Settings > Language.")
         print(note.format(locale=chosen), flush=True)
-    with tempfile.TemporaryDirectory(prefix="k8slab-") as folder:
-        overrides = Path(folder, "labconfig/default_setting_overrides.json")
-        overrides.parent.mkdir()
-        overrides.write_text(json.dumps({PLUGIN: {"locale": language_pack(code)}}), encoding="utf-8")
-        path = os.pathsep.join([environment["JUPYTER_CONFIG_PATH"], folder])
-        yield {**environment, VARIABLE: code, "JUPYTER_CONFIG_PATH": path}
+    with ExitStack() as stack:
+        paths = [environment["JUPYTER_CONFIG_PATH"]]
+        # On a full disk, JupyterLab still opens, with its menus in English.
+        with suppress(OSError):
+            folder = stack.enter_context(storage.scratch_folder())
+            overrides = folder / "labconfig/default_setting_overrides.json"
+            overrides.parent.mkdir()
+            storage.update(overrides, json.dumps({PLUGIN: {"locale": language_pack(code)}}))
+            paths.append(str(folder))
+        yield {**environment, VARIABLE: code, "JUPYTER_CONFIG_PATH": os.pathsep.join(paths)}

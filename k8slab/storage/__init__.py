@@ -4,8 +4,8 @@
 file needs that people change over time: it notices a second writer, and falls back on a backup.
 """
 
-from k8slab.storage.files import NO_ROOM, is_temporary, write
-from k8slab.storage.folders import writing_folder
+from k8slab.storage.files import NO_ROOM, is_temporary, rename, update, write
+from k8slab.storage.folders import scratch_folder, writing_folder
 from k8slab.storage.locks import ConflictError, exclusive, locked
 from k8slab.storage.work_file import WorkFile, free_name
 
@@ -17,6 +17,9 @@ __all__ = [
     "free_name",
     "is_temporary",
     "locked",
+    "rename",
+    "scratch_folder",
+    "update",
     "write",
     "writing_folder",
 ]

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import errno
+import hashlib
 import os
 import re
 import shutil
@@ -11,6 +12,7 @@ import time  # noqa: TID251 - other processes hold files and locks in real time
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from functools import lru_cache
+from itertools import count
 from pathlib import Path
 
 #: A temporary file that is this many seconds old was left by a process that was killed.
@@ -19,6 +21,8 @@ STALE_TEMPORARY = 24 * 3600.0
 NO_ROOM = (errno.ENOSPC, errno.EDQUOT, errno.EFBIG)
 #: The pause in seconds before another attempt at a file that is in use, and the number of attempts.
 PAUSE, RETRIES = 0.01, 20
+#: The seconds for which a virus scanner or an indexer may keep new files open on Windows.
+SCANNING = 10.0
 _TEMPORARY = re.compile(r"\.~k8slab-[0-9a-f]{12}\.tmp")
 
 
@@ -40,6 +44,13 @@ def write(path: Path, content: bytes | str, *, private: bool = False, sync: bool
         rename(temporary, target)
     if sync:
         flush(target.parent)
+
+
+def update(path: Path, content: bytes | str) -> None:
+    """Write a generated file unless it has this content already, which needs no free space. Raises OSError."""
+    data = content.encode() if isinstance(content, str) else content
+    if not path.is_file() or path.read_bytes() != data:
+        write(path, data, sync=False)
 
 
 def is_temporary(path: Path) -> bool:
@@ -87,9 +98,10 @@ def temporary_path(folder: Path, target: Path) -> Iterator[Path]:
         remove(temporary)
 
 
-def temporary_name(folder: Path) -> Path:
-    """Return an unused hidden path in a folder."""
-    return folder / f".~k8slab-{os.urandom(6).hex()}.tmp"
+def temporary_name(folder: Path, key: str = "") -> Path:
+    """Return an unused hidden path in a folder. With a ``key``, each call gives the same path."""
+    unique = hashlib.sha256(os.fsencode(key)).digest() if key else os.urandom(6)
+    return folder / f".~k8slab-{unique[:6].hex()}.tmp"
 
 
 @lru_cache(maxsize=1000)
@@ -134,7 +146,12 @@ def _sync(descriptor: int) -> None:
 
 
 def copy_permissions(source: Path, target: Path) -> None:
-    """Copy the mode, the group and the owner, as far as the system and the user's permissions allow."""
+    """Copy the mode, the group, the owner and the extended attributes, such as ACLs, as far as that is allowed."""
+    if sys.platform == "linux":
+        with suppress(OSError):
+            for name in os.listxattr(source):
+                with suppress(OSError):
+                    os.setxattr(target, name, os.getxattr(source, name))
     with suppress(OSError):
         found = source.stat()
         target.chmod(found.st_mode & 0o7777)
@@ -143,11 +160,13 @@ def copy_permissions(source: Path, target: Path) -> None:
             os.chown(target, found.st_uid, -1)
 
 
-def rename(source: Path, target: Path) -> None:
-    """Rename a file or a folder atomically. Raises OSError."""
-    # Windows refuses to replace a file while another process, such as the home page's server, is reading it.
-    for _attempt in range(RETRIES):
-        with suppress(PermissionError):
+def rename(source: Path, target: Path, patience: float = SCANNING) -> None:
+    """Rename a file or a folder atomically. On Windows, wait up to ``patience`` seconds for it. Raises OSError."""
+    # Windows refuses while another process, such as a virus scanner, has the file or any file of the folder open.
+    for attempt in count():
+        try:
             return os.replace(source, target)
+        except PermissionError as error:
+            if attempt >= (patience / PAUSE if hasattr(error, "winerror") else RETRIES):
+                raise
         time.sleep(PAUSE)
-    return os.replace(source, target)

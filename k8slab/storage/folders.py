@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import errno
 import os
+import tempfile
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -45,6 +46,17 @@ def writing_folder(path: Path, *, sync: bool = True, replace: bool = False) -> I
             _merge(temporary, path, replace)
     for folder in (path, path.parent) if sync else ():
         flush(folder)
+
+
+@contextmanager
+def scratch_folder() -> Iterator[Path]:
+    """Yield a folder among the system's temporary files, and delete it afterwards. Raises OSError."""
+    try:
+        parent = tempfile.gettempdir()
+    except FileNotFoundError as error:  # Python reports a full disk as a lack of usable folders.
+        raise OSError(errno.ENOSPC, error.strerror) from None
+    with tempfile.TemporaryDirectory(prefix="k8slab-", dir=parent) as folder:
+        yield Path(folder)
 
 
 def _is_movable(folder: Path) -> bool:

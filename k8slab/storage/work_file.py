@@ -20,7 +20,7 @@ from k8slab.storage.files import (
     temporary_path,
     write,
 )
-from k8slab.storage.locks import ConflictError, locked
+from k8slab.storage.locks import STALE_LOCK, ConflictError, locked
 
 T = TypeVar("T")
 _NO_FILE = object()
@@ -96,7 +96,8 @@ class WorkFile:
                 if self._fingerprint(found) != self._known:
                     if not may_displace:
                         raise self._conflict()
-                    _link(self.path, copy := free_name(self.path, "conflict"))
+                    # If the rename fails, a hard link would follow a later write in place, so this is a real copy.
+                    _copy(self.path, copy := free_name(self.path, "conflict"))
                 elif self.backup:
                     _link(self.path, self.backup)
         return copy
@@ -106,7 +107,8 @@ class WorkFile:
         """Yield the current content while other writers wait, and then replace it."""
         with temporary_file(self.path, content) as temporary, locked(self.path):
             yield _content(self.path)
-            rename(temporary, self.path)
+            # Another writer would take the lock during a longer wait.
+            rename(temporary, self.path, patience=0.8 * STALE_LOCK)
         self._known = self._fingerprint(content)
         flush(self.path.parent)
 
@@ -133,7 +135,11 @@ def _link(source: Path, target: Path) -> None:
         try:
             os.link(source, temporary)
         except (OSError, AttributeError):
-            with temporary_file(source, source.read_bytes()) as copy:
-                rename(copy, target)
+            _copy(source, target)
         else:
             rename(temporary, target)
+
+
+def _copy(source: Path, target: Path) -> None:
+    with temporary_file(source, source.read_bytes()) as copy:
+        rename(copy, target)

@@ -1,6 +1,7 @@
 """The package's version and its declared dependencies."""
 
 import ast
+import json
 import re
 import sys
 import tomllib
@@ -12,6 +13,7 @@ from packaging.utils import canonicalize_name
 from packaging.version import Version
 
 import k8slab
+from k8slab.kernel import install
 
 ROOT = Path(__file__).parents[2]
 PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
@@ -44,3 +46,7 @@ def test_every_imported_package_is_declared():
 
 def test_jupyterlab_has_the_major_version_that_the_extension_is_built_for():
     assert "5.0.0" not in DECLARED["jupyterlab"].specifier
+
+
+def test_the_wheels_kernel_is_the_one_that_the_command_installs():
+    assert install.SPEC.items() <= json.loads((install.FOLDER / "kernel.json").read_bytes()).items()

@@ -37,7 +37,6 @@ EXCEPTIONS = {
     "grader/sources.py": _SCRATCH,
     "kernel/browser_site.py build_site": _SCRATCH,
     "kernel/install.py install": _SCRATCH,
-    "kernel/locales.py configured": _SCRATCH,
     "lab/real_cluster/transport.py _tls": _SCRATCH,
     "serve/auditing.py __init__": "appends to a log",
     "serve/server.py _tls": _SCRATCH,

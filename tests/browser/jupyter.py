@@ -84,6 +84,8 @@ class Server:
             *("--IdentityProvider.token=", "--PasswordIdentityProvider.password_required=False"),
             *("--ServerApp.disable_check_xsrf=True", "--LabApp.expose_app_in_browser=True"),
             *("--LabApp.news_url=", "--LabApp.extension_manager=readonly"),
+            # This is Jupyter's default. The tests of the hub and the site cover a server that shows hidden files.
+            "--ContentsManager.allow_hidden=False",
             f"--LabApp.extra_labextensions_path={self.state / 'extensions'}",
         ]
 

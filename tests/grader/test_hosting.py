@@ -64,7 +64,7 @@ def test_binder_keeps_only_the_learners_course(tmp_path, on_binder):
     subprocess.run(["sh", ROOT / "binder/postBuild"], cwd=repository, env=environment, check=True)
     settings = [json.loads(path.read_text()) for path in tmp_path.glob(".jupyter/jupyter_server_config.json")]
     usual = json.loads((ROOT / "k8slab/kernel/settings/jupyter_server_config.json").read_text())
-    assert settings == ([{name: usual[name] for name in ("ContentsManager", "ServerApp")}] if on_binder else [])
+    assert settings == ([{"ServerApp": usual["ServerApp"]}] if on_binder else [])
     kept = {".local", "binder", "k8slab-course"} | (set() if on_binder else {"grading", "exercises", ".git"})
     assert {path.name for path in repository.iterdir()} == kept
 

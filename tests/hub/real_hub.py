@@ -14,8 +14,8 @@ from contextlib import ExitStack, suppress
 from pathlib import Path
 from urllib.parse import quote
 
-from k8slab.hub.client import Client
-from k8slab.hub.protocol import ACCESS_SCOPE
+from k8slab.hub_client.client import Client
+from k8slab.hub_client.protocol import ACCESS_SCOPE
 from k8slab.kernel.hub import CONFIG_FILE, write_hub
 
 ROOT = Path(__file__).parents[2]
@@ -71,7 +71,7 @@ def new_session():
 class RealHub:
     """A running hub below the URL path ``base``, with one instructor. Every login has the same ``password``."""
 
-    def __init__(self, folder: Path, course: str = COURSE, base: str = "/") -> None:
+    def __init__(self, folder: Path, course: str = COURSE, base: str = "/", python: str = sys.executable) -> None:
         (source := folder / "source").mkdir()
         (source / "course.yaml").write_text(course)
         self.folder, self.data, self.password = folder, folder / "hub/class-data", secrets.token_hex()
@@ -82,13 +82,13 @@ class RealHub:
         config.write_text(written + _SETTINGS.format(**values))
         self.url, self.service_url = f"http://127.0.0.1:{public}{base}", f"http://127.0.0.1:{service}"
         self.pages = f"{self.url}services/k8slab/"
-        path = os.pathsep.join([str(Path(sys.executable).parent), str(PROXY_FOLDER), os.environ["PATH"]])
+        path = os.pathsep.join([str(Path(python).parent), str(PROXY_FOLDER), os.environ["PATH"]])
         environment = {name: value for name, value in os.environ.items() if not name.lower().endswith("_proxy")}
         with (folder / "hub.log").open("w") as log:
             self._process = subprocess.Popen(
-                [sys.executable, "-m", "jupyterhub", "-f", CONFIG_FILE],
+                [python, "-m", "jupyterhub", "-f", CONFIG_FILE],
                 cwd=config.parent,
-                env=environment | {"PATH": path, "PYTHONPATH": str(ROOT)},
+                env=environment | {"PATH": path, "PYTHONPATH": str(ROOT) if python == sys.executable else ""},
                 stdout=log,
                 stderr=log,
             )

@@ -14,9 +14,9 @@ from k8slab.course.lessons import exercise as exercise_module
 from k8slab.course.lessons.exercise import ExerciseError
 from k8slab.course.lessons.feedback import Feedback
 from k8slab.course.records import results
-from k8slab.hub import client
-from k8slab.hub.protocol import URL_VARIABLE, AnswerReport
 from k8slab.hub.submissions import Submissions
+from k8slab.hub_client import client
+from k8slab.hub_client.protocol import URL_VARIABLE, AnswerReport
 
 NOTEBOOK = b'{"cells": []}'
 

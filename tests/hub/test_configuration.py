@@ -1,5 +1,7 @@
 """The service's part of the files that `k8slab hub` writes."""
 
+import runpy
+
 import pytest
 from traitlets.config import Config
 
@@ -17,7 +19,7 @@ def folder(tmp_path, monkeypatch):
 
 def test_a_folder_of_an_earlier_release_gets_no_service(folder):
     hub.configure(config := Config(), folder / "course")
-    assert "JupyterHub" not in config and config.Spawner.cmd[-1] == str(folder / "course")
+    assert "services" not in config.JupyterHub and config.Spawner.cmd[-1] == str(folder / "course")
 
 
 def test_instructors_are_added_to_the_earlier_ones_and_the_administrators_settings_stay(folder):
@@ -45,3 +47,29 @@ def test_settings_that_would_disable_the_service_are_named(folder):
     (folder / "instructors.txt").unlink()
     first, second = configuration.problems(file)
     assert "replaces JupyterHub.load_roles" in first and "--instructor" in second
+
+
+@pytest.mark.parametrize(
+    ("setting", "admitted"),
+    [
+        ("", ["root", "nobody"]),
+        ("c.Authenticator.admin_users = {'root'}", ["root", "nobody"]),
+        ("c.Authenticator.allowed_users = {'root'}", ["root"]),
+        ("c.PAMAuthenticator.allowed_users.add('root')", ["root"]),
+        ("c.LocalAuthenticator.allowed_groups = {'root'}", ["root"]),
+        ("c.Authenticator.allowed_users = set()", []),
+        ("c.Authenticator.allow_all = False", []),
+        ("c.Authenticator.blocked_users = {'root'}", ["nobody"]),
+        ("c.Authenticator.allowed_users = {'root'}; c.Authenticator.allow_all = True", ["root", "nobody"]),
+        ("c.JupyterHub.authenticator_class = 'jupyterhub.auth.Authenticator'", []),
+    ],
+)
+@pytest.mark.parametrize("before", ["configure(c,", "# Without a certificate"], ids=["above", "below"])
+def test_the_administrators_settings_decide_who_is_admitted(folder, setting, before, admitted):
+    app = pytest.importorskip("jupyterhub.app")
+    file, config = hub.write_hub(folder), Config()
+    file.write_text(file.read_text().replace(before, f"{setting}\n{before}"))
+    runpy.run_path(str(file), {"get_config": lambda: config})
+    login = app.JupyterHub(config=config).authenticator_class(config=config)
+    allowed = [name for name in ("root", "nobody") if login.allow_all or login.check_allowed(name)]
+    assert list(filter(login.check_blocked_users, allowed)) == admitted

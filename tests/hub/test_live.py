@@ -5,8 +5,8 @@ from types import SimpleNamespace
 import pytest
 
 from k8slab.hub.live import LiveReports
-from k8slab.hub.protocol import AnswerReport, Refused, StepReport
 from k8slab.hub.rate_limit import RateLimit
+from k8slab.hub_client.protocol import AnswerReport, Refused, StepReport
 
 
 @pytest.fixture

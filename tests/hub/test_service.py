@@ -14,8 +14,8 @@ import pytest
 
 from benchmarks import homework
 from k8slab.cli import main
-from k8slab.hub.client import Client
-from k8slab.hub.protocol import INSTRUCTORS, MAX_NOTEBOOK_BYTES, AnswerReport, Refused
+from k8slab.hub_client.client import Client
+from k8slab.hub_client.protocol import INSTRUCTORS, MAX_NOTEBOOK_BYTES, AnswerReport, Refused
 from tests.hub import real_hub
 from tests.hub.real_hub import INSTRUCTOR, RealHub, new_session
 

@@ -10,8 +10,8 @@ import pytest
 from k8slab.grader import intake
 from k8slab.hub import feedback, submissions
 from k8slab.hub.feedback import FeedbackStore
-from k8slab.hub.protocol import Refused
 from k8slab.hub.submissions import Submissions, zipped
+from k8slab.hub_client.protocol import Refused
 
 FIRST, SECOND = b'{"cells": []}', b'{"cells": [{}]}'
 #: The last two look the same, but only the first of them is in Unicode's normal form.

@@ -72,6 +72,7 @@ def test_the_kernel_is_installed_for_the_user_where_python_is_everybodys(monkeyp
             raise PermissionError(13, "Permission denied")
 
     monkeypatch.setattr(launch, "install", install)
+    monkeypatch.setattr(launch, "NAME", "not-installed")
     launch._make_kernel_known()
     assert calls == [False, True]
 

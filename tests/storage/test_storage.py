@@ -157,3 +157,21 @@ def test_a_damaged_backup_changes_nothing(tmp_path):
         (tmp_path / name).write_text("{")
     assert WorkFile(tmp_path / "a.json", backup=True).recover(json.loads) is None
     assert len(files_in(tmp_path)) == 2
+
+
+@pytest.mark.parametrize(("seconds", "is_renamed"), [(8, True), (11, False)])
+def test_a_rename_waits_ten_seconds_for_a_scanner_on_windows(tmp_path, monkeypatch, seconds, is_renamed):
+    pauses = []
+
+    def replace(source, target):
+        if sum(pauses) < seconds:
+            error = PermissionError(13, "Access is denied")
+            error.winerror = 5
+            raise error
+        os.rename(source, target)
+
+    monkeypatch.setattr("time.sleep", pauses.append)
+    monkeypatch.setattr(os, "replace", replace)
+    with suppress(PermissionError), storage.writing_folder(tmp_path / "course"):
+        pass
+    assert os.listdir(tmp_path) == ["course"] * is_renamed

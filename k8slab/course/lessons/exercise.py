@@ -47,7 +47,7 @@ from k8slab.course.records import results
 from k8slab.course.records.progress import Progress, course_root
 from k8slab.course.structure.content import find, nearest
 from k8slab.errors import K8sLabError
-from k8slab.hub.protocol import URL_VARIABLE, AnswerReport
+from k8slab.hub_client.protocol import URL_VARIABLE, AnswerReport
 from k8slab.i18n import N_, _, set_language, translate
 from k8slab.installer import install_command
 from k8slab.sim.journal import Journal
@@ -327,7 +327,7 @@ class Exercise(Answerable):
         if _runs_for_answers() or results.restoring:
             return Feedback([], {}, LATER)
         from k8slab.course.lessons.hand_in import send
-        from k8slab.hub.client import client_here
+        from k8slab.hub_client.client import client_here
 
         if not self.is_graded:
             raise ExerciseError(_("a lesson is not handed in: only exercises are"))
@@ -539,7 +539,7 @@ class Lesson(Exercise):
         def note(number: int, correct: bool | None) -> None:
             self._records.note_result(self.name, item, str(number), correct)
             if URL_VARIABLE in os.environ and not (asked.is_instant or results.restoring):
-                from k8slab.hub.client import report_later
+                from k8slab.hub_client.client import report_later
 
                 report_later(AnswerReport(self.name, item, number, is_final=correct is not None))
 

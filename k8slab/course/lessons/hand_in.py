@@ -6,8 +6,8 @@ from html import escape
 
 from k8slab.course.lessons.feedback import Feedback
 from k8slab.course.lessons.predict import marked
-from k8slab.hub.client import Client, Unavailable
-from k8slab.hub.protocol import MAX_NOTEBOOK_BYTES, Receipt, Refused
+from k8slab.hub_client.client import Client, Unavailable
+from k8slab.hub_client.protocol import MAX_NOTEBOOK_BYTES, Receipt, Refused
 from k8slab.i18n import N_, _
 from k8slab.views.result_box import block, result_box
 

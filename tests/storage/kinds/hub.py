@@ -6,8 +6,8 @@ from concurrent.futures import ThreadPoolExecutor
 
 from k8slab.grader import intake
 from k8slab.hub.feedback import MAX_FILE_BYTES, FeedbackStore
-from k8slab.hub.protocol import MAX_NOTEBOOK_BYTES
 from k8slab.hub.submissions import Submissions
+from k8slab.hub_client.protocol import MAX_NOTEBOOK_BYTES
 from tests.storage.kinds.base import StoredWork
 
 

@@ -26,9 +26,12 @@ NAME = "work.ipynb"
 class Server:
     """The contents manager of one Jupyter server, with methods that wait for their result."""
 
-    def __init__(self, folder):
-        self.manager = _manager_class()(
-            root_dir=str(folder), notary=NotebookNotary(store_factory=MemorySignatureStore, secret=b"a")
+    def __init__(self, folder, manager_class=None):
+        self.manager = (manager_class or _manager_class())(
+            root_dir=str(folder),
+            delete_to_trash=False,
+            event_logger=_events(),
+            notary=NotebookNotary(store_factory=MemorySignatureStore, secret=b"a"),
         )
 
     def __getattr__(self, name):
@@ -50,6 +53,12 @@ class Server:
 
     def first_cell(self, name=NAME):
         return self.get(name)["content"]["cells"][0]["source"]
+
+
+@cache
+def _events():
+    """Return one event logger for all managers, because loading its schema takes longer than most tests."""
+    return _manager_class()().event_logger
 
 
 @cache

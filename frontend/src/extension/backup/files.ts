@@ -4,6 +4,7 @@ import { PathExt } from "@jupyterlab/coreutils";
 import type { Contents } from "@jupyterlab/services";
 import { FORMAT, splitFormat } from "../../record-format";
 import { sitePage } from "../notebook/notebooks";
+import { listFolder, recordsDrive } from "./records-drive";
 
 export interface StoredFile {
   data: Uint8Array;
@@ -72,11 +73,15 @@ export class CourseFolder {
     return this.root ? PathExt.join(this.root, path) : path;
   }
 
+  private driveOf(path: string): Contents.IDrive | Contents.IManager {
+    return recordsDrive(path) ?? this.contents;
+  }
+
   /** List all files and folders that belong in a zip. `check` gets the number found so far, and may throw. */
   async list(check: (count: number) => void): Promise<Contents.IModel[]> {
     const found: Contents.IModel[] = [];
     const visit = async (path: string) => {
-      const models: Contents.IModel[] = (await this.contents.get(this.serverPath(path), { content: true })).content;
+      const models = await listFolder(this.contents, this.serverPath(path));
       const children = models.map((model) => ({ ...model, path: PathExt.join(path, model.name) }));
       const wanted = children.filter((child) => isIncluded(child.path) || child.name === ".k8slab");
       check(found.push(...wanted));
@@ -88,19 +93,24 @@ export class CourseFolder {
 
   /** Read a file's bytes. JupyterLite's `contents.get` would convert them, and fails on text that is not Latin-1. */
   async read({ path, last_modified }: Contents.IModel): Promise<StoredFile> {
+    const modified = new Date(last_modified);
+    const record = await recordsDrive(path)?.get(this.serverPath(path));
+    if (record) return { data: Uint8Array.from(atob(record.content), (byte) => byte.charCodeAt(0)), modified };
     const url = await this.contents.getDownloadUrl(this.serverPath(path));
     // Revalidating a cached copy would miss a change within the same second.
     const answer = await fetch(url, { cache: "no-store" });
     if (!answer.ok) throw new Error(`${path}: ${answer.status} ${answer.statusText}`);
     const data = new Uint8Array(await answer.arrayBuffer());
     URL.revokeObjectURL(url);
-    return { data, modified: new Date(last_modified) };
+    return { data, modified };
   }
 
   /** Read the backup that kernels keep of one of the `RECORD_FILES`, if there is one. */
   async readBackup(file: string): Promise<Uint8Array | undefined> {
     const path = file.replace(/\.json$/, ".backup.json");
-    const model = await this.contents.get(this.serverPath(path), { content: false }).catch(() => undefined);
+    const model = await this.driveOf(path)
+      .get(this.serverPath(path), { content: false })
+      .catch(() => undefined);
     return model && (await this.read({ ...model, path })).data;
   }
 
@@ -115,11 +125,15 @@ export class CourseFolder {
   async write(path: string, data: Uint8Array): Promise<void> {
     // The server would keep a version that it has not sent as a conflict, and `read` bypasses its contents manager.
     const asFile = { type: "file", format: "base64", content: true } as const;
-    if (!sitePage()) await this.contents.get(this.serverPath(path), asFile).catch(() => undefined);
+    if (!sitePage())
+      await this.driveOf(path)
+        .get(this.serverPath(path), asFile)
+        .catch(() => undefined);
     const notebook = path.endsWith(".ipynb") && decode(data);
     if (notebook)
-      await this.contents.save(this.serverPath(path), { type: "notebook", format: "json", content: notebook });
-    else await this.contents.save(this.serverPath(path), { type: "file", format: "base64", content: toBase64(data) });
+      await this.driveOf(path).save(this.serverPath(path), { type: "notebook", format: "json", content: notebook });
+    else
+      await this.driveOf(path).save(this.serverPath(path), { type: "file", format: "base64", content: toBase64(data) });
   }
 
   /** Write all files in order, with their folders. If one cannot be written, undo the others and throw. */
@@ -128,15 +142,15 @@ export class CourseFolder {
     const create = async (folder: string) => {
       if (!folder || folders.has(folder)) return;
       await create(PathExt.dirname(folder));
-      await this.contents.save(this.serverPath(folder), { type: "directory" });
+      await this.driveOf(folder).save(this.serverPath(folder), { type: "directory" });
       folders.add(folder);
-      undo.push(() => this.contents.delete(this.serverPath(folder)));
+      undo.push(() => this.driveOf(folder).delete(this.serverPath(folder)));
     };
     try {
       for (const { path, data, old } of writes) {
         await create(PathExt.dirname(path));
         await this.write(path, data);
-        undo.push(() => (old ? this.write(path, old) : this.contents.delete(this.serverPath(path))));
+        undo.push(() => (old ? this.write(path, old) : this.driveOf(path).delete(this.serverPath(path))));
       }
     } catch (error) {
       // A failed step ends the undoing, so the copy of a file stays if the file itself cannot be restored.

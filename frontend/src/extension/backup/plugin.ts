@@ -15,7 +15,7 @@ const WARNED = "k8slab-safari-warning";
 /** The course's folder in a learner's home on JupyterHub (`k8slab/kernel/hub.py`) and on Binder. */
 const COPY = "k8slab-course";
 
-/** Return the course's folder on the server; undefined if there is none, or if the server hides its hidden files. */
+/** Return the course's folder on the server; undefined if there is none. */
 async function findCourse(app: JupyterFrontEnd): Promise<string | undefined> {
   for (const root of ["", COPY]) {
     const files = await list(app.serviceManager.contents, "", root);

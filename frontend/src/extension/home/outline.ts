@@ -15,6 +15,7 @@ import {
   titleIn,
 } from "../../tracks";
 import { CourseFolder, decode, RECORD_FILES, validEntries } from "../backup/files";
+import { listFolder } from "../backup/records-drive";
 
 export interface Step extends Candidate {
   title: string;
@@ -114,9 +115,16 @@ export function partsOf({ chosen, steps, parts }: Course): { title: string; rows
   return groups;
 }
 
+/** Return the lesson that a file has under a former number or name, as the browser site and an import leave it. */
+export function renumberedLesson({ parts }: Course, file: string): Lesson | undefined {
+  const name = /^\d+-(.+)\.ipynb$/.exec(file)?.[1] ?? "";
+  const lessons = parts.flatMap((part) => part.lessons);
+  return lessons.find(({ names, path }) => names.includes(name) && path !== `lessons/${file}`);
+}
+
 /** List a folder below `parent`. Asking for a folder that does not exist would log an error in the console. */
 export async function list(contents: Contents.IManager, parent: string, name = ""): Promise<Contents.IModel[]> {
-  const children: Contents.IModel[] = (await contents.get(parent, { content: true })).content;
+  const children = await listFolder(contents, parent);
   const [first, ...rest] = name.split("/");
   if (!first) return children;
   const child = children.find((one) => one.name === first && one.type === "directory");

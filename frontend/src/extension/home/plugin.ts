@@ -1,6 +1,7 @@
 // The home page. It takes the place of the cells of `start.ipynb`, and needs no kernel.
 
 import type { JupyterFrontEnd, JupyterFrontEndPlugin } from "@jupyterlab/application";
+import { Notification } from "@jupyterlab/apputils";
 import { PathExt } from "@jupyterlab/coreutils";
 import { INotebookTracker, type NotebookPanel } from "@jupyterlab/notebook";
 import type { Contents } from "@jupyterlab/services";
@@ -11,6 +12,7 @@ import { _ } from "../../i18n";
 import { nextStep } from "../../next-step";
 import { button, element } from "../../terminal/dom";
 import { CHOICE, suggestion } from "../../tracks";
+import { lacksRecordsApi } from "../backup/records-drive";
 import { isOnHub } from "../hub/service";
 import { delayKernel } from "../notebook/early-kernel";
 import { forEachNotebook, isHome, PATH_CALL } from "../notebook/notebooks";
@@ -18,7 +20,7 @@ import { classCard } from "./class";
 import { showFinish } from "./finish";
 import { chooseTrack, goals, saveChoice, savePendingChoice, trackChosen } from "./goals";
 import { showNumber } from "./lesson-number";
-import { type Course, list, readCourse } from "./outline";
+import { type Course, list, readCourse, renumberedLesson } from "./outline";
 import { type Child, link } from "./parts";
 import { type Actions, continueCard, pathCard } from "./path";
 import { examCard, examsOf, incidentCard, readSaved, reviewCard, strengthCard } from "./practice";
@@ -183,7 +185,9 @@ class Home extends Widget {
         _("Newer versions are saved next to these notebooks of yours. Delete the version that you no longer need."),
         ...newer,
       ]);
-    const former = (await list(this.contents, course.root, "lessons")).filter(({ name }) => isFormer(course, name));
+    const former = (await list(this.contents, course.root, "lessons")).filter(({ name }) =>
+      renumberedLesson(course, name),
+    );
     if (former.length)
       notices.push([
         _("These notebooks of yours have a lesson's former number or name. Delete them when you no longer need them."),
@@ -192,12 +196,6 @@ class Home extends Widget {
     if (course.earlier && (await exists("en"))) notices.push([course.earlier.replaceAll("`", "")]);
     return notices.map((children) => element("p", { class: "is-notice", role: "status" }, ...children));
   }
-}
-
-/** Tell whether a file is a lesson under a former number or name, as the browser site and an import leave it. */
-function isFormer({ parts }: Course, file: string): boolean {
-  const name = /^\d+-(.+)\.ipynb$/.exec(file)?.[1] ?? "";
-  return parts.some(({ lessons }) => lessons.some((one) => one.names.includes(name) && one.path !== `lessons/${file}`));
 }
 
 /** Return the links to the other editions. `language.ts` recognizes them by their titles. */
@@ -224,7 +222,11 @@ async function showHome(panel: NotebookPanel, app: JupyterFrontEnd): Promise<voi
   const home: Home = new Home(panel, app, leave);
   for (const part of parts) part.hide();
   // A folder from an earlier release has no outline.
-  if (!(await home.refresh().catch(() => false))) return leave();
+  if (!(await home.refresh().catch(() => false))) {
+    const advice = _("The home page cannot read your progress. Restart Jupyter, or start it with: k8slab lab");
+    if (lacksRecordsApi()) Notification.warning(advice, { autoClose: false });
+    return leave();
+  }
   await home.suggestTrack().catch(console.warn);
   if (panel.isDisposed) return home.dispose();
   BoxLayout.setStretch(home, 1);

@@ -16,7 +16,7 @@ from urllib.parse import quote, urlsplit
 import msgspec
 
 from k8slab.errors import K8sLabError
-from k8slab.hub.protocol import MAX_NOTEBOOK_BYTES, URL_VARIABLE, AnswerReport, Receipt, Refused
+from k8slab.hub_client.protocol import MAX_NOTEBOOK_BYTES, URL_VARIABLE, AnswerReport, Receipt, Refused
 
 #: The pauses in seconds before further attempts to hand in.
 RETRY_SECONDS = (0.5, 2.0)
