@@ -45,6 +45,9 @@ class Dock:
         # For each page that stores recorded cells, by its comm's ID: whether its notebook has newer work.
         self._has_newer: dict[str, bool] = {}
         self._versions = CellVersions()
+        # The last message of `store` or `discard` for each cell, and the hashes of the sources that this kernel knows.
+        self._stored: dict[str, dict[str, Any]] = {}
+        self._stored_versions: set[int] = set()
         self._options: Mapping[str, Any] = {}
         self._labs = 0
         # The name and the lab of the branch to which the terminal and the browser have moved, until the next cell.
@@ -90,13 +93,28 @@ class Dock:
     def store(self, name: str, text: str) -> None:
         """Write or replace a ``%%recorded`` cell in the notebook. No other kernel may use its ID."""
         cell = {"id": name, "source": f"%%recorded {name}\n{text}", "after": "", "previous": ""}
-        for comm in tuple(self._comms):
-            comm.send({"recorded": [cell]})
+        self._stored_versions.add(hash(cell["source"]))
+        self._send_stored(name, {"recorded": [cell]})
 
     def discard(self, name: str) -> None:
         """Remove a cell that ``store`` wrote from the notebook."""
+        self._send_stored(name, {"discarded": name})
+
+    def _send_stored(self, name: str, message: dict[str, Any]) -> None:
+        self._stored[name] = message
         for comm in tuple(self._comms):
-            comm.send({"discarded": name})
+            comm.send(message)
+
+    def _resend_stored(self, comm: Any, sources: dict[str, str]) -> None:
+        """Repeat ``store`` and ``discard`` for a page that connects, because it ignores what its earlier comm gets.
+
+        ``sources`` has the notebook's versions of these cells. One that another kernel has written since stays.
+        """
+        if not self._records:
+            self._stored_versions.update(map(hash, sources.values()))
+        for name, message in self._stored.copy().items():
+            if name not in sources or hash(sources[name]) in self._stored_versions:
+                comm.send(message)
 
     def _follow_practice(self, lab: Any) -> None:
         self._variable = self._shell.user_ns["lab"] = lab
@@ -231,6 +249,7 @@ class Dock:
         elif wanted == "chaos" and self._has_tabs and self.chaos is None:
             self._open_chaos()
         elif wanted == "recording":
+            self._resend_stored(comm, data.get("stored", {}))
             self._start_recording(comm, data.get("cells", []))
         elif "fork" in data and self._can_fork and self.view is not None:
             self._continue_from(self.view, int(data["fork"]))

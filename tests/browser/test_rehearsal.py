@@ -8,7 +8,10 @@ import shutil
 import pytest
 
 from k8slab.cli import main
+from k8slab.course.lessons.rehearsal import code_cells
+from k8slab.course.lessons.stored_files import in_cells
 from k8slab.course.structure.release import release
+from tests.browser.firefox import wait_for
 from tests.browser.jupyter import Notebook
 from tests.grader.submitting import EXERCISES
 from tests.grader.test_rehearsal import JOB
@@ -16,6 +19,24 @@ from tests.grader.test_rehearsal import JOB
 RUN_CELL = """async id => { const { commands, shell } = window.jupyterapp, { content } = shell.currentWidget;
     content.activeCellIndex = content.widgets.findIndex(cell => cell.model.id === id);
     await commands.execute('notebook:run-cell'); }"""
+#: Delays the kernel's messages, so that the page replaces its comm while they are on their way.
+LATENCY = """() => { const { _ws: socket } = jupyterapp.shell.currentWidget.sessionContext.session.kernel;
+    const handle = socket.onmessage;
+    socket.onmessage = event => setTimeout(handle, 1000, event); }"""
+
+
+def test_run_all_cells_stores_the_files(chromium, server, folder):
+    path = release(EXERCISES / "one-time-task", folder / "run-all")
+    handout = json.loads(path.read_text())
+    handout["cells"] = [cell for cell in handout["cells"] if cell["id"] in ("setup", "manifest")]
+    handout["cells"][-1]["source"] = "kubectl apply -f job.yaml"
+    path.write_text(json.dumps(handout))
+    (path.parent / "job.yaml").write_text(JOB)
+    notebook = Notebook(chromium, server, path.relative_to(folder).as_posix())
+    notebook.page.evaluate(LATENCY)
+    notebook.run_all()
+    wait_for(lambda: in_cells(code_cells(path.read_bytes())) == {"job.yaml": JOB.encode()}, "the file to be stored")
+    notebook.close()
 
 
 @pytest.mark.thorough

@@ -22,11 +22,12 @@ Cells = dict[str, str]
 class Page:
     """A page that has opened a notebook with these recorded cells, and stores those that the kernel sends."""
 
-    def __init__(self, dock: Dock, cells: Cells) -> None:
-        self.comm_id, self.cells = str(id(self)), dict(cells)
+    def __init__(self, dock: Dock, cells: Cells, **stored: str) -> None:
+        self.comm_id, self.cells = str(id(self)), cells | stored
         self.conflict: dict[str, Any] | None = None
         dock._connect(self, None)
-        self.tell(open="recording", cells=[{"id": name, "source": source} for name, source in cells.items()])
+        listed = [{"id": name, "source": source} for name, source in cells.items()]
+        self.tell(open="recording", cells=listed, stored=stored)
 
     def on_msg(self, handler: Any) -> None:
         self._handler = handler
@@ -125,3 +126,12 @@ def test_the_panes_continue_in_a_fork_until_the_next_cell_unless_work_is_recorde
     dock.view._player.frame(0)
     assert dock.view.lab is dock.terminal.lab is dock.browser.lab is lab
     assert comm.send.call_args.args[0]["branch"] == ""
+
+
+def test_a_page_that_connects_later_gets_the_stored_files_unless_it_has_newer_ones(dock):
+    dock.store("files", "first")
+    assert Page(dock, {}, files="from yesterday").cells == {"files": "%%recorded files\nfirst"}
+    dock.store("files", "second")
+    for saved in ({}, {"files": "from yesterday"}, {"files": "%%recorded files\nfirst"}):
+        assert Page(dock, {}, **saved).cells == {"files": "%%recorded files\nsecond"}
+    assert Page(dock, {}, files="from another kernel").cells == {"files": "from another kernel"}

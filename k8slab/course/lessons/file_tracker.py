@@ -16,8 +16,7 @@ from typing import TYPE_CHECKING, Any, ClassVar, NamedTuple
 
 from k8slab.course.lessons import rehearsal, stored_files
 from k8slab.course.lessons.feedback import Feedback
-from k8slab.course.lessons.stored_files import CELL_ID, MAX_FILES, MAX_SIZE, Files
-from k8slab.course.structure.release import FILES_CELL
+from k8slab.course.lessons.stored_files import CELL_ID, MAX_FILES, MAX_SIZE, Files, Store
 from k8slab.i18n import _
 
 if TYPE_CHECKING:
@@ -41,16 +40,17 @@ class _Written(NamedTuple):
 class FileTracker:
     """The files that a notebook has read in this kernel, or stored in an earlier one.
 
-    ``folder`` is the notebook's folder. ``saved`` returns the saved notebook, or raises CannotRehearse.
+    ``folder`` is the notebook's folder.
     """
 
     current: ClassVar[FileTracker | None] = None
     """The tracker that the audit hook informs. Python cannot remove a hook, so one serves all trackers."""
 
-    def __init__(self, folder: Path, saved: Callable[[], bytes]) -> None:
-        self.folder, self.saved = folder, saved
-        self._shell: InteractiveShell | None = None
-        self._sent = self._stored()
+    def __init__(self, folder: Path, store: Store) -> None:
+        self.folder, self.store = folder, store
+        self._sent = store.read()
+        # The stored files that could not be written to the folder. The notebook may have their only copy.
+        self._unrestored: Files = {}
         self._read = {folder / name for name in self._sent}
         self._modified_when_read: dict[Path, int] = {}
         # The notebook creates these files again in grading, so they are not stored. None means that a cell is writing.
@@ -58,16 +58,25 @@ class FileTracker:
 
     def watch(self, shell: InteractiveShell) -> None:
         """Note the files that are opened from now on, and update the notebook's copy after each cell."""
-        if self._sent and not any(map(os.path.lexists, self._read)):
-            # The notebook has come here without its files, and the next update would remove their only copy.
-            names = stored_files.restore(self._sent, self.folder)
-            print(_("Restored from this notebook: {names}").format(names=", ".join(names)))
+        self._restore()
         if FileTracker.current is None:
             sys.addaudithook(_audit)
-        FileTracker.current, self._shell = self, shell
+        FileTracker.current = self
         modules = [getattr(one, "__dict__", {}).get("__file__") for one in list(sys.modules.values())]
         self._read.update(Path(one) for one in modules if isinstance(one, str) and one.startswith(str(self.folder)))
         shell.events.register("post_run_cell", self._after_cell)
+
+    def _restore(self) -> None:
+        """Write what only the notebook has to the disk, because from now on the notebook's copy follows the disk."""
+        if names := stored_files.restore(self._sent, self.folder):
+            print(_("Restored from this notebook: {names}").format(names=", ".join(names)))
+        found, too_large, _refused = self._collect()
+        for name, data in self._sent.items():
+            if name not in found and name not in too_large:
+                self._unrestored[name] = data
+            elif found.get(name) != data and (copy := stored_files.back_up(name, data, self.folder)):
+                note = _("Using {name} from this folder. The notebook had another version, which is kept as {copy}")
+                print(note.format(name=name, copy=copy))
 
     def opened(self, name: str, flags: int, module: str) -> None:
         """Note that the code of a module opens a file."""
@@ -94,28 +103,9 @@ class FileTracker:
         source = ((result and result.info and result.info.raw_cell) or "").strip()
         new = [path for path, written in self._written.copy().items() if written is None]
         self._written |= {path: _Written(source, _modified(path)) for path in new}
-        if self._can_store and (files := self._collect()[0]) != self._sent:
-            self._send(files)
-
-    @property
-    def _can_store(self) -> bool:
-        dock = getattr(self._shell, "k8slab_dock", None)
-        return dock is not None and dock.can_store
-
-    def _send(self, files: Files) -> None:
-        dock, self._sent = getattr(self._shell, "k8slab_dock"), files  # noqa: B009 (k8slab adds this attribute)
-        if files:
-            dock.store(CELL_ID, stored_files.to_cell(files))
-        else:
-            dock.discard(CELL_ID)
-
-    def _cells(self) -> list[str]:
-        with suppress(rehearsal.CannotRehearse):
-            return rehearsal.code_cells(self.saved())
-        return []
-
-    def _stored(self) -> Files:
-        return stored_files.in_cells(self._cells())
+        if (files := self._collect()[0]) != self._sent:
+            self._sent = files
+            self.store.write(files)
 
     def _collect(self) -> tuple[Files, list[str], list[Path]]:
         """Return the current files to store, the names of those over the limit, and the paths that are not allowed."""
@@ -131,8 +121,8 @@ class FileTracker:
             elif not stored_files.is_exercise_file(name):
                 with suppress(OSError):
                     sizes[name] = path.stat().st_size
-        files: Files = {}
-        too_large, room = [], MAX_SIZE
+        files = {name: data for name, data in self._unrestored.items() if name not in sizes}
+        too_large, room = [], MAX_SIZE - sum(map(len, files.values()))
         # The smallest files come first, so that one large file does not displace the manifests.
         for name in sorted(sizes, key=sizes.__getitem__):
             if sizes[name] > room or len(files) == MAX_FILES:
@@ -150,11 +140,11 @@ class FileTracker:
     def update(self) -> None:
         """Store the current files in the notebook and wait until it is saved, if the front end can do that."""
         # Grading does not create a file whose cell has been changed or deleted.
-        cells = {cell.strip() for cell in self._cells()}
+        cells = {cell.strip() for cell in self.store.cells()}
         self._written = {path: one for path, one in self._written.copy().items() if not one or one.source in cells}
-        if self._can_store and (files := self._collect()[0]) != self._stored():
-            self._send(files)
-            rehearsal.wait_for_save(lambda: self._stored() == files)
+        if self.store.can_write and (files := self._collect()[0]) != self.store.read():
+            self._sent = files
+            self.store.write(files, wait=True)
 
     def edited(self) -> str:
         """Return a note that names the stored files which have changed since a cell read them, or ""."""
@@ -162,7 +152,7 @@ class FileTracker:
         paths = {name: self.folder / name for name in self._sent}
         names = [name for name, path in paths.items() if path in times and times[path] != _modified(path)]
         note = _("You have edited {names} since the lab read it. These results are for the new version.")
-        return note.format(names=_listed(names)) if names and self._can_store else ""
+        return note.format(names=_listed(names)) if names and self.store.can_write else ""
 
     def report(self, feedback: Feedback) -> None:
         """Add to a rehearsal's feedback which files its submission has, and warn of those that grading will lack."""
@@ -174,8 +164,8 @@ class FileTracker:
         warnings = []
         if stale := [name for name in files | stored if files.get(name) != stored.get(name) and name not in too_large]:
             warnings.append(self._stale_warning().format(names=_listed(stale)))
-            if not self._can_store:
-                feedback.manifests = {CELL_ID: f"{FILES_CELL}\n{stored_files.to_cell(files)}"}
+            if not self.store.can_write:
+                feedback.manifests = {CELL_ID: stored_files.cell_source(files)}
         if too_large:
             text = _(
                 "Grading will not have {names}, because a notebook stores at most {count} files with {size} kB in all."
@@ -192,7 +182,7 @@ class FileTracker:
             feedback.warning = " ".join(warnings)
 
     def _stale_warning(self) -> str:
-        if self._can_store:
+        if self.store.can_write:
             return _(
                 "Do not submit yet: the saved notebook lacks your current version of {names}. Save the notebook, and "
                 "run this cell again."
@@ -221,10 +211,10 @@ def tracker_of(shell: InteractiveShell | None, saved: Callable[[], bytes]) -> Fi
     if shell is None:
         return None
     tracker = FileTracker.current
-    if tracker is None or tracker._shell is not shell:
-        tracker = FileTracker(Path.cwd().resolve(), saved)
+    if tracker is None or tracker.store.shell is not shell:
+        tracker = FileTracker(Path.cwd().resolve(), Store(shell, saved))
         tracker.watch(shell)
-    tracker.saved = saved
+    tracker.store.notebook = saved
     return tracker
 
 

@@ -13,9 +13,10 @@ from k8slab.course.checks import observe
 from k8slab.course.checks.check import Failed, Verdict
 from k8slab.course.lessons.exercise import CHECK_SEED, LATER, Exercise, ExerciseError, _runs_for_answers, running_shell
 from k8slab.course.lessons.feedback import Feedback
-from k8slab.course.lessons.rehearsal import wait_for_save
-from k8slab.course.project import experiments, files, notebook_copy, shop, views
-from k8slab.course.project.files import ANSWER, CODE, MILESTONES, Files, ProjectError
+from k8slab.course.lessons.rehearsal import saved_notebook
+from k8slab.course.lessons.stored_files import Store, cell_source
+from k8slab.course.project import experiments, files, shop, views
+from k8slab.course.project.files import ANSWER, CELL_ID, CODE, MILESTONES, Files, ProjectError
 from k8slab.hints.manifest import field, objects_in
 from k8slab.i18n import N_, _, translate
 
@@ -23,6 +24,10 @@ if TYPE_CHECKING:
     from k8slab.lab import Lab
 
 STORED = N_("This notebook now has a copy of the files that were checked. After any further edit, check again.")
+PASTE = N_(
+    "This editor cannot store your files in the notebook. To submit them, paste the text under "
+    '"What will be graded" into a code cell, in place of any earlier copy.'
+)
 #: The progress file lists under this name the digests of the files that were checked in this copy of the course.
 _CHECKED = "project/checked"
 
@@ -42,7 +47,7 @@ class ProjectExercise(Exercise):
         ['code.yaml', 'web.yaml']
     """
 
-    # Only the folder `shop` is graded, and `notebook_copy.py` stores it.
+    # Only the folder `shop` is graded, so the other files that the notebook reads are not stored.
     _stores_files = False
 
     def __init__(self, name: str, folder: str | Path | None = None, learner: str = "", language: str = "") -> None:
@@ -59,9 +64,20 @@ class ProjectExercise(Exercise):
         if not _runs_for_answers():
             self._prepare_folder()
 
+    @property
+    def _store(self) -> Store:
+        shell = running_shell()
+        return Store(shell, lambda: saved_notebook(self.folder, getattr(shell, "user_ns", {})), CELL_ID)
+
+    def _carried(self) -> Files:
+        """Return the files in the saved notebook; none if it has no valid copy."""
+        with suppress(ProjectError):
+            return files.from_stored(self._store.read())
+        return {}
+
     def _prepare_folder(self) -> None:
         """Create missing files. Back up those that a notebook brings from elsewhere, as a check replaces them."""
-        found, carried = files.read_folder(self.path), notebook_copy.saved(self.folder)
+        found, carried = files.read_folder(self.path), self._carried()
         if not found:
             files.write_folder(self.path, carried or self._start, expected={})
         elif carried and carried != found and _digest(carried) not in self._progress.met(_CHECKED):
@@ -182,13 +198,15 @@ class ProjectExercise(Exercise):
             return Feedback([], {}, LATER)
         if not (found := self._read()):
             raise ProjectError(_("the project's folder has no files: run the first cell to restore them"))
-        is_stored = not self._solution and notebook_copy.store(found)
+        if not self._solution:
+            self._store.write(files.to_stored(found))
         self._progress.note(_CHECKED, [_digest(found)])
         verdicts = [self._run([one], {ANSWER: found}, None)[0] for one in views.with_progress(self._checks)]
+        is_stored = not self._solution and self._store.can_write
         feedback = self._feedback(verdicts, STORED if is_stored else "", self._ignored())
         feedback.header = views.scorecard(self._states(verdicts))
-        if not is_stored and not self._solution and notebook_copy.saved(self.folder) != found:
-            feedback.warning, feedback.manifests = notebook_copy.PASTE, {ANSWER: notebook_copy.source(found)}
+        if not is_stored and not self._solution and self._carried() != found:
+            feedback.warning, feedback.manifests = PASTE, {ANSWER: cell_source(files.to_stored(found), CELL_ID)}
         return feedback
 
     def _states(self, verdicts: list[Verdict]) -> list[bool | None]:
@@ -206,9 +224,9 @@ class ProjectExercise(Exercise):
         if _runs_for_answers() or self._solution:
             return super().rehearse()
         found = self._read()
-        if found and notebook_copy.store(found):
-            wait_for_save(lambda: notebook_copy.saved(self.folder) == found)
-        carried = notebook_copy.saved(self.folder)
+        if found:
+            self._store.write(files.to_stored(found), wait=True)
+        carried = self._carried()
         names = ", ".join(f"`{one}`" for one in sorted(found | carried) if found.get(one) != carried.get(one))
         if carried and not names:
             return super().rehearse()

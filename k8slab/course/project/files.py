@@ -6,17 +6,13 @@ change to that code would fail every earlier submission.
 
 from __future__ import annotations
 
-import re
 from contextlib import suppress
 from itertools import count
 from pathlib import Path
 from typing import Any
 
-import yaml
-
 from k8slab import storage, textfile
-from k8slab.api import yaml_reader
-from k8slab.course.structure.block_yaml import BlockDumper
+from k8slab.course.lessons import stored_files
 from k8slab.errors import K8sLabError
 from k8slab.i18n import _
 
@@ -25,13 +21,11 @@ Files = dict[str, str]
 
 MILESTONES = ("project-run", "project-expose", "project-data", "project-update", "project-secure", "project-survive")
 #: The name of the answer that grading reads, and the ID of the ``%%recorded`` cell that sets it.
-ANSWER, CELL_ID = "project_files", "project-files"
+ANSWER, CELL_ID = "project_files", stored_files.PROJECT_CELL_ID
 CODE = "code.yaml"
 #: The suffixes of the files that ``kubectl apply -f FOLDER`` reads.
 SUFFIXES = (".yaml", ".yml", ".json")
 MAX_FILES, MAX_SIZE = 100, 300_000
-#: A name from a notebook must not be a path, or a device on Windows.
-_UNSAFE_NAME = re.compile(r'[\x00-\x1f/\\:*?"<>|`]|^(con|prn|aux|nul|com\d|lpt\d) *\.|.{101}', re.IGNORECASE)
 
 
 class ProjectError(K8sLabError):
@@ -50,7 +44,7 @@ def validated(files: Any) -> Files:
         raise ProjectError(_("the notebook's copy of your files is damaged: run `exercise.check()` to replace it"))
     _check_size([len(text) for text in files.values()])
     for name in files:
-        if _UNSAFE_NAME.search(name) or not name.endswith(SUFFIXES):
+        if "/" in name or len(name) > 100 or not stored_files.is_valid_name(name) or not name.endswith(SUFFIXES):
             raise ProjectError(_("rename the file {name}: use a name such as web.yaml").format(name=repr(name[:100])))
     return dict(sorted(files.items()))
 
@@ -109,16 +103,11 @@ def _has(folder: Path, files: Files) -> bool:
     return False
 
 
-def to_cell(files: Files) -> str:
-    """Return the body of the cell that stores the files in a notebook."""
-    # The last line keeps the final line break of the last file, which an editor may trim from a cell.
-    return yaml.dump(files, Dumper=BlockDumper, allow_unicode=True) + "# end"
+def to_stored(files: Files) -> stored_files.Files:
+    """Return files as a notebook stores them."""
+    return {name: text.encode(errors="replace") for name, text in files.items()}
 
 
-def from_cell(body: str) -> Files:
-    """Return the files in the body of such a cell. Raises ProjectError."""
-    try:
-        data = yaml_reader.load(body, limit=4 * MAX_SIZE)
-    except yaml_reader.YamlError:
-        data = None
-    return validated(data)
+def from_stored(stored: stored_files.Files) -> Files:
+    """Return the files that a notebook stores. Raises ProjectError."""
+    return validated({name: data.decode() for name, data in stored.items()})

@@ -29,7 +29,8 @@ class Page:
         self.tracker = tracker_of(self.shell, self.saved)
 
     def store(self, name, text):
-        self.copy = [f"%%recorded {name}\n{text}"]
+        if self.can_store:
+            self.copy = [f"%%recorded {name}\n{text}"]
 
     def discard(self, name):
         self.copy = []
@@ -108,7 +109,9 @@ def test_the_copy_follows_the_disk_and_never_replaces_a_file():
     write({"a.txt": "new"})
     page = Page(files={"a.txt": b"old", "deleted.txt": b"old"})
     page.shell.run_cell(page.copy[0]).raise_error()
-    assert (Path("a.txt").read_text(), Path("deleted.txt").exists()) == ("new", False)
+    assert (Path("a.txt").read_text(), Path("deleted.txt").read_text()) == ("new", "old")
+    assert [path.read_text() for path in Path(".ipynb_checkpoints").glob("a.txt.*")] == ["old"]
+    Path("deleted.txt").unlink()
     write({"a.txt": "newer"})
     feedback = page.rehearse()
     assert stored_files.in_cells(page.copy) == {"a.txt": b"newer"}
@@ -120,6 +123,24 @@ def test_the_copy_follows_the_disk_and_never_replaces_a_file():
 def test_a_notebook_that_was_moved_gets_its_files_back():
     assert Page(files={"k8s/a.yaml": b"a"}).run("pass") == {"k8s/a.yaml": b"a"}
     assert Path("k8s/a.yaml").read_text() == "a"
+
+
+@pytest.mark.parametrize("obstacle", ["folder", "file", "link"])
+def test_a_file_that_cannot_be_restored_stays_in_the_notebook(obstacle):
+    if obstacle == "link":
+        Path("k8s").symlink_to("..")
+    else:
+        write({"k8s/a.yaml/other" if obstacle == "folder" else "k8s": ""})
+    write({"b.txt": "b"})
+    assert Page(files={"k8s/a.yaml": b"a"}).run("open('b.txt').close()") == {"k8s/a.yaml": b"a", "b.txt": b"b"}
+
+
+@pytest.mark.parametrize(
+    ("cell_id", "body"),
+    [("notebook-files", '{"a.yaml": ["b: 商\\n"]}'), ("project-files", "a.yaml: |\n  b: 商\n# end")],
+)
+def test_both_released_formats_are_read(cell_id, body):
+    assert stored_files.in_cells(["1", f"%%recorded {cell_id}\n{body}"], cell_id) == {"a.yaml": "b: 商\n".encode()}
 
 
 def test_a_file_that_a_cell_writes_is_stored_only_without_that_cell():

@@ -8,7 +8,9 @@ import pytest
 from k8slab.course import Case, ProjectExercise, observe
 from k8slab.course.lessons.rehearsal import Rehearsed
 from k8slab.course.lessons.shell import make_shell, plain_answers
-from k8slab.course.project import files, notebook_copy
+from k8slab.course.lessons.stored_files import cell_source
+from k8slab.course.project import files
+from k8slab.course.project.exercise import PASTE
 from k8slab.course.project.milestones import data, run
 from k8slab.course.structure.release import read_exercise, release_notebook
 from k8slab.grader.mutation.mutants import mutants_of
@@ -33,7 +35,7 @@ def shop(tmp_path, monkeypatch):
 
 
 def save_notebook(carried):
-    cells = [{"cell_type": "code", "source": notebook_copy.source(carried)}]
+    cells = [{"cell_type": "code", "source": cell_source(files.to_stored(carried), files.CELL_ID)}]
     Path("mine.ipynb").write_text(json.dumps({"cells": cells}))
 
 
@@ -82,13 +84,17 @@ def test_an_edit_after_the_last_check_is_reported(shop, monkeypatch):
     rehearsed = exercise.rehearse()
     assert "`web.yaml`" in rehearsed.warning and rehearsed.submission is None
     feedback = exercise.check()
-    assert feedback.warning == notebook_copy.PASTE and "rejected `web.yaml`" in feedback.verdicts[0].reason
+    assert feedback.warning == PASTE and "rejected `web.yaml`" in feedback.verdicts[0].reason
 
 
 def test_grading_reads_only_the_copy_in_the_notebook(shop, monkeypatch):
     monkeypatch.setattr("k8slab.course.lessons.exercise.REHEARSING", True)
     shell, cells = make_shell(), release_notebook(read_exercise(EXERCISES / "project-expose"))["cells"]
-    for source in ("".join(cells[1]["source"]), notebook_copy.source(MINE), "exercise.start_from_reference()"):
+    for source in (
+        "".join(cells[1]["source"]),
+        cell_source(files.to_stored(MINE), files.CELL_ID),
+        "exercise.start_from_reference()",
+    ):
         shell.run_cell(source).raise_error()
     assert plain_answers(shell.user_ns, [files.ANSWER])[0] == {files.ANSWER: MINE}
     assert not shop.exists()

@@ -6,7 +6,8 @@ from contextlib import chdir
 import pytest
 
 from k8slab.course import ProjectExercise
-from k8slab.course.project import files, notebook_copy
+from k8slab.course.lessons.stored_files import cell_source
+from k8slab.course.project import files
 from tests.storage import faults
 from tests.storage.kinds.base import StoredWork
 
@@ -46,7 +47,7 @@ class NewProject(StoredWork):
         self.create(folder)
         names = [files.CODE, *(f"{number}.yaml" for number in range(files.MAX_FILES - 1))]
         largest = dict.fromkeys(names, "#\n" * (files.MAX_SIZE // files.MAX_FILES // 2))
-        cell = {"cell_type": "code", "source": notebook_copy.source(largest)}
+        cell = {"cell_type": "code", "source": cell_source(files.to_stored(largest), files.CELL_ID)}
         (folder / "mine.ipynb").write_text(json.dumps({"cells": [cell]}))
         with pytest.MonkeyPatch.context() as patch:
             patch.setenv("JPY_SESSION_NAME", str(folder / "mine.ipynb"))

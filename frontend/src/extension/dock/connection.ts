@@ -37,6 +37,12 @@ export interface RecordedCell {
   initial?: boolean;
 }
 
+/** A notebook's recorded cells. Logs of help and copies of files are no part of a kernel's state, and are in `stored`. */
+export interface NotebookCells {
+  cells: RecordedCell[];
+  stored: Record<string, string>;
+}
+
 /** The kernel's answer to a notebook with newer work: the IDs of the cells that it does not know, and its own cells. */
 export interface Conflict {
   unknown: string[];
@@ -70,7 +76,7 @@ export class Connection {
   practice: PracticePage | null = null;
   readonly practiceChanged = new Signal<this, void>(this);
   readonly progressed = new Signal<this, Progress>(this);
-  private storedCells: (() => RecordedCell[]) | null = null;
+  private storedCells: (() => NotebookCells) | null = null;
   private comm: Kernel.IComm | null = null;
   private wanted = false;
   /** Whether the kernel closed the comm because it does not know the target. */
@@ -98,7 +104,7 @@ export class Connection {
   /** Ask the kernel to send the learner's terminal and board actions, if it knows all cells that the notebook has. */
   startRecording(storedCells = this.storedCells): void {
     this.storedCells = storedCells;
-    if (storedCells) this.comm?.send({ open: "recording", cells: storedCells() as never });
+    if (storedCells) this.comm?.send({ open: "recording", ...(storedCells() as object) });
   }
 
   /** Replace the comm. The messages that are still on their way through the old one are ignored. */

@@ -8,7 +8,7 @@ import { Signal } from "@lumino/signaling";
 import { _ } from "../../i18n";
 import { courseMetadata, forEachNotebook, showsPractice, whenMetadata } from "../notebook/notebooks";
 import { whenWritable } from "../notebook/saving";
-import type { Conflict, RecordedCell } from "./connection";
+import type { Conflict, NotebookCells, RecordedCell } from "./connection";
 import { type Dock, IDock } from "./dock";
 import type { NotebookDock } from "./notebook-dock";
 import { VersionQuestion } from "./version-question";
@@ -65,17 +65,18 @@ function store(model: INotebookModel, { id, source, after, previous, initial }: 
   model.sharedModel.insertCell(index, { cell_type: "code", source, metadata });
 }
 
-/** Return the recorded cells with their places. Logs of help and copies of files are no part of a kernel's state. */
-function storedCells(model: INotebookModel): RecordedCell[] {
+/** Return the recorded cells with their places. */
+function storedCells(model: INotebookModel): NotebookCells {
+  const stored: NotebookCells["stored"] = {};
   const found: RecordedCell[] = [];
   let after = "";
   for (const cell of model.cells) {
     const [id, previous] = [idOf(cell), found.at(-1)?.id ?? ""];
     if (!id) after = cell.id;
-    else if (!/^(help|project|notebook)-/.test(id))
-      found.push({ id, source: cell.sharedModel.source, after, previous });
+    else if (/^(help|project|notebook)-/.test(id)) stored[id] ??= cell.sharedModel.source;
+    else found.push({ id, source: cell.sharedModel.source, after, previous });
   }
-  return found;
+  return { cells: found, stored };
 }
 
 class Recording {
