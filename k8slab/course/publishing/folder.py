@@ -11,17 +11,16 @@
 
 `released.json` has a fingerprint of each file as it was handed out. An unchanged file is replaced by its newer version.
 If the learner has edited the file, the newer version is saved next to it, as `04-pods.new.ipynb`. A lesson whose
-number has changed is renamed first. Earlier releases put the lessons in `en/`. That folder is left as it is, so its
-notebooks keep running and their links keep working.
+number has changed is renamed first, and the links in edited notebooks follow it. Earlier releases put the lessons in
+`en/`. That folder is left as it is, so its notebooks keep running and their links keep working.
 """
 
 from __future__ import annotations
 
 import hashlib
 import json
-import tempfile
 from collections.abc import Callable, Iterator
-from contextlib import suppress
+from contextlib import ExitStack, contextmanager, nullcontext, suppress
 from pathlib import Path
 from typing import Any
 
@@ -31,7 +30,7 @@ from k8slab.course.lessons.path import CoursePath, former_notebooks
 from k8slab.course.publishing.outline import write_outline
 from k8slab.course.records.progress import FOLDER
 from k8slab.course.structure.content import CourseError, content
-from k8slab.course.structure.links import GLOSSARY, START, linked
+from k8slab.course.structure.links import GLOSSARY, START, linked, with_current_links
 from k8slab.course.structure.release import (
     ReleaseError,
     for_self_study,
@@ -74,13 +73,16 @@ def prepare(folder: Path, source: Path | None = None) -> list[Path]:
     course = read_course(source)
     select = for_self_study if source is None else dict
     try:
-        with tempfile.TemporaryDirectory(prefix="k8slab-") as temporary:
+        with ExitStack() as stack:
             # A released course has its editions already. For any other, they are generated from its catalogues.
             found = {code: (course.root / code, name) for code, name in editions(course.root).items()}
             with using(ENGLISH):
                 files = select(dict(released_files(course)))
             for code in edition.languages(course):
-                found[code] = Path(temporary, code), edition.write(course, code, Path(temporary, code))
+                # Without room to generate an edition, the learner keeps the one that they have.
+                with _skipped_on_full_disk() if (folder / code / FOLDER / RELEASED).is_file() else nullcontext():
+                    root = stack.enter_context(storage.scratch_folder()) / code
+                    found[code] = root, edition.write(course, code, root)
             if not folder.exists():
                 # If another process creates the copy first, it is updated like any other.
                 with suppress(FileExistsError):
@@ -93,6 +95,16 @@ def prepare(folder: Path, source: Path | None = None) -> list[Path]:
         raise CourseError(message.format(folder=folder, reason=error.strerror)) from None
 
 
+@contextmanager
+def _skipped_on_full_disk() -> Iterator[None]:
+    try:
+        yield
+    except OSError as error:
+        if error.errno not in storage.NO_ROOM:
+            raise
+        print(_("The disk is full, so a part of your course was not refreshed. Free some space to save your work."))
+
+
 def _copy_editions(
     folder: Path, course: Course, files: Files, found: dict[str, tuple[Path, str]], select: Callable[[Files], Files]
 ) -> list[Path]:
@@ -101,7 +113,7 @@ def _copy_editions(
     # Each start page links to all editions.
     for code, (_root, name) in found.items():
         (folder / code / FOLDER).mkdir(parents=True, exist_ok=True)
-        storage.write(folder / code / FOLDER / LANGUAGE, f"{name}\n", sync=False)
+        storage.update(folder / code / FOLDER / LANGUAGE, f"{name}\n")
     newer = _copy(folder, course, files)
     for code, (root, _name) in found.items():
         with using(code):
@@ -115,9 +127,12 @@ def _copy(folder: Path, course: Course, files: Files) -> list[Path]:
     known = _known(record)
     _renumber(folder, course, known)
     newer = _update(folder, files, known)
-    storage.write(folder / FOLDER / COURSE_FILE, course.file.read_bytes(), sync=False)
-    _write_start(folder, course, known)
-    storage.write(record, json.dumps(known, indent=1, sort_keys=True) + "\n", sync=False)
+    storage.update(folder / FOLDER / COURSE_FILE, course.file.read_bytes())
+    # The progress on the start page and the learner's own links change without an update, and can wait for free space.
+    with _skipped_on_full_disk() if known == _known(record) else nullcontext():
+        _write_start(folder, course, known)
+        _repair_links(folder, course, known)
+    storage.update(record, json.dumps(known, indent=1, sort_keys=True) + "\n")
     return newer
 
 
@@ -216,9 +231,9 @@ def _renumber(folder: Path, course: Course, known: dict[str, str]) -> None:
             for version in sorted(path.parent.glob(f"{path.stem}.*.ipynb")):
                 moved = target.with_name(target.stem + version.name.removeprefix(path.stem))
                 if not moved.exists():
-                    version.rename(moved)
+                    storage.rename(version, moved)
             if is_edited:
-                path.replace(target)
+                storage.rename(path, target)
                 known[lesson.place] = known[name]
             else:
                 path.unlink()
@@ -242,6 +257,20 @@ def _update(folder: Path, files: Files, known: dict[str, str]) -> list[Path]:
             target.parent.mkdir(parents=True, exist_ok=True)
             storage.write(target, data, sync=False)
     return newer
+
+
+def _repair_links(folder: Path, course: Course, known: dict[str, str]) -> None:
+    """Point the links in the learner's edited and own notebooks at the lessons' current files."""
+    patterns = ("*.ipynb", f"{LESSONS}/*.ipynb", "exercises/*/*.ipynb", "practice/*.ipynb")
+    for path in sorted(path for pattern in patterns for path in folder.glob(pattern) if path.is_file()):
+        # A notebook that is damaged, protected or being saved stays as it is.
+        with suppress(ValueError, KeyError, TypeError, RecursionError, PermissionError, storage.ConflictError):
+            file = storage.WorkFile(path)
+            data = file.read() or b""
+            if fingerprint(data, path.suffix) not in known.values():
+                notebook = json.loads(data)
+                if (repaired := with_current_links(notebook, path.parent, folder, course)) != notebook:
+                    file.write(_encoded(repaired))
 
 
 def _is_cut_off(path: Path, data: bytes) -> bool:
@@ -282,7 +311,7 @@ def _write_start(folder: Path, course: Course, known: dict[str, str]) -> None:
     for cell in released["cells"]:
         cell["source"] = [line.replace(f"](en/{GLOSSARY}", f"]({LESSONS}/{GLOSSARY}") for line in cell["source"]]
     file = storage.WorkFile(target)
-    file.read()
+    saved = file.read()
     is_edited = START in known and _fingerprint_of(target) not in (None, known[START])
     edited = _notebook(target) if is_edited else None
     notebook = edited or released
@@ -293,14 +322,14 @@ def _write_start(folder: Path, course: Course, known: dict[str, str]) -> None:
             data = {"text/markdown": overview._repr_markdown_(), "text/plain": repr(overview)}
             cell["outputs"] = [{"output_type": "execute_result", "execution_count": 1, "data": data, "metadata": {}}]
             cell["execution_count"] = 1
-    if not is_edited:
-        known[START] = fingerprint(json.dumps(released).encode(), target.suffix)
     # If the learner has saved the page meanwhile, it shows the progress when its cell runs.
     with suppress(storage.ConflictError):
         if is_edited and edited is None and target.stat().st_size:
             file.set_aside(_encoded(notebook))
-        else:
+        elif saved != _encoded(notebook):
             file.write(_encoded(notebook))
+    if not is_edited:
+        known[START] = fingerprint(json.dumps(released).encode(), target.suffix)
 
 
 def _encoded(notebook: dict[str, Any]) -> bytes:

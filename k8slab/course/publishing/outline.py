@@ -35,7 +35,7 @@ def write_outline(overview: CoursePath) -> None:
         "newer": [{"title": entry.title, "path": _relative(path, root)} for entry, path in overview.newer()],
         "earlier": overview.earlier_notice(),
     }
-    storage.write(root / FOLDER / OUTLINE, json.dumps(outline, ensure_ascii=False) + "\n", sync=False)
+    storage.update(root / FOLDER / OUTLINE, json.dumps(outline, ensure_ascii=False) + "\n")
 
 
 def track_outlines(course: Course) -> list[dict[str, Any]]:

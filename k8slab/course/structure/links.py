@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import os
 import posixpath
 import re
+from pathlib import Path
 from typing import Any
 
 from k8slab.course.structure.syllabus import LESSONS, Course, Entry, LessonEntry
@@ -18,6 +20,7 @@ _LINK = re.compile(r"(?<!!)\[(?P<text>[^\]]*)\]\((?P<path>[^):#\s]+)(?P<fragment
 _TITLE = re.compile(r"^# +.*$", re.M)
 _EXERCISE = re.compile(r"(?:.*/)?([\w-]+)/exercise\.ipynb")
 _LESSON = re.compile(rf"(?:.*/(?:{LESSONS}|notebooks/\w+)/)?([\w-]+)\.ipynb")
+_NUMBERED_FILE = re.compile(r"(?P<number>\d{1,4})-(?P<name>.+)\.ipynb")
 
 
 def linked(notebook: dict[str, Any], entry: Entry, course: Course) -> dict[str, Any]:
@@ -40,6 +43,33 @@ def linked(notebook: dict[str, Any], entry: Entry, course: Course) -> dict[str, 
         # Cell IDs are invalid before nbformat 4.5.
         del last["id"]
     return {**notebook, "cells": [*cells, last]}
+
+
+def with_current_links(notebook: dict[str, Any], folder: Path, root: Path, course: Course) -> dict[str, Any]:
+    """Return a notebook in which dead links to a lesson's former number or name lead to that lesson.
+
+    The notebook is in ``folder``, and ``root`` is the learner's copy of the course.
+    """
+
+    def repair(link: re.Match[str]) -> str:
+        path = Path(os.path.abspath(folder / link["path"]))
+        former = _NUMBERED_FILE.fullmatch(path.name)
+        if not former or path.parent != Path(os.path.abspath(root / LESSONS)) or os.path.exists(path):
+            return link[0]
+        lesson = course.entry(former["name"])
+        if not isinstance(lesson, LessonEntry):
+            return link[0]
+        text = re.sub(rf"^{int(former['number'])}\. ", f"{lesson.number}. ", link["text"])
+        address = link["path"].removesuffix(path.name) + posixpath.basename(lesson.place)
+        return f"[{text}]({address}{link['fragment'] or ''})"
+
+    cells = []
+    for cell in notebook["cells"]:
+        source = "".join(cell["source"])
+        if cell["cell_type"] == "markdown" and (repaired := _LINK.sub(repair, source)) != source:
+            cell = {**cell, "source": repaired.splitlines(keepends=True)}
+        cells.append(cell)
+    return {**notebook, "cells": cells}
 
 
 def _relative(place: str, entry: Entry) -> str:

@@ -4,7 +4,7 @@ import type { JupyterFrontEnd, JupyterFrontEndPlugin } from "@jupyterlab/applica
 import { PageConfig, PathExt, URLExt } from "@jupyterlab/coreutils";
 import { INotebookTracker, type NotebookPanel } from "@jupyterlab/notebook";
 import { followTrack } from "../home/next-steps";
-import { isFinished, readCourse } from "../home/outline";
+import { isFinished, list, readCourse, renumberedLesson } from "../home/outline";
 import { restartFinishedReview } from "../home/review";
 import { navigate, pageOf } from "../site/navigation";
 import { courseMetadata, forEachNotebook, isHome, rootOf, sitePage } from "./notebooks";
@@ -65,14 +65,25 @@ async function keepKernel(app: JupyterFrontEnd, tracker: INotebookTracker, panel
   await app.serviceManager.sessions.shutdown(previous).catch(console.warn);
 }
 
+/** Return the path to which a link leads. A notebook from an earlier release may name a lesson's former number. */
+async function currentPath({ serviceManager: { contents } }: JupyterFrontEnd, path: string): Promise<string> {
+  const [folder, file] = [PathExt.dirname(path), PathExt.basename(path)];
+  if (PathExt.basename(folder) !== "lessons") return path;
+  if ((await list(contents, folder)).some(({ name }) => name === file)) return path;
+  const course = await readCourse(contents, PathExt.dirname(folder));
+  const lesson = course && renumberedLesson(course, file);
+  return lesson ? PathExt.join(course.root, lesson.path) : path;
+}
+
 /** Open a link. `isLeaving` means that the learner has reached the end of the notebook. */
 async function follow(
   app: JupyterFrontEnd,
   tracker: INotebookTracker,
   from: NotebookPanel,
-  path: string,
+  linked: string,
   isLeaving: boolean,
 ) {
+  const path = await currentPath(app, linked).catch(() => linked);
   if (sitePage() === "notebooks") {
     // This page holds one notebook, whose kernel ends when another replaces it.
     const mayClose = isLeaving || isHome(from) || (await finished(app, tracker, rootOf(from))).includes(from);
