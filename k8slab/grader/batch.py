@@ -18,7 +18,7 @@ from k8slab.course.project import files as project
 from k8slab.course.structure.release import ReleaseError, read_exercise, release_notebook
 from k8slab.errors import K8sLabError
 from k8slab.grader import batch_options as orders
-from k8slab.grader import gradebook, intake
+from k8slab.grader import earlier_batches, gradebook, intake
 from k8slab.grader.assignment_rules import read_assignments
 from k8slab.grader.assignments import mismatches
 from k8slab.grader.backends.dask_cluster import grade_afar
@@ -110,14 +110,14 @@ def grade_folder(
         unlimited_points=unlimited_points,
         by_hand_after_penalty=True,
     )
-    graded = grade_all(order, out, workers, dask, template=template)
+    graded = grade_all(order, out, workers, dask, template=template, is_new=True)
     _summary(graded.results, out)
     for line in graded.notes:
         print(line)
     if upload:
         # A token in the order would give everyone who can read the grades access to the submissions.
         has_token = any(is_address(place) and place != without_token(place) for place in order.submissions)
-        print(send(out, upload, but=[orders.LOCATION, *([orders.FILE] if has_token else [])]))
+        print(send(out, upload, but=[orders.LOCATION, earlier_batches.FOLDER, *([orders.FILE] if has_token else [])]))
     return 0
 
 
@@ -136,20 +136,23 @@ def grade_all(
     home: Path | None = None,
     template: Template | None = None,
     needed: Collection[str] = (),
+    is_new: bool = False,
 ) -> Graded:
     """Grade the submissions of an `Order`.
 
     Raises K8sLabError, before writing anything, if one of the ``needed`` exercises has no checks.
 
     ``home`` is the folder with earlier results and manually assigned points, if that is not ``out``. ``template`` is an
-    already running template process, which is closed afterwards.
+    already running template process, which is closed afterwards. If the batch ``is_new``, the marks in ``out`` that it
+    does not replace are kept.
     """
     intake.require([Path(place) for place in order.submissions if not is_address(place)])
     folders = (Path(one) if one else None for one in (order.course, order.exercises, order.rubrics))
+    main = earlier_batches.main_folder(home or out)
     with ExitStack() as stack:
         sources = stack.enter_context(open_sources(*folders))
         unpacked = stack.enter_context(tempfile.TemporaryDirectory(prefix="k8slab-"))
-        rubrics = _rubrics(order, sources, [out, home or out])
+        rubrics = _rubrics(order, sources, [out, main])
         settings = _settings(order, sources, rubrics, needed, out)._replace(home=home)
         if not order.trust and not jail.shuts_in():
             raise K8sLabError(jail.WEAK)
@@ -165,9 +168,12 @@ def grade_all(
         if {wrong.expected.get(number, claim) for number, claim in enumerate(claims)} & set(sources.unavailable):
             raise K8sLabError(NOT_INSTALLED)
         staged = stack.enter_context(_updating(out))
-        by_hand = ByHand.read(home or out, order.unlimited_points, not order.by_hand_after_penalty)
+        by_hand = ByHand.read(main, order.unlimited_points, not order.by_hand_after_penalty)
         settings = settings._replace(by_hand=by_hand, staged=staged, coming=len(found))
         settings = settings._replace(many=bool(dask) or len(found) >= MANY * workers, usual=_usual(claims, settings))
+        coming = [_expected(one, wrong.expected.get(at, claims[at]), settings) for at, one in enumerate(found)]
+        kept = earlier_batches.keep(out, coming, by_hand) if is_new else None
+        by_hand.leave_out(others := earlier_batches.rows_of_others(home or out, coming, by_hand.entries))
         assigned = (rubrics.get(settings.exercise or claim or settings.usual) for claim in claims)
         found = [convert(one, rubric, Path(unpacked)) for one, rubric in zip(found, assigned, strict=True)]
         results = {
@@ -202,7 +208,7 @@ def grade_all(
         write_all(ordered, staged)
         orders.save(order, out, staged)
         warnings += [*by_hand.warnings(), *([] if home else identities.write()), *keep_edited_table(ordered, out)]
-        if not by_hand.is_current(home or out):
+        if not by_hand.is_current(main):
             warnings.append(EDITED.format(file=manual_points.FILE))
         warnings = clean_all(warnings)
         missing = clean_all([named(name, student) for student, name in enrolment.missing.items()])
@@ -210,8 +216,24 @@ def grade_all(
         titles |= {one.name: one.title for one in settings.assignments.values() if one.has_total}
         page = overview.page(ordered, out, titles, missing, warnings, handouts)
         storage.write(staged / overview.FILE, page, sync=False)
-    absent = [f"not submitted: {', '.join(missing)}"] if missing else []
-    return Graded(ordered, [f"warning: {line}" for line in warnings] + absent)
+    notes = [f"warning: {line}" for line in warnings]
+    if missing:
+        notes.append(f"not submitted: {', '.join(missing)}")
+    if kept:
+        earlier_batches.remove_pages(out, kept, ordered)
+        notes.append(f"the marks and feedback that were in {out} are now in {kept}")
+    for batch in sorted(set(others.values()) if not is_new else ()):
+        notes.append(f"{manual_points.FILE} also has rows for {batch}: if you have changed them, regrade that folder")
+    return Graded(ordered, notes)
+
+
+def _expected(one: Submission, claim: str, settings: Settings) -> Result:
+    """Return a result without points, for the learner and the exercise that a submission will be graded as."""
+    exercise = settings.exercise or (claim if claim in settings.rubrics else settings.usual)
+    result = Result(exercise=exercise, learner=one.learner, student=one.student, origin=one.origin, verdict="")
+    if (assignment := settings.assignments.get(exercise)) and assignment.has_total:
+        result.part_of = assignment.name
+    return result
 
 
 @contextmanager

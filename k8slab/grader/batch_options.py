@@ -61,6 +61,18 @@ def save(order: Order, grades: Path, staged: Path) -> None:
     storage.write(staged / LOCATION, os.fsencode(folder))
 
 
+def copy(grades: Path, target: Path, staged: Path) -> None:
+    """Write the order of a grades folder, if it has one, for a copy of that folder at ``target``."""
+
+    def locate(path: str, _field: str) -> str:
+        places = _recorded(path, grades.resolve())
+        return str(next((one for one in places if one.exists()), None) or _moved(path, grades.resolve()) or places[0])
+
+    with contextlib.suppress(FileNotFoundError, msgspec.MsgspecError):
+        order = msgspec.json.decode((grades / FILE).read_bytes(), type=Order)
+        save(_with_paths(order, locate), target, staged)
+
+
 def load(grades: Path, overrides: dict[str, Any]) -> tuple[Order, list[str]]:
     """Return the order of a grades folder with some fields replaced, and a line for each path that has changed.
 

@@ -102,12 +102,12 @@ def _fit(name: str) -> str:
 
 
 def send(grades: Path, address: str, but: Collection[str] = ()) -> str:
-    """Upload a folder of grades, except the files in ``but``, and return a summary line. Raises K8sLabError."""
+    """Upload a folder of grades, except the files and folders in ``but``; return a summary. Raises K8sLabError."""
     names = {path.relative_to(grades).as_posix(): path for path in sorted(grades.rglob("*")) if path.is_file()}
     files = {
         name: path
         for name, path in names.items()
-        if not name.startswith(f"{result_cache.FOLDER}/") and name not in but and not is_temporary(Path(name))
+        if name.partition("/")[0] not in (result_cache.FOLDER, *but) and not is_temporary(Path(name))
     }
     with _explained(address):
         bucket = _bucket(address)

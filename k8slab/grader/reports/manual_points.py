@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import math
 import unicodedata
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Collection, Sequence
 from contextlib import suppress
 from pathlib import Path
 from typing import NamedTuple
@@ -56,7 +56,9 @@ class ByHand:
     def __init__(
         self, entries: list[Entry], unlimited: bool = False, warnings: Sequence[str] = (), before_penalty: bool = False
     ) -> None:
-        self._entries, self._unlimited, self._before_penalty = entries, unlimited, before_penalty
+        self.entries, self._unlimited, self._before_penalty = entries, unlimited, before_penalty
+        #: The rows that apply to this batch.
+        self._entries = entries
         self._used: set[Entry] = set()
         self._warnings = set(warnings)
 
@@ -77,8 +79,12 @@ class ByHand:
     def is_current(self, grades: Path) -> bool:
         """Return whether the table in a grades folder still has the rows that were read."""
         with suppress(K8sLabError):
-            return self.read(grades)._entries == self._entries
+            return self.read(grades).entries == self.entries
         return False
+
+    def leave_out(self, rows: Collection[Entry]) -> None:
+        """Ignore the rows that are for other batches."""
+        self._entries = [one for one in self.entries if one not in rows]
 
     def without_result(self, results: Sequence[Result]) -> list[Entry]:
         """Return the rows for which there is no submission."""
