@@ -27,6 +27,8 @@ Packed = dict[str, str]
 MOST = min(4 << 30, sys.maxsize)
 #: The lengths from which a binary string, and any other string, is replaced.
 MIN_BINARY, MIN_TEXT = 256, 16_384
+#: The length from which a file of an image's layer is replaced. A reference would take as much space as a shorter one.
+MIN_LAYER_FILE = 64
 _BINARY = re.compile("[\0\udc80-\udcff]")
 _REFERENCE = re.compile("\0k8slab:(base64|surrogateescape|surrogatepass):([0-9a-f]{32})")
 
@@ -43,13 +45,15 @@ class Extractor:
         self._results: dict[str, tuple[str, Packed]] = {}
         self._earlier = earlier._results if earlier else {}
 
-    def extract(self, value: object) -> Any:
+    def extract(self, value: object, min_text: int = MIN_TEXT) -> Any:
         """Return JSON data with references in place of its binary and very long strings."""
         if isinstance(value, str):
-            is_large = len(value) >= MIN_TEXT or (len(value) >= MIN_BINARY and _BINARY.search(value))
+            is_large = len(value) >= min_text or (len(value) >= MIN_BINARY and _BINARY.search(value))
             return self.replace(value, _pack) if is_large else value
         if isinstance(value, dict):
-            return {key: self.extract(item) for key, item in value.items()}
+            # A rebuilt layer has all of its files again, although few of them have changed.
+            min_text = MIN_LAYER_FILE if value.get("verb") == "layer" else min_text
+            return {key: self.extract(item, min_text) for key, item in value.items()}
         return [self.extract(item) for item in value] if isinstance(value, list | tuple) else value
 
     def encode(self, record: dict[str, Any]) -> bytes:

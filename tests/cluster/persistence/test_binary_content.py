@@ -95,3 +95,17 @@ def test_other_line_endings_do_not_damage_content(tmp_path):
     upload(lab, DATA)
     (tmp_path / "lab").write_text(savedlab.dumps(lab.cluster), encoding="utf-16", newline="\r\n")
     assert file_of(Lab.load(tmp_path / "lab")) == DATA
+
+
+def test_an_unchanged_file_of_a_rebuilt_image_is_stored_once(tmp_path):
+    lab, path, page = Lab(workers=1), tmp_path / "built.k8slab", random.Random(1).randbytes(6000).hex()
+    node = lab.node("worker-1")
+    node.sh(f"mkdir /s; cd /s; echo {page} > page; printf 'FROM busybox\\nCOPY . /s' > Dockerfile", echo=False)
+    sizes = []
+    for version in range(4):
+        assert node.sh(f"cd /s; echo {version} > version; docker build -t site:{version} .", echo=False).exit_code == 0
+        lab.save(path)
+        sizes.append(path.stat().st_size)
+    assert sizes[-1] - sizes[0] < len(page)
+    layers = Lab.load(path).cluster.images.builds.layers.values()
+    assert [layer.files["/s/page"] for layer in layers if layer.files] == [f"{page}\n"] * 4
