@@ -130,7 +130,7 @@ def settings() -> dict[str, object]:
     """What the page reads when it is opened."""
     kernel = {
         "disablePyPIFallback": True,
-        "pyodideUrl": f"./{PYTHON}/pyodide.mjs?v={stamp.MARK}",
+        "pyodideUrl": f"./{PYTHON}/pyodide.js?v={stamp.MARK}",
         "loadPyodideOptions": {"packages": THERE},
     }
     page = {

@@ -20,7 +20,7 @@ const load = (file) => import(pathToFileURL(file).href);
 const env = { HOME: "/home/pyodide", PYTHONNODEBUGRANGES: "1" };
 const options = { indexURL: `${pyodide}/`, env };
 if (folders.site) {
-  const { PACKAGES, withPackages } = await load(`${folders.site}/python.mjs`);
+  const { PACKAGES, withPackages } = await load(`${folders.site}/python.js`);
   const tars = PACKAGES.map((name) => gunzipSync(readFileSync(`${folders.site}/${name}`)));
   Object.assign(options, withPackages(tars, env), { stdLibURL: "/dev/null", lockFileURL: `${folders.site}/pyodide-lock.json` });
 }

@@ -75,7 +75,7 @@ def write_wheel(name: str, files: Mapping[str, str | bytes], into: Path, version
 
 
 def profile() -> dict[str, str]:
-    """IPython's configuration, where `python.mjs` says, and what each Python of the site begins with."""
+    """IPython's configuration, where `python.js` says, and what each Python of the site begins with."""
     places = dict.fromkeys(("__init__.py", "later.py", "ahead.py", "fresh.py"), "k8slab_profile")
     places["ipython_config.py"] = "k8slab_profile/profile_default"
     return {f"{folder}/{name}": (HERE / "profile" / name).read_text("utf-8") for name, folder in places.items()}

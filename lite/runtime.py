@@ -21,6 +21,8 @@ from lite.packages import LATER
 HERE = Path(__file__).parent
 LIBRARY = "python_stdlib.zip"
 LOCK = "pyodide-lock.json"
+#: The modules that load Python. None ends in `.mjs`, which some servers send with a type that browsers refuse.
+MODULES = ("pyodide.js", "python.js", "snapshot.js", "worker.js")
 #: A learner may type any command, but runs few of the servers that containers can be.
 RARE = ("k8slab.apps.", "k8slab.addons.", "k8slab.nodetools.", "k8slab.commands.network.")
 #: No notebook in a browser needs these packages.
@@ -61,11 +63,13 @@ def assemble(pyodide: Path, archives: Path, into: Path, **tour: Path) -> None:
     lock = json.loads((pyodide / LOCK).read_text(encoding="utf-8"))
     lock["packages"] = {entry["name"]: entry for entry in later.values()}
     (into / LOCK).write_text(json.dumps(lock, separators=(",", ":")), encoding="utf-8")
-    shutil.copy(pyodide / "pyodide.mjs", into / "core.mjs")
+    shutil.copy(pyodide / "pyodide.mjs", into / "core.js")
+    # Node.js needs this file to load the scripts as modules.
+    (into / "package.json").write_text('{"type": "module"}\n', encoding="utf-8")
     for name in ("pyodide.asm.mjs", "pyodide.asm.wasm"):
         (into / f"{name}.bin").write_bytes(tree.packed((pyodide / name).read_bytes()))
     files = tree.read(archives / LIBRARY, [path for path in wheels if path not in later])
-    shutil.copy(HERE / "python/python.mjs", into)
+    shutil.copy(HERE / "python/python.js", into)
     tree.write(files, set(map(tree.module, files)), into, level=1)
     run_inside(pyodide, HERE / "tour.py", site=into, **tour)
     used = set(json.loads((tour["out"] / "used.json").read_text("utf-8")))
@@ -80,8 +84,8 @@ def assemble(pyodide: Path, archives: Path, into: Path, **tour: Path) -> None:
 
 def finish(into: Path, worker: str) -> None:
     """Write the scripts that load Python. `worker` is the address of the kernel's."""
-    for path in (HERE / "python").glob("*.mjs"):
-        (into / path.name).write_text(path.read_text("utf-8").replace("@worker@", worker), "utf-8")
+    for name in MODULES:
+        (into / name).write_text((HERE / "python" / name).read_text("utf-8").replace("@worker@", worker), "utf-8")
 
 
 def _entry(path: Path) -> dict[str, Any]:

@@ -9,7 +9,7 @@ from pathlib import Path
 
 #: What the site's own files say where its version belongs.
 MARK = "@version@"
-TEXTS = {".html", ".js", ".json", ".mjs"}
+TEXTS = {".html", ".js", ".json"}
 #: JupyterLab's extensions whose files keep their names; others have digests in theirs.
 EXTENSIONS = ("k8slab", "k8slab-lite")
 

@@ -13,6 +13,7 @@ from pathlib import Path
 import pytest
 
 from tests.browser.jupyter import CHROMIUM
+from tests.lite import nginx
 from tests.sampling import THOROUGH
 from tests.shared_data import MISSING, SHARED
 
@@ -85,10 +86,11 @@ def may_have_tests(tier, file, root):
 
 
 def missing_tools():
-    """Return a line for each absent tool without which many tests are skipped or not collected."""
+    """Return a line for each absent tool without which many tests are skipped."""
     tools = {
         f"needs Chromium at {CHROMIUM}: install it, or set CHROMIUM": Path(CHROMIUM).exists(),
         "needs kubectl on the PATH: install it": shutil.which("kubectl"),
+        "needs Debian's nginx to serve the site: install it": nginx.IS_INSTALLED,
         MISSING: SHARED.is_dir(),
     }
     return [line for line, is_there in tools.items() if not is_there]
@@ -149,7 +151,7 @@ def pytest_terminal_summary(terminalreporter, config):
         terminalreporter.line("\n".join([*lines, "Make them faster, or measure their files: make tiers FILES=..."]))
     skipped = terminalreporter.stats.get("skipped", ())
     reasons = Counter(report.longrepr[2].removeprefix("Skipped: ") for report in skipped)
-    lines = [f"{count} skipped: {reason}" for reason, count in reasons.most_common(8)]
+    lines = [f"{count} skipped: {reason}" for reason, count in reasons.most_common()]
     lines += [f"A whole run {line}." for line in missing_tools()]
     if lines:
         terminalreporter.section("not run")

@@ -1,6 +1,6 @@
 // Python and the lab for all clusters of a page.
 
-import { load } from "../pyodide/python.mjs?v=@version@";
+import { load } from "../pyodide/python.js?v=@version@";
 
 /** The ticket of the start itself, as in frontend/src/site/kernel-client.ts. */
 const READY = 0;

@@ -6,7 +6,7 @@ import gc
 import random
 import sys
 
-#: Whether this kernel was restored from a memory snapshot (`python/snapshot.mjs`).
+#: Whether this kernel was restored from a memory snapshot (`python/snapshot.js`).
 is_restored = False
 
 

@@ -3,7 +3,7 @@
 // Pages that are isolated from others have a worker of another kind.
 if (!crossOriginIsolated) {
   const Ordinary = Worker;
-  const script = new URL("../static/pyodide/worker.mjs?v=@version@", location.href);
+  const script = new URL("../static/pyodide/worker.js?v=@version@", location.href);
   let waiting;
   const start = (query) => {
     const worker = (waiting = new Ordinary(script + query, { type: "module" }));

@@ -1,4 +1,4 @@
-"""The built site, served below a path as a school's server would, and one Chromium for all tests here."""
+"""The built site, which nginx serves below a path, and one Chromium for all tests here."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ import importlib.util
 import shutil
 import subprocess
 import threading
+from contextlib import contextmanager
 from pathlib import Path
 
 import pytest
@@ -13,6 +14,7 @@ import pytest
 from lite.serve import Handler, server
 from tests.browser.conftest import playwright, shot  # noqa: F401
 from tests.browser.jupyter import CHROMIUM, FLAGS
+from tests.lite import nginx
 
 ROOT = Path(__file__).parents[2]
 SITE = ROOT / "dist/lite"
@@ -50,9 +52,16 @@ def address(tmp_path_factory):
     root = tmp_path_factory.mktemp("server")
     (root / "school").mkdir()
     (root / "school/kubernetes").symlink_to(SITE)
+    host = nginx.serving(root, tmp_path_factory.mktemp("nginx")) if nginx.IS_INSTALLED else _own_server(root)
+    with host as port:
+        yield f"http://127.0.0.1:{port}/school/kubernetes/"
+
+
+@contextmanager
+def _own_server(root):
     with server(root, handler=WithoutDotFiles) as serving:
         threading.Thread(target=serving.serve_forever, daemon=True).start()
-        yield f"http://127.0.0.1:{serving.server_port}/school/kubernetes/"
+        yield serving.server_port
         serving.shutdown()
 
 

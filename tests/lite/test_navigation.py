@@ -7,6 +7,7 @@ from urllib.parse import unquote
 
 import pytest
 
+from k8slab.course.structure.syllabus import read_course
 from tests.lite.learner import PATIENCE, Learner
 
 expect = pytest.importorskip("playwright.sync_api").expect
@@ -87,11 +88,15 @@ def test_the_next_notebook_opens_in_the_same_page_with_a_new_kernel(chromium, ad
     assert len(page.workers) <= 2
 
     page.evaluate("""jupyterapp.shell.currentWidget.model.sharedModel.insertCell(
-        0, { cell_type: "markdown", source: "A formula: $x^2$" })""")
+        0, { cell_type: "markdown", source: "A formula: $x^2$, and a [former number](99-pods.ipynb)" })""")
     page.locator("mjx-container").wait_for()
+    page.evaluate("() => { window.open = (_, address) => { window.opened = address; }; }")
+    page.locator(".jp-RenderedMarkdown a", has_text="former number").click()
+    opened = page.wait_for_function("window.opened").json_value()
+    assert unquote(opened).endswith(f"path={read_course().entry('pods').place}")
 
     def newer_release(route):
-        route.fulfill(body=re.sub(r"(pyodide\.mjs\?v=)\w+", r"\1newer", route.fetch().text()))
+        route.fulfill(body=re.sub(r"(pyodide\.js\?v=)\w+", r"\1newer", route.fetch().text()))
 
     learner.context.route(f"{address}jupyter-lite.json", newer_release, times=1)
     with page.expect_event("domcontentloaded", timeout=PATIENCE):

@@ -145,13 +145,13 @@ def test_a_page_that_was_kept_from_an_older_release_has_a_kernel(learner, releas
         text = route.fetch().text()
         if release == "first":  # it started no kernel before JupyterLab did
             text = re.sub("<script>.*?</script>", "", text, count=1, flags=re.S)
-        assert ("worker.mjs" in text) == (release == "later")
+        assert ("worker.js" in text) == (release == "later")
         route.fulfill(body=text, content_type="text/html")
 
     def settings(route):
         found = route.fetch().json()
         (kernel,) = found["jupyter-config-data"]["litePluginSettings"].values()
-        kernel["pyodideUrl"] = "./static/pyodide/pyodide.mjs"
+        kernel["pyodideUrl"] = "./static/pyodide/pyodide.js"
         route.fulfill(json=found)
 
     fetched = []

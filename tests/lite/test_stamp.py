@@ -13,7 +13,7 @@ def versions(site, python, lesson):
     for name, text in {
         "static/python.bin": python,
         "files/lesson.ipynb": lesson,
-        "lab/index.html": "worker.mjs?v=@version@",
+        "lab/index.html": "worker.js?v=@version@",
         "jupyter-lite.json": json.dumps({"jupyter-config-data": SETTINGS}),
     }.items():
         (site / name).parent.mkdir(parents=True, exist_ok=True)

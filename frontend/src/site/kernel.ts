@@ -22,7 +22,7 @@ export class Kernel extends KernelClient {
     // An embedding page can be on another host than `base`, and a worker must come from the page's own origin.
     // The site's own pages use the URL, because the service worker cannot pin a blob's worker to their release.
     const script = new URL(url).origin === origin ? url : scriptUrl(`import ${JSON.stringify(url)};`);
-    // Python takes its language from the worker's name (lite/python/python.mjs).
+    // Python takes its language from the worker's name (lite/python/python.js).
     this.worker = new Worker(script, { type: "module", name: code });
     this.worker.onmessage = ({ data }) => this.receive(data);
     this.worker.onerror = (event) =>

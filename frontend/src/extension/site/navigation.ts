@@ -24,7 +24,7 @@ export const pageOf = (path: string) =>
 
 /** Tell whether the site has been deployed again since this page was loaded (`lite/stamp.py`). */
 async function isOutdated(): Promise<boolean> {
-  const version = (text: string) => /pyodide\.mjs\?v=(\w+)/.exec(text)?.[1];
+  const version = (text: string) => /pyodide\.js\?v=(\w+)/.exec(text)?.[1];
   const signal = AbortSignal.timeout(RELEASE_MILLISECONDS);
   const answer = await fetch(`${PageConfig.getBaseUrl()}jupyter-lite.json`, { signal });
   // The offline copy answers with this page's own release, and marks it if there is a newer one.

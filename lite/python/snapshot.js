@@ -1,7 +1,7 @@
 // Memory snapshots of a started Python. The first kernel stores one in Cache Storage, and later kernels restore it
 // instead of importing modules and booting a cluster again. This module uses private functions of the pinned Pyodide.
 
-import { load } from "./python.mjs?v=@version@";
+import { load } from "./python.js?v=@version@";
 
 /** Each site of an origin has one cache with one entry, so a new snapshot replaces that of another version. */
 const CACHE = `k8slab-snapshot:${new URL(".", import.meta.url).pathname}`;

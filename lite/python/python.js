@@ -1,8 +1,8 @@
-// Python with the lab's packages, for every page of this site: a notebook's kernel (pyodide.mjs) and clusters in pages
+// Python with the lab's packages, for every page of this site: a notebook's kernel (pyodide.js) and clusters in pages
 // (../embed/worker.js). The build writes the site's version for @version@: a browser that kept a file of an older release
 // never mixes it with a newer one.
 
-import { loadPyodide } from "./core.mjs?v=@version@";
+import { loadPyodide } from "./core.js?v=@version@";
 
 const ENV = {
   HOME: "/home/pyodide",

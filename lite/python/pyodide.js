@@ -1,8 +1,7 @@
 // A notebook's Python. JupyterLite looks here for `loadPyodide`, and finds a kernel that has begun to start before it asks:
-// early.js begins with the page, while JupyterLab itself still loads. Pages of the first releases, which may still be open
-// or cached, expect Pyodide itself under this name, and get the same kernel.
+// early.js begins with the page, while JupyterLab itself still loads.
 
-import { loadFresh, restore, save, waitForSave } from "./snapshot.mjs?v=@version@";
+import { loadFresh, restore, save, waitForSave } from "./snapshot.js?v=@version@";
 
 /** Call a function of `profile/ahead.py` without adding a name to Python's globals. */
 const ahead = (python, call) => python.runPython(`__import__("k8slab_profile.ahead").ahead.${call}`);
