@@ -10,7 +10,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     env:
-      # With CI set, the tests fail without the recordings, which are not in the repository.
+      # With CI set, the tests fail without the published manifests, which are not in the repository.
       CI: ""
     steps:
       - uses: actions/checkout@v5

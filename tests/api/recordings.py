@@ -4,16 +4,14 @@ import json
 
 import pytest
 
-from tests.shared_data import MISSING, SHARED
+from tests.golden.files import RECORDINGS, read_lines
 
-FOLDER = SHARED / "golden" / "api"
+FOLDER = RECORDINGS / "api"
 
 
 def records(*files):
-    """All recorded requests of some files; the test is skipped if there are none on this machine."""
-    if not FOLDER.is_dir():
-        pytest.skip(MISSING, allow_module_level=True)
-    return [json.loads(line) for name in files for line in (FOLDER / f"{name}.jsonl").read_text().splitlines()]
+    """Return all recorded requests of some files."""
+    return [json.loads(line) for name in files for line in read_lines(FOLDER / f"{name}.jsonl")]
 
 
 def created(*files):

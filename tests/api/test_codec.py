@@ -17,7 +17,7 @@ from k8slab.errors import quote
 from tests.api.recordings import records
 from tests.shared_data import MISSING, SHARED
 
-MANIFESTS = sorted((SHARED / "manifests").glob("*.yaml"))
+MANIFESTS = ("cassandra", "guestbook", "online-boutique", "voting-app")
 
 
 def without_types_of_claims(data):
@@ -28,9 +28,10 @@ def without_types_of_claims(data):
     return data
 
 
-@pytest.mark.parametrize("path", MANIFESTS or [None], ids=lambda path: path.name if path else "absent")
-def test_real_manifests_survive(path):
-    if path is None:
+@pytest.mark.parametrize("name", MANIFESTS)
+def test_real_manifests_survive(name):
+    path = SHARED / "manifests" / f"{name}.yaml"
+    if not path.exists():
         pytest.skip(MISSING)
     text = path.read_text()
     plain = [document for document in yaml.safe_load_all(text) if document]

@@ -10,8 +10,9 @@ from k8slab import errors
 from k8slab.api.core_v1 import Toleration
 from k8slab.errors import ApiError, FieldError
 from tests.api.recordings import FOLDER, records
+from tests.golden.files import recordings_in
 
-FILES = [path.stem for path in sorted(FOLDER.glob("*.jsonl"))] if FOLDER.is_dir() else ["absent"]
+FILES = [path.stem for path in recordings_in(FOLDER)]
 
 
 def recorded_failures():

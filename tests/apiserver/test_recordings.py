@@ -5,9 +5,9 @@ from __future__ import annotations
 import pytest
 
 from tests.golden import api
-from tests.shared_data import MISSING, SHARED
+from tests.golden.files import RECORDINGS
 
-FOLDER = SHARED / "golden" / "api"
+FOLDER = RECORDINGS / "api"
 EQUAL = (
     "accept",
     "auth",
@@ -31,7 +31,5 @@ EQUAL = (
 
 @pytest.mark.parametrize("group", EQUAL)
 def test_answers_equal_the_recorded_ones(group: str, capsys: pytest.CaptureFixture[str]) -> None:
-    if not FOLDER.is_dir():
-        pytest.skip(MISSING)
     code = api.main(FOLDER, group)
     assert code == 0, capsys.readouterr().out

@@ -6,9 +6,9 @@ import pytest
 
 from tests.golden.controllers import best
 from tests.golden.controllers.recording import load
-from tests.shared_data import MISSING, SHARED
+from tests.golden.files import RECORDINGS
 
-FOLDER = SHARED / "golden" / "controllers"
+FOLDER = RECORDINGS / "controllers"
 SCENARIOS = {
     "deployment": ("deploy-create", "recreate", "revision-history", "min-ready-seconds", "deploy-pod-deleted"),
     "replicaset": ("rs-adopts", "rs-adopts-too-many", "rs-release", "rs-failed-pods"),
@@ -26,7 +26,6 @@ SCENARIOS = {
 }
 
 
-@pytest.mark.skipif(not FOLDER.is_dir(), reason=MISSING)
 @pytest.mark.parametrize(("area", "name"), [(area, name) for area, names in SCENARIOS.items() for name in names])
 def test_recorded_timelines_are_reproduced(area: str, name: str):
     recorded = next(scenario for scenario in load(FOLDER / f"{area}.jsonl") if scenario.name == name)

@@ -31,6 +31,7 @@ from k8slab.serve.openapi import OpenAPI
 from k8slab.sim.causes import Trace
 from k8slab.sim.clock import MILLISECOND, SECOND, Clock
 from k8slab.sim.seed import Streams
+from tests.golden.files import read_lines, recordings_in
 from tests.golden.placeholders import Bindings, differences
 
 ALICE = UserInfo(name="alice", groups=("developers", "system:authenticated"))
@@ -306,7 +307,7 @@ def _without_bookmarks(events: Any) -> Any:
 def cases(path: Path) -> Iterator[tuple[str, list[dict[str, Any]]]]:
     """The entries of a file, by case."""
     current: list[dict[str, Any]] = []
-    for line in path.read_text().splitlines():
+    for line in read_lines(path):
         entry = json.loads(line)
         if current and entry["case"] != current[0]["case"]:
             yield current[0]["case"], current
@@ -371,7 +372,7 @@ def main(folder: Path, *only: str) -> int:
     """Replay all files of a folder (or those named), with `--http` over HTTPS; 0 when everything is equal."""
     over_http, only = "--http" in only, tuple(name for name in only if name != "--http")
     equal = total = 0
-    for path in sorted(folder.glob("*.jsonl")):
+    for path in recordings_in(folder):
         if only and path.stem not in only and not any("/" in name and name.startswith(path.stem) for name in only):
             continue
         file_equal, file_total = _run_file(path, only, over_http)

@@ -26,6 +26,7 @@ from k8slab.sim.clock import SECOND
 from k8slab.terminal.host_disk import HostDisk
 from k8slab.terminal.typed_paths import in_command
 from tests.golden.fakenodes import FakeNodes
+from tests.golden.files import read_lines, recordings_in
 
 COMPONENTS = ("kube-apiserver", "kube-scheduler", "kube-controller-manager")
 USERS = {
@@ -180,8 +181,8 @@ def _indent(text: str) -> str:
 
 def cases(folder: Path) -> Iterator[tuple[str, list[dict[str, Any]]]]:
     """The recorded sessions of a folder, each as its commands in order."""
-    for path in sorted(folder.glob("*.jsonl")):
-        lines = [json.loads(line) for line in path.read_text(encoding="utf-8").splitlines()]
+    for path in recordings_in(folder):
+        lines = [json.loads(line) for line in read_lines(path)]
         for case, commands in groupby(lines, key=lambda line: line["case"]):
             yield case, list(commands)
 

@@ -22,6 +22,7 @@ from k8slab.scheduler import Scheduler
 from k8slab.sim.causes import Trace
 from k8slab.sim.clock import MILLISECOND, SECOND, Clock
 from k8slab.sim.seed import Streams
+from tests.golden.files import read_lines, recordings_in
 
 ADMISSION_OFF = ("TaintNodesByCondition", "ServiceAccount", "StorageObjectInUseProtection")
 NAMESPACES = ("team-a", "team-b", "team-c")
@@ -344,8 +345,8 @@ def changed(expected: Any, actual: Any) -> tuple[Any, Any]:
 
 
 def scenarios(folder: Path, only: tuple[str, ...]) -> Iterator[dict[str, Any]]:
-    for path in sorted(folder.glob("*.jsonl")):
-        for line in path.read_text().splitlines():
+    for path in recordings_in(folder):
+        for line in read_lines(path):
             scenario = json.loads(line)
             if not only or any(scenario["id"].startswith(one) for one in only):
                 yield scenario

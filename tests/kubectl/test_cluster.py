@@ -5,9 +5,8 @@ from __future__ import annotations
 import pytest
 
 from k8slab.lab import Lab
-from tests.shared_data import MISSING, SHARED
+from tests.golden.files import RECORDINGS
 
-RECORDINGS = SHARED / "golden" / "kubectl"
 ALIKE = ("create-errors", "cronjob", "delete", "drain", "events", "label-annotate", "quota-limits", "statefulset")
 
 
@@ -80,12 +79,11 @@ def test_describe_shows_events_of_the_pod(lab):
     assert "Successfully assigned default/web-" in call(lab, f"{several} --show-events").stdout
 
 
-@pytest.mark.skipif(not RECORDINGS.is_dir(), reason=MISSING)
 @pytest.mark.parametrize("case", ALIKE)
 def test_recorded_sessions_come_out_alike(case):
     from tests.golden.kubectl import cases, differences, replay
 
-    commands = next(commands for name, commands in cases(RECORDINGS) if name == case)
+    commands = next(commands for name, commands in cases(RECORDINGS / "kubectl") if name == case)
     for recorded, got in replay(commands):
         assert differences(recorded, got) == [], recorded["id"]
 

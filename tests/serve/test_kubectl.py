@@ -8,6 +8,7 @@ import time
 import pytest
 
 from tests.serve.conftest import MANIFESTS, Caller, Kubectl, settle
+from tests.shared_data import MISSING
 
 
 @pytest.fixture
@@ -220,7 +221,7 @@ def test_namespaces_end(kubectl: Kubectl, call: Caller) -> None:
 def test_applications_run(kubectl: Kubectl, name: str) -> None:
     file = MANIFESTS / f"{name}.yaml"
     if not file.exists():
-        pytest.skip(f"{file} is not there: set K8SLAB_SHARED (see CONTRIBUTING.md)")
+        pytest.skip(MISSING)
     kubectl(f"create namespace app-{name}")
     kubectl(f"apply -n app-{name} -f {file}")
     while True:

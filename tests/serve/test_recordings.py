@@ -1,6 +1,6 @@
 """Recorded answers of a real API server, compared with those that come over HTTPS.
 
-All of them: `python -m tests.golden api ../shared/golden/api --http`.
+All of them: `python -m tests.golden api tests/golden/recordings/api --http`.
 """
 
 from __future__ import annotations
@@ -8,17 +8,15 @@ from __future__ import annotations
 import pytest
 
 from tests.golden.api import cases, replay
+from tests.golden.files import RECORDINGS
 from tests.golden.overhttp import HttpRecorder
-from tests.shared_data import MISSING, SHARED
 
-FOLDER = SHARED / "golden" / "api"
+FOLDER = RECORDINGS / "api"
 
 
 @pytest.mark.parametrize("name", ["accept", "auth", "discovery", "encoding", "patch", "selectors"])
 def test_answers_are_those_of_the_real_server(name: str) -> None:
     file = FOLDER / f"{name}.jsonl"
-    if not file.exists():
-        pytest.skip(MISSING)
     recorder = HttpRecorder()
     try:
         found = [pair for case, entries in cases(file) for pair in replay(recorder, case, entries)]

@@ -17,6 +17,7 @@ from tests.golden.controllers.actions import UnknownActionError
 from tests.golden.controllers.compare import compare
 from tests.golden.controllers.recording import Scenario, load
 from tests.golden.controllers.replay import replay
+from tests.golden.files import recordings_in
 
 PACES = (
     (2_000, 2_000),
@@ -50,7 +51,7 @@ def main(folder: Path, *only: str) -> int:
     Returns 0 if all is equal, 1 if something differs, 2 if a scenario has an action that the runner does not know.
     An item is one object (equal Pods count as one) or the events about it; a scenario is equal if all its items are.
     """
-    files = sorted(folder.glob("*.jsonl"), key=lambda path: (path.stem not in FIRST, path.stem))
+    files = sorted(recordings_in(folder), key=lambda path: (path.stem not in FIRST, path.stem))
     equal = total = passed = scenarios = steady = errors = 0
     for path in files:
         here, there = 0, 0

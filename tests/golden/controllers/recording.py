@@ -9,6 +9,8 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
+from tests.golden.files import read_lines
+
 GENERATED = re.compile(r"^(.*)-<(\d+)>$")
 ABSENT = "<absent>"
 
@@ -60,7 +62,7 @@ class Scenario:
 def load(path: Path) -> Iterator[Scenario]:
     """The scenarios of a file, with generated names counted per kind and prefix."""
     lines: list[dict[str, Any]] = []
-    for text in path.read_text().splitlines():
+    for text in read_lines(path):
         line = json.loads(text)
         if line["type"] == "SCENARIO" and lines:
             yield _scenario(lines)
