@@ -5,19 +5,22 @@ BIN := $(VENV)/bin
 STAMP := $(VENV)/.installed
 LEARNER := $(VENV)/.learner
 DOCS := $(VENV)/.docs
+WHEELS := dist/wheels/.grading
+ALL_WHEELS := dist/wheels/.all
 PIP := $(BIN)/python -m pip install --disable-pip-version-check --constraint constraints.txt
 WORKERS ?= 2
 # By default xdist starts files with few tests last, and those are the slow ones.
 PYTEST := $(BIN)/python -m pytest -n $(WORKERS) --dist loadfile --no-loadscope-reorder
 # Tests of browsers and servers often wait, so they need one more worker to use all cores.
 PYTEST_WAITING := $(PYTEST) -n $$(($(WORKERS) + 1))
+RESUME_OPTION = $(if $(RESUME),--resume=$(RESUME)/$@)
 # With this setting, each pytest process would compile every test file again.
 unexport PYTHONDONTWRITEBYTECODE
 FRONTEND := $(BIN)/python frontend/build.py --install-node
 # Installing builds the front end and copies the JupyterLab extension, so a change to it installs again.
 SOURCES := pyproject.toml constraints.txt k8slab/views/theme.py frontend/package-lock.json $(wildcard frontend/src/*.* frontend/src/*/*.* frontend/src/*/*/*.* k8slab/widgets/static/*)
 
-.PHONY: lab demo docs reference pictures lite lite-serve frontend test-tools test integration tiers thorough thorough-solutions thorough-lessons thorough-browser quick oldest conformance windows release bench lint lint-types lint-python lint-frontend format clean
+.PHONY: lab demo docs reference pictures lite lite-serve frontend test-tools test integration tiers thorough thorough-tests thorough-solutions thorough-lessons thorough-browser quick oldest installations conformance windows release bench lint lint-types lint-python lint-frontend format clean
 
 lab: $(LEARNER)  ## JupyterLab on a fresh copy of the course
 	$(BIN)/k8slab lab
@@ -55,18 +58,25 @@ test-tools: $(STAMP)
 test: test-tools  ## the quick tests, lesson 1, one graded exercise and one journey in a browser
 	$(PYTEST) --tier test $(TEST_OPTIONS)
 
-integration: test-tools  ## the slow tests, the browser site and the other browser tests
+integration: test-tools $(WHEELS)  ## the slow tests, the browser site and the other browser tests
 	$(PYTEST_WAITING) --tier integration $(TEST_OPTIONS)
 
 # A test that fails keeps its tier, so the other measurements are still used.
-tiers: test-tools  ## measure all tests, or those in FILES, and update the list of slow tests
+tiers: test-tools $(WHEELS)  ## measure all tests, or those in FILES, and update the list of slow tests
 	@mkdir -p dist && rm -f dist/costs.jsonl
 	$(PYTEST) --costs dist/costs.jsonl --timeout 900 -m 'not browser and not thorough' $(TEST_OPTIONS) $(FILES); \
 	status=$$?; $(BIN)/python -m tools.assign_tiers dist/costs.jsonl && exit $$status
 
-thorough: test integration thorough-solutions thorough-lessons thorough-browser oldest  ## everything
+# `oldest` uses one core, so it runs beside the rest. A failed run leaves its record, from which the next one resumes.
+thorough: test-tools $(ALL_WHEELS)  ## everything
+	$(MAKE) --jobs 2 --keep-going thorough-tests oldest RESUME=dist/thorough
+	rm -rf dist/thorough
 
-thorough-solutions thorough-lessons thorough-browser: export K8SLAB_THOROUGH = 1
+# A worker that has finished takes tests from the others, so that no long file ends on one core.
+thorough-tests: test-tools $(ALL_WHEELS)
+	$(PYTEST_WAITING) --dist worksteal $(RESUME_OPTION) $(TEST_OPTIONS)
+
+thorough-tests thorough-solutions thorough-lessons thorough-browser: export K8SLAB_THOROUGH = 1
 
 thorough-solutions: test-tools  ## every sample solution and kind of incident
 	$(PYTEST) --dist load tests/grader/test_rubrics.py tests/grader/test_rehearsal.py tests/course/exam_tasks/test_exam_tasks.py tests/course/incidents/test_kinds.py
@@ -87,7 +97,10 @@ quick: $(STAMP)  ## the quick tests in the folders of the changed files, or of F
 	tests/notebooks tests/grader/test_rubrics.py tests/course/lessons/test_exercise_notebooks.py || [ $$? = 5 ]; fi
 
 oldest:  ## what notebooks need, with the oldest versions that it works with (those of Colab), in an environment of its own
-	tests/oldest/run $(PYTHON)
+	tests/oldest/run $(PYTHON) $(RESUME_OPTION)
+
+installations: test-tools $(ALL_WHEELS)  ## each extra alone in a clean environment, and each generated recipe
+	$(PYTEST) --dist load tests/installation $(TEST_OPTIONS)
 
 conformance: $(STAMP)  ## the lessons' commands on a real control plane and in the lab, compared; needs micromamba
 	tests/real_cluster/install
@@ -123,7 +136,7 @@ format: $(STAMP)
 	$(FRONTEND) --format
 
 clean:
-	rm -rf $(VENV) .venv-oldest .venv-lite dist/lite dist/docs dist/doctrees frontend/node_modules .mypy_cache .ruff_cache .pytest_cache .import_linter_cache
+	rm -rf $(VENV) .venv-oldest .venv-lite dist/lite dist/docs dist/doctrees dist/wheels dist/thorough frontend/node_modules .mypy_cache .ruff_cache .pytest_cache .import_linter_cache
 
 $(BIN)/python:
 	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11) and "k8slab needs Python 3.11 or later; say which with: make PYTHON=python3.12 ...")'
@@ -141,4 +154,8 @@ $(DOCS): $(SOURCES) | $(BIN)/python
 
 $(STAMP): $(SOURCES) | $(BIN)/python
 	$(PIP) --quiet --editable '.[dev]'
+	touch $@
+
+$(WHEELS) $(ALL_WHEELS): pyproject.toml constraints.txt tests/installation/download.py | $(BIN)/python
+	$(BIN)/python -m tests.installation.download $(if $(filter $@,$(ALL_WHEELS)),--all)
 	touch $@

@@ -1,7 +1,8 @@
-"""The suite's own options of pytest: a second try for browser tests, a random order, and the measurement of costs."""
+"""The suite's own options of pytest: a second try for browser tests, resuming, a random order, and measuring costs."""
 
 import json
 import re
+import subprocess
 
 import pytest
 
@@ -56,6 +57,19 @@ def test_there_is_no_second_try_without_the_option_or_in_a_stopped_run(suite, ar
     suite.write("test_a.py", BROWSER + UNSTEADY + "def test_later(): assert False")
     code, output = suite.run(*arguments)
     assert code == pytest.ExitCode.TESTS_FAILED and "second try" not in output, output
+
+
+def test_a_run_resumes_after_a_failure_until_the_checkout_changes(suite):
+    suite.write("test_a.py", UNSTEADY + "def test_steady(): pass")
+    (suite.root / ".gitignore").write_text("ran\npassed\n__pycache__\n")
+    for line in ("init", "add .", "-c user.name=test -c user.email=test@example.org commit -m first"):
+        subprocess.run(["git", *line.split()], cwd=suite.root, check=True, capture_output=True)
+    assert suite.run("--resume=passed")[0] == pytest.ExitCode.TESTS_FAILED
+    assert suite.passed("--resume=passed", "-n", "1") == ["tests/test_a.py::test_two_runs"]
+    assert suite.passed("--resume=passed") == []
+    for name in ("new.py", "test_a.py"):
+        suite.write(name, UNSTEADY)
+        assert "tests/test_a.py::test_two_runs" in suite.passed("--resume=passed")
 
 
 def test_a_seed_gives_one_order_which_keeps_files_together(suite):

@@ -31,6 +31,9 @@ def main() -> None:
         work, files = Path(folder), Path(folder, "files")
         print("Building the packages, the manual and the site.", flush=True)
         wheels, old = _build_all(work, files), _build_old(work)
+        print("Trying each extra alone, and each generated recipe.", flush=True)
+        run("make", "installations", f"K8SLAB_WHEEL={wheels[0]}")
+        Installation(sys.executable, work / "pages").try_pages_workflow(wheels[0])
         claimed = re.findall(r"Python :: (3\.\d+)", (ROOT / "pyproject.toml").read_text(encoding="utf-8"))
         for version in (min(claimed, key=Version), max(claimed, key=Version)):
             print(f"Trying a new installation and an upgrade with Python {version}.", flush=True)

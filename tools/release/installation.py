@@ -5,8 +5,10 @@ from __future__ import annotations
 import csv
 import json
 import os
+import re
 import shutil
 import subprocess
+import sys
 from pathlib import Path
 
 ROOT = Path(__file__).parents[2]
@@ -67,6 +69,16 @@ class Installation:
         self._run("k8slab demo")
         self._chaos()
         self._grading()
+
+    def try_pages_workflow(self, wheel: Path) -> None:
+        """Run the steps of a new course's workflow for GitHub Pages. They need a network, so no test runs them."""
+        run(sys.executable, "-m", "k8slab", "course", "new", self._work)
+        shutil.copy(wheel, self._work)
+        (workflow,) = self._work.glob(".github/workflows/*.yml")
+        variables = f"PATH={self._bin}{os.pathsep}{os.environ['PATH']}", f"RUNNER_TEMP={self._work.parent}"
+        for step in re.findall(r"- run: (.*)", workflow.read_text(encoding="utf-8")):
+            run("env", *variables, "bash", "-ec", step, cwd=self._work)
+        _expect("the own lesson in the site", len(list(self._work.parent.glob("site/files/lessons/*my-lesson*"))), 1)
 
     def _run(self, line: str, *more: str | Path, code: int = 0) -> str:
         program, *words = line.split()
