@@ -44,6 +44,8 @@ class RecordsHandler(APIHandler):
             model = await self.records.get(path, type="file", format="base64")
         elif found:
             model = await self.records.get(path, type="directory")
+        elif "/." in path:
+            raise web.HTTPError(404)
         else:
             model = await ensure_async(self.contents_manager.get(path, type="directory"))
             if await self.records.dir_exists(f"{path}/{FOLDER}"):
