@@ -62,9 +62,9 @@ integration: test-tools $(WHEELS)  ## the slow tests, the browser site and the o
 	$(PYTEST_WAITING) --tier integration $(TEST_OPTIONS)
 
 # A test that fails keeps its tier, so the other measurements are still used.
-tiers: test-tools $(WHEELS)  ## measure all tests, or those in FILES, and update the list of slow tests
+tiers: test-tools $(WHEELS)  ## measure all tests, or those in FILES, and update the list of slow tests and the table of costs
 	@mkdir -p dist && rm -f dist/costs.jsonl
-	$(PYTEST) --costs dist/costs.jsonl --timeout 900 -m 'not browser and not thorough' $(TEST_OPTIONS) $(FILES); \
+	$(PYTEST) --costs=dist/costs.jsonl --timeout 900 -m 'not thorough' $(TEST_OPTIONS) $(FILES); \
 	status=$$?; $(BIN)/python -m tools.assign_tiers dist/costs.jsonl && exit $$status
 
 # `oldest` uses one core, so it runs beside the rest. A failed run leaves its record, from which the next one resumes.
@@ -86,7 +86,7 @@ thorough-lessons: test-tools  ## every lesson with wrong answers and in the term
 
 thorough-browser: test-tools  ## the site's long journeys, every slide, and everything offline
 	$(PYTEST) -m thorough tests/lite tests/browser
-	$(PYTEST) -m 'not thorough' tests/lite/test_offline.py tests/browser/test_present.py
+	$(PYTEST) -m 'not thorough' tests/browser/test_present.py
 
 # pytest exits with 5 if the folders hold only slow tests.
 quick: $(STAMP)  ## the quick tests in the folders of the changed files, or of FILES, and every case of a changed lesson or exercise

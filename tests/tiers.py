@@ -26,17 +26,9 @@ SMOKE = (
     "tests/grader/test_batch.py::test_a_folder_with_bad_ones_among_the_good",
     "tests/notebooks/test_lessons.py::test_runs_with_papermill_and_shows_what_it_says[first-cluster]",
 )
-#: The beginnings of the IDs of tests that get the marker `thorough`.
-THOROUGH_ONLY = (
-    "tests/lite/test_language.py",
-    "tests/lite/test_offline.py::test_the_course_is_downloaded_updated_and_used_offline[firefox]",
-    "tests/lite/test_practice.py",
-    "tests/lite/test_workbench.py",
-    "tests/locales/test_chinese.py::test_the_first_lesson_of_each_part_runs_under_papermill",
-    "tests/notebooks/test_lessons.py::test_every_cell_can_be_run_twice_after_wrong_answers",
-    "tests/notebooks/test_pasted_commands.py",
-    "tests/notebooks/test_task_samples.py::test_the_other_samples",
-)
+#: The list of the test functions whose cases get the marker `thorough`, all of them or all but a sample.
+THOROUGH_LIST = Path(__file__).with_name("thorough_tests.txt")
+_CASES_SEEN = pytest.StashKey[Counter]()
 #: The time limit in seconds of the tests that are not quick. It covers building the browser site.
 LONG_TIMEOUT = 900
 #: The summary lists a quick test function if its cases take more than this many seconds on average.
@@ -64,6 +56,19 @@ def read_slow(path):
 @cache
 def slow_functions(root):
     return read_slow(root / SLOW_LIST)
+
+
+@cache
+def thorough_functions():
+    """Return the step between the cases that CI runs of each listed function, or 0 if it runs none."""
+    rows = (line.partition(" ") for line in read_slow(THOROUGH_LIST))
+    return {function: int(step or 0) for function, _, step in rows}
+
+
+def is_thorough_only(function, position):
+    """Return whether CI leaves out the case of a test function at a position."""
+    step = thorough_functions().get(function, 1)
+    return step == 0 or position % step != 0
 
 
 def is_quick(nodeid, root):
@@ -114,8 +119,10 @@ def pytest_ignore_collect(collection_path, config):
 
 def pytest_itemcollected(item):
     config = item.config
-    if item.nodeid.startswith(THOROUGH_ONLY):
+    function, seen = function_of(item.nodeid), config.stash.setdefault(_CASES_SEEN, Counter())
+    if is_thorough_only(function, seen[function]):
         item.add_marker("thorough")
+    seen[function] += 1
     if not is_quick(item.nodeid, config.rootpath):
         item.add_marker("slow")
     takes_long = THOROUGH or item.nodeid in SMOKE or any(map(item.get_closest_marker, ("slow", "thorough", "browser")))

@@ -1,4 +1,4 @@
-"""Update the list of slow tests from the costs that `pytest --costs FILE` recorded (`make tiers`).
+"""Update the list of slow tests and the table of costs from what `pytest --costs=FILE` recorded (`make tiers`).
 
 Usage: python -m tools.assign_tiers FILE
 
@@ -24,6 +24,11 @@ LIMIT = 7
 #: A slow function becomes quick only below this share of the limit, so that noise does not change the list.
 HYSTERESIS = 0.75
 HEADER = "# The test functions that are too slow for `make test`. `make tiers` measures them and writes this file."
+COSTS = Path("tests/costs.tsv")
+#: The `reference_seconds` of the machine for which the table of costs holds.
+STANDARD = 0.02
+#: A file's cost is rewritten only if it changes by more than this share, and by more than a second.
+NOISE = 0.2
 
 
 class Record(msgspec.Struct):
@@ -94,8 +99,25 @@ def as_text(slow: set[str]) -> str:
     return "\n".join(lines) + "\n"
 
 
+def update_costs(records: list[Record], scale: float, root: Path) -> int:
+    """Rewrite the measured files' rows in the table of costs, and return its sum in seconds."""
+    rows = (root / COSTS).read_text(encoding="utf-8").splitlines()[1:] if (root / COSTS).is_file() else []
+    table = {file: int(seconds) for seconds, file in (row.split("\t") for row in rows)}
+    measured: defaultdict[str, float] = defaultdict(float)
+    for record in records:
+        measured[record.id.partition("::")[0]] += scale * (record.own + sum(record.shared.values()))
+    for file, seconds in measured.items():
+        before = table.get(file, 0)
+        if abs(seconds - before) > max(1, NOISE * before):
+            table[file] = round(seconds)
+    kept = {file: seconds for file, seconds in sorted(table.items()) if seconds and (root / file).is_file()}
+    text = "".join(f"{seconds}\t{file}\n" for file, seconds in kept.items())
+    (root / COSTS).write_text(f"seconds\tfile\n{text}", encoding="utf-8")
+    return sum(kept.values())
+
+
 def update(costs: Path, root: Path) -> None:
-    """Rewrite the list of slow tests below `root`, and print what changed."""
+    """Rewrite the list of slow tests and the table of costs below `root`, and print what changed."""
     records = msgspec.json.Decoder(Record).decode_lines(costs.read_bytes() if costs.is_file() else b"")
     references = [record.reference for record in records if record.reference]
     if not references:
@@ -106,6 +128,7 @@ def update(costs: Path, root: Path) -> None:
     (root / SLOW_LIST).write_text(as_text(after), encoding="utf-8")
     print(f"Measured {len(records)} tests. On this machine, a quick test costs at most {limit:.2f} s.")
     print(f"{SLOW_LIST}: {len(after - before)} added, {len(before - after)} removed, {len(after)} in all.")
+    print(f"{COSTS}: {update_costs(records, STANDARD / mean(references), root)} s in all.")
 
 
 if __name__ == "__main__":

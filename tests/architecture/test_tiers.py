@@ -8,14 +8,31 @@ import sys
 import pytest
 
 from tests.architecture.sample_suite import SampleSuite
-from tests.tiers import SLOW_LIST, SMOKE, THOROUGH_ONLY, function_of, much_too_slow, read_slow
-from tools.assign_tiers import LIMIT, Record, as_text, assign, exists, update
+from tests.tiers import SLOW_LIST, SMOKE, function_of, is_thorough_only, much_too_slow, read_slow, thorough_functions
+from tools.assign_tiers import COSTS, LIMIT, Record, as_text, assign, exists, update, update_costs
 from tools.changed_tests import ROOT
 
 
 def test_the_marked_tests_exist():
-    assert [one for one in (*SMOKE, *THOROUGH_ONLY) if "::" in one and not exists(function_of(one), ROOT)] == []
-    assert [one for one in THOROUGH_ONLY if not (ROOT / one.partition("::")[0]).is_file()] == []
+    assert [one for one in (*SMOKE, *thorough_functions()) if not exists(function_of(one), ROOT)] == []
+
+
+@pytest.mark.parametrize(
+    "function",
+    [
+        "tests/notebooks/test_lessons.py::test_runs_with_papermill_and_shows_what_it_says",
+        "tests/grader/test_rubrics.py::test_the_reference_gets_all_points",
+        "tests/course/exam_tasks/test_exam_tasks.py::test_every_check_fails_before_the_solution_and_passes_after_it",
+    ],
+)
+def test_every_lesson_and_reference_solution_stays_in_ci(function):
+    assert exists(function, ROOT) and function not in thorough_functions()
+
+
+def test_a_step_keeps_a_sample_of_the_cases(monkeypatch):
+    monkeypatch.setattr("tests.tiers.thorough_functions", lambda: {"none": 0, "some": 3})
+    kept = {name: [at for at in range(4) if not is_thorough_only(name, at)] for name in ("none", "some", "all")}
+    assert kept == {"none": [], "some": [0, 3], "all": [0, 1, 2, 3]}
 
 
 def test_the_list_of_slow_tests_has_no_stale_entry():
@@ -58,6 +75,16 @@ def test_a_refresh_is_the_same_on_any_machine_and_removes_stale_entries(tmp_path
     (tmp_path / "costs").write_text("\n".join(lines))
     update(tmp_path / "costs", tmp_path)
     assert read_slow(tmp_path / SLOW_LIST) == {"tests/test_a.py::b", "tests/test_a.py::kept"}
+
+
+@pytest.mark.parametrize(("own", "listed"), [(4.5, 10), (6, 14), (1, 4)])
+def test_the_table_of_costs_shows_a_change_but_no_noise(tmp_path, own, listed):
+    (tmp_path / "tests").mkdir()
+    for name in "ab":
+        (tmp_path / f"tests/test_{name}.py").touch()
+    (tmp_path / COSTS).write_text("seconds\tfile\n10\ttests/test_a.py\n7\ttests/test_b.py\n5\ttests/test_gone.py\n")
+    assert update_costs([passed("a", own, lab=1)], 2, tmp_path) == listed + 7
+    assert (tmp_path / COSTS).read_text() == f"seconds\tfile\n{listed}\ttests/test_a.py\n7\ttests/test_b.py\n"
 
 
 def test_only_quick_tests_that_took_far_too_long_are_listed(tmp_path):

@@ -22,6 +22,7 @@ from k8slab.kernel.launch import SETTINGS
 CHROMIUM = os.environ.get("CHROMIUM") or shutil.which("chromium-headless-shell") or "/usr/bin/chromium"
 #: The milliseconds that a test waits for a condition. A busy machine needs far more than Playwright's defaults.
 PATIENCE = 90_000
+TALL = {"width": 1240, "height": 1250}
 FLAGS = [
     "--headless",
     "--no-sandbox",
@@ -61,6 +62,8 @@ class Server:
         for name, values in _FILES.items():
             (self.state / name).parent.mkdir(parents=True, exist_ok=True)
             (self.state / name).write_text(json.dumps(values))
+        #: The notebook whose page `SharedNotebook` uses next.
+        self.idle: Notebook | None = None
         self._log = (self.state / "server.log").open("w")
         self.process = subprocess.Popen(
             self._command(root), env=self._environment(), cwd=root, stdout=self._log, stderr=self._log
@@ -142,7 +145,7 @@ class Notebook:
         self.external: list[str] = []
         self._url = server.url
         scheme = "dark" if dark else "light"
-        options.setdefault("viewport", {"width": 1240, "height": 1250})
+        options.setdefault("viewport", TALL)
         self.context = browser.new_context(color_scheme=scheme, service_workers="block", **options)
         self.context.set_default_timeout(PATIENCE)
         # A route would send every request through this process, and would turn off the browser's cache.
@@ -160,6 +163,9 @@ class Notebook:
         """Open the notebook and wait for its kernel."""
         workspace = f"w{time.monotonic_ns()}"
         self.page.goto(f"{self._url}/lab/workspaces/{workspace}/tree/{name}?reset", wait_until="domcontentloaded")
+        self._wait_for_kernel()
+
+    def _wait_for_kernel(self) -> None:
         self.page.wait_for_function(
             """() => { const w = window.jupyterapp?.shell?.currentWidget;
                 return w?.sessionContext?.session?.kernel?.status === 'idle' && w.content?.model; }"""
@@ -218,6 +224,37 @@ class Notebook:
             "async () => { await window.jupyterapp.shell.currentWidget.sessionContext.session.shutdown(); }"
         )
         self.context.close()
+
+
+class SharedNotebook(Notebook):
+    """A notebook with a new kernel in the page of an earlier test, because loading JupyterLab takes 8 s of CPU time.
+
+    Use `Notebook` for a test that needs the dark theme, or that changes the page's scripts, storage or layout.
+    """
+
+    def __init__(self, browser: Any, server: Server, name: str, viewport: dict[str, int] = TALL) -> None:
+        self._server, earlier, server.idle = server, server.idle, None
+        if earlier is None:
+            server.dress("Light")
+            super().__init__(browser, server, name, viewport=viewport)
+            return
+        # The page's listeners keep writing to the same lists.
+        vars(self).update(vars(earlier))
+        self.console.clear()
+        self.external.clear()
+        self.page.set_viewport_size(viewport)
+        self.page.evaluate("async path => { await jupyterapp.commands.execute('docmanager:open', {path}); }", name)
+        self.page.wait_for_function("path => jupyterapp.shell.currentWidget?.context?.path === path", arg=name)
+        self._wait_for_kernel()
+
+    def close(self) -> None:
+        """Close all documents and their kernels, and leave the page to the next test."""
+        self.page.evaluate(
+            """async () => { for (const widget of [...jupyterapp.shell.widgets('main')]) {
+                await widget.sessionContext?.shutdown();
+                widget.dispose(); } }"""
+        )
+        self._server.idle = self
 
 
 def _unquoted(text: str) -> str:

@@ -9,7 +9,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.geometry import WIDTHS, accessibility, faults
-from tests.browser.jupyter import Notebook, write_notebook
+from tests.browser.jupyter import SharedNotebook, write_notebook
 
 DOCS = Path(__file__).parents[2] / "docs" / "widgets.md"
 DASHBOARD = re.findall(r"```python\n(.*?)\n```", DOCS.read_text(encoding="utf-8"), re.DOTALL)[0]
@@ -31,8 +31,7 @@ ALONE = """display(lab.why("pod/web"), lab.explain("pod/web"), lab.charts(), lab
 @pytest.fixture(scope="module")
 def notebook(chromium, server, folder):
     write_notebook(folder / "dashboard.ipynb", DASHBOARD, CONTAINERS, FORMS, "chart", ALONE)
-    server.dress("Light")
-    made = Notebook(chromium, server, "dashboard.ipynb", viewport={"width": 1366, "height": 768})
+    made = SharedNotebook(chromium, server, "dashboard.ipynb", viewport={"width": 1366, "height": 768})
     # anywidget gives up on a widget that takes 2 s to start, so the cells are rendered one at a time.
     for cell, rendered in enumerate(
         (".k8slab-view", ".k8slab-members", "[aria-label=Replicas]", ".k8s-panel", ".k8s-panel")

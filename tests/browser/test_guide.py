@@ -163,9 +163,7 @@ def test_a_beginner_takes_the_first_lesson(open_lesson, course):
     assert [error for error in notebook.errors if "widget model not found" not in error] == []
 
 
-@pytest.mark.parametrize(
-    "name", [pytest.param(name, marks=[pytest.mark.thorough] * (name != OUTAGE)) for name in NAMES if name != FIRST]
-)
+@pytest.mark.parametrize("name", [name for name in NAMES if name != FIRST])
 def test_each_result_of_a_lesson_is_in_view(open_lesson, name):
     notebook, learner = open_lesson(name)
     learner.press("Start")

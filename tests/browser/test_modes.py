@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.browser.jupyter import Notebook, write_notebook
+from tests.browser.jupyter import SharedNotebook, write_notebook
 
 CELL = """
 from k8slab import Lab
@@ -20,8 +20,7 @@ lab.run("10s")
 @pytest.fixture(scope="module")
 def notebook(chromium, server, folder):
     write_notebook(folder / "modes.ipynb", CELL, "view = lab.view()\nview")
-    server.dress("Light")
-    made = Notebook(chromium, server, "modes.ipynb")
+    made = SharedNotebook(chromium, server, "modes.ipynb")
     made.run_cells(2)
     made.page.locator(".k8slab-view canvas").wait_for()
     yield made

@@ -6,7 +6,7 @@ from contextlib import closing
 
 import pytest
 
-from tests.browser.jupyter import Notebook, write_notebook
+from tests.browser.jupyter import SharedNotebook, write_notebook
 
 CELLS = (
     "from k8slab import Lab\nlab = Lab(workers=2)\nlab.kubectl('create deployment web --image=nginx')\nlab.run('20s')",
@@ -20,7 +20,7 @@ CELLS = (
 
 def open_notebook(chromium, server, path):
     write_notebook(path, *CELLS)
-    made = Notebook(chromium, server, path.name)
+    made = SharedNotebook(chromium, server, path.name)
     made.run_cells(1)
     return closing(made)
 

@@ -10,7 +10,7 @@ from k8slab.lab.scenario.script import names
 from k8slab.views.board import board_model
 from k8slab.widgets import diagram_sender, present
 from tests.browser import geometry
-from tests.browser.jupyter import Notebook, write_notebook
+from tests.browser.jupyter import SharedNotebook, write_notebook
 from tests.browser.live import LivePage
 from tests.browser.test_interactive import exchange
 from tests.sampling import sample
@@ -70,7 +70,7 @@ def plain(text):
     return " ".join(text.replace("`", "").replace("**", "").split())
 
 
-@pytest.mark.parametrize("name", sample(names(), 3))
+@pytest.mark.parametrize("name", sample(names(), 11))
 def test_every_slide_fits_every_screen(live, name):
     lab = Lab()
     shown = lab.present(name)
@@ -145,7 +145,7 @@ def test_a_scenario_stays_text(live):
 
 def test_keys_turn_the_pages_and_never_reach_the_notebook(chromium, server, folder):
     write_notebook(folder / "present.ipynb", "from k8slab import Lab\nlab = Lab()\nlab.present('self-healing')")
-    notebook = Notebook(chromium, server, "present.ipynb")
+    notebook = SharedNotebook(chromium, server, "present.ipynb")
     notebook.run_all()
     page, shown = notebook.page, notebook.page.locator(".k8slab-present")
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 
-from tests.browser.jupyter import Notebook, write_notebook
+from tests.browser.jupyter import SharedNotebook, write_notebook
 
 NAMESPACES = "[each.metadata.name for each in lab.list('namespaces')]"
 SOURCES = "() => jupyterapp.shell.currentWidget.content.widgets.map(cell => cell.model.sharedModel.source)"
@@ -24,7 +24,7 @@ def test_actions_are_stored_replayed_after_a_restart_and_discarded_on_request(ch
     exercise = json.loads(path.read_text())
     exercise["metadata"]["k8slab"] = {"exercise": "mine"}
     path.write_text(json.dumps(exercise))
-    notebook = Notebook(chromium, server, path.name, viewport={"width": 1366, "height": 768})
+    notebook = SharedNotebook(chromium, server, path.name, viewport={"width": 1366, "height": 768})
     page = notebook.page
     notebook.run_cells(1)
     page.locator(".k8slab-dock-toggle").click()

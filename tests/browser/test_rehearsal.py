@@ -12,7 +12,7 @@ from k8slab.course.lessons.rehearsal import code_cells
 from k8slab.course.lessons.stored_files import in_cells
 from k8slab.course.structure.release import release
 from tests.browser.firefox import wait_for
-from tests.browser.jupyter import Notebook
+from tests.browser.jupyter import SharedNotebook
 from tests.grader.submitting import EXERCISES
 from tests.grader.test_rehearsal import JOB
 
@@ -32,7 +32,7 @@ def test_run_all_cells_stores_the_files(chromium, server, folder):
     handout["cells"][-1]["source"] = "kubectl apply -f job.yaml"
     path.write_text(json.dumps(handout))
     (path.parent / "job.yaml").write_text(JOB)
-    notebook = Notebook(chromium, server, path.relative_to(folder).as_posix())
+    notebook = SharedNotebook(chromium, server, path.relative_to(folder).as_posix())
     notebook.page.evaluate(LATENCY)
     notebook.run_all()
     wait_for(lambda: in_cells(code_cells(path.read_bytes())) == {"job.yaml": JOB.encode()}, "the file to be stored")
@@ -46,7 +46,7 @@ def test_a_file_that_the_notebook_applies_is_graded(chromium, server, folder, tm
     next(cell for cell in handout["cells"] if cell["id"] == "manifest")["source"] = "!ls\nkubectl apply -f job.yaml"
     path.write_text(json.dumps(handout))
     (path.parent / "job.yaml").write_text(JOB.replace("report:1.0", "report:0.9"))
-    notebook = Notebook(chromium, server, "one-time-task/exercise.ipynb", viewport={"width": 1366, "height": 768})
+    notebook = SharedNotebook(chromium, server, "one-time-task/exercise.ipynb", viewport={"width": 1366, "height": 768})
     page = notebook.page
     for cell in ("setup", "manifest"):
         page.evaluate(RUN_CELL, cell)

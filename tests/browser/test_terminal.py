@@ -8,7 +8,7 @@ import re
 import pytest
 
 from tests.browser import geometry
-from tests.browser.jupyter import Notebook, write_notebook
+from tests.browser.jupyter import SharedNotebook, write_notebook
 from tests.browser.record_vim import RECORDING
 
 expect = pytest.importorskip("playwright.sync_api").expect
@@ -26,8 +26,7 @@ CELLS = (
 @pytest.fixture(scope="module")
 def notebook(chromium, server, folder):
     write_notebook(folder / "terminal.ipynb", *CELLS)
-    server.dress("Light")
-    opened = Notebook(chromium, server, "terminal.ipynb")
+    opened = SharedNotebook(chromium, server, "terminal.ipynb")
     opened.page.set_viewport_size(LAPTOP)
     opened.run_cells(1)
     yield opened

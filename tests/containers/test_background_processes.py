@@ -127,7 +127,7 @@ def test_python_shares_an_open_file_with_others():
     script = """python -uc "
 import time
 own, log = open('/log', 'a'), open('/log')
-while True:
+for _ in range(60):
     if line := log.readline():
         print('got', line, end='')
         if line == 'ping\\n':

@@ -12,7 +12,6 @@ import json
 import re
 from collections import Counter
 from collections.abc import Iterator
-from copy import deepcopy
 from itertools import groupby
 from pathlib import Path
 from typing import Any
@@ -23,6 +22,7 @@ from k8slab.client import Client
 from k8slab.cluster.cluster import Cluster
 from k8slab.kubectl import run
 from k8slab.sim.clock import SECOND
+from k8slab.sim.deep_copy import twin
 from k8slab.terminal.host_disk import HostDisk
 from k8slab.terminal.typed_paths import in_command
 from tests.golden.fakenodes import FakeNodes
@@ -208,7 +208,7 @@ def replay(commands: list[dict[str, Any]]) -> Iterator[tuple[dict[str, Any], Any
 
 def _sets_in_motion(cluster: Cluster) -> bool:
     """Whether somebody acts on the last change: nobody does on a ConfigMap's, and nobody waited for it."""
-    future, before = deepcopy(cluster), cluster.store.revision
+    future, before = twin(cluster), cluster.store.revision
     future.advance(AFTER)
     keys = [future.trace.write(each).key for each in range(before + 1, future.store.revision + 1)]
     return any(not key.startswith(UNNOTICED) for key in keys)

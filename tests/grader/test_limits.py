@@ -21,7 +21,7 @@ def test_a_crash_costs_only_what_depends_on_it(template, settings):
 
 
 def test_an_endless_loop_is_stopped(template, settings):
-    quick = settings._replace(timeout=6)
+    quick = settings._replace(timeout=2)
     stubborn = "import signal; signal.signal(signal.SIGINT, signal.SIG_IGN)\nwhile True: pass"
     result = grade(template, quick, notebook(stubborn, 'manifest = "x: ["'))
     assert (result.verdict, result.score) == ("timeout", 0)

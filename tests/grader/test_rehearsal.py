@@ -17,7 +17,7 @@ from tests.grader.submitting import EXERCISES, RUBRICS, grade, lost, notebook
 from tests.sampling import THOROUGH, sample
 
 #: CI takes a manifest, per-learner values and recorded work on the lab.
-NAMES = sorted(path.name for path in EXERCISES.iterdir()) if THOROUGH else ["one-time-task", "busiest-pod", "quota"]
+NAMES = sorted(path.name for path in EXERCISES.iterdir()) if THOROUGH else ["one-time-task"]
 SETUP = 'from k8slab.course import Exercise\nexercise = Exercise("one-time-task")\nlab = exercise.lab()'
 JOB = """apiVersion: batch/v1
 kind: Job

@@ -4,29 +4,36 @@ import json
 
 import pytest
 
-from k8slab.course.structure.release import ReleaseError, release, release_notebook, strip_solution
+from k8slab.course.structure.release import ReleaseError, read_exercise, release, release_notebook, strip_solution
 from k8slab.grader.authoring import selfcheck
 from k8slab.grader.authoring.selfcheck import NOTE, check_exercise
 from k8slab.grader.checks.rubric import RubricError, load_rubrics
-from tests.grader.submitting import EXERCISES, REFERENCE, RUBRICS
+from tests.grader.submitting import EXERCISES, REFERENCE, RUBRICS, grade, lost
 from tests.notebooks.lessons import COURSE, STAGES
 from tests.sampling import THOROUGH, sample
 
 NAMES = {path.parent.name for path in EXERCISES.glob("*/exercise.ipynb")}
 WITH_STRESS = {one.name for name in STAGES for one in COURSE.entry(name).exercises}
 WITH_CHAOS = {"project-update", "project-secure", "project-survive"}
-#: The last milestone runs the checks of these too.
-REPEATED = set() if THOROUGH else {"project-update", "project-secure"}
-#: The other exercises have only their reference and their untouched notebook graded. The stage is the quickest one.
-WITH_SAMPLES = {*sample(sorted(NAMES - WITH_STRESS - WITH_CHAOS), 12), "count-ready-pods"}
+#: CI grades only the reference of the other exercises.
+WITH_SAMPLES = NAMES if THOROUGH else set(sample(sorted(NAMES - WITH_STRESS - WITH_CHAOS), 24))
 
 
-@pytest.mark.parametrize("exercise", sorted(NAMES - REPEATED))
+@pytest.mark.parametrize("exercise", sorted(NAMES))
+def test_the_reference_gets_all_points(exercise, template, settings):
+    result = grade(template, settings._replace(exercise=exercise, timeout=60), read_exercise(EXERCISES / exercise))
+    assert (result.verdict, lost(result)) == ("graded", {})
+    assert result.score == result.max_score > 0
+    # The grader gives the points of a check that crashes.
+    assert selfcheck.crashes({"reference": result}) == []
+    assert selfcheck.EXCUSED not in [test["output"] for test in result.tests]
+
+
+@pytest.mark.parametrize("exercise", sorted(WITH_SAMPLES))
 def test_right_and_wrong_solutions_get_their_points(exercise, template, monkeypatch):
     if not THOROUGH:
-        # The last samples are the newest. A right solution of a stage costs a whole stress test.
-        wrong = selfcheck.load_wrong(RUBRICS / exercise)[-1:] if exercise in WITH_SAMPLES else []
-        right = selfcheck.load_right(RUBRICS / exercise)[-1:] if wrong and exercise not in WITH_STRESS else []
+        # The last samples are the newest.
+        right, wrong = selfcheck.load_right(RUBRICS / exercise)[-1:], selfcheck.load_wrong(RUBRICS / exercise)[-1:]
         monkeypatch.setattr(selfcheck, "load_right", lambda _folder: right)
         monkeypatch.setattr(selfcheck, "load_wrong", lambda _folder: wrong)
     lines: list[str] = []

@@ -20,6 +20,7 @@ from k8slab.grader.sandbox import jail
 from tests.browser.conftest import SHOTS
 from tests.browser.firefox import wait_for
 from tests.browser.jupyter import CHROMIUM, FLAGS, PATIENCE
+from tests.cli.test_installed import secrets_in
 from tests.grader.test_rehearsal import JOB
 from tests.hub import real_hub
 from tests.installation.computer import Computer
@@ -107,8 +108,8 @@ def run_a_lesson(computer):
 
 def learn(computer, app="lab"):
     computer.sh("k8slab course release --bundled --out k8slab-course")
-    run_a_lesson(computer)
     open_the_home_page(computer, app)
+    run_a_lesson(computer)
 
 
 def learn_in_notebook_7(computer):
@@ -142,12 +143,19 @@ def check_a_starter(computer):
     starter = computer.home / "one-time-task"
     shutil.copy(computer.wheel, starter)
     readme = re.findall(r"```sh\n(.*?)```", (starter / "README.md").read_text(), re.S)[-1]
+    assert readme.splitlines()[0].endswith('[grading]"')
     # The workflow has the same commands, so one run tries both.
     assert steps_of(starter / ".github/workflows/check.yml") == readme.splitlines()
     (starter / "k8s/manifest.yaml").write_text(JOB)
     computer.sh(readme, starter)
     (starter / "k8s/manifest.yaml").write_text(JOB.replace("report:1.0", "nginx:1.29"))
     computer.sh(readme.splitlines()[-1], starter, code=1)
+
+
+def grade_and_check_a_starter(computer):
+    """Share one installation in CI. The row `starter` shows that the README's own command is enough."""
+    grade(computer)
+    check_a_starter(computer)
 
 
 def grade_on_gradescope(computer):
@@ -171,14 +179,14 @@ def start_on_binder(computer):
         shutil.copytree(ROOT / name, computer.home / name)
     computer.sh('python -m pip install -r binder/requirements.txt; REPO_DIR="$PWD" binder/postBuild')
     assert not (computer.home / "grading").exists()
-    run_a_lesson(computer)
     open_the_home_page(computer, "lab")
+    run_a_lesson(computer)
 
 
 #: What each row installs before its job: an extra, "" for the base package, or None if the recipe installs the wheel.
 ROWS = {
     "base": ("", simulate),
-    "grading": ("grading", grade),
+    "grading": ("grading", grade_and_check_a_starter),
     "starter": (None, check_a_starter),
     "gradescope": (None, grade_on_gradescope),
     "cluster": ("cluster", read_a_cluster),
@@ -191,7 +199,7 @@ ROWS = {
     "docs": ("docs", build_the_manual),
     "binder": (None, start_on_binder),
 }
-IN_CI = ("base", "grading", "starter", "gradescope")
+IN_CI = ("base", "grading", "gradescope")
 
 
 @pytest.fixture(scope="session")
@@ -210,6 +218,10 @@ def test_a_clean_installation_does_its_job(row, wheel, tmp_path):
         computer.install(f"{wheel}[{extra}]" if extra else wheel)
     job(computer)
     shutil.rmtree(tmp_path)  # An environment takes hundreds of megabytes, and pytest would keep it.
+
+
+def test_the_wheel_has_no_solution(wheel):
+    assert secrets_in(wheel) == []
 
 
 def test_every_extra_has_a_row():

@@ -12,7 +12,6 @@ from lite import offline
 from tests.browser.firefox import FIREFOX, wait_for
 from tests.lite.conftest import SITE
 from tests.lite.offline import MARKERS, WORKER, ChromiumTabs, FirefoxTabs, Host
-from tests.sampling import THOROUGH
 
 EXERCISE = "exercises/self-healing/exercise.ipynb"
 NOTEBOOK = "window.jupyterapp?.shell?.currentWidget"
@@ -176,11 +175,7 @@ def learn_without_the_server(browser, host):
     host.stop()
     # Without its note of its own version, JupyterLite unregisters the service worker.
     browser.evaluate("localStorage.clear()")
-    activities = [run_a_lesson, start_an_exam, check_an_exercise, open_an_incident]
-    # Each activity starts a kernel, so the two browsers share them unless the run is thorough.
-    if not THOROUGH:
-        activities = activities[:1] if isinstance(browser, FirefoxTabs) else activities[1:]
-    for activity in activities:
+    for activity in (run_a_lesson, start_an_exam, check_an_exercise, open_an_incident):
         activity(browser, host)
     assert markers(browser, host) == "4,4"
     assert browser.evaluate(f"{CONTENTS}.get('mine.txt', {{content: true}}).then(file => file.content)") == "my work"

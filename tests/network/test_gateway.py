@@ -1,6 +1,7 @@
 """HTTPRoutes of the Gateway API: which Service gets a request, and how it looks then."""
 
 import functools
+from functools import cache
 
 import pytest
 import yaml
@@ -78,8 +79,11 @@ class Known:
         return getattr(self.view, name)
 
 
+parsed = cache(Known)
+
+
 def ask(path, host="shop.test", route=ROUTE, served=0, gateway=GATEWAY, **headers):
-    known = Known(gateway, route)
+    known = parsed(gateway, route)
 
     def world(query):
         if isinstance(query, queries.ClusterView):

@@ -110,6 +110,9 @@ class Meter:
     def as_shared(self, name, cached):
         @wraps(cached)
         def run(*arguments, **options):
+            # Measuring takes far longer than a hit of the cache, which a test may have in a loop.
+            if name in self.shared and not arguments and not options:
+                return cached()
             with self.block(name):
                 return cached(*arguments, **options)
 

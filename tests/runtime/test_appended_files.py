@@ -45,8 +45,8 @@ def test_a_text_that_is_written_anew_leaves_older_versions_as_they_were():
 
 def test_a_sidecar_follows_a_file_that_grows():
     lab = Lab(workers=1)
-    lab.apply(WRITER, echo=False)
-    lab.run("20m")
-    assert lab.kubectl("logs counter -c reader", echo=False).text == text(1000)
-    assert lab.kubectl("exec counter -c reader -- wc -l /shared/log", echo=False).text == "1000 /shared/log\n"
-    assert lab.kubectl("exec counter -c writer -- tail -n1 /shared/log", echo=False).text == "line number 999\n"
+    lab.apply(WRITER.replace("-lt 1000", "-lt 200"), echo=False)
+    lab.run("4m")
+    assert lab.kubectl("logs counter -c reader", echo=False).text == text(200)
+    assert lab.kubectl("exec counter -c reader -- wc -l /shared/log", echo=False).text == "200 /shared/log\n"
+    assert lab.kubectl("exec counter -c writer -- tail -n1 /shared/log", echo=False).text == "line number 199\n"

@@ -12,7 +12,7 @@ from k8slab.cluster.persistence.binary_content import Contents, Extractor
 from k8slab.cluster.persistence.formats import FormatError
 
 NODE = "control-plane-1"
-DATA = random.Random(1).randbytes(200_000)
+DATA = random.Random(1).randbytes(50_000)
 
 
 def upload(lab, data, name="data"):

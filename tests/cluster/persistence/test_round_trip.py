@@ -17,8 +17,9 @@ from k8slab.cluster.persistence import savedlab
 from k8slab.containers.webserver import current_files
 from k8slab.kubelet.server.logs import read_log
 from k8slab.runtime.filesystem import MARK, Attributes
+from tests.sampling import THOROUGH
 
-FIRST, LAST = map(int, os.environ.get("K8SLAB_SEEDS", "0:5").split(":"))
+FIRST, LAST = map(int, os.environ.get("K8SLAB_SEEDS", "0:5" if THOROUGH else "0:2").split(":"))
 #: Scripts whose files depend on nothing but time, so that they must go on alike in a lab that was opened.
 STEADY = (
     "echo initial > /data/$HOSTNAME; sleep infinity",
