@@ -53,7 +53,7 @@ class RecordedMagics:
             return
         if line.strip() == files.CELL_ID:
             # The first copy counts, because that is the one that a check updates.
-            self.shell.user_ns.setdefault(files.ANSWER, files.from_stored(stored_files.from_cell(cell, files.CELL_ID)))
+            self.shell.user_ns.setdefault(files.ANSWER, files.from_cell(cell))
             return
         lab = existing_lab(self.shell.user_ns)
         if lab is None:

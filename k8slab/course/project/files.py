@@ -111,3 +111,8 @@ def to_stored(files: Files) -> stored_files.Files:
 def from_stored(stored: stored_files.Files) -> Files:
     """Return the files that a notebook stores. Raises ProjectError."""
     return validated({name: data.decode() for name, data in stored.items()})
+
+
+def from_cell(body: str) -> Files:
+    """Return the files in the body of the project's cell. Raises K8sLabError."""
+    return from_stored(stored_files.from_cell(body, CELL_ID))
