@@ -13,7 +13,7 @@ from tests.browser import geometry
 from tests.browser.jupyter import SharedNotebook, write_notebook
 from tests.browser.live import LivePage
 from tests.browser.test_interactive import exchange
-from tests.sampling import sample
+from tests.sampling import THOROUGH
 
 SCREENS = ((1024, 768, "light"), (1280, 720, "dark"), (1920, 1080, "light"))
 STAGE = "<div id=here class=k8slab-stage></div>"
@@ -70,7 +70,7 @@ def plain(text):
     return " ".join(text.replace("`", "").replace("**", "").split())
 
 
-@pytest.mark.parametrize("name", sample(names(), 11))
+@pytest.mark.parametrize("name", names() if THOROUGH else ["self-healing"])
 def test_every_slide_fits_every_screen(live, name):
     lab = Lab()
     shown = lab.present(name)

@@ -79,7 +79,9 @@ def test_every_check_fails_before_the_solution_and_passes_after_it(name):
     assert "k8slab:" not in transcript
 
 
-@pytest.mark.parametrize(("name", "title"), sample(((name, title) for name in ATTEMPTS for title in ATTEMPTS[name]), 9))
+@pytest.mark.parametrize(
+    ("name", "title"), sample(((name, title) for name in ATTEMPTS for title in ATTEMPTS[name]), 18)
+)
 def test_another_attempt_fails_exactly_the_checks_that_it_should(name, title):
     attempt, task = ATTEMPTS[name][title], TEMPLATES[name].draw(2)
     lines = filled(attempt["lines"], task.own) if "lines" in attempt else task.solution

@@ -24,7 +24,7 @@ def is_changed_by(repair, key):
     return bool(re.search(rf"\b{kind}[ /](clusterip |generic )?{key.name}(?![\w-])", text))
 
 
-@pytest.mark.parametrize(("seed", "kind"), sample(enumerate(kind.name for kind in bundled_faults()), 12))
+@pytest.mark.parametrize(("seed", "kind"), sample(enumerate(kind.name for kind in bundled_faults()), 24))
 def test_it_fails_until_the_reference_repair(seed, kind):
     incident = Incident(seed, 1, [kind])
     lab = incident.lab
