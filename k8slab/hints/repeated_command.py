@@ -16,13 +16,13 @@ _DONE = {
     **dict.fromkeys(("delete", "taint"), re.compile("not found")),
     "install": re.compile("cannot reuse a name"),
 }
-#: The commands that have succeeded on each lab.
+#: The commands that have succeeded on each cluster.
 _SUCCEEDED: WeakKeyDictionary[object, set[str]] = WeakKeyDictionary()
 
 
 def repeat_hint(lab: Any, command: str, output: Output) -> str:
     """Record a command, and return a hint if it failed only because it had already succeeded. Otherwise return ""."""
-    succeeded = _SUCCEEDED.setdefault(lab, set())
+    succeeded = _SUCCEEDED.setdefault(lab.cluster, set())
     if not output.exit_code:
         succeeded.add(command)
         return ""

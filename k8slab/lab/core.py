@@ -61,6 +61,8 @@ class Core(LearnersCode):
     _recorder: Recorder | None = None
     _commands: Any = None
     """The log of commands that an incident keeps for its post-mortem (`course.incidents.commands.CommandLog`)."""
+    _actions: Any = None
+    """The log of what a learner does between a lesson's cells (`course.lessons.checkpoints.actions.ActionLog`)."""
 
     @cached_property
     def _help(self) -> HelpPolicy:
@@ -107,7 +109,7 @@ class Core(LearnersCode):
     def __getstate__(self) -> dict[str, Any]:
         # A copy has no running clock, server or logins, because threads and ports belong to this lab.
         own = {"playing": False, "keyboard": None, "_player": None, "_server": None, "background": {}, "_terminals": {}}
-        return {**self.__dict__, **own, "_recorder": None, "_commands": None}
+        return {**self.__dict__, **own, "_recorder": None, "_commands": None, "_actions": None}
 
     def __repr__(self) -> str:
         nodes = len(self.cluster.kubelets)
@@ -139,7 +141,8 @@ class Core(LearnersCode):
 
     def _logged(self, command: str, context: AbstractContextManager[object]) -> AbstractContextManager[object]:
         """Wrap a command's context manager so that the command is logged, if the lab has a command log."""
-        return context if self._commands is None else self._commands.running(command, context)
+        log = self._commands or self._actions
+        return context if log is None else log.running(command, context)
 
     def terminal(self, machine: str) -> Terminal:
         """Return the state that a node's shell keeps between scripts. To open a terminal, use ``shell``.

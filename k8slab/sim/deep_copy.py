@@ -11,7 +11,7 @@ import io
 import pickle
 import weakref
 from array import array
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from copy import deepcopy
 from functools import partial
 from random import Random
@@ -46,13 +46,13 @@ class Mould:
 
     __slots__ = ("_shared", "_text")
 
-    def __init__(self, whole: Any) -> None:
-        """Snapshot ``whole``.
+    def __init__(self, whole: Any, shared_types: tuple[type, ...] = ()) -> None:
+        """Snapshot ``whole``. The instances of ``shared_types`` are shared too.
 
         Raise TypeError or pickle.PicklingError if a part cannot be copied, such as an open file.
         """
         text = io.BytesIO()
-        writer = _Writer(text)
+        writer = _Writer(text, shared_types)
         with undisturbed():
             writer.dump(whole)
             # The memo references every pickled object, which the garbage collector would have to scan.
@@ -66,10 +66,11 @@ class Mould:
     def __setstate__(self, state: tuple[bytes, list[Any]]) -> None:
         self._text, self._shared = state[0], [MethodType if one is None else one for one in state[1]]
 
-    def cast(self) -> Any:
-        """Return a new deep copy of the snapshot."""
+    def cast(self, substitutes: Mapping[int, object] | None = None) -> Any:
+        """Return a new deep copy of the snapshot. ``substitutes`` replaces shared objects, by their ``id``."""
+        things = [substitutes.get(id(one), one) for one in self._shared] if substitutes else self._shared
         with undisturbed():
-            return _Reader(io.BytesIO(self._text), self._shared).load()
+            return _Reader(io.BytesIO(self._text), things).load()
 
 
 def twin(whole: Whole) -> Whole:
@@ -100,8 +101,9 @@ def stream(index: int) -> Random:
 
 
 class _Writer(pickle.Pickler):
-    def __init__(self, text: io.BytesIO) -> None:
+    def __init__(self, text: io.BytesIO, shared_types: tuple[type, ...]) -> None:
         super().__init__(text, pickle.HIGHEST_PROTOCOL)
+        self._shared_types = shared_types
         self.shared: list[Any] = []
         self._ways: dict[type, Way] = {}
 
@@ -109,7 +111,7 @@ class _Writer(pickle.Pickler):
         kind = type(obj)
         way = self._ways.get(kind)
         if way is None:
-            way = self._ways[kind] = _copy_strategy(kind)
+            way = self._ways[kind] = _Writer.keep if issubclass(kind, self._shared_types) else _copy_strategy(kind)
         return NotImplemented if way is _plainly else way(self, obj)
 
     def keep(self, obj: Any, stand_in: Callable[[int], Any] = shared) -> Any:

@@ -34,6 +34,7 @@ class Lab(Protocol):
     _downloads: bool
     _is_exam: bool
     _has_cells: bool
+    _actions: Any
     _credential_files: tuple[str, ...]
     background: dict[str, Background]
 

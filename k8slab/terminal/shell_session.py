@@ -92,10 +92,13 @@ class ShellSession:
         with lab.lock:
             self._log_in((24, 80))
 
-    def _log_in(self, window: tuple[int, int]) -> None:
+    def _log_in(self, window: tuple[int, int], earlier: Script | None = None) -> None:
         self._console = Console(self.lab)
         self._console.window, self._console.is_helpful = window, self._is_helpful
         self._login = Script(self._console, self.node)
+        if earlier is not None:
+            self._console.history = earlier.console.history
+            self._login.inherit(earlier)
         self._login.connect(dict.fromkeys((OUT, ERR), self._write))
         if error := login_error(self.lab, self.node):
             self._login.kill(message=error)
@@ -103,6 +106,8 @@ class ShellSession:
 
     def _write(self, _stream: object, text: str) -> None:
         self._screen.write(text)
+        if self.lab._actions is not None:
+            self.lab._actions.note_output(plain(text))
         if "k8slab: " in text:
             self._refusals += refusals_in(plain(text))
 
@@ -116,6 +121,7 @@ class ShellSession:
         """
         first, *rest = text.replace("\r\n", "\n").replace("\r", "\n").removesuffix("\n").split("\n")
         with self.lab.lock:
+            self._follow_cluster()
             is_read = isinstance(self._request, LineRequest) and not self._queue
             self._queue.extend((line, is_typed) for line in (rest if is_read else [first, *rest]))
             if is_read:
@@ -280,10 +286,7 @@ class ShellSession:
     def poll(self) -> Update:
         """Run the commands that are ready, and return the terminal's new output and input mode."""
         with self.lab.lock:
-            if self._console.cluster is not self.lab.cluster and self._login.code is None:
-                self.close()
-                self._screen.write("\n" + _(REPLACED) + "\n")
-                self._log_in(self._console.window)
+            self._follow_cluster()
             self._step()
             for _line in range(LINES_PER_POLL):
                 if not self._queue or not isinstance(self._request, LineRequest):
@@ -297,6 +300,17 @@ class ShellSession:
             if isinstance(self._request, LineRequest) and not self._queue:
                 return Update(output, "line", self._prompt)
             return Update(output, "edit" if self._edit else "keys" if self._pager else "busy", "", self._edit)
+
+    def _follow_cluster(self) -> None:
+        """Log in again if the lab has another cluster. In a lesson that happens often, so the shell keeps its state."""
+        is_lesson = self.lab._actions is not None
+        if self._console.cluster is self.lab.cluster or not (is_lesson or self._login.code is None):
+            return
+        was_idle = self._login.reader() is self._login and not self._console.jobs
+        self.close()
+        if not (is_lesson and was_idle):
+            self._screen.write("\n" + _(REPLACED) + "\n")
+        self._log_in(self._console.window, self._login if is_lesson else None)
 
     def _step(self, action: str = "") -> None:
         if self._console.cluster is not self.lab.cluster:

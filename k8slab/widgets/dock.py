@@ -41,6 +41,8 @@ class Dock:
         self.chaos: Any = None
         self.practice: PracticeFeed | None = None
         self._shell = shell
+        # The bar of a lesson with checkpoints (`course.lessons.checkpoints.dock_bar.DockBar`).
+        self._lesson: Any = None
         self._comms: list[Any] = []
         # For each page that stores recorded cells, by its comm's ID: whether its notebook has newer work.
         self._has_newer: dict[str, bool] = {}
@@ -165,10 +167,15 @@ class Dock:
         if self._branch is not None:
             HOSTS.pop(self._branch[1], None)
         self._branch = branch
-        if self.terminal is not None:
-            self.terminal.lab = self._pane_lab
+        self._move_terminal(self._pane_lab)
         if self.browser is not None:
             self.browser._move_to(self._pane_lab)
+
+    def _move_terminal(self, lab: Any) -> None:
+        if self.terminal is not None and self._lesson is not None and self._has_tabs:
+            self.terminal._move_to(lab)
+        elif self.terminal is not None:
+            self.terminal.lab = lab
 
     def _after_cell(self, _result: Any = None) -> None:
         value = self._shell.user_ns.get("lab")
@@ -194,8 +201,7 @@ class Dock:
                 self._feed = None
             if self.view is not None:
                 self.view.follow(lab, selected)
-            if self.terminal is not None:
-                self.terminal.lab = lab
+            self._move_terminal(lab)
             if self.browser is not None and self._has_tabs:
                 self.browser.lab = lab
             if self.chaos is not None:
@@ -240,6 +246,9 @@ class Dock:
             return
         if "verb" in data and self.practice is not None:
             self.practice.act(str(data["verb"]), data.get("value"))
+            return
+        if "verb" in data and self._lesson is not None:
+            self._lesson.act(str(data["verb"]), data.get("value"), comm.send)
             return
         wanted = data.get("open")
         if wanted == "terminal" and self.lab is not None and self.terminal is None:
@@ -287,6 +296,8 @@ class Dock:
             return
         if self.practice is not None:
             self.practice.listen()
+        if self._lesson is not None:
+            self._lesson.listen()
         if self.view is None:
             self.view = self.lab.view(**self._options)
         if self._records and self._feed is None and not (self.practice and self.practice.panel.stores_actions):

@@ -86,6 +86,12 @@ class Player:
         self.held, self._used = True, None
         self._wake.set()
 
+    def stop(self) -> None:
+        """Stop the clock, whoever has started it. Unlike after `pause`, terminal input starts it again."""
+        with self._lab.lock:
+            self._lab.playing = self._alone = False
+            self._used = None
+
     def use(self) -> None:
         """Start the clock on terminal input, unless the user has paused it.
 
@@ -103,8 +109,7 @@ class Player:
         # With the lock, a frame that is under way ends before the cell begins.
         with self._lab.lock:
             if self._used is not None:
-                self._lab.playing = self._alone = False
-                self._used = None
+                self.stop()
 
     def attach(self, listener: Listener) -> None:
         """Register a widget to be refreshed in every frame. Attaching it twice changes nothing."""

@@ -84,6 +84,22 @@ class ShellView(KeptWidget):
             if self._views:
                 self._send_state("")
 
+    def _move_to(self, lab: Any) -> None:
+        """Continue on another lab of the same lesson, with the same tabs and screens if it has their nodes."""
+        if any(tab.session.node not in lab.cluster.kubelets for tab in self._tabs.values()):
+            self.lab = lab
+            return
+        with self._lab.lock:
+            self._player.detach(self)
+            self._lab, self._player = lab, player_of(lab)
+            for tab in self._tabs.values():
+                tab.session.lab = lab
+        if self._views:
+            self._player.attach(self)
+
+    def _editing_tabs(self) -> list[ShellTab]:
+        return [tab for tab in self._tabs.values() if tab.mode == "edit"]
+
     def transcript(self) -> str:
         """Return the last lines of the first tab as plain text."""
         tab = next(iter(self._tabs.values()), None)
@@ -222,9 +238,13 @@ class ShellView(KeptWidget):
             raise K8sLabError(
                 _("A terminal has at most {max_tabs} tabs. Close one to open another.").format(max_tabs=MAX_TABS)
             )
-        tab = ShellTab(next(self._numbers), self._lab._shell_session, self._node, self.command)
+        tab = ShellTab(next(self._numbers), self._log_in, self._node, self.command)
         self._tabs[tab.number] = tab
         return tab
+
+    def _log_in(self, node: str | None) -> Any:
+        """Open a session on the current lab, which may not be the one that a tab began with."""
+        return self._lab._shell_session(node)
 
     def _send_state(self, view: str) -> None:
         """Send all tabs with their scrollback to one front end, or to all of them if ``view`` is empty."""

@@ -8,6 +8,7 @@ from collections.abc import Callable
 from typing import Any
 
 from k8slab.errors import K8sLabError
+from k8slab.i18n import _
 
 #: The number of characters of output that the kernel keeps for each tab.
 MAX_SCROLLBACK = 100_000
@@ -86,6 +87,13 @@ class ShellTab:
         if not error:
             self._saved, self.draft = text, None
         return error
+
+    def save_draft(self) -> None:
+        """Write the editor's unsaved text to ``~/NAME.save``, because the editor is about to be closed."""
+        if self._edit is not None and self.draft is not None:
+            path = f"~/{self._edit.name.rpartition('/')[2] or 'draft'}.save"
+            error = self.session.save_edit_as(path, self.draft, is_forced=True)
+            self._message += (error or _("k8slab: your unsaved text is in {path}.").format(path=path)) + "\n"
 
     def finish_edit(self) -> None:
         """Leave the editor with the text that was last saved."""

@@ -41,7 +41,6 @@ from k8slab.course.lessons.questions import Question, load_questions
 from k8slab.course.lessons.shell import plain_answers
 from k8slab.course.lessons.short_tasks import load_tasks
 from k8slab.course.lessons.steps import lesson_link, step_after
-from k8slab.course.lessons.task_cells import TaskCells
 from k8slab.course.lessons.track_choice import chosen_track
 from k8slab.course.records import results
 from k8slab.course.records.progress import Progress, course_root
@@ -53,8 +52,10 @@ from k8slab.installer import install_command
 from k8slab.sim.journal import Journal
 
 if TYPE_CHECKING:
+    from k8slab.course.lessons.checkpoints.runner import Runner
     from k8slab.course.lessons.hand_in import HandIn
     from k8slab.lab import Lab
+    from k8slab.views.display import Display
 
 SAVED = N_("This is the result of your saved notebook, run from the top. Grading may use further checks.")
 UNSAVED = N_(
@@ -124,7 +125,9 @@ class Exercise(Answerable):
         self.learner = str(learner).strip() or learner_here()
         self.own = own_values(self.folder, self.learner)
         # When a notebook is run to collect its answers, they are checked later, usually in another process.
-        self._loaded = None if _runs_for_answers() else load_checks(self.folder / "checks.py")
+        # A lesson needs no challenge.
+        is_lazy = _runs_for_answers() or not (self.is_graded or (self.folder / "checks.py").is_file())
+        self._loaded = None if is_lazy else load_checks(self.folder / "checks.py")
         #: The number of journal entries that the prepared lab had when the learner received it.
         self.prepared_inputs = 0
         self._starts: WeakKeyDictionary[Lab, Start] = WeakKeyDictionary()
@@ -446,6 +449,9 @@ class Lesson(Exercise):
     It takes the same arguments as ``Exercise``. In a notebook, it checks each cell that starts with ``# task: NAME``
     against the lesson's ``tasks.yaml``.
 
+    With ``checkpoints=True``, each cell above the challenge starts from the cluster that the step above it left.
+    Whatever else you do is an experiment, which the next cell sets aside.
+
     Examples:
         >>> lesson = Lesson("pods")
         >>> guess = lesson.predict("done-or-not")
@@ -453,14 +459,82 @@ class Lesson(Exercise):
 
     footer = ""
     is_graded = False
+    _is_stage = False
 
-    def __init__(self, name: str, folder: str | Path | None = None, learner: str = "", language: str = "") -> None:
+    def __init__(
+        self,
+        name: str,
+        folder: str | Path | None = None,
+        learner: str = "",
+        language: str = "",
+        checkpoints: bool = False,
+    ) -> None:
         super().__init__(name, folder, learner, language)
         self._records = results.Records(self._progress.root)
         self._asked: dict[str, Prediction] = {}
+        self._hooks: Runner | None = None
         if (shell := running_shell()) is not None:
+            from k8slab.course.lessons.hooks import attach_hooks
+
             tasks = {name: task.translated(self.folder) for name, task in load_tasks(self.folder).items()}
-            TaskCells(shell, name, tasks, self._records).attach()
+            self._hooks = attach_hooks(shell, name, tasks, self._records, checkpoints, self._is_stage)
+
+    def back(self) -> None:
+        """Set your experiment aside, and return to the lesson's cluster.
+
+        Raises:
+            ExerciseError: The lesson has no checkpoints.
+        """
+        self._runner().back()
+
+    def reopen(self, number: int | None = None) -> None:
+        """Continue an experiment that was set aside.
+
+        Args:
+            number: The experiment's number, where 1 is the oldest. The default is the latest.
+
+        Raises:
+            ExerciseError: There is no such experiment.
+        """
+        kept = self._runner().workspace.experiments
+        number = len(kept) if number is None else number
+        if not isinstance(number, int) or not 1 <= number <= len(kept):
+            raise ExerciseError(_("there is no such experiment: {count} are set aside").format(count=len(kept)))
+        self._runner().reopen(kept[number - 1])
+
+    def reset(self) -> None:
+        """Reset the cluster to the start of the challenge. Your cells stay, and ``reopen`` undoes the reset.
+
+        Before the challenge, it rebuilds the cluster of the current step with the lesson's own answers.
+
+        Raises:
+            ExerciseError: The lesson has no checkpoints.
+        """
+        self._runner().reset()
+
+    def what_happened(self) -> Display:
+        """Show which components reacted to your running or latest experiment, and when.
+
+        Raises:
+            ExerciseError: The lesson has no checkpoints.
+        """
+        from k8slab.course.lessons.checkpoints.reactions import what_happened
+
+        workspace = self._runner().workspace
+        is_running = workspace.changes() or not workspace.experiments
+        return what_happened(workspace.experiment() if is_running else workspace.experiments[-1])
+
+    def _runner(self) -> Runner:
+        if self._hooks is None:
+            text = _("this lesson has no checkpoints: they need `checkpoints=True` and the lesson's saved notebook")
+            raise ExerciseError(text)
+        return self._hooks
+
+    def _feedback(self, verdicts: list[Verdict], footer: str, notes: Sequence[str] = ()) -> Feedback:
+        # A stage's checks run on labs of their own, so a reset would not change their result.
+        if self._hooks is not None and not self._is_stage and not all(one.passed for one in verdicts):
+            footer = N_("To undo your changes, click Reset the cluster below the board, or run `lesson.reset()`.")
+        return super()._feedback(verdicts, footer, notes)
 
     def _run(
         self, checks: list[Check], answers: dict[str, Any], journal: Journal | None, lab: Lab | None = None

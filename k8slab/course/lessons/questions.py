@@ -57,6 +57,7 @@ def load_questions(path: Path) -> dict[str, Question]:
     try:
         text = textfile.read(path)
         table = yaml_reader.load(text)
+        table = {} if table is None else table
     except OSError as error:
         raise QuestionError(f"cannot read {path}: {error.strerror}") from None
     except yaml_reader.YamlError as error:

@@ -22,6 +22,8 @@ from k8slab.course.lessons.variants import Edit, Replay, edited
 from k8slab.errors import K8sLabError
 from k8slab.i18n import _, translate
 from k8slab.lazy import lazy_imports
+from k8slab.sim.clock import SECOND
+from k8slab.sim.duration import parse_duration
 from k8slab.sim.request_log import Entry, Kind
 from k8slab.views.result_box import block, code_block, collapsed, result_box
 
@@ -39,6 +41,8 @@ PROSE_FIELDS = ("hint", "done", "ask")
 MARKER = re.compile(r"^# task: ([\w-]+)[ \t\r]*$", re.M)
 BLANK = "___"
 
+#: A line of a cell that only lets lab time pass.
+_WAIT = re.compile(r'^lab\.run\("((?:\d+[smh])+)"\)$', re.M)
 _COMMENT = re.compile(r"(?:^|[ \t])#.*", re.M)
 
 
@@ -96,6 +100,12 @@ class Expectation(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     def needs_lab(self) -> bool:
         """Whether the check reads the cluster, and not only the cell."""
         return not (self.cell or self.sent) or any(one and one.needs_lab for one in (self.alternative, *self.causes))
+
+    @property
+    def needs_attempt(self) -> bool:
+        """Whether the check reads what the cell has sent or shown, and not only the cluster."""
+        is_read = self.cell or self.sent or re.search(r"\b(?:attempt|result)\b", self.python)
+        return bool(is_read or (self.alternative and self.alternative.needs_attempt))
 
     def value(self, lab: Lab, attempt: Attempt, variables: Mapping[str, Any]) -> Any:
         """Return the value of the check's subject, or "" if it has none."""
@@ -166,12 +176,25 @@ class ShortTask(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 
     def judge(self, lab: Lab, attempt: Attempt, variables: Mapping[str, Any]) -> TaskResult:
         """Check an attempt on a fork of the lab, and return the result with the hint of the first failed check."""
+        return self.verdict(self.settled(lab), attempt, variables)
+
+    def settled(self, lab: Lab) -> Lab:
+        """Return a fork that has had time to react, or the lab itself if no check reads it."""
         if any(one.needs_lab for one in self.checks):
             lab = lab.fork()
             if self.wait:
                 lab.run(self.wait)
             else:
                 lab.settle(QUIET, SETTLING)
+        return lab
+
+    def finish_waiting(self, lab: Lab, waited: float) -> None:
+        """Let the seconds pass that the lesson's answer waits longer than the learner's. Later cells rely on them."""
+        if (rest := round(sum(map(parse_duration, _WAIT.findall(self.answer))) / SECOND - waited)) > 0:
+            lab.run(rest)
+
+    def verdict(self, lab: Lab, attempt: Attempt, variables: Mapping[str, Any]) -> TaskResult:
+        """Check an attempt on a lab that `settled` has returned."""
         for one in self.checks:
             holds, hint = one.evaluate(lab, attempt, variables)
             if not holds:

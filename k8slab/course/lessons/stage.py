@@ -32,8 +32,11 @@ SOLUTION = "solution.py"
 class Stage(Lesson):
     """A lesson whose checks unlock one at a time, and whose component later lessons can start.
 
-    It takes the same arguments as ``Exercise``. ``check`` runs the checks in order, and stops at the first that fails.
+    It takes the same arguments as ``Lesson``. ``check`` runs the checks in order, and stops at the first that fails.
+    Its cluster keeps all that you do, and ``checkpoints=True`` adds ``reset``.
     """
+
+    _is_stage = True
 
     def start(self, name: str, reference: bool = False) -> None:
         """Start the component of a stage on the notebook's ``lab``.

@@ -40,13 +40,20 @@ def stopping_at_edit(shell: InteractiveShell, source: str) -> Iterator[str]:
     if end and "run_cell_magic" not in shell.transform_cell(source):
         # The command may be a line of a longer string, where the cell cannot be split.
         with suppress(SyntaxError):
-            replacement = _Replacement(ast.parse(shell.transform_cell(source[:end])))
+            replacement = ast.parse(shell.transform_cell(source[:end]))
     if replacement is None:
         yield ""
         return
-    shell.ast_transformers.insert(0, replacement)
-    try:
+    with replacing_cell(shell, replacement):
         yield source[end:].strip("\n")
+
+
+@contextmanager
+def replacing_cell(shell: InteractiveShell, code: ast.Module) -> Iterator[None]:
+    """Make IPython run this code in place of the cell that is about to run."""
+    shell.ast_transformers.insert(0, replacement := _Replacement(code))
+    try:
+        yield
     finally:
         shell.ast_transformers.remove(replacement)
 

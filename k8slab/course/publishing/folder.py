@@ -37,6 +37,7 @@ from k8slab.course.structure.release import (
     inline_checks,
     release_notebook,
     released_bytes,
+    with_original,
 )
 from k8slab.course.structure.syllabus import COURSE_FILE, LESSONS, SUPPORT, Course, Entry, LessonEntry, read_course
 from k8slab.course.translation import edition
@@ -195,7 +196,7 @@ def notebook_bytes(path: Path, entry: Entry | None = None, course: Course | None
     except ReleaseError as error:
         raise CourseError(f"{path}: {error}") from None
     if entry is not None and course is not None:
-        notebook = linked(notebook, entry, course)
+        notebook = with_original(linked(notebook, entry, course))
     return _encoded(notebook)
 
 

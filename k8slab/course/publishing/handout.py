@@ -15,7 +15,14 @@ from k8slab.course.publishing.folder import RELEASED, fingerprint, prepare, rele
 from k8slab.course.records.progress import FOLDER
 from k8slab.course.structure.content import CourseError, content
 from k8slab.course.structure.links import GLOSSARY
-from k8slab.course.structure.release import LESSON, read_notebook, release, release_notebook, write_notebook
+from k8slab.course.structure.release import (
+    LESSON,
+    read_notebook,
+    release,
+    release_notebook,
+    with_original,
+    write_notebook,
+)
 from k8slab.course.structure.syllabus import COURSE_FILE, LESSONS, OUTLINE, SUPPORT, Course, read_course
 from k8slab.course.translation import edition
 from k8slab.i18n import language, using
@@ -94,7 +101,7 @@ def _add_lesson(exercise: Path, target: Path) -> None:
         places[lesson.name] = f"{LESSON}/{lesson.name}.ipynb"
         inside = {key: place.removeprefix(f"{LESSON}/") for key, place in places.items()}
         text = relinked(release_notebook(read_notebook(lesson.path)), lambda path: inside.get(target_of(path, course)))
-        write_notebook(text, target.parent / places[lesson.name])
+        write_notebook(with_original(text), target.parent / places[lesson.name])
     del places[name]
     write_notebook(relinked(notebook, lambda path: places.get(target_of(path, course))), target)
 

@@ -23,6 +23,8 @@ LESSON = "lesson"
 SUBMISSION = "submission"
 #: The first line of the cell with the files that a notebook reads. In an author's notebook, they may be the solution.
 FILES_CELL = "%%recorded notebook-files"
+#: The notebook metadata with the cells of a lesson as they were handed out.
+ORIGINAL = "k8slab_original"
 
 _REGION = re.compile(rf"^([ \t]*){BEGIN}[ \t\r]*\n.*?^[ \t]*{END}[ \t\r]*$", re.S | re.M)
 #: Misspelled markers and those of other tools are recognized too, so that nothing secret is released by mistake.
@@ -94,8 +96,27 @@ def release_notebook(notebook: dict[str, Any]) -> dict[str, Any]:
             released.update(outputs=[], execution_count=None)
         cells.append(released)
     # Saved widget state shows the solved cluster.
-    metadata = {name: value for name, value in notebook.get("metadata", {}).items() if name != "widgets"}
+    metadata = {
+        name: value for name, value in notebook.get("metadata", {}).items() if name not in ("widgets", ORIGINAL)
+    }
     return {**notebook, "metadata": metadata, "cells": cells}
+
+
+def has_checkpoints(cells: list[dict[str, Any]]) -> bool:
+    """Return whether these are the cells of a lesson that turns checkpoints on."""
+    sources = ("".join(cell["source"]) for cell in cells if cell["cell_type"] == "code")
+    return any(re.search(r"\bcheckpoints *= *True", source) for source in sources)
+
+
+def with_original(notebook: dict[str, Any]) -> dict[str, Any]:
+    """Return a released notebook that has a record of its own cells, if it is a lesson with checkpoints.
+
+    The record tells the lesson's code from the learner's changes, whichever release opens the notebook later.
+    """
+    cells = [{**cell, "source": "".join(cell["source"])} for cell in notebook["cells"]]
+    if not has_checkpoints(cells):
+        return notebook
+    return {**notebook, "metadata": {**notebook["metadata"], ORIGINAL: cells}}
 
 
 def for_self_study(files: dict[str, bytes]) -> dict[str, bytes]:

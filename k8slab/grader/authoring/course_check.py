@@ -18,7 +18,7 @@ from k8slab.course.publishing.folder import prepare
 from k8slab.course.publishing.handout import target_of
 from k8slab.course.publishing.track_validation import missing_exam_lessons, track_problems
 from k8slab.course.structure.content import content
-from k8slab.course.structure.release import ReleaseError, read_notebook, release_notebook
+from k8slab.course.structure.release import ReleaseError, has_checkpoints, read_notebook, release_notebook
 from k8slab.course.structure.syllabus import LESSONS, SUPPORT, Course, Entry, LessonEntry, read_course
 from k8slab.errors import K8sLabError
 from k8slab.grader.authoring.selfcheck import NOTE, check_exercise
@@ -186,6 +186,10 @@ def _lesson_problems(
             cells, tasks = read_notebook(lesson.path)["cells"], load_tasks(lesson.support)
         except (ReleaseError, TaskError) as error:
             return [str(error)], []
+
+        if has_checkpoints(cells):
+            # Checkpoints need the order of the cells.
+            session.provide(f"{lesson.name}.ipynb", lesson.path.read_bytes())
 
         def run(number: int, source: str, tags: Collection[str] = ()) -> str:
             answer = session.run(number, source)

@@ -12,7 +12,7 @@ from k8slab import storage
 from k8slab.course.structure.new_notebook import new_cell as new_cell
 from k8slab.course.structure.new_notebook import notebook_text as notebook_text
 from k8slab.course.structure.release import BEGIN, END, HIDDEN, PUBLIC
-from k8slab.course.structure.syllabus import COURSE_FILE, LESSONS, LessonEntry, read_course
+from k8slab.course.structure.syllabus import COURSE_FILE, LESSONS, SUPPORT, LessonEntry, read_course
 from k8slab.errors import K8sLabError
 
 WORKFLOW = ".github/workflows/pages.yml"
@@ -96,6 +96,14 @@ title = "{title}"
 answers = ["manifest"]
 """
 
+LESSON_SETUP = f"""\
+%load_ext k8slab
+from k8slab import Lab
+from k8slab.course import Lesson
+
+lesson = Lesson("{OWN_LESSON}", checkpoints=True)
+lab = Lab(workers=2, seed=1)
+lab.dock()"""
 COURSE = """# Each name is a bundled lesson or exercise, or one of your own in lessons/ or exercises/.
 # Lessons are numbered in this order. After a change, run: k8slab course check
 title: {title}
@@ -161,6 +169,7 @@ def new_course(folder: Path) -> list[Path]:
         others=textwrap.indent("".join(lessons[FIRST_LESSONS:]), "#"),
     )
     files = {COURSE_FILE: text, f"{LESSONS}/{OWN_LESSON}.ipynb": _lesson()}
+    files[f"{LESSONS}/{SUPPORT}/{OWN_LESSON}/questions.yaml"] = "# The questions of `lesson.predict`, by name.\n"
     if not (folder / WORKFLOW).exists():
         files[WORKFLOW] = Path(__file__).with_name("pages_workflow.yml").read_text(encoding="utf-8")
     with storage.writing_folder(folder) as staged:
@@ -223,13 +232,14 @@ def _exercise(name: str, title: str, with_checks: bool) -> str:
 
 def _lesson() -> str:
     intro = "# My lesson\n\nReplace this text with your own. Run the next cell to start a cluster."
+    intro += " After you add or change a code cell, save the notebook and run it from the top."
     end = f"Now try [the exercise](../exercises/{OWN_EXERCISE}/exercise.ipynb)."
     cells = [
         new_cell("markdown", "intro", intro),
-        new_cell("code", "setup", "%load_ext k8slab\nfrom k8slab import Lab\n\nlab = Lab(workers=2, seed=1)"),
+        new_cell("code", "setup", LESSON_SETUP),
         new_cell("markdown", "create", "A cell can hold a kubectl command, a YAML manifest or Python."),
         new_cell("code", "command", "kubectl create deployment web --image=nginx:1.29 --replicas=2"),
-        new_cell("code", "view", "lab.run_until_ready()\nlab.view()"),
+        new_cell("code", "view", "lab.run_until_ready()\nkubectl get pods"),
         new_cell("markdown", "end", end),
     ]
     return notebook_text(cells, {"lesson": OWN_LESSON, "minutes": 10})

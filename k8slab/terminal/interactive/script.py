@@ -23,6 +23,7 @@ from k8slab.terminal.interactive.live_shell import LiveShell, Wait, Wake
 from k8slab.terminal.interactive.replay_log import Cursor, Diverged, Log, Snapshot
 from k8slab.terminal.interactive.waits import Console, LineRequest, Process, ScreenRequest
 from k8slab.terminal.node_access import UNREACHABLE, NodeAccess, login_error
+from k8slab.terminal.shell_state import TABLES
 from k8slab.terminal.ssh import with_logins
 from k8slab.terminal.typed_paths import in_script
 from k8slab.terminal.typed_urls import TypedNames
@@ -99,6 +100,15 @@ class Script(Process):
         )  # fmt: skip
         shell.scripted = True
         return shell
+
+    def inherit(self, earlier: Script) -> None:
+        """Take over the variables, aliases, functions and directory of an earlier login, before the first step."""
+        for name in TABLES:
+            getattr(self.shell, name).update(getattr(earlier.shell, name))
+        if self.shell.files.is_directory(earlier.shell.cwd):
+            self.shell.cwd = earlier.shell.cwd
+        self.shell.vars["PWD"] = self.shell.cwd
+        self._start = Snapshot.of(self.shell)
 
     def copy_shell(self, snapshot: Snapshot) -> Shell:
         """Return a non-interactive shell restored from a snapshot, for a program that outlives a replay."""

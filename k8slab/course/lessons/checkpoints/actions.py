@@ -1,0 +1,142 @@
+"""The log of what a learner does between the cells of a lesson: in the terminal, on the board or in own cells."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from contextlib import AbstractContextManager, contextmanager, nullcontext
+from dataclasses import dataclass, field
+from threading import get_ident  # noqa: TID251 (no thread is started)
+from typing import TYPE_CHECKING, Any, Literal
+
+from k8slab.cluster.gate import SESSIONS
+from k8slab.course.lessons.checkpoints.changes import describe
+from k8slab.sim import request_log
+from k8slab.sim.journal import Entry
+
+if TYPE_CHECKING:
+    from k8slab.lab import Lab
+
+#: The limits on what is kept of a command that runs for long, such as `watch`.
+MAX_OUTPUT, MAX_REQUESTS = 100_000, 500
+_PROMPT = re.compile(r"root@([\w.-]+):\S*# ")
+
+#: Where an action comes from: outside the lesson's cells, a cell that the learner has edited, or a failed attempt.
+Origin = Literal["outside", "edit", "attempt"]
+
+
+@dataclass(eq=False)
+class Action:
+    """One command or click, with its journal entries, their descriptions, its requests and its output.
+
+    `node` is where the command `text` ran. It is "" if running the text again would not repeat the action.
+    `sessions` is the number of exec sessions that the cluster had opened before.
+    """
+
+    text: str = ""
+    node: str = ""
+    origin: Origin = "outside"
+    sessions: int = 0
+    entries: list[Entry] = field(default_factory=list)
+    changes: list[str] = field(default_factory=list)
+    requests: list[request_log.Entry] = field(default_factory=list)
+    output: str = ""
+
+
+class ActionLog:
+    """The actions on a lab from now on. The lab reports its commands to the newest log."""
+
+    def __init__(self, lab: Lab | None) -> None:
+        self.lab: Any = lab
+        self._actions: list[Action] = []
+        self._is_running = False
+        #: The thread that runs a cell of the lesson, whose commands are not the learner's actions.
+        self._cell_thread: int | None = None
+        if lab is not None:
+            lab._actions = self
+            self._read, self._sessions = len(self.lab.cluster.journal), self.lab.cluster.sessions.opened
+
+    def actions(self) -> list[Action]:
+        """Return the actions, oldest first."""
+        with self.lab.lock if self.lab is not None else nullcontext():
+            if not self._is_running:
+                self._add_unreported()
+            return list(self._actions)
+
+    def cell_started(self) -> None:
+        """Attribute this thread's changes to a cell of the lesson."""
+        self._cell_thread = get_ident()
+
+    def cell_finished(self, origin: Origin) -> None:
+        """Log the changes of a cell whose result is no step of the lesson."""
+        self._add_unreported()
+        self._cell_thread = None
+        for action in self._actions:
+            if action.origin == "attempt":
+                action.origin = origin
+
+    @contextmanager
+    def running(self, text: str, context: AbstractContextManager[object]) -> Iterator[None]:
+        """Enter `context`, and log what happens in it as the command `text`. An empty text continues the last one."""
+        with context:
+            if self._is_running or self._cell_thread == get_ident():
+                yield
+                return
+            self._add_unreported()
+            self._begin(text.strip())
+            self._is_running = True
+            try:
+                with request_log.recording() as requests:
+                    yield
+            finally:
+                self._is_running = False
+                if action := self._latest():
+                    action.requests += requests[: MAX_REQUESTS - len(action.requests)]
+                    for entry in self._new_entries():
+                        self._add(action, entry)
+
+    def note_output(self, text: str) -> None:
+        """Add a terminal's output to the latest command."""
+        if (action := self._latest()) and not _PROMPT.fullmatch(text):
+            action.output += text[: MAX_OUTPUT - len(action.output)]
+
+    def _latest(self) -> Action | None:
+        return next((one for one in reversed(self._actions) if one.text), None)
+
+    def _begin(self, text: str) -> None:
+        if text in ("", "^C"):
+            return
+        nodes, prompt, latest = self.lab.cluster.kubelets, _PROMPT.match(text), self._latest()
+        if prompt and prompt[1] in nodes:
+            self._actions.append(Action(text[prompt.end() :], prompt[1], sessions=self._sessions))
+        elif text.startswith("kubectl "):
+            self._actions.append(Action(text, next(iter(nodes), ""), sessions=self._sessions))
+        elif latest is None or text.startswith(("board: ", "browser: ", "(uploaded ")):
+            self._actions.append(Action(text, sessions=self._sessions))
+        elif text.startswith("> "):
+            latest.text += "\n" + text.removeprefix("> ")
+        else:
+            # The text is input for a program, such as an editor or a container's shell.
+            latest.node = ""
+
+    def _add_unreported(self) -> None:
+        """Log the changes that no command has reported, such as those of `lab.fail_node`."""
+        if self.lab is not None:
+            origin: Origin = "outside" if self._cell_thread is None else "attempt"
+            sessions = self._sessions
+            for entry in self._new_entries():
+                self._actions.append(Action(origin=origin, sessions=sessions))
+                self._add(self._actions[-1], entry)
+                sessions += entry.data.get("subresource") in SESSIONS
+
+    def _new_entries(self) -> list[Entry]:
+        with self.lab.lock:
+            cluster = self.lab.cluster
+            entries = [one for one in cluster.journal.entries[self._read :] if one.kind not in ("advance", "note")]
+            self._read, self._sessions = len(cluster.journal), cluster.sessions.opened
+        return entries
+
+    def _add(self, action: Action, entry: Entry) -> None:
+        action.entries.append(entry)
+        if change := describe(entry, self.lab.cluster.server.scheme):
+            action.changes.append(change)

@@ -1,0 +1,102 @@
+"""The source of a task's cell that repeats what the learner did in the terminal or on the board.
+
+A plain command takes the place of the blank. Other work, such as an edit, is stored in comments that start with `#>`,
+which Python, YAML and the shell all allow. They have the format of a `%%recorded` cell.
+"""
+
+from __future__ import annotations
+
+import re
+import shlex
+import sys
+from collections.abc import Iterator, Sequence
+from typing import TYPE_CHECKING
+
+from k8slab.course.lessons.checkpoints.actions import Action
+from k8slab.course.lessons.short_tasks import MARKER, with_answer
+from k8slab.i18n import _, translate_engine
+from k8slab.lab import recorded_cell
+from k8slab.sim.clock import SECOND
+from k8slab.sim.journal import Entry
+
+if TYPE_CHECKING:
+    from k8slab.lab import Lab
+
+_PREFIX = "#> "
+#: A longer pause between two commands is time for thinking, which the lesson's later steps do not expect.
+MAX_PAUSE = 10 * SECOND
+_LINE = re.compile(r"(?:.*\\\n)*.+")
+_PYTHON = re.compile(r"\w+(?:\.\w+| = )|%\w")
+#: A cell would wait for input or for changes with these flags.
+_WAITING_FLAGS = re.compile(r" (?:-it|-ti|-w|--watch)(?= |$)")
+
+
+class Template:
+    """The lines that a task's cell gives the learner, before and after the first line that they must write."""
+
+    def __init__(self, name: str, source: str, answer: str, first_node: str) -> None:
+        self._name = name
+        lines, right = _LINE.findall(MARKER.sub("", source)), _LINE.findall(answer)
+        if re.search(r"^apiVersion:", source, re.M):
+            lines = []
+        self._magic = [lines.pop(0)] if lines and lines[0].startswith("%%") else []
+        named = re.match(r"%%node +(\S+)", "".join(self._magic))
+        self._node = named[1] if named else first_node
+        blank = next((at for at, line in enumerate(lines) if line not in right and line[0] != "#"), len(lines))
+        self._before, self._after = lines[:blank], [line for line in lines[blank:] if line in right]
+
+    def sources(self, actions: Sequence[Action], max_pause: int = MAX_PAUSE) -> Iterator[str]:
+        """Yield the cells that may repeat these actions, the most readable first."""
+        given = [*self._before, *self._after]
+        typed = [self._command(one) for one in actions if one.node]
+        if len(typed) == len(actions):
+            yield self._cell([line for line in typed if line not in given], given)
+        stored = [one for one in actions if one.entries and (one.changes or not one.node)]
+        commands = [self._command(one) for one in actions if one.node and one not in stored]
+        # The learner may have typed the given commands in other words, so the last choice has only the given Python.
+        for kept in ([line for line in given if line not in typed], list(filter(_PYTHON.match, given))):
+            yield with_recording(self._cell(commands, kept), stored, max_pause)
+
+    def _cell(self, commands: list[str], kept: list[str]) -> str:
+        before, after = ([line for line in lines if line in kept] for lines in (self._before, self._after))
+        return with_answer(self._name, "\n".join([*self._magic, *before, *commands, *after])).rstrip()
+
+    def _command(self, action: Action) -> str:
+        text = re.sub(r"^k ", "kubectl ", action.text)
+        if text.startswith("kubectl "):
+            own, separator, program = text.partition(" -- ")
+            text = _WAITING_FLAGS.sub("", own) + separator + program
+        if action.node == self._node and (self._magic or text.startswith(("kubectl ", "helm "))):
+            return text
+        return f"ssh {action.node} {shlex.quote(text)}"
+
+
+def with_recording(source: str, actions: Sequence[Action], max_pause: int = MAX_PAUSE) -> str:
+    """Return a cell's source with comments that replay these actions before the cell runs."""
+    if not actions:
+        return source
+    entries: list[Entry] = []
+    previous = actions[0].entries[0].time
+    for action in actions:
+        time = 0
+        entries.append(Entry(time, recorded_cell.START, {"sessions": action.sessions} if action.sessions else {}))
+        for entry in action.entries:
+            time += min(max(entry.time - previous, 0), max_pause)
+            previous = entry.time
+            entries.append(entry._replace(time=time))
+    titles = [f"#   {(one.text or ', '.join(one.changes) or '…').splitlines()[0]}" for one in actions]
+    data = [_PREFIX + line for line in recorded_cell.further_lines(entries, {})[0].split("\n") if line]
+    heading = "# " + _("Before this cell runs, the lab replays your work from the terminal and the board:")
+    return "\n".join([source.rstrip(), heading, *titles, *data])
+
+
+def replay_recording(lab: Lab, source: str) -> None:
+    """Replay the actions that `with_recording` has stored in a source, and print what fails."""
+    # Blank lines keep the line numbers in error messages right.
+    lines = [line.removeprefix(_PREFIX) if line.startswith(_PREFIX) else "" for line in source.split("\n")[1:]]
+    try:
+        failures = recorded_cell.replay(lab, recorded_cell.parse("\n".join(lines)))
+    except recorded_cell.RecordingError as error:
+        failures = [translate_engine(str(error))]
+    for failure in failures:
+        print(failure, file=sys.stderr)

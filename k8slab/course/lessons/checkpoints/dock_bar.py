@@ -1,0 +1,132 @@
+"""The kernel's side of the bar that the dock shows in a lesson (`frontend/src/extension/guide/experiment-bar.ts`)."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from time import monotonic  # noqa: TID251 (the learner types in real time)
+from typing import Any
+
+from k8slab.cluster.persistence import savedlab
+from k8slab.course.lessons.checkpoints.changes import summary
+from k8slab.course.lessons.checkpoints.runner import Runner
+from k8slab.course.lessons.saved_lesson import Cell
+from k8slab.errors import K8sLabError
+from k8slab.i18n import _
+from k8slab.sim.clock import SECOND
+from k8slab.widgets.dock import Dock
+from k8slab.widgets.player import Player, player_of
+
+#: The open task is checked after this many seconds without a new action, so that pasted commands count together.
+QUIET = 0.4
+Send = Callable[[dict[str, Any]], None]
+
+
+class DockBar:
+    """A listener of the lab's update loop, which reports experiments and solved tasks, and handles the buttons."""
+
+    def __init__(self, runner: Runner, dock: Dock) -> None:
+        self._runner, self._dock = runner, dock
+        self._player: Player | None = None
+        self._sent: object = None
+        #: The state of the action log, and the real time at which the open task is checked, if it is due.
+        self._activity: object = None
+        self._due: float | None = None
+        self._offered: object = None
+        runner.store, runner.workspace.before_leaving = self._store, self._save_drafts
+
+    def listen(self) -> None:
+        """Follow the dock's lab, and send the state again. The dock calls this only while a page is connected."""
+        if self._player is not None:
+            self._player.detach(self)
+        self._player, self._sent = player_of(self._dock.lab), None
+        self._player.attach(self)
+
+    def close(self) -> None:
+        """Remove the bar."""
+        if self._player is not None:
+            self._player.detach(self)
+        self._dock._send({"lesson": {"state": None}})
+
+    def act(self, verb: str, value: Any, reply: Send) -> None:
+        """Queue a click on a button."""
+        if self._player is not None:
+            self._player.ask(self, self._act, verb, value, reply)
+
+    def refresh(self) -> None:
+        """Tell the pages what has changed."""
+        if not self._dock._comms:
+            self.close()
+        else:
+            self._between_cells(self._update)
+
+    def report(self, error: BaseException) -> None:
+        """Show an error on the board."""
+        if self._dock.view is not None:
+            self._dock.view.report(error)
+
+    def _between_cells(self, work: Callable[[], None]) -> bool:
+        """Do some work unless a cell is running, and return whether it was done."""
+        # A hook that has this lock may be waiting for the lab's lock, which this thread holds.
+        if not self._runner.lock.acquire(blocking=False):
+            return False
+        try:
+            if not self._runner.is_in_cell:
+                work()
+            return not self._runner.is_in_cell
+        finally:
+            self._runner.lock.release()
+
+    def _update(self) -> None:
+        runner, workspace = self._runner, self._runner.workspace
+        actions = workspace.log.actions()
+        activity = (workspace.log, len(actions), [(len(one.entries), len(one.output)) for one in actions[-1:]])
+        if activity != self._activity:
+            self._activity, self._due = activity, monotonic() + QUIET
+        is_editing = self._dock.terminal is not None and self._dock.terminal._editing_tabs()
+        if self._due is not None and monotonic() >= self._due and not is_editing:
+            self._due = None
+            if (found := runner.outside_answer()) and found != self._offered:
+                self._offered = found
+                self._store(found[0], found[1].source, runs=True)
+        kept = [summary(one.changes) for one in workspace.experiments]
+        state = {"place": runner.place, "changes": summary(workspace.changes()), "kept": kept}
+        if state != self._sent:
+            self._sent = state
+            self._dock._send({"lesson": {"state": state}})
+
+    def _act(self, verb: str, value: Any, reply: Send) -> None:
+        if not self._between_cells(lambda: self._perform(verb, value, reply)):
+            raise K8sLabError(_("A cell is running. Try again when it has finished."))
+
+    def _perform(self, verb: str, value: Any, reply: Send) -> None:
+        runner, workspace = self._runner, self._runner.workspace
+        if verb == "explain":
+            from k8slab.course.lessons.checkpoints.reactions import what_happened
+
+            if value and workspace.lab is not None:
+                workspace.lab.cluster.advance(60 * SECOND)
+            reply({"lesson": {"explanation": what_happened(workspace.experiment()).html}})
+        elif verb == "copy" and workspace.lab is not None:
+            fork = workspace.lab.fork()
+            workspace.files.record(fork)
+            reply({"lesson": {"file": savedlab.dumps(fork.cluster)}})
+        elif verb in ("back", "reset", "reopen"):
+            self._dock._before_cell()
+            if verb == "reopen":
+                runner.reopen(workspace.experiments[int(value)])
+            elif verb == "reset":
+                runner.reset()
+            else:
+                runner.back()
+            self._dock._after_cell()
+            if self._dock.view is not None:
+                self._dock.view._say(" ".join(workspace.notices), "info")
+            workspace.notices.clear()
+
+    def _store(self, cell: Cell, source: str, runs: bool = False) -> None:
+        answer = {"task": cell.task, "original": cell.source, "source": source, "runs": runs}
+        self._dock._send({"lesson": {"answer": answer}})
+
+    def _save_drafts(self) -> None:
+        for tab in self._dock.terminal._editing_tabs() if self._dock.terminal is not None else ():
+            tab.save_draft()

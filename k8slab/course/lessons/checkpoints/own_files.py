@@ -1,0 +1,81 @@
+"""The files that a learner has written on the nodes, which remain when the lab returns to a checkpoint."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import TYPE_CHECKING
+
+from k8slab.runtime.filesystem import MARK
+from k8slab.sim.journal import Entry
+
+if TYPE_CHECKING:
+    from k8slab.lab import Lab
+
+#: A file in these directories configures a node or one of its programs, so it is a part of the cluster.
+_SYSTEM = (
+    *("/bin/", "/boot/", "/dev/", "/etc/", "/lib/", "/opt/cni/", "/proc/", "/run/", "/sbin/", "/sys/", "/usr/"),
+    *("/var/lib/", "/var/log/", "/var/run/", "/root/.kube/", "/root/.config/helm/", "/root/.cache/", "/root/.docker/"),
+)
+#: The suffix of the learner's version of a file that the lesson has written too.
+SUFFIX = ".mine"
+
+#: The text of each file by its node and path, or None for a removed file.
+Files = dict[tuple[str, str], str | None]
+
+
+def is_own_file(entry: Entry) -> bool:
+    """Return whether a journal entry writes or removes a file outside the system's directories."""
+    is_file = entry.kind == "fault" and entry.data["verb"] in ("write_file", "remove_file")
+    return is_file and not entry.data["targets"][1].replace(MARK, "/").startswith(_SYSTEM)
+
+
+def _written(entries: Iterable[Entry]) -> Files:
+    targets = (entry.data["targets"] for entry in entries if is_own_file(entry))
+    return {(node, path): text[0] if text else None for node, path, *text in targets}
+
+
+class OwnFiles:
+    """The learner's files. They are put on the nodes without journal entries, which charts and checks would count."""
+
+    def __init__(self) -> None:
+        self._files: Files = {}
+
+    def collect(self, entries: Iterable[Entry]) -> None:
+        """Remember the files that these journal entries write or remove."""
+        self._files |= _written(entries)
+
+    def put(self, lab: Lab) -> list[str]:
+        """Put the files on a lab's nodes. Return the paths that have got `SUFFIX` with this call."""
+        renamed = []
+        for (node, path), text in self._placed(lab).items():
+            files = lab.cluster.kubelets[node].files
+            if text is None:
+                files.pop(path, None)
+            elif files.get(path) != text:
+                files[path] = text
+                if (node, path) not in self._files:
+                    renamed.append(path)
+        return renamed
+
+    def remove(self, lab: Lab) -> None:
+        """Remove the files from a lab's nodes, as a kernel restart would."""
+        for node, path in self._placed(lab):
+            lab.cluster.kubelets[node].files.pop(path, None)
+
+    def record(self, lab: Lab) -> None:
+        """Write the files through a lab's journal, so that they are saved with it."""
+        for (node, path), text in self._placed(lab).items():
+            if text is not None:
+                lab.faults.write_file(node, path, text)
+
+    def _placed(self, lab: Lab) -> Files:
+        taken = _written(lab.cluster.journal) if self._files else {}
+        placed: Files = {}
+        for (node, path), text in self._files.items():
+            if node not in lab.cluster.kubelets:
+                continue
+            if (node, path) not in taken:
+                placed[node, path] = text
+            elif text not in (None, taken[node, path]) and not path.endswith((MARK, "/")):
+                placed[node, path + SUFFIX] = text
+        return placed

@@ -1,0 +1,175 @@
+"""Trials of answers to a task, each on a fork of the task's checkpoint.
+
+They find the part of the learner's actions that solves the task. The rest is an experiment, even if it came first.
+"""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Iterable, Iterator, Sequence
+from functools import cached_property
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from k8slab.cluster.faults.names import is_attribute_change
+from k8slab.course.lessons.checkpoints.actions import Action
+from k8slab.course.lessons.checkpoints.answer_source import Template, with_recording
+from k8slab.course.lessons.checkpoints.checkpoint import Checkpoint, is_simulated
+from k8slab.course.lessons.checkpoints.own_files import OwnFiles
+from k8slab.course.lessons.checkpoints.quiet import run_trial
+from k8slab.course.lessons.saved_lesson import Cell
+from k8slab.course.lessons.short_tasks import Attempt, ShortTask
+from k8slab.sim.journal import Entry
+
+if TYPE_CHECKING:
+    from k8slab.lab import Lab
+
+#: The number of latest commands that are tried as the answer to a task that asks for a look at the cluster.
+MAX_COMMANDS = 10
+#: The number of latest changes that are tried one by one, of those that the lesson's answer does not make.
+MAX_OTHERS = 4
+
+
+class Answer(NamedTuple):
+    """The source of a cell that answers a task, and the learner's actions that it repeats."""
+
+    source: str
+    actions: Sequence[Action] = ()
+
+
+class Outcome(NamedTuple):
+    """A trial's verdict, the number of checks before the failed one, any error message, and the changed objects."""
+
+    passed: bool
+    checks: int
+    has_error: bool
+    targets: set[tuple[str, ...]]
+
+
+class TaskTrials:
+    """The trials of one task from one checkpoint. Each source is tried only once."""
+
+    def __init__(self, shell: Any, cell: Cell, task: ShortTask, start: Checkpoint, files: OwnFiles) -> None:
+        self._shell, self._cell, self._task, self.start, self._files = shell, cell, task, start, files
+        self._outcomes: dict[str, Outcome] = {}
+        #: The actions that wrong attempts have set aside. A later attempt may still finish them.
+        self._begun: list[Action] = []
+
+    @cached_property
+    def reference(self) -> Outcome:
+        """The outcome of the lesson's own answer."""
+        return self._run(self._task.answer, has_files=True)
+
+    def passes(self, source: str) -> bool:
+        """Return whether a cell with this source solves the task."""
+        return self._try(source).passed
+
+    def is_about_task(self, action: Action) -> bool:
+        """Return whether an action changes an object that the lesson's answer changes too."""
+        return bool(action.entries and _targets(action.entries) & self.reference.targets)
+
+    def solved_by(self, lab: Lab, actions: Sequence[Action]) -> Answer | None:
+        """Return a cell that repeats the learner's solution, if their actions have solved the task on this lab."""
+        commands = self._passing_commands(lab, [one for one in actions if one.origin == "outside"])
+        if commands is None:
+            return None
+        template = Template(self._cell.task, self._cell.source, self._task.answer, next(iter(lab.cluster.kubelets), ""))
+        for chosen in self._choices(actions, commands):
+            if source := self._best(template.sources(chosen)):
+                return Answer(source, chosen)
+        # The solution may depend on the time between the commands.
+        chosen = [one for one in actions if one.entries or one in commands]
+        source = self._best(template.sources(chosen, max_pause=sys.maxsize))
+        return Answer(source, chosen) if source else None
+
+    def finished_by(self, source: str, actions: Sequence[Action]) -> Answer:
+        """Return a cell's source, with the earlier actions that it needs to solve the task, if there are any."""
+        self._begun += [one for one in actions if one.origin == "outside" and one.entries]
+        is_reference = self._cell._replace(source=self._task.answer).has_code(source)
+        if self._begun and not is_reference and not self.passes(source):
+            for chosen in self._choices(self._begun, ()):
+                if self.passes(whole := with_recording(source, chosen)):
+                    return Answer(whole, chosen)
+            # The hint for a wrong cell should be about what is still missing, if the earlier actions get further.
+            chosen = list(filter(self.is_about_task, self._begun))
+            if self._try(whole := with_recording(source, chosen)).checks > self._try(source).checks:
+                return Answer(whole, chosen)
+        return Answer(source)
+
+    def _passing_commands(self, lab: Lab, actions: list[Action]) -> list[Action] | None:
+        """Return the commands with whose requests and output the checks pass on this lab; None if they do not pass."""
+        task, variables = self._task, self._shell.user_ns
+        groups: list[list[Action]] = []
+        if any(one.needs_attempt for one in task.checks):
+            latest = [one for one in actions if one.text][-MAX_COMMANDS:]
+            groups = [[one] for one in reversed(latest)] + [latest[-count:] for count in range(2, len(latest) + 1)]
+        elif any(one.entries for one in actions):
+            groups = [[]]
+        # These checks need no fork, so most commands are ruled out at once.
+        for check in (one for one in task.checks if (one.sent or one.cell) and one.alternative is None):
+            groups = [group for group in groups if check.evaluate(lab, _attempt(group), variables)[0]]
+        if not groups:
+            return None
+        settled = task.settled(lab)
+        if task.wait and settled is not lab:
+            task.finish_waiting(settled, 0)
+        return next((group for group in groups if task.verdict(settled, _attempt(group), variables).passed), None)
+
+    def _choices(self, actions: Sequence[Action], needed: Sequence[Action]) -> Iterator[list[Action]]:
+        """Yield growing selections of the actions, so that unrelated changes are left out if possible."""
+        related = {one for one in actions if one in needed or self.is_about_task(one)}
+        others = [one for one in actions if one.entries and one not in related]
+        latest = others[-MAX_OTHERS:]
+        singles = [[one] for one in reversed(latest)]
+        for added in ([], *singles, *(latest[-count:] for count in range(2, len(latest) + 1)), others):
+            if selection := related.union(added):
+                yield [one for one in actions if one in selection]
+
+    def _best(self, sources: Iterable[str]) -> str:
+        """Return the first source that passes without a new error message, or else the first that passes, or ""."""
+        fallback = ""
+        for source in sources:
+            outcome = self._try(source)
+            if outcome.passed and (not outcome.has_error or self.reference.has_error):
+                return source
+            if outcome.passed:
+                fallback = fallback or source
+        return fallback
+
+    def _try(self, source: str) -> Outcome:
+        if source not in self._outcomes:
+            # The cell must also work after a kernel restart, when the learner's files are gone.
+            self._outcomes[source] = self._run(source, has_files=False)
+        return self._outcomes[source]
+
+    def _run(self, source: str, has_files: bool) -> Outcome:
+        variables = self.start.fork()
+        lab = variables["lab"]
+        if has_files:
+            self._files.put(lab)
+        else:
+            self._files.remove(lab)
+        length = len(lab.cluster.journal)
+        attempt, variables = run_trial(self._shell, source, variables)
+        targets, checks = _targets(lab.cluster.journal.entries[length:]), self._task.checks
+        failed = (
+            self._task.judge(variables["lab"], attempt, variables).failed
+            if is_simulated(variables.get("lab"))
+            else checks[0]
+        )
+        return Outcome(failed is None, checks.index(failed) if failed else len(checks), attempt.has_error, targets)
+
+
+def _attempt(actions: Sequence[Action]) -> Attempt:
+    requests = [request for one in actions for request in one.requests]
+    return Attempt("\n".join(one.text for one in actions), "".join(one.output for one in actions), requests=requests)
+
+
+def _targets(entries: Iterable[Entry]) -> set[tuple[str, ...]]:
+    """Return the objects, nodes and files that journal entries change."""
+    found: set[tuple[str, ...]] = set()
+    for entry in entries:
+        if entry.kind == "request" and entry.data.get("subresource") != "exec":
+            found.add((entry.data.get("resource", ""), entry.data.get("namespace", ""), entry.name))
+        elif entry.kind == "fault" and not is_attribute_change(entry.data["verb"], entry.data["targets"]):
+            found.add(tuple(entry.data["targets"][:2]))
+    return found

@@ -1,0 +1,95 @@
+"""The code cells of the running lesson, read from its saved notebook."""
+
+from __future__ import annotations
+
+import os
+import re
+import sys
+from collections.abc import Iterable
+from contextlib import suppress
+from pathlib import Path
+from typing import Any, NamedTuple
+
+from k8slab.course.lessons.rehearsal import session_notebook
+from k8slab.course.lessons.short_tasks import MARKER, typed
+from k8slab.course.structure.release import BEGIN, ORIGINAL, PLACEHOLDER, YAML_PLACEHOLDER, read_notebook
+from k8slab.course.structure.syllabus import COURSE_FILE
+from k8slab.errors import K8sLabError
+
+_CHALLENGE = re.compile(rf"^ *(?:{BEGIN}|{PLACEHOLDER}|{YAML_PLACEHOLDER}|lesson\.check\()", re.M)
+_QUESTION = re.compile(r"(?:\w+ = )?\w+\.(?:predict|recall|reveal)\(.*\)(?:\n\w+)?")
+
+
+class Cell(NamedTuple):
+    """A code cell of a lesson. `task` is the name of its short task, or ""."""
+
+    id: str
+    source: str
+    task: str
+    is_challenge: bool
+
+    @property
+    def is_question(self) -> bool:
+        """Whether the cell only asks a question or reveals its answer."""
+        return bool(_QUESTION.fullmatch(typed(self.source)))
+
+    def has_code(self, source: str) -> bool:
+        """Return whether a source differs from this cell's only in blank lines and lines of comment."""
+        return _code_lines(source) == _code_lines(self.source)
+
+
+def saved_cells(namespace: dict[str, Any], lesson: str, as_released: bool = False) -> list[Cell]:
+    """Return the code cells of a lesson's notebook; none if it cannot be found.
+
+    With `as_released`, they are without the learner's changes, if the notebook has a record of that.
+    """
+    name = re.compile(rf"(\d+-)?{re.escape(lesson)}\.ipynb")
+    with suppress(OSError, K8sLabError, KeyError, TypeError, AttributeError):
+        if path := session_notebook(namespace) or min(map(Path, filter(name.fullmatch, _file_names())), default=None):
+            notebook = read_notebook(path)
+            original = notebook.get("metadata", {}).get(ORIGINAL) if as_released else None
+            # An author may have begun with a released notebook, whose record does not have their changes.
+            if original and not (path.absolute().parent.parent / COURSE_FILE).is_file():
+                return _code_cells(original)
+            return _code_cells(notebook["cells"])
+    return []
+
+
+def steps_of(cells: list[Cell], lesson: str) -> list[Cell]:
+    """Return the cells from the one that opens the lesson on, without those that have only comments."""
+    opening = re.compile(rf"\b(?:Lesson|Stage)\(\s*(?:name=)?[\"']{re.escape(lesson)}[\"']")
+    first = next((index for index, cell in enumerate(cells) if opening.search(cell.source)), len(cells))
+    return [cell for cell in cells[first:] if cell.task or cell.is_challenge or _code_lines(cell.source)]
+
+
+def _code_lines(source: str) -> list[str]:
+    return [line.rstrip() for line in source.splitlines() if line.strip() and not line.lstrip().startswith("#")]
+
+
+def _code_cells(stored: Iterable[dict[str, Any]]) -> list[Cell]:
+    cells: list[Cell] = []
+    previous = ""
+    for cell in stored:
+        source, cell_id = "".join(cell["source"]).strip(), str(cell.get("id", ""))
+        # The ID still names the task if the learner has deleted the comment.
+        task = cell_id.removeprefix("task-") if cell_id.startswith("task-") else ""
+        # A copy directly below a task is another attempt. Further down, its comment is ignored.
+        marker = MARKER.search(source)
+        if marker and (marker[1] == previous or all(one.task != marker[1] for one in cells)):
+            task = marker[1]
+        previous = task
+        # Recorded terminal commands may solve the task above them, so their cell must not end it.
+        if cell["cell_type"] == "code" and not source.startswith("%%recorded"):
+            is_tagged = "challenge" in cell.get("metadata", {}).get("tags", ())
+            cells.append(Cell(cell_id, source, task, is_tagged or (not task and bool(_CHALLENGE.search(source)))))
+    return cells
+
+
+def _file_names() -> list[str]:
+    """Return the names in the current directory."""
+    if sys.platform == "emscripten":
+        # `os.listdir` would send JupyterLite one request for each file, which takes a second for all lessons.
+        from pyodide_js import FS
+
+        return list(FS.readdir("."))
+    return os.listdir()

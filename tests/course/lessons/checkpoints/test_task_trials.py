@@ -1,0 +1,68 @@
+"""Work on a task outside its cell counts, is stored in the cell, and is never recorded as wrong."""
+
+import pytest
+
+from k8slab.widgets.actions import perform
+from tests.course.lessons.checkpoints.conftest import CELLS, CREATE, LABEL, USUAL
+
+FROM_FILE = (f"{CREATE} --dry-run=client -o yaml > menu.yaml", "kubectl apply -f menu.yaml")
+
+
+@pytest.mark.parametrize("create", [(CREATE,), FROM_FILE])
+@pytest.mark.parametrize("then", ["task-make", "list"])
+def test_a_solution_belongs_to_the_lesson_without_the_damage_and_survives_a_restart(page, create, then):
+    page.play("task-make")
+    page.type("kubectl delete configmap first", "kubectl get nonsense", *create, f"{LABEL} by=me")
+    output = page.run(then)
+    assert "✓ Correct" in output and "Your experiment (deleted configmap/first) was set aside." in output
+    assert page.records == {"task-make": (True, True)}
+    page.restart()
+    assert page.play("challenge").endswith(USUAL)
+    assert page.lab.get("configmap/menu").metadata.labels["by"] == "me"
+
+
+def test_a_command_that_only_reads_becomes_the_cells_text(page):
+    page.play("list")
+    page.type("kubectl create configmap junk", "k get cm first -o name", "ls")
+    assert "✓ Correct" in page.run("task-read")
+    assert page.cells["task-read"] == "# task: read\nkubectl get cm first -o name"
+
+
+def test_a_task_is_begun_in_the_terminal_and_finished_in_its_cell(page):
+    page.play("task-make")
+    page.type(CREATE)
+    output = page.run("task-make")
+    assert "The label is missing." in output and "✓" not in output and page.records == {}
+    assert "The label is missing." in page.run("task-make", LABEL.replace("monday", "friday"))
+    assert "✓ Correct" in page.run("task-make", LABEL)
+    page.restart()
+    assert "✓ Correct" in page.play("task-read")
+
+
+def test_a_wrong_attempt_is_repaired_in_the_terminal(page):
+    page.play("task-make")
+    page.run("task-make", CREATE)
+    page.type(LABEL)
+    assert "✓ Correct" in page.run("task-read")
+
+
+def test_a_task_is_solved_on_the_board(page, tmp_path):
+    check = "{get: node/worker-1 .spec.unschedulable, hint: Not cordoned.}"
+    (tmp_path / "support/mine/tasks.yaml").write_text(f"make: {{answer: kubectl cordon worker-1, checks: [{check}]}}")
+    page.play("task-make")
+    with page.lab._acting("board: cordon worker-1"):
+        perform(page.lab, "cordon", "worker-1", {})
+    assert "✓ Correct" in page.run("task-make")
+    page.restart()
+    assert "✓ Correct" in page.play("task-read")
+    assert "cannot be read" in page.run("task-make", page.cells["task-make"] + "\n#> nonsense")
+
+
+def test_the_given_lines_of_the_cell_still_run(page, tmp_path):
+    path = tmp_path / "support/mine/tasks.yaml"
+    path.write_text(path.read_text().replace("monday\n", "monday\n    began = 5\n", 1))
+    page.release(CELLS | {"task-make": f"# task: make\n{CREATE}\n___\nbegan = 5"})
+    page.play("task-make")
+    page.type(CREATE, LABEL)
+    assert page.run("list").endswith(USUAL.replace("0.1", "5"))
+    assert page.cells["task-make"] == f"# task: make\n{CREATE}\n{LABEL}\nbegan = 5"
