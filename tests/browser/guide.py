@@ -24,7 +24,10 @@ _PROBLEMS = f"""() => {{
   const ran = {_CELLS}.filter(({{model}}) => model.executionCount > (window.seenCount ?? 0) && model.outputs.length);
   const isCheck = ({{node}}) => node.querySelector(".k8slab-feedback");
   // A challenge may have several results above its check, which is the one that must be in view.
-  for (const cell of ran.some(isCheck) ? ran.filter(isCheck) : ran) {{
+  const isBeside = document.querySelector(".k8slab-stage-pane .k8slab-feedback");
+  for (const pre of ran.flatMap(cell => [...cell.outputArea.node.querySelectorAll(".jp-RenderedText pre")]))
+    if (innerWidth > 1300 && pre.scrollWidth > pre.clientWidth + 2) problems.push(`too wide: ${{pre.innerText}}`);
+  for (const cell of isBeside ? [] : ran.some(isCheck) ? ran.filter(isCheck) : ran) {{
     const {{ top, height, bottom }} = cell.outputArea.node.getBoundingClientRect();
     const name = cell.model.id;
     if (height > 480) problems.push(`${{name}} is ${{height}} px tall`);

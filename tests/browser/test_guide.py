@@ -9,6 +9,7 @@ from playwright.sync_api import expect
 
 from k8slab.course.publishing.folder import prepare
 from tests.browser import geometry
+from tests.browser.experiments import confirm, solve_and_break
 from tests.browser.guide import GuidedLearner, with_python_kernel
 from tests.browser.jupyter import Notebook
 from tests.notebooks.lessons import COURSE, NAMES, load
@@ -104,7 +105,8 @@ def test_a_beginner_takes_the_first_lesson(open_lesson, course):
     page.locator(".k8slab-pinned").get_by_role("button", name="Terminal").click()
     page.locator(".k8slab-pinned .xterm-rows", has_text="root@").wait_for()
     learner.look("phone-terminal")
-    assert board.bounding_box()["height"] > 50
+    page.locator(".k8slab-pinned").get_by_role("button", name="Cluster", exact=True).click()
+    expect(board).to_be_visible()
     page.set_viewport_size(LAPTOP)
     page.locator("#k8slab-dock canvas").wait_for()
 
@@ -171,3 +173,43 @@ def test_each_result_of_a_lesson_is_in_view(open_lesson, name):
     reached, _of, total = learner.count.split()
     assert reached == total and "Next steps" in text_on_page(notebook.page)
     assert notebook.console == []
+
+
+def test_a_curious_learner_breaks_the_first_lesson(open_lesson, course):
+    path = course / COURSE.entry(FIRST).place
+    path.unlink()
+    prepare(course)
+    notebook, learner = open_lesson(FIRST)
+    page, bar = notebook.page, notebook.page.locator(".k8slab-experiment")
+    solve_and_break(learner)
+    assert geometry.accessibility(bar) == []
+
+    page.set_viewport_size(PHONE)
+    height = "jupyterapp.shell.currentWidget.content.node.offsetHeight / innerHeight"
+    page.locator(".k8slab-pinned .k8slab-view canvas").wait_for()
+    page.wait_for_function(f"{height} >= 2 / 3")
+    learner.look("phone-experiment")
+    learner.cell("task-nodes").locator(".cm-content").click()
+    page.wait_for_function(f"{height} >= 0.9")
+    learner.look("phone-typing")
+    page.set_viewport_size(LAPTOP)
+
+    bar.get_by_role("button", name="Copy to the sandbox").click()
+    page.get_by_text("This is a copy of your experiment").wait_for()
+    learner.look("sandbox")
+    page.evaluate("jupyterapp.shell.currentWidget.close()")
+    bar.get_by_role("button", name="Back to the lesson").click()
+    expect(bar).not_to_contain_text("Your experiment")
+    assert notebook.ask('len(lab.list("pods", namespace="default"))') == 3
+    learner.look("back")
+
+    page.get_by_role("button", name="Start again").click()
+    page.evaluate("void (window.before = jupyterapp.shell.currentWidget)")
+    confirm(page, "Start again")
+    page.wait_for_function("before.isDisposed")
+    learner.button("Start").wait_for()
+    learner.press("Start")
+    expect(learner.cell("task-create")).to_contain_text("--replicas=___")
+    kept = {cell["id"]: "".join(cell["source"]) for cell in load(path.with_suffix(".earlier1.ipynb"))["cells"]}
+    assert kept["task-nodes"] == "# task: nodes\nkubectl get no"
+    assert notebook.errors == []

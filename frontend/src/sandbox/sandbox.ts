@@ -94,9 +94,16 @@ export class Sandbox {
   async open(link?: string): Promise<void> {
     this.layout.closeDialogs();
     await this.run(async () => {
-      if (await this.mayLeave()) await (link === undefined ? this.openOwn() : this.openShared("open_link", link));
+      if (await this.mayLeave()) await (link === undefined ? this.openOwn() : this.openShared("open_link", [link]));
     });
     await this.welcome();
+  }
+
+  /** Open a copy of a lesson's experiment, which the learner may then keep as their sandbox. */
+  async openExperiment(savedLab: Blob): Promise<void> {
+    this.layout.closeDialogs();
+    const text = _("This is a copy of your experiment. It is saved only if you keep it or download it.");
+    await this.run(() => this.openFile(savedLab, text));
   }
 
   /** Show the editor if it is wanted. Otherwise offer a learner who has no sandbox yet the clusters and applications. */
@@ -332,19 +339,19 @@ export class Sandbox {
     return this.action(_("Keep as my sandbox…"), () => this.keep());
   }
 
-  private async openShared(method: string, ...args: string[]): Promise<void> {
+  private async openShared(method: string, args: string[] = [], about?: string): Promise<void> {
     this.hasLock = false;
     this.lock.release();
     try {
       await this.load("shared", () => this.kernel.call(method, ...args));
       const text = _("This is a copy of a shared cluster. Changes are not saved, and the terminal cannot fetch URLs.");
-      this.layout.warn(text, this.downloadButton(), this.keepButton(), this.backButton());
+      this.layout.warn(about ?? text, this.downloadButton(), this.keepButton(), this.backButton());
     } catch (error) {
       this.cover([reasonOf(error), _("Your own sandbox is unchanged.")].join("\n"), this.backButton());
     }
   }
 
-  private async openFile(file: File): Promise<void> {
+  private async openFile(file: Blob, about?: string): Promise<void> {
     const size = MAX_FILE_MEGABYTES;
     if (file.size > size * 1e6)
       throw new Error(_("The file is over {size} MB, which is too large for a sandbox.", { size }));
@@ -353,7 +360,7 @@ export class Sandbox {
     if (reader.error) throw reader.error;
     if (!(await this.mayLeave())) return;
     this.host.forgetLink?.();
-    await this.openShared("open_upload", String(reader.result).split(",")[1] ?? "");
+    await this.openShared("open_upload", [String(reader.result).split(",")[1] ?? ""], about);
   }
 
   // -- the toolbar's actions -----------------------------------------------------------------------------------------

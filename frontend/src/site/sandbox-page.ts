@@ -7,7 +7,7 @@ import { element } from "../terminal/dom";
 import { Kernel } from "./kernel";
 import { ManifestEditor } from "./manifest-editor";
 import { part } from "./page";
-import { SHARE, sharedLink, wantsEditor, wantsSandbox } from "./sandbox-address";
+import { EXPERIMENT, SHARE, sharedLink, wantsEditor, wantsSandbox } from "./sandbox-address";
 
 export async function startSandbox(kernel: Kernel): Promise<void> {
   const site = new URL(".", location.href);
@@ -27,7 +27,8 @@ export async function startSandbox(kernel: Kernel): Promise<void> {
     linkPrefix: site.href + SHARE,
     forgetLink: () => {
       openedLink = undefined;
-      if (sharedLink() !== undefined) history.replaceState(null, "", "#sandbox");
+      if (sharedLink() !== undefined || location.hash.startsWith(EXPERIMENT))
+        history.replaceState(null, "", "#sandbox");
     },
   });
   part("#workspace").replaceChildren(sandbox.node);
@@ -38,5 +39,11 @@ export async function startSandbox(kernel: Kernel): Promise<void> {
     void (link === openedLink ? sandbox.welcome() : sandbox.open(link));
     openedLink = link ?? openedLink;
   });
-  await sandbox.open(openedLink);
+  const experiment = await fetchExperiment().catch(console.warn);
+  await (experiment ? sandbox.openExperiment(experiment) : sandbox.open(openedLink));
+}
+
+async function fetchExperiment(): Promise<Blob | undefined> {
+  if (!location.hash.startsWith(EXPERIMENT)) return undefined;
+  return (await fetch(`blob:${location.origin}/${location.hash.slice(EXPERIMENT.length)}`)).blob();
 }

@@ -22,7 +22,7 @@ interface Position {
 }
 
 /** A narrow terminal gets a smaller font, so that `kubectl get pods` fits on a line even in the dock. */
-const fontSize = (width: number) => (width < 520 ? 11 : width < 680 ? 12 : 13);
+const fontSize = (width: number) => (width < 550 ? 10.25 : width < 600 ? 11 : width < 680 ? 12 : 13);
 const up = (rows: number) => (rows > 0 ? `\x1b[${rows}A` : "");
 const toColumn = (column: number) => `\x1b[${column + 1}G`;
 const expandTabs = (text: string) => text.replaceAll("\t", "    ");

@@ -58,6 +58,29 @@ export interface PracticePage {
   toolbar: Button[] | null;
 }
 
+/** What a lesson's live cluster is, with the descriptions of its changes and of the experiments that were set aside. */
+export interface LessonState {
+  place: "lesson" | "experiment" | "earlier" | "challenge";
+  changes: string;
+  kept: string[];
+}
+
+/** The source that repeats a task's solution from the terminal. With `runs`, the page runs the cell too. */
+export interface TaskAnswer {
+  task: string;
+  original: string;
+  source: string;
+  runs: boolean;
+}
+
+/** A message from `k8slab/course/lessons/checkpoints/dock_bar.py`. It has one of these fields. */
+export interface LessonMessage {
+  state?: LessonState | null;
+  answer?: TaskAnswer;
+  explanation?: string;
+  file?: string;
+}
+
 /** A step of a long action, or its end with the text of an error. */
 type Progress = { progress: string } | { done: string };
 
@@ -76,6 +99,7 @@ export class Connection {
   practice: PracticePage | null = null;
   readonly practiceChanged = new Signal<this, void>(this);
   readonly progressed = new Signal<this, Progress>(this);
+  readonly lesson = new Signal<this, LessonMessage>(this);
   private storedCells: (() => NotebookCells) | null = null;
   private comm: Kernel.IComm | null = null;
   private wanted = false;
@@ -125,7 +149,7 @@ export class Connection {
     this.comm?.send({ fork: time });
   }
 
-  /** Pass a click in the panel of an incident or an exam to the kernel. */
+  /** Pass a click in the panel of an incident or an exam, or in the bar of a lesson, to the kernel. */
   act(verb: string, value: unknown): void {
     this.comm?.send({ verb, value: value as never });
   }
@@ -148,11 +172,13 @@ export class Connection {
         | Progress
         | { recorded: RecordedCell[] }
         | { tab: TabName }
+        | { lesson: LessonMessage }
         | { discarded: string }
         | { conflict: Conflict }
         | { practice: PracticePage | null };
       if ("recorded" in data) for (const cell of data.recorded) this.recorded.emit(cell);
       else if ("discarded" in data) this.discarded.emit(data.discarded);
+      else if ("lesson" in data) this.lesson.emit(data.lesson);
       else if ("tab" in data) this.tabRequested.emit(data.tab);
       else if ("conflict" in data) this.conflicted.emit(data.conflict);
       else if ("practice" in data) this.showPractice(data.practice);
@@ -188,6 +214,7 @@ export class Connection {
     this.comm = null;
     this.refused = false;
     this.conflicted.emit(null);
+    this.lesson.emit({ state: null });
     this.update(NONE);
     this.showPractice(null);
     this.connect();

@@ -10,6 +10,7 @@ import { WidgetSlot } from "./slot";
 
 const WAITING = N_("Run the notebook's first code cell (Shift+Enter). The cluster will appear here.");
 const STARTING = N_("Start the lesson (Shift+Enter). The cluster will appear here.");
+const EXERCISE = N_("Start the exercise. The cluster will appear here.");
 const TITLES: [TabName, string][] = [
   ["board", N_("Cluster")],
   ["browser", N_("Browser")],
@@ -17,7 +18,7 @@ const TITLES: [TabName, string][] = [
 ];
 
 export class DockTabs extends BoxPanel {
-  private readonly tabs = new Map<TabName, { tab: HTMLElement; slot: WidgetSlot }>();
+  private readonly tabs = new Map<TabName | "task", { tab: HTMLElement; slot: Widget }>();
   /** The kernel creates a tab's widget only when the tab is first selected. */
   private readonly used = new Set<TabName>();
   private readonly bar: Widget;
@@ -30,9 +31,10 @@ export class DockTabs extends BoxPanel {
     const bar = element("div", { class: "k8slab-dock-tabs", role: "group", "aria-label": _("Tabs") });
     this.bar = new Widget({ node: bar });
     this.addWidget(this.bar);
+    const { lesson, exercise } = courseMetadata(notebook);
     for (const [name, title] of TITLES) {
       const tab = bar.appendChild(button(_(title), () => this.select(name)));
-      const slot = new WidgetSlot(notebook, _(courseMetadata(notebook).lesson ? STARTING : WAITING));
+      const slot = new WidgetSlot(notebook, _(exercise ? EXERCISE : lesson ? STARTING : WAITING));
       slot.addClass(`k8slab-dock-${name}`);
       BoxPanel.setStretch(slot, 1);
       this.tabs.set(name, { tab, slot });
@@ -44,13 +46,20 @@ export class DockTabs extends BoxPanel {
 
   /** Return the element of a tab's content. */
   pane(name: TabName): HTMLElement {
-    return (this.tabs.get(name) as { slot: WidgetSlot }).slot.node;
+    return (this.tabs.get(name) as { slot: Widget }).slot.node;
   }
 
-  select(selected: TabName): void {
-    this.used.add(selected);
+  /** Add a last tab whose content the page itself draws. */
+  addTask(slot: Widget): void {
+    const tab = this.bar.node.appendChild(button(_("Task"), () => this.select("task")));
+    BoxPanel.setStretch(slot, 1);
+    this.tabs.set("task", { tab, slot });
+  }
+
+  select(selected: TabName | "task"): void {
+    if (selected !== "task") this.used.add(selected);
     for (const [name, { tab, slot }] of this.tabs) {
-      if (name === selected && !slot.parent) this.addWidget(slot);
+      if (name === selected && !slot.parent) this.insertWidget(1, slot);
       tab.ariaPressed = String(name === selected);
       slot.setHidden(name !== selected);
     }
@@ -62,7 +71,8 @@ export class DockTabs extends BoxPanel {
     this.bar.setHidden(onlyBoard);
     for (const name of this.used) {
       if (!onlyBoard) this.connection.request(name);
-      this.tabs.get(name)?.slot.display(this.connection.models[name] ?? "");
+      const slot = this.tabs.get(name)?.slot;
+      if (slot instanceof WidgetSlot) slot.display(this.connection.models[name] ?? "");
     }
   }
 }

@@ -9,6 +9,7 @@ import { outputsOf } from "../notebook/notebooks";
 import { sourceOf } from "../workbench/cells";
 import { BLANK } from "./blank";
 import { belowResults, results, type Scroller, whole } from "./scroller";
+import { HAS_TASK_PANE } from "./stage-pane";
 import { codeLines, isEdited, kindOf, type Step, stepsOf, taskName } from "./steps";
 
 export type Action = "start" | "run" | "hint" | "skip" | "continue";
@@ -91,6 +92,12 @@ export class Guide {
     localStorage.setItem(this.key, `${this.reached.step} ${this.reached.after}`);
   }
 
+  /** Forget how far the learner has come. */
+  forget(): void {
+    this.reached = {};
+    localStorage.removeItem(this.key);
+  }
+
   /** Whether the learner has done what the step waits for. */
   private get isDone(): boolean {
     const { stop } = this.step;
@@ -162,7 +169,8 @@ export class Guide {
 
   private holdResults(): void {
     const cells = this.stopAndAfter;
-    this.scroller.hold(() => results(cells));
+    // A stage's verdict is beside its code, where the learner goes on working.
+    if (!cells[0]?.hasClass(HAS_TASK_PANE)) this.scroller.hold(() => results(cells));
   }
 
   /** Run the cells that follow the step's stop. An answer waits until the question or the task above it is done. */

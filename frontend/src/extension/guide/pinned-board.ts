@@ -1,12 +1,14 @@
 // Pins a lesson's board and terminal above its cells in a window that is too narrow for the dock.
 
-import type { NotebookPanel } from "@jupyterlab/notebook";
+import type { JupyterFrontEnd } from "@jupyterlab/application";
+import { NotebookActions, type NotebookPanel } from "@jupyterlab/notebook";
 import { type BoxLayout, BoxPanel } from "@lumino/widgets";
 import { _ } from "../../i18n";
 import { button, element } from "../../terminal/dom";
 import type { Dock } from "../dock/dock";
+import { foldMenus, PHONE } from "./phone-menus";
 
-export function pinBoard(panel: NotebookPanel, dock: Dock): void {
+export function pinBoard(app: JupyterFrontEnd, panel: NotebookPanel, dock: Dock): void {
   const [own, pinned] = [dock.of(panel), new BoxPanel({ spacing: 1 })];
   const show = (hasBoard: boolean, hasTerminal = false) => {
     own.board.setHidden(!hasBoard);
@@ -14,14 +16,27 @@ export function pinBoard(panel: NotebookPanel, dock: Dock): void {
     else if (own.terminal.parent === pinned) own.terminal.hide();
     pinned.toggleClass("is-closed", !hasBoard);
     pinned.toggleClass("has-terminal", hasTerminal);
+    BoxPanel.setStretch(own.board, hasTerminal && PHONE.matches ? 0 : 1);
+    own.board.fit();
     terminal.ariaExpanded = String(hasTerminal);
     toggle.textContent = hasBoard ? _("Hide") : _("Show the board");
   };
   const terminal = button(_("Terminal"), () => show(true, !pinned.hasClass("has-terminal")));
   const toggle = button("", () => show(own.board.isHidden));
   pinned.addClass("k8slab-pinned");
-  pinned.node.append(element("div", { class: "k8slab-pinned-buttons" }, terminal, toggle));
-  BoxPanel.setStretch(own.board, 1);
+  pinned.node.append(element("div", { class: "k8slab-pinned-buttons" }, terminal, toggle, foldMenus(app, pinned)));
+  // A phone's keyboard leaves no room for the board. It comes back with the cell's result, not under a finger.
+  let isFolded = false;
+  panel.content.node.addEventListener("focusin", ({ target }) => {
+    if (!PHONE.matches || pinned.isHidden || own.board.isHidden || !(target as Element).closest(".cm-editor")) return;
+    isFolded = true;
+    show(false);
+  });
+  NotebookActions.executionScheduled.connect((_sender, { notebook }) => {
+    if (notebook === panel.content && isFolded && own.board.isHidden) show(true);
+    isFolded = false;
+  }, pinned);
+  own.board.node.querySelector(".k8slab-dock-tabs")?.addEventListener("click", () => PHONE.matches && show(true));
   pinned.hide();
   (panel.layout as BoxLayout).insertWidget([...panel.children()].indexOf(panel.content), pinned);
   // `guide.css` sets the height, which also grows for an object's details.

@@ -7,11 +7,17 @@ import { INotebookTracker } from "@jupyterlab/notebook";
 import { addStyle } from "../../bundles";
 import { type Dock, IDock } from "../dock/dock";
 import { forEachCodeCell, forEachNotebook, whenMetadata } from "../notebook/notebooks";
+import { whenWritable } from "../notebook/saving";
+import { ExperimentBar } from "./experiment-bar";
 import css from "./guide.css";
 import { pinBoard } from "./pinned-board";
+import { recordingFold } from "./recording-fold";
 import { ROOM_BELOW } from "./scroller";
+import { addStagePane } from "./stage-pane";
 import { limitResult } from "./tall-results";
+import { storeAnswer } from "./task-answers";
 import { GuidedView } from "./view";
+import { wideOutputs } from "./wide-output";
 
 /** An editor scrolls its caret into view, which must be above the buttons of the step. */
 const caretMargin = EditorView.scrollMargins.of(({ dom }) =>
@@ -27,14 +33,21 @@ export const guidePlugin: JupyterFrontEndPlugin<void> = {
     addStyle(css);
     editors.addExtension({
       name: "k8slab:guide",
-      factory: () => ({ instance: () => caretMargin, reconfigure: () => null }),
+      factory: () => ({ instance: () => [caretMargin, recordingFold], reconfigure: () => null }),
     });
     forEachNotebook(tracker, (panel) => {
+      panel.content.rendermime.addFactory(wideOutputs(panel));
       const start = () => {
+        const { board, connection } = dock.of(panel);
         panel.content.addClass("k8slab-lesson");
         new GuidedView(app, panel);
         forEachCodeCell(panel.content, limitResult);
-        pinBoard(panel, dock);
+        pinBoard(app, panel, dock);
+        addStagePane(panel, dock);
+        board.addWidget(new ExperimentBar(app, panel, connection));
+        void whenWritable(app, panel).then(() =>
+          connection.lesson.connect((_sender, { answer }) => answer && storeAnswer(panel, answer), panel),
+        );
       };
       void whenMetadata(
         panel,

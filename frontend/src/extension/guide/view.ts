@@ -12,6 +12,7 @@ import { selectBlank, selectClickedBlank } from "./blank";
 import { type Action, Guide } from "./guide";
 import { activateLinkTargets } from "./links";
 import { results, Scroller, whole } from "./scroller";
+import { offerStartAgain } from "./start-again";
 import { isEdited, kindOf } from "./steps";
 
 /** The buttons in their order on the screen, which does not depend on the main action. */
@@ -55,6 +56,7 @@ export class GuidedView {
     );
     this.addControls();
     panel.toolbar.insertItem(0, "k8slab-guide", this.back);
+    offerStartAgain(app, panel, () => this.guide.forget());
     content.model?.cells.changed.connect(() => queueMicrotask(() => this.draw()), content);
     content.model?.contentChanged.connect(() => this.drawSoon(), content);
     // Widgets and verdicts appear in the page some time after their cell has run.

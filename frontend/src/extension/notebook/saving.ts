@@ -104,16 +104,22 @@ class Saver {
   /** Close the notebook, which another tab has taken over, and open it again to wait for that tab. */
   private async reopen(): Promise<void> {
     const { context, sessionContext } = this.panel;
-    const { path } = context;
     this.isWriter = context.model.dirty = false;
-    if (sitePage() === "notebooks") return location.reload();
     // In the browser site each tab has its own kernel, whose state is now out of date.
-    if (sitePage()) await sessionContext.shutdown();
-    for (const widget of [...this.app.shell.widgets("main")]) {
-      if ((widget as NotebookPanel).context === context) widget.dispose();
-    }
-    await this.app.commands.execute("docmanager:open", { path });
+    if (sitePage() && sitePage() !== "notebooks") await sessionContext.shutdown();
+    await reopen(this.app, this.panel);
   }
+}
+
+/** Close all views of a notebook without saving it, and open it again. */
+export async function reopen(app: JupyterFrontEnd, { context }: NotebookPanel): Promise<void> {
+  const { path } = context;
+  // Jupyter Notebook has one page for each document.
+  if (sitePage() === "notebooks" || PageConfig.getOption("notebookPage") === "notebooks") return location.reload();
+  for (const widget of [...app.shell.widgets("main")]) {
+    if ((widget as NotebookPanel).context === context) widget.dispose();
+  }
+  await app.commands.execute("docmanager:open", { path });
 }
 
 /** Show a notice in place of a notebook. Returns the function that shows the notebook again. */

@@ -1,7 +1,7 @@
 // The command that opens the sandbox: a tab in JupyterLab, and the first page's `#sandbox` in the browser site.
 
 import { ILabShell, ILayoutRestorer, type JupyterFrontEnd, type JupyterFrontEndPlugin } from "@jupyterlab/application";
-import { WidgetTracker } from "@jupyterlab/apputils";
+import { showDialog, WidgetTracker } from "@jupyterlab/apputils";
 import { PageConfig, PathExt } from "@jupyterlab/coreutils";
 import { ILauncher } from "@jupyterlab/launcher";
 import { terminalIcon } from "@jupyterlab/ui-components";
@@ -10,6 +10,7 @@ import { Widget } from "@lumino/widgets";
 import { _, language, pgettext } from "../../i18n";
 import { FILE, kernelFiles } from "../../sandbox/files";
 import { Sandbox } from "../../sandbox/sandbox";
+import { EXPERIMENT } from "../../site/sandbox-address";
 import { HAS_OWN_BOARD } from "../dock/dock";
 import { sitePage } from "../notebook/notebooks";
 import { SandboxKernel } from "./kernel";
@@ -17,7 +18,7 @@ import { SandboxKernel } from "./kernel";
 const COMMAND = "k8slab:sandbox";
 
 class SandboxTab extends Widget {
-  private readonly sandbox: Sandbox;
+  readonly sandbox: Sandbox;
 
   constructor(
     { serviceManager, commands }: JupyterFrontEnd,
@@ -41,7 +42,6 @@ class SandboxTab extends Widget {
       event.preventDefault();
       void commands.execute("docmanager:open", { path: PathExt.join(folder, decodeURIComponent(href)) });
     });
-    void this.sandbox.open();
   }
 
   protected override onActivateRequest(): void {
@@ -55,6 +55,15 @@ class SandboxTab extends Widget {
   }
 }
 
+/** Open an experiment in the site's sandbox. Leaving this page would end the lesson's kernel. */
+async function openInNewTab(page: string, experiment: Blob): Promise<void> {
+  const address = `${PageConfig.getBaseUrl()}${page}${EXPERIMENT}${URL.createObjectURL(experiment).split("/").pop()}`;
+  if (window.open(address)) return;
+  // A browser blocks a new tab that does not directly follow a click.
+  const answer = await showDialog({ title: _("Sandbox"), body: _("Your experiment opens in a new tab.") });
+  if (answer.button.accept) window.open(address);
+}
+
 export const sandboxPlugin: JupyterFrontEndPlugin<void> = {
   id: COMMAND,
   description: "Opens the sandbox.",
@@ -66,9 +75,11 @@ export const sandboxPlugin: JupyterFrontEndPlugin<void> = {
       label: _("Sandbox"),
       caption: _("Open a saved cluster with a terminal, a board and a browser"),
       icon: terminalIcon,
-      describedBy: { args: { type: "object", properties: { cwd: { type: "string" } } } },
-      execute({ cwd = "" }) {
+      describedBy: { args: { type: "object", properties: { cwd: { type: "string" }, file: { type: "string" } } } },
+      execute({ cwd = "", file = "" }) {
         const page = language() === "en" ? "index.html" : `index.${language()}.html`;
+        const experiment = file ? new Blob([String(file)]) : undefined;
+        if (sitePage() && experiment) return openInNewTab(page, experiment);
         if (sitePage()) return location.assign(`${PageConfig.getBaseUrl()}${page}#sandbox`);
         let tab = tracker.find(({ folder }) => folder === cwd);
         if (!tab) {
@@ -76,7 +87,9 @@ export const sandboxPlugin: JupyterFrontEndPlugin<void> = {
           void tracker.add(tab);
           app.shell.add(tab, "main");
           shell?.collapseLeft();
+          if (!experiment) void tab.sandbox.open();
         }
+        if (experiment) void tab.sandbox.openExperiment(experiment);
         app.shell.activateById(tab.id);
       },
     });

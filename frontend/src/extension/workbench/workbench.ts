@@ -16,6 +16,7 @@ import { continueTrack } from "./continue-track";
 import { Workbench } from "./panel";
 import practiceCss from "./practice.css";
 import { type Practice, replacePractice } from "./practice-link";
+import { foldSetup } from "./setup-cell";
 import css from "./workbench.css";
 
 /** Add the button that opens the workbench. It opens at once if it was open before a page reload. Returns its action. */
@@ -77,6 +78,11 @@ export const workbenchPlugin: JupyterFrontEndPlugin<void> = {
   activate(app, tracker: INotebookTracker, dock: Dock, languages: IEditorLanguageRegistry) {
     addStyle(css + practiceCss);
     forEachNotebook(tracker, (panel) => {
+      void whenMetadata(
+        panel,
+        (about) => about.exercise && !about.practice,
+        () => foldSetup(panel),
+      );
       let offered: Promise<() => void> | undefined;
       const offer = () => {
         offered = whenWritable(app, panel).then(() => offerWorkbench(app, panel, dock, languages));

@@ -1,0 +1,27 @@
+// Folds the data that a task's cell stores for work in the terminal (`checkpoints/answer_source.py`) into one mark.
+
+import type { Text } from "@codemirror/state";
+import { Decoration, EditorView, WidgetType } from "@codemirror/view";
+import { _ } from "../../i18n";
+import { element } from "../../terminal/dom";
+
+const DATA = /^#> .*(\n#> .*)*/gm;
+/** A task's comment is in one of the first two lines. Other documents are not searched. */
+const HEAD_LENGTH = 200;
+
+class Mark extends WidgetType {
+  toDOM(): HTMLElement {
+    return element("span", { class: "k8slab-recording-mark" }, _("recorded changes"));
+  }
+}
+const fold = Decoration.replace({ widget: new Mark() });
+
+function folds(doc: Text) {
+  const found = doc.sliceString(0, HEAD_LENGTH).includes("# task: ") ? [...doc.toString().matchAll(DATA)] : [];
+  return Decoration.set(found.map((one) => fold.range(one.index, one.index + one[0].length)));
+}
+
+export const recordingFold = [
+  EditorView.decorations.compute(["doc"], ({ doc }) => folds(doc)),
+  EditorView.atomicRanges.of(({ state }) => folds(state.doc)),
+];

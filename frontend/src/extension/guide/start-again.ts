@@ -1,0 +1,51 @@
+// The button that brings a lesson back as it was handed out, and keeps the learner's version as another notebook.
+
+import type { JupyterFrontEnd } from "@jupyterlab/application";
+import { Dialog, showDialog, showErrorMessage } from "@jupyterlab/apputils";
+import { PathExt } from "@jupyterlab/coreutils";
+import type { NotebookPanel } from "@jupyterlab/notebook";
+import type { Contents } from "@jupyterlab/services";
+import { ToolbarButton } from "@jupyterlab/ui-components";
+import { _ } from "../../i18n";
+import { reopen, save } from "../notebook/saving";
+
+/** The notebook metadata with the released cells (`k8slab/course/structure/release.py`). */
+const ORIGINAL = "k8slab_original";
+
+export function offerStartAgain(app: JupyterFrontEnd, panel: NotebookPanel, forgetStep: () => void): void {
+  if (!Array.isArray(panel.context.model.getMetadata(ORIGINAL))) return;
+  const onClick = () =>
+    startAgain(app, panel, forgetStep).catch((error) =>
+      showErrorMessage(_("The lesson could not be started again"), error),
+    );
+  panel.toolbar.insertItem(1, "k8slab-start-again", new ToolbarButton({ label: _("Start again"), onClick }));
+}
+
+async function freePath(contents: Contents.IManager, path: string): Promise<string> {
+  const folder = await contents.get(PathExt.dirname(path), { content: true });
+  const taken = new Set((folder.content as Contents.IModel[]).map(({ name }) => name));
+  for (let number = 1; ; number++) {
+    const free = `${path.replace(/\.ipynb$/, "")}.earlier${number}.ipynb`;
+    if (!taken.has(PathExt.basename(free))) return free;
+  }
+}
+
+async function startAgain(app: JupyterFrontEnd, panel: NotebookPanel, forgetStep: () => void): Promise<void> {
+  const [{ context, sessionContext }, { contents }] = [panel, app.serviceManager];
+  const path = await freePath(contents, context.path);
+  const answer = await showDialog({
+    title: _("Start this lesson again?"),
+    body: _("You get a new cluster, and the tasks get their blanks back. Your notebook is kept as {name}.", {
+      name: PathExt.basename(path),
+    }),
+    buttons: [Dialog.cancelButton({ label: _("Cancel") }), Dialog.okButton({ label: _("Start again") })],
+  });
+  if (!answer.button.accept) return;
+  await contents.save(path, { type: "notebook", format: "json", content: context.model.toJSON() });
+  const { sharedModel } = context.model;
+  sharedModel.deleteCellRange(0, sharedModel.cells.length);
+  sharedModel.insertCells(0, context.model.getMetadata(ORIGINAL));
+  forgetStep();
+  await sessionContext.shutdown();
+  if (await save(panel)) await reopen(app, panel);
+}
