@@ -56,6 +56,20 @@ class Learner:
         return outputs
 
 
+def type_lines(session, text):
+    """Type lines into a terminal while the lab's clock runs, and return what it shows."""
+    shown = ""
+    for line in text.splitlines():
+        session.send_line(line)
+        for _ in range(200):
+            session.lab.run("1s")
+            update = session.poll()
+            shown += update.output
+            if update.mode != "busy":
+                break
+    return shown
+
+
 def asking_share(notebooks):
     """Return the number of code cells that ask something of the learner, and the number of all code cells."""
     code = [cell for one in notebooks for cell in release_notebook(one)["cells"] if cell["cell_type"] == "code"]
