@@ -66,6 +66,11 @@ class Mould:
     def __setstate__(self, state: tuple[bytes, list[Any]]) -> None:
         self._text, self._shared = state[0], [MethodType if one is None else one for one in state[1]]
 
+    def share_streams(self, earlier: Mould) -> None:
+        """Reuse an earlier snapshot's equal states of random streams, which take most of a snapshot's memory."""
+        known = {one: one for one in earlier._shared if type(one) is tuple}
+        self._shared = [known.setdefault(one, one) if type(one) is tuple else one for one in self._shared]
+
     def cast(self, substitutes: Mapping[int, object] | None = None) -> Any:
         """Return a new deep copy of the snapshot. ``substitutes`` replaces shared objects, by their ``id``."""
         things = [substitutes.get(id(one), one) for one in self._shared] if substitutes else self._shared

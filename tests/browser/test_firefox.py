@@ -53,6 +53,21 @@ def test_the_first_lesson_runs_with_its_title_and_its_board(open_notebook):
     assert firefox.errors == []
 
 
+def test_an_experiment_is_explained_and_set_aside(open_notebook):
+    firefox = open_notebook("nodes")
+    firefox.click(".k8slab-guide button", "Start")
+    firefox.click(".k8slab-dock-toggle")
+    firefox.wait_for_text(".xterm-rows", r"#\s*$")
+    firefox.click(".xterm-screen")
+    firefox.type("kubectl cordon worker-1\n")
+    firefox.click(".k8slab-experiment button", "What happened")
+    firefox.wait_for_text(".k8slab-reactions", "node-lifecycle-controller")
+    firefox.click(".jp-Dialog button", "Close")
+    firefox.click(".k8slab-experiment button", "Back to the lesson")
+    firefox.wait_for_text(".k8slab-experiment button", "Reopen")
+    assert firefox.errors == []
+
+
 def test_an_exercise_is_solved_in_the_workbench(open_notebook):
     firefox = open_notebook("quota")
     firefox.click("button, jp-button", "Open in workbench")

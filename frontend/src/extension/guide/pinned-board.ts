@@ -27,11 +27,12 @@ export function pinBoard(app: JupyterFrontEnd, panel: NotebookPanel, dock: Dock)
   pinned.node.append(element("div", { class: "k8slab-pinned-buttons" }, terminal, toggle, foldMenus(app, pinned)));
   // A phone's keyboard leaves no room for the board. It comes back with the cell's result, not under a finger.
   let isFolded = false;
-  panel.content.node.addEventListener("focusin", ({ target }) => {
+  const fold = ({ target }: Event) => {
     if (!PHONE.matches || pinned.isHidden || own.board.isHidden || !(target as Element).closest(".cm-editor")) return;
     isFolded = true;
     show(false);
-  });
+  };
+  for (const type of ["click", "input"]) panel.content.node.addEventListener(type, fold, true);
   NotebookActions.executionScheduled.connect((_sender, { notebook }) => {
     if (notebook === panel.content && isFolded && own.board.isHidden) show(true);
     isFolded = false;

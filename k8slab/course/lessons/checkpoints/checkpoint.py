@@ -31,7 +31,7 @@ class Checkpoint:
     client, are copied together with the labs, so they refer to the restored cluster.
     """
 
-    def __init__(self, namespace: Variables, names: Collection[str]) -> None:
+    def __init__(self, namespace: Variables, names: Collection[str], earlier: Checkpoint | None = None) -> None:
         self._values = {name: namespace[name] for name in names if name in namespace}
         self.lab: Any = self._values.get("lab")
         self.labs = list(dict.fromkeys(filter(is_simulated, self._values.values())))
@@ -40,9 +40,11 @@ class Checkpoint:
         states = [_state_of(lab) for lab in self.labs]
         parts = {name: _without_widget(value) for name, value in self._values.items() if _is_copied(value)}
         try:
-            self._mould = _mould(states, parts)
+            self._mould: Mould = _mould(states, parts)
         except _COPY_ERRORS as error:
             raise CheckpointError(str(error)) from None
+        if earlier is not None:
+            self._mould.share_streams(earlier._mould)
 
     def restore(self, namespace: Variables) -> None:
         """Give the labs and the variables their saved state."""

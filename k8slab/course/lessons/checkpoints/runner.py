@@ -211,7 +211,7 @@ class Runner(TaskCells):
         """Make the present state the result of a step. `variables` are those from before the step."""
         self.workspace.track(variables)
         try:
-            self._after[index : index + 1] = [self.workspace.commit()]
+            self._after[index : index + 1] = [self.workspace.commit(is_unchanged=self._cells[index].is_question)]
         except CheckpointError as error:
             text = _("This lab cannot be copied ({error}), so from here on it keeps your experiments.")
             self.workspace.notices.append(text.format(error=error))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from contextlib import nullcontext
+from copy import copy
 from typing import TYPE_CHECKING, NamedTuple
 
 from k8slab.course.lessons.checkpoints.actions import Action, ActionLog
@@ -62,14 +63,14 @@ class Workspace:
     def snapshot(self) -> Checkpoint:
         """Return a checkpoint of the present state. Raises CheckpointError."""
         with self.lab.lock if self.lab else nullcontext():
-            return Checkpoint(self._namespace, self._names)
+            return Checkpoint(self._namespace, self._names, self.base)
 
-    def commit(self) -> Checkpoint:
+    def commit(self, is_unchanged: bool = False) -> Checkpoint:
         """Make the present state the base, and return its checkpoint. Raises CheckpointError."""
         self._collect_files()
         if self.lab is not None and self.lab is not self.base.lab:
             self.files.put(self.lab)
-        self._begin(self.snapshot())
+        self._begin(copy(self.base) if is_unchanged else self.snapshot())
         return self.base
 
     def changes(self, without: Sequence[Action] = ()) -> list[str]:
