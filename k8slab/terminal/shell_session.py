@@ -137,6 +137,8 @@ class ShellSession:
             self._request.text, self._request.is_typed = line, is_typed
             self._console.remember(line)
             self._check_line(line)
+            if self.lab._actions is not None:
+                self.lab._actions.note_typed(line if is_typed else "")
             self._step(plain(self._prompt) + line if line.strip() else "")
 
     def _check_line(self, line: str) -> None:

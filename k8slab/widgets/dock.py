@@ -154,6 +154,8 @@ class Dock:
     def _continue_from(self, view: ClusterView, time: int) -> None:
         """Move the board, the terminal and the browser to a new branch that starts at a lab time, in microseconds."""
         try:
+            if self._rewind_lesson(time):
+                return
             name, fork = view.branches.name_for(time), view.lab.fork(at=time / SECOND)
         except K8sLabError as error:
             view.report(error)
@@ -162,6 +164,13 @@ class Dock:
         view.show_branch(name, fork)
         self._move_panes((name, fork))
         view._say(_("Created the branch {name}. The next cell returns to the original.").format(name=name), "info")
+
+    def _rewind_lesson(self, time: int) -> bool:
+        """Continue from a lab time as an experiment, and return whether this is a lesson that has experiments."""
+        if self._lesson is None or self.view is None or self.view.lab is not self.lab:
+            return False
+        self._lesson.rewind(time)
+        return True
 
     def _move_panes(self, branch: tuple[str, Any] | None) -> None:
         if self._branch is not None:
@@ -300,6 +309,7 @@ class Dock:
             self._lesson.listen()
         if self.view is None:
             self.view = self.lab.view(**self._options)
+            self.view._rewinds = self._rewind_lesson
         if self._records and self._feed is None and not (self.practice and self.practice.panel.stores_actions):
             from k8slab.widgets.recording import RecordingFeed
 

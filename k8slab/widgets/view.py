@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from functools import cached_property
 from time import monotonic
 from typing import TYPE_CHECKING, Any
@@ -68,6 +69,8 @@ class ClusterView(KeptWidget):
     _esm = loader_text()
 
     _opens_at: int | None = None
+    #: A function that may take the lab itself back to a time in place of a new branch, and returns whether it has.
+    _rewinds: Callable[[int], bool] | None = None
 
     schema = traitlets.Int(SCHEMA).tag(sync=True)
     mode = traitlets.Enum(MODES, BOARD).tag(sync=True)
@@ -326,6 +329,8 @@ class ClusterView(KeptWidget):
 
         The current branch is unchanged.
         """
+        if self._rewinds is not None and self._rewinds(time):
+            return
         name = self.branches.fork(time)
         self._choose(self.branches.at)
         if self._lab._has_cells:
@@ -340,11 +345,11 @@ class ClusterView(KeptWidget):
 
     def _choose(self, number: int) -> None:
         """Pause the clock and switch the view to the branch with this index."""
-        self._player.pause()
+        self._player.stop()
         self._replace(self.branches.choose(number))
 
     def _switch(self, lab: Any, selected: str) -> None:
-        self._player.pause()
+        self._player.stop()
         self.branches = Branches(lab)
         self.selected = selected
         self._replace(lab)

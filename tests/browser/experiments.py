@@ -45,7 +45,7 @@ def solve_and_break(learner):
     type_command(page, "k get no")
     expect(learner.cell("task-nodes")).to_contain_text("✓ Correct")
 
-    bar.get_by_role("button", name="Reopen an experiment…").click()
+    page.get_by_role("button", name="Reopen an experiment…").click()
     learner.look("reopen")
     confirm(page, "Reopen")
     expect(bar).to_contain_text("deleted deployment/hello")

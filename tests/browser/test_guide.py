@@ -7,7 +7,7 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from k8slab.course.publishing.folder import prepare
+from k8slab.course.publishing.folder import notebook_bytes, prepare
 from tests.browser import geometry
 from tests.browser.experiments import confirm, solve_and_break
 from tests.browser.guide import GuidedLearner, with_python_kernel
@@ -31,7 +31,9 @@ def open_lesson(chromium, server, course, shot):
     opened = []
 
     def open_(name):
-        with_python_kernel(path := course / COURSE.entry(name).place)
+        path = course / COURSE.entry(name).place
+        path.write_bytes(notebook_bytes(COURSE.entry(name).path, COURSE.entry(name), COURSE))
+        with_python_kernel(path)
         server.dress("Dark" if name == OUTAGE else "Light")
         opened.append(made := Notebook(chromium, server, path.relative_to(course.parent).as_posix(), viewport=LAPTOP))
         server.dress("Light")
@@ -175,10 +177,27 @@ def test_each_result_of_a_lesson_is_in_view(open_lesson, name):
     assert notebook.console == []
 
 
+def test_a_stage_has_its_task_beside_its_code(open_lesson):
+    notebook, learner = open_lesson("build-scheduler")
+    learner.press("Start")
+    learner.play(until="challenge")
+    learner.press("Run")
+    pane = notebook.page.locator(".k8slab-stage-pane")
+    for part in (pane.locator(".k8slab-feedback"), pane.get_by_text("Build it"), learner.cell("challenge")):
+        expect(part).to_be_in_viewport()
+
+
+def test_an_exercise_opens_with_its_task(open_lesson):
+    page = open_lesson("keep-three")[0].page
+    page.get_by_role("button", name="Start the exercise").click()
+    page.locator("#k8slab-dock").get_by_text("4 of 4 nodes Ready").wait_for()
+    assert "load_ext" not in text_on_page(page)
+    page.get_by_role("button", name="Show the set-up code").click()
+    assert "load_ext" in text_on_page(page)
+
+
 def test_a_curious_learner_breaks_the_first_lesson(open_lesson, course):
     path = course / COURSE.entry(FIRST).place
-    path.unlink()
-    prepare(course)
     notebook, learner = open_lesson(FIRST)
     page, bar = notebook.page, notebook.page.locator(".k8slab-experiment")
     solve_and_break(learner)

@@ -38,21 +38,23 @@ class Cell(NamedTuple):
         return _code_lines(source) == _code_lines(self.source)
 
 
-def saved_cells(namespace: dict[str, Any], lesson: str, as_released: bool = False) -> list[Cell]:
-    """Return the code cells of a lesson's notebook; none if it cannot be found.
-
-    With `as_released`, they are without the learner's changes, if the notebook has a record of that.
-    """
+def saved_notebook(namespace: dict[str, Any], lesson: str) -> dict[str, Any]:
+    """Return a lesson's notebook as JSON data, which is empty if it cannot be found."""
     name = re.compile(rf"(\d+-)?{re.escape(lesson)}\.ipynb")
-    with suppress(OSError, K8sLabError, KeyError, TypeError, AttributeError):
+    with suppress(OSError, K8sLabError):
         if path := session_notebook(namespace) or min(map(Path, filter(name.fullmatch, _file_names())), default=None):
             notebook = read_notebook(path)
-            original = notebook.get("metadata", {}).get(ORIGINAL) if as_released else None
-            # An author may have begun with a released notebook, whose record does not have their changes.
-            if original and not (path.absolute().parent.parent / COURSE_FILE).is_file():
-                return _code_cells(original)
-            return _code_cells(notebook["cells"])
-    return []
+            # An author may have begun with a released notebook, whose record of its cells lacks their changes.
+            return {"cells": notebook["cells"]} if (path.absolute().parent.parent / COURSE_FILE).is_file() else notebook
+    return {}
+
+
+def code_cells(notebook: dict[str, Any], as_released: bool) -> list[Cell]:
+    """Return a notebook's code cells. `as_released` leaves out the learner's changes, if the notebook tells them."""
+    if as_released:
+        with suppress(KeyError, TypeError, AttributeError):
+            return _code_cells(notebook["metadata"][ORIGINAL])
+    return _code_cells(notebook.get("cells", ()))
 
 
 def steps_of(cells: list[Cell], lesson: str) -> list[Cell]:

@@ -60,7 +60,9 @@ export interface PracticePage {
 
 /** What a lesson's live cluster is, with the descriptions of its changes and of the experiments that were set aside. */
 export interface LessonState {
-  place: "lesson" | "experiment" | "earlier" | "challenge";
+  place: "lesson" | "experiment" | "earlier" | "challenge" | "stage";
+  /** What is still missing, if the changes are about the open task. */
+  progress: string;
   changes: string;
   kept: string[];
 }
@@ -77,6 +79,8 @@ export interface TaskAnswer {
 export interface LessonMessage {
   state?: LessonState | null;
   answer?: TaskAnswer;
+  /** The metadata that `checkpoints/stored_work.py` reads. */
+  work?: object;
   explanation?: string;
   file?: string;
 }

@@ -49,7 +49,10 @@ export class NotebookDock extends SplitPanel {
     }, this);
     // A lesson's text describes the board as it is after each cell.
     NotebookActions.executionScheduled.connect((_sender, run) => {
-      if (run.notebook === notebook.content && courseMetadata(notebook).lesson) marks.showPresent();
+      const { lesson, exercise } = courseMetadata(notebook);
+      if (run.notebook !== notebook.content || !lesson) return;
+      marks.showPresent();
+      if (!exercise && this.board.pane("chaos").offsetParent) this.board.select("board");
     }, this);
   }
 

@@ -21,7 +21,7 @@ export class DockTabs extends BoxPanel {
   private readonly tabs = new Map<TabName | "task", { tab: HTMLElement; slot: Widget }>();
   /** The kernel creates a tab's widget only when the tab is first selected. */
   private readonly used = new Set<TabName>();
-  private readonly bar: Widget;
+  readonly bar: Widget;
 
   constructor(
     notebook: NotebookPanel,

@@ -2,29 +2,38 @@
 
 import type { JupyterFrontEnd } from "@jupyterlab/application";
 import { Dialog, showDialog } from "@jupyterlab/apputils";
-import type { NotebookPanel } from "@jupyterlab/notebook";
+import type { CodeCell } from "@jupyterlab/cells";
+import { NotebookActions, type NotebookPanel } from "@jupyterlab/notebook";
 import { Widget } from "@lumino/widgets";
 import { _ } from "../../i18n";
 import { button, containsFocus, element } from "../../terminal/dom";
 import type { Connection, LessonState } from "../dock/connection";
 import { rootOf } from "../notebook/notebooks";
+import { kindOf } from "./steps";
 
 export class ExperimentBar extends Widget {
   private readonly text = element("p", { role: "status" });
   private readonly buttons = element("div", { tabindex: "-1" });
+  /** Beside the tabs this button costs the board no height. A pinned board has no room there, and uses the bar's. */
+  private readonly reopenTab = button(_("Reopen an experiment…"), () => this.reopen(), {
+    class: "k8slab-reopen",
+    hidden: "",
+  });
   private kept: string[] = [];
 
   constructor(
     app: JupyterFrontEnd,
     private readonly panel: NotebookPanel,
     private readonly connection: Connection,
+    tabs: HTMLElement,
   ) {
     super();
+    tabs.append(this.reopenTab);
     const content = this.node.appendChild(element("div", { class: "k8slab-experiment" }, this.text, this.buttons));
     this.hide();
     // Lumino lays out by minimum sizes, and the text may wrap.
     new ResizeObserver(() => {
-      this.node.style.minHeight = this.node.style.maxHeight = `${content.offsetHeight}px`;
+      this.node.style.minHeight = this.node.style.maxHeight = `${content.offsetHeight || 0.1}px`;
       this.parent?.fit();
     }).observe(content);
     connection.lesson.connect((_sender, { state, explanation, file }) => {
@@ -37,8 +46,9 @@ export class ExperimentBar extends Widget {
   private draw(state: LessonState | null): void {
     this.kept = state?.kept ?? [];
     const [text, buttons] = state ? this.content(state) : ["", []];
+    this.reopenTab.hidden = !this.kept.length;
     if (this.kept.length && state?.place !== "experiment")
-      buttons.push(button(_("Reopen an experiment…"), () => this.reopen()));
+      buttons.push(button(_("Reopen an experiment…"), () => this.reopen(), { class: "k8slab-reopen" }));
     if (this.text.textContent !== text) this.text.textContent = this.text.title = text;
     // A button that is replaced under the pointer would lose its click.
     if (this.buttons.textContent !== buttons.map((one) => one.textContent).join("")) {
@@ -49,21 +59,41 @@ export class ExperimentBar extends Widget {
     this.setHidden(!buttons.length);
   }
 
-  private content({ place, changes }: LessonState): [string, HTMLElement[]] {
+  private content({ place, changes, progress }: LessonState): [string, HTMLElement[]] {
     const action = (title: string, verb: string, attributes = {}) =>
       button(title, () => this.connection.act(verb, null), attributes);
     const back = action(_("Back to the lesson"), "back", { class: "is-primary" });
     if (place === "earlier") return [_("This is the cluster of an earlier step."), [back]];
-    if (place === "challenge")
-      return [_("Here the cluster keeps all that you do."), [action(_("Reset the cluster"), "reset")]];
+    if (place === "challenge" || place === "stage") {
+      const check =
+        place === "challenge" && changes && this.checks.length ? [button(_("Check"), () => this.check())] : [];
+      return [_("Your changes stay until you reset."), [...check, button(_("Reset the cluster"), () => this.reset())]];
+    }
     if (place === "lesson") return ["", []];
     const buttons = [back, action(_("What happened?"), "explain"), action(_("Copy to the sandbox"), "copy")];
-    return [_("Your experiment: {changes}. It cannot spoil the lesson.", { changes }), buttons];
+    const remark = progress || _("The next cell starts without it.");
+    return [`${_("Your experiment: {changes}.", { changes })} ${remark}`, buttons];
+  }
+
+  private get checks(): CodeCell[] {
+    return this.panel.content.widgets.filter((cell) => kindOf(cell).role === "check") as CodeCell[];
+  }
+
+  private check(): void {
+    void NotebookActions.runCells(this.panel.content, this.checks, this.panel.sessionContext).catch(() => {});
+  }
+
+  /** Reset the cluster, and remove a failed check's verdict, which describes the cluster from before. */
+  private reset(): void {
+    this.connection.act("reset", null);
+    for (const { node, model } of this.checks) if (node.querySelector("[data-passed=false]")) model.outputs.clear();
   }
 
   private async explain(html: string): Promise<void> {
     const node = element("div", { class: "k8slab-reactions", tabindex: "0" });
     node.innerHTML = this.panel.content.rendermime.sanitizer.sanitize(html);
+    const latest = [...node.querySelectorAll(".k8slab-own-change")].at(-1);
+    new ResizeObserver(() => latest?.scrollIntoView()).observe(node);
     const buttons = [Dialog.cancelButton({ label: _("Close") }), Dialog.okButton({ label: _("Let a minute pass") })];
     const answer = await showDialog({
       title: _("What happened?"),
@@ -78,12 +108,14 @@ export class ExperimentBar extends Widget {
     const options = this.kept.map((changes, index) => element("option", {}, `${index + 1}. ${changes}`));
     const list = element("select", { "aria-label": _("Experiments") }, ...options);
     list.selectedIndex = options.length - 1;
+    const swap = _("If it replaces other work of yours, that work joins this list.");
+    const copy = Dialog.createButton({ label: _("Copy to the sandbox"), actions: ["copy"] });
     const about = _("Experiments are kept until the kernel stops. To keep one longer, copy it to the sandbox.");
     const answer = await showDialog({
       title: _("Experiments"),
-      body: new Widget({ node: element("div", {}, element("p", {}, about), list) }),
-      buttons: [Dialog.cancelButton({ label: _("Cancel") }), Dialog.okButton({ label: _("Reopen") })],
+      body: new Widget({ node: element("div", {}, element("p", {}, about), element("p", {}, swap), list) }),
+      buttons: [Dialog.cancelButton({ label: _("Cancel") }), copy, Dialog.okButton({ label: _("Reopen") })],
     });
-    if (answer.button.accept) this.connection.act("reopen", list.selectedIndex);
+    if (answer.button.accept) this.connection.act(answer.button.actions[0] ?? "reopen", list.selectedIndex);
   }
 }

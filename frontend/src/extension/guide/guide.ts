@@ -101,7 +101,8 @@ export class Guide {
   /** Whether the learner has done what the step waits for. */
   private get isDone(): boolean {
     const { stop } = this.step;
-    if (!stop || !hasRun(stop)) return false;
+    // A challenge can be solved in the terminal, without a run of its cell.
+    if (!stop || !hasRun(stop)) return isPassed(this.stopAndAfter.find(isCheck));
     const [{ role }, outputs] = [kindOf(stop), outputsOf(stop)];
     if (role === "setup") return outputs.every(({ type }) => type !== "error");
     if (role === "question")
@@ -115,7 +116,7 @@ export class Guide {
     const { stop } = this.step;
     if (!stop || this.isLost) return [];
     const { role, isHidden } = kindOf(stop);
-    const isUnchanged = hasRun(stop) && !stop.model.isDirty;
+    const isUnchanged = (hasRun(stop) || this.isDone) && !stop.model.isDirty;
     const next: Action[] = this.index + 1 < this.steps.length ? ["continue"] : [];
     if (role === "setup") return this.isDone && !this.isBusy ? next : ["start"];
     if (role === "question" && hasRun(stop)) return this.isDone && !this.isBusy ? next : ["skip"];

@@ -15,7 +15,7 @@ import { recordingFold } from "./recording-fold";
 import { ROOM_BELOW } from "./scroller";
 import { addStagePane } from "./stage-pane";
 import { limitResult } from "./tall-results";
-import { storeAnswer } from "./task-answers";
+import { storeAnswer, storeWork } from "./task-answers";
 import { GuidedView } from "./view";
 import { wideOutputs } from "./wide-output";
 
@@ -44,9 +44,12 @@ export const guidePlugin: JupyterFrontEndPlugin<void> = {
         forEachCodeCell(panel.content, limitResult);
         pinBoard(app, panel, dock);
         addStagePane(panel, dock);
-        board.addWidget(new ExperimentBar(app, panel, connection));
+        board.addWidget(new ExperimentBar(app, panel, connection, board.bar.node));
         void whenWritable(app, panel).then(() =>
-          connection.lesson.connect((_sender, { answer }) => answer && storeAnswer(panel, answer), panel),
+          connection.lesson.connect((_sender, { answer, work }) => {
+            if (answer) storeAnswer(panel, answer);
+            if (work) storeWork(panel, work);
+          }, panel),
         );
       };
       void whenMetadata(

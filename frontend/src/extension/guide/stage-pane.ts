@@ -25,6 +25,8 @@ class StagePane extends Panel {
       .split(/^(?=## )/m);
     for (const old of [...this.widgets]) old.dispose();
     this.cell = cell;
+    // The verdict names the line of an exception.
+    void cell.ready.then(() => cell.editor?.setOption("lineNumbers", true));
     for (const { model } of [cell as CodeCell, ...(check ? [check] : [])]) {
       this.addWidget(new SimplifiedOutputArea({ model: model.outputs, rendermime }));
       model.outputs.changed.connect(() => this.node.scrollTo(0, 0), this);

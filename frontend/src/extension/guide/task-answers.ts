@@ -1,4 +1,4 @@
-// Writes a task's solution from the terminal or the board into the task's cell, so that the notebook stores it.
+// Stores work from the terminal and the board in the notebook: a task's solution in its cell, and the rest as metadata.
 
 import { NotebookActions, type NotebookPanel } from "@jupyterlab/notebook";
 import { _ } from "../../i18n";
@@ -9,10 +9,9 @@ import { taskName } from "./steps";
 export function storeAnswer(panel: NotebookPanel, { task, original, source, runs }: TaskAnswer): void {
   const cell = panel.content.widgets.find((one) => one.model.type === "code" && taskName(one) === task);
   if (!cell || (sourceOf(cell).startsWith(source) && !runs)) return;
-  const known = new Set([...original.split("\n"), ...source.split("\n")].map((line) => line.trimEnd()));
-  const draft = sourceOf(cell)
-    .split("\n")
-    .filter((line) => line.trim() && !known.has(line.trimEnd()));
+  const commands = (text: string) => (text.match(/(.*\\\n)*.*\S/g) ?? []) as string[];
+  const known = new Set(commands(`${original}\n${source}`));
+  const draft = commands(sourceOf(cell)).flatMap((command) => (known.has(command) ? [] : command.split("\n")));
   const comments = draft.length ? [_("Your earlier text in this cell:"), ...draft].map((line) => `# ${line}`) : [];
   cell.model.sharedModel.setSource([source, ...comments].join("\n"));
   if (!runs) return;
@@ -20,4 +19,8 @@ export function storeAnswer(panel: NotebookPanel, { task, original, source, runs
   const focused = document.activeElement as HTMLElement | null;
   void NotebookActions.runCells(panel.content, [cell], panel.sessionContext).catch(() => {});
   focused?.focus({ preventScroll: true });
+}
+
+export function storeWork({ content }: NotebookPanel, work: object): void {
+  content.widgets.find(({ model }) => model.type === "code")?.model.setMetadata("k8slab_work", work);
 }

@@ -88,7 +88,9 @@ class RestoreBar extends Widget {
     if (isAlive || !this.lost.size || this.panel.contentHeader.isHidden) return this.dismiss();
     const detail = courseMetadata(this.panel).exercise
       ? _("It replays your cells, terminal commands and board actions.")
-      : _("It runs your cells again. Other work in the terminal or on the board is not restored.");
+      : this.panel.model?.getMetadata("k8slab_original")
+        ? _("It brings back your answers and files, but not your experiments.")
+        : _("It runs your cells again, but not your terminal commands or board actions.");
     this.status.textContent = `${text} ${detail}`;
     setRestartNotice(this.panel.node, text);
     this.button.disabled = false;

@@ -19,6 +19,8 @@ if TYPE_CHECKING:
 
 #: The limits on what is kept of a command that runs for long, such as `watch`.
 MAX_OUTPUT, MAX_REQUESTS = 100_000, 500
+#: A cell could run a further line, or a call in braces, as Python. Either may be part of a pasted manifest.
+_NOT_PLAIN = re.compile(r"[\n\r\v\f\x1c-\x1e\x85\u2028\u2029]|\{[A-Za-z_][^{}]*\(")
 _PROMPT = re.compile(r"root@([\w.-]+):\S*# ")
 
 #: Where an action comes from: outside the lesson's cells, a cell that the learner has edited, or a failed attempt.
@@ -37,6 +39,8 @@ class Action:
     node: str = ""
     origin: Origin = "outside"
     sessions: int = 0
+    #: Whether it comes from a shell or a widget, and not from a kubectl line in a cell.
+    is_by_hand: bool = False
     entries: list[Entry] = field(default_factory=list)
     changes: list[str] = field(default_factory=list)
     requests: list[request_log.Entry] = field(default_factory=list)
@@ -50,11 +54,13 @@ class ActionLog:
         self.lab: Any = lab
         self._actions: list[Action] = []
         self._is_running = False
+        self._typed: str | None = None
         #: The thread that runs a cell of the lesson, whose commands are not the learner's actions.
         self._cell_thread: int | None = None
+        self._read = self._sessions = 0
         if lab is not None:
             lab._actions = self
-            self._read, self._sessions = len(self.lab.cluster.journal), self.lab.cluster.sessions.opened
+            self._new_entries()
 
     def actions(self) -> list[Action]:
         """Return the actions, oldest first."""
@@ -95,6 +101,10 @@ class ActionLog:
                     for entry in self._new_entries():
                         self._add(action, entry)
 
+    def note_typed(self, line: str) -> None:
+        """Note what the learner has typed of the next command. A program can print what looks like a prompt."""
+        self._typed = line.strip()
+
     def note_output(self, text: str) -> None:
         """Add a terminal's output to the latest command."""
         if (action := self._latest()) and not _PROMPT.fullmatch(text):
@@ -104,19 +114,22 @@ class ActionLog:
         return next((one for one in reversed(self._actions) if one.text), None)
 
     def _begin(self, text: str) -> None:
+        typed, self._typed = self._typed, None
         if text in ("", "^C"):
             return
         nodes, prompt, latest = self.lab.cluster.kubelets, _PROMPT.match(text), self._latest()
-        if prompt and prompt[1] in nodes:
-            self._actions.append(Action(text[prompt.end() :], prompt[1], sessions=self._sessions))
-        elif text.startswith("kubectl "):
+        if prompt and prompt[1] in nodes and typed in (None, text[prompt.end() :].strip()):
+            self._actions.append(Action(text[prompt.end() :], prompt[1], sessions=self._sessions, is_by_hand=True))
+        elif text.startswith("kubectl ") and typed is None:
             self._actions.append(Action(text, next(iter(nodes), ""), sessions=self._sessions))
         elif latest is None or text.startswith(("board: ", "browser: ", "(uploaded ")):
-            self._actions.append(Action(text, sessions=self._sessions))
-        elif text.startswith("> "):
+            self._actions.append(Action(text, sessions=self._sessions, is_by_hand=True))
+        elif text.startswith("> ") and typed == text[1:].strip():
             latest.text += "\n" + text.removeprefix("> ")
         else:
             # The text is input for a program, such as an editor or a container's shell.
+            latest.node = ""
+        if (latest := self._latest()) and _NOT_PLAIN.search(latest.text.replace("\\\n", "")):
             latest.node = ""
 
     def _add_unreported(self) -> None:

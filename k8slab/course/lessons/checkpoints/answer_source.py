@@ -9,10 +9,12 @@ from __future__ import annotations
 import re
 import shlex
 import sys
+import textwrap
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING
 
 from k8slab.course.lessons.checkpoints.actions import Action
+from k8slab.course.lessons.checkpoints.own_files import is_own_file
 from k8slab.course.lessons.short_tasks import MARKER, with_answer
 from k8slab.i18n import _, translate_engine
 from k8slab.lab import recorded_cell
@@ -26,6 +28,7 @@ _PREFIX = "#> "
 #: A longer pause between two commands is time for thinking, which the lesson's later steps do not expect.
 MAX_PAUSE = 10 * SECOND
 _LINE = re.compile(r"(?:.*\\\n)*.+")
+_MANIFEST = re.compile(r"^apiVersion:", re.M)
 _PYTHON = re.compile(r"\w+(?:\.\w+| = )|%\w")
 #: A cell would wait for input or for changes with these flags.
 _WAITING_FLAGS = re.compile(r" (?:-it|-ti|-w|--watch)(?= |$)")
@@ -37,7 +40,8 @@ class Template:
     def __init__(self, name: str, source: str, answer: str, first_node: str) -> None:
         self._name = name
         lines, right = _LINE.findall(MARKER.sub("", source)), _LINE.findall(answer)
-        if re.search(r"^apiVersion:", source, re.M):
+        self._original, self._is_yaml = list(lines), bool(_MANIFEST.search(source))
+        if self._is_yaml:
             lines = []
         self._magic = [lines.pop(0)] if lines and lines[0].startswith("%%") else []
         named = re.match(r"%%node +(\S+)", "".join(self._magic))
@@ -55,14 +59,26 @@ class Template:
         commands = [self._command(one) for one in actions if one.node and one not in stored]
         # The learner may have typed the given commands in other words, so the last choice has only the given Python.
         for kept in ([line for line in given if line not in typed], list(filter(_PYTHON.match, given))):
-            yield with_recording(self._cell(commands, kept), stored, max_pause)
+            source = self._cell(commands, kept)
+            # The lesson's text may explain the lines that no longer run, so they stay as comments.
+            if self._is_yaml or len(kept) < len(given):
+                left_out = "\n".join(line for line in self._original if line not in (*kept, *self._magic))
+                source += "\n" + textwrap.indent(_("The task's cell had these lines:") + "\n" + left_out, "# ")
+            yield with_recording(source, stored, max_pause)
+
+    def manifests(self, actions: Sequence[Action]) -> list[str]:
+        """Return a cell with the manifest that the learner wrote last, if the task's cell is a manifest too."""
+        texts = [entry.data["targets"][-1] for one in actions for entry in one.entries if is_own_file(entry)]
+        latest = list(filter(_MANIFEST.search, texts))[-1:] if self._is_yaml else []
+        # A file is not typed into the notebook, so it must not be able to run as a cell of another language.
+        return [with_answer(self._name, "%%apply\n" + text.rstrip()) for text in latest]
 
     def _cell(self, commands: list[str], kept: list[str]) -> str:
         before, after = ([line for line in lines if line in kept] for lines in (self._before, self._after))
         return with_answer(self._name, "\n".join([*self._magic, *before, *commands, *after])).rstrip()
 
     def _command(self, action: Action) -> str:
-        text = re.sub(r"^k ", "kubectl ", action.text)
+        text = re.sub(r"^k ", "kubectl ", action.text.replace("\\\n", ""))
         if text.startswith("kubectl "):
             own, separator, program = text.partition(" -- ")
             text = _WAITING_FLAGS.sub("", own) + separator + program
@@ -86,7 +102,7 @@ def with_recording(source: str, actions: Sequence[Action], max_pause: int = MAX_
             entries.append(entry._replace(time=time))
     titles = [f"#   {(one.text or ', '.join(one.changes) or '…').splitlines()[0]}" for one in actions]
     data = [_PREFIX + line for line in recorded_cell.further_lines(entries, {})[0].split("\n") if line]
-    heading = "# " + _("Before this cell runs, the lab replays your work from the terminal and the board:")
+    heading = "# " + _("Before this cell runs, the lab replays these changes of yours:")
     return "\n".join([source.rstrip(), heading, *titles, *data])
 
 

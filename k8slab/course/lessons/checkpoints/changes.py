@@ -81,6 +81,8 @@ def _request(entry: Entry, scheme: Any) -> str:
         return ""
     kind = next((one.kind.lower() for one in scheme.all_resources() if one.plural == resource), resource)
     text = _VERBS.get(subresource or data["verb"], _CHANGED)
+    if resource == "nodes" and data.get("body") == {"spec": {"unschedulable": True}}:
+        text = N_("cordoned {target}")
     return _(text).format(target=f"{kind}/{entry.name}" if entry.name else resource)
 
 

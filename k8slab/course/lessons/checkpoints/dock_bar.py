@@ -10,6 +10,7 @@ from k8slab.cluster.persistence import savedlab
 from k8slab.course.lessons.checkpoints.changes import summary
 from k8slab.course.lessons.checkpoints.runner import Runner
 from k8slab.course.lessons.saved_lesson import Cell
+from k8slab.course.records import results
 from k8slab.errors import K8sLabError
 from k8slab.i18n import _
 from k8slab.sim.clock import SECOND
@@ -32,6 +33,7 @@ class DockBar:
         self._activity: object = None
         self._due: float | None = None
         self._offered: object = None
+        self._progress = ""
         runner.store, runner.workspace.before_leaving = self._store, self._save_drafts
 
     def listen(self) -> None:
@@ -51,6 +53,11 @@ class DockBar:
         """Queue a click on a button."""
         if self._player is not None:
             self._player.ask(self, self._act, verb, value, reply)
+
+    def rewind(self, time: int) -> None:
+        """Begin an experiment at an earlier lab time, in microseconds. Raises K8sLabError."""
+        with self._dock.lab.lock:
+            self._act("rewind", time, self._dock._send)
 
     def refresh(self) -> None:
         """Tell the pages what has changed."""
@@ -78,21 +85,36 @@ class DockBar:
 
     def _update(self) -> None:
         runner, workspace = self._runner, self._runner.workspace
+        if not results.restoring:
+            runner.replay_challenge()
         actions = workspace.log.actions()
         activity = (workspace.log, len(actions), [(len(one.entries), len(one.output)) for one in actions[-1:]])
         if activity != self._activity:
             self._activity, self._due = activity, monotonic() + QUIET
-        is_editing = self._dock.terminal is not None and self._dock.terminal._editing_tabs()
-        if self._due is not None and monotonic() >= self._due and not is_editing:
+            self._progress = self._progress if actions else ""
+        if self._due is not None and monotonic() >= self._due:
             self._due = None
-            if (found := runner.outside_answer()) and found != self._offered:
-                self._offered = found
-                self._store(found[0], found[1].source, runs=True)
+            self._after_activity()
         kept = [summary(one.changes) for one in workspace.experiments]
-        state = {"place": runner.place, "changes": summary(workspace.changes()), "kept": kept}
+        changes = summary(workspace.changes())
+        state = {"place": runner.place, "changes": changes, "progress": self._progress, "kept": kept}
         if state != self._sent:
             self._sent = state
             self._dock._send({"lesson": {"state": state}})
+
+    def _after_activity(self) -> None:
+        """Store the learner's work, and check the open task unless that would close an editor."""
+        runner = self._runner
+        if (work := runner.stored_work.changed(runner.place == "challenge")) is not None:
+            self._dock._send({"lesson": {"work": work}})
+        if self._dock.terminal is not None and self._dock.terminal._editing_tabs():
+            self._due = monotonic() + QUIET
+            return
+        found = runner.outside_answer()
+        self._progress = "" if found else runner.progress().replace("`", "")
+        if found and found != self._offered:
+            self._offered = found
+            self._store(found[0], found[1].source, runs=True)
 
     def _act(self, verb: str, value: Any, reply: Send) -> None:
         if not self._between_cells(lambda: self._perform(verb, value, reply)):
@@ -107,13 +129,16 @@ class DockBar:
                 workspace.lab.cluster.advance(60 * SECOND)
             reply({"lesson": {"explanation": what_happened(workspace.experiment()).html}})
         elif verb == "copy" and workspace.lab is not None:
-            fork = workspace.lab.fork()
+            fork = workspace.lab.fork() if value is None else workspace.experiments[int(value)].end.fork()["lab"]
+            workspace.collect_files()
             workspace.files.record(fork)
             reply({"lesson": {"file": savedlab.dumps(fork.cluster)}})
-        elif verb in ("back", "reset", "reopen"):
+        elif verb in ("back", "reset", "reopen", "rewind"):
             self._dock._before_cell()
             if verb == "reopen":
                 runner.reopen(workspace.experiments[int(value)])
+            elif verb == "rewind":
+                runner.rewind(int(value))
             elif verb == "reset":
                 runner.reset()
             else:

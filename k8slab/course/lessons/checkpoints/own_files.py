@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from itertools import count
 from typing import TYPE_CHECKING
 
 from k8slab.runtime.filesystem import MARK
@@ -39,15 +40,33 @@ class OwnFiles:
 
     def __init__(self) -> None:
         self._files: Files = {}
+        #: The files that are on their node under a name with `SUFFIX`.
+        self._displaced: set[tuple[str, str]] = set()
 
     def collect(self, entries: Iterable[Entry]) -> None:
         """Remember the files that these journal entries write or remove."""
-        self._files |= _written(entries)
+        written = _written(entries)
+        # Once the learner changes either version of a file, their earlier one keeps its new name.
+        for node, path in sorted(self._displaced):
+            if written.keys() & {(node, path), (node, name := self._free_name(node, path))}:
+                self._files[node, name] = self._files.pop((node, path))
+                self._displaced.remove((node, path))
+        self._files |= written
+
+    def texts(self) -> list[tuple[str, str, str]]:
+        """Return the node, the path and the text of each file."""
+        return [(node, path, text) for (node, path), text in self._files.items() if text is not None]
+
+    def _free_name(self, node: str, path: str) -> str:
+        names = (f"{path}{SUFFIX}{number if number > 1 else ''}" for number in count(1))
+        return next(name for name in names if (node, name) not in self._files)
 
     def put(self, lab: Lab) -> list[str]:
         """Put the files on a lab's nodes. Return the paths that have got `SUFFIX` with this call."""
         renamed = []
-        for (node, path), text in self._placed(lab).items():
+        placed = self._placed(lab)
+        self._displaced = {(node, path.rpartition(SUFFIX)[0]) for node, path in placed.keys() - self._files.keys()}
+        for (node, path), text in placed.items():
             files = lab.cluster.kubelets[node].files
             if text is None:
                 files.pop(path, None)
@@ -77,5 +96,5 @@ class OwnFiles:
             if (node, path) not in taken:
                 placed[node, path] = text
             elif text not in (None, taken[node, path]) and not path.endswith((MARK, "/")):
-                placed[node, path + SUFFIX] = text
+                placed[node, self._free_name(node, path)] = text
         return placed

@@ -12,6 +12,7 @@ from html import escape
 from typing import TYPE_CHECKING, NamedTuple
 
 from k8slab.cluster.causes import summarise
+from k8slab.cluster.gate import load_request
 from k8slab.cluster.history import Change
 from k8slab.course.lessons.checkpoints.changes import summary
 from k8slab.course.lessons.checkpoints.checkpoint import is_simulated
@@ -26,7 +27,7 @@ from k8slab.views.result_box import block
 if TYPE_CHECKING:
     from k8slab.lab import Lab
 
-MAX_ROWS, MAX_MINUTES = 80, 30
+MAX_ROWS, MAX_MINUTES = 200, 30
 #: The beginnings of the summaries of a Pod's intermediate steps.
 _DETAILS = ("metadata.deletion", "conditions.", "Ready=False", "PodReadyToStartContainers", "DisruptionTarget")
 
@@ -50,7 +51,7 @@ def what_happened(experiment: Experiment) -> Display:
     first = entries[0].time
     end = min(lab.clock.now, first + MAX_MINUTES * 60 * SECOND)
     own = [Reaction((one.entries[0].time - first) // SECOND, _("You"), summary(one.changes), "") for one in actions]
-    users = {entry.data.get("user", {}).get("name") for entry in entries}
+    users = {load_request(entry.data).user.name for entry in entries if entry.kind == "request"}
     changes = [one for one in _caused(lab, control, first, end) if one.write.actor not in users]
     rows = sorted([*own, *_grouped(changes, first)], key=lambda one: one.second)
     remarks = [] if len(rows) > len(own) else [_("No component has changed an object in response so far.")]
@@ -125,8 +126,9 @@ def _display(reactions: list[Reaction], remarks: list[str]) -> Display:
     head = (_("TIME"), _("WHO"), _("WHAT"), _("WHY"))
     rows = [(f"+{_duration(one.second)}", *one[1:]) for one in reactions]
     style = 'style="text-align:left;vertical-align:top;padding:3px 12px 3px 0"'
+    own = '<tr class="k8slab-own-change">'
     body = "".join(
-        f"<tr><td {style}>{time}</td><th {style}>{escape(actor)}</th>"
+        f"{own if actor == _('You') else '<tr>'}<td {style}>{time}</td><th {style}>{escape(actor)}</th>"
         f"<td {style}>{escape(what)}{block('muted small', escape(why))}</td></tr>"
         for time, actor, what, why in rows
     )

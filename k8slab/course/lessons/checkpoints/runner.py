@@ -18,6 +18,7 @@ from k8slab.course.lessons.checkpoints.actions import Action
 from k8slab.course.lessons.checkpoints.answer_source import replay_recording
 from k8slab.course.lessons.checkpoints.checkpoint import Checkpoint, CheckpointError, Variables, is_simulated
 from k8slab.course.lessons.checkpoints.quiet import run_quietly
+from k8slab.course.lessons.checkpoints.stored_work import StoredWork
 from k8slab.course.lessons.checkpoints.task_trials import Answer, TaskTrials
 from k8slab.course.lessons.checkpoints.workspace import Experiment, Workspace
 from k8slab.course.lessons.saved_lesson import Cell
@@ -26,10 +27,12 @@ from k8slab.course.lessons.task_cells import TaskCells, has_blank
 from k8slab.course.lessons.task_editor import replacing_cell
 from k8slab.course.records.results import Records
 from k8slab.i18n import N_, _
+from k8slab.sim.clock import SECOND
+from k8slab.sim.duration import format_duration
 from k8slab.views.result_box import result_box
 
 _REBUILD = N_("Run `lesson.reset()` in a new cell. It rebuilds the cluster with the lesson's own answers.")
-_SOLVED_OUTSIDE = N_("You solved this task outside its cell, and that work now belongs to the lesson.")
+_SOLVED_OUTSIDE = N_("You solved this outside the cell. The lab has repeated your solution on the lesson's cluster.")
 
 
 class Runner(TaskCells):
@@ -42,10 +45,18 @@ class Runner(TaskCells):
     """
 
     def __init__(
-        self, shell: Any, lesson: str, tasks: dict[str, ShortTask], records: Records, cells: list[Cell], is_stage: bool
+        self,
+        shell: Any,
+        lesson: str,
+        tasks: dict[str, ShortTask],
+        records: Records,
+        cells: list[Cell],
+        is_stage: bool,
+        notebook: dict[str, Any],
     ) -> None:
         super().__init__(shell, lesson, tasks, records)
         self.workspace, self.lock, self.is_in_cell = Workspace(shell.user_ns), RLock(), True
+        self.stored_work = StoredWork(self.workspace, notebook)
         self.store: Callable[[Cell, str], None] = lambda _cell, _source: None
         self._cells, self._has_ids, self._is_replaying = cells, False, False
         self._challenge = next((at for at, cell in enumerate(cells) if at and cell.is_challenge), sys.maxsize)
@@ -74,10 +85,10 @@ class Runner(TaskCells):
     # -- the learner's commands ---------------------------------------------------------------------------------------
 
     @property
-    def place(self) -> Literal["lesson", "experiment", "earlier", "challenge"]:
+    def place(self) -> Literal["lesson", "experiment", "earlier", "challenge", "stage"]:
         """What the live cluster is."""
         if self._is_keeping:
-            return "challenge"
+            return "challenge" if self._kept_from == self._challenge else "stage"
         if self._waiting:
             return "lesson"
         if self.workspace.changes():
@@ -99,6 +110,19 @@ class Runner(TaskCells):
             self._drop_kept()
             self._is_keeping = True
 
+    def rewind(self, time: int) -> None:
+        """Begin an experiment at an earlier lab time, in microseconds. Raises K8sLabError."""
+        fork = self._lab.fork(at=time / SECOND)
+        fork.namespace = self._lab.namespace
+        self._leave()
+        self.workspace.adopt(fork, _("went back to {time}").format(time=format_duration(time)))
+
+    def replay_challenge(self) -> None:
+        """Bring back the work on the challenge that the notebook has stored, if that is due."""
+        if self.stored_work.awaits_replay and self._kept_from == self._challenge < len(self._cells):
+            self._go_to(self._challenge)
+            self.stored_work.replay(self._after[-1], self._shell.user_ns)
+
     def reset(self) -> None:
         """Return to the start of the challenge. Before the challenge, rebuild the cluster with the lesson's answers."""
         reached = len(self._after)
@@ -106,6 +130,7 @@ class Runner(TaskCells):
         self._drop_kept()
         if reached < self._kept_from:
             del self._after[1:]
+            self._solutions.clear()
         self._restore(max(reached, 1), reports=False)
         # A stage has no checkpoint at its challenge, because it keeps the learner's changes from its first cell on.
         for cell in self._cells[self._kept_from : min(max(self._started) + 1, self._challenge)]:
@@ -123,14 +148,18 @@ class Runner(TaskCells):
 
     def outside_answer(self) -> tuple[Cell, Answer] | None:
         """Return the open task's cell and an answer for it, if the learner has solved it in another way."""
-        index, lab, actions = len(self._after), self.workspace.lab, self.workspace.log.actions()
-        if not 0 < index < min(self._kept_from, len(self._cells)) or self._cells[index].task not in self._tasks:
-            return None
-        if index not in self._outside and actions and lab and not self._waiting and is_simulated(self._after[-1].lab):
-            with lab.lock:
-                if answer := self._trials_of(index).solved_by(lab, actions):
+        index, actions = len(self._after), self.workspace.actions()
+        if index not in self._outside and actions and (trials := self._open_trials()):
+            with self._lab.lock:
+                if answer := trials.solved_by(self._lab, actions):
                     self._outside[index] = answer
         return (self._cells[index], self._outside[index]) if index in self._outside else None
+
+    def progress(self) -> str:
+        """Say what is still missing, if the learner has worked on the open task outside its cell."""
+        trials = self._open_trials()
+        hint = trials.hint_after(self.workspace.actions()) if trials else ""
+        return _("The task is not solved yet: {hint}").format(hint=hint) if hint else ""
 
     def show_notices(self) -> None:
         """Tell the learner in one line what the lab has set aside."""
@@ -155,6 +184,8 @@ class Runner(TaskCells):
                 self.workspace.is_touched = True
             else:
                 self._go_to(index)
+                if "lesson.check(" in source:
+                    self.replay_challenge()
                 self._start_cell()
                 self._finish = partial(self._end_step, index)
 
@@ -308,6 +339,13 @@ class Runner(TaskCells):
             self._trials = TaskTrials(self._shell, cell, self._tasks[cell.task], start, self.workspace.files)
         return self._trials
 
+    def _open_trials(self) -> TaskTrials | None:
+        """Return the trials of the next step, if it is a task that can be solved outside its cell now."""
+        index = len(self._after)
+        is_task = 0 < index < min(self._kept_from, len(self._cells)) and self._cells[index].task in self._tasks
+        is_ready = is_task and not self._waiting and self.workspace.lab and is_simulated(self._after[-1].lab)
+        return self._trials_of(index) if is_ready else None
+
     def _answer_for(self, index: int, source: str) -> Answer:
         """Return what to run for a task's cell, which includes the learner's work on it outside the cell."""
         is_open = index == len(self._after) < self._kept_from and is_simulated(self._after[-1].lab)
@@ -317,7 +355,7 @@ class Runner(TaskCells):
         if (found := self._outside.get(index)) and (is_unanswered or source.startswith(found.source)):
             return found if is_unanswered else found._replace(source=source)
         if is_open and not has_blank(source):
-            return self._trials_of(index).finished_by(source, self.workspace.log.actions())
+            return self._trials_of(index).finished_by(source, self.workspace.actions())
         return Answer(source)
 
     def _begin_task(self, index: int, source: str) -> None:
@@ -328,7 +366,7 @@ class Runner(TaskCells):
             if index > len(self._after):
                 self._go_to(index)
                 self.show_notices()
-            self._ask_for_answer(task, *self._progress_on(index))
+            self._ask_for_answer(task, self.progress() if index == len(self._after) else "")
             return
         self._go_to(index, answer.actions)
         self._start_cell()
@@ -343,17 +381,6 @@ class Runner(TaskCells):
         trials = self._trials_of(index, self.workspace.snapshot() if self._is_keeping else None)
         self._finish = self._collect(task, answer.source, partial(self._check, index, trials, self._lab.now))
         replay_recording(self._lab, answer.source)
-
-    def _progress_on(self, index: int) -> tuple[str, ...]:
-        """Say what is still missing, if the learner has worked on the open task outside its cell."""
-        actions = [one for one in self.workspace.log.actions() if one.origin == "outside"]
-        if index != len(self._after) or not self.workspace.lab:
-            return ()
-        if not any(map(self._trials_of(index).is_about_task, actions)):
-            return ()
-        result = self._tasks[self._cells[index].task].judge(self._lab, Attempt(), self._shell.user_ns)
-        is_known = result.failed is not None and not result.failed.needs_attempt
-        return (_("Your changes so far do not solve the task:"), result.lines[0]) if is_known else ()
 
     def _check(self, index: int, trials: TaskTrials, started: float, attempt: Attempt, rest: str) -> TaskResult:
         """Check and record an attempt. A right one becomes the step's result, unless later steps build on another."""

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Iterable, Iterator, Sequence
+from copy import copy
 from functools import cached_property
 from typing import TYPE_CHECKING, Any, NamedTuple
 
@@ -17,7 +18,7 @@ from k8slab.course.lessons.checkpoints.checkpoint import Checkpoint, is_simulate
 from k8slab.course.lessons.checkpoints.own_files import OwnFiles
 from k8slab.course.lessons.checkpoints.quiet import run_trial
 from k8slab.course.lessons.saved_lesson import Cell
-from k8slab.course.lessons.short_tasks import Attempt, ShortTask
+from k8slab.course.lessons.short_tasks import Attempt, ShortTask, with_answer
 from k8slab.sim.journal import Entry
 
 if TYPE_CHECKING:
@@ -43,6 +44,8 @@ class Outcome(NamedTuple):
     checks: int
     has_error: bool
     targets: set[tuple[str, ...]]
+    #: The hint of the failed check, if that check reads only the cluster.
+    hint: str = ""
 
 
 class TaskTrials:
@@ -69,21 +72,56 @@ class TaskTrials:
 
     def solved_by(self, lab: Lab, actions: Sequence[Action]) -> Answer | None:
         """Return a cell that repeats the learner's solution, if their actions have solved the task on this lab."""
-        commands = self._passing_commands(lab, [one for one in actions if one.origin == "outside"])
+        own = [one for one in actions if one.origin == "outside"]
+        groups = self._possible_commands(lab, own)
+        if not groups:
+            return None
+        commands = self._passing_commands(lab, groups)
+        related = list(filter(self.is_about_task, own))
+        is_damaged = any(one.changes and one not in related for one in own)
+        if commands is not None or is_damaged:
+            # A right solution counts even if an experiment keeps it from working on the learner's cluster.
+            needed = groups[0] if commands is None else commands
+            if (source := self._plain_source(own, related, needed)) and (commands is not None or not self._is_given()):
+                return Answer(source, [*related, *needed])
         if commands is None:
             return None
-        template = Template(self._cell.task, self._cell.source, self._task.answer, next(iter(lab.cluster.kubelets), ""))
         for chosen in self._choices(actions, commands):
-            if source := self._best(template.sources(chosen)):
+            if source := self._best(self._template.sources(chosen)):
                 return Answer(source, chosen)
         # The solution may depend on the time between the commands.
         chosen = [one for one in actions if one.entries or one in commands]
-        source = self._best(template.sources(chosen, max_pause=sys.maxsize))
+        source = self._best(self._template.sources(chosen, max_pause=sys.maxsize))
         return Answer(source, chosen) if source else None
+
+    def hint_after(self, actions: Sequence[Action]) -> str:
+        """Return the hint for the learner's changes to the task's objects, without their other changes, or ""."""
+        related = list(filter(self.is_about_task, actions))
+        if not any(one.origin == "outside" for one in related):
+            return ""
+        return self._try(with_recording(with_answer(self._cell.task, ""), related)).hint
+
+    def _plain_source(self, actions: list[Action], related: list[Action], needed: list[Action]) -> str:
+        """Return a cell that passes with only the work on the task's own objects, or ""."""
+        chosen = [one for one in actions if one in related or one in needed]
+        # What came before a deletion was a mistake that the learner has removed.
+        deletions = [at for at, one in enumerate(chosen) if any(e.data.get("verb") == "delete" for e in one.entries)]
+        selections = (needed, chosen[deletions[-1] + 1 :] if deletions else [], chosen)
+        applied = self._template.manifests(actions) if related and " -f" in related[-1].text else []
+        return self._best([*applied, *(text for one in selections if one for text in self._template.sources(one))])
+
+    def _is_given(self) -> bool:
+        """Return whether the cell's right lines solve the task by themselves, so that a trial proves nothing."""
+        return self.passes(next(self._template.sources([])))
+
+    @cached_property
+    def _template(self) -> Template:
+        first_node = next(iter(self.start.lab.cluster.kubelets), "")
+        return Template(self._cell.task, self._cell.source, self._task.answer, first_node)
 
     def finished_by(self, source: str, actions: Sequence[Action]) -> Answer:
         """Return a cell's source, with the earlier actions that it needs to solve the task, if there are any."""
-        self._begun += [one for one in actions if one.origin == "outside" and one.entries]
+        self._begun += [one for one in actions if one.origin == "outside" and one.entries and one not in self._begun]
         is_reference = self._cell._replace(source=self._task.answer).has_code(source)
         if self._begun and not is_reference and not self.passes(source):
             for chosen in self._choices(self._begun, ()):
@@ -95,8 +133,8 @@ class TaskTrials:
                 return Answer(whole, chosen)
         return Answer(source)
 
-    def _passing_commands(self, lab: Lab, actions: list[Action]) -> list[Action] | None:
-        """Return the commands with whose requests and output the checks pass on this lab; None if they do not pass."""
+    def _possible_commands(self, lab: Lab, actions: list[Action]) -> list[list[Action]]:
+        """Return the groups of commands whose requests and output may be what the checks ask for."""
         task, variables = self._task, self._shell.user_ns
         groups: list[list[Action]] = []
         if any(one.needs_attempt for one in task.checks):
@@ -107,8 +145,11 @@ class TaskTrials:
         # These checks need no fork, so most commands are ruled out at once.
         for check in (one for one in task.checks if (one.sent or one.cell) and one.alternative is None):
             groups = [group for group in groups if check.evaluate(lab, _attempt(group), variables)[0]]
-        if not groups:
-            return None
+        return groups
+
+    def _passing_commands(self, lab: Lab, groups: list[list[Action]]) -> list[Action] | None:
+        """Return the first group of commands with which the checks pass on this lab, or None."""
+        task, variables = self._task, self._shell.user_ns
         settled = task.settled(lab)
         if task.wait and settled is not lab:
             task.finish_waiting(settled, 0)
@@ -145,18 +186,19 @@ class TaskTrials:
         variables = self.start.fork()
         lab = variables["lab"]
         if has_files:
-            self._files.put(lab)
+            copy(self._files).put(lab)
         else:
             self._files.remove(lab)
         length = len(lab.cluster.journal)
         attempt, variables = run_trial(self._shell, source, variables)
         targets, checks = _targets(lab.cluster.journal.entries[length:]), self._task.checks
-        failed = (
-            self._task.judge(variables["lab"], attempt, variables).failed
-            if is_simulated(variables.get("lab"))
-            else checks[0]
-        )
-        return Outcome(failed is None, checks.index(failed) if failed else len(checks), attempt.has_error, targets)
+        if not is_simulated(variables.get("lab")):
+            return Outcome(False, 0, attempt.has_error, targets)
+        result = self._task.judge(variables["lab"], attempt, variables)
+        if result.failed is None:
+            return Outcome(True, len(checks), attempt.has_error, targets)
+        hint = "" if result.failed.needs_attempt or attempt.has_error else result.lines[0]
+        return Outcome(False, checks.index(result.failed), attempt.has_error, targets, hint)
 
 
 def _attempt(actions: Sequence[Action]) -> Attempt:

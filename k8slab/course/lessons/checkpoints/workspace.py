@@ -67,7 +67,7 @@ class Workspace:
 
     def commit(self, is_unchanged: bool = False) -> Checkpoint:
         """Make the present state the base, and return its checkpoint. Raises CheckpointError."""
-        self._collect_files()
+        self.collect_files()
         if self.lab is not None and self.lab is not self.base.lab:
             self.files.put(self.lab)
         self._begin(copy(self.base) if is_unchanged else self.snapshot())
@@ -76,7 +76,8 @@ class Workspace:
     def changes(self, without: Sequence[Action] = ()) -> list[str]:
         """Describe the running experiment; nothing if there is none."""
         actions = [one for one in self.log.actions() if one.origin != "attempt" and one not in without]
-        found = list(self._reopened.changes if self._reopened else ())
+        used = {change for one in without for change in one.changes}
+        found = [change for change in (self._reopened.changes if self._reopened else ()) if change not in used]
         found += [change for one in actions for change in one.changes]
         if self.lab is not None and self.lab is not self.log.lab:
             found.append(_("created another cluster"))
@@ -84,10 +85,14 @@ class Workspace:
             found.append(_("switched to the namespace {name}").format(name=self.lab.namespace))
         return found
 
+    def actions(self) -> list[Action]:
+        """Return the actions since the last step, including those from before the experiment was reopened."""
+        return [*(self._reopened.actions if self._reopened else ()), *self.log.actions()]
+
     def experiment(self, without: Sequence[Action] = ()) -> Experiment:
         """Return all that has happened since the last step. Raises CheckpointError."""
-        earlier, start = (self._reopened.actions, self._reopened.start) if self._reopened else ([], self.base)
-        return Experiment(self.changes(without), [*earlier, *self.log.actions()], start, self.snapshot())
+        start = self._reopened.start if self._reopened else self.base
+        return Experiment(self.changes(without), self.actions(), start, self.snapshot())
 
     def set_aside(self, without: Sequence[Action] = ()) -> None:
         """Keep the running experiment, if there is one. The actions `without` belong to the lesson instead."""
@@ -108,6 +113,15 @@ class Workspace:
         self.restore(experiment.end)
         self._reopened = experiment
 
+    def adopt(self, fork: Lab, change: str) -> None:
+        """Begin an experiment in which `lab` has the state of a fork."""
+        self.before_leaving()
+        self.collect_files()
+        self._namespace["lab"].become(fork)
+        self.files.put(fork)
+        self._begin(self.snapshot())
+        self._reopened = Experiment([change], [], self.base, self.base)
+
     def stop_clock(self) -> None:
         """Stop the clock, so that a cell gives the result that the lesson describes."""
         for lab in (self.lab, *self.base.labs):
@@ -127,14 +141,15 @@ class Workspace:
                 )
         with self.lab.lock if self.lab else nullcontext():
             self.before_leaving()
-            self._collect_files()
+            self.collect_files()
             checkpoint.restore(self._namespace)
             if self.lab is not None and (renamed := self.files.put(self.lab)):
-                text = _("The lesson needs its own version of a file, so yours is now {paths}.")
+                text = _("A cell of the lesson writes the same file, so your version is now {paths}.")
                 self.notices.append(text.format(paths=", ".join(renamed)))
             self._begin(checkpoint)
 
-    def _collect_files(self) -> None:
+    def collect_files(self) -> None:
+        """Add the files that the learner has written since the base to `files`."""
         self.files.collect(entry for one in self.log.actions() if one.origin == "outside" for entry in one.entries)
 
     def _begin(self, base: Checkpoint) -> None:

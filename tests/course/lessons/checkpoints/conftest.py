@@ -52,6 +52,7 @@ class Page:
 
     def __init__(self, shell, folder, capsys):  # noqa: F811
         self.shell, self._folder, self._capsys, self.has_ids = shell, folder, capsys, True
+        self._work = {}
         self.release(CELLS)
 
     def release(self, cells):
@@ -59,7 +60,10 @@ class Page:
         self._metadata = with_original({"cells": self._stored(), "metadata": {}})["metadata"]
 
     def _stored(self):
-        return [{"cell_type": "code", "id": name, "source": text} for name, text in self.cells.items()]
+        return [
+            {"cell_type": "code", "id": name, "source": text, "metadata": self._work}
+            for name, text in self.cells.items()
+        ]
 
     def run(self, name, text=None):
         """Edit a cell, save the notebook, run the cell, and return its output."""
@@ -78,7 +82,10 @@ class Page:
         return "".join(self.run(name) for name in names[: names.index(until)])
 
     def restart(self):
-        self.shell.k8slab_tasks.detach()
+        runner = self.shell.k8slab_tasks
+        if work := runner.stored_work.changed(runner.place == "challenge"):
+            self._work = {"k8slab_work": work}
+        runner.detach()
         del self.shell.k8slab_tasks
 
     def type(self, *lines):

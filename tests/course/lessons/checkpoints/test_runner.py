@@ -146,3 +146,35 @@ def test_what_happened_leaves_out_what_would_have_happened_anyway(page):
     noticed = page.shell.user_ns["lesson"].what_happened().graph[1]
     # The grace period is 50 s after the last heartbeat, which is up to 10 s old, and nodes are checked every 5 s.
     assert noticed.actor == "node-lifecycle-controller" and 40 <= noticed.second <= 55
+
+
+def test_each_version_of_a_file_that_the_lesson_writes_too_is_kept(page):
+    page.play("task-make")
+    for word in ("one", "two"):
+        page.type(f"echo {word} > given.txt")
+        page.run("list")
+        page.run("task-read", "kubectl get cm first")
+    assert page.type("cat given.txt*") == "lesson\none\ntwo\n"
+
+
+def test_files_and_the_challenge_are_restored_in_a_new_kernel(page, monkeypatch):
+    page.play("task-make")
+    page.type("echo note > notes.txt")
+    page.run("list")
+    page.type("kubectl create namespace shop")
+    page.run("challenge", "apiVersion: v1\nkind: Secret\nmetadata:\n  name: key\n  namespace: shop")
+    page.type("kubectl label secret key -n shop by=me")
+    monkeypatch.setattr("k8slab.course.records.results.restoring", True)
+    for _ in range(2):
+        page.restart()
+        page.play("check")
+        assert "✓" in page.run("check")
+        assert page.type("cat notes.txt; kubectl get secrets -A -l by=me -o name") == "note\nsecret/key\n"
+
+
+def test_going_back_in_time_is_an_experiment(page):
+    page.play("challenge")
+    page.type("kubectl create configmap typed")
+    page.shell.k8slab_tasks.rewind(50_000)
+    assert page.names() == {"first"}
+    assert "(went back to 50ms) was set aside" in page.run("check") and "typed" in page.names()

@@ -66,3 +66,35 @@ def test_the_given_lines_of_the_cell_still_run(page, tmp_path):
     page.type(CREATE, LABEL)
     assert page.run("list").endswith(USUAL.replace("0.1", "5"))
     assert page.cells["task-make"] == f"# task: make\n{CREATE}\n{LABEL}\nbegan = 5"
+
+
+def test_a_mistake_that_was_removed_is_not_stored(page):
+    page.play("task-make")
+    page.type(CREATE + "0", "kubectl delete configmap menu", CREATE, LABEL)
+    assert "experiment" not in page.run("task-make")
+    assert page.cells["task-make"] == f"# task: make\n{CREATE}\n{LABEL}"
+
+
+def test_an_experiment_does_not_block_a_right_solution(page, tmp_path):
+    path = tmp_path / "support/mine/tasks.yaml"
+    path.write_text(path.read_text().replace("read:", "  - {get: configmap/first, hint: Keep it.}\nread:"))
+    page.play("task-make")
+    page.type("kubectl delete configmap first", CREATE)
+    assert "The label is missing." in page.run("task-make")
+    page.type(LABEL)
+    assert "✓ Correct" in page.run("task-make") and page.names() == {"first", "menu"}
+
+
+def test_an_applied_file_takes_the_place_of_the_cells_manifest(page):
+    manifest = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: menu, labels: {day: monday}}\ndata: {price: '___'}"
+    page.release(CELLS | {"task-make": f"# task: make\n{manifest}"})
+    page.play("task-make")
+    page.type("cat > menu.yaml <<EOF", solution := manifest.replace("___", "3"), "EOF", "kubectl apply -f menu.yaml")
+    assert "✓ Correct" in page.run("task-make") and page.cells["task-make"].endswith(solution)
+
+
+def test_text_in_a_command_is_never_run_as_python(page, tmp_path):
+    page.play("task-make")
+    page.type(f"""{CREATE} --from-literal='note={{open("escaped", "w")}}'""", LABEL)
+    assert "✓ Correct" in page.run("task-make") and not (tmp_path / "escaped").exists()
+    assert page.lab.get("configmap/menu").data["note"] == '{open("escaped", "w")}'
