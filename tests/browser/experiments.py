@@ -25,7 +25,7 @@ def solve_and_break(learner):
     expect(bar).to_be_hidden()
     # The terminal still has the keyboard, and its 80 columns.
     page.keyboard.type("printf '%080d\\n' 1\n")
-    expect(screen.locator("> div", has_text=f"{1:080}")).to_be_visible()
+    expect(screen.locator("> div", has_text=f"{1:080}")).to_be_in_viewport(ratio=1)
     learner.press("Continue")
 
     type_command(page, "kubectl delete deployment hello")

@@ -64,7 +64,7 @@ def test_an_experiment_is_explained_and_set_aside(open_notebook):
     firefox.wait_for_text(".k8slab-reactions", "node-lifecycle-controller")
     firefox.click(".jp-Dialog button", "Close")
     firefox.click(".k8slab-experiment button", "Back to the lesson")
-    firefox.wait_for_text(".k8slab-experiment button", "Reopen")
+    firefox.wait_for_text("button", "Reopen an experiment")
     assert firefox.errors == []
 
 

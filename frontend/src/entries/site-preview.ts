@@ -28,7 +28,7 @@ async function show(path: string): Promise<void> {
   const headings = [...preview.querySelectorAll("h1, h2, h3, h4")];
   const linked = headings.find((heading) => heading.textContent.replaceAll(" ", "-") === anchor);
   // The guided view begins with the introduction, and the later text answers the lesson's questions.
-  if (!linked && !prefersAll())
+  if (preview.classList.toggle("is-guided", !linked && !prefersAll()))
     for (const later of preview.querySelectorAll(".is-code, .is-code ~ section")) later.remove();
   linked?.scrollIntoView();
 }

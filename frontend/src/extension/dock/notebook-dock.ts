@@ -85,6 +85,8 @@ export class NotebookDock extends SplitPanel {
     this.terminal.setHidden(!open);
     this.handles[0]?.classList.toggle("k8slab-fixed", !open);
     this.setRelativeSizes(open ? [0.58, 0.42] : [1, 0]);
+    // An open terminal widens the dock, and Jupyter Notebook's side panel does not pass that on by itself.
+    for (let outer = this.parent; outer; outer = outer.parent) outer.fit();
     this.refresh();
   }
 

@@ -108,7 +108,7 @@ export class ExperimentBar extends Widget {
     const options = this.kept.map((changes, index) => element("option", {}, `${index + 1}. ${changes}`));
     const list = element("select", { "aria-label": _("Experiments") }, ...options);
     list.selectedIndex = options.length - 1;
-    const swap = _("If it replaces other work of yours, that work joins this list.");
+    const swap = _("If reopening one replaces other work of yours, that work joins this list.");
     const copy = Dialog.createButton({ label: _("Copy to the sandbox"), actions: ["copy"] });
     const about = _("Experiments are kept until the kernel stops. To keep one longer, copy it to the sandbox.");
     const answer = await showDialog({

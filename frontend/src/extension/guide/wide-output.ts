@@ -26,7 +26,7 @@ function tableAt(lines: string[], first: number): string[][] {
 function drawTable(rows: string[][]): HTMLElement {
   const longestWord = (text: string) => Math.max(...text.split(/\s+/).map((word) => word.length));
   const least = rows[0].map((_text, at) => Math.min(LONG_WORD, Math.max(...rows.map((row) => longestWord(row[at])))));
-  const cell = (text: string, at: number) => element("td", { style: `min-width: ${least[at] + 0.1}ch` }, text.trim());
+  const cell = (text: string, at: number) => element("td", { style: `min-width: ${least[at] + 0.1}ch` }, text);
   // `guide.css` chooses the font size from the number of characters that a row needs.
   const style = `--k8slab-characters: ${least.reduce((sum, width) => sum + width + 1.6, 0)}`;
   return element("table", { style }, ...rows.map((row) => element("tr", {}, ...row.map(cell))));

@@ -52,7 +52,8 @@ class DockBar:
     def act(self, verb: str, value: Any, reply: Send) -> None:
         """Queue a click on a button."""
         if self._player is not None:
-            self._player.ask(self, self._act, verb, value, reply)
+            # Pyodide does not convert JavaScript's null to None.
+            self._player.ask(self, self._act, verb, value if isinstance(value, int) else None, reply)
 
     def rewind(self, time: int) -> None:
         """Begin an experiment at an earlier lab time, in microseconds. Raises K8sLabError."""

@@ -16,6 +16,7 @@ from typing import Any, Literal
 
 from k8slab.course.lessons.checkpoints.actions import Action
 from k8slab.course.lessons.checkpoints.answer_source import replay_recording
+from k8slab.course.lessons.checkpoints.cell_finder import CellFinder
 from k8slab.course.lessons.checkpoints.checkpoint import Checkpoint, CheckpointError, Variables, is_simulated
 from k8slab.course.lessons.checkpoints.quiet import run_quietly
 from k8slab.course.lessons.checkpoints.stored_work import StoredWork
@@ -58,7 +59,7 @@ class Runner(TaskCells):
         self.workspace, self.lock, self.is_in_cell = Workspace(shell.user_ns), RLock(), True
         self.stored_work = StoredWork(self.workspace, notebook)
         self.store: Callable[[Cell, str], None] = lambda _cell, _source: None
-        self._cells, self._has_ids, self._is_replaying = cells, False, False
+        self._cells, self._finder, self._is_replaying = cells, CellFinder(cells), False
         self._challenge = next((at for at, cell in enumerate(cells) if at and cell.is_challenge), sys.maxsize)
         #: The first cell whose cluster keeps everything.
         self._kept_from = 1 if is_stage else self._challenge
@@ -75,7 +76,7 @@ class Runner(TaskCells):
         self._trials: TaskTrials | None = None
         self._cleanup = ExitStack()
         self._variables = dict(shell.user_ns)
-        self._finish = partial(self._end_step, 0)
+        self._finish = self._end_setup
         self.workspace.log.cell_started()
 
     def runs(self, lesson: str, tasks: dict[str, ShortTask], cells: list[Cell]) -> bool:
@@ -173,7 +174,7 @@ class Runner(TaskCells):
         with self.lock:
             self.is_in_cell, self._finish = True, None
             source = info.raw_cell or ""
-            index = self._identify(source, self._cell_id(info))
+            index = self._identify(info)
             if index is not None:
                 self._started.add(index)
             if index is not None and self._cells[index].task in self._tasks:
@@ -199,21 +200,17 @@ class Runner(TaskCells):
                 self.workspace.log.cell_finished("attempt")
                 self.is_in_cell = False
 
-    def _identify(self, source: str, cell_id: str) -> int | None:
+    def _identify(self, info: Any) -> int | None:
         """Return the index of the running cell, or None for a cell of the learner's own."""
-        cells = list(enumerate(self._cells))
-        if found := [at for at, cell in cells if cell_id and cell.id == cell_id]:
-            self._has_ids = True
-        elif marker := MARKER.search(source):
-            # A copy of the open task is another attempt. A task that is pasted further down is an ordinary cell.
-            first = len(self._after) if self._has_ids else 0
-            found = [at for at, cell in cells[first:] if cell.task == marker[1]]
-        elif not (self._has_ids and cell_id):
-            found = [at for at, cell in cells if cell.source == source.strip()]
-        # Several cells can have the same source, and the nearest is the most likely one.
-        base = self.workspace.base
-        here = self._after.index(base) + 1 if base in self._after else len(self._after)
-        return min(reversed(found), key=lambda at: abs(at - here), default=None)
+        base, first_open = self.workspace.base, len(self._after)
+        near = self._after.index(base) + 1 if base in self._after else first_open
+        near = max(self._started) + 1 if self._is_keeping else near
+        return self._finder.find(info.raw_cell or "", self._cell_id(info), near, first_open)
+
+    def _end_setup(self, result: Any) -> None:
+        if result is not None:
+            self._identify(result.info)  # The finder learns from it which IDs the host sends.
+        self._end_step(0, result)
 
     def _start_cell(self) -> None:
         self.show_notices()

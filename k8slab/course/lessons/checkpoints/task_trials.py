@@ -73,6 +73,8 @@ class TaskTrials:
     def solved_by(self, lab: Lab, actions: Sequence[Action]) -> Answer | None:
         """Return a cell that repeats the learner's solution, if their actions have solved the task on this lab."""
         own = [one for one in actions if one.origin == "outside"]
+        if answer := self._sent_from_container(own):
+            return answer
         groups = self._possible_commands(lab, own)
         if not groups:
             return None
@@ -100,6 +102,19 @@ class TaskTrials:
         if not any(one.origin == "outside" for one in related):
             return ""
         return self._try(with_recording(with_answer(self._cell.task, ""), related)).hint
+
+    def _sent_from_container(self, actions: list[Action]) -> Answer | None:
+        """Try the latest `kubectl exec` commands for a task that asks for an HTTP request.
+
+        A container sends its requests while lab time passes, so the log of actions does not have them.
+        """
+        if not any(one.sent == "http" or 'sent("http")' in one.python for one in self._task.checks):
+            return None
+        commands = [one for one in actions if any(entry.data.get("subresource") == "exec" for entry in one.entries)]
+        for count in range(1, min(len(commands), MAX_OTHERS) + 1):
+            if self.passes(source := next(self._template.sources(commands[-count:]))):
+                return Answer(source, commands[-count:])
+        return None
 
     def _plain_source(self, actions: list[Action], related: list[Action], needed: list[Action]) -> str:
         """Return a cell that passes with only the work on the task's own objects, or ""."""

@@ -98,3 +98,16 @@ def test_text_in_a_command_is_never_run_as_python(page, tmp_path):
     page.type(f"""{CREATE} --from-literal='note={{open("escaped", "w")}}'""", LABEL)
     assert "✓ Correct" in page.run("task-make") and not (tmp_path / "escaped").exists()
     assert page.lab.get("configmap/menu").data["note"] == '{open("escaped", "w")}'
+
+
+@pytest.mark.parametrize(
+    "lines", [["kubectl exec web -- curl -s {}"], ["kubectl exec -it web -- sh", "curl {}", "exit"]]
+)
+def test_a_request_from_a_container_counts(page, tmp_path, lines):
+    task = "make: {answer: kubectl exec web -- curl localhost, checks: [{sent: http, has: 200$, hint: No request.}]}"
+    (tmp_path / "support/mine/tasks.yaml").write_text(task)
+    page.release(CELLS | {"first": 'kubectl run web --image=nginx\nlab.run("20s")'})
+    page.play("task-make")
+    for url, is_right in (("localhost/missing", False), ("localhost", True)):
+        page.type(*(line.format(url) for line in lines))
+        assert ("✓ Correct" in page.run("task-make")) == is_right
