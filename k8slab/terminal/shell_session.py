@@ -305,7 +305,7 @@ class ShellSession:
 
     def _follow_cluster(self) -> None:
         """Log in again if the lab has another cluster. In a lesson that happens often, so the shell keeps its state."""
-        is_lesson = self.lab._actions is not None
+        is_lesson = any(lab._actions is not None for lab in (self.lab, self._console.lab))
         if self._console.cluster is self.lab.cluster or not (is_lesson or self._login.code is None):
             return
         was_idle = self._login.reader() is self._login and not self._console.jobs

@@ -192,7 +192,7 @@ def test_an_exercise_opens_with_its_task(open_lesson):
     page.get_by_role("button", name="Start the exercise").click()
     page.locator("#k8slab-dock").get_by_text("4 of 4 nodes Ready").wait_for()
     assert "load_ext" not in text_on_page(page)
-    page.get_by_role("button", name="Show the set-up code").click()
+    page.get_by_role("button", name="Show the first code cell").click()
     assert "load_ext" in text_on_page(page)
 
 
@@ -221,6 +221,9 @@ def test_a_curious_learner_breaks_the_first_lesson(open_lesson, course):
     expect(bar).not_to_contain_text("Your experiment")
     assert notebook.ask('len(lab.list("pods", namespace="default"))') == 3
     learner.look("back")
+    # The open terminal's thread runs beside the cells, and must not turn them into experiments.
+    page.evaluate(EXECUTE, ["notebook:run-all-cells", {}])
+    assert notebook.ask("len(get_ipython().k8slab_tasks.workspace.experiments)") == 1
 
     page.get_by_role("button", name="Start again").click()
     page.evaluate("void (window.before = jupyterapp.shell.currentWidget)")

@@ -11,6 +11,8 @@ const [FITS, MAX_LENGTH] = [80, 50_000];
 const HEADER = /^(?:[A-Z][-A-Z0-9()%/_ .]*(?: {2}|\t)[-A-Z0-9()%/_ .\t]+| +Type {2,}Reason {2,}.*)$/;
 /** A longer word, such as a list of labels, may be broken. */
 const LONG_WORD = 36;
+/** This many characters fit in the smallest font. In a wider table the longest words are broken, but no short ones. */
+const [SMALL_FITS, SHORT_WORD] = [114, 12];
 
 /** Return the cells of the table that starts at a line, with their trailing spaces. There are none if it is no table. */
 function tableAt(lines: string[], first: number): string[][] {
@@ -26,9 +28,11 @@ function tableAt(lines: string[], first: number): string[][] {
 function drawTable(rows: string[][]): HTMLElement {
   const longestWord = (text: string) => Math.max(...text.split(/\s+/).map((word) => word.length));
   const least = rows[0].map((_text, at) => Math.min(LONG_WORD, Math.max(...rows.map((row) => longestWord(row[at])))));
+  const characters = () => least.reduce((sum, width) => sum + width + 1.6, 0);
+  while (characters() > SMALL_FITS && Math.max(...least) > SHORT_WORD) least[least.indexOf(Math.max(...least))]--;
   const cell = (text: string, at: number) => element("td", { style: `min-width: ${least[at] + 0.1}ch` }, text);
   // `guide.css` chooses the font size from the number of characters that a row needs.
-  const style = `--k8slab-characters: ${least.reduce((sum, width) => sum + width + 1.6, 0)}`;
+  const style = `--k8slab-characters: ${characters()}`;
   return element("table", { style }, ...rows.map((row) => element("tr", {}, ...row.map(cell))));
 }
 
@@ -39,7 +43,7 @@ function draw(lines: string[]): HTMLElement {
     const own = lines.slice(at, at + (rows.length || 1));
     if (rows.length && own.some((line) => line.length > FITS)) pre.append(drawTable(rows));
     else if (rows.length) pre.append(`${own.join("\n")}\n`);
-    else pre.append(element("div", { style: `--k8slab-indent: ${own[0].search(/\S|$/) + 4}ch` }, `${own[0]}\n`));
+    else pre.append(element("span", { style: `--k8slab-indent: ${own[0].search(/\S|$/) + 4}ch` }, own[0]), "\n");
     at += own.length;
   }
   return pre;

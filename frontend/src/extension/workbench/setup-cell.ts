@@ -18,7 +18,7 @@ export async function foldSetup(panel: NotebookPanel): Promise<void> {
   const toggle = button("", () => fold(!cell.hasClass(FOLDED)), { class: "k8slab-guide-all" });
   const fold = (isFolded: boolean) => {
     cell.toggleClass(FOLDED, isFolded);
-    toggle.textContent = isFolded ? _("Show the set-up code") : _("Hide the set-up code");
+    toggle.textContent = isFolded ? _("Show the first code cell (set-up)") : _("Hide the first code cell (set-up)");
     toggle.ariaExpanded = String(!isFolded);
   };
   const draw = () => {
@@ -29,6 +29,7 @@ export async function foldSetup(panel: NotebookPanel): Promise<void> {
   // The notebook would move the focus to its active cell.
   for (const type of ["mousedown", "focusin"]) bar.addEventListener(type, (event) => event.stopPropagation());
   cell.model.stateChanged.connect(draw, cell);
+  cell.model.sharedModel.changed.connect((_sender, { sourceChange }) => sourceChange && fold(false), cell);
   fold(true);
   draw();
   await cell.ready;

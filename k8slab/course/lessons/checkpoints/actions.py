@@ -59,8 +59,10 @@ class ActionLog:
         self._cell_thread: int | None = None
         self._read = self._sessions = 0
         if lab is not None:
-            lab._actions = self
-            self._new_entries()
+            # A terminal's thread uses the log at once, and would take the earlier entries for new actions.
+            with lab.lock:
+                self._new_entries()
+                lab._actions = self
 
     def actions(self) -> list[Action]:
         """Return the actions, oldest first."""
