@@ -32,6 +32,8 @@ from k8slab.course.checks.prepared import prepare, scenario_of
 from k8slab.course.lessons import help_log, rehearsal
 from k8slab.course.lessons.assessment import KEY, assessment_of
 from k8slab.course.lessons.cell_history import CellHistory, history_of
+from k8slab.course.lessons.errors import ExerciseError as ExerciseError
+from k8slab.course.lessons.experiment_methods import ExperimentMethods
 from k8slab.course.lessons.feedback import START_AGAIN
 from k8slab.course.lessons.feedback import Feedback as Feedback
 from k8slab.course.lessons.file_tracker import tracker_of
@@ -45,17 +47,14 @@ from k8slab.course.lessons.track_choice import chosen_track
 from k8slab.course.records import results
 from k8slab.course.records.progress import Progress, course_root
 from k8slab.course.structure.content import find, nearest
-from k8slab.errors import K8sLabError
 from k8slab.hub_client.protocol import URL_VARIABLE, AnswerReport
 from k8slab.i18n import N_, _, set_language, translate
 from k8slab.installer import install_command
 from k8slab.sim.journal import Journal
 
 if TYPE_CHECKING:
-    from k8slab.course.lessons.checkpoints.runner import Runner
     from k8slab.course.lessons.hand_in import HandIn
     from k8slab.lab import Lab
-    from k8slab.views.display import Display
 
 SAVED = N_("This is the result of your saved notebook, run from the top. Grading may use further checks.")
 UNSAVED = N_(
@@ -82,10 +81,6 @@ def _runs_for_answers() -> bool:
     This is so in a grader's worker, also during `Exercise.rehearse`, and in nbgrader's kernel.
     """
     return REHEARSING or os.environ.get("NBGRADER_EXECUTION") == "autograde"
-
-
-class ExerciseError(K8sLabError):
-    """An exercise cannot be found or loaded, or has no such question."""
 
 
 class Exercise(Answerable):
@@ -443,7 +438,7 @@ class Exercise(Answerable):
         return list(dict.fromkeys(name for one in self._checks for name in one.answers))
 
 
-class Lesson(Exercise):
+class Lesson(Exercise, ExperimentMethods):
     """A lesson, with its prediction questions, short tasks and challenge. Nothing in it is graded.
 
     It takes the same arguments as ``Exercise``. In a notebook, it checks each cell that starts with ``# task: NAME``
@@ -472,63 +467,11 @@ class Lesson(Exercise):
         super().__init__(name, folder, learner, language)
         self._records = results.Records(self._progress.root)
         self._asked: dict[str, Prediction] = {}
-        self._hooks: Runner | None = None
         if (shell := running_shell()) is not None:
             from k8slab.course.lessons.hooks import attach_hooks
 
             tasks = {name: task.translated(self.folder) for name, task in load_tasks(self.folder).items()}
             self._hooks = attach_hooks(shell, name, tasks, self._records, checkpoints, self._is_stage)
-
-    def back(self) -> None:
-        """Set your experiment aside, and return to the lesson's cluster.
-
-        Raises:
-            ExerciseError: The lesson has no checkpoints.
-        """
-        self._runner().back()
-
-    def reopen(self, number: int | None = None) -> None:
-        """Continue an experiment that was set aside.
-
-        Args:
-            number: The experiment's number, where 1 is the oldest. The default is the latest.
-
-        Raises:
-            ExerciseError: There is no such experiment.
-        """
-        kept = self._runner().workspace.experiments
-        number = len(kept) if number is None else number
-        if not isinstance(number, int) or not 1 <= number <= len(kept):
-            raise ExerciseError(_("there is no such experiment: {count} are set aside").format(count=len(kept)))
-        self._runner().reopen(kept[number - 1])
-
-    def reset(self) -> None:
-        """Reset the cluster to the start of the challenge. Your cells stay, and ``reopen`` undoes the reset.
-
-        Before the challenge, it rebuilds the cluster of the current step with the lesson's own answers.
-
-        Raises:
-            ExerciseError: The lesson has no checkpoints.
-        """
-        self._runner().reset()
-
-    def what_happened(self) -> Display:
-        """Show which components reacted to your running or latest experiment, and when.
-
-        Raises:
-            ExerciseError: The lesson has no checkpoints.
-        """
-        from k8slab.course.lessons.checkpoints.reactions import what_happened
-
-        workspace = self._runner().workspace
-        is_running = workspace.changes() or not workspace.experiments
-        return what_happened(workspace.experiment() if is_running else workspace.experiments[-1])
-
-    def _runner(self) -> Runner:
-        if self._hooks is None:
-            text = _("this lesson has no checkpoints: they need `checkpoints=True` and the lesson's saved notebook")
-            raise ExerciseError(text)
-        return self._hooks
 
     def _feedback(self, verdicts: list[Verdict], footer: str, notes: Sequence[str] = ()) -> Feedback:
         # A stage's checks run on labs of their own, so a reset would not change their result.

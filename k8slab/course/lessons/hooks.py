@@ -2,14 +2,23 @@
 
 from __future__ import annotations
 
+import os
+import re
+import sys
+from contextlib import suppress
+from pathlib import Path
 from typing import Any
 
 from k8slab.course.lessons.checkpoints.dock_bar import DockBar
 from k8slab.course.lessons.checkpoints.runner import Runner
-from k8slab.course.lessons.saved_lesson import code_cells, saved_notebook, steps_of
+from k8slab.course.lessons.rehearsal import session_notebook
+from k8slab.course.lessons.saved_lesson import code_cells, steps_of
 from k8slab.course.lessons.short_tasks import ShortTask
 from k8slab.course.lessons.task_undo import TaskUndo
 from k8slab.course.records.results import Records
+from k8slab.course.structure.release import read_notebook
+from k8slab.course.structure.syllabus import COURSE_FILE
+from k8slab.errors import K8sLabError
 from k8slab.widgets.dock import dock_of
 
 
@@ -17,7 +26,7 @@ def attach_hooks(
     shell: Any, lesson: str, tasks: dict[str, ShortTask], records: Records, checkpoints: bool, is_stage: bool
 ) -> Runner | None:
     """Register a lesson's hooks, and return them if they have checkpoints. Those need the lesson's saved notebook."""
-    notebook = saved_notebook(shell.user_ns, lesson)
+    notebook = _saved_notebook(shell.user_ns, lesson)
     cells = code_cells(notebook, as_released=checkpoints)
     steps = steps_of(cells, lesson) if checkpoints else []
     earlier, dock = getattr(shell, "k8slab_tasks", None), dock_of(shell)
@@ -30,3 +39,24 @@ def attach_hooks(
             dock._lesson.close()
         dock._lesson = DockBar(runner, dock) if runner else None
     return runner
+
+
+def _saved_notebook(namespace: dict[str, Any], lesson: str) -> dict[str, Any]:
+    """Return a lesson's notebook as JSON data, which is empty if it cannot be found."""
+    name = re.compile(rf"(\d+-)?{re.escape(lesson)}\.ipynb")
+    with suppress(OSError, K8sLabError):
+        if path := session_notebook(namespace) or min(map(Path, filter(name.fullmatch, _file_names())), default=None):
+            notebook = read_notebook(path)
+            # An author may have begun with a released notebook, whose record of its cells lacks their changes.
+            return {"cells": notebook["cells"]} if (path.absolute().parent.parent / COURSE_FILE).is_file() else notebook
+    return {}
+
+
+def _file_names() -> list[str]:
+    """Return the names in the current directory."""
+    if sys.platform == "emscripten":
+        # `os.listdir` would send JupyterLite one request for each file, which takes a second for all lessons.
+        from pyodide_js import FS
+
+        return list(FS.readdir("."))
+    return os.listdir()

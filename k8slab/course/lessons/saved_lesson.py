@@ -2,19 +2,13 @@
 
 from __future__ import annotations
 
-import os
 import re
-import sys
 from collections.abc import Iterable
 from contextlib import suppress
-from pathlib import Path
 from typing import Any, NamedTuple
 
-from k8slab.course.lessons.rehearsal import session_notebook
 from k8slab.course.lessons.short_tasks import MARKER, typed
-from k8slab.course.structure.release import BEGIN, ORIGINAL, PLACEHOLDER, YAML_PLACEHOLDER, read_notebook
-from k8slab.course.structure.syllabus import COURSE_FILE
-from k8slab.errors import K8sLabError
+from k8slab.course.structure.release import BEGIN, ORIGINAL, PLACEHOLDER, YAML_PLACEHOLDER
 
 _CHALLENGE = re.compile(rf"^ *(?:{BEGIN}|{PLACEHOLDER}|{YAML_PLACEHOLDER}|lesson\.check\()", re.M)
 _QUESTION = re.compile(r"(?:\w+ = )?\w+\.(?:predict|recall|reveal)\(.*\)(?:\n\w+)?")
@@ -36,17 +30,6 @@ class Cell(NamedTuple):
     def has_code(self, source: str) -> bool:
         """Return whether a source differs from this cell's only in blank lines and lines of comment."""
         return _code_lines(source) == _code_lines(self.source)
-
-
-def saved_notebook(namespace: dict[str, Any], lesson: str) -> dict[str, Any]:
-    """Return a lesson's notebook as JSON data, which is empty if it cannot be found."""
-    name = re.compile(rf"(\d+-)?{re.escape(lesson)}\.ipynb")
-    with suppress(OSError, K8sLabError):
-        if path := session_notebook(namespace) or min(map(Path, filter(name.fullmatch, _file_names())), default=None):
-            notebook = read_notebook(path)
-            # An author may have begun with a released notebook, whose record of its cells lacks their changes.
-            return {"cells": notebook["cells"]} if (path.absolute().parent.parent / COURSE_FILE).is_file() else notebook
-    return {}
 
 
 def code_cells(notebook: dict[str, Any], as_released: bool) -> list[Cell]:
@@ -85,13 +68,3 @@ def _code_cells(stored: Iterable[dict[str, Any]]) -> list[Cell]:
             is_tagged = "challenge" in cell.get("metadata", {}).get("tags", ())
             cells.append(Cell(cell_id, source, task, is_tagged or (not task and bool(_CHALLENGE.search(source)))))
     return cells
-
-
-def _file_names() -> list[str]:
-    """Return the names in the current directory."""
-    if sys.platform == "emscripten":
-        # `os.listdir` would send JupyterLite one request for each file, which takes a second for all lessons.
-        from pyodide_js import FS
-
-        return list(FS.readdir("."))
-    return os.listdir()

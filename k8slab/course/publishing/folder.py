@@ -265,7 +265,9 @@ def _repair_links(folder: Path, course: Course, known: dict[str, str]) -> None:
     patterns = ("*.ipynb", f"{LESSONS}/*.ipynb", "exercises/*/*.ipynb", "practice/*.ipynb")
     for path in sorted(path for pattern in patterns for path in folder.glob(pattern) if path.is_file()):
         # A notebook that is damaged, protected or being saved stays as it is.
-        with suppress(ValueError, KeyError, TypeError, RecursionError, PermissionError, storage.ConflictError):
+        with suppress(
+            ValueError, KeyError, TypeError, AttributeError, RecursionError, PermissionError, storage.ConflictError
+        ):
             file = storage.WorkFile(path)
             data = file.read() or b""
             if fingerprint(data, path.suffix) not in known.values():

@@ -8,6 +8,7 @@ import re
 from pathlib import Path
 from typing import Any
 
+from k8slab.course.structure.release import ORIGINAL
 from k8slab.course.structure.syllabus import LESSONS, Course, Entry, LessonEntry
 from k8slab.i18n import _
 
@@ -63,6 +64,10 @@ def with_current_links(notebook: dict[str, Any], folder: Path, root: Path, cours
         address = link["path"].removesuffix(path.name) + posixpath.basename(lesson.place)
         return f"[{text}]({address}{link['fragment'] or ''})"
 
+    # Start again brings back the released cells, so their links must work too.
+    if original := notebook.get("metadata", {}).get(ORIGINAL):
+        current = with_current_links({"cells": original}, folder, root, course)["cells"]
+        notebook = {**notebook, "metadata": {**notebook["metadata"], ORIGINAL: current}}
     cells = []
     for cell in notebook["cells"]:
         source = "".join(cell["source"])
