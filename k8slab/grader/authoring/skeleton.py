@@ -239,7 +239,7 @@ def _lesson() -> str:
         new_cell("code", "setup", LESSON_SETUP),
         new_cell("markdown", "create", "A cell can hold a kubectl command, a YAML manifest or Python."),
         new_cell("code", "command", "kubectl create deployment web --image=nginx:1.29 --replicas=2"),
-        new_cell("code", "view", "lab.run_until_ready()\nkubectl get pods"),
+        new_cell("code", "view", "lab.run_until_ready()\nlab.view()"),
         new_cell("markdown", "end", end),
     ]
     return notebook_text(cells, {"lesson": OWN_LESSON, "minutes": 10})
