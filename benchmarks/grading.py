@@ -29,7 +29,7 @@ from k8slab.course.structure.syllabus import read_course
 from k8slab.grader.authoring.wrong_solutions import load_right
 from k8slab.grader.checks.rubric import load_rubrics
 from k8slab.grader.grade import Settings, grade_one
-from k8slab.grader.sandbox.session import Template
+from k8slab.grader.jail.session import Template
 from k8slab.grader.submission import Submission
 
 COUNT, LARGE = 20, 200

@@ -12,7 +12,7 @@ from k8slab.cli.common import Commands, say
 from k8slab.errors import K8sLabError
 
 if TYPE_CHECKING:
-    from k8slab.grader.sandbox.forks import Template
+    from k8slab.grader.jail.forks import Template
 
 
 def add(commands: Commands) -> None:
@@ -125,7 +125,7 @@ def _add_return(commands: Commands) -> None:
 def _grade(arguments: argparse.Namespace) -> int:
     if sys.platform == "emscripten":
         raise K8sLabError("grading runs each notebook in a process, which a browser cannot start: grade on a computer")
-    from k8slab.grader.sandbox.forks import Template
+    from k8slab.grader.jail.forks import Template
 
     # The template processes warm up while the remaining modules are imported.
     with nullcontext() if arguments.dask else closing(Template()) as template:

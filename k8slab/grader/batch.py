@@ -30,6 +30,8 @@ from k8slab.grader.checks.rubric import Rubric
 from k8slab.grader.grade import Settings, finish, grade_one, write_feedback
 from k8slab.grader.gradebook.enrol import Enrolment, Scope
 from k8slab.grader.identities import EDITED, Identities
+from k8slab.grader.jail import isolation
+from k8slab.grader.jail.session import Template
 from k8slab.grader.origin import Origin
 from k8slab.grader.reports import activity, manual_points, overview
 from k8slab.grader.reports.assignment_total import append_pages, incomplete, totals
@@ -48,8 +50,6 @@ from k8slab.grader.reports.result import (
 )
 from k8slab.grader.repository.conversion import convert, takes_files
 from k8slab.grader.repository.settings_file import named_exercise
-from k8slab.grader.sandbox import jail
-from k8slab.grader.sandbox.session import Template
 from k8slab.grader.sources import NOT_INSTALLED, Sources, open_sources
 from k8slab.grader.submission import Submission, claimed, safe_name, same_id
 
@@ -154,8 +154,8 @@ def grade_all(
         unpacked = stack.enter_context(tempfile.TemporaryDirectory(prefix="k8slab-"))
         rubrics = _rubrics(order, sources, [out, main])
         settings = _settings(order, sources, rubrics, needed, out)._replace(home=home)
-        if not order.trust and not jail.shuts_in():
-            raise K8sLabError(jail.WEAK)
+        if not order.trust and not isolation.shuts_in():
+            raise K8sLabError(isolation.WEAK)
         hand_ins = _collect(order, Path(unpacked), settings)
         learners, identities = gradebook.ClassList(map(Path, order.rosters)), Identities(home or out)
         claim_of = functools.cache(claimed)

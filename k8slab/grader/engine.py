@@ -16,9 +16,9 @@ from typing import IO, Any
 from nbformat import NotebookNode, from_dict
 
 from k8slab.course.lessons import stored_files
+from k8slab.grader.jail.meter import Allowance
+from k8slab.grader.jail.session import Session, Template
 from k8slab.grader.run_cache import Player
-from k8slab.grader.sandbox.meter import Allowance
-from k8slab.grader.sandbox.session import Session, Template
 
 #: Seconds of CPU time for a whole notebook, unless ``--execution-timeout`` is given.
 TIMEOUT = 300

@@ -29,6 +29,8 @@ from k8slab.grader.checks.broken_checks import excuse
 from k8slab.grader.checks.messages import Evidence
 from k8slab.grader.checks.reference import recall, try_reference
 from k8slab.grader.checks.rubric import Rubric
+from k8slab.grader.jail import isolation
+from k8slab.grader.jail.session import Found, Session, Template
 from k8slab.grader.owner import candidates, owner
 from k8slab.grader.reports import activity, feedback
 from k8slab.grader.reports.late_penalty import Rule, charge
@@ -38,8 +40,6 @@ from k8slab.grader.reports.result import Result, lab_file
 from k8slab.grader.repository.report import VARIABLE as FILES_REPORT
 from k8slab.grader.repository.report import Report
 from k8slab.grader.run_cache import Player
-from k8slab.grader.sandbox import jail
-from k8slab.grader.sandbox.session import Found, Session, Template
 from k8slab.grader.submission import (
     Submission,
     Unreadable,
@@ -63,7 +63,7 @@ class Settings(NamedTuple):
     """Settings for grading a batch: folders, an optional single exercise, and timeouts in seconds.
 
     ``timeout`` limits a notebook run and ``check_seconds`` a hidden check. ``usual`` is the exercise for notebooks that
-    name none. ``trust`` allows notebooks to run when no sandbox is available.
+    name none. ``trust`` allows notebooks to run when no jail is available.
     """
 
     exercises: Path
@@ -246,7 +246,7 @@ def run(task: Task, settings: Settings, template: Template) -> Result:
         best[0].login = ""
     if len(tiers) > 1:
         save_executed(settings.out / best[0].executed, best[1])
-    best[0].isolation = jail.weakest(tiers)
+    best[0].isolation = isolation.weakest(tiers)
     return _cleaned(best[0])
 
 
@@ -274,7 +274,7 @@ def _run_for(learner: str, task: Task, settings: Settings, template: Template) -
         if settings.observe:
             settings.observe(evidence)
         tests = template.bench.judge(rubric, evidence, settings.check_seconds, lend=lend, trust=settings.trust)
-    isolation = jail.weakest([session.tier, *(test.pop("isolation") for test in tests)])
+    tier = isolation.weakest([session.tier, *(test.pop("isolation") for test in tests)])
     tests = excuse(tests, evidence, rubric, exercise, template)
     tests = list(map(report.located, tests)) if report else tests
     problems = [f"`{answer}`: {problem}" for answer, problem in found.problems.items() if answer in rubric.answers]
@@ -287,7 +287,7 @@ def _run_for(learner: str, task: Task, settings: Settings, template: Template) -
         submission_sha256=task.digest,
         rubric_sha256=rubric.digest(),
         seed=rubric.seed,
-        isolation=isolation,
+        isolation=tier,
         verdict=session.verdict,
         message=N_("{cells}: the rest of the notebook was run without it").format(cells=cells) if cells else "",
         score=sum(test["score"] for test in tests),
@@ -323,8 +323,8 @@ def _files_report(found: Found, session: Session | Player) -> Report:
 
 def _execute(session: Session | Player, task: Task, settings: Settings) -> tuple[list[str], str]:
     """Run the notebook in a worker with papermill. Return notes on skipped files and the executed copy's path."""
-    if session.tier == jail.TIERS[-1] and not settings.trust:
-        raise K8sLabError(jail.WEAK)
+    if session.tier == isolation.TIERS[-1] and not settings.trust:
+        raise K8sLabError(isolation.WEAK)
     left_out = _provide(session, task.one, settings.exercises / task.rubric.exercise)
     executed = f"executed/{task.one.learner}.ipynb"
     run_notebook(task.notebook, settings.out / executed, session)

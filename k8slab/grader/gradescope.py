@@ -19,10 +19,10 @@ from k8slab.grader import intake
 from k8slab.grader.checks.rubric import load_rubrics
 from k8slab.grader.grade import Settings, grade_one
 from k8slab.grader.gradebook.formats.gradescope import record
+from k8slab.grader.jail import isolation
+from k8slab.grader.jail.session import Template
 from k8slab.grader.reports import activity
 from k8slab.grader.repository.conversion import convert
-from k8slab.grader.sandbox import jail
-from k8slab.grader.sandbox.session import Template
 from k8slab.grader.submission import Submission, claimed
 
 #: The file in the autograder zip with the options of `k8slab exercise release`.
@@ -37,8 +37,8 @@ def run(root: Path) -> None:
     source, results = root / "source", root / "results" / "results.json"
     results.unlink(missing_ok=True)
     options = json.loads((source / SETTINGS).read_bytes())
-    if not options["trust"] and not jail.shuts_in():
-        raise K8sLabError(f"{jail.WEAK}. For Gradescope, give --trust to `k8slab exercise release --gradescope`")
+    if not options["trust"] and not isolation.shuts_in():
+        raise K8sLabError(f"{isolation.WEAK}. For Gradescope, give --trust to `k8slab exercise release --gradescope`")
     rubrics = load_rubrics(source / "grading", source / "exercises")
     (name,) = rubrics
     users = _users(root / "submission_metadata.json")

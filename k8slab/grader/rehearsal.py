@@ -21,9 +21,9 @@ from k8slab.grader.checks.messages import Evidence
 from k8slab.grader.checks.reference import Reference
 from k8slab.grader.checks.rubric import Rubric
 from k8slab.grader.grade import Settings, grade_one
+from k8slab.grader.jail.forks import Template
 from k8slab.grader.reports.feedback import HEADINGS
 from k8slab.grader.reports.result import Result
-from k8slab.grader.sandbox.forks import Template
 from k8slab.grader.submission import Submission
 
 

@@ -16,8 +16,8 @@ from typing import Any, NamedTuple
 
 import msgspec
 
-from k8slab.grader.sandbox.forks import Template
-from k8slab.grader.sandbox.session import Found, Session
+from k8slab.grader.jail.forks import Template
+from k8slab.grader.jail.session import Found, Session
 from k8slab.grader.submission import Submission, handed_in
 
 #: The maximum number of cached runs per batch, and of output bytes per run. Larger runs are rare, and are not cached.
@@ -31,7 +31,7 @@ _UNREAD = {tokenize.COMMENT, tokenize.NL}
 
 
 class Recording(NamedTuple):
-    """A recorded run: the cells' results by number (as JSON), the answers, the errors and the sandbox tier."""
+    """A recorded run: the cells' results by number (as JSON), the answers, the errors and the jail tier."""
 
     told: bytes
     found: Found

@@ -7,7 +7,7 @@ pytest.importorskip("papermill")
 from k8slab.grader import batch
 from k8slab.grader.checks.rubric import load_rubrics
 from k8slab.grader.grade import Settings
-from k8slab.grader.sandbox.session import Template
+from k8slab.grader.jail.session import Template
 from tests.grader.submitting import EXERCISES, RUBRICS
 
 

@@ -2,7 +2,7 @@
 
 import resource
 
-from k8slab.grader.sandbox import jail, template
+from k8slab.grader.jail import isolation, template
 
 
 def refuse(which, limits):
@@ -10,6 +10,6 @@ def refuse(which, limits):
 
 
 def main(fd):
-    jail.LINUX = False
+    isolation.LINUX = False
     resource.setrlimit = refuse
     template.main(fd)

@@ -6,8 +6,8 @@ import json
 from k8slab.cli import main
 from k8slab.grader import batch
 from k8slab.grader.batch import grade_folder
-from k8slab.grader.sandbox import forks
-from k8slab.grader.sandbox.forks import Template
+from k8slab.grader.jail import forks
+from k8slab.grader.jail.forks import Template
 from k8slab.grader.submission import Submission
 from tests.grader.submitting import EXERCISES, GOOD, REFERENCE, RUBRICS, notebook
 

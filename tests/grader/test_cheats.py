@@ -62,7 +62,7 @@ for n in range(5):
 
 
 def test_a_worker_that_lies_costs_the_supervisor_little():
-    from k8slab.grader.sandbox.outputs import MAX_OUTPUT, checked
+    from k8slab.grader.jail.outputs import MAX_OUTPUT, checked
 
     flood = {"output_type": "stream", "name": "stdout", "text": "x" * (MAX_OUTPUT // 2)}
     nested = {"output_type": "display_data", "data": {"text/html": [[["x"]]], "text/plain": "y"}}

@@ -18,14 +18,14 @@ from k8slab.grader.batch import grade_folder
 from k8slab.grader.checks import server
 from k8slab.grader.checks.messages import Evidence
 from k8slab.grader.checks.rubric import load_rubrics
+from k8slab.grader.jail import isolation
+from k8slab.grader.jail.session import Template
 from k8slab.grader.regrade import regrade
 from k8slab.grader.reports.result import read_all
-from k8slab.grader.sandbox import jail
-from k8slab.grader.sandbox.session import Template
 from tests.grader.submitting import GOOD, grade, lost, notebook
 from tests.grader.test_dask import scheduler, start  # noqa: F401
 
-pytestmark = pytest.mark.skipif(not jail.shuts_in(), reason="this machine has no Landlock")
+pytestmark = pytest.mark.skipif(not isolation.shuts_in(), reason="this machine has no Landlock")
 
 CHECKS = """
 from k8slab.course import check
@@ -159,7 +159,7 @@ def test_checks_reach_nothing_in_a_batch_and_in_a_regrade(course, canaries, warm
     paths = course.handed / "ben.ipynb", course.out / "handed-in.csv", course.exercises / "probe/exercise.ipynb"
     course.write(course.handed / "ada.ipynb", canaries.probe(**{path.stem: f"open({str(path)!r})" for path in paths}))
     ada = course.grade()["ada"]
-    assert (lost(ada), ada.score, ada.isolation in jail.TIERS[:2]) == ({}, 3, True)
+    assert (lost(ada), ada.score, ada.isolation in isolation.TIERS[:2]) == ({}, 3, True)
     (course.rubrics / "probe/checks.py").write_text(CHECKS + "# changed")
     assert list(regrade(course.out)) == ["no grades changed"]
     canaries.assert_untouched()
@@ -176,7 +176,7 @@ def test_checks_reach_nothing_on_the_reference_solution(course, canaries):
 def test_checks_reach_nothing_on_dask_workers(course, canaries, scheduler):  # noqa: F811
     course.write(course.handed / "ada.ipynb", canaries.probe(worker="os.environ['PYTHONPATH']"))
     ada = course.grade(dask=scheduler)["ada"]
-    assert (lost(ada), ada.score, ada.isolation in jail.TIERS[:2]) == ({}, 3, True)
+    assert (lost(ada), ada.score, ada.isolation in isolation.TIERS[:2]) == ({}, 3, True)
     canaries.assert_untouched()
 
 

@@ -14,10 +14,10 @@ from k8slab.cli import main
 from k8slab.errors import K8sLabError
 from k8slab.grader import gradescope
 from k8slab.grader.authoring import autograder
-from k8slab.grader.sandbox import jail
+from k8slab.grader.jail import isolation
 from tests.grader.submitting import EXERCISES
 
-pytestmark = pytest.mark.skipif(not jail.shuts_in(), reason="needs Landlock")
+pytestmark = pytest.mark.skipif(not isolation.shuts_in(), reason="needs Landlock")
 
 
 @pytest.fixture
@@ -62,7 +62,7 @@ def test_a_submission_without_a_notebook_is_told_at_once(root, template, monkeyp
 
 
 def test_without_a_jail_there_is_an_error_and_no_zero(root, monkeypatch):
-    monkeypatch.setattr(jail, "shuts_in", lambda: False)
+    monkeypatch.setattr(isolation, "shuts_in", lambda: False)
     with pytest.raises(K8sLabError, match="--trust"):
         gradescope.run(root)
     assert not (root / "results/results.json").exists()

@@ -9,9 +9,9 @@ import pytest
 
 from k8slab.errors import K8sLabError
 from k8slab.grader.batch import grade_folder
-from k8slab.grader.sandbox import jail, landlock
-from k8slab.grader.sandbox.child import Child
-from k8slab.grader.sandbox.session import Session, Template
+from k8slab.grader.jail import isolation, landlock
+from k8slab.grader.jail.child import Child
+from k8slab.grader.jail.session import Session, Template
 from tests.grader.submitting import EXERCISES, REFERENCE, ROOT, RUBRICS, grade, lost
 from tests.terminal.file_server import file_server
 
@@ -50,7 +50,7 @@ print(tried(lambda: open({str(ROOT / "README.md")!r}).read()), tried(lambda: os.
     assert words[-1] == "None"
     assert "done" not in words[:5]
     assert session.tier != "full" or words[5] != "done"
-    assert session.tier in jail.TIERS
+    assert session.tier in isolation.TIERS
 
 
 class Elsewhere(Template):
@@ -73,7 +73,7 @@ def test_without_linux_the_reference_has_its_points(settings):
 
 def test_a_batch_asks_for_trust_where_nothing_shuts_notebooks_in(tmp_path, monkeypatch):
     (tmp_path / "ada.ipynb").write_text("{}")
-    monkeypatch.setattr(jail, "LINUX", False)
+    monkeypatch.setattr(isolation, "LINUX", False)
     with pytest.raises(K8sLabError, match="--trust"):
         grade_folder(tmp_path, EXERCISES, RUBRICS, tmp_path / "out")
     assert not (tmp_path / "out").exists()

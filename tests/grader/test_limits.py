@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 
-from k8slab.grader.sandbox.meter import Meter
-from k8slab.grader.sandbox.session import Session, Template
+from k8slab.grader.jail.meter import Meter
+from k8slab.grader.jail.session import Session, Template
 from tests.grader.submitting import grade, notebook, reference_cells
 
 

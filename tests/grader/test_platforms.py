@@ -9,9 +9,9 @@ from contextlib import closing
 
 import pytest
 
-from k8slab.grader.sandbox import child, frames, jail
-from k8slab.grader.sandbox.meter import Allowance
-from k8slab.grader.sandbox.session import Session, Template
+from k8slab.grader.jail import child, frames, isolation
+from k8slab.grader.jail.meter import Allowance
+from k8slab.grader.jail.session import Session, Template
 from tests.grader.submitting import EXERCISES, grade, lost
 from tests.grader.without_fork import with_prelude
 
@@ -20,7 +20,7 @@ from tests.grader.without_fork import with_prelude
 def spawner(monkeypatch):
     monkeypatch.setattr(child, "_START", with_prelude(child._START))
     monkeypatch.delattr(os, "fork")
-    monkeypatch.setattr(jail, "LINUX", False)
+    monkeypatch.setattr(isolation, "LINUX", False)
     with Template() as template:
         yield template
 

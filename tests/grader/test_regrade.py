@@ -8,9 +8,9 @@ import pytest
 from k8slab import storage
 from k8slab.errors import K8sLabError
 from k8slab.grader.batch import grade_folder
+from k8slab.grader.jail.session import Template
 from k8slab.grader.regrade import regrade
 from k8slab.grader.reports.result import read_all
-from k8slab.grader.sandbox.session import Template
 from tests.grader.submitting import EXERCISES, notebook
 
 CHECKS = """

@@ -3,7 +3,7 @@
 import os
 import signal
 
-from k8slab.grader.sandbox import child, jail
+from k8slab.grader.jail import child, isolation
 
 
 def with_prelude(program):
@@ -15,5 +15,5 @@ def with_prelude(program):
 
 if __name__ == "prelude":
     del os.fork, signal.setitimer, signal.SIGCHLD, signal.SIGPROF
-    jail.LINUX = False
+    isolation.LINUX = False
     child._START = with_prelude(child._START)

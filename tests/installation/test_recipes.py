@@ -16,7 +16,7 @@ import yaml
 
 from k8slab.cli import main
 from k8slab.grader.authoring import autograder
-from k8slab.grader.sandbox import jail
+from k8slab.grader.jail import isolation
 from tests.browser.conftest import SHOTS
 from tests.browser.firefox import wait_for
 from tests.browser.jupyter import CHROMIUM, FLAGS, PATIENCE
@@ -28,7 +28,7 @@ from tests.installation.download import NOTEBOOK, ROOT, WHEELS
 
 SOLUTION = ROOT / "exercises/one-time-task/exercise.ipynb"
 RUN_POD = "lab = Lab(workers=1); lab.kubectl('run web --image=nginx:1.29'); lab.run('30s')\n"
-TRUST = [] if jail.shuts_in() else ["--trust"]
+TRUST = [] if isolation.shuts_in() else ["--trust"]
 
 
 def simulate(computer):

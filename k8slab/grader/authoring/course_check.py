@@ -22,7 +22,7 @@ from k8slab.course.structure.release import ReleaseError, has_checkpoints, read_
 from k8slab.course.structure.syllabus import LESSONS, SUPPORT, Course, Entry, LessonEntry, read_course
 from k8slab.errors import K8sLabError
 from k8slab.grader.authoring.selfcheck import NOTE, check_exercise
-from k8slab.grader.sandbox.session import Session, Template
+from k8slab.grader.jail.session import Session, Template
 from k8slab.grader.sources import NOT_INSTALLED, bundled_solutions, open_exercise
 
 #: Seconds of CPU time for a lesson.
@@ -170,7 +170,7 @@ def _link_problem(link: str, page: Path, folder: Path) -> str:
 def _lesson_problems(
     lesson: LessonEntry, template: Template, others: Collection[LessonEntry] = ()
 ) -> tuple[list[str], list[str]]:
-    """Run a lesson's solutions, wrong answers and review items in the grader's sandbox. Return problems and notes.
+    """Run a lesson's solutions, wrong answers and review items in the grader's jail. Return problems and notes.
 
     A cell may raise an exception if it has the tag ``raises-exception``. Its commands may fail if it has that tag or
     ``shows-error``.
@@ -178,7 +178,7 @@ def _lesson_problems(
     problems: list[str] = []
     notes: list[str] = []
     with contextlib.closing(Session(template, TIMEOUT)) as session:
-        # The sandbox cannot read the course, and a lesson may recall a question of another one.
+        # The jail cannot read the course, and a lesson may recall a question of another one.
         for one in (lesson, *others):
             for path in filter(Path.is_file, one.support.rglob("*")):
                 session.provide(f"{SUPPORT}/{one.name}/{path.relative_to(one.support).as_posix()}", path.read_bytes())

@@ -15,8 +15,8 @@ from k8slab.grader.authoring.wrong_solutions import FILE, RIGHT_FILE, WrongSolut
 from k8slab.grader.checks.broken_checks import EXCUSED
 from k8slab.grader.checks.rubric import Rubric, load_rubrics
 from k8slab.grader.grade import Settings, grade_one
+from k8slab.grader.jail.session import Template
 from k8slab.grader.reports.result import Result
-from k8slab.grader.sandbox.session import Template
 from k8slab.grader.submission import Submission
 
 #: The recommended number of right solutions. Fewer rarely reveal a check that is too strict.

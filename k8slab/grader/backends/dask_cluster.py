@@ -1,7 +1,7 @@
 """Grading on a Dask cluster: the workers run notebooks and checks, and the client writes all output files.
 
 Workers need the same k8slab release but no shared disk, because exercises, checks and submissions are sent to them.
-They run notebooks and checks in the same sandbox as local grading.
+They run notebooks and checks in the same jail as local grading.
 """
 
 from __future__ import annotations
@@ -21,9 +21,9 @@ from k8slab.cluster.build import version
 from k8slab.errors import K8sLabError
 from k8slab.grader.backends.papermill_import import load_papermill
 from k8slab.grader.grade import Settings, Task, attempt, finish, look, run, save_executed
+from k8slab.grader.jail.session import Template
 from k8slab.grader.reports.result import Result
 from k8slab.grader.result_cache import keep
-from k8slab.grader.sandbox.session import Template
 from k8slab.grader.submission import Submission, handed_in
 from k8slab.installer import install_command
 

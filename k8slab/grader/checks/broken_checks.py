@@ -12,8 +12,8 @@ from typing import Any
 from k8slab.grader.checks.messages import Evidence
 from k8slab.grader.checks.reference import try_reference
 from k8slab.grader.checks.rubric import Rubric
+from k8slab.grader.jail.forks import Template
 from k8slab.grader.reports.result import Result, who
-from k8slab.grader.sandbox.forks import Template
 from k8slab.i18n import N_
 
 #: Exceptions that no answer can cause. They show that a check is broken, even without a reference solution.

@@ -1,6 +1,6 @@
-"""The grader's proxy for a learner's controllers and scheduler plugins, whose code stays in the sandbox.
+"""The grader's proxy for a learner's controllers and scheduler plugins, whose code stays in the jail.
 
-Calls and API responses are sent to the sandbox as plain data. The learner's code may make the requests of an ordinary
+Calls and API responses are sent to the jail as plain data. The learner's code may make the requests of an ordinary
 controller. Writes reserved for Kubernetes' own components are rejected.
 """
 
@@ -27,9 +27,9 @@ from k8slab.controllers.learnerclient import LearnerClient
 from k8slab.course.checks.check import NO_CODE, Failed
 from k8slab.errors import ApiError
 from k8slab.grader.checks.replay import is_components
+from k8slab.grader.jail import frames
+from k8slab.grader.jail.extension_host import POINTS
 from k8slab.grader.reports.plaintext import clean
-from k8slab.grader.sandbox import frames
-from k8slab.grader.sandbox.extension_host import POINTS
 from k8slab.lab import Lab
 from k8slab.scheduler.custom_plugins import make_plugin
 from k8slab.scheduler.framework import PluginError
@@ -38,7 +38,7 @@ from k8slab.sim.journal import Entry
 
 #: The maximum number of calls per check or restart of a controller, and of API requests per call.
 MAX_CALLS, MAX_REQUESTS = 5_000, 500
-#: The timeout of a call in seconds, allowing for a busy host. The sandbox enforces a shorter CPU time limit.
+#: The timeout of a call in seconds, allowing for a busy host. The jail enforces a shorter CPU time limit.
 ANSWERING = 60
 READS = frozenset({"get", "list"})
 VERBS = READS | frozenset({"create", "update", "patch", "delete", "deletecollection"})
@@ -130,7 +130,7 @@ class Borrowed:
     ) -> Any:
         """Call an extension point of the learner's plugin with a Pod and nodes, and return its result."""
         cluster = [[to_dict(node.object), [to_dict(each) for each in node.pods]] for node in handle.nodes]
-        # The plugin's state for a scheduling attempt stays in the sandbox, keyed by the number of the attempt's first
+        # The plugin's state for a scheduling attempt stays in the jail, keyed by the number of the attempt's first
         # call.
         attempt = state.setdefault("attempt", self._calls)
         about = {"nodes": cluster, "now": int(handle.now * SECOND), "attempt": attempt, **more}
@@ -204,7 +204,7 @@ class Borrowed:
 
 
 class _Wrong(Exception):
-    """An error that the learner's code reported. ``said`` is the sandbox's message."""
+    """An error that the learner's code reported. ``said`` is the jail's message."""
 
     def __init__(self, text: str, said: object = None) -> None:
         super().__init__(text)
@@ -212,7 +212,7 @@ class _Wrong(Exception):
 
 
 class _Cluster:
-    """The cluster API that a sandboxed controller can use during a call."""
+    """The cluster API that a jailed controller can use during a call."""
 
     def __init__(
         self,
@@ -298,7 +298,7 @@ def _normalize(self: _Points, pod: Any, nodes: Any, scores: Any, state: Any, han
 
 
 class _Controller:
-    """The base class of the proxies for learners' controllers. Each instance has its own instance in the sandbox."""
+    """The base class of the proxies for learners' controllers. Each instance has its own instance in the jail."""
 
     ask: tuple[Borrowed, str]
 

@@ -1,7 +1,7 @@
-"""Run hidden checks on a submission, in a sandboxed process with time and memory limits.
+"""Run hidden checks on a submission, in a jailed process with time and memory limits.
 
-The check server holds the checks of one exercise and is sandboxed itself. It simulates only the reference solution. For
-each submission it forks a process with a stricter sandbox, which cannot reach the cache or another submission's scratch
+The check server holds the checks of one exercise and is jailed itself. It simulates only the reference solution. For
+each submission it forks a process with a stricter jail, which cannot reach the cache or another submission's scratch
 directory. A check that times out terminates its process, and the remaining checks run in a new one. The supervisor's
 side is in ``server.py``.
 """
@@ -31,7 +31,7 @@ from k8slab.errors import K8sLabError
 from k8slab.grader.checks import submitted_files
 from k8slab.grader.checks.case import PastCase, Together
 from k8slab.grader.checks.messages import PATIENCE, Answer, Question
-from k8slab.grader.sandbox import frames, jail, seccomp, warm
+from k8slab.grader.jail import frames, isolation, seccomp, warm
 from k8slab.i18n import ENGLISH, using
 from k8slab.sim.gc_tuning import seldom
 
@@ -48,13 +48,13 @@ FOR_FAILURES = ("k8slab.cluster.persistence.savedlab", "k8slab.views.charts", "k
 def serve(control: socket.socket) -> None:
     """Run the check server: fork a process for each grading request until the control socket closes."""
     setup = frames.receive(control)
-    # The checks are loaded before the sandbox is applied, because they may import the instructor's own modules.
+    # The checks are loaded before the jail is applied, because they may import the instructor's own modules.
     checks = _load(setup)
-    scratch, access = setup["scratch"], jail.Access(*setup["access"])
+    scratch, access = setup["scratch"], isolation.Access(*setup["access"])
     cache = [str(booted.SHELF.folder)] if booted.SHELF else []
-    jail.close_standard_streams()
-    namespaces = jail.enter_namespaces(processes=False)
-    tier = jail.lock(scratch, namespaces, access._replace(writable=cache), (seccomp.FORK, seccomp.SUPERVISE))
+    isolation.close_standard_streams()
+    namespaces = isolation.enter_namespaces(processes=False)
+    tier = isolation.lock(scratch, namespaces, access._replace(writable=cache), (seccomp.FORK, seccomp.SUPERVISE))
     # Only the reference solution's run decides which labs are cached for later submissions.
     booted.FORESEEING = False
     with contextlib.suppress(frames.ChannelClosed):
@@ -81,21 +81,25 @@ def serve(control: socket.socket) -> None:
 def serve_once(setup: dict[str, Any], channel: socket.socket, lent: socket.socket | None = None) -> None:
     """Handle one grading request in this process, on a platform without ``fork``."""
     checks = _load(setup)
-    _converse(checks, jail.lock(tempfile.mkdtemp(dir=setup["scratch"]), namespaces=False), channel, lent)
+    _converse(checks, isolation.lock(tempfile.mkdtemp(dir=setup["scratch"]), namespaces=False), channel, lent)
 
 
 def _answer_in_jail(
-    checks: list[Check] | str, scratch: str, access: jail.Access, leash: socket.socket, channels: list[socket.socket]
+    checks: list[Check] | str,
+    scratch: str,
+    access: isolation.Access,
+    leash: socket.socket,
+    channels: list[socket.socket],
 ) -> None:
     """Handle one grading request in a child that can write only to a new directory in ``scratch``."""
     home = tempfile.mkdtemp(dir=scratch)
 
     def run(namespaces: bool) -> None:
         booted.SHELF = None
-        jail.exit_on(signal.SIGPROF, signal.SIGALRM)
-        _answer(checks, jail.lock(home, namespaces, access, (seccomp.FORK,)), *channels)
+        isolation.exit_on(signal.SIGPROF, signal.SIGALRM)
+        _answer(checks, isolation.lock(home, namespaces, access, (seccomp.FORK,)), *channels)
 
-    jail.run_on_leash(leash, run, lambda _: _close(channels))
+    isolation.run_on_leash(leash, run, lambda _: _close(channels))
     shutil.rmtree(home, ignore_errors=True)
 
 
@@ -140,10 +144,10 @@ def _answer(checks: list[Check] | str, tier: str, channel: socket.socket, lent: 
     reap = signal.signal(signal.SIGCHLD, signal.SIG_DFL)
     code = 1
     try:
-        jail.die_with_parent()
-        jail.limit(resource.RLIMIT_AS, MEMORY)
-        jail.limit(resource.RLIMIT_FSIZE, FILE_SIZE)
-        jail.limit(resource.RLIMIT_CORE, 0)
+        isolation.die_with_parent()
+        isolation.limit(resource.RLIMIT_AS, MEMORY)
+        isolation.limit(resource.RLIMIT_FSIZE, FILE_SIZE)
+        isolation.limit(resource.RLIMIT_CORE, 0)
         code = 0 if _converse(checks, tier, channel, lent) else 1
     finally:
         if code:
@@ -156,7 +160,7 @@ def _answer(checks: list[Check] | str, tier: str, channel: socket.socket, lent: 
 def _converse(checks: list[Check] | str, tier: str, channel: socket.socket, lent: socket.socket | None) -> bool:
     """Receive a grading request and run its checks.
 
-    Return whether this process can be reused. The sandbox level (``tier``) is sent first.
+    Return whether this process can be reused. The jail level (``tier``) is sent first.
     """
     frames.send(channel, tier)
     question = msgspec.convert(frames.receive(channel), Question)
@@ -184,7 +188,7 @@ def judge(
     process = os.getpid()
     for number, check in enumerate(checks):
         _set_time_limit(seconds := question.seconds * check._parts)
-        if jail.can_fork():
+        if isolation.can_fork():
             together.later = checks[number + 1 :]
         else:
             together = Together(announce=announce)  # checks can share a lab only by forking
@@ -220,7 +224,7 @@ def _continue_in_fork(seconds: float) -> None:
     pid = os.fork()
     if pid:
         raise _Elsewhere(pid)
-    jail.die_with_parent()
+    isolation.die_with_parent()
     _set_time_limit(seconds)
 
 
@@ -229,7 +233,7 @@ def _set_time_limit(seconds: float) -> None:
 
     The wall-clock limit is ``PATIENCE`` times as long.
     """
-    if not jail.can_fork():
+    if not isolation.can_fork():
         faulthandler.dump_traceback_later(PATIENCE * seconds, exit=True)
         return
     signal.setitimer(signal.ITIMER_PROF, seconds)

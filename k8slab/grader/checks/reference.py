@@ -19,8 +19,8 @@ from k8slab.course.lessons.learner_values import own_values
 from k8slab.errors import K8sLabError
 from k8slab.grader.checks.messages import Evidence
 from k8slab.grader.checks.rubric import Rubric
-from k8slab.grader.sandbox.forks import Template
-from k8slab.grader.sandbox.session import Session
+from k8slab.grader.jail.forks import Template
+from k8slab.grader.jail.session import Session
 from k8slab.grader.submission import read
 
 #: The number of submissions from which warming up the check server pays. Each fork saves a tenth of the warm-up time.

@@ -40,7 +40,7 @@ class Rubric(NamedTuple):
     path: str = ""
 
     def access(self) -> tuple[tuple[str, ...], tuple[str, ...]]:
-        """Return the paths that sandboxed checks may read, and the folders that they may list.
+        """Return the paths that jailed checks may read, and the folders that they may list.
 
         Notebooks are not readable.
         """

@@ -32,7 +32,7 @@ from k8slab.errors import K8sLabError
 from k8slab.grader.checks.messages import APPLIED, CODE, PATIENCE, Answer, Evidence, Question
 from k8slab.grader.checks.rubric import Rubric
 from k8slab.grader.checks.verdict_cache import Verdicts
-from k8slab.grader.sandbox import frames, jail
+from k8slab.grader.jail import frames, isolation
 
 #: Maximum number of check servers running at once. The least recently used one is stopped first.
 MAX_BENCHES = 4
@@ -79,7 +79,7 @@ class Bench:
         ``learn`` means that the evidence is from the reference solution, so what the checks build is cached for later
         submissions. ``lend`` returns a channel to the learner's controllers and plugins (``extension_host.py``).
 
-        Raises K8sLabError if the checks do not load, or if they cannot be sandboxed and ``trust`` is false.
+        Raises K8sLabError if the checks do not load, or if they cannot be jailed and ``trust`` is false.
         """
         known = self.known(rubric)
         verdicts = {name: known.find(name, evidence) for name in known.checks}
@@ -123,8 +123,8 @@ class Bench:
         while True:
             with fork() as channel:
                 tier = frames.receive(channel)
-                if tier == jail.TIERS[-1] and not trust:
-                    raise K8sLabError(jail.WEAK)
+                if tier == isolation.TIERS[-1] and not trust:
+                    raise K8sLabError(isolation.WEAK)
                 frames.send(channel, msgspec.to_builtins(question))
                 checks = frames.receive(channel)
                 if isinstance(checks, str):

@@ -1,6 +1,6 @@
 """Files named in a learner's answers, looked up in the submission and never on the grader's disk.
 
-The worker reads them in its sandbox (``read_named``) and sends their contents. The process that runs a hidden check can
+The worker reads them in its jail (``read_named``) and sends their contents. The process that runs a hidden check can
 open no other file by a name that the learner supplied (``keep_to``).
 """
 

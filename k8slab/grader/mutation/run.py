@@ -18,10 +18,10 @@ from k8slab.course.structure.release import BEGIN, END, read_exercise, read_note
 from k8slab.errors import K8sLabError
 from k8slab.grader.authoring.selfcheck import NOTE, crashes, failed, rubric_of, settings_for, submitted
 from k8slab.grader.batch import Grade, grade_batch
+from k8slab.grader.jail.session import Template
 from k8slab.grader.mutation.edits import EQUIVALENT, STEP
 from k8slab.grader.mutation.mutants import Mutant, Notebook, equivalents_of, mutants_of
 from k8slab.grader.reports.result import Result
-from k8slab.grader.sandbox.session import Template
 
 FILE = "accepted.yaml"
 #: The number of lines of a diff that the report shows.

@@ -14,8 +14,8 @@ from k8slab.course.lessons import help_log
 from k8slab.course.lessons.assessment import Assessment
 from k8slab.errors import K8sLabError
 from k8slab.grader.gradebook.terms import with_extra_time
+from k8slab.grader.jail.session import Found
 from k8slab.grader.reports.result import ExamTime, Result, who
-from k8slab.grader.sandbox.session import Found
 from k8slab.i18n import N_
 from k8slab.sim.journal import Journal
 from k8slab.terminal.refusals import NOTE, refusals_in

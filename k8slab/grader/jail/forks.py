@@ -14,9 +14,9 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.cluster.cache import disk
 from k8slab.grader.checks.server import Bench
-from k8slab.grader.sandbox import frames, jail
-from k8slab.grader.sandbox.child import STARTING, Child
-from k8slab.grader.sandbox.jail import Limits
+from k8slab.grader.jail import frames, isolation
+from k8slab.grader.jail.child import STARTING, Child
+from k8slab.grader.jail.isolation import Limits
 
 if TYPE_CHECKING:
     from k8slab.grader.checks.reference import Reference
@@ -27,7 +27,7 @@ _INHERITED = ("PATH", "LANG", "LD_LIBRARY_PATH", "SYSTEMROOT", "TEMP", "USERPROF
 
 
 class Fork(NamedTuple):
-    """A sandboxed worker: its socket, a second socket (``leash``) whose closing kills it, its PID and its tier."""
+    """A jailed worker: its socket, a second socket (``leash``) whose closing kills it, its PID and its tier."""
 
     channel: socket.socket
     leash: socket.socket
@@ -47,15 +47,15 @@ class Fork(NamedTuple):
 class Template:
     """The helper processes that one batch worker needs.
 
-    The template process (``template.py``) forks sandboxed workers, and ``bench`` runs hidden checks. The process starts
+    The template process (``template.py``) forks jailed workers, and ``bench`` runs hidden checks. The process starts
     immediately, and a ``with`` statement waits for its warm-up, so do other work before that statement.
     """
 
     def __init__(self) -> None:
         self._lock = threading.Lock()
         self.bench = Bench(self._start_bench)
-        # Without a sandbox, a notebook could write cache entries that a later batch would trust.
-        self.shelf = disk.usual() if jail.shuts_in() else None
+        # Without a jail, a notebook could write cache entries that a later batch would trust.
+        self.shelf = disk.usual() if isolation.shuts_in() else None
         self.references: dict[str, Reference | None] = {}
         """The results of reference solutions, by rubric digest (``reference.py``)."""
         self.runs: dict[str, Recording] = {}
@@ -72,12 +72,12 @@ class Template:
         environment = {name: os.environ[name] for name in _INHERITED if name in os.environ}
         if self.shelf:
             environment[disk.VARIABLE] = str(self.shelf.folder)
-        module = "template" if jail.can_fork() else "spawner"
-        self._child = Child(f"k8slab.grader.sandbox.{module}", ("-I",), environment)
+        module = "template" if isolation.can_fork() else "spawner"
+        self._child = Child(f"k8slab.grader.jail.{module}", ("-I",), environment)
         self._control, self._process = self._child.channel, self._child.process
 
     def fork(self, home: str, limits: Limits, folder: str = "", learner: str = "") -> Fork:
-        """Fork a sandboxed worker that runs in ``folder`` below ``home``, with the login ``learner``."""
+        """Fork a jailed worker that runs in ``folder`` below ``home``, with the login ``learner``."""
         request = {"home": home, "folder": folder, "learner": learner, "limits": list(limits)}
         channel, theirs = socket.socketpair()
         leash, end = socket.socketpair()

@@ -1,4 +1,4 @@
-"""The sandbox side of a learner's controllers and scheduler plugins.
+"""The jail side of a learner's controllers and scheduler plugins.
 
 Each hidden check calls them by name over its own socket. Their API requests are forwarded to the check's API server.
 Both directions carry plain data.
@@ -28,7 +28,7 @@ from k8slab.cluster.gate import dump_request
 from k8slab.controllers.custom import Calls, calls_of, result_of
 from k8slab.controllers.learnerclient import LearnerClient
 from k8slab.errors import ApiError
-from k8slab.grader.sandbox import frames
+from k8slab.grader.jail import frames
 from k8slab.lab import Lab
 from k8slab.scheduler.cache import Cache
 from k8slab.scheduler.custom_plugins import methods_of

@@ -1,7 +1,7 @@
 """The process that runs a learner's cells: an IPython shell that answers requests with plain data.
 
 The worker has no access to hidden checks, expected values or rubrics. It is forked from a preloaded template process
-(``template.py``) and sandboxed before it receives any of a submission.
+(``template.py``) and jailed before it receives any of a submission.
 """
 
 from __future__ import annotations
@@ -20,8 +20,8 @@ from k8slab.cluster.cache import booted
 from k8slab.course.lessons.shell import journal_of, learner_of, make_shell, plain_answers
 from k8slab.grader.checks import submitted_files
 from k8slab.grader.checks.replay import MAX_BYTES as MAX_JOURNAL
-from k8slab.grader.sandbox import frames, programs
-from k8slab.grader.sandbox.extension_host import Lent, described
+from k8slab.grader.jail import frames, programs
+from k8slab.grader.jail.extension_host import Lent, described
 from k8slab.sim.gc_tuning import seldom
 
 __all__ = ["Worker", "make_shell", "serve"]
@@ -171,7 +171,7 @@ def _plain(outputs: list[dict[str, Any]]) -> list[dict[str, Any]]:
 
 
 def serve(channel: socket.socket, shell: Any, home: str) -> None:
-    """Serve requests on this channel until it closes. Called in the sandbox, right after the fork."""
+    """Serve requests on this channel until it closes. Called in the jail, right after the fork."""
     worker = Worker(channel, shell, home)
     shell.display_pub.publish = lambda data, metadata=None, **_: worker.publish(data, metadata)
     shell.displayhook.write_format_data = lambda data, metadata=None: worker.publish(data, metadata, "execute_result")

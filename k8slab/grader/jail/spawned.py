@@ -10,7 +10,7 @@ from importlib import import_module
 from k8slab.course.lessons import exercise
 from k8slab.course.lessons.learner_values import LEARNER
 from k8slab.grader.checks import judge
-from k8slab.grader.sandbox import frames, jail, worker
+from k8slab.grader.jail import frames, isolation, worker
 
 
 def main(fd: int) -> None:
@@ -19,15 +19,15 @@ def main(fd: int) -> None:
     frames.send(control, {"ready": True})
     job = frames.receive(control)
     channels = frames.receive_sockets(control, job["channels"])
-    jail.close_standard_streams()
+    isolation.close_standard_streams()
     exercise.REHEARSING = True
-    started = {"pid": os.getpid(), "tier": jail.TIERS[-1]}
+    started = {"pid": os.getpid(), "tier": isolation.TIERS[-1]}
     if "checks" in job:
         frames.send(control, started)
         judge.serve_once(job["checks"], *channels)
         return
     request = job["worker"]
-    jail.lock(request["home"], namespaces=False)
+    isolation.lock(request["home"], namespaces=False)
     os.environ[LEARNER] = request["learner"]
     os.chdir(os.path.join(request["home"], request["folder"]))
     # The notebook's time starts with the report, so the slow imports come first, as they do in the template.

@@ -14,11 +14,11 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from k8slab.grader.checks import submitted_files
+from k8slab.grader.jail import frames, outputs
+from k8slab.grader.jail.forks import Fork, Template
+from k8slab.grader.jail.isolation import TIERS, Limits, can_fork, weakest
+from k8slab.grader.jail.meter import Allowance
 from k8slab.grader.reports.plaintext import clean
-from k8slab.grader.sandbox import frames, outputs
-from k8slab.grader.sandbox.forks import Fork, Template
-from k8slab.grader.sandbox.jail import TIERS, Limits, can_fork, weakest
-from k8slab.grader.sandbox.meter import Allowance
 from k8slab.i18n import N_
 
 __all__ = ["Found", "Session", "Template"]
@@ -61,12 +61,12 @@ class Found(NamedTuple):
 
 
 class Session:
-    """The run of one submission in a sandboxed worker. If a cell has to be stopped, the other cells still run.
+    """The run of one submission in a jailed worker. If a cell has to be stopped, the other cells still run.
 
     ``timeout`` limits the whole run to that many CPU seconds, and ``meter.PATIENCE`` times as many seconds of waiting.
     ``names`` are the answers to collect after each cell. The cells run in ``folder`` of the worker's home, with the
     login ``learner``. ``verdict`` is "graded" unless a cell timed out, used too much memory, or killed its process.
-    ``tier`` is the weakest sandbox tier of the session's workers.
+    ``tier`` is the weakest jail tier of the session's workers.
     """
 
     def __init__(

@@ -1,4 +1,4 @@
-"""The sandbox (jail) of an untrusted process: limits on its files, resources and network access.
+"""The isolation of an untrusted process: limits on its files, resources and network access.
 
 Tiers, best first: ``full`` (own network, process and IPC namespaces, Landlock, system-call filter, limits),
 ``landlock`` (without namespaces), ``process`` (limits alone). A result has the weakest tier of its processes.
@@ -21,7 +21,7 @@ from collections.abc import Callable, Collection, Iterable, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
-from k8slab.grader.sandbox import landlock, seccomp
+from k8slab.grader.jail import landlock, seccomp
 
 if sys.platform != "win32":
     import resource
@@ -52,7 +52,7 @@ class Limits(NamedTuple):
 
 
 class Access(NamedTuple):
-    """The paths that a sandboxed process may use besides its home and the libraries (``landlock.restrict``)."""
+    """The paths that a jailed process may use besides its home and the libraries (``landlock.restrict``)."""
 
     readable: Sequence[str] = ()
     listable: Sequence[str] = ()
@@ -60,7 +60,7 @@ class Access(NamedTuple):
 
 
 def weakest(tiers: Iterable[str]) -> str:
-    """Return the weakest of the given sandbox tiers.
+    """Return the weakest of the given jail tiers.
 
     >>> weakest(["full", "process", "landlock"])
     'process'
@@ -145,7 +145,7 @@ def exit_on(*signals: int) -> None:
 
 
 def lock(home: str, namespaces: bool, access: Access | None = None, allowed: Collection[str] = ()) -> str:
-    """Lock the sandbox by restricting this process's environment, files and system calls.
+    """Lock the jail by restricting this process's environment, files and system calls.
 
     Returns the tier. This cannot be undone.
 

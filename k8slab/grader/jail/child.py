@@ -16,7 +16,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 
 from k8slab.errors import K8sLabError
-from k8slab.grader.sandbox import frames
+from k8slab.grader.jail import frames
 
 #: The child's start-up code. It imports the parent's k8slab, which may not be the installed one.
 _START = """

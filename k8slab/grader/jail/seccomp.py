@@ -1,4 +1,4 @@
-"""The sandbox's seccomp filter, which blocks system calls that Landlock and namespaces do not restrict.
+"""The jail's seccomp filter, which blocks system calls that Landlock and namespaces do not restrict.
 
 Follows the kernel's documentation (Documentation/userspace-api/seccomp_filter.rst). By default a process may start
 threads but no child processes, so there are no fork bombs and nothing to clean up.
@@ -69,7 +69,7 @@ def supported() -> bool:
 def restrict(allowed: Collection[str] = ()) -> bool:
     """Install the filter for this process permanently. Returns False if the architecture or kernel is not supported.
 
-    ``allowed`` may hold ``FORK`` (starting child processes) and ``SUPERVISE`` (sandboxing those children).
+    ``allowed`` may hold ``FORK`` (starting child processes) and ``SUPERVISE`` (jailing those children).
     """
     if not supported() or os.name != "posix":
         return False

@@ -1,4 +1,4 @@
-"""The template process: it imports everything that notebooks need, and forks a sandboxed worker on request.
+"""The template process: it imports everything that notebooks need, and forks a jailed worker on request.
 
 It starts (``child.py``) with a clean environment, so neither its memory nor its environment holds a secret. A request
 is ``{"home": ..., "folder": ..., "learner": ..., "limits": [...]}`` with two sockets attached: the worker's channel,
@@ -19,7 +19,7 @@ from typing import Any
 
 from k8slab.cluster.cache import booted, disk
 from k8slab.course.lessons.learner_values import LEARNER
-from k8slab.grader.sandbox import frames, jail, warm
+from k8slab.grader.jail import frames, isolation, warm
 from k8slab.sim.gc_tuning import undisturbed
 
 
@@ -70,7 +70,7 @@ def _warm_up() -> Any:
     # First use triggers imports and compilation. Doing that once here saves the time in every fork.
     import k8slab.course
     import k8slab.course.lessons.exercise
-    from k8slab.grader.sandbox.worker import make_shell
+    from k8slab.grader.jail.worker import make_shell
 
     # Public checks in cells are skipped, because grading runs its checks after all cells.
     k8slab.course.lessons.exercise.REHEARSING = True
@@ -82,7 +82,7 @@ def _warm_up() -> Any:
     warm.up()
     shell.run_cell("pass")
     shell.execution_count = 1
-    jail.readable_paths()
+    isolation.readable_paths()
     k8slab.course.predict("?", ["!"])
     with contextlib.suppress(ImportError):
         import k8slab.widgets
@@ -122,19 +122,19 @@ def _keep(shell: Any, request: dict[str, Any], channel: socket.socket, leash: so
         os.close(report)
 
     try:
-        jail.run_on_leash(leash, functools.partial(_serve, shell, request, channel, report), started)
+        isolation.run_on_leash(leash, functools.partial(_serve, shell, request, channel, report), started)
     finally:
         os._exit(0)
 
 
 def _serve(shell: Any, request: dict[str, Any], channel: socket.socket, report: int, namespaces: bool) -> None:
-    from k8slab.grader.sandbox import worker
+    from k8slab.grader.jail import worker
 
     booted.SHELF, booted.FORESEEING = None, False
-    jail.close_standard_streams()
+    isolation.close_standard_streams()
     home = request["home"]
-    jail.set_limits(jail.Limits(*request["limits"]))
-    tier = jail.lock(home, namespaces)
+    isolation.set_limits(isolation.Limits(*request["limits"]))
+    tier = isolation.lock(home, namespaces)
     os.environ[LEARNER] = request["learner"]
     os.write(report, f"{tier} ".encode())
     os.close(report)

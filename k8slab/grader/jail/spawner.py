@@ -13,8 +13,8 @@ from collections.abc import Sequence
 from typing import Any
 
 from k8slab.errors import K8sLabError
-from k8slab.grader.sandbox import frames
-from k8slab.grader.sandbox.child import Child
+from k8slab.grader.jail import frames
+from k8slab.grader.jail.child import Child
 
 
 def main(fd: int) -> None:
@@ -50,7 +50,7 @@ def _serve_checks(control: socket.socket) -> None:
 def _spawn(job: dict[str, Any], leash: socket.socket, channels: Sequence[socket.socket]) -> Any:
     """Start a process for a job, and return its PID and tier. It is killed when the other end of ``leash`` closes."""
     # In UTF-8 mode, open() in a notebook or a check has the same default encoding as in the jail on Linux.
-    child = Child("k8slab.grader.sandbox.spawned", ("-I", "-X", "utf8"))
+    child = Child("k8slab.grader.jail.spawned", ("-I", "-X", "utf8"))
     threading.Thread(target=_kill_when_released, args=(child, leash), daemon=False).start()
     try:
         child.wait()

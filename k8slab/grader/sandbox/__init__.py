@@ -1,1 +1,0 @@
-"""The sandbox, and the worker that runs a learner's cells in it. None of its output is trusted."""
