@@ -38,7 +38,7 @@ class ExperimentMethods:
         number = len(kept) if number is None else number
         if not isinstance(number, int) or not 1 <= number <= len(kept):
             raise ExerciseError(_("there is no such experiment: {count} are set aside").format(count=len(kept)))
-        self._runner().reopen(kept[number - 1])
+        self._runner().navigator.reopen(kept[number - 1])
 
     def reset(self) -> None:
         """Reset the cluster to the start of the challenge. Your cells stay, and ``reopen`` undoes the reset.

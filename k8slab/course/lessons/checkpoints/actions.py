@@ -71,6 +71,10 @@ class ActionLog:
                 self._add_unreported()
             return list(self._actions)
 
+    def has_outside_changes(self) -> bool:
+        """Return whether the terminal or the board has changed the cluster."""
+        return any(one.origin == "outside" and one.text and one.changes for one in self.actions())
+
     def cell_started(self) -> None:
         """Attribute this thread's changes to a cell of the lesson."""
         self._cell_thread = get_ident()

@@ -111,8 +111,8 @@ class DockBar:
         if self._dock.terminal is not None and self._dock.terminal._editing_tabs():
             self._due = monotonic() + QUIET
             return
-        found = runner.outside_answer()
-        self._progress = "" if found else runner.progress().replace("`", "")
+        found = runner.verdicts.outside_answer()
+        self._progress = "" if found else runner.verdicts.progress().replace("`", "")
         if found and found != self._offered:
             self._offered = found
             self._store(found[0], found[1].source, runs=True)
@@ -137,7 +137,7 @@ class DockBar:
         elif verb in ("back", "reset", "reopen", "rewind"):
             self._dock._before_cell()
             if verb == "reopen":
-                runner.reopen(workspace.experiments[int(value)])
+                runner.navigator.reopen(workspace.experiments[int(value)])
             elif verb == "rewind":
                 runner.rewind(int(value))
             elif verb == "reset":
