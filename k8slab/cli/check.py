@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import argparse
+import json
 import sys
 import textwrap
 from pathlib import Path
@@ -24,7 +25,7 @@ def add(commands: Commands) -> None:
         epilog="The exit code is 0 if all checks pass, 1 if one fails, and 2 if the files cannot be checked.",
     )
     command.add_argument(
-        "folder", type=Path, nargs="?", default=".", metavar="DIR", help="a folder or zip (default: .)"
+        "folder", type=Path, nargs="?", default=".", metavar="DIR", help="a folder, zip or .tar.gz (default: .)"
     )
     command.add_argument(
         "--exercise",
@@ -48,23 +49,31 @@ def _check(arguments: argparse.Namespace) -> int:
     if arguments.junit:
         arguments.junit.parent.mkdir(parents=True, exist_ok=True)
         storage.write(arguments.junit, junit.text([result]), sync=False)
+    if result.alternatives:
+        choices = "".join(
+            f"\n  path = {json.dumps(one.paths, ensure_ascii=False)}  # {one.outcome}"
+            for one in result.alternatives[:10]
+        )
+        raise K8sLabError(f"{result.message}. Say what to grade with one of these lines in k8slab.toml:{choices}")
     if result.verdict != "graded":
-        raise K8sLabError(result.message)
+        raise K8sLabError("\n".join([result.message, *result.flags]))
     _show(result)
     return FOUND if any(test["status"] != "passed" for test in result.tests) else 0
 
 
 def _show(result: Result) -> None:
-    say(f"Exercise: {result.exercise}\nFiles: {', '.join(result.files)}")
+    say(f"Exercise: {result.exercise}\nFiles: {', '.join(result.files) or result.submission}")
     for note in result.flags:
         say(f"Note: {note}")
+    for line in result.supplied:
+        say(f"Supplied: {line}")
     say("")
     previous: tuple[str, ...] = ()
     for test in result.tests:
         say(f"{'PASS' if test['status'] == 'passed' else 'FAIL'}  {test['title']}")
         if test["status"] != "passed":
             # A manifest that the API server rejects fails every check with the same text.
-            cause = (test["output"], *test["places"])
+            cause = (test["output"], *test.get("places", ()))
             lines = ("The same cause as above.",) if cause == previous else cause
             lines += (test["hint"] and f"Hint: {test['hint']}",)
             previous = cause

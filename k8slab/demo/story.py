@@ -148,24 +148,30 @@ def _prepare(story: Story, application: Application) -> None:
     for space, name in application.accounts():
         if (space, name) not in there:
             story.kubectl(f"create serviceaccount {name} -n {space}")
-    _load(story, application.loaded())
+    load_images(story, application.loaded())
     for text in application.classes([each.metadata.name for each in lab.list("storageclasses")]):
         _apply(story, text)
     if application.definitions:
         # CRDs can be too large for the last-applied annotation
         _apply(story, application.definitions, "apply --server-side")
         lab.run(DEFINED)
-    for operator in application.operators(lab.cluster.server.scheme):
-        story.notice(f"Installed an operator that the manifest needs: {operator.name}")
-        for text in (operator.definitions, operator.manifest) if operator.image else (addons.manifest(operator.name),):
-            _apply(story, text)
-        lab.run(DEFINED)
+    install_operators(story, application)
     foreign = application.foreign(lab.cluster.server.scheme)
     if foreign:
         story.notice(f"Skipped these kinds, because nothing defines them: {', '.join(foreign)}")
 
 
-def _load(story: Story, images: list[str]) -> None:
+def install_operators(story: Story, application: Application) -> None:
+    """Install the built-in operators that an application's custom resources need."""
+    lab = story.lab
+    for operator in application.operators(lab.cluster.server.scheme):
+        story.notice(f"Installed an operator that the manifest needs: {operator.name}")
+        for text in (operator.definitions, operator.manifest) if operator.image else (addons.manifest(operator.name),):
+            _apply(story, text)
+        lab.run(DEFINED)
+
+
+def load_images(story: Story, images: list[str]) -> None:
     """Load images onto all nodes. Images with a one-word name already count as present."""
     cluster = story.lab.cluster
     for image in images:
@@ -190,7 +196,7 @@ def _wait(story: Story, timeout: float, tests: str) -> None:
     lab, start = story.lab, story.lab.now
     if timeout > PATIENCE and not lab.run_until_ready(PATIENCE):
         _provide(story)
-        _store(story)
+        provide_storage(story)
     _ready(lab, timeout)
     story.line(f"All Pods are Ready after {format_duration(round((lab.now - start) * SECOND))}.")
     if tests:
@@ -215,7 +221,7 @@ def _provide(story: Story) -> None:
             _apply(story, each.manifest(story.lab.clock.unix_us // SECOND))
 
 
-def _store(story: Story) -> None:
+def provide_storage(story: Story) -> None:
     """Install the provisioners and create the host directories that volumes are still waiting for."""
     lab = story.lab
     for name in storage.provisioners(lab):

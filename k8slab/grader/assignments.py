@@ -8,6 +8,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import NamedTuple
 
 from k8slab.grader.assignment_rules import Assignment
+from k8slab.grader.intake import archives
 from k8slab.grader.intake.handin import HandIn
 
 
@@ -35,7 +36,7 @@ def mismatches(
     """Find the submissions that are for another exercise than their assignment.
 
     ``claims`` has the exercise that each notebook names. The assignment is ``only`` if that is given. Otherwise it is
-    the exercise in the name of the download, or, in a learning system's download, what most learners submitted.
+    the exercise in the name of the download. What the other learners submitted leads only to a warning.
     An exercise that is in ``assignments`` is treated as its assignment.
     """
     if only not in exercises:
@@ -49,26 +50,25 @@ def mismatches(
     found = Mismatches({}, [])
     for numbers in groups.values():
         first = hand_ins[numbers[0]]
-        submitted = [(hand_ins[number].key or hand_ins[number].id, claims[number]) for number in numbers]
-        expected = [only] if only else _expected(first, submitted, exercises)
-        if expected:
-            found.expected.update({number: expected[0] for number in numbers if claims[number] not in expected})
-        elif len(names := sorted({name for _, name in submitted})) > 1 and (first.system or majority(submitted)):
+        submitted = [(hand_ins[number].id, claims[number]) for number in numbers]
+        if expected := [only] if only else in_title(first, exercises):
+            right = set() if only else {learner for learner, name in submitted if name in expected}
+            wrong = (number for number in numbers if claims[number] not in expected)
+            found.expected.update({number: expected[0] for number in wrong if hand_ins[number].id not in right})
+            continue
+        usual = majority(submitted)
+        others = [f"{learner} ({name})" for learner, name in submitted if name not in usual]
+        if others and (first.system or usual):
+            what = f"most learners submitted {', '.join(usual)}" if usual else "there are several exercises"
             found.warnings.append(
-                f"{first.source} has notebooks for {', '.join(names)}, and each was graded as its own exercise. "
-                "If the assignment was one of them, grade again with --exercise NAME."
+                f"In {first.source}, {what}. These were each graded as their own exercise: {', '.join(others)}. "
+                "To give no points for a wrong exercise, grade again with --exercise NAME."
             )
     return found
 
 
-def _expected(first: HandIn, submitted: list[tuple[str, str]], exercises: Collection[str]) -> list[str]:
-    title = f"-{re.sub(r'[^a-z0-9]+', '-', first.assignment.rpartition('/')[2].lower())}-"
-    usual = [name for name in majority(submitted) if name in exercises]
-    is_alone = len({learner for learner, _ in submitted}) == 1
-    # A word such as "memory" can be in the title by chance, so the title is ignored if the whole class submitted
-    # another exercise.
-    claimed = {name for _, name in submitted}
-    named = [name for name in exercises if f"-{name}-" in title and (name in claimed or (is_alone and first.system))]
-    if named:
-        return named if is_alone and not claimed & set(named) else named + usual
-    return usual if first.system else []
+def in_title(one: HandIn, exercises: Collection[str]) -> list[str]:
+    """Return the exercises in the name of a hand-in's download. A word such as "memory" may be there by chance."""
+    title = re.sub(r"[^a-z0-9]+", "-", archives.stem(one.assignment.rpartition("/")[2]).lower())
+    named = [name for name in exercises if f"-{name}-" in f"-{title}-"]
+    return named if any("-" in name or name == title for name in named) else []

@@ -35,7 +35,8 @@ def _numbered(grades: Path) -> dict[int, Path]:
     return dict(sorted((int(found[1]), path) for found, path in names if found))
 
 
-def _results(batch: Path) -> list[Result]:
+def results_in(batch: Path) -> list[Result]:
+    """Return the results of a batch, or none if they cannot be read."""
     with suppress(K8sLabError):
         return read_all(batch)
     return []
@@ -56,7 +57,7 @@ def keep(grades: Path, coming: Sequence[Result], by_hand: ByHand) -> Path | None
 
     Raises K8sLabError, before anything is written, if points by hand would pass to another exercise.
     """
-    results = _results(grades)
+    results = results_in(grades)
     marks = [one for one in results if one.exercise and not one.parts and one.verdict != NOT_SUBMITTED]
     replaced = {(one.exercise, same_id(one.student or one.learner)) for one in coming}
     if all((one.exercise, same_id(one.student or one.learner)) in replaced for one in marks):
@@ -70,7 +71,7 @@ def keep(grades: Path, coming: Sequence[Result], by_hand: ByHand) -> Path | None
         )
     earlier = _numbered(grades)
     last = max(earlier, default=0)
-    if earlier and _results(earlier[last]) == results:  # An interrupted run has copied it.
+    if earlier and results_in(earlier[last]) == results:  # An interrupted run has copied it.
         return earlier[last]
     target = grades / FOLDER / f"{last + 1}-{safe_name('_'.join(names))[:60]}"
     _copy(grades, results, target)
@@ -92,7 +93,7 @@ def _copy(grades: Path, results: Sequence[Result], target: Path) -> None:
 
 def remove_pages(grades: Path, kept: Path, current: Sequence[Result]) -> None:
     """Delete the feedback that belongs only to a kept batch, so that nobody sends it with the current one."""
-    for name in _pages(_results(kept)) - _pages(current):
+    for name in _pages(results_in(kept)) - _pages(current):
         (grades / name).unlink(missing_ok=True)
 
 
@@ -103,7 +104,7 @@ def rows_of_others(batch: Path, coming: Sequence[Result], rows: Collection[Entry
     found = {}
     for other in (*_numbered(grades).values(), grades):
         if unmatched and other.resolve() != batch.resolve():
-            results = _results(other)
+            results = results_in(other)
             exercises = _exercises(results) - own
             submitted = [one for one in results if one.verdict != NOT_SUBMITTED]
             for row in unmatched:
@@ -111,6 +112,6 @@ def rows_of_others(batch: Path, coming: Sequence[Result], rows: Collection[Entry
                 if row.assignment.casefold() in exercises or (is_same_exercise and any(map(row.is_for, submitted))):
                     found[row] = other
     # A row that names no assignment is for the exercises of the newest batch.
-    if grades != batch and not own & _exercises(_results(grades)):
+    if grades != batch and not own & _exercises(results_in(grades)):
         found |= {row: grades for row in rows if not row.assignment}
     return found

@@ -6,7 +6,6 @@ import base64
 import contextlib
 import functools
 import json
-import posixpath
 import tempfile
 from collections.abc import Callable, Iterator, Mapping
 from functools import partial
@@ -29,18 +28,22 @@ from k8slab.grader.checks.broken_checks import excuse
 from k8slab.grader.checks.messages import Evidence
 from k8slab.grader.checks.reference import recall, try_reference
 from k8slab.grader.checks.rubric import Rubric
+from k8slab.grader.intake.entries import NoRoomError as NoRoomError
 from k8slab.grader.jail import isolation
-from k8slab.grader.jail.session import Found, Session, Template
+from k8slab.grader.jail.session import Session, Template
 from k8slab.grader.owner import candidates, owner
 from k8slab.grader.reports import activity, feedback
 from k8slab.grader.reports.late_penalty import Rule, charge
 from k8slab.grader.reports.manual_points import ByHand
 from k8slab.grader.reports.plaintext import clean_all
-from k8slab.grader.reports.result import Result, lab_file
+from k8slab.grader.reports.result import UNDECIDED, Result, lab_file
+from k8slab.grader.repository import findings
+from k8slab.grader.repository.conversion import with_files
+from k8slab.grader.repository.ranking import Ranking
 from k8slab.grader.repository.report import VARIABLE as FILES_REPORT
-from k8slab.grader.repository.report import Report
 from k8slab.grader.run_cache import Player
 from k8slab.grader.submission import (
+    NeedsDecision,
     Submission,
     Unreadable,
     claimed,
@@ -55,15 +58,12 @@ from k8slab.i18n import ENGLISH, N_, using
 Step = TypeVar("Step")
 
 
-class NoRoomError(K8sLabError):
-    """The grades folder is full. This ends a batch, because it must not count against a submission."""
-
-
 class Settings(NamedTuple):
     """Settings for grading a batch: folders, an optional single exercise, and timeouts in seconds.
 
-    ``timeout`` limits a notebook run and ``check_seconds`` a hidden check. ``usual`` is the exercise for notebooks that
-    name none. ``trust`` allows notebooks to run when no jail is available.
+    ``timeout`` limits a notebook run and ``check_seconds`` a hidden check. ``usual`` is the exercise under which an
+    ungraded submission is listed if it names none.
+    ``trust`` allows notebooks to run when no jail is available.
     """
 
     exercises: Path
@@ -118,6 +118,8 @@ def attempt(step: Callable[[], Step], one: Submission, settings: Settings) -> St
         raise
     except Unreadable as error:
         return _empty(one, settings, "unreadable", str(error))
+    except NeedsDecision as error:
+        return _empty(one, settings, UNDECIDED, str(error))
     except K8sLabError as error:
         return _empty(one, settings, "error", str(error))
     except Exception as error:
@@ -127,9 +129,7 @@ def attempt(step: Callable[[], Step], one: Submission, settings: Settings) -> St
 def finish(result: Result, one: Submission, settings: Settings) -> Result:
     """Complete a result with the learner, origin, late penalty and manual points, and write its feedback page."""
     result.student, result.origin = one.student, one.origin
-    if one.graded_files and result.tests:
-        result.files, result.submission = list(one.graded_files), posixpath.commonpath(one.graded_files) or "."
-        result.flags += one.notes
+    result.flags += one.notes
     assignment = settings.assignments.get(result.exercise)
     # A total needs all exercises of its assignment, so there is none if only one is graded.
     result.part_of = assignment.name if assignment and assignment.has_total and not settings.exercise else ""
@@ -211,11 +211,12 @@ def look(one: Submission, settings: Settings) -> Task | Result:
         raise Unreadable(one.missing)
     notebook, digest = read(one.path)
     name = exercise_of(notebook)
-    wanted = settings.exercise or name or settings.usual
+    wanted = settings.exercise or name or one.exercise
     if name and name != wanted:
         raise Unreadable(f"this notebook is for the exercise {name!r}, but the assignment is {wanted!r}")
     if wanted not in settings.rubrics:
-        raise Unreadable(f"the notebook names no exercise, or one that has no rubric ({wanted or 'none'})")
+        named = f"the exercise {wanted!r}, which has no rubric" if wanted else "no exercise"
+        raise NeedsDecision(f"the submission names {named}: the instructor can regrade with --exercise NAME")
     rubric = settings.rubrics[wanted]
     key = result_cache.key(one, digest, rubric, settings.exercises / wanted, (settings.timeout, settings.check_seconds))
     known = result_cache.load(settings.home or settings.out, key) if settings.many else None
@@ -237,7 +238,7 @@ def run(task: Task, settings: Settings, template: Template) -> Result:
         scores.add(result.score)
         if best is None or result.score > best[0].score:
             best = result, (settings.out / result.executed).read_bytes()
-        if says_whose or result.score == result.max_score:
+        if says_whose or result.score == result.max_score or result.verdict == UNDECIDED:
             break
     assert best is not None
     is_tie = len(scores) == 1 and result.score < result.max_score
@@ -261,22 +262,27 @@ def _run_for(learner: str, task: Task, settings: Settings, template: Template) -
     ) as session:
         left_out, executed = _execute(session, task, settings)
         assessment = assessment_of(exercise)
-        more = [help_log.VARIABLE] * bool(assessment) + [FILES_REPORT] * bool(one.graded_files)
+        more = [help_log.VARIABLE] * bool(assessment) + [FILES_REPORT] * one.is_repository
         found = session.answers([*rubric.answers, *more])
         run_cache.keep(template, code, session, found)
-        report = _files_report(found, session) if one.graded_files else None
+        report = findings.report_of(found, session) if one.is_repository else None
         lend = session.lender()
         whose, note = owner(one, learner, found.learner) if (exercise / "own.py").is_file() else ("", "")
         own = own_values(exercise, whose)
         journal = found.journal if rubric.journal else None
         scenario = scenario_of(exercise, own)
         evidence = Evidence(found.answers, found.files, journal, scenario, own, found.code, language_of(one.path))
+        if report:
+            evidence = evidence._replace(
+                answers={name: found.answers[name] for name in rubric.answers}, supply=rubric.supply
+            )
         if settings.observe:
             settings.observe(evidence)
-        tests = template.bench.judge(rubric, evidence, settings.check_seconds, lend=lend, trust=settings.trust)
+        tests = []
+        if not (report and report.question):
+            tests = template.bench.judge(rubric, evidence, settings.check_seconds, lend=lend, trust=settings.trust)
     tier = isolation.weakest([session.tier, *(test.pop("isolation") for test in tests)])
     tests = excuse(tests, evidence, rubric, exercise, template)
-    tests = list(map(report.located, tests)) if report else tests
     problems = [f"`{answer}`: {problem}" for answer, problem in found.problems.items() if answer in rubric.answers]
     cells = ", ".join(f"cell {number} ({status})" for number, status in session.guilty)
     result = Result(
@@ -304,21 +310,14 @@ def _run_for(learner: str, task: Task, settings: Settings, template: Template) -
         lesson=_lesson(exercise),
         exam_time=activity.exam_time(assessment, found, whose),
     )
-    if any(test["status"] != "passed" for test in tests):
+    if report:
+        findings.add_to(
+            result, report, Ranking(one, rubric, exercise, evidence, template, settings.timeout, settings.trust)
+        )
+        save_executed(settings.out / executed, with_files((settings.out / executed).read_bytes(), one, result.files))
+    elif any(test["status"] != "passed" for test in tests):
         result.refused = activity.refused_commands(session.told, found)
     return result, identity(found.learner) != identity(learner)
-
-
-def _files_report(found: Found, session: Session | Player) -> Report:
-    """Return what the worker found in a submission's files. Raises K8sLabError if it could not read them."""
-    if FILES_REPORT not in found.answers:
-        if session.verdict != "graded":
-            raise Unreadable("reading the files needs more time or memory than the grader allows")
-        raise K8sLabError(f"the grader failed on the files: {' '.join(session.errors)}")
-    report = msgspec.convert(found.answers[FILES_REPORT], Report)
-    if report.refusal:
-        raise Unreadable(report.refusal)
-    return report
 
 
 def _execute(session: Session | Player, task: Task, settings: Settings) -> tuple[list[str], str]:
@@ -387,7 +386,8 @@ def _provide(session: Session | Player, one: Submission, exercise: Path) -> list
 
 
 def _empty(one: Submission, settings: Settings, verdict: str, message: str) -> Result:
-    name = settings.exercise or claimed(one.path) or settings.usual
+    named = settings.exercise or ("" if one.missing else claimed(one.path)) or one.exercise
+    name = named if named in settings.rubrics else settings.usual
     rubric = settings.rubrics.get(name)
     maximum = sum(check.points for check in rubric.checks()) if rubric else 0
     return Result(

@@ -7,7 +7,6 @@ grade goes to ``results/results.json``.
 from __future__ import annotations
 
 import json
-import shutil
 import sys
 import tempfile
 from pathlib import Path
@@ -22,8 +21,8 @@ from k8slab.grader.gradebook.formats.gradescope import record
 from k8slab.grader.jail import isolation
 from k8slab.grader.jail.session import Template
 from k8slab.grader.reports import activity
+from k8slab.grader.reports.result import UNDECIDED
 from k8slab.grader.repository.conversion import convert
-from k8slab.grader.submission import Submission, claimed
 
 #: The file in the autograder zip with the options of `k8slab exercise release`.
 SETTINGS = "autograder.json"
@@ -32,7 +31,8 @@ SETTINGS = "autograder.json"
 def run(root: Path) -> None:
     """Grade the submission, and write its results.
 
-    Raises K8sLabError if the grader fails. It then writes no results, so that Gradescope shows an error and not a zero.
+    Raises K8sLabError if the grader fails or cannot decide what to grade. It then writes no results, so that Gradescope
+    shows an error and not a zero.
     """
     source, results = root / "source", root / "results" / "results.json"
     results.unlink(missing_ok=True)
@@ -47,11 +47,16 @@ def run(root: Path) -> None:
         out = Path(temporary)
         for part in ("feedback", "executed"):
             (out / part).mkdir()
-        one = convert(_submission(root / "submission", name, out), rubrics[name], out)._replace(logins=logins)
+        hand_in = intake.collect_one(root / "submission", out, intake.Expected(rubrics, name))
+        one = convert(intake.submissions([hand_in])[0], rubrics[name], out)._replace(logins=logins)
         settings = Settings(source / "exercises", out, rubrics, name, trust=options["trust"])
         result = grade_one(one, settings, template)
     if result.verdict == "error":
         raise K8sLabError(result.message)
+    if result.verdict == UNDECIDED:
+        choices = "".join(f"\n  {one}" for one in result.alternatives)
+        advice = "Grade it by hand, or let the learner set `path` in k8slab.toml and submit again"
+        raise K8sLabError(f"this submission needs a decision: {result.message}. {advice}.{choices}")
     # Only instructors see the standard output.
     print(*activity.warnings([result]), f"Isolation: {result.isolation or 'none needed'}", sep="\n")
     results.parent.mkdir(exist_ok=True)
@@ -61,17 +66,6 @@ def run(root: Path) -> None:
 def _users(path: Path) -> list[dict[str, Any]]:
     """Return the submitters. A group has several, and an instructor's test of the autograder may have none."""
     return (json.loads(path.read_bytes()).get("users") or []) if path.is_file() else []
-
-
-def _submission(uploaded: Path, exercise: str, temporary: Path) -> Submission:
-    """Return the uploaded notebook that is for the exercise, with the files next to it, or else the files."""
-    shutil.copytree(uploaded, temporary / "in" / "learner", symlinks=True)
-    (temporary / "unpacked").mkdir()
-    try:
-        found = intake.submissions(intake.collect([temporary / "in"], temporary / "unpacked"))
-    except K8sLabError:
-        return Submission("learner", uploaded, missing="no notebook was handed in: hand in the .ipynb file")
-    return max(found, key=lambda one: not one.missing and claimed(one.path) == exercise)
 
 
 if __name__ == "__main__":

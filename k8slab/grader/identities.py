@@ -8,7 +8,7 @@ from __future__ import annotations
 import csv
 import io
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
@@ -25,7 +25,7 @@ from k8slab.grader.submission import Submission, same_id
 FILE = "identities.csv"
 #: The maximum number of learners that one warning lists.
 LISTED = 10
-_ANSWERS = {"": None, "yes": True, "y": True, "true": True, "no": False, "n": False, "false": False}
+ANSWERS = {"": None, "yes": True, "y": True, "true": True, "no": False, "n": False, "false": False}
 EDITED = "{file} was edited during grading, so these grades do not include the edit. Run `k8slab regrade`."
 _SETTLE = f"Settle it in {FILE}, then run `k8slab regrade`."
 
@@ -54,11 +54,17 @@ class Identities:
         self._nameless: dict[str, None] = {}
         self._warnings: list[str] = []
 
+    def rename(self, ids: Mapping[str, str]) -> None:
+        """Replace the IDs of an earlier release. ``ids`` has the current ID by `same_id` of that one."""
+        self._decided = [
+            one._replace(student_id=ids.get(same_id(one.student_id), one.student_id)) for one in self._decided
+        ]
+
     def accepted(self) -> dict[str, list[str]]:
         """Return the logins that the instructor accepted, by ``same_id`` of the learner."""
         found = defaultdict(list)
         for one in self._decided:
-            if one.login and _ANSWERS[one.accept.casefold()]:
+            if one.login and ANSWERS[one.accept.casefold()]:
                 found[same_id(one.student_id)].append(one.login)
         return found
 
@@ -181,7 +187,7 @@ def _read(path: Path) -> list[Entry]:
         entry = Entry(*(sheet.value(row, titles.get(name)) for name in Entry._fields))
         if sheet.is_doubtful and not (entry.student_id + entry.login).isascii():
             raise K8sLabError(sheet.encoding_problem())
-        if entry.accept.casefold() not in _ANSWERS:
+        if entry.accept.casefold() not in ANSWERS:
             raise K8sLabError(f"{path}, row {row + 1}: accept is {entry.accept!r}: write yes or no")
         if entry.accept and not entry.student_id:
             raise K8sLabError(f"{path}, row {row + 1} has no student_id: copy it from grades.csv")

@@ -9,7 +9,7 @@ from typing import Any
 
 from k8slab.grader import batch_options as orders
 from k8slab.grader.batch import grade_all
-from k8slab.grader.reports.result import Result, read_all, who
+from k8slab.grader.reports.result import UNDECIDED, Result, read_all, who
 
 
 def regrade(grades: Path, workers: int = 1, *, diff: bool = False, **overrides: Any) -> Iterator[str]:
@@ -36,15 +36,15 @@ def changes(before: Sequence[Result], after: Sequence[Result]) -> Iterator[str]:
     changed = 0
     for new in after:
         known = old.pop((new.exercise, new.learner), None)
-        if known is not None and known.score == new.score:
+        if known is not None and known.points == new.points:
             continue
         changed += 1
-        points = f"{known.score:g} -> {new.score:g}" if known else f"new: {new.score:g}"
+        points = f"{known.points} -> {new.points}" if known else f"new: {new.points}"
         yield f"{who(new)}  {new.exercise}  {points} of {new.max_score:g}"
         yield from _reasons(known, new)
     for gone in old.values():
         changed += 1
-        yield f"{who(gone)}  {gone.exercise}  {gone.score:g} -> no result"
+        yield f"{who(gone)}  {gone.exercise}  {gone.points} -> no result"
     yield f"{changed} of {len(after)} grades changed" if changed else "no grades changed"
 
 
@@ -52,7 +52,7 @@ def _reasons(old: Result | None, new: Result) -> Iterator[str]:
     before = {test["name"]: test["score"] for test in old.tests} if old else {}
     for test in new.tests:
         score = before.pop(test["name"], None)
-        if old and score != test["score"]:
+        if old and old.verdict != UNDECIDED and score != test["score"]:
             was = "new" if score is None else f"{score:g}"
             told = f": {test['output']}" if test["output"] and test["status"] != "passed" else ""
             yield f"    {was} -> {test['score']:g}  {test['title']}{told}"

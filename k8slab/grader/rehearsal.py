@@ -14,25 +14,17 @@ from pathlib import Path
 import msgspec
 
 from k8slab import storage
-from k8slab.course.lessons.exercise import CHECK_SEED, load_checks
 from k8slab.course.lessons.rehearsal import LIMIT, Rehearsed
+from k8slab.grader import intake
 from k8slab.grader.backends.papermill_import import load_papermill
 from k8slab.grader.checks.messages import Evidence
 from k8slab.grader.checks.reference import Reference
-from k8slab.grader.checks.rubric import Rubric
+from k8slab.grader.checks.rubric import public_rubric as public_rubric
 from k8slab.grader.grade import Settings, grade_one
 from k8slab.grader.jail.forks import Template
 from k8slab.grader.reports.feedback import HEADINGS
 from k8slab.grader.reports.result import Result
 from k8slab.grader.submission import Submission
-
-
-def public_rubric(exercise: Path) -> Rubric:
-    """Return a rubric with the public checks of the exercise in a folder. Raises K8sLabError if they do not load."""
-    names = dict.fromkeys(name for check in load_checks(exercise / "checks.py") for name in check.answers)
-    answers = [name for name in names if name != "journal"]
-    name = exercise.name
-    return Rubric(name, name, answers, "journal" in names, CHECK_SEED, exercise, exercise, pictures=False)
 
 
 def grade_public(
@@ -43,18 +35,19 @@ def grade_public(
     timeout: float = LIMIT,
     template: Template | None = None,
     observe: Callable[[Evidence], object] | None = None,
+    supply: tuple[str, ...] = (),
 ) -> Result:
     """Grade a submission as ``k8slab grade`` does, but with the public checks of the exercise in a folder.
 
     ``learner`` is the login that selects per-learner values. ``template`` is one that is already running, and
     ``observe`` receives the answers. Where there is no jail, the submission runs without one. No file is kept.
-    Raises K8sLabError if the checks do not load.
+    ``supply`` is as in `Rubric`. Raises K8sLabError if the checks do not load.
     """
     exercise = exercise.resolve()
     with contextlib.ExitStack() as stack:
         # The template warms up while this process loads the checks and papermill.
         running = template or stack.enter_context(contextlib.closing(Template()))
-        rubric = public_rubric(exercise)
+        rubric = public_rubric(exercise)._replace(supply=supply)
         load_papermill()
         running.__enter__()
         # The notebook in the exercise's folder may be the learner's own, so it must not serve as the reference.
@@ -73,8 +66,10 @@ def rehearsed(
 ) -> Rehearsed:
     """Grade a notebook file with the public checks, and return what ``exercise.rehearse()`` shows."""
     seen: list[Evidence] = []
-    one = Submission("rehearsal", notebook)
-    result = grade_public(one, exercise, learner, timeout=timeout, template=template, observe=seen.append)
+    with tempfile.TemporaryDirectory(prefix="k8slab-") as folder:
+        hand_in = intake.collect_one(notebook, Path(folder), intake.Expected(exercise=exercise.name))
+        one = intake.submissions([hand_in])[0]._replace(logins=())
+        result = grade_public(one, exercise, learner, timeout=timeout, template=template, observe=seen.append)
     return Rehearsed(
         answers=seen[0].answers if seen else {},
         errors=[*result.flags, *result.refused],

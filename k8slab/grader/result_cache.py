@@ -47,11 +47,11 @@ def load(out: Path, key: str) -> Result | None:
 
 
 def keep(out: Path, key: str, result: Result) -> None:
-    """Cache a result with the verdict "graded".
+    """Cache a result with the verdict "graded", or one whose alternatives have all been ranked.
 
     Other verdicts may be due to a stopped cell or a busy host, so they are not cached.
     """
-    if result.verdict == "graded":
+    if result.verdict == "graded" or (result.alternatives and result.alternatives[-1].checks):
         path = out / FOLDER / f"{key}.json"
         path.parent.mkdir(exist_ok=True)
         storage.write(path, msgspec.json.encode(result), sync=False)

@@ -34,6 +34,8 @@ NOT_INSTALLED = (
     f"{version()} (see course.md in `k8slab docs`)"
 )
 TABLES = "course.toml"
+#: The keys about repositories, which an instructor can also set for a bundled or one-notebook exercise.
+_FOR_FILES = frozenset({"path", "supply"})
 
 
 class Sources(NamedTuple):
@@ -94,7 +96,8 @@ def open_sources(
         return
     inline = {one.name: one for one in sorted(exercises.glob("*")) if is_one_notebook(one)} if exercises else {}
     # An exercise in assessment mode needs its released settings next to its checks.
-    if inline or any(assessment.KEY in table or table.keys() == {"path"} for table in _tables(rubrics).values()):
+    tables = _tables(rubrics).values()
+    if inline or any(assessment.KEY in table or (table and table.keys() <= _FOR_FILES) for table in tables):
         listed = {name: (exercises or content() / "exercises") / name for name in _tables(rubrics)}
         with gathered(listed | inline, rubrics) as sources:
             yield sources
@@ -139,9 +142,9 @@ def gathered(
         sources.rubrics.mkdir()
         for name, folder in folders.items():
             hidden, table = rubrics, own.get(name)
-            path = {"path": table["path"]} if table and "path" in table else {}
+            path = {key: value for key, value in (table or {}).items() if key in _FOR_FILES}
             if table and (path or assessment.KEY in table):
-                table = {key: value for key, value in table.items() if key not in (assessment.KEY, "path")} or None
+                table = {key: value for key, value in table.items() if key not in (assessment.KEY, *path)} or None
             if folder.resolve().parent == content() / "exercises":
                 bundled = bundled_solutions()
                 if bundled:

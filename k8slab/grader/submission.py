@@ -31,6 +31,8 @@ MAX_BYTES = 512 * 2**20
 MAX_ODD_BYTES = 64 * 2**20
 MAX_FILES = 1_000
 MAX_CELLS = 2_000
+#: The maximum number of lists and objects in a notebook, which bounds the time and memory for parsing it.
+MAX_CONTAINERS = 5_000_000
 
 
 #: Matches the line that opens an exercise, also when it is JSON-escaped.
@@ -39,6 +41,10 @@ _OPENING_LINE = r"Exercise\(\s*\\?['\"]([\w.-]{1,100})\\?['\"]"
 
 class Unreadable(K8sLabError):
     """A submission cannot be read; the message tells the learner why and what to do."""
+
+
+class NeedsDecision(K8sLabError):
+    """A submission cannot be graded until the instructor has answered the question in the message."""
 
 
 class Submission(NamedTuple):
@@ -51,8 +57,8 @@ class Submission(NamedTuple):
     no notebook. ``origin`` is the learning system's metadata, and ``logins`` are all of its IDs for the learner.
     With ``any_login``, the notebook is graded with the values of whichever login it names.
 
-    If the learner submitted only files, the notebook is generated (``repository/``). ``graded_files`` then has their
-    names, and ``notes`` has remarks on them for the feedback.
+    If the learner submitted only files, the notebook is generated (``repository/``). ``is_repository`` is then
+    set, and ``notes`` has remarks on the files for the feedback. ``exercise`` applies if the notebook names none.
     """
 
     learner: str
@@ -65,8 +71,9 @@ class Submission(NamedTuple):
     origin: Origin = Origin()
     logins: tuple[str, ...] = ()
     any_login: bool = False
-    graded_files: tuple[str, ...] = ()
+    is_repository: bool = False
     notes: tuple[str, ...] = ()
+    exercise: str = ""
 
     @property
     def folder(self) -> str:
@@ -84,12 +91,28 @@ class Submission(NamedTuple):
 
 def same_id(student: str) -> str:
     """Return the form in which IDs that people typed are compared."""
-    return safe_name(student).casefold()
+    return as_id(student.strip()).casefold()
+
+
+def as_id(text: str) -> str:
+    """Return a login as it is, and any other text, such as a person's name, without its spaces and punctuation.
+
+    >>> as_id("o'hara"), as_id("O'Hara, A")
+    ("o'hara", 'O_Hara_A')
+    """
+    return safe_name(text) if re.search(r'^=|[\s()（）<>\[\],;"·]', text) else clean(text)
+
+
+def file_stem(student: str) -> str:
+    """Return the start of the names of a learner's result files. Different IDs get different names."""
+    safe = safe_name(student)
+    return safe if safe == student else f"{safe[:60]}-{hashlib.sha256(clean(student).encode()).hexdigest()[:6]}"
 
 
 def safe_name(name: str) -> str:
     """Convert a learner's name to a short file name that is valid on every file system."""
-    return re.sub(r"[^\w.@+-]+", "_", clean(name)).strip("._")[:80] or "unnamed"
+    short = re.sub(r"[^\w.@+-]+", "_", clean(name)).strip("._")[:80]
+    return short.encode()[:160].decode(errors="ignore") or "unnamed"
 
 
 def handed_in(one: Submission) -> Iterator[tuple[str, bytes | str]]:
@@ -108,7 +131,10 @@ def read(path: Path) -> tuple[dict[str, Any], str]:
     digest = hashlib.sha256(data).hexdigest()
     if not data.strip():
         raise Unreadable("the file is empty: save the notebook and hand it in again")
-    return _clean(_parse(data)), digest
+    try:
+        return _clean(_parse(data)), digest
+    except (RecursionError, MemoryError):
+        raise Unreadable("the file is JSON, but not a notebook: hand in the .ipynb file itself") from None
 
 
 class _Lean(msgspec.Struct):
@@ -129,7 +155,9 @@ class _LeanCell(msgspec.Struct):
 
 
 def _parse(data: bytes) -> Any:
-    with contextlib.suppress(msgspec.MsgspecError, UnicodeDecodeError):
+    if data.count(b"[") + data.count(b"{") > MAX_CONTAINERS:
+        raise Unreadable(f"the file has {len(data) >> 20} MiB; clear all outputs and hand it in again")
+    with contextlib.suppress(msgspec.MsgspecError, UnicodeDecodeError, RecursionError):
         return msgspec.to_builtins(msgspec.json.decode(data, type=_Lean))
     if len(data) > MAX_ODD_BYTES:
         raise Unreadable(f"the file has {len(data) >> 20} MiB; clear all outputs and hand it in again")
@@ -156,13 +184,14 @@ def read_bytes(path: Path, most: int = MAX_BYTES + 1) -> bytes:
             fd = os.open(path, os.O_RDONLY | os.O_BINARY)
     except OSError:
         raise Unreadable("it is not an ordinary file (a link?): hand in the notebook itself") from None
+    info = os.fstat(fd)
+    if not stat.S_ISREG(info.st_mode):
+        os.close(fd)
+        raise Unreadable("it is not an ordinary file: hand in the notebook itself")
     with os.fdopen(fd, "rb") as file:
-        info = os.fstat(fd)
-        if not stat.S_ISREG(info.st_mode):
-            raise Unreadable("it is not an ordinary file: hand in the notebook itself")
         if info.st_size > MAX_BYTES:
             raise Unreadable(f"the file has {info.st_size >> 20} MiB; clear all outputs and hand it in again")
-        return file.read(most)
+        return file.read(min(most, info.st_size + 1))
 
 
 def _clean(notebook: Any) -> dict[str, Any]:
@@ -171,7 +200,7 @@ def _clean(notebook: Any) -> dict[str, Any]:
     cells = notebook.get("cells")
     if cells is None and isinstance(notebook.get("worksheets"), list):
         sheets = [sheet for sheet in notebook["worksheets"] if isinstance(sheet, dict)]
-        cells = [cell for sheet in sheets for cell in sheet.get("cells") or ()]
+        cells = [cell for sheet in sheets if isinstance(sheet.get("cells"), list) for cell in sheet["cells"]]
     if not isinstance(cells, list) or len(cells) > MAX_CELLS:
         raise Unreadable("the file is JSON, but no notebook with cells: hand in the .ipynb file itself")
     metadata = notebook.get("metadata")

@@ -13,7 +13,7 @@ from k8slab.errors import NotFound
 from k8slab.kubectl.output import Output
 from k8slab.lab.core import Core
 from k8slab.lab.formatters import Listing
-from k8slab.lab.naming import CommandError, split, stream
+from k8slab.lab.naming import CommandError, SelfApplying, split, stream
 from k8slab.lazy import lazy_imports
 
 with lazy_imports(globals()):
@@ -81,12 +81,15 @@ class Objects(Core):
             namespace/shop created
             [<Namespace shop>]
         """
-        text = stream(manifest, self)
-        output = self.kubectl(["apply", "-f", "-"], text, echo=False)
-        if echo:
-            sys.stdout.write(output.stdout)
-        if output.exit_code:
-            raise CommandError(output.stderr.strip())
+        if isinstance(manifest, SelfApplying):
+            text = stream(manifest.apply_to(self), self)
+        else:
+            text = stream(manifest, self)
+            output = self.kubectl(["apply", "-f", "-"], text, echo=False)
+            if echo:
+                sys.stdout.write(output.stdout)
+            if output.exit_code:
+                raise CommandError(output.stderr.strip())
         applied = []
         for named in _named(text):
             with suppress(NotFound):
@@ -209,4 +212,5 @@ def _named(text: str) -> tuple[tuple[str, str, str | None, str], ...]:
     return tuple(
         (one["apiVersion"], one["kind"], one["metadata"].get("namespace"), one["metadata"]["name"])
         for one in load_documents(text)
+        if "name" in one["metadata"]
     )

@@ -68,7 +68,7 @@ def returned():
 
 
 def test_late_wrong_exercise_same_name_and_points_without_a_submission(room, capsys):
-    grade(late=LATE)
+    grade(late=LATE, exercise="first")
     assert "Other (c@example.org) gets no points: the notebook is for the exercise 'second'" in capsys.readouterr().out
     assert returned() == ["75", "100", "0", ""]
     page = Path("grades/class.html").read_text(encoding="utf-8")
@@ -92,9 +92,16 @@ def test_a_folder_of_an_earlier_release_keeps_the_penalty_on_points_by_hand(room
     assert next(regrade(Path("grades"), diff=True)) == "Twin (a@example.org)  first  3 -> 1.5 of 4"
 
 
+def test_a_regrade_keeps_the_exercise_that_an_earlier_release_took_from_the_majority(room):
+    grade(exercise="first")
+    stored = json.loads(Path("grades/batch.json").read_text())
+    Path("grades/batch.json").write_text(json.dumps(stored | {"exercise": None}))
+    assert next(regrade(Path("grades"))) == "no grades changed"
+
+
 def test_a_column_never_gets_the_grade_of_another_exercise(room):
-    assert grade(any_exercise=True)["c@example.org"] == ("second", 4)
-    assert returned() == ["100", "100", "0", ""]
+    assert grade()["c@example.org"] == ("second", 4)
+    assert returned() == ["100", "100", "", ""]
     with pytest.raises(K8sLabError, match="takes one exercise"):
         give_back(read_all(Path("grades"))[1:], Path("worksheet.csv"))
 
@@ -102,21 +109,21 @@ def test_a_column_never_gets_the_grade_of_another_exercise(room):
 @pytest.mark.parametrize(
     ("download", "handed", "wrong", "is_unclear"),
     [
-        ("hw.zip", {"A_1": "a", "B_2": "a", "C_3": "b"}, ["C_3"], False),
-        ("K8s-b-77.zip", {"A_1": "a", "B_2": "b"}, ["A_1"], False),
-        ("K8s-b-77.zip", {"A_1": "a"}, ["A_1"], False),
+        ("hw.zip", {"A_1": "a", "B_2": "a", "C_3": "b"}, [], True),
+        ("b.zip", {"A_1": "a", "B_2": "b", "C_3": "ab"}, ["A_1"], False),
+        ("K8s-Long name-77.zip", {"A_1": "a"}, ["A_1"], False),
         ("K8s-b-77.zip", {"A_1": "a", "B_2": "a"}, [], False),
         ("hw.zip", {"A_1": "a", "B_2": "b"}, [], True),
         ("hw.zip", {"A_1": "ab", "B_2": "ab", "C_3": "a"}, [], False),
         ("all.zip", {"hw1/A_1": "a", "hw1/B_2": "a", "hw2/A_3": "b"}, [], False),
     ],
 )
-def test_the_assignment_is_told_by_its_name_or_by_the_majority(tmp_path, download, handed, wrong, is_unclear):
+def test_the_assignment_is_told_by_its_name_and_never_by_the_majority(tmp_path, download, handed, wrong, is_unclear):
     files = [
         (f"{who}_assignsubmission_file/{one}.ipynb", solved(one)) for who, names in handed.items() for one in names
     ]
     hand_ins = collect(tmp_path, pack(tmp_path / download, files))
-    found = mismatches(hand_ins, [Path(one.notebook.name).stem for one in hand_ins], ["a", "b"], None)
+    found = mismatches(hand_ins, [Path(one.notebook.name).stem for one in hand_ins], ["a", "b", "long-name"], None)
     assert ([hand_ins[number].id for number in found.expected], bool(found.warnings)) == (wrong, is_unclear)
 
 

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from k8slab.errors import K8sLabError
-from k8slab.grader import batch
+from k8slab.grader import batch, batch_report
 from k8slab.grader.regrade import regrade
 from k8slab.grader.reports.result import read_all
 from tests.grader.submitting import EXERCISES, notebook
@@ -84,7 +84,7 @@ def test_an_interrupted_run_keeps_the_batch_once(monkeypatch):
         raise KeyboardInterrupt
 
     with monkeypatch.context() as patch, pytest.raises(KeyboardInterrupt):
-        patch.setattr(batch, "write_all", interrupt)
+        patch.setattr(batch_report, "write_all", interrupt)
         grade("sidecar", ann=0)
     grade("sidecar", ann=0)
     assert list(FIRST.parent.iterdir()) == [FIRST]

@@ -299,7 +299,7 @@ class Case:
             hint = for_rejection(str(error), manifest, lab)
             if not hint:
                 raise
-            problem = _WRONG_TYPE.sub(r"the value of `\1` has the wrong type", _NOISE.sub("", str(error)))
+            problem = plain_rejection(str(error))
             raise Failed(f"the cluster rejected your manifest: {problem}", hint) from None
 
     def settle(self, lab: Lab) -> None:
@@ -411,6 +411,11 @@ class Case:
         # Use the plain charts, because importing the widget classes would slow down grading.
         charts = lab._charts(("replicas", "requests"), "auto")
         return lab.picture().html + (charts.html if charts.graph else "")
+
+
+def plain_rejection(errors: str) -> str:
+    """Return the errors of ``kubectl apply`` without the parts that do not help a learner."""
+    return _WRONG_TYPE.sub(r"the value of `\1` has the wrong type", _NOISE.sub("", errors))
 
 
 def _workload_hint(lab: Lab) -> str:

@@ -17,6 +17,7 @@ from k8slab.course.checks import observe
 from k8slab.course.checks.check import Case, Failed
 from k8slab.course.project.files import ANSWER, Files, validated
 from k8slab.hints.manifest import field, for_rejection, objects_in
+from k8slab.lab.naming import SelfApplying
 from k8slab.sim.deep_copy import copier
 
 if TYPE_CHECKING:
@@ -58,7 +59,9 @@ def apply(lab: Lab, files: Files) -> str:
     _expect_unique(files)
     printed = ""
     for name, text in sorted(files.items()):
-        if not _is_empty(text):
+        if isinstance(text, SelfApplying):
+            text.apply_to(lab)
+        elif not _is_empty(text):
             output = lab.kubectl(["apply", "-f", "-"], text, echo=False)
             if output.exit_code:
                 error = output.stderr.strip().replace("STDIN", name)

@@ -67,6 +67,10 @@ def _write(sources: Sources, out: Path, is_bundled: bool) -> tuple[Path, list[st
     cells = release.release_notebook(release.read_exercise(exercise))["cells"]
     place, starter = _starter_files(rubric, cells)
     files: dict[str, str | bytes] = dict(starter)
+    for path in rubric.paths[1:]:
+        files.setdefault(
+            path if is_yaml(path) else f"{path.strip('/*')}/manifest.yaml", f"{release.YAML_PLACEHOLDER}\n"
+        )
     command = "k8slab check"
     if not is_bundled or assessment_of(exercise):
         command += f" --exercise {shlex.quote(f'{CHECKS_FOLDER}/{name}')}"
@@ -76,10 +80,13 @@ def _write(sources: Sources, out: Path, is_bundled: bool) -> tuple[Path, list[st
         files |= {f"{CHECKS_FOLDER}/{name}/{path.name}": path.read_bytes() for path in public}
     task, dropped = _task(cells)
     how_to = _HOW_TO.format(
-        place=place, forms="" if is_yaml(place) else _FORMS, command=command, settings=SETTINGS_FILE
+        place="`, `".join([place, *rubric.paths[1:]]),
+        forms="" if is_yaml(place) else _FORMS,
+        command=command,
+        settings=SETTINGS_FILE,
     )
     files["README.md"] = f"{task}\n\n{how_to}"
-    settings = {"exercise": name, "path": rubric.path}
+    settings = {"exercise": name, "path": rubric.path, "supply": rubric.supply}
     files[SETTINGS_FILE] = "".join(
         f"{key} = {json.dumps(one, ensure_ascii=False)}\n" for key, one in settings.items() if one
     )
@@ -95,8 +102,9 @@ def _write(sources: Sources, out: Path, is_bundled: bool) -> tuple[Path, list[st
 
 def _starter_files(rubric: Rubric, cells: list[dict[str, Any]]) -> tuple[str, dict[str, str]]:
     """Return the file or folder in which learners work, and its files: the released YAML of the answer cells."""
+    first = rubric.paths[0] if rubric.paths else ""
     if rubric.exercise in project.MILESTONES:
-        folder = rubric.path.strip("/") or "shop"
+        folder = first.strip("/*") or "shop"
         start = project.reference(project.MILESTONES.index(rubric.exercise))
         return f"{folder}/", {f"{folder}/{name}": text for name, text in start.items()}
     code = [cell for cell in cells if cell["cell_type"] == "code"]
@@ -105,7 +113,7 @@ def _starter_files(rubric: Rubric, cells: list[dict[str, Any]]) -> tuple[str, di
     ]
     texts = (re.sub(r"\A%%apply.*\n", "", "".join(cell["source"])) for cell in answers)
     text = "\n---\n".join(one.strip("\n") for one in texts if _MANIFEST.match(one)) or release.YAML_PLACEHOLDER
-    place = rubric.path if is_yaml(rubric.path) else f"{rubric.path.strip('/') or 'k8s'}/"
+    place = first if is_yaml(first) else f"{first.strip('/*') or 'k8s'}/"
     return place, {place if is_yaml(place) else f"{place}manifest.yaml": f"{text}\n"}
 
 

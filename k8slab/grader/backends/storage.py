@@ -19,7 +19,7 @@ from k8slab.grader import result_cache
 from k8slab.grader.backends import buckets
 from k8slab.grader.backends.buckets import Bucket, Stored
 from k8slab.grader.backends.papermill_import import load_papermill
-from k8slab.grader.intake.entries import is_zip
+from k8slab.grader.intake.archives import is_archive
 from k8slab.storage import is_temporary
 
 #: The suffixes that mark an entry as a file for a text handler. Any other entry may be a folder.
@@ -72,7 +72,7 @@ def fetch(address: str, folder: Path) -> Path:
     for one in found:
         if one.changed:
             os.utime(paths[one.key], (one.changed, one.changed))
-    return paths[bucket.key] if is_zip(bucket.key) and bucket.key in paths else folder
+    return paths[bucket.key] if is_archive(bucket.key) and bucket.key in paths else folder
 
 
 def _without_folders(found: list[Stored]) -> list[Stored]:

@@ -10,6 +10,7 @@ from collections.abc import Callable, Sequence
 from typing import Any, NamedTuple, TypeVar
 
 from k8slab.cluster.cache import booted
+from k8slab.course.checks.answers import is_manifest_name
 from k8slab.course.checks.check import NO_CODE, Case, Check, Failed
 from k8slab.course.checks.prepared import FOREIGN, since
 from k8slab.course.checks.shortcuts import without_shortcuts
@@ -17,6 +18,9 @@ from k8slab.errors import K8sLabError
 from k8slab.grader.checks import replay as pastlab
 from k8slab.grader.checks.extension_proxy import Borrowed
 from k8slab.grader.checks.messages import APPLIED, CODE, Evidence
+from k8slab.grader.repository.applying import submitted
+from k8slab.grader.repository.report import Applied
+from k8slab.grader.repository.supply import Supply
 from k8slab.lab import Lab
 from k8slab.sim.journal import Journal, JournalError
 
@@ -47,6 +51,7 @@ class Together:
         self.later: Sequence[Check] = ()
         self.relived: list[Lab] = []
         self.begun: dict[tuple[Callable[..., Any], str], Begun] = {}
+        self.applied = Applied()
 
     def leave(self) -> None:
         """Isolate the running check from the later checks."""
@@ -77,17 +82,32 @@ class PastCase(Case):
         """The proxy for the learner's controllers and plugins, if the check uses them."""
         self._text = evidence.journal
         self.shortcuts = ""
+        self._supply = evidence.supply
+        self.needs_all = False
+        """Whether the check fails if the cluster rejects any object of a repository."""
 
     def answer(self, name: str, kind: type | tuple[type, ...] = object) -> Any:
         """Return the named answer like `Case.answer`, and announce its use."""
         self._together.announce(name)
-        return super().answer(name, kind)
+        return self._submitted(super().answer(name, kind))
 
     def manifest(self, name: str = "manifest") -> str:
         """Return the text of the named answer like `Case.manifest`, and announce its use."""
         self._together.announce(APPLIED + name)
-        text: str = super().answer(name, str)
+        text: str = self._submitted(super().answer(name, str))
         return text
+
+    def _submitted(self, answer: Any) -> Any:
+        if self._supply is None:
+            return answer
+        return submitted(answer, self._supply, self._together.applied, self.needs_all)
+
+    def lab(self, **setup: Any) -> Lab:
+        """Create a lab like `Case.lab`, with the workers that a repository needs if the exercise supplies them."""
+        if self._supply and "nodes" in self._supply:
+            for name in filter(is_manifest_name, self._answers):
+                setup = Supply(self.manifest(name), self._supply, self._together.applied.supplied).lab_setup(setup)
+        return super().lab(**setup)
 
     @property
     def journal(self) -> Journal | None:

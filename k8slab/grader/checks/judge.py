@@ -32,6 +32,7 @@ from k8slab.grader.checks import submitted_files
 from k8slab.grader.checks.case import PastCase, Together
 from k8slab.grader.checks.messages import PATIENCE, Answer, Question
 from k8slab.grader.jail import frames, isolation, seccomp, warm
+from k8slab.grader.repository.applying import only_applies
 from k8slab.i18n import ENGLISH, using
 from k8slab.sim.gc_tuning import seldom
 
@@ -193,6 +194,7 @@ def judge(
         else:
             together = Together(announce=announce)  # checks can share a lab only by forking
         case = PastCase(question.evidence, question.seed, question.known, together, lent)
+        case.needs_all = only_applies(check)
         try:
             answer = _run(check, case, question)
         except _Elsewhere as fork:
@@ -205,6 +207,10 @@ def judge(
             frames.send(channel, None)
             return False
         answer = answer or Answer(False, "it needs more memory than a grader's cluster has")
+        if question.evidence.supply is not None:
+            answer.applied = together.applied
+            # The lines of errors depend on the formatting, which the cache ignores.
+            answer.cacheable &= not together.applied.rejected
         answer.measured, answer.labs = case.known, booted.asked()
         frames.send(channel, msgspec.to_builtins(answer))
         if os.getpid() != process:

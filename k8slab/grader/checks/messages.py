@@ -6,6 +6,7 @@ from typing import Annotated, Any, NamedTuple
 
 import msgspec
 
+from k8slab.grader.repository.report import Applied
 from k8slab.i18n import ENGLISH
 
 #: The wall-clock timeout as a multiple of the CPU time limit. It is generous because processes wait on a busy host.
@@ -21,7 +22,7 @@ class Evidence(NamedTuple):
 
     ``scenario`` is the source of the exercise's ``scenario.py``, if any. ``own`` holds the per-learner values, if any.
     ``code`` describes the learner's controllers and plugins (``extension_host.py``). ``language`` is used for pictures
-    and affects no verdict.
+    and affects no verdict. ``supply`` is None for a notebook, and for a repository it names what the grader may create.
     """
 
     answers: dict[str, Any]
@@ -31,6 +32,7 @@ class Evidence(NamedTuple):
     own: dict[str, Any] = {}
     code: Any = ()
     language: str = ENGLISH
+    supply: tuple[str, ...] | None = None
 
 
 class Question(msgspec.Struct):
@@ -68,3 +70,4 @@ class Answer(msgspec.Struct):
     labs: dict[str, int] = {}
     hint: str = ""
     share: Annotated[float, msgspec.Meta(ge=0, le=1)] = 0
+    applied: Applied | None = None

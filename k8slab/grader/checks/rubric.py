@@ -9,9 +9,12 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from k8slab import textfile
+from k8slab.course.checks.answers import is_manifest_name
 from k8slab.course.checks.check import Check
-from k8slab.course.lessons.exercise import PUBLIC_MODULE, load_checks
+from k8slab.course.lessons.exercise import CHECK_SEED, PUBLIC_MODULE, load_checks
+from k8slab.course.project.files import ANSWER
 from k8slab.errors import K8sLabError
+from k8slab.grader.repository.settings_file import read_paths, read_supply
 
 
 class RubricError(K8sLabError):
@@ -23,8 +26,8 @@ class Rubric(NamedTuple):
 
     ``private`` are the paths of submissions and grades, which checks must not read even inside these folders.
     Without ``pictures``, a failed check gets no picture and no saved lab, which is faster. With ``stops_early``,
-    it gets no diagnosis either, and the remaining checks get no verdict. ``path`` is the file or folder to grade in a
-    submission without a notebook.
+    it gets no diagnosis either, and the remaining checks get no verdict. ``path`` has the files or folders to grade in
+    a repository, and ``supply`` what the grader may create for it (``repository/supply.py``).
     """
 
     exercise: str
@@ -37,7 +40,13 @@ class Rubric(NamedTuple):
     private: tuple[Path, ...] = ()
     pictures: bool = True
     stops_early: bool = False
-    path: str = ""
+    path: str | tuple[str, ...] = ""
+    supply: tuple[str, ...] = ()
+
+    @property
+    def paths(self) -> tuple[str, ...]:
+        """``path`` as a tuple."""
+        return tuple(filter(None, [self.path] if isinstance(self.path, str) else self.path))
 
     def access(self) -> tuple[tuple[str, ...], tuple[str, ...]]:
         """Return the paths that jailed checks may read, and the folders that they may list.
@@ -60,7 +69,22 @@ class Rubric(NamedTuple):
             text += (self.public / "checks.py").read_bytes()
         # Verdicts are cached by this digest, and those without pictures must not reach a feedback page.
         mode = b"early" if self.stops_early else b"" if self.pictures else b"plain"
-        return hashlib.sha256(text + repr(self[:5]).encode() + mode).hexdigest()
+        return hashlib.sha256(text + repr(self[:5]).encode() + mode + " ".join(self.supply).encode()).hexdigest()
+
+
+def takes_files(rubric: Rubric | None) -> bool:
+    """Return whether an exercise can be graded from files: its only answer is a manifest or the project's folder."""
+    if rubric is None or rubric.journal or len(rubric.answers) != 1:
+        return False
+    return is_manifest_name(rubric.answers[0]) or rubric.answers == [ANSWER]
+
+
+def public_rubric(exercise: Path) -> Rubric:
+    """Return a rubric with the public checks of the exercise in a folder. Raises K8sLabError if they do not load."""
+    names = dict.fromkeys(name for check in load_checks(exercise / "checks.py") for name in check.answers)
+    answers = [name for name in names if name != "journal"]
+    name = exercise.name
+    return Rubric(name, name, answers, "journal" in names, CHECK_SEED, exercise, exercise, pictures=False)
 
 
 def load_rubrics(folder: Path, exercises: Path) -> dict[str, Rubric]:
@@ -91,10 +115,14 @@ def _rubric(path: Path, exercises: Path, name: str, table: dict[str, Any]) -> Ru
     folder = (exercises if checks == "public" else path.parent) / name
     if not (folder / "checks.py").is_file():
         raise RubricError(f"{path}: [exercises.{name}] has no checks: {folder / 'checks.py'} is missing")
-    graded = table.get("path", "")
-    if not isinstance(graded, str) or graded.startswith("/") or re.search(r"[\\:]|(^|/)\.\.(/|$)", graded):
+    try:
+        paths, supply = read_paths(table.get("path", "")), read_supply(table.get("supply", []))
+    except ValueError as error:
+        raise RubricError(f"{path}: [exercises.{name}] {error}") from None
+    if any(re.search(r"^/|[\\:]|(^|/)\.\.(/|$)", one) for one in paths):
         raise RubricError(f'{path}: [exercises.{name}] path must be a path within a repository, such as "k8s"')
-    rubric = Rubric(name, str(table.get("title", name)), answers, journal, seed, folder, exercises / name, path=graded)
+    rubric = Rubric(name, str(table.get("title", name)), answers, journal, seed, folder, exercises / name)
+    rubric = rubric._replace(path=paths if paths[1:] else "".join(paths), supply=supply)
     if "answers" in table or "journal" in table:
         return rubric
     names = dict.fromkeys(answer for check in rubric.checks() for answer in check.answers)

@@ -212,6 +212,8 @@ def _receive(channel: socket.socket, deadline: float, seen: set[str]) -> Answer 
 
 def _verdict(check: dict[str, Any], answer: Answer, tier: str) -> dict[str, Any]:
     """Build a check's verdict. Its name, title and points never come from the untrusted answer."""
+    if answer.applied:
+        check = check | {"applied": answer.applied}
     if answer.passed:
         return check | {"status": "passed", "score": check["max_score"], "hint": "", "isolation": tier}
     told = {"output": answer.output, "picture": answer.picture, "trouble": answer.trouble[:500]}

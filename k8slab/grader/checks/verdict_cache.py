@@ -58,7 +58,8 @@ class Verdicts:
 def _digest(check: str, evidence: Evidence, names: tuple[str, ...]) -> bytes:
     answers = [_answer(name, evidence.answers) for name in names]
     journal = evidence.journal if "journal" in names else None
-    text = json.dumps([check, names, answers, evidence.files, journal, evidence.own, evidence.language], sort_keys=True)
+    context = evidence.files, journal, evidence.own, evidence.language, evidence.supply
+    text = json.dumps([check, names, answers, context], sort_keys=True)
     return hashlib.sha256(text.encode()).digest()
 
 

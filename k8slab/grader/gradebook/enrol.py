@@ -19,7 +19,7 @@ from k8slab.grader.intake.file_names import is_yaml
 from k8slab.grader.intake.handin import HandIn, HandIns, LeftOut
 from k8slab.grader.origin import Terms
 from k8slab.grader.reports.result import named
-from k8slab.grader.submission import same_id
+from k8slab.grader.submission import safe_name, same_id
 
 
 class Enrolment(NamedTuple):
@@ -78,6 +78,8 @@ def enrol(
     for matches in groups.values():
         for match in matches if every_attempt else [_newest(matches, hand_ins.left_out, warnings)]:
             made += matcher.for_group(match, matches)
+    if matcher.guesses:
+        warnings.append(f"Found in the roster by the end of a repository's name: {', '.join(matcher.guesses)}")
     if learners.rosters and unknown:
         warnings.append(f"Not in the roster: {', '.join(unknown)}")
     hand_ins[:] = sorted(made, key=lambda one: (one.id.casefold(), one.source, one.attempt))
@@ -96,6 +98,7 @@ class _Matcher:
     def __init__(self, learners: ClassList, date_order: str, accepted: Mapping[str, Sequence[str]]) -> None:
         self._learners, self._date_order, self.accepted = learners, date_order, accepted
         self._aliases = {same_id(login): student for student, logins in accepted.items() for login in logins}
+        self.guesses: list[str] = []
         self.bad_cells: dict[str, None] = {}
         self._groups: dict[tuple[Roster, Scope], dict[str, list[Learner]]] = {}
         self._moodle_groups: dict[str, dict[Roster, Row]] = defaultdict(dict)
@@ -110,10 +113,14 @@ class _Matcher:
         if row := self._moodle_group(one):
             one = one._replace(key=row.roster.ids(row.number)[0])
         for roster in same_system or self._learners.rosters:
-            if (number := roster.find(one.key, one.id, one.name)) is not None:
+            if (number := roster.find(one.key, one.repository, one.id, one.name)) is not None:
                 one = one._replace(when=one.when or self._time(roster, number))
                 return _Match(one, self._learners.at(roster, number), roster, scope)
         learner = self._learners.find(self._aliases.get(same_id(one.id), ""), one.id)
+        if learner is None and one.repository:
+            # An unusual name of the assignment may precede the login.
+            learner = self._learners.find(*(one.id[dash.end() :] for dash in re.finditer("-", one.id)))
+            self.guesses += [f"{one.repository} as {learner.id}"] if learner else []
         return _Match(one, learner, learner.rows[0].roster, scope) if learner else None
 
     def for_learner(self, match: _Match, learner: Learner, members: list[Learner]) -> HandIn:
@@ -171,7 +178,7 @@ class _Matcher:
 
 def _folder_name(group: str) -> str:
     """Return a group's name without the characters that Moodle replaces or removes in a folder's name."""
-    return same_id(re.sub(r"""[&<>"`|':\\/]""", "", group).replace("_", " "))
+    return safe_name(re.sub(r"""[&<>"`|':\\/]""", "", group).replace("_", " ")).casefold()
 
 
 def _group(learner: Learner, match: _Match) -> str:

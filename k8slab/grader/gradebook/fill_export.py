@@ -14,7 +14,7 @@ from k8slab.errors import K8sLabError
 from k8slab.grader.assignments import majority
 from k8slab.grader.gradebook.exports import Column, points
 from k8slab.grader.gradebook.roster import Roster
-from k8slab.grader.reports.result import NOT_SUBMITTED, WRONG_EXERCISE, Result, best, who
+from k8slab.grader.reports.result import NOT_SUBMITTED, UNDECIDED, WRONG_EXERCISE, Result, best, who
 
 _YES = "", "yes", "ja", "oui", "sí", "sì", "sim"
 #: Some systems read comments as HTML, in which `<name>` would vanish.
@@ -85,15 +85,14 @@ def _column(roster: Roster, exercise: str, wanted: str, only: bool, titled: bool
 
 
 def _of_one_exercise(roster: Roster, column: Column, results: list[Result], notes: list[str]) -> list[Result]:
-    """Return the results for a column. A learner who submitted only a different exercise gets no points."""
+    """Return the results for a column. Only another exercise than the one in its title gets no points."""
     if len({one.exercise for one in results}) == 1:
         return results
     rows = [(_row(roster, one), one) for one in results]
     listed = [(row, one) for row, one in rows if row is not None]
     names = sorted({one.exercise for _, one in listed if one.exercise})
-    expected = [name for name in names if _plain(name) in _plain(column.title)] or majority(
-        (row, one.exercise) for row, one in listed if one.exercise
-    )
+    titled = [name for name in names if _plain(name) in _plain(column.title)]
+    expected = titled or majority((row, one.exercise) for row, one in listed if one.exercise)
     if len(expected) != 1:
         raise K8sLabError(
             f"{roster.path}: the column {column.title!r} takes one exercise, but the learners in it have grades for "
@@ -102,7 +101,12 @@ def _of_one_exercise(roster: Roster, column: Column, results: list[Result], note
     right = [one for one in results if one.exercise == expected[0]]
     served = {row for row, one in listed if one.exercise == expected[0]}
     for row, one in listed:
-        if row not in served:
+        if row not in served and (not titled or one.verdict == UNDECIDED):
+            notes.append(
+                f"{who(one)} submitted {one.exercise or 'no known exercise'}, and most others {expected[0]}; the cell "
+                "is unchanged. To give no points for another exercise, regrade with --exercise NAME"
+            )
+        elif row not in served:
             message = f"the notebook is for {one.exercise or 'no known exercise'}, but the assignment is {expected[0]}"
             notes.append(f"{who(one)} gets no points: {message}")
             nothing = {"score": 0.0, "penalty": 0.0, "tests": [], "max_score": right[0].max_score}
@@ -128,6 +132,8 @@ def _enter(roster: Roster, column: Column, result: Result, notes: list[str]) -> 
         problem = "is not in the list"
     elif result.verdict == "error":
         problem = "was not graded because the grader failed; the cell is unchanged"
+    elif result.verdict == UNDECIDED:
+        problem = "needs a decision; the cell is unchanged"
     elif result.doubt:
         problem = "has a doubtful login; the cell is unchanged"
     elif layout.open is not None and sheet.value(row, layout.open).casefold() not in _YES:

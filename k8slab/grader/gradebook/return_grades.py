@@ -16,7 +16,7 @@ from k8slab.grader.gradebook.fill_export import give_back
 from k8slab.grader.gradebook.formats import FORMATS
 from k8slab.grader.intake.systems import SYSTEMS, nbgrader
 from k8slab.grader.reports.plaintext import clean
-from k8slab.grader.reports.result import Result, lab_file, read_all, who
+from k8slab.grader.reports.result import UNDECIDED, Result, lab_file, read_all, who
 
 
 def return_all(
@@ -41,7 +41,12 @@ def return_all(
         yield f"wrote {out / path.name} with {one.entered} grades"
         yield from (f"  {clean(note)}" for note in one.notes)
     sakai = next((out / path.name for path, one in filled if one.system == "Sakai"), None)
-    settled = [one for one in everything if not one.doubt]
+    settled = [one for one in everything if not one.doubt and one.verdict != UNDECIDED]
+    if undecided := dict.fromkeys(who(one) for one in results if one.verdict == UNDECIDED):
+        yield (
+            f"warning: held back the grade and feedback of {', '.join(undecided)}, because each needs a decision. "
+            f"{grades / 'class.html'} says what to decide."
+        )
     yield from (lines := list(_feedback(settled, grades, out, sakai)))
     if settled and not (lines or filled or formats):
         yield (

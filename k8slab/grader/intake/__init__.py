@@ -1,7 +1,20 @@
-"""Submission intake: turns learning system downloads, folders and zips into one hand-in per learner."""
+"""Submission intake: turns learning system downloads, folders and archives into one hand-in per learner."""
 
-from k8slab.grader.intake.collect import collect, require
+from k8slab.grader.intake.collect import collect, collect_one, require
+from k8slab.grader.intake.file_list import write_list
 from k8slab.grader.intake.handin import File, HandIn, HandIns, LeftOut
-from k8slab.grader.intake.submissions import submissions, write_list
+from k8slab.grader.intake.reading import Expected
+from k8slab.grader.intake.submissions import submissions
 
-__all__ = ["File", "HandIn", "HandIns", "LeftOut", "collect", "require", "submissions", "write_list"]
+__all__ = [
+    "Expected",
+    "File",
+    "HandIn",
+    "HandIns",
+    "LeftOut",
+    "collect",
+    "collect_one",
+    "require",
+    "submissions",
+    "write_list",
+]

@@ -4,22 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
 
-from k8slab.grader.intake.entries import Entry, Unpacking
-from k8slab.grader.intake.handin import File, HandIn, LeftOut
-from k8slab.grader.intake.learner import Work, sort_out
+from k8slab.grader.intake.handin import REPLACED, File, HandIn, LeftOut
+from k8slab.grader.intake.owners import Attempt
+from k8slab.grader.intake.reading import Named, Work
 from k8slab.grader.intake.systems import Claim, Person
 
-#: One attempt: the data parsed from its paths, its files under the learner's file names, and the people named in its
-#: metadata.
-Attempt = tuple[Claim, list[tuple[str, Entry]], list[Person]]
 _NO_NOTEBOOK = "an attempt without a notebook; an older one counts"
 
 
 def hand_ins(
     attempts: Sequence[Attempt],
-    unpacking: Unpacking,
+    read: Callable[[Named], list[Work]],
     every_attempt: bool,
-    several: bool,
     files_replace: Callable[[File], bool] = lambda _: False,
 ) -> Iterator[HandIn]:
     """Yield a learner's hand-ins for one assignment: the newest attempt with a notebook, or all attempts.
@@ -31,9 +27,9 @@ def hand_ins(
     made: list[list[HandIn]] = []
     for number, (claim, entries, people) in reversed(list(enumerate(attempts, 1))):
         if made and not every_attempt and made[0][0].notebook:
-            older += [LeftOut(name, f"attempt {number}; a newer one counts") for name, _ in entries]
+            older += [LeftOut(name, f"attempt {number}; {REPLACED}") for name, _ in entries]
             continue
-        works = sort_out(entries, unpacking, several=several)
+        works = read(entries)
         place = entries[0][1].path if entries else ""
         found = [one for work in works for one in _for_each_member(claim, number, work, people)]
         made.insert(0, [one._replace(place=place) for one in found])
@@ -44,7 +40,7 @@ def hand_ins(
             best = next((one for one in reversed(made) if one[0].notebook or one[0].has_yaml), best)
         for one in made:
             if one[0].attempt < best[0].attempt:
-                older += [LeftOut(name, f"attempt {one[0].attempt}; a newer one counts") for name in _names(one[0])]
+                older += [LeftOut(name, f"attempt {one[0].attempt}; {REPLACED}") for name in _names(one[0])]
             elif one is not best:
                 older += [LeftOut(name, _NO_NOTEBOOK) for name in _names(one[0])]
         made = [best]
@@ -71,4 +67,5 @@ def _for_each_member(claim: Claim, number: int, work: Work, people: list[Person]
             files=work.files,
             left_out=work.left_out,
             receipt=person.receipt,
+            exercise=work.exercise,
         )

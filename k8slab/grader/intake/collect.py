@@ -1,32 +1,25 @@
-"""Collection of hand-ins from downloads: detects the system, each file's owner, and the attempt to grade."""
+"""The steps of the intake in their order: find the downloads, name the owners, and read each hand-in."""
 
 from __future__ import annotations
 
-from collections import defaultdict
+import re
 from collections.abc import Callable, Iterator, Sequence
+from functools import partial
 from pathlib import Path
-from typing import NamedTuple
 
-from k8slab import textfile
 from k8slab.errors import K8sLabError
-from k8slab.grader.intake import repositories
+from k8slab.grader.intake import archives
 from k8slab.grader.intake.attempts import hand_ins
-from k8slab.grader.intake.entries import Broken, Entry, Unpacking, is_zip, listed
-from k8slab.grader.intake.file_names import is_notebook, why_no_work
-from k8slab.grader.intake.handin import File, HandIn, HandIns, LeftOut
-from k8slab.grader.intake.systems import BY_HAND, SYSTEMS, About, Claim, System, named, recognised
-from k8slab.grader.reports.plaintext import clean
-
-#: Maximum size of a learning system's metadata file, in bytes. These are short text files.
-MAX_NOTE_BYTES = 4 * 2**20
-
-
-class _Download(NamedTuple):
-    """A downloaded folder or zip, and the system that wrote it (None if the files were named manually)."""
-
-    name: str
-    entries: list[Entry]
-    system: System | None
+from k8slab.grader.intake.downloads import Download, find_downloads, top_of
+from k8slab.grader.intake.entries import Unpacking, on_disk
+from k8slab.grader.intake.file_names import SETTINGS_FILE, is_notebook, is_yaml, why_no_work, without_branch
+from k8slab.grader.intake.handin import File, HandIn, HandIns
+from k8slab.grader.intake.owners import Owner, name_owners
+from k8slab.grader.intake.reading import Expected, read_hand_in
+from k8slab.grader.intake.repositories import is_project_name, is_repository, login_in
+from k8slab.grader.intake.systems import BY_HAND, SYSTEMS, named
+from k8slab.grader.repository.report import listed, quoted
+from k8slab.grader.repository.settings_file import named_exercise
 
 
 def require(paths: Sequence[Path]) -> None:
@@ -43,150 +36,77 @@ def collect(
     names: str = "",
     every_attempt: bool = False,
     files_replace: Callable[[File], bool] = lambda _: False,
+    expected: Expected | None = None,
+    seconds: float = 60,
 ) -> HandIns:
-    """Return all hand-ins in the given folders and zips, from any learning system or named manually.
+    """Return all hand-ins in the given folders and archives, from any learning system or named manually.
 
-    Only the needed files of a zip are extracted, to ``into``. ``names`` is a regular expression for custom file names
-    (see ``systems.named``). Only the newest attempt is used, unless ``every_attempt`` is true. ``files_replace`` tells
-    whether a later attempt with only YAML files replaces a notebook. Raises K8sLabError if a path does not exist or
-    nothing is found.
+    Only the needed files of an archive are extracted, to ``into``, for which each hand-in has ``seconds`` of CPU time.
+    ``names`` is a regular expression for custom file names (see ``systems.named``). Only the newest attempt is used,
+    unless ``every_attempt`` is true. ``files_replace`` tells whether a later attempt with only YAML files replaces a
+    notebook. Raises K8sLabError if a path does not exist or nothing is found.
     """
     require(paths)
-    custom = named(names) if names else None
-    found: list[HandIn] = []
-    left_out: list[LeftOut] = []
-    with Unpacking(into) as unpacking:
-        downloads = (download for path in paths for download in _downloads(path, custom, unpacking))
+    custom, found = named(names) if names else None, HandIns([], [])
+    with Unpacking(into, seconds) as unpacking:
+        read = partial(read_hand_in, unpacking=unpacking, expected=expected or Expected())
+        downloads = (download for path in paths for download in find_downloads(path, custom, unpacking))
         for number, download in enumerate(downloads):
-            made = _hand_ins(download, unpacking, every_attempt, left_out, files_replace)
-            # Two downloads can have the same name: Canvas calls each one submissions.zip.
-            found += [one._replace(assignment=f"{number}/{one.assignment}") for one in made]
-    if not custom:
-        found = [one for one in found if one.system] + repositories.with_logins(
-            [one for one in found if not one.system]
-        )
+            owners = name_owners(download, unpacking)
+            found.left_out += owners.left_out
+            found.warnings += _guesses(download, owners.named)
+            for owner in owners.named:
+                read_attempt = partial(read, several=owner.system is BY_HAND)
+                for one in hand_ins(owner.attempts, read_attempt, every_attempt, files_replace):
+                    found.append(_with_origin(one, owner, download.name, number))
     if not found:
         where = ", ".join(map(str, paths))
-        raise K8sLabError(f"no notebook in {where}: it should hold NAME.ipynb, a folder per learner, or a download")
-    return HandIns(sorted(found, key=lambda one: (one.id.casefold(), one.source, one.attempt)), left_out)
-
-
-def _downloads(path: Path, custom: System | None, unpacking: Unpacking) -> Iterator[_Download]:
-    try:
-        entries = listed(path)
-    except Broken as error:
-        raise K8sLabError(f"{path} holds no submissions: {error}") from None
-    if path.is_file():
-        entries = _without_top(entries, path.stem)
-    elif path.name == "submitted":
-        # Only the folder name `submitted` distinguishes nbgrader's layout from other folders.
-        entries = [entry._replace(path=f"submitted/{entry.path}") for entry in entries]
-    system = custom or _system(entries)
-    name = path.stem if path.is_file() else path.absolute().name
-    if not system and repositories.is_one_repository(entries, name):
-        entries = [entry._replace(path=f"{name.lstrip('.') or 'learner'}/{entry.path}") for entry in entries]
-        yield _Download(path.name, entries, None)
-        return
-    entries = entries if system else repositories.in_folders(entries)
-    inner = [] if system else [entry for entry in entries if is_zip(entry.path) and not why_no_work(entry.path)]
-    for entry in inner:
-        try:
-            inside = listed(unpacking.path(entry))
-        except Broken:
-            continue  # A broken zip is treated as a learner's file and reported as such.
-        if inner_system := _system(inside):
-            entries.remove(entry)
-            yield _Download(entry.name, inside, inner_system)
-    if entries:
-        yield _Download(path.name, entries, system)
-
-
-def _system(entries: list[Entry]) -> System | None:
-    return recognised([entry.path for entry in entries if not why_no_work(entry.path)])
-
-
-def _without_top(entries: list[Entry], stem: str) -> list[Entry]:
-    """Strip a zip's top-level folder if it has the zip's name, because it is not a learner's folder."""
-    top = f"{stem}/"
-    if all(entry.path.startswith((top, "__MACOSX/")) for entry in entries):
-        return [entry._replace(path=entry.path.removeprefix(top)) for entry in entries]
-    return entries
-
-
-def _hand_ins(
-    download: _Download,
-    unpacking: Unpacking,
-    every_attempt: bool,
-    left_out: list[LeftOut],
-    files_replace: Callable[[File], bool],
-) -> Iterator[HandIn]:
-    system = download.system or BY_HAND
-    notes = [entry for entry in download.entries if system.is_note(entry.path)]
-    sets: dict[About, list[tuple[str, Entry]]] = defaultdict(list)
-    claims: dict[About, Claim] = {}
-    shared = []
-    for entry in download.entries:
-        claim = _claim(entry, system)
-        if claim:
-            before = claims.get(claim.about, claim)
-            claims[claim.about] = before._replace(late=claim.late or before.late)
-            if not system.is_note(entry.path):
-                sets[claim.about].append((claim.file, entry))
-                continue
-        shared.append(entry)
-    if system is BY_HAND and len(sets) == 1 and "/" not in next(iter(sets.values()))[0][1].path:
-        # A folder with a single notebook belongs entirely to that notebook's learner.
-        next(iter(sets.values())).extend((entry.path, entry) for entry in shared)
-        shared = []
-    left_out += [LeftOut(entry.path, _why_unowned(entry, system)) for entry in shared]
-    people = system.people(_texts(notes, unpacking))
-    for attempts in _by_task(claims):
-        one_task = [(claim, sets.get(claim.about, []), people.get(claim.about, [])) for claim in attempts]
-        for one in hand_ins(one_task, unpacking, every_attempt, system is BY_HAND, files_replace):
-            known = system in SYSTEMS
-            parts = download.name, *(_above(one.place, system) if known else ()), attempts[0].task
-            one = one._replace(source=download.name, assignment="/".join(filter(None, parts)))
-            yield one._replace(system=system.name if known else "", key=one.key if known else "")
-
-
-def _above(path: str, system: System) -> list[str]:
-    """Return the folders above the system's own names: several downloads may have been unpacked side by side."""
-    parts, claim = path.split("/"), system.claim(path)
-    depth = 0
-    while claim and system.claim("/".join(parts[depth + 1 :])) == claim:
-        depth += 1
-    return parts[:depth]
-
-
-def _claim(entry: Entry, system: System) -> Claim | None:
-    """Return the owner of a file. macOS metadata in `__MACOSX/a/._b.ipynb` has the owner of `a/b.ipynb`."""
-    if entry.path.startswith("__MACOSX/"):
-        folder, slash, name = entry.path.removeprefix("__MACOSX/").rpartition("/")
-        about = _claim(entry._replace(path=folder + slash + name.removeprefix("._")), system)
-        return about and about._replace(file=f"__MACOSX/{about.file}")
-    return system.claim(entry.path) or (BY_HAND.claim(entry.path) if is_notebook(entry.name) else None)
-
-
-def _why_unowned(entry: Entry, system: System) -> str:
-    if system.is_note(entry.path):
-        return f"metadata from {system.name}"
-    return why_no_work(entry.path) or "belongs to no learner"
-
-
-def _by_task(claims: dict[About, Claim]) -> list[list[Claim]]:
-    """Return the attempts grouped by learner and assignment, oldest first."""
-    tasks: dict[tuple[str, str], list[Claim]] = defaultdict(list)
-    for about in sorted(claims):
-        tasks[about[:2]].append(claims[about])
-    return list(tasks.values())
-
-
-def _texts(notes: list[Entry], unpacking: Unpacking) -> dict[str, str]:
-    found = {}
-    for entry in notes:
-        try:
-            if entry.size <= MAX_NOTE_BYTES:
-                found[entry.path] = clean(textfile.decode(unpacking.path(entry).read_bytes()))
-        except (K8sLabError, OSError):
-            continue  # An unreadable metadata file is skipped, and the submission is still graded.
+        seen = f", but has only {listed([one.name for one in found.left_out])}" if found.left_out else ""
+        raise K8sLabError(
+            f"no notebook in {where}: it should hold NAME.ipynb, a folder per learner, or a download{seen}"
+        )
+    found.sort(key=lambda one: (one.id.casefold(), one.source, one.attempt))
     return found
+
+
+def collect_one(path: Path, into: Path, expected: Expected) -> HandIn:
+    """Return a folder, archive or file as the hand-in of one learner."""
+    with Unpacking(into) as unpacking:
+        entries = unpacking.listed(path) if path.is_dir() else [on_disk(path.resolve(), path.name)]
+        work = read_hand_in([(entry.path, entry) for entry in entries], unpacking, expected)[0]
+    one = HandIn(path.resolve().name, notebook=work.notebook, files=work.files, left_out=work.left_out)
+    return one._replace(exercise=work.exercise)
+
+
+def _with_origin(one: HandIn, owner: Owner, source: str, number: int) -> HandIn:
+    # Two downloads can have the same name: Canvas calls each one submissions.zip.
+    parts = str(number), source, *owner.folders, owner.attempts[0].claim.task
+    one = one._replace(source=source, assignment="/".join(filter(None, parts)))
+    if owner.system in SYSTEMS:
+        return one._replace(system=owner.system.name)
+    files = (name for name, _ in (*one.files, *one.left_out))
+    has_settings = any(file.name.endswith(SETTINGS_FILE) for file in one.files)
+    if owner.system is BY_HAND and (has_settings or not one.notebook) and is_repository(one.id, files):
+        # GitHub Classroom clones the repositories `NAME-LOGIN` into a folder `NAME-submissions`.
+        titles = one.exercise, named_exercise(one.files), re.sub(r"-submissions$", "", archives.stem(source))
+        one = one._replace(id=login_in(one.id, titles), repository=without_branch(one.id))
+    return one._replace(key="")
+
+
+def _guesses(download: Download, owners: list[Owner]) -> Iterator[str]:
+    """Yield a warning for each guess about the owners that may be wrong."""
+    firsts = [owner.attempts[0] for owner in owners]
+    recoded = [one.claim.id for one in firsts if any(entry.is_recoded for _, entry in one.entries)]
+    if recoded := [name for name in recoded if not name.isascii()]:
+        yield (
+            f"The names in {download.name} are not UTF-8, and were read as GBK or code page 437: {listed(recoded)}. "
+            "If they are wrong, unpack it on the computer that packed it, and grade that folder."
+        )
+    if len(owners) == 1 and owners[0].system is BY_HAND:
+        names = [name for name, _ in firsts[0].entries if not why_no_work(name)]
+        tops = {top_of(name) for name in names if is_yaml(name) or is_notebook(name) or archives.is_archive(name)}
+        if len(tops) > 1 and SETTINGS_FILE not in names and not all(map(is_project_name, tops)):
+            yield (
+                f"{quoted(firsts[0].claim.key)} was read as the folder of one learner. If {listed(sorted(tops))} are "
+                "from several learners, give the pattern of their names with --names."
+            )

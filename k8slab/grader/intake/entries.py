@@ -1,39 +1,40 @@
-"""Files in a folder or zip: listed by name and size first, and extracted on demand."""
+"""Files in a folder or archive: listed by name and size first, and extracted on demand under a hand-in's limits."""
 
 from __future__ import annotations
 
+import math
 import os
 import re
-import shutil
 import tempfile
 import time
 import unicodedata
-import zipfile
-import zlib
 from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 from typing import NamedTuple
 
+from k8slab import storage
 from k8slab.errors import K8sLabError
+from k8slab.grader.intake.archives import DAMAGE, LINK, Tar, Zip, open_archive
+from k8slab.grader.intake.archives import Broken as Broken
 from k8slab.grader.intake.file_names import TOOL_FOLDERS, is_notebook, is_yaml
+from k8slab.grader.intake.name_encoding import decode_path
 from k8slab.grader.reports.plaintext import clean
 from k8slab.grader.submission import MAX_BYTES
 
-#: Maximum number of files in a download. Even a large class with many files each has fewer.
-MAX_ENTRIES = 200_000
-#: Zip bomb limits. Notebooks full of plots compress about 10 to 1, so a large file that compresses over 100 to 1 was
-#: crafted.
-MAX_RATIO, MAX_DENSE_BYTES = 100, 64 * 2**20
+#: The bytes that one hand-in may unpack: its archive, the decompressed tar in that, and the files.
+MAX_UNPACKED = 3 * MAX_BYTES
 
 
-class Broken(K8sLabError):
-    """A file cannot be extracted from its zip. The message explains why to the learner."""
+class NoRoomError(K8sLabError):
+    """The disk is full. This ends a batch, because it must not count against a submission."""
 
 
 class Entry(NamedTuple):
     """A submitted file: its path in the download, size, modification time, and location on disk.
 
-    ``member`` is its index in the zip ``file``, or -1 if ``file`` is the submitted file itself.
+    ``member`` is its index in the archive ``file``, or -1 if ``file`` is the submitted file itself. ``is_recoded``
+    means that its path was not UTF-8.
     """
 
     path: str
@@ -41,6 +42,7 @@ class Entry(NamedTuple):
     changed: float
     file: Path
     member: int = -1
+    is_recoded: bool = False
 
     @property
     def name(self) -> str:
@@ -53,53 +55,25 @@ def is_zip(name: str) -> bool:
     return name.lower().endswith(".zip")
 
 
-def listed(source: Path) -> list[Entry]:
-    """Return the files in a folder or zip, sorted by path, or a single notebook or YAML file. Raises Broken."""
-    if source.is_file() and (is_notebook(source.name) or is_yaml(source.name)):
-        return [Entry(_tidy(source.name), source.stat().st_size, source.stat().st_mtime, source)]
-    found = list(_in_folder(source) if source.is_dir() else _in_zip(source))
-    return sorted(found, key=lambda entry: entry.path)
+def on_disk(path: Path, name: str) -> Entry:
+    """Return the entry of a file that is not in an archive."""
+    info, decoded = path.lstat(), decode_path(os.fsencode(name))
+    return Entry(_tidy(decoded), info.st_size, info.st_mtime, path, is_recoded=decoded != name)
 
 
 def _in_folder(folder: Path) -> Iterator[Entry]:
-    number = 0
-    for parent, folders, names in os.walk(folder):
+    unlisted: list[OSError] = []
+    for parent, folders, names in os.walk(folder, onerror=unlisted.append):
         # Symbolic links to folders are listed but not followed.
         closed = [name for name in folders if name in TOOL_FOLDERS or os.path.islink(os.path.join(parent, name))]
         folders[:] = sorted(set(folders) - set(closed))
-        for name in names + closed:
-            path = Path(parent, name)
-            info = path.lstat()
-            number += 1
-            if number > MAX_ENTRIES:
-                raise Broken(f"it has more than {MAX_ENTRIES:,} files")
-            yield Entry(_tidy(path.relative_to(folder).as_posix()), info.st_size, info.st_mtime, path)
-
-
-def _in_zip(path: Path) -> Iterator[Entry]:
-    with opened(path) as archive:
-        closed, count = set[str](), 0
-        for number, info in enumerate(archive.infolist()):
-            parts = _tidy(info.filename).split("/")
-            depth = next((depth for depth, part in enumerate(parts, 1) if part in TOOL_FOLDERS), 0)
-            name = "/".join(parts[: depth or None])
-            if not info.is_dir() and name not in closed:
-                closed |= {name} if depth else set()
-                if (count := count + 1) > MAX_ENTRIES:
-                    raise Broken(f"it has more than {MAX_ENTRIES:,} files")
-                changed = time.mktime((*info.date_time, 0, 0, -1)) if info.date_time[0] > 1980 else 0.0
-                yield Entry(name, info.file_size, changed, path, number)
-
-
-def opened(path: Path) -> zipfile.ZipFile:
-    """Open a zip. Try UTF-8 for its names, because many programs use it without the flag. Raises Broken."""
-    try:
-        try:
-            return zipfile.ZipFile(path, metadata_encoding="utf-8")
-        except UnicodeDecodeError:
-            return zipfile.ZipFile(path)
-    except (zipfile.BadZipFile, OSError, ValueError, NotImplementedError) as error:
-        raise Broken(f"it is not a whole zip ({error}): download or pack it again") from None
+        for path in (Path(parent, name) for name in names + closed):
+            try:
+                yield on_disk(path, path.relative_to(folder).as_posix())
+            except OSError as error:
+                unlisted.append(error)
+    for path in (Path(error.filename) for error in unlisted):
+        yield Entry(_tidy(path.relative_to(folder).as_posix()), 0, 0, path)
 
 
 def _tidy(path: str) -> str:
@@ -109,46 +83,97 @@ def _tidy(path: str) -> str:
 
 
 class Unpacking:
-    """An extractor that writes zip entries to a folder on demand. Close it, or use it in ``with``."""
+    """An extractor that writes the files of archives to a folder on demand. Use it in ``with``.
 
-    def __init__(self, into: Path) -> None:
-        self._into = into
-        self._open: dict[Path, tuple[zipfile.ZipFile, list[zipfile.ZipInfo]]] = {}
+    ``seconds`` is the CPU time that each hand-in may use for that.
+    """
+
+    def __init__(self, into: Path, seconds: float = 60) -> None:
+        self._into, self._seconds = into, seconds
+        self._open: dict[Path, Zip | Tar] = {}
+        self._deadline = self._room = math.inf
 
     def __enter__(self) -> Unpacking:
         return self
 
     def __exit__(self, *_: object) -> None:
-        for archive, _members in self._open.values():
-            archive.close()
+        for archive in self._open.values():
+            archive.file.close()
+
+    @contextmanager
+    def limits(self) -> Iterator[None]:
+        """Apply the limits of one hand-in to a block, and then close the archives that it has opened."""
+        downloads = set(self._open)
+        self._deadline, self._room = time.thread_time() + self._seconds, MAX_UNPACKED
+        try:
+            yield
+        finally:
+            self._deadline = self._room = math.inf
+            for path in self._open.keys() - downloads:
+                self._open.pop(path).file.close()
+
+    def listed(self, source: Path) -> list[Entry]:
+        """Return the files in a folder or archive by path, or a single notebook or YAML file. Raises Broken."""
+        if source.is_dir():
+            return sorted(_in_folder(source), key=lambda entry: entry.path)
+        if is_notebook(source.name) or is_yaml(source.name):
+            return [on_disk(source, source.name)]
+        try:
+            return sorted(self._in_archive(source), key=lambda entry: entry.path)
+        except DAMAGE as error:
+            kind = "zip" if is_zip(source.name) else "archive"
+            raise Broken(f"it is not a whole {kind} ({error}): download or pack it again") from None
 
     def path(self, entry: Entry) -> Path:
         """Return a readable path for an entry, extracting it to its own folder if needed. Raises Broken."""
         if entry.member < 0:
-            if entry.file.is_symlink():
-                raise Broken("it is a link, not an ordinary file: hand in the file itself")
+            if os.path.islink(entry.file):
+                raise Broken(LINK)
+            if not os.path.isfile(entry.file) or not os.access(entry.file, os.R_OK):
+                raise Broken("it is not an ordinary file that the grader may read")
             return entry.file
-        if entry.file not in self._open:
-            archive = opened(entry.file)
-            self._open[entry.file] = archive, archive.infolist()
-        archive, members = self._open[entry.file]
-        info = members[entry.member]
-        _refuse_bombs(info)
+        if entry.size > MAX_BYTES:
+            raise Broken(f"it has {entry.size >> 20:,} MiB unpacked, and the limit is {MAX_BYTES >> 20} MiB")
         # The learner chose the name, so keep only characters that every file system accepts.
-        name = re.sub(r"[^\w.@+-]+", "_", clean(entry.name))[-80:].lstrip(".") or "unnamed"
-        target = Path(tempfile.mkdtemp(dir=self._into), name)
+        name = re.sub(r"[^\w.@+-]+", "_", clean(entry.name))[-60:].lstrip(".") or "unnamed"
         try:
-            with archive.open(info) as source, target.open("wb") as file:
-                shutil.copyfileobj(source, file, 2**20)
-        except (zipfile.BadZipFile, zlib.error, EOFError, OSError) as error:
-            raise Broken(f"it is damaged inside its zip ({error}): hand it in again") from None
-        except (RuntimeError, NotImplementedError):
-            raise Broken("its zip has a password or an unusual compression: hand in the notebook itself") from None
+            return self._store(self._open[entry.file].chunks(entry.member), name)
+        except DAMAGE as error:
+            raise Broken(f"it is damaged inside its archive ({error}): hand it in again") from None
+
+    def _in_archive(self, path: Path) -> Iterator[Entry]:
+        self._spend(0)
+        if path not in self._open:
+            self._open[path] = open_archive(path, self._store)
+        closed = set[str]()
+        for member in self._open[path].members():
+            self._spend(0)
+            parts = _tidy(member.name).split("/")
+            depth = next((depth for depth, part in enumerate(parts, 1) if part in TOOL_FOLDERS), 0)
+            name = "/".join(parts[: depth or None])
+            if not member.name.endswith(("/", "\\")) and name not in closed:
+                closed |= {name} if depth else set()
+                yield Entry(name, member.size, member.changed, path, member.number, member.is_recoded)
+
+    def _store(self, chunks: Iterator[bytes], name: str = "files.tar") -> Path:
+        self._spend(0)
+        try:
+            target = Path(tempfile.mkdtemp(dir=self._into), name)
+            with target.open("wb") as file:
+                for chunk in chunks:
+                    self._spend(file.write(chunk))
+        except Broken:
+            target.unlink()
+            raise
+        except OSError as error:
+            if error.errno in storage.NO_ROOM:
+                raise NoRoomError(f"cannot unpack into {self._into}: {error.strerror}. Free some space") from None
+            raise
         return target
 
-
-def _refuse_bombs(info: zipfile.ZipInfo) -> None:
-    if info.file_size > MAX_BYTES:
-        raise Broken(f"it has {info.file_size >> 20:,} MiB unpacked, and the limit is {MAX_BYTES >> 20} MiB")
-    if info.file_size > max(MAX_DENSE_BYTES, MAX_RATIO * info.compress_size):
-        raise Broken(f"it would grow from {info.compress_size >> 10:,} KiB to {info.file_size >> 20:,} MiB")
+    def _spend(self, size: int) -> None:
+        self._room -= size
+        if self._room < 0:
+            raise Broken(f"more than {MAX_BYTES >> 20} MiB were handed in")
+        if time.thread_time() > self._deadline:
+            raise Broken(f"unpacking the submission takes more than {self._seconds:g} s of CPU time")

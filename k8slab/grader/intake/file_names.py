@@ -4,18 +4,16 @@ from __future__ import annotations
 
 import re
 
+from k8slab.grader.repository.settings_file import SETTINGS_FILE as SETTINGS_FILE
+
 _NOTEBOOK = re.compile(r".+\.ipynb(?:\s*\(\d+\))?(?:\.(?:txt|json|download))?", re.IGNORECASE)
 _COPY = re.compile(r"(.+?)(?: ?\((\d+)\)|[-+](\d{1,2})| - Cop(?:y|ie)| copy| Kopie)((?:\.\w+)+)", re.IGNORECASE)
 _LEFT_BEHIND = frozenset({"thumbs.db", "desktop.ini", "icon\r"})
 _YAML = re.compile(r".+\.ya?ml(?:\.txt)?", re.IGNORECASE | re.DOTALL)
 
 HIDDEN = "hidden"
-#: The file that names a repository's exercise, and the folder with the public checks of an instructor's own exercise.
-SETTINGS_FILE, CHECKS_FOLDER = "k8slab.toml", ".k8slab"
-#: The usual names of a folder with manifests.
-MANIFEST_FOLDERS = frozenset(
-    "k8s .k8s kube kubernetes manifest manifests deploy k8s-manifests kubernetes-manifests yaml yamls".split()
-)
+#: The folder of a repository that has the public checks of an instructor's own exercise.
+CHECKS_FOLDER = ".k8slab"
 #: The folders that tools fill with thousands of files. Each is listed as one entry, and is never read.
 TOOL_FOLDERS = frozenset({".git", ".venv", ".terraform", "node_modules", "site-packages"})
 

@@ -9,6 +9,10 @@ from typing import NamedTuple
 from k8slab.grader.intake.file_names import is_yaml
 from k8slab.grader.origin import Terms
 
+#: The start of the reason for leaving out a learning system's own file, and the end of that for an earlier attempt.
+METADATA, REPLACED = "metadata from ", "a newer one counts"
+OF_ANOTHER = "another notebook in a folder that several learners may share"
+
 
 class File(NamedTuple):
     """A submitted file: the name that the learner gave it, and its current path on disk."""
@@ -32,7 +36,8 @@ class HandIn(NamedTuple):
     submitted. ``late`` is None if the system does not report it, and ``when`` has a time zone if one is known.
     ``source`` is the download and ``place`` the path within it. Every submitted file appears in ``notebook``, ``files``
     or ``left_out``. ``assignment`` is the same for all hand-ins of one assignment, and ends with its title. ``receipt``
-    and ``terms`` are as in ``Origin``.
+    and ``terms`` are as in ``Origin``. ``exercise`` is the one that the hand-in names, and ``repository`` is the
+    name of a clone, which may have the assignment's name before the login.
     """
 
     id: str
@@ -51,6 +56,8 @@ class HandIn(NamedTuple):
     assignment: str = ""
     receipt: tuple[tuple[str, str], ...] = ()
     terms: Terms = Terms()
+    exercise: str = ""
+    repository: str = ""
 
     @property
     def has_yaml(self) -> bool:
@@ -59,8 +66,9 @@ class HandIn(NamedTuple):
 
 
 class HandIns(list[HandIn]):
-    """All hand-ins, sorted by learner. ``left_out`` lists the files that belong to no learner."""
+    """All hand-ins, sorted by learner, with the files that belong to none, and warnings about guesses."""
 
     def __init__(self, hand_ins: list[HandIn], left_out: list[LeftOut]) -> None:
         super().__init__(hand_ins)
         self.left_out = left_out
+        self.warnings: list[str] = []

@@ -1,71 +1,76 @@
-"""Recognition of learners' repositories among files that no learning system has named."""
+"""Recognition of learners' repositories, and of the logins in their names."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 
-from k8slab.grader.intake.entries import Entry, is_zip
-from k8slab.grader.intake.file_names import (
-    MANIFEST_FOLDERS,
-    SETTINGS_FILE,
-    is_notebook,
-    is_yaml,
-    why_no_work,
-    without_branch,
-)
-from k8slab.grader.intake.handin import HandIn
+from k8slab.grader.intake.archives import is_archive
+from k8slab.grader.intake.entries import Entry
+from k8slab.grader.intake.file_names import SETTINGS_FILE, is_notebook, is_yaml, why_no_work, without_branch
 
-_ROOT_FILES = frozenset({".git", SETTINGS_FILE})
-#: The names that a project has in its top folder, and that a learner does not have.
-_PROJECT_NAMES = MANIFEST_FOLDERS.union(
-    ".git .github .gitignore dockerfile readme.md src base overlays chart charts helm shop".split()
+ROOT_FILES = frozenset({".git", SETTINGS_FILE})
+#: The files that a project has in its top folder, and that the folder of a class rarely has.
+_PROJECT_FILES = frozenset({".git", ".github", ".k8s", "dockerfile", "kustomization.yaml", "chart.yaml"})
+#: The words in the names of a project's files and folders.
+_PROJECT_WORD = re.compile(
+    r"(k8s|kube|kubernetes|manifest|ya?ml|txt|src|doc|base|overlay|chart|helm|kustomize|kustomization|docker|compose"
+    r"|deploy|deployment|service|svc|ingress|config|configmap|secret|statefulset|daemonset|namespace|(cron)?job|pod"
+    r"|pvc?|hpa|pdb|solution|answer|all|main|app|web|api|db|shop|frontend|backend|nginx|redis|mysql|postgres)s?\d*"
 )
-_PROJECT_WORDS = re.compile(
-    r"deploy|service|ingress|config|secret|manifest|kustomiz|compose|statefulset|daemonset|namespace|solution|k8s"
-    r"|(?<![a-z])(chart|svc|(cron)?job|pods?|pvc?|hpa|app|web|api|db|all|main|answer)(?![a-z])"
+#: The name of an assignment at the start of a repository's name, such as `hw1-` or `cs101-k8s-lab-2-`.
+_ASSIGNMENT = re.compile(
+    r"([a-z]{2,4}-?\d{3,4}-)?((k8s|kubernetes)-)?"
+    r"((hw|homework|assignment|exercise|lab|task|project|week|sheet|pset|ex)[-_]?\d{1,2}[a-z]?-((k8s|kubernetes)-)?"
+    r"|(hw|homework|assignment|exercise|(final-)?project)-|(?<=s-)lab-)",
+    re.IGNORECASE,
 )
+
+
+def is_project_name(name: str) -> bool:
+    """Return whether a file or folder is named after a part of a project, and not after a learner.
+
+    >>> [is_project_name(one) for one in ("web-service.yaml", "01-job.yml", "k8s", "ada-job.yaml", "20231234.yaml")]
+    [True, True, True, False, False]
+    """
+    stem = re.sub(r"\.ya?ml(\.txt)?$", "", name.lower())
+    words = [word for word in re.findall(r"[^\W_]+", stem) if not re.fullmatch(r"\d{1,2}", word)]
+    return bool(words) and all(map(_PROJECT_WORD.fullmatch, words))
 
 
 def is_one_repository(entries: Sequence[Entry], name: str) -> bool:
-    """Return whether a folder or zip with this name is one learner's repository, and not the work of a class."""
+    """Return whether a folder or archive with this name is one learner's repository, and not the work of a class."""
     paths = [entry.path.lower().split("/") for entry in entries]
-    if not any(is_yaml(parts[-1]) for parts in paths) or any(is_notebook(parts[-1]) for parts in paths):
-        return False
-    if any(len(parts) == 2 and parts[1] in _ROOT_FILES for parts in paths):
+    if not any(is_yaml(parts[-1]) for parts in paths) or any(ROOT_FILES & set(parts[1:2]) for parts in paths):
         return False
     tops = {parts[0] for parts in paths}
-    if SETTINGS_FILE in tops or without_branch(name) != name:
+    if SETTINGS_FILE in tops:
         return True
-    has_words = any(is_yaml(top) and _PROJECT_WORDS.search(top) for top in tops)
-    return not any(map(is_zip, tops)) and (has_words or bool(tops & _PROJECT_NAMES))
+    notebooks = {parts[0] for parts in paths if is_notebook(parts[-1]) and not why_no_work(parts[0])}
+    if not all(map(is_project_name, notebooks)):
+        return False
+    if without_branch(name) != name:
+        return True
+    if any(map(is_archive, tops)):
+        return False
+    with_yaml = {parts[0] for parts in paths if is_yaml(parts[-1]) and not why_no_work(parts[0])}
+    others = [top for top in with_yaml if not is_project_name(top)]
+    return bool(tops & _PROJECT_FILES) or (all(map(is_yaml, others)) and 2 * len(others) <= len(with_yaml))
 
 
-def in_folders(entries: Sequence[Entry]) -> list[Entry]:
-    """Return the entries with each loose `ada.yaml` in a folder `ada`. Beside notebooks, it is not a submission."""
-    if any(is_notebook(entry.name) for entry in entries):
-        return list(entries)
-    is_loose = ("/" not in one.path and is_yaml(one.path) and not why_no_work(one.path) for one in entries)
-    return [
-        one._replace(path=f"{one.path.rpartition('.')[0] or one.path}/{one.path}") if loose else one
-        for one, loose in zip(entries, is_loose, strict=True)
-    ]
+def is_repository(name: str, files: Iterable[str]) -> bool:
+    """Return whether a hand-in with this name and these files is a clone, or a download from GitHub or GitLab."""
+    return without_branch(name) != name or any(file.rpartition("/")[2] in ROOT_FILES for file in files)
 
 
-def with_logins(hand_ins: list[HandIn]) -> list[HandIn]:
-    """Return hand-ins with the login as their ID, if they are clones or downloads of repositories named `hw1-LOGIN`."""
-    if not any(one.has_yaml for one in hand_ins):
-        return hand_ins
-    ids = [without_branch(one.id) for one in hand_ins]
-    starts = (ids[0][: dash.end()] for dash in re.finditer("-", ids[0]) if len(set(ids)) > 1)
-    prefix = max((start for start in starts if all(one.startswith(start) for one in ids)), default="")
-    are_clones = all(map(_is_repository, hand_ins)) and not any(one.removeprefix(prefix).isdigit() for one in ids)
-    logins = [(one.removeprefix(prefix) if are_clones else one) or one for one in ids]
-    if len(set(logins)) < len({one.id for one in hand_ins}):
-        return hand_ins
-    return [one._replace(id=login) for one, login in zip(hand_ins, logins, strict=True)]
+def login_in(name: str, titles: Iterable[str] = ()) -> str:
+    """Return the login in a repository's name. ``titles`` are further names that its assignment may have.
 
-
-def _is_repository(one: HandIn) -> bool:
-    names = (name.rpartition("/")[2] for name, _ in (*one.files, *one.left_out))
-    return without_branch(one.id) != one.id or any(name in _ROOT_FILES for name in names)
+    >>> login_in("hw-1-bo-b-main"), login_in("lab2-sidecar-ada", ["sidecar"]), login_in("team-a")
+    ('bo-b', 'ada', 'team-a')
+    """
+    name = without_branch(name)
+    usual = found[0] if (found := _ASSIGNMENT.match(name)) else ""
+    prefixes = [usual, *(f"{start}{title}-" for title in titles if title for start in ("", usual))]
+    login = name[max(len(one) for one in prefixes if name.lower().startswith(one.lower())) :]
+    return name if re.fullmatch(r"\d{0,2}", login) else login

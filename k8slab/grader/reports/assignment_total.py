@@ -13,7 +13,8 @@ import msgspec
 from k8slab import storage
 from k8slab.grader.assignment_rules import Assignment
 from k8slab.grader.checks.rubric import Rubric
-from k8slab.grader.reports.result import NOT_SUBMITTED, Result, who
+from k8slab.grader.reports.result import NOT_SUBMITTED, UNDECIDED, Result, who
+from k8slab.grader.submission import file_stem
 from k8slab.i18n import N_
 
 MISSING = N_("No notebook was submitted for this exercise.")
@@ -26,7 +27,7 @@ def totals(
 ) -> Iterator[Result]:
     """Yield each learner's total for each assignment. Its ``tests`` are the exercises, with their weighted points."""
     submitted: dict[tuple[str, str], dict[str, Result]] = defaultdict(dict)
-    for one in sorted(results, key=lambda one: (one.score, one.verdict == "graded")):
+    for one in sorted(results, key=lambda one: (one.rank, one.verdict == "graded")):
         if one.part_of:
             submitted[one.part_of, one.student][one.exercise] = one
     maxima: dict[str, float] = {}
@@ -54,18 +55,18 @@ def _test(rubric: Rubric, part: Result | None, weight: float) -> dict[str, Any]:
 def _total(assignment: Assignment, parts: list[Result], tests: list[dict[str, Any]]) -> Result:
     first = parts[0]
     weights = {test["name"]: test["max_score"] for test in tests}
-    failed = next((part for part in parts if part.verdict == "error"), None)
+    failed = next((part for part in parts if part.verdict in ("error", UNDECIDED)), None)
     is_submitted = any(part.verdict != NOT_SUBMITTED for part in parts)
     # Exercises from several Moodle downloads have different keys, so the learner's ID must find the row.
     key = first.origin.key if len({part.origin.key for part in parts}) == 1 else ""
     return Result(
         exercise=assignment.name,
-        learner=f"{first.student}-{assignment.name}-total",
+        learner=f"{file_stem(first.student)}-{assignment.name}-total",
         student=first.student,
         origin=msgspec.structs.replace(first.origin, key=key, late=any(part.origin.late for part in parts)),
         doubt=" ".join(part.doubt for part in parts if part.doubt),
         parts=[part.learner for part in parts],
-        verdict="error" if failed else "graded" if is_submitted else NOT_SUBMITTED,
+        verdict=failed.verdict if failed else "graded" if is_submitted else NOT_SUBMITTED,
         message=failed.message if failed else "",
         score=round(sum(test["score"] for test in tests), 2),
         penalty=round(sum(weights[one.exercise] * one.penalty / one.max_score for one in parts if one.penalty), 2),

@@ -11,7 +11,7 @@ from jinja2 import Environment, Template
 from markupsafe import Markup
 
 from k8slab.course.lessons.predict import marked
-from k8slab.grader.reports.result import NOT_SUBMITTED, WRONG_EXERCISE, Result
+from k8slab.grader.reports.result import NOT_SUBMITTED, UNDECIDED, WRONG_EXERCISE, Result
 from k8slab.i18n import N_, _, language, translate
 from k8slab.views.theme import report_css
 
@@ -51,15 +51,21 @@ _PAGE = """<!doctype html>
 {{ style }}
 </style></head><body>
 <h1>{{ title }}</h1><div class="soft">{{ name }}</div>
+{% if not is_undecided %}
 <div class="score">{{ score }}</div>
 <div class="bar" role="img" aria-label="{{ percent_label }}"><div style="width:{{ percent }}%"></div></div>
+{% endif %}
 {% if result.verdict != "graded" %}<p class="note"><b>{{ heading }}</b>
 {{ message | marked }}</p>{% endif %}
+{% if result.alternatives %}<ol>{% for one in result.alternatives %}<li>{{ one | string | marked }}</li>{% endfor %}
+</ol>{% endif %}
+{% if result.supplied %}<p><b>{{ labels.supplied }}</b></p>
+<ul class="places">{% for one in result.supplied %}<li>{{ one | marked }}</li>{% endfor %}</ul>{% endif %}
 {% for flag in result.flags %}<p class="note">{{ shown(flag) | marked }}</p>{% endfor %}
 {% if result.refused %}<div class="note refused"><b>{{ labels.refused }}</b> {{ labels.limit }}
 <ul>{% for one in result.refused %}<li>{{ shown(one) | marked }}</li>{% endfor %}</ul></div>{% endif %}
 {% for comment in result.comments %}<p class="note"><b>{{ labels.comment }}</b> {{ comment }}</p>{% endfor %}
-{% for test in result.tests %}
+{% for test in result.tests if not is_undecided %}
 <article class="{{ test.status }}">
 <header><span>{{ "✓" if test.status == "passed" else "✗" }} {{ shown(test.title) | marked }}</span>
 <span>{% if test.by_hand %}{{ labels.by_hand }} {% endif %}
@@ -81,7 +87,7 @@ _PAGE = """<!doctype html>
 <code>{{ shown(result.lesson) }}</code></p>{% endif %}
 {% if result.files %}<p class="soft places">{{ labels.files }}
 {% for name in result.files %}<code>{{ name }}</code>{{ ", " if not loop.last }}{% endfor %}</p>{% endif %}
-<footer>{{ labels.disagree }}{% if result.submission_sha256 %}
+<footer>{{ labels.disagree if not is_undecided }}{% if result.submission_sha256 %}
 
 {{ details }}{% endif %}</footer>
 </body></html>
@@ -94,6 +100,7 @@ _LABELS = {
     "by_hand": N_("set by hand:"),
     "places": N_("In your files:"),
     "files": N_("Graded files:"),
+    "supplied": N_("The grader supplied what your files need but do not define:"),
     "hint": N_("Hint:"),
     "picture": N_("The cluster when the check failed, and how it got there"),
     "lab": N_('To explore this cluster, save <a href="{file}">its file</a> next to a notebook and run'),
@@ -109,6 +116,7 @@ HEADINGS = {
     "memory": N_("A cell needed too much memory and was stopped."),
     "crashed": N_("A cell crashed the process that ran the notebook."),
     "error": N_("This submission could not be graded."),
+    UNDECIDED: N_("Needs a decision. This submission has no grade yet."),
     WRONG_EXERCISE: N_("Wrong exercise."),
     NOT_SUBMITTED: N_("No notebook was submitted; these points were given by hand."),
 }
@@ -166,6 +174,7 @@ def page(result: Result, title: str, *folders: Path) -> str:
     )
     values = {
         "result": result,
+        "is_undecided": result.verdict == UNDECIDED,
         "language": language(),
         "labels": {name: _(label) for name, label in _LABELS.items()},
         "title": shown(title) or _("Grade"),

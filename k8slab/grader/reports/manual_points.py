@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import math
 import unicodedata
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
 from typing import NamedTuple
@@ -18,7 +18,7 @@ from k8slab.errors import K8sLabError
 from k8slab.grader.gradebook.exports.layout import header_with
 from k8slab.grader.gradebook.roster import read_sheets
 from k8slab.grader.gradebook.sheet import Sheet
-from k8slab.grader.reports.result import Result, who
+from k8slab.grader.reports.result import UNDECIDED, Result, who
 from k8slab.grader.submission import same_id
 
 FILE = "by-hand.csv"
@@ -59,6 +59,7 @@ class ByHand:
         self.entries, self._unlimited, self._before_penalty = entries, unlimited, before_penalty
         #: The rows that apply to this batch.
         self._entries = entries
+        self._stored = list(entries)
         self._used: set[Entry] = set()
         self._warnings = set(warnings)
 
@@ -79,8 +80,15 @@ class ByHand:
     def is_current(self, grades: Path) -> bool:
         """Return whether the table in a grades folder still has the rows that were read."""
         with suppress(K8sLabError):
-            return self.read(grades).entries == self.entries
+            return self.read(grades).entries == self._stored
         return False
+
+    def rename(self, ids: Mapping[str, str]) -> None:
+        """Let the rows with an ID of an earlier release count. ``ids`` has the current ID by `same_id` of that one."""
+        for number, row in enumerate(self.entries):
+            if new := ids.get(same_id(row.student)):
+                self._warnings.add(f"{row.place}: {row.student} was read as {new}; change the row to that ID")
+                self.entries[number] = row._replace(student=new)
 
     def leave_out(self, rows: Collection[Entry]) -> None:
         """Ignore the rows that are for other batches."""
@@ -123,6 +131,9 @@ class ByHand:
             if not found:
                 result.score += one.points
                 result.comments.append(f"Points adjusted by hand: {one.points:+g}.")
+        if places and result.verdict == UNDECIDED and not result.parts:
+            self._warnings.add(f"{places[-1]}: no check ran for {who(result)}, so these points are the whole grade")
+            result.verdict, result.message, result.alternatives = "graded", "", []
         if places:
             total = round(result.score, 2)
             result.score = self._limited(total, result.max_score, places[-1], who(result))

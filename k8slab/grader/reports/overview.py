@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from k8slab.grader.reports.feedback import HEADINGS, STYLE, name_of, percent_of, sentence, template_of
-from k8slab.grader.reports.result import Result
+from k8slab.grader.reports.result import UNDECIDED, Result
 from k8slab.grader.reports.similarity import Alike, alike
 
 FILE = "class.html"
@@ -33,10 +33,24 @@ table { border-collapse: collapse; width: 100%; } td { padding: .35rem .6rem .35
 td .bar { width: 7rem; margin-top: .5rem; } td.name { width: 14rem; } .axis { font-size: .8rem; text-align: center; }
 pre { overflow-x: auto; font-size: .85rem; } summary { cursor: pointer; }
 @media (max-width: 34rem) { td .bar { width: 3rem; } td.name { width: 5.5rem; } }
-a { color: inherit; }
+a { color: inherit; } td ol { margin: .3rem 0; padding-left: 1.4rem; } .note { overflow-wrap: anywhere; }
+.files { margin-top: 1rem; } .files details { margin-left: 1.2rem; }
 </style></head><body>
 <h1>Class results</h1><div class="soft">{{ count }} {{ "result" if count == 1 else "results" }}</div>
+{% if undecided %}<h2>Needs a decision</h2>
+<p>These submissions have no grade yet. They are not in the averages, and <code>k8slab return</code> withholds them.
+To choose what is graded, write <code>yes</code> beside its path in <code>decisions.csv</code>, and run
+<code>k8slab regrade</code>.</p>
+<table>{% for one in undecided %}<tr>
+<td class="name"><a href="{{ one.feedback | urlencode }}">{{ name_of(one) }}</a><br>
+<span class="soft">{{ one.exercise }}</span></td><td>{{ sentence(one.message) | marked }}
+<ol>{% for each in one.alternatives[:5] %}<li>{{ each | string | marked }}</li>{% endfor %}</ol>
+{% if one.alternatives[5:] %}<a href="{{ one.feedback | urlencode }}">All {{ one.alternatives | length }}
+alternatives</a>{% endif %}</td></tr>{% endfor %}</table>{% endif %}
 {% for warning in warnings %}<p class="note"><b>Warning:</b> {{ warning | marked }}</p>{% endfor %}
+{% if ungraded %}<details class="files"><summary>All files that were not graded</summary>
+{% for cause, paths in ungraded.items() %}<details><summary>{{ sentence(cause) | marked }} ({{ paths | length }})
+</summary><pre>{{ paths | join("\n") }}</pre></details>{% endfor %}</details>{% endif %}
 {% for part in parts %}
 <h2>{{ part.title }}</h2>
 <div class="soft">{{ part.results | length }} {{ "result" if part.results | length == 1 else "results" }},
@@ -75,7 +89,7 @@ learners who study together or use the same source also look like this.</p>
 <td class="name"><a href="{{ one.feedback | urlencode }}">{{ name_of(one) }}</a></td>
 <td class="number">{{ "%g" % one.score | round(2) }} of {{ "%g" % one.max_score | round(2) }}</td>
 <td class="number"><div class="bar"><div style="width:{{ percent_of(one) }}%"></div></div></td>
-<td class="soft">{{ one.flags | select("in", part.notes) | join(" ") }}</td></tr>{% endfor %}</table>
+<td class="soft">{{ one.flags | select("in", part.notes) | join(" ") | marked }}</td></tr>{% endfor %}</table>
 {% endfor %}
 {% if missing %}<h2>Not submitted</h2><p>{{ missing | join(", ") }}</p>{% endif %}
 </body></html>
@@ -108,15 +122,18 @@ def page(
     missing: Sequence[str] = (),
     warnings: Sequence[str] = (),
     handouts: Mapping[str, dict[str, Any]] | None = None,
+    ungraded: Mapping[str, Sequence[str]] | None = None,
 ) -> str:
     """Return the page of a batch whose files are in ``out``; ``missing`` has the learners without a submission.
 
     ``handouts`` has the released notebook of each exercise, whose lines do not make submissions similar.
+    ``ungraded`` has the files that were not graded, by cause.
     """
     names = _names(results)
     by_exercise: dict[str, list[Result]] = defaultdict(list)
     for result in sorted(results, key=lambda one: not one.parts):
-        by_exercise[result.exercise].append(result)
+        if result.verdict != UNDECIDED:
+            by_exercise[result.exercise].append(result)
     parts = [
         _part(titles.get(name, name) or "No exercise", found, out, names, (handouts or {}).get(name))
         for name, found in by_exercise.items()
@@ -127,6 +144,9 @@ def page(
         "missing": missing,
         "headings": HEADINGS,
         "warnings": warnings,
+        "undecided": [one for one in results if one.verdict == UNDECIDED and not one.parts],
+        "ungraded": ungraded,
+        "sentence": sentence,
     }
     shown["reasons"] = _reasons
     return template_of(_PAGE).render(

@@ -16,13 +16,14 @@ from k8slab import storage
 from k8slab.errors import K8sLabError
 from k8slab.grader.origin import Origin
 from k8slab.grader.reports.plaintext import as_text
+from k8slab.grader.repository.report import PLUS, quoted
 
 SCHEMA = "k8slab-result/1"
 TABLE = "grades.csv"
 
-WRONG_EXERCISE, NOT_SUBMITTED = "wrong-exercise", "not-submitted"
+WRONG_EXERCISE, NOT_SUBMITTED, UNDECIDED = "wrong-exercise", "not-submitted", "needs-decision"
 #: The possible verdicts of a result: "graded", or the reason why it was not graded completely.
-VERDICTS = ("graded", "unreadable", "timeout", "memory", "crashed", "error", WRONG_EXERCISE, NOT_SUBMITTED)
+VERDICTS = ("graded", "unreadable", "timeout", "memory", "crashed", "error", WRONG_EXERCISE, NOT_SUBMITTED, UNDECIDED)
 
 
 class ExamTime(NamedTuple):
@@ -31,6 +32,22 @@ class ExamTime(NamedTuple):
     began: str
     minutes: int
     length: int
+
+
+class Alternative(msgspec.Struct):
+    """Paths of a repository that could be graded, and how many public checks they pass. ``checks`` is 0 if none ran."""
+
+    paths: list[str]
+    passed: int = 0
+    checks: int = 0
+
+    @property
+    def outcome(self) -> str:
+        """The result of the public checks, in words."""
+        return f"passes {self.passed} of {self.checks} public checks" if self.checks else "not tried"
+
+    def __str__(self) -> str:
+        return f"{PLUS.join(map(quoted, self.paths))}: {self.outcome}"
 
 
 class Result(msgspec.Struct, kw_only=True):
@@ -47,6 +64,8 @@ class Result(msgspec.Struct, kw_only=True):
     total includes this result, and a total lists the ``learner`` of its results in ``parts``.
 
     If files were graded instead of a notebook, ``files`` has their names, and each failed test has ``places`` in them.
+    ``supplied`` says what the grader created for them. With the verdict `UNDECIDED`, ``score`` has no meaning, and
+    ``alternatives`` has what could be graded.
     """
 
     schema: str = SCHEMA
@@ -60,6 +79,8 @@ class Result(msgspec.Struct, kw_only=True):
     parts: list[str] = []
     submission: str = ""
     files: list[str] = []
+    supplied: list[str] = []
+    alternatives: list[Alternative] = []
     submission_sha256: str = ""
     rubric_sha256: str = ""
     seed: int = 0
@@ -78,6 +99,16 @@ class Result(msgspec.Struct, kw_only=True):
     refused: list[str] = []
     """The commands that the lab refused, if the learner lost points."""
     exam_time: ExamTime | None = None
+
+    @property
+    def points(self) -> str:
+        """The score for a message."""
+        return "undecided" if self.verdict == UNDECIDED else f"{round(self.score, 2):g}"
+
+    @property
+    def rank(self) -> tuple[float, bool]:
+        """The order among one learner's results. An undecided one may turn out better than any without all points."""
+        return (self.max_score, False) if self.verdict == UNDECIDED else (self.score, True)
 
 
 def named(name: str, student: str) -> str:
@@ -101,8 +132,8 @@ def best(results: Sequence[Result]) -> list[Result]:
         groups.setdefault((one.exercise, one.student or one.learner), []).append(one)
     chosen = []
     for group in groups.values():
-        top = max(group, key=lambda one: (one.score, one.origin.attempt))
-        others = ", ".join(f"attempt {one.origin.attempt}: {round(one.score, 2):g}" for one in group if one is not top)
+        top = max(group, key=lambda one: (one.rank, one.origin.attempt))
+        others = ", ".join(f"attempt {one.origin.attempt}: {one.points}" for one in group if one is not top)
         top.flags += [f"The best of {len(group)} attempts counts ({others})."] if others else []
         chosen.append(top)
     return chosen
@@ -150,6 +181,7 @@ def _table(results: Sequence[Result]) -> bytes:
     table = csv.writer(text := io.StringIO())
     table.writerow(["assignment", "student_id", "verdict", "score", "max_score", "message", "submission"])
     for one in results:
-        row = [one.exercise, one.student or one.learner, one.verdict, f"{one.score:g}", f"{one.max_score:g}"]
+        score = "" if one.verdict == UNDECIDED else f"{one.score:g}"
+        row = [one.exercise, one.student or one.learner, one.verdict, score, f"{one.max_score:g}"]
         table.writerow(map(as_text, [*row, one.message, one.submission]))
     return text.getvalue().encode()

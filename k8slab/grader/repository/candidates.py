@@ -4,73 +4,108 @@ from __future__ import annotations
 
 import posixpath
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from functools import cache, partial
 from typing import NamedTuple
 
 from k8slab.api import documents
+from k8slab.errors import K8sLabError
 from k8slab.grader.checks.submitted_files import texts_in
-from k8slab.grader.intake.file_names import MANIFEST_FOLDERS, SETTINGS_FILE, is_kustomization, is_yaml
+from k8slab.grader.intake.file_names import is_kustomization, is_yaml
 from k8slab.grader.repository.file_tree import FileTree, folder_of, is_below
-from k8slab.grader.repository.report import CHART, KUSTOMIZATION, MANIFESTS, listed, quoted
-from k8slab.grader.submission import Unreadable
+from k8slab.grader.repository.report import (
+    CHART,
+    EVERYTHING,
+    KUSTOMIZATION,
+    MANIFESTS,
+    OBJECT_KEYS,
+    listed,
+    may_be_manifest,
+    quoted,
+)
 
 #: The API groups of files that configure a tool. They look like manifests, but no cluster receives them.
 _TOOLS = re.compile(
     r"(skaffold|kind\.x-k8s\.io|k3d\.io|eksctl\.io|backstage\.io|(kustomize|kubelet|kubeproxy)\.config\.k8s\.io"
     r"|kubeadm\.k8s\.io|audit\.k8s\.io)/"
 )
+_OF_TOOLS = re.compile(r"(^|/)\.(history|idea|vscode|github|devcontainer)/")
 _KEY = re.compile(r"^[^\w\n#]{0,5}(apiversion|kind|metadata|spec)\b", re.IGNORECASE | re.MULTILINE)
-_MENTION = re.compile(r"apiversion|kind", re.IGNORECASE)
+
+
+class PathError(K8sLabError):
+    """A path to grade is missing or ambiguous."""
 
 
 class Candidate(NamedTuple):
-    """Something to grade: its form, its folder or file, and all files that belong to it."""
+    """A manifest file, a kustomization or a chart: its form, its folder, and all files that belong to it."""
 
     form: str
     place: str
     files: tuple[str, ...]
 
-    def __str__(self) -> str:
-        if self.form == MANIFESTS:
-            return f"the manifests in {quoted(self.place + '/')}" if self.place else listed(self.files, 3)
-        return f"the {self.form} in {quoted(self.place + '/') if self.place else 'the top folder'}"
+    @property
+    def path(self) -> str:
+        """The path that selects only this candidate."""
+        return min(filter(_is_chart, self.files), key=len) if self.form == CHART else self.files[0]
 
 
-def choose(texts: Mapping[str, str], path: str = "", root: str = "") -> tuple[Candidate, list[str]]:
-    """Return the only candidate among some files, and the manifests that a kustomization or a chart leaves unused.
+class Search:
+    """Finds the candidates at a path. It parses a file only if that is in the path. ``unread`` files have no text."""
 
-    ``path`` limits the search to a file or folder. It is relative to ``root``, or else to any folder.
-    Raises Unreadable if there is no candidate, or more than one.
-    """
-    tree = FileTree(texts)
-    place = _locate(texts, tree, path, root) if path else ""
-    if file := tree.find(place):
-        if not _is_chart(file) and not is_kustomization(file):
-            return Candidate(MANIFESTS, folder_of(file), (file,)), []
-        place = folder_of(file)
-    charts = _charts(texts)
-    in_charts = {name for one in charts for name in one.files}
-    names = [name for name in texts if is_below(name, place) and name not in in_charts]
-    tools = [one for one in charts if is_below(one.place + "/", place)]
-    tools += [_kustomization(name, tree) for name in names if is_kustomization(name)]
-    named = [one for one in tools if path and one.place.casefold() == place.casefold()]
-    used = {name for one in tools for name in one.files}
-    loose = [name for name in names if name not in used and is_manifest(name, texts[name])]
-    unused = [name for name in loose if any(is_below(name, one.place) for one in tools)]
-    loose = [name for name in loose if name not in unused]
-    groups = [Candidate(MANIFESTS, place, tuple(loose))] if path and loose else _groups(loose)
-    found = named or [*_outermost(tools), *groups]
-    # Editors keep old versions in hidden folders, but some projects keep their only manifests in `.k8s/`.
-    found = [one for one in found if not _is_hidden(one.place)] or found
-    if len(found) > 1:
-        advice = "keep only one" if path else f'keep only one, or write `path = "FOLDER"` into `{SETTINGS_FILE}`'
-        if not tools:
-            advice += ". If the manifests belong together, move their folders into one called `k8s`"
-        shown = "; ".join(map(str, found[:8])) + (f"; and {len(found) - 8} more" if found[8:] else "")
-        raise Unreadable(f"there are {len(found)} candidates to grade ({shown}): {advice}")
-    if not found:
-        raise Unreadable(_nothing(names, path))
-    return found[0], unused
+    def __init__(self, texts: Mapping[str, str], unread: Collection[str] = ()) -> None:
+        self._texts, self._tree, self._charts = texts, FileTree(texts), _charts(texts)
+        in_charts = {name for one in self._charts for name in one.files}
+        self._names = [name for name in texts if name not in in_charts and (texts[name] or name in unread)]
+        self._is_manifest = cache(lambda name: is_yaml(name) if name in unread else is_manifest(name, texts[name]))
+        self._kustomization = cache(partial(_kustomization, tree=self._tree))
+
+    def locate(self, path: str, root: str) -> str:
+        """Return a path from the top of the files. It is relative to ``root``, or else to any folder.
+
+        Raises PathError.
+        """
+        if path == EVERYTHING:
+            return path
+        found = _locate(self._texts, self._tree, path.removesuffix("*"), root)
+        return posixpath.join(found, "*") if path.endswith("*") else found or "."
+
+    def at(self, path: str, with_hidden: bool = False) -> list[Candidate]:
+        """Return what a located path selects: a file, `FOLDER/*`, a folder's kustomization or chart, or all in it."""
+        if file := self._tree.find(path):
+            charts = [one for one in self._charts if one.path == file]
+            return charts or [self._kustomization(file) if is_kustomization(file) else _manifest(file)]
+        folder = self._tree.resolve(path.rstrip("*"))[1:].casefold()
+        names = [name for name in self._names if is_below(name, folder)]
+        if path != EVERYTHING and path.endswith("*"):
+            return self._manifests(name for name in names if folder_of(name).casefold() == folder)
+        tools = [one for one in self._charts if is_below(one.place + "/", folder)]
+        tools += [self._kustomization(name) for name in names if is_kustomization(name)]
+        if path != EVERYTHING and (named := [one for one in tools if one.place.casefold() == folder]):
+            return named
+        used = {name for one in tools for name in one.files}
+        loose = (name for name in names if name not in used and not any(is_below(name, one.place) for one in tools))
+        found = [*_outermost(tools), *self._manifests(loose)]
+        found = [one for one in found if not _OF_TOOLS.search(one.path)] or found
+        if with_hidden:
+            return found
+        # Hidden folders may have old versions, but some projects keep their only manifests in `.k8s/`.
+        return [one for one in found if not _is_hidden(one.path)] or found
+
+    def omitted_by(self, chosen: Sequence[Candidate]) -> list[Candidate]:
+        """Return the manifests that lie in the folders of some kustomizations, but that those do not include."""
+        used = {name for one in chosen for name in one.files}
+        folders = {folder_of(name) for name in used if is_kustomization(name)}
+        names = (name for name in self._names if name not in used and not _is_hidden(name))
+        return self._manifests(name for name in names if any(is_below(name, folder) for folder in folders))
+
+    def _manifests(self, names: Iterable[str]) -> list[Candidate]:
+        found = (name for name in names if not is_kustomization(name) and self._is_manifest(name))
+        return list(map(_manifest, sorted(found, key=str.casefold)))
+
+
+def _manifest(name: str) -> Candidate:
+    return Candidate(MANIFESTS, folder_of(name), (name,))
 
 
 def is_manifest(name: str, text: str) -> bool:
@@ -79,7 +114,7 @@ def is_manifest(name: str, text: str) -> bool:
     >>> is_manifest("job.yml", "kind: Job\\nmetadata:\\n\\tname: a"), is_manifest("compose.yml", "services: {}")
     (True, False)
     """
-    if not (is_yaml(name) or name.lower().endswith(".json")) or not _MENTION.search(text):
+    if not (is_yaml(name) or name.lower().endswith(".json")) or not may_be_manifest(name, text):
         return False
     try:
         values = documents.load_all(text)
@@ -97,7 +132,7 @@ def _is_object(value: dict[str, object]) -> bool:
 
 
 def _has_object_keys(keys: set[str]) -> bool:
-    return bool(keys & {"apiversion", "kind"}) and len(keys & {"apiversion", "kind", "metadata", "spec"}) > 1
+    return bool(keys & {"apiversion", "kind"}) and len(keys & OBJECT_KEYS) > 1
 
 
 def _locate(texts: Mapping[str, str], tree: FileTree, path: str, root: str) -> str:
@@ -111,11 +146,9 @@ def _locate(texts: Mapping[str, str], tree: FileTree, path: str, root: str) -> s
     found = sorted(f"{one}/{wanted}" for one in parents if tree.exists(f"{one}/{wanted}"))
     found = [one for one in found if not _is_hidden(one.removesuffix(wanted))]
     if len(found) > 1:
-        raise Unreadable(f"there are several candidates for {quoted(path)} ({listed(found)}): keep only one")
+        raise PathError(f"the path to grade is {quoted(path)}, but there are several: {listed(found)}")
     if not found:
-        seen = [name for name in texts if is_yaml(name)]
-        more = f". Move your files there from {listed(seen)}" if seen else ""
-        raise Unreadable(f"the path to grade is {quoted(path)}, but there is no such file or folder{more}")
+        raise PathError(f"the path to grade is {quoted(path)}, but there is no such file or folder")
     return found[0]
 
 
@@ -142,8 +175,8 @@ def _kustomization(first: str, tree: FileTree) -> Candidate:
 def _references(name: str, tree: FileTree) -> Iterator[str]:
     try:
         table = documents.load(tree.read(name))
-    except documents.DocumentError as error:
-        raise Unreadable(f"{quoted(name)}, {documents.explain(error, tree.read(name))}") from None
+    except documents.DocumentError:
+        return  # Rendering reports the mistake.
     if not isinstance(table, dict):
         return
     # A generator names a file as `KEY=PATH`. Only three fields take folders, and a namespace may be named like one.
@@ -163,23 +196,13 @@ def _outermost(tools: list[Candidate]) -> list[Candidate]:
     return [one for one in tools if not any(includes(other, one) and not includes(one, other) for other in tools)]
 
 
-def _groups(names: list[str]) -> list[Candidate]:
-    """Group manifests by folder. The subfolders of a folder such as `k8s` belong to it."""
-    groups: dict[str, list[str]] = {}
-    for name in names:
-        parts = name.split("/")[:-1]
-        depth = next((number for number, part in enumerate(parts, 1) if part.lower() in MANIFEST_FOLDERS), len(parts))
-        groups.setdefault(folder_of(name) if _is_hidden(folder_of(name)) else "/".join(parts[:depth]), []).append(name)
-    return [Candidate(MANIFESTS, folder, tuple(files)) for folder, files in groups.items()]
-
-
 def _is_hidden(folder: str) -> bool:
     return "/." in f"/{folder}"
 
 
-def _nothing(names: list[str], path: str) -> str:
-    where = f" in {quoted(path)}" if path else ""
+def why_nothing(names: Collection[str]) -> str:
+    """Return the message for files among which there is no candidate."""
     if seen := [name for name in names if is_yaml(name) and not _is_hidden(name)]:
-        return f"there is no manifest{where}: no object with `apiVersion` and `kind` is in {listed(seen)}"
+        return f"there is no manifest: no object with `apiVersion` and `kind` is in {listed(seen)}"
     visible = [name for name in names if not _is_hidden(name)]
-    return f"there is no manifest, kustomization or chart{where}" + (f", only {listed(visible)}" if visible else "")
+    return "there is no manifest, kustomization or chart" + (f", only {listed(visible)}" if visible else "")

@@ -4,39 +4,32 @@ from __future__ import annotations
 
 import hashlib
 import json
+import re
 import tempfile
 import textwrap
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from pathlib import Path
 
 import msgspec
 
 from k8slab import storage, textfile
-from k8slab.course.checks.answers import is_manifest_name
-from k8slab.course.project.files import ANSWER
 from k8slab.grader.checks.rubric import Rubric
-from k8slab.grader.intake.entries import is_zip
+from k8slab.grader.checks.rubric import takes_files as takes_files
+from k8slab.grader.intake.archives import is_archive
 from k8slab.grader.intake.file_names import CHECKS_FOLDER, is_kustomization, is_notebook, is_yaml, original
-from k8slab.grader.repository.candidates import choose
-from k8slab.grader.repository.report import BUNDLE, VARIABLE, Bundle, listed, quoted
-from k8slab.grader.repository.settings_file import read_settings
+from k8slab.grader.reports.plaintext import clean
+from k8slab.grader.repository.report import BUNDLE, MAX_TEXT, VARIABLE, Bundle, listed, may_be_manifest, quoted
+from k8slab.grader.repository.settings_file import RepositorySettings, read_settings
 from k8slab.grader.submission import Submission, Unreadable, read_bytes
 
-#: The maximum number of characters in the files that are graded. Hand-written manifests are far smaller.
-MAX_TEXT = 1_000_000
+#: The maximum number of characters among which the worker searches for what to grade.
+MAX_BUNDLE = 32 * MAX_TEXT
 
 _CODE = """from k8slab.course import Exercise
-from k8slab.grader.repository.rendering import read_answer
+from k8slab.grader.repository.answer import read_answer
 
 exercise = Exercise({exercise!r})
 {answer}, {report} = read_answer()"""
-
-
-def takes_files(rubric: Rubric | None) -> bool:
-    """Return whether an exercise can be graded from files: its only answer is a manifest or the project's folder."""
-    if rubric is None or rubric.journal or len(rubric.answers) != 1:
-        return False
-    return is_manifest_name(rubric.answers[0]) or rubric.answers == [ANSWER]
 
 
 def why_no_files(rubric: Rubric) -> str:
@@ -45,85 +38,93 @@ def why_no_files(rubric: Rubric) -> str:
     return f"the exercise {rubric.exercise} cannot be graded from files, because it grades {' and '.join(parts)}"
 
 
-def convert(one: Submission, rubric: Rubric | None, into: Path) -> Submission:
+def convert(one: Submission, rubric: Rubric | None, into: Path, decided: Sequence[str] = ()) -> Submission:
     """Return a submission without a notebook as one with a generated notebook, which is written below ``into``.
 
-    If the files cannot be graded, ``missing`` says why. ``rubric`` is None if the exercise is unknown.
+    If the files cannot be graded, ``missing`` says why. ``rubric`` is None if the exercise is unknown. The paths that
+    the instructor has ``decided`` on are graded even if there is a notebook.
     """
     names = [name for name, _ in (*one.files, *one.left_out)]
-    has_yaml, is_spoilt = any(map(is_yaml, names)), any(is_notebook(name) or is_zip(name) for name, _ in one.left_out)
-    if not one.missing or (not has_yaml and (is_spoilt or not takes_files(rubric))):
+    has_yaml = any(map(is_yaml, names))
+    is_spoilt = any(is_notebook(name) or is_archive(name) for name, _ in one.left_out)
+    if not (one.missing or decided) or (not has_yaml and (is_spoilt or not takes_files(rubric))):
         return one
     folder = Path(tempfile.mkdtemp(dir=into))
-    one = one._replace(path=folder / "files")
+    one = one._replace(path=folder / "files", name="", missing="")
     _write_notebook(one.path, rubric.exercise if rubric else "")
+    if rubric is None:
+        return one
+    if not takes_files(rubric):
+        return one._replace(missing=f"{why_no_files(rubric)}: hand in the .ipynb file")
+    notes = [f"{quoted(name)} was not read: {why}." for name, why in one.left_out if _may_matter(name, why)][:5]
     try:
-        if rubric is None:
-            raise Unreadable("the files name no exercise that has checks: the instructor can give --exercise NAME")
-        if not takes_files(rubric):
-            raise Unreadable(f"{why_no_files(rubric)}: hand in the .ipynb file")
-        return _converted(one, rubric, folder)
+        settings = read_settings(one.files)
     except Unreadable as error:
-        advice = [] if has_yaml else ["Hand in YAML files, or the .ipynb file"]
-        return one._replace(missing=". ".join([str(error), *_left_out(one), *advice]))
+        settings, notes = RepositorySettings(), [*notes, f"{error}. Grading went on without that file."]
+    paths = list(decided or rubric.paths or settings.paths)
+    bundle = Bundle(rubric.answers[0], {}, paths, settings.root, is_decided=bool(decided))
+    notes += _read_into(bundle, one.files)
+    storage.write(folder / BUNDLE, text := json.dumps(msgspec.structs.asdict(bundle)), sync=False)
+    code = _CODE.format(exercise=rubric.exercise, answer=bundle.answer, report=VARIABLE)
+    _write_notebook(one.path, rubric.exercise, code, hashlib.sha256(text.encode()).hexdigest())
+    if decided:
+        notes.append(f"Your instructor chose what to grade: {listed(decided)}.")
+    return one._replace(files=((BUNDLE, folder / BUNDLE),), left_out=(), is_repository=True, notes=tuple(notes))
 
 
-def _converted(one: Submission, rubric: Rubric, folder: Path) -> Submission:
-    settings = read_settings(one.files)
-    texts, legacy = _texts(one.files)
-    chosen, unused = choose(texts, rubric.path or settings.path, settings.root)
-    files = {name: texts[name] for name in chosen.files}
-    if sum(map(len, files.values())) > MAX_TEXT:
-        largest = quoted(max(files, key=lambda name: len(files[name])))
-        raise Unreadable(f"the files to grade may have {MAX_TEXT // 1000:,} kB in all, and the largest is {largest}")
-    bundle = Bundle(rubric.answers[0], chosen.form, chosen.place, files)
-    storage.write(folder / BUNDLE, json.dumps(msgspec.structs.asdict(bundle)), sync=False)
-    _write_notebook(one.path, rubric.exercise, bundle)
-    notes = [f"{note}." for note in _left_out(one)]
-    if unused:
-        notes.append(f"{listed(unused)}: not graded, because the {chosen.form} does not include it.")
-    if recoded := [name for name in legacy if name in files and is_yaml(name)]:
-        notes.append(f"{listed(recoded)}: not UTF-8, and read as Windows-1252. Save it as UTF-8.")
-    given = ((BUNDLE, folder / BUNDLE),)
-    return one._replace(missing="", files=given, left_out=(), graded_files=chosen.files, notes=tuple(notes))
+def _may_matter(name: str, why: str) -> bool:
+    return is_yaml(name) or is_archive(name) or "files" in why
 
 
-def _left_out(one: Submission) -> list[str]:
-    return [f"{quoted(name)} was not read: {why}" for name, why in one.left_out if is_yaml(name) or "files" in why][:5]
-
-
-def _texts(files: Iterable[tuple[str, Path]]) -> tuple[dict[str, str], list[str]]:
-    """Return the text of each file, cut off just above the limit, and the names of those in a legacy encoding."""
-    texts, legacy = {}, []
-    for name, path in sorted(files):
-        if CHECKS_FOLDER in name.split("/"):
-            continue
-        try:
-            data = read_bytes(path, 4 * MAX_TEXT + 4)
-        except Unreadable as error:
-            raise Unreadable(f"{quoted(name)}: {error}") from None
-        try:
-            texts[name] = textfile.decode(data)
-        except textfile.EncodingError:
-            legacy.append(name)
-            # The structure of YAML is ASCII, so a wrong guess changes only comments and free text.
-            recoded = data.decode("cp1252", "replace").encode()
-            texts[name] = textfile.decode(recoded) if is_yaml(name) else data.decode("utf-8", "surrogateescape")
-    if any("/" not in name and is_kustomization(original(name)[0]) and original(name)[1] for name in texts):
+def _read_into(bundle: Bundle, files: Iterable[tuple[str, Path]]) -> list[str]:
+    """Add the files to a bundle, and return notes on them. A file that cannot matter gets no text."""
+    paths = {name: path for name, path in files if CHECKS_FOLDER not in name.split("/")}
+    if any("/" not in name and is_kustomization(original(name)[0]) and original(name)[1] for name in paths):
         # Canvas numbers the files of a second attempt, but the kustomization lists their original names.
-        originals = {original(name)[0]: text for name, text in texts.items()}
-        return originals if len(originals) == len(texts) else texts, legacy
-    return texts, legacy
+        originals = {original(name)[0]: path for name, path in paths.items()}
+        paths = originals if len(originals) == len(paths) else paths
+    # A kustomization or a chart can read any file.
+    has_tools = any(is_kustomization(name) or name.lower().endswith("chart.yaml") for name in paths)
+    bundle.files = dict.fromkeys(sorted(paths), "")
+    room, legacy = MAX_BUNDLE, []
+    for name in sorted(paths, key=lambda name: (paths[name].stat().st_size, name)):
+        if not (has_tools or is_yaml(name) or name.lower().endswith(".json")):
+            continue
+        text, is_legacy = _text(name, read_bytes(paths[name], 4 * MAX_TEXT + 4))
+        is_manifest = may_be_manifest(name, text)
+        if len(text) > min(room, MAX_TEXT):
+            bundle.unread += [name] * (is_manifest or has_tools)
+        elif has_tools or is_manifest:
+            bundle.files[name], room = text, room - len(text)
+            legacy += [name] * (is_legacy and is_manifest and is_yaml(name))
+    return [f"{listed(legacy)}: not UTF-8, and read as Windows-1252. Save it as UTF-8."] if legacy else []
 
 
-def _write_notebook(path: Path, exercise: str, bundle: Bundle | None = None) -> None:
-    """Write the notebook that grades a bundle. The files are Markdown in it, for readers and the similarity report."""
-    about: dict[str, str] = {"exercise": exercise}
-    cells = []
-    if bundle:
-        about["files"] = hashlib.sha256(ascii(bundle).encode()).hexdigest()
-        shown = (f"# {quoted(name)}\n{text}" for name, text in bundle.files.items() if "\0" not in text)
-        cells = [{"cell_type": "markdown", "source": textwrap.indent(text, "    ")} for text in shown]
-        code = _CODE.format(exercise=exercise, answer=bundle.answer, report=VARIABLE)
-        cells.insert(0, {"cell_type": "code", "source": code})
+def _text(name: str, data: bytes) -> tuple[str, bool]:
+    """Return the text of a file, and whether it is in a legacy encoding."""
+    try:
+        return textfile.decode(data), False
+    except textfile.EncodingError:
+        if not is_yaml(name):
+            return data.decode("utf-8", "surrogateescape"), True
+    # The structure of YAML is ASCII, so a wrong guess changes only comments and free text.
+    return re.sub(r"\r\n?", "\n", data.decode("cp1252", "replace")), True
+
+
+def _write_notebook(path: Path, exercise: str, code: str = "", digest: str = "") -> None:
+    about = {"exercise": exercise, "files": digest}
+    cells = [{"cell_type": "code", "source": code}]
     storage.write(path, json.dumps({"metadata": {"k8slab": about}, "cells": cells}), sync=False)
+
+
+def with_files(executed: bytes, one: Submission, graded: Iterable[str]) -> bytes:
+    """Return an executed notebook with the graded files as Markdown cells, for readers and the similarity report."""
+    notebook = json.loads(executed)
+    texts = json.loads(dict(one.files)[BUNDLE].read_bytes())["files"]
+    for number, name in enumerate(graded):
+        if "\0" not in texts.get(name, "\0"):
+            source = clean(textwrap.indent(f"# {quoted(name)}\n{texts[name]}", "    "))
+            notebook["cells"].append(
+                {"cell_type": "markdown", "id": f"file-{number}", "metadata": {}, "source": source}
+            )
+    return json.dumps(notebook, indent=1).encode()

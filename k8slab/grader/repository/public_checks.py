@@ -10,9 +10,7 @@ from k8slab.course.lessons.assessment import assessment_of
 from k8slab.course.structure.content import content, find, nearest
 from k8slab.errors import K8sLabError
 from k8slab.grader import intake
-from k8slab.grader.intake.entries import Broken, Unpacking, listed
 from k8slab.grader.intake.file_names import CHECKS_FOLDER, SETTINGS_FILE
-from k8slab.grader.intake.learner import only_files
 from k8slab.grader.rehearsal import grade_public, public_rubric
 from k8slab.grader.reports.result import Result
 from k8slab.grader.repository.conversion import convert, takes_files, why_no_files
@@ -20,38 +18,37 @@ from k8slab.grader.repository.settings_file import read_settings
 
 
 def check_folder(folder: Path, exercise: str = "", login: str = "") -> Result:
-    """Return the result of the public checks for the files in a folder or zip.
+    """Return the result of the public checks for the files in a folder or archive.
 
     ``exercise`` is the name of a bundled exercise, or a folder with checks.
     Raises K8sLabError if the folder cannot be read, or if the exercise is unknown or takes no files.
     """
     if not folder.exists():
         raise K8sLabError(f"there is no folder {folder}")
-    with tempfile.TemporaryDirectory(prefix="k8slab-") as temporary, Unpacking(Path(temporary)) as unpacking:
-        try:
-            work = only_files([(entry.path, entry) for entry in listed(folder)], unpacking, [])
-        except Broken as error:
-            raise K8sLabError(f"{folder} cannot be checked: {error}") from None
-        checks = _named(exercise) if exercise else _own(folder, work.files)
+    with tempfile.TemporaryDirectory(prefix="k8slab-") as temporary:
+        into = Path(temporary)
+        checks = _named(exercise) if exercise else _own(folder, intake.collect_one(folder, into, intake.Expected()))
         rubric = public_rubric(checks)
         if not takes_files(rubric):
             raise K8sLabError(f"{why_no_files(rubric)}: run `exercise.check()` in its notebook")
-        hand_in = intake.HandIn(folder.resolve().name, files=work.files, left_out=work.left_out)
-        one = convert(intake.submissions([hand_in])[0], rubric, Path(temporary))
-        result = grade_public(one, checks, login)
+        hand_in = intake.collect_one(folder, into, intake.Expected({rubric.exercise: rubric}, rubric.exercise))
+        one = convert(intake.submissions([hand_in])[0]._replace(logins=()), rubric, into)
+        result = grade_public(one, checks, login, supply=read_settings(hand_in.files).supply)
     if assessment_of(checks):
         # The instructor limits or counts the hints, and a command cannot count them.
         result.tests = [{**test, "hint": ""} for test in result.tests]
     return result
 
 
-def _own(folder: Path, files: tuple[intake.File, ...]) -> Path:
+def _own(folder: Path, hand_in: intake.HandIn) -> Path:
     """Return the checks of the exercise that a repository names. Its own checks run only if the user names them."""
-    settings = read_settings(files)
+    if folder.is_file() and hand_in.left_out and not hand_in.files:
+        raise K8sLabError(f"{folder} cannot be checked: {hand_in.left_out[0].why}")
+    settings = read_settings(hand_in.files)
     if not settings.exercise:
         raise K8sLabError(f"no {SETTINGS_FILE} in {folder} names the exercise: give --exercise NAME")
     own = Path(settings.root, CHECKS_FOLDER, settings.exercise)
-    if any(Path(file.name) == own / "checks.py" for file in files):
+    if any(Path(name) == own / "checks.py" for name, _ in (*hand_in.files, *hand_in.left_out)):
         raise K8sLabError(
             "the checks of this exercise are Python code in the repository, and run with your permissions. "
             f"If you trust them, add --exercise {shlex.quote((folder / own).as_posix())}"

@@ -1,10 +1,9 @@
-"""The data that the supervisor and the jailed worker exchange about a learner's files, and the places in feedback."""
+"""The data that the supervisor and the jailed processes exchange about a learner's files."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Sequence
-from typing import Any
 
 import msgspec
 
@@ -12,73 +11,85 @@ import msgspec
 MANIFESTS, KUSTOMIZATION, CHART = "manifests", "kustomization", "chart"
 #: The file in which the worker receives a `Bundle`, and the variable in which it returns a `Report`.
 BUNDLE, VARIABLE = "submitted-files.json", "_k8slab_files"
-#: The maximum number of places that a failed check names.
-MAX_PLACES = 5
-_WORKLOADS = ("Pod", "ReplicaSet", "Deployment", "StatefulSet", "DaemonSet", "Job", "CronJob")
+#: The maximum number of characters in the files that are graded. Hand-written manifests are far smaller.
+MAX_TEXT = 1_000_000
+#: The path of a whole repository, and the text between several paths in a message or a table.
+EVERYTHING, PLUS = "**", " + "
+OBJECT_KEYS = frozenset({"apiversion", "kind", "metadata", "spec"})
 
 
 class Bundle(msgspec.Struct):
-    """The text of each file to grade by path, and their form and folder. ``answer`` is the name that checks read."""
+    """The text of a learner's files by name, and the paths to grade, which are relative to ``root``.
+
+    ``answer`` is the name that checks read. ``unread`` has the files that were too large, whose text is empty.
+    ``is_decided`` means that the instructor has chosen the paths for this learner.
+    """
 
     answer: str
-    form: str
-    place: str
     files: dict[str, str]
+    paths: list[str] = []
+    root: str = ""
+    unread: list[str] = []
+    is_decided: bool = False
 
 
 class Place(msgspec.Struct):
-    """An object, with the file and line where it is written.
+    """An object, with the file and line where it is written, and the names of its fields.
 
-    ``errors`` are the API server's complaints about it on an empty cluster, each with its file and line. If that
-    cluster only lacked something, such as a namespace, ``lacks`` has the words with which a check would report it.
+    The YAML of an object that ``is_rendered`` has other lines than its file.
     """
 
     kind: str
     name: str
     file: str
     line: int
-    errors: list[str] = []
-    lacks: str = ""
+    namespace: str = "default"
+    fields: list[str] = []
+    is_rendered: bool = False
 
     def __str__(self) -> str:
         return f"{quoted(self.file)}, line {self.line}: {self.kind} {quoted(self.name)}"
 
 
 class Report(msgspec.Struct):
-    """The objects in a learner's files, or the reason why the files cannot be graded."""
+    """The objects in the graded ``paths`` and ``files``, with notes for the feedback.
+
+    If there are none, ``refusal`` names the learner's mistake, or ``question`` says what the instructor must decide.
+    ``alternatives`` are the other paths that could be graded. ``limit`` names something that k8slab could not read.
+    """
 
     places: list[Place] = []
     refusal: str = ""
-
-    def located(self, test: dict[str, Any]) -> dict[str, Any]:
-        """Return a check's result. A failed one gets ``places``: where the objects that it concerns are written."""
-        if test["status"] == "passed":
-            return test
-        errors = [error for one in self.places if one.lacks in test["output"] for error in one.errors]
-        return {**test, "places": (errors or list(map(str, self._concerned(test))))[:MAX_PLACES]}
-
-    def _concerned(self, test: dict[str, Any]) -> list[Place]:
-        """Return the objects that a check's texts mention, or else all if they are few."""
-        for text in (test["output"], f"{test['title']} {test.get('hint', '')}"):
-            by_name = [one for one in self.places if _names(text, one)]
-            by_kind = [one for one in self.places if _names_kind(text, one)]
-            if found := [one for one in by_name if one in by_kind] or by_name or by_kind:
-                return found
-        return self.places if len(self.places) <= MAX_PLACES else []
+    question: str = ""
+    paths: list[str] = []
+    files: list[str] = []
+    notes: list[str] = []
+    alternatives: list[list[str]] = []
+    limit: str = ""
 
 
-def _names(text: str, one: Place) -> bool:
-    """Return whether a text names an object. The name of a Pod begins with that of its workload."""
-    name = re.escape(one.name)
-    pattern = (
-        rf"(?<![\w-]){name}(?!\w)" if one.kind in _WORKLOADS else rf"([`\"/]|{re.escape(one.kind)} ){name}(?![\w-])"
-    )
-    return bool(name and re.search(pattern, text))
+class Rejection(msgspec.Struct, frozen=True):
+    """An object that a check's cluster rejected. ``located`` has the errors with their lines in its own YAML."""
+
+    kind: str
+    name: str
+    namespace: str
+    error: str
+    located: tuple[str, ...] = ()
+    hint: str = ""
 
 
-def _names_kind(text: str, one: Place) -> bool:
-    words = re.escape(one.kind) + ("|Pod|replica|container" if one.kind in _WORKLOADS else "")
-    return bool(one.kind and re.search(rf"\b({words})s?\b", text))
+class Applied(msgspec.Struct):
+    """What happened when checks applied a repository: the rejected objects, and a line for each supplied thing."""
+
+    rejected: list[Rejection] = []
+    supplied: list[str] = []
+
+
+def may_be_manifest(name: str, text: str) -> bool:
+    """Return False for a YAML or JSON file that certainly has no object and is no kustomization, without parsing it."""
+    text = text.lower()
+    return sum(key in text for key in OBJECT_KEYS) > 1 or "kustomization" in name.lower()
 
 
 def quoted(name: str) -> str:

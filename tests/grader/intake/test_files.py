@@ -113,9 +113,9 @@ def test_far_too_much_is_refused_before_it_is_unpacked(tmp_path):
             archive.writestr(f"ada/data/{number:05}.js", "")
     (one,) = collect(tmp_path, path)
     assert one.notebook.name == "web.ipynb"
-    assert len(one.files) == 998
+    assert len(one.files) == 999
     assert "would grow from" in reasons(one)["bomb.yaml"]
-    assert "9,002 files from here" in reasons(one)["data/00998.js"]
+    assert "9,001 files from here" in reasons(one)["data/00999.js"]
 
 
 def test_a_single_notebook_and_links_to_folders(tmp_path):

@@ -10,7 +10,7 @@ import pytest
 from k8slab.api import documents
 from k8slab.grader import intake
 from k8slab.grader.checks.rubric import Rubric
-from k8slab.grader.repository import rendering
+from k8slab.grader.repository import answer as answers
 from k8slab.grader.repository.conversion import convert
 from k8slab.grader.repository.report import Report
 from tests.grader.repository.samples import CHART, JOB, KUSTOMIZED, OTHER, POD, below, write, zipped
@@ -35,7 +35,7 @@ def read(tmp_path, monkeypatch):
         if one.missing:
             return one, "", Report(refusal=one.missing)
         monkeypatch.chdir(one.path.parent)
-        answer, report = rendering.read_answer()
+        answer, report = answers.read_answer()
         return one, answer, msgspec.convert(report, Report)
 
     return run
@@ -102,38 +102,22 @@ def test_the_job_is_found_among_other_yaml(read, files, place):
     _, answer, report = read(files | OTHER)
     (job,) = [one for one in documents.load_all(answer) if one["kind"] != "Secret"]
     assert job["spec"] == documents.load(JOB)["spec"]
-    assert [(str(one), one.errors) for one in report.places if one.kind == "Job"] == [(place, [])]
+    assert [str(one) for one in report.places if one.kind == "Job"] == [place]
 
 
 @pytest.mark.parametrize(
     ("files", "told"),
     [
-        (
-            {"v1/job.yaml": JOB, "v2/pod.yaml": POD},
-            "2 candidates to grade (the manifests in `v1/`; the manifests in `v2/`)",
-        ),
-        (CHART | KUSTOMIZED, "(the chart in `helm/report/`; the kustomization in `deploy/prod/`)"),
-        (
-            KUSTOMIZED | {"deploy/dev/Kustomization": "resources: [../base]"},
-            "`deploy/dev/`; the kustomization in `deploy/prod/`",
-        ),
-        (
-            {"k8s/a.yaml": JOB, "k8s/b.yaml": JOB + "  parallelism: 2"},
-            "`k8s/a.yaml`, line 1, and differently in `k8s/b.yaml`",
-        ),
-        ({"pod.yaml": POD, "job.yaml": f"{POD}---\n" + JOB.replace("  name:", "\tname:", 1)}, "`job.yaml`, line 9: "),
+        ({"job.yaml": JOB.replace("  name:", "\tname:", 1)}, "`job.yaml`, line 4: "),
         (
             KUSTOMIZED | {"deploy/base/job.yaml": JOB.replace("  name:", "\tname:", 1)},
             "`deploy/base/job.yaml`, line 4: ",
         ),
-        (KUSTOMIZED | {"deploy/prod/kustomization.yaml": "a: b\n\tc: d"}, "`deploy/prod/kustomization.yaml`, line 2: "),
+        ({"prod/kustomization.yaml": "a: b\n\tc: d"}, "`prod/kustomization.yaml`, line 2: "),
         (CHART | {"helm/report/values.yaml": "a: b\n\tc: d"}, "`helm/report/values.yaml`, line 2: "),
         (CHART | {"helm/report/templates/job.yaml": "\n{{ .Values.a.b }}"}, "report/templates/job.yaml:2:"),
-        ({"kustomization.yaml": "resources: [https://example.com/a.yaml]"}, "remote resources are not simulated"),
         ({"compose.yaml": OTHER["compose.yaml"]}, "no object with `apiVersion` and `kind` is in `compose.yaml`"),
         ({"main.tf": ""}, "there is no manifest, kustomization or chart, only `main.tf`"),
-        ({"job.yaml": JOB + "#" * 1_000_000}, "1,000 kB in all, and the largest is `job.yaml`"),
-        ({"job.yaml": JOB, "k8slab.toml": "paht = 'a'"}, "fix 'paht'"),
     ],
 )
 def test_a_refusal_names_its_cause(read, files, told):
@@ -146,6 +130,8 @@ def test_a_refusal_names_its_cause(read, files, told):
     [
         ("", "V2", ["x/v2/a.yaml", "x/v2/b/job.yaml"]),
         ("path = 'v1'", "", ["x/v1/job.yaml"]),
+        ("path = ['v2/*', 'v1']", "", ["x/v2/a.yaml", "x/v1/job.yaml"]),
+        ("", ("v1", "a.yaml"), ["x/v1/job.yaml", "x/v2/a.yaml"]),
         ("path = 'v1'", "v2/a.yaml", ["x/v2/a.yaml"]),
     ],
 )
@@ -153,11 +139,11 @@ def test_the_exercise_or_else_the_learner_names_the_path(read, settings, path, g
     files = {"v1/job.yaml": JOB, "v2/a.yaml": POD, "v2/b/job.yaml": JOB} | (
         {"k8slab.toml": settings} if settings else {}
     )
-    assert list(read(below("x", files), path=path)[0].graded_files) == graded
+    assert list(read(below("x", files), path=path)[2].files) == graded
 
 
 def test_a_missing_path_and_an_exercise_without_a_manifest_are_named(read):
-    assert "the path to grade is `k8s`, but there is no such" in read({"job.yaml": JOB}, path="k8s")[2].refusal
+    assert "the path to grade is `k8s`, but there is no such" in read({"job.yaml": JOB}, path="k8s")[2].question
     assert "cannot be graded from files" in read({"job.yaml": JOB}, journal=True)[2].refusal
 
 
@@ -167,16 +153,65 @@ def test_the_project_gets_a_flat_folder_with_safe_names(read):
 
 
 def test_a_manifest_that_the_kustomization_omits_is_reported(read):
-    one, _, _ = read(KUSTOMIZED | {"deploy/base/pod.yaml": POD})
-    assert one.notes == ("`deploy/base/pod.yaml`: not graded, because the kustomization does not include it.",)
+    report = read(KUSTOMIZED | {"deploy/base/pod.yaml": POD})[2]
+    assert report.notes == ["`deploy/base/pod.yaml`: not graded, because the kustomization does not include it."]
 
 
-def test_an_api_error_has_the_line_in_the_file(read):
-    report = read({"a.yaml": f"{POD}---\n" + JOB.replace("image:", "imag:")})[2]
-    (place,) = report.located({"status": "failed", "title": "", "output": "the cluster rejected your manifest"})[
-        "places"
-    ]
-    assert place.startswith("`a.yaml`, line 16, column 9: unknown field")
+OLD = JOB.replace("1.0", "0.1")
+
+
+@pytest.mark.parametrize(
+    "files",
+    [
+        {"a/job.yaml": JOB, "b/c/pod.yaml": POD},
+        CHART | {"pod.yaml": POD},
+        {"a/job.yaml": JOB, "b/job.yaml": f"# A copy\n{JOB}---\n{POD}"},
+        {"job.yaml": JOB, "pod.yaml": f"{POD}---\nkind: Job\nmetadata:\n\tname: a", "k8slab.toml": "paht = 1"},
+    ],
+)
+def test_parts_that_do_not_conflict_are_one_answer(read, files):
+    assert documents.load_all(read(files)[1]) == documents.load_all(f"{JOB}---\n{POD}")
+
+
+def test_a_file_that_cannot_be_read_is_named(read):
+    one, _, report = read({"job.yaml": JOB, "a.yaml": "kind: Job\nmetadata:\n\tname: a", "k8slab.toml": "paht = 1"})
+    assert "fix 'paht'" in one.notes[0] and report.notes[0].startswith("`a.yaml`, line 3: ")
+
+
+@pytest.mark.parametrize(
+    ("files", "question", "alternatives"),
+    [
+        ({"v1/job.yaml": OLD, "v2/job.yaml": JOB}, "`v1/job.yaml`, line 1, and differently in", ["v1", "v2"]),
+        ({"a.yaml": OLD, "b.yaml": JOB, "c.yaml": POD}, "differently", ["a.yaml c.yaml", "b.yaml c.yaml"]),
+        ({"job.yaml": JOB, "old/job.yaml": OLD}, "differently", ["*", "old"]),
+        (
+            {"all/pod.yaml": POD, "env/dev/job.yaml": OLD, "env/prod/job.yaml": JOB},
+            "differently",
+            ["all", "env/dev", "env/prod", "all env/dev", "all env/prod"],
+        ),
+        (
+            KUSTOMIZED | {"deploy/dev/Kustomization": "resources: [../base]"},
+            "`deploy/dev/Kustomization`, and differently in `deploy/prod/kustomization.yaml`",
+            ["deploy/dev", "deploy/prod"],
+        ),
+        ({"kustomization.yaml": "resources: [https://example.com/a.yaml]"}, "remote resources are not simulated", []),
+        ({"job.yaml": JOB + "#" * 1_000_000}, "`job.yaml` is too large", []),
+    ],
+)
+def test_what_the_grader_cannot_decide_is_a_question(read, files, question, alternatives):
+    _, answer, report = read(files)
+    assert question in report.question and not answer and not report.refusal
+    assert [" ".join(paths) for paths in report.alternatives] == alternatives
+
+
+def test_a_later_path_of_a_list_replaces_an_earlier_one(read):
+    _, answer, report = read({"b/job.yaml": OLD, "a/job.yaml": JOB}, path=("b", "a"))
+    assert answer == JOB and "replaces the one in `b/job.yaml`" in report.notes[0]
+
+
+def test_a_hidden_folder_beside_other_manifests_is_an_alternative(read):
+    report = read({".infra/job.yaml": JOB, "pod.yaml": POD})[2]
+    assert report.files == ["pod.yaml"] and [".infra"] in report.alternatives and ".infra/job" in report.notes[0]
 
 
 @pytest.mark.skipif(os.name == "nt", reason="needs symbolic links")
@@ -185,6 +220,6 @@ def test_links_and_paths_do_not_leave_the_repository(read, tmp_path):
     (tmp_path / "in/ada").mkdir(parents=True)
     (tmp_path / "in/ada/job.yaml").symlink_to(secret / "job.yaml")
     (tmp_path / "in/ada/k8s").symlink_to(secret)
-    assert "`job.yaml` was not read: it is a link" in read({"README.md": ""})[2].refusal
+    assert "`job.yaml` was not read: it is a link" in read({"README.md": ""})[0].notes[0]
     for path in ("job.yaml", "k8s/job.yaml", "../../outside/job.yaml", str(secret / "job.yaml")):
         assert "cannot be built" in read({"kustomization.yaml": f"resources: ['{path}']"})[2].refusal

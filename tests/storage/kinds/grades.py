@@ -24,6 +24,7 @@ def right(case):
 """
 BY_HAND = "assignment,student_id,check,points,comment\n"
 DECISION = "student_id,name,login,accept,reason\nada,,lovelace,yes,\n"
+PATHS = "assignment,student_id,accept,path,reason\nsidecar,ada,yes,week-1,\n"
 
 
 class Grades(StoredWork):
@@ -41,6 +42,8 @@ class Grades(StoredWork):
         shutil.copytree(EXERCISES / "self-healing", folder / "exercises/self-healing")
         batch.grade_folder(folder / "in", folder / "exercises", folder, folder / "grades", trust=True)
         (folder / "grades/by-hand.csv").write_text(f"{BY_HAND},ada,,-1,{'See me. ' * 1000}\n")
+        # The regrade removes the second row, which no result offers, so it has to write this table.
+        (folder / "grades/decisions.csv").write_text(f"{PATHS}self-healing,ada,,old,not tried\n")
 
     def save(self, folder):
         # All results are in the folder's cache, so no process for running notebooks has to start.
@@ -50,6 +53,7 @@ class Grades(StoredWork):
     def open(self, folder):
         grades = folder / "grades"
         names = "grades.csv", "by-hand.csv", "identities.csv", "handed-in.csv", "batch.json", "feedback/ada.html"
+        assert "sidecar,ada,yes,week-1" in (grades / "decisions.csv").read_text("utf-8")
         scores = {one.learner: one.score for one in read_all(grades)}
         assert scores["cem"] == 2
         return {"scores": scores, **{name: (grades / name).read_bytes() for name in names}}
@@ -63,10 +67,11 @@ class Grades(StoredWork):
         super().full_disk(folder)
 
     def second_writer(self, folder):
-        """While a regrade runs, a second one starts, and the instructor saves three tables in a spreadsheet."""
+        """While a regrade runs, a second one starts, and the instructor saves four tables in a spreadsheet."""
         self.create(folder)
         grades = folder / "grades"
         edits = {"by-hand.csv": f"{BY_HAND},ben,,-2,\n", "identities.csv": DECISION, "grades.csv": "ada,100\n"}
+        edits["decisions.csv"] = f"{PATHS}sidecar,ben,yes,week-2,\n"
         (grades / "identities.csv").unlink()
 
         def other():
@@ -80,7 +85,7 @@ class Grades(StoredWork):
             assert [name for name in edits if f"warning: {name} " not in told] == []
 
         assert faults.interleaved(folder, save, other) == faults.SAVED
-        kept = "by-hand.csv", "identities.csv", "grades.conflict.csv"
+        kept = "by-hand.csv", "identities.csv", "grades.conflict.csv", "decisions.csv"
         assert [(grades / name).read_text() for name in kept] == list(edits.values())
         assert self.open(folder)["scores"] == {"ada": 1, "ben": 2, "cem": 2, "dan": 2}
 

@@ -30,7 +30,7 @@ def _write(result: Result, path: Path) -> Path:
 def record(result: Result, visibility: str = "visible") -> dict[str, Any]:
     """Return the content of `results.json`. ``visibility`` says when the learner sees the checks and the score."""
     refused = [f"{one} (This may be a limit of k8slab and not your mistake.)" for one in result.refused]
-    notes = "\n".join(filter(None, [result.message, *result.flags, *refused]))
+    notes = "\n".join(filter(None, [result.message, *result.flags, *result.supplied, *refused]))
     tests = [_test(number, test) for number, test in enumerate(result.tests, 1)]
     if visibility != "visible":
         # The learner must hear of a wrong file or login before the deadline.

@@ -40,3 +40,5 @@ def _suite(suites: ElementTree.Element, result: Result) -> None:
     if broken:
         case = ElementTree.SubElement(suite, "testcase", classname=place, name="the submission can be graded")
         ElementTree.SubElement(case, "error", message=result.message or result.verdict)
+    if result.files and (notes := [*result.flags, *result.supplied]):
+        ElementTree.SubElement(suite, "system-out").text = "\n".join(notes)

@@ -6,6 +6,8 @@ import re
 from collections.abc import Sequence
 
 from k8slab.errors import K8sLabError
+from k8slab.grader.intake.file_names import why_no_work
+from k8slab.grader.intake.repositories import ROOT_FILES
 from k8slab.grader.intake.systems import (
     blackboard,
     byhand,
@@ -21,7 +23,7 @@ from k8slab.grader.intake.systems.claim import About, Claim, Person, System
 
 BY_HAND = byhand.SYSTEM
 
-__all__ = ["BY_HAND", "SYSTEMS", "About", "Claim", "Person", "System", "named", "recognised"]
+__all__ = ["BY_HAND", "SYSTEMS", "About", "Claim", "Person", "System", "folders_above", "named", "recognised"]
 
 #: The systems with the most specific file names come first.
 SYSTEMS = (
@@ -37,14 +39,32 @@ SYSTEMS = (
 
 
 def recognised(paths: Sequence[str]) -> System | None:
-    """Return the system whose naming scheme matches the most paths, or None if it matches under half."""
-    best, most = None, (len(paths) + 1) // 2
+    """Return the system that has named a file or folder at the top of a download, given all paths in it.
+
+    A folder with another name may hold a download, or be a learner's own, in which some names fit by chance.
+    """
+    is_repository = any(path.partition("/")[2] in ROOT_FILES for path in paths)
+    paths = [path for path in paths if not why_no_work(path)] or paths
+    depths: dict[System, int] = {}
     for system in SYSTEMS:
-        claims = [claim for claim in map(system.claim, paths) if claim]
-        fitting = len(claims) + sum(system.is_note(path) and not system.claim(path) for path in paths)
-        if claims and fitting >= most and system.plausible(claims):
-            best, most = system, fitting + 1
-    return best
+        claims = {path: claim for path in paths if (claim := system.claim(path))}
+        fitting = sum(path in claims or system.is_note(path) for path in paths)
+        if claims:
+            depth = len(folders_above(next(iter(claims)), system))
+            is_plausible = fitting > len(claims) or system.plausible([*claims.values()])
+            is_likely = system.is_unmistakable or (2 * fitting >= len(paths) and is_plausible)
+            if not depth or (is_likely and not is_repository):
+                depths[system] = depth
+    return min(depths, key=lambda system: depths[system], default=None)
+
+
+def folders_above(path: str, system: System) -> tuple[str, ...]:
+    """Return the folders above the system's own names: several downloads may have been unpacked side by side."""
+    parts, claim = path.split("/"), system.claim(path)
+    depth = 0
+    while claim and system.claim("/".join(parts[depth + 1 :])) == claim:
+        depth += 1
+    return tuple(parts[:depth])
 
 
 def named(pattern: str) -> System:

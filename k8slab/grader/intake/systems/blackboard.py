@@ -20,14 +20,17 @@ def _claim(path: str) -> Claim | None:
     if not match:
         return None
     task, login, moment, file = match.groups()
-    when = datetime.strptime(moment, "%Y-%m-%d-%H-%M-%S")
+    try:
+        when = datetime.strptime(moment, "%Y-%m-%d-%H-%M-%S")
+    except ValueError:
+        return None
     # `task` may include the start of the login, but together the two identify one learner and one assignment.
     return Claim(f"{task}_{login}", file or "", id=login, attempt=moment, when=when)
 
 
 def _is_note(path: str) -> bool:
-    match = _PATH.fullmatch(path)
-    return bool(match) and match[4] is None
+    claim = _claim(path)
+    return claim is not None and not claim.file
 
 
 def _people(texts: dict[str, str]) -> dict[About, list[Person]]:
@@ -39,4 +42,4 @@ def _people(texts: dict[str, str]) -> dict[About, list[Person]]:
     return found
 
 
-SYSTEM = System("Blackboard", _claim, _is_note, _people)
+SYSTEM = System("Blackboard", _claim, _is_note, _people, is_unmistakable=True)

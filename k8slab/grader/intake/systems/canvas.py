@@ -7,17 +7,19 @@ anonymous ones have no user id. A late anonymous file begins with `LATE`: `LATE_
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
 
-from k8slab.grader.intake.systems.claim import ABOVE, Claim, System
+from k8slab.grader.intake.systems.claim import ABOVE, Claim, System, have_user_ids
 
 _REST = r"_(?:(?P<number>\d+)_|(?=(?:text|link)\.html$))(?P<file>[^/]+)"
 _ANONYMOUS = re.compile(ABOVE + r"(?:LATE_)?(?P<name>anon)_(?:LATE_)?(?P<user>[0-9A-Za-z]{5})" + _REST)
 _NAMED = re.compile(ABOVE + r"(?:(?!LATE_)(?P<name>\w+?)_)?(?:LATE_)?(?P<user>\d+)" + _REST)
+#: The numbers in `ada_2026_01_exercise.ipynb` are no IDs.
+_DATE = re.compile(r"20\d\d_\d\d?|\d+_0\d+|0\d+_\d+")
 
 
 def _match(path: str) -> re.Match[str] | None:
-    return _ANONYMOUS.fullmatch(path) or _NAMED.fullmatch(path)
+    match = _ANONYMOUS.fullmatch(path) or _NAMED.fullmatch(path)
+    return None if match and _DATE.fullmatch(f"{match['user']}_{match['number']}") else match
 
 
 def _claim(path: str) -> Claim | None:
@@ -29,12 +31,6 @@ def _claim(path: str) -> Claim | None:
     return Claim(user, match["file"], id=f"{name}_{user}".strip("_"), name=name, late=is_late)
 
 
-def _plausible(claims: Sequence[Claim]) -> bool:
-    """Reject names like `ada_2026_01_exercise.ipynb`, which would give every learner the user id 2026."""
-    files = [(claim.key, claim.file) for claim in claims]
-    return len(claims) < 2 or len({key for key, _ in files}) > 1 or len(set(files)) == len(files)
-
-
 def _back(place: str, file: str) -> str:
     """Return a feedback file's name, with the user id and file id by which Canvas finds the submission."""
     name = place.rpartition("/")[2]
@@ -42,4 +38,4 @@ def _back(place: str, file: str) -> str:
     return name[: match.start("file")] + file if match and match["number"] else ""
 
 
-SYSTEM = System("Canvas", _claim, plausible=_plausible, back=_back)
+SYSTEM = System("Canvas", _claim, plausible=have_user_ids, back=_back)

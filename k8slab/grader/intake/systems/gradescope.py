@@ -11,7 +11,7 @@ from datetime import datetime
 from typing import Any
 
 from k8slab.api import yaml_reader
-from k8slab.grader.intake.systems.claim import ABOVE, About, Claim, Person, System
+from k8slab.grader.intake.systems.claim import ABOVE, About, Claim, Person, System, have_user_ids
 
 _PATH = re.compile(ABOVE + r"(submission_\d+)/(.+)")
 
@@ -22,7 +22,7 @@ def _claim(path: str) -> Claim | None:
 
 
 def _is_note(path: str) -> bool:
-    return path.rpartition("/")[2] == "submission_metadata.yml"
+    return path.rpartition("/")[2] == "submission_metadata.yml" and not _claim(path)
 
 
 def _people(texts: dict[str, str]) -> dict[About, list[Person]]:
@@ -57,4 +57,4 @@ def _moment(value: Any) -> datetime | None:
         return None
 
 
-SYSTEM = System("Gradescope", _claim, _is_note, _people)
+SYSTEM = System("Gradescope", _claim, _is_note, _people, have_user_ids)

@@ -27,4 +27,4 @@ def _back(place: str, file: str) -> str:
     return place[match.start(1) : match.start(4)] + file if match else ""
 
 
-SYSTEM = System("Moodle", _claim, back=_back)
+SYSTEM = System("Moodle", _claim, back=_back, is_unmistakable=True)

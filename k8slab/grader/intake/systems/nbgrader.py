@@ -8,18 +8,22 @@ from __future__ import annotations
 
 import re
 from datetime import UTC, datetime
+from urllib.parse import unquote
 
 from k8slab.grader.intake.systems.claim import ABOVE, About, Claim, Person, System
 
 TIMESTAMP, SECRET = RECEIPT = "timestamp.txt", "submission_secret.txt"
 _MOMENT = r"\d{4}-\d\d-\d\d \d\d[:_]\d\d[:_]\d\d(?:\.\d+)? ?\w*"
-_EXCHANGE = re.compile(ABOVE + rf"([^/+]+)\+([^/+]+)\+({_MOMENT})(?:\+[^/]*)?/(.+)")
+_EXCHANGE = re.compile(ABOVE + rf"([^/+]+)\+([^/+]+)\+({_MOMENT})(\+[^/]*)?/(.+)")
 _SUBMITTED = re.compile(ABOVE + r"submitted/([^/]+)/([^/]+)/(.+)")
 
 
 def _claim(path: str) -> Claim | None:
     if match := _EXCHANGE.fullmatch(path):
-        learner, task, moment, file = match.groups()
+        learner, task, moment, suffix, file = match.groups()
+        # k8slab's hub numbers the versions, and percent-encodes the logins.
+        if re.fullmatch(r"\+v\d+", suffix or "") and unquote(learner).isprintable():
+            learner = unquote(learner)
         return Claim(learner, file, id=learner, task=task, attempt=moment, when=_when(moment))
     if match := _SUBMITTED.fullmatch(path):
         return Claim(match[1], match[3], id=match[1], task=match[2])
@@ -42,7 +46,7 @@ def _when(text: str) -> datetime | None:
 
 
 def _is_note(path: str) -> bool:
-    return path.rpartition("/")[2] in RECEIPT
+    return path.rpartition("/")[2] in RECEIPT and _claim(path) is not None
 
 
 def _people(texts: dict[str, str]) -> dict[About, list[Person]]:
@@ -58,8 +62,8 @@ def _people(texts: dict[str, str]) -> dict[About, list[Person]]:
 
 def _back(place: str, file: str) -> str:
     """Return the path of a feedback file. nbgrader distributes the files in `feedback/LEARNER/ASSIGNMENT/`."""
-    claim = _claim(place)
-    return f"feedback/{claim.id}/{claim.task}/{file}" if claim else ""
+    match = _EXCHANGE.fullmatch(place) or _SUBMITTED.fullmatch(place)
+    return f"feedback/{match[1]}/{match[2]}/{file}" if match else ""
 
 
 SYSTEM = System("nbgrader", _claim, _is_note, _people, back=_back)

@@ -1,0 +1,176 @@
+"""The intake of a batch: from the downloads and rosters to a submission for each learner and exercise."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Collection, Iterable
+from pathlib import Path
+from typing import NamedTuple
+
+from k8slab.errors import K8sLabError
+from k8slab.grader import earlier_ids, gradebook, intake
+from k8slab.grader.assignments import in_title, mismatches
+from k8slab.grader.backends.storage import fetch, is_address, name_of
+from k8slab.grader.batch_options import Order
+from k8slab.grader.decisions import Decisions
+from k8slab.grader.grade import Settings
+from k8slab.grader.gradebook.enrol import Enrolment, Scope
+from k8slab.grader.identities import Identities
+from k8slab.grader.reports.result import (
+    UNDECIDED,
+    WRONG_EXERCISE,
+    Result,
+)
+from k8slab.grader.repository.conversion import convert, takes_files
+from k8slab.grader.sources import NOT_INSTALLED
+from k8slab.grader.submission import Submission, claimed, same_id
+
+
+class Intake(NamedTuple):
+    """The hand-ins of a batch, and the submission of each at the same position.
+
+    ``wrong`` has the exercise or assignment that a submission should have been for, by position. ``missing`` has the
+    learners without a submission (ID to name), and ``renamed`` is from `earlier_ids.renamed`.
+    """
+
+    hand_ins: intake.HandIns
+    submissions: list[Submission]
+    wrong: dict[int, str]
+    learners: gradebook.ClassList
+    missing: dict[str, str]
+    renamed: dict[str, str]
+    warnings: list[str]
+
+
+class Records(NamedTuple):
+    """What a grades folder already knows: the instructor's decisions, and the results that are being regraded."""
+
+    identities: Identities
+    decisions: Decisions
+    results: list[Result]
+
+
+def take_in(order: Order, settings: Settings, unavailable: Collection[str], records: Records, into: Path) -> Intake:
+    """Read the downloads into a folder, match them to the rosters, and give each submission its exercise.
+
+    Raises K8sLabError, also if a submission is for one of the ``unavailable`` exercises.
+    """
+    exercises = [*settings.rubrics, *unavailable]
+    hand_ins = _collect(order, into, settings)
+    earlier = {one.origin.place: one for one in records.results if one.origin.place and not one.parts}
+    hand_ins[:] = [_with_exercise(one, earlier.get(one.place), settings) for one in hand_ins]
+    earlier_ids.keep_for_repositories(hand_ins, records.results)
+    learners = gradebook.ClassList(map(Path, order.rosters))
+    renamed = earlier_ids.renamed(hand_ins, learners)
+    records.identities.rename(renamed)
+    enrolment = _enrol(hand_ins, learners, records.identities, order, settings)
+    compared, claims = [] if order.any_exercise else hand_ins, [one.exercise for one in hand_ins]
+    wrong = mismatches(compared, claims, exercises, order.exercise, settings.assignments)
+    for number, one in enumerate([] if order.exercise else compared):
+        # Earlier releases took the assignment from the majority, and a regrade must not turn that zero into points.
+        known = earlier.get(one.place)
+        if known and known.verdict == WRONG_EXERCISE and f"the exercise {one.exercise!r}," in known.message:
+            wrong.expected.setdefault(number, known.exercise)
+    if {wrong.expected.get(number, claim) for number, claim in enumerate(claims)} & set(unavailable):
+        raise K8sLabError(NOT_INSTALLED)
+    warnings = [*hand_ins.warnings, *wrong.warnings, *enrolment.warnings, *enrolment.bad_cells, *_shared_ids(hand_ins)]
+    warnings += [*earlier_ids.common_prefix(hand_ins), *_unknown_assignments(learners, exercises, settings)]
+    submissions = _submissions(hand_ins, records.decisions, settings, into)
+    return Intake(hand_ins, submissions, wrong.expected, learners, enrolment.missing, renamed, warnings)
+
+
+def _collect(order: Order, into: Path, settings: Settings) -> intake.HandIns:
+    def files_replace(notebook: intake.File) -> bool:
+        return takes_files(settings.rubrics.get(settings.exercise or claimed(notebook.path)))
+
+    paths = [
+        fetch(place, into / "fetched" / str(number) / name_of(place)) if is_address(place) else Path(place)
+        for number, place in enumerate(order.submissions)
+    ]
+    expected = intake.Expected(settings.rubrics, settings.exercise or "")
+    return intake.collect(
+        paths,
+        into,
+        names=order.names,
+        every_attempt=order.best_attempt,
+        files_replace=files_replace,
+        expected=expected,
+        seconds=order.timeout,
+    )
+
+
+def _with_exercise(one: intake.HandIn, earlier: Result | None, settings: Settings) -> intake.HandIn:
+    """Return a hand-in that names no exercise with the assigned one, if that is known without the rest of the class."""
+    possible = in_title(one, settings.rubrics) or list(settings.rubrics)
+    if earlier and earlier.verdict != UNDECIDED:
+        possible = [earlier.exercise]
+    return one._replace(exercise=one.exercise or settings.exercise or (possible[0] if len(possible) == 1 else ""))
+
+
+def _enrol(
+    hand_ins: intake.HandIns, learners: gradebook.ClassList, identities: Identities, order: Order, settings: Settings
+) -> Enrolment:
+    """Match hand-ins to learners. Raises K8sLabError for an unreadable roster cell if there is a deadline."""
+    listed_under = usual(hand_ins, settings)
+
+    def scope_of(one: intake.HandIn) -> Scope:
+        exercise = settings.exercise or one.exercise or listed_under
+        assignment = settings.assignments.get(exercise)
+        return Scope(exercise, assignment.name, assignment.groups) if assignment else Scope(exercise)
+
+    enrolment = gradebook.enrol(
+        hand_ins,
+        learners,
+        order.date_order,
+        scope_of=scope_of,
+        accepted=identities.accepted(),
+        every_attempt=order.best_attempt,
+    )
+    if enrolment.bad_cells and any(settings.deadline(scope_of(one).exercise) for one in hand_ins):
+        more = f" ({len(enrolment.bad_cells)} rows have such a problem)" if enrolment.bad_cells[1:] else ""
+        raise K8sLabError(enrolment.bad_cells[0] + more)
+    return enrolment
+
+
+def usual(hand_ins: Iterable[intake.HandIn], settings: Settings) -> str:
+    """Return the exercise that most hand-ins are for. Those that name none are listed under it, but not graded."""
+    named = Counter(one.exercise for one in hand_ins if one.exercise in settings.rubrics)
+    return settings.exercise or (named.most_common(1)[0][0] if named else "")
+
+
+def _submissions(hand_ins: intake.HandIns, decisions: Decisions, settings: Settings, into: Path) -> list[Submission]:
+    pairs = list(zip(hand_ins, intake.submissions(hand_ins), strict=True))
+    teams: dict[object, list[Submission]] = {}
+    for hand_in, one in pairs:
+        teams.setdefault((hand_in.notebook, hand_in.files or one.learner), []).append(one)
+    made = []
+    for hand_in, one in pairs:
+        exercise = settings.exercise or hand_in.exercise
+        decided = decisions.paths(exercise, teams[hand_in.notebook, hand_in.files or one.learner])
+        one = one._replace(any_login=True, exercise=exercise)
+        made.append(convert(one, settings.rubrics.get(exercise), into, decided))
+    return made
+
+
+def _shared_ids(hand_ins: intake.HandIns) -> list[str]:
+    """Return a warning for each ID that several manually named hand-ins for one exercise have."""
+    places: dict[tuple[str, str], set[str]] = {}
+    for one in hand_ins:
+        if not one.system and not one.terms.group and one.attempt == 1:
+            places.setdefault((same_id(one.id), one.exercise), set()).add(f"{one.source}/{one.place.partition('/')[0]}")
+    return [
+        f"{' and '.join(sorted(found))} have the same ID, {student}. If they are from different learners, rename one."
+        for (student, _), found in places.items()
+        if len(found) > 1
+    ]
+
+
+def _unknown_assignments(learners: gradebook.ClassList, exercises: list[str], settings: Settings) -> list[str]:
+    """Return a warning for each roster row whose rules are for an assignment that does not exist."""
+    known = {same_id(name) for name in (*exercises, *(one.name for one in settings.assignments.values()))}
+    rows = (row for learner in learners.learners for row in learner.rows if row.has_rules and row.assignment)
+    return [
+        f"{row.place} was not used: there is no exercise or assignment {row.assignment!r}"
+        for row in rows
+        if same_id(row.assignment) not in known
+    ]

@@ -1,0 +1,117 @@
+"""``decisions.csv``, in which the instructor says which paths of a learner's repository are graded.
+
+The grader writes a row for each of the best alternatives. It never removes a row that has an answer, and all batches
+of a grades folder share the file.
+"""
+
+from __future__ import annotations
+
+import csv
+import io
+from collections import defaultdict
+from collections.abc import Collection, Iterator, Sequence
+from pathlib import Path
+from typing import NamedTuple
+
+from k8slab import storage
+from k8slab.errors import K8sLabError
+from k8slab.grader.gradebook.exports.layout import header_with
+from k8slab.grader.gradebook.roster import read_sheets
+from k8slab.grader.identities import ANSWERS, EDITED
+from k8slab.grader.reports.plaintext import as_text
+from k8slab.grader.reports.result import UNDECIDED, Result
+from k8slab.grader.repository.report import PLUS
+from k8slab.grader.submission import Submission, same_id
+
+FILE = "decisions.csv"
+#: The maximum number of alternatives that the file offers for one submission.
+OFFERED = 10
+
+
+class Row(NamedTuple):
+    """A row of the file. ``accept`` is the instructor's answer."""
+
+    assignment: str
+    student_id: str
+    accept: str
+    path: str
+    reason: str
+
+    @property
+    def subject(self) -> tuple[str, str]:
+        """The exercise and the learner, in the form in which they are compared."""
+        return same_id(self.assignment), same_id(self.student_id)
+
+
+class Decisions:
+    """The decisions in a grades folder. Raises K8sLabError if the file has a mistake."""
+
+    def __init__(self, grades: Path) -> None:
+        self._file = storage.WorkFile(grades / FILE)
+        self._exists = self._file.read() is not None
+        self._rows = list(_read(grades / FILE)) if self._exists else []
+        self._unused = [row for row in self._rows if ANSWERS[row.accept.casefold()]]
+        self._accepted: dict[tuple[str, str], list[Row]] = defaultdict(list)
+        for row in self._unused:
+            self._accepted[row.subject].append(row)
+
+    def paths(self, exercise: str, team: Sequence[Submission]) -> list[str]:
+        """Return the paths that the instructor has accepted for any of the learners who share a submission."""
+        students = dict.fromkeys(same_id(name) for one in team for name in (one.student, one.origin.terms.group))
+        rows = [row for student in students for row in self._accepted.get((same_id(exercise), student), ())]
+        self._unused = [row for row in self._unused if row not in rows]
+        return list(dict.fromkeys(path.strip() for row in rows for path in row.path.split(PLUS)))
+
+    def warnings(self, graded: Collection[str], known: Collection[str]) -> list[str]:
+        """Return a line for each decision that had no effect, unless it is for another of the ``known`` exercises."""
+        return [
+            f"{FILE}: {row.student_id} has no submission for {row.assignment}; copy both from grades.csv"
+            for row in self._unused
+            if row.assignment in graded or row.assignment not in known
+        ]
+
+    def write(self, results: Sequence[Result]) -> list[str]:
+        """Update the offered rows. A file that was edited meanwhile stays as it is, and a warning is returned."""
+        answered = {row.subject for row in self._rows if row.accept}
+        outdated = {(same_id(one.exercise), same_id(one.student)) for one in results} - answered
+        rows = [row for row in self._rows if row.subject not in outdated]
+        listed = {(row.subject, row.path) for row in rows}
+        rows += [row for one in results for row in _offers(one) if (row.subject, row.path) not in listed]
+        is_needed = not self._exists and any(one.files for one in results)
+        if sorted(rows) == sorted(self._rows) and not is_needed:
+            return []
+        csv.writer(text := io.StringIO()).writerows([Row._fields, *(map(as_text, row) for row in rows)])
+        try:
+            # The byte order mark makes Excel open and save the file as UTF-8.
+            self._file.write(text.getvalue().encode("utf-8-sig"))
+        except storage.ConflictError:
+            return [EDITED.format(file=FILE)]
+        return []
+
+
+def _offers(result: Result) -> Iterator[Row]:
+    for one in result.alternatives[:OFFERED]:
+        # A spreadsheet would change a folder such as `01` or `1.10` into another number.
+        path = PLUS.join(f"./{path}" if path[:1].isdigit() else path for path in one.paths)
+        yield Row(result.exercise, result.student, "", path, one.outcome)
+    if result.verdict == UNDECIDED and not result.alternatives and not result.parts:
+        yield Row(result.exercise, result.student, "", "", result.message)
+
+
+def _read(path: Path) -> Iterator[Row]:
+    sheet = read_sheets(path)[0]
+    found = header_with(sheet, "assignment", "student_id|student id", "accept", "path")
+    if found is None:
+        raise K8sLabError(f"{path} lacks a column: its first row should be {','.join(Row._fields)}")
+    if sheet.is_doubtful:
+        raise K8sLabError(sheet.encoding_problem())
+    header, titles = found[0], {title.replace(" ", "_"): number for title, number in found[1].items()}
+    for number in range(header + 1, len(sheet.rows)):
+        row = Row(*(sheet.value(number, titles.get(name)) for name in Row._fields))
+        is_own = row.path and not row.reason
+        if row.accept.casefold() not in ANSWERS or (is_own and not row.accept):
+            raise K8sLabError(f"{path}, row {number + 1}: accept is {row.accept!r}: write yes or no")
+        if ANSWERS[row.accept.casefold()] and not (row.assignment and row.student_id and row.path):
+            raise K8sLabError(f"{path}, row {number + 1}: fill in assignment, student_id and path")
+        if any(row):
+            yield row
