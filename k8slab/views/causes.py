@@ -16,6 +16,7 @@ from k8slab.views.frame import columns, table
 from k8slab.views.panel import line, panel, tables
 from k8slab.views.steps import CSS, Step, steps_html
 from k8slab.views.theme import Theme
+from k8slab.views.write_reason import reason_text
 
 #: The picture shows at most this many steps, the newest ones.
 MAX_STEPS = 36
@@ -90,7 +91,7 @@ def _step(revision: int, data: dict[str, Any], causes: tuple[int, ...]) -> Step:
         data["actor"],
         title,
         translate_engine(what),
-        translate_engine(_why(data, what)),
+        reason_text(_why(data, what)),
         causes,
         own,
     )
@@ -110,9 +111,7 @@ def _rows(graph: Any) -> list[tuple[object, ...]]:
         what = data.get("summary") or data["verb"]
         name = f"{data['kind']}/{data['name']}"
         time, note = format_duration(data["time"]), data.get("note", "")
-        rows.append(
-            (time, _number(revision), data["actor"], name, translate_engine(what), translate_engine(note), because)
-        )
+        rows.append((time, _number(revision), data["actor"], name, translate_engine(what), reason_text(note), because))
     return rows
 
 

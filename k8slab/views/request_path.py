@@ -15,13 +15,14 @@ from k8slab.api.documents import DocumentError, load
 from k8slab.apiserver.rbac.authorizer import MASTERS
 from k8slab.cluster.api_trace import STAGES, RequestTrace, Tracer
 from k8slab.errors import K8sLabError
-from k8slab.i18n import N_, _, translate_engine
+from k8slab.i18n import N_, _
 from k8slab.sim.duration import format_duration
 from k8slab.views.diagram.controlplane import PROXY_WATCHES, running_proxies
 from k8slab.views.display import Display
 from k8slab.views.frame import details, esc
 from k8slab.views.interactive import ViewInput, menu
 from k8slab.views.panel import bold, div, line, panel, span
+from k8slab.views.write_reason import reason_text
 
 _TITLES = {
     "authentication": N_("Authentication"),
@@ -231,7 +232,7 @@ def _watchers(trace: RequestTrace, view: ViewInput) -> Iterator[Note]:
     for number in range(revision + 1, min(revision + _EFFECTS, view.snapshot.revision) + 1):
         write = view.cluster.trace.writes.get(number)
         if write is not None and revision in write.causes and not write.key.startswith("/registry/events/"):
-            reason = f" ({translate_engine(write.note)})" if " " in write.note else ""
+            reason = f" ({reason_text(write.note)})" if " " in write.note else ""
             effects.append(f"{write.actor}: {write.verb} {write.key.removeprefix('/registry/')}{reason}")
     if effects:
         yield Note(_("Requests that followed"), tuple(dict.fromkeys(effects))[:_FIELDS])

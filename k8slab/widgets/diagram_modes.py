@@ -26,6 +26,7 @@ from k8slab.views.diagram.controlplane import (
 from k8slab.views.diagram.owners import Places, owners_diagram
 from k8slab.views.panel import heading, panel
 from k8slab.views.steps import CSS, steps_html
+from k8slab.views.write_reason import reason_text
 from k8slab.widgets.connections import Connections
 from k8slab.widgets.options import BOARD, CONTROL_PLANE, OWNERS, TRAFFIC
 
@@ -156,7 +157,7 @@ class Stage:
             title = f"{write.actor}: {obj.kind} {obj.metadata.name}"
             detail = translate_engine(summarise(change))
             if " " in write.note:
-                detail += "\n" + _("Reason: ") + translate_engine(write.note)
+                detail += "\n" + _("Reason: ") + reason_text(write.note)
             found.append({"time": write.time, "way": way, "title": title, "detail": detail, "good": True, "took": 0})
             if write.key.startswith(PROXY_WATCHES) and has_proxy:
                 event = {"way": [API_SERVER, PROXY], "title": f"kube-proxy: {obj.kind} {obj.metadata.name}"}

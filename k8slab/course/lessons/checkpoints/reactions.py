@@ -23,6 +23,7 @@ from k8slab.sim.duration import format_duration
 from k8slab.views.display import Display
 from k8slab.views.frame import columns
 from k8slab.views.result_box import block
+from k8slab.views.write_reason import reason_text
 
 if TYPE_CHECKING:
     from k8slab.lab import Lab
@@ -114,7 +115,7 @@ def _grouped(changes: list[Change], first: int) -> Iterator[Reaction]:
         names = summary([one.object.metadata.name or "" for one in group])
         # A note of one word is the client's user agent, which is not a reason.
         notes = list(dict.fromkeys(one.write.note for one in group if " " in one.write.note))
-        why = "; ".join([*map(translate_engine, notes[:2]), *["…"] * (len(notes) > 2)])
+        why = "; ".join([*map(reason_text, notes[:2]), *["…"] * (len(notes) > 2)])
         yield Reaction(second, actor, f"{kind} {names}: {translate_engine(text)}", why)
 
 
