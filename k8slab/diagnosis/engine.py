@@ -155,6 +155,15 @@ def _with_evidence(view: Observer, finding: Finding) -> Finding:
     return replace(finding, evidence=tuple(_with_output(view, one) for one in finding.evidence))
 
 
+def _without_middle(line: str) -> str:
+    """Shorten a long line between words. Only a word of more than 40 characters may be cut."""
+    if len(line) <= _MAX_WIDTH:
+        return line
+    end, start = line.find(" ", 170, 211), line.rfind(" ", -146, -105)
+    shortened = f"{line[: end if end > 0 else 170]} ... {line[start + 1 if start > 0 else -105 :]}"
+    return min(line, shortened, key=len)
+
+
 def _with_output(view: Observer, evidence: Evidence) -> Evidence:
     """Run a finding's diagnostic command, and attach its matching output lines and table header.
 
@@ -168,6 +177,6 @@ def _with_output(view: Observer, evidence: Evidence) -> Evidence:
     header = lines[:1] if lines and lines[0].startswith("NAME") else []
     kept = [*dict.fromkeys([*header, *(marked or lines[-_MAX_LINES:])])]
     shortened = (line if header else " ".join(re.sub(" no new claims.*", " ...", line).split()) for line in kept)
-    texts = tuple(line if len(line) <= _MAX_WIDTH else f"{line[:170]} ... {line[-105:]}" for line in shortened)
+    texts = tuple(map(_without_middle, shortened))
     indexes = tuple(index for index, line in enumerate(kept) if line in marked)
     return replace(evidence, lines=texts, marked=indexes, omitted=len(output) - len(kept))

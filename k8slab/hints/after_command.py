@@ -68,5 +68,7 @@ def edit_hints(text: str, error: str, session: Any, lines_above: int) -> list[st
     pair = misindented(text)
     check = _('Check the indentation of "{first}" and "{second}".')
     more = [check.format(first=pair[0], second=pair[1])] if pair else []
+    if "yaml: line" in error and located(errors, text, session):
+        more.append(_("Use the hint's line number. kubectl's own number does not count these comment lines."))
     first_line = lines_above + len(located(errors, text, session)) + len(more) + 1
     return [hint_line(line).rstrip("\n") for line in (*located(errors, text, session, first_line), *more)]

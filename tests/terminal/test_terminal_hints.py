@@ -136,6 +136,7 @@ def test_a_rejected_edit_names_the_field_and_its_line(user, old, new, field, mea
     hint = re.search(r"^# Hint: line (\d+), .*", text, re.MULTILINE)
     assert meant in text[hint.start() : text.index("\napiVersion")]
     assert text.splitlines()[int(hint[1]) - 1].strip().startswith(f"{field}:")
+    assert ("does not count these comment lines" in text) == (field == "dnsPolicy")
 
 
 def test_help_lists_commands_that_exist(user):
