@@ -662,7 +662,8 @@ def _find(name: str, start: Path) -> Path:
             f"did you mean {meant!r}?"
             if meant
             else f"keep the notebook next to its checks.py in a folder named {name!r}, or open it in the folder that "
-            "`k8slab lab` creates (k8slab-course by default)"
+            "`k8slab lab` creates (k8slab-course by default). A lesson that you write needs tasks.yaml, checks.py "
+            f"or questions.yaml, which may be empty, in support/{name}/"
         )
         raise ExerciseError(f"there is no lesson or exercise {name!r} in {start} or above, nor in this release: {todo}")
     return found

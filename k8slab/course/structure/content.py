@@ -66,11 +66,17 @@ def _search(name: str, bases: list[Path]) -> Path | None:
     parts = ("", "exercises", "support", "lessons/support", "en", "notebooks/en/support")
     for base in bases:
         for folder in (*(base / part / name for part in parts), base):
-            if folder.name == name and any((folder / file).is_file() for file in ("checks.py", "questions.yaml")):
+            if folder.name == name and _has_course_files(folder):
                 return folder
             if folder.name == name and _has_inline_checks(folder):
                 return _expanded(folder, name)
     return None
+
+
+def _has_course_files(folder: Path) -> bool:
+    # Other tools use the name `tasks.yaml` too, so it counts only in a lesson's support folder.
+    has_tasks = folder.parent.name == "support" and (folder / "tasks.yaml").is_file()
+    return has_tasks or any((folder / file).is_file() for file in ("checks.py", "questions.yaml"))
 
 
 def _has_inline_checks(folder: Path) -> bool:
