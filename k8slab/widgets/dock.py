@@ -269,6 +269,8 @@ class Dock:
         elif wanted == "recording":
             self._resend_stored(comm, data.get("stored", {}))
             self._start_recording(comm, data.get("cells", []))
+        elif wanted == "lesson" and self._lesson is not None:
+            self._lesson.resend(data, comm.send)
         elif "fork" in data and self._can_fork and self.view is not None:
             self._continue_from(self.view, int(data["fork"]))
         self._announce()

@@ -12,7 +12,7 @@ from k8slab.course.publishing import outline
 for module in ("resource", "jupyter_server", "papermill", "uvicorn"):
     pytest.importorskip(module)
 
-from tests.storage.kinds import course, data_directories, grades, hub, labs, links, notebooks, project  # noqa: E402
+from tests.storage.kinds import course, data_directories, grades, hub, labs, lessons, links, notebooks, project  # noqa: E402
 
 KINDS = [
     labs.SavedLab,
@@ -31,6 +31,8 @@ KINDS = [
     notebooks.RecordedCells,
     notebooks.StoredIncident,
     notebooks.StoredExam,
+    lessons.TerminalWork,
+    lessons.StoredSolution,
     grades.Grades,
     hub.HandedIn,
     hub.ReturnedFeedback,

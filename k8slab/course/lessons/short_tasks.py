@@ -214,7 +214,8 @@ class ShortTask(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 class TaskResult(NamedTuple):
     """The message below a task's cell. `passed` is None if nothing was checked, and `answer` is shown on request.
 
-    `output` is what the cell's lines printed that ran after its editor had closed.
+    `output` is what the cell's lines printed that ran after its editor had closed. `board_note` is only in the HTML,
+    because a host without HTML has no board.
     """
 
     passed: bool | None
@@ -224,6 +225,7 @@ class TaskResult(NamedTuple):
     failed: Expectation | None = None
     footer: str = ""
     output: str = ""
+    board_note: str = ""
 
     def text(self) -> str:
         """Return the message as text, without the answer."""
@@ -232,8 +234,8 @@ class TaskResult(NamedTuple):
     def html(self) -> str:
         """Return the message as HTML."""
         parts = [f"<b>{marked(self.headline)}</b>&ensp;{marked(' '.join(self.lines))}"]
-        if self.footer:
-            parts.append(block("muted small", marked(self.footer)))
+        if footer := f"{self.footer} {self.board_note}".strip():
+            parts.append(block("muted small", marked(footer)))
         if self.answer:
             parts.append(collapsed(_("Show the answer"), code_block(self.answer, "wrapped")))
         return code_block(self.output) + result_box("task", self.passed, *parts)

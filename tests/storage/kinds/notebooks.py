@@ -43,8 +43,10 @@ class Server:
         return call
 
     def save_cells(self, *sources):
+        """Save a notebook. Each cell is given as its source, or as a dict of its fields."""
         empty = {"cell_type": "code", "metadata": {}, "outputs": [], "execution_count": None}
-        cells = [empty | {"id": f"c{number}", "source": source} for number, source in enumerate(sources)]
+        fields = (one if isinstance(one, dict) else {"source": one} for one in sources)
+        cells = [empty | {"id": f"c{number}"} | one for number, one in enumerate(fields)]
         content = {"cells": cells, "metadata": {}, "nbformat": 4, "nbformat_minor": 5}
         try:
             self.save({"type": "notebook", "content": content}, NAME)

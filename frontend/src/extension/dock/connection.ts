@@ -85,6 +85,12 @@ export interface LessonMessage {
   file?: string;
 }
 
+/** What a lesson's notebook has stored: its metadata `k8slab_work`, and the source of each task's cell. */
+export interface LessonWork {
+  work: object;
+  tasks: Record<string, string>;
+}
+
 /** A step of a long action, or its end with the text of an error. */
 type Progress = { progress: string } | { done: string };
 
@@ -105,6 +111,7 @@ export class Connection {
   readonly progressed = new Signal<this, Progress>(this);
   readonly lesson = new Signal<this, LessonMessage>(this);
   private storedCells: (() => NotebookCells) | null = null;
+  private lessonWork: (() => LessonWork) | null = null;
   private comm: Kernel.IComm | null = null;
   private wanted = false;
   /** Whether the kernel closed the comm because it does not know the target. */
@@ -133,6 +140,12 @@ export class Connection {
   startRecording(storedCells = this.storedCells): void {
     this.storedCells = storedCells;
     if (storedCells) this.comm?.send({ open: "recording", ...(storedCells() as object) });
+  }
+
+  /** Ask the kernel for the work and the answers that a lesson's notebook lacks, now and after each reconnect. */
+  syncLesson(lessonWork = this.lessonWork): void {
+    this.lessonWork = lessonWork;
+    if (lessonWork && !this.comm?.isDisposed) this.comm?.send({ open: "lesson", ...(lessonWork() as object) });
   }
 
   /** Replace the comm. The messages that are still on their way through the old one are ignored. */
@@ -194,6 +207,7 @@ export class Connection {
     };
     comm.open({});
     this.startRecording();
+    this.syncLesson();
   }
 
   private onExecuted(_: unknown, { notebook }: { notebook: unknown }): void {
@@ -211,6 +225,7 @@ export class Connection {
   private onConnectionStatus(_: unknown, status: Kernel.ConnectionStatus): void {
     if (status !== "connected" || !this.comm || this.comm.isDisposed) return;
     this.startRecording();
+    this.syncLesson();
     this.progressed.emit({ done: "" });
   }
 

@@ -15,7 +15,7 @@ import { recordingFold } from "./recording-fold";
 import { ROOM_BELOW } from "./scroller";
 import { addStagePane } from "./stage-pane";
 import { limitResult } from "./tall-results";
-import { storeAnswer, storeWork } from "./task-answers";
+import { storeAnswer, storedWork, storeWork } from "./task-answers";
 import { GuidedView } from "./view";
 import { wideOutputs } from "./wide-output";
 
@@ -45,12 +45,13 @@ export const guidePlugin: JupyterFrontEndPlugin<void> = {
         pinBoard(app, panel, dock);
         addStagePane(panel, dock);
         board.addWidget(new ExperimentBar(app, panel, connection, board.bar.node));
-        void whenWritable(app, panel).then(() =>
+        void whenWritable(app, panel).then(() => {
           connection.lesson.connect((_sender, { answer, work }) => {
             if (answer) storeAnswer(panel, answer);
             if (work) storeWork(panel, work);
-          }, panel),
-        );
+          }, panel);
+          connection.syncLesson(() => storedWork(panel));
+        });
       };
       void whenMetadata(
         panel,

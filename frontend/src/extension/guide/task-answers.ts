@@ -2,9 +2,11 @@
 
 import { NotebookActions, type NotebookPanel } from "@jupyterlab/notebook";
 import { _ } from "../../i18n";
-import type { TaskAnswer } from "../dock/connection";
+import type { LessonWork, TaskAnswer } from "../dock/connection";
 import { sourceOf } from "../workbench/cells";
 import { taskName } from "./steps";
+
+const WORK = "k8slab_work";
 
 export function storeAnswer(panel: NotebookPanel, { task, original, source, runs }: TaskAnswer): void {
   const cell = panel.content.widgets.find((one) => one.model.type === "code" && taskName(one) === task);
@@ -22,5 +24,12 @@ export function storeAnswer(panel: NotebookPanel, { task, original, source, runs
 }
 
 export function storeWork({ content }: NotebookPanel, work: object): void {
-  content.widgets.find(({ model }) => model.type === "code")?.model.setMetadata("k8slab_work", work);
+  content.widgets.find(({ model }) => model.type === "code")?.model.setMetadata(WORK, work);
+}
+
+export function storedWork({ content }: NotebookPanel): LessonWork {
+  const cells = content.widgets.filter(({ model }) => model.type === "code");
+  const tasks: Record<string, string> = {};
+  for (const cell of cells.filter(taskName)) tasks[taskName(cell)] ??= sourceOf(cell);
+  return { work: cells.map(({ model }) => model.getMetadata(WORK)).find(Boolean) ?? {}, tasks };
 }

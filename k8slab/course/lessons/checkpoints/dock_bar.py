@@ -10,6 +10,7 @@ from k8slab.cluster.persistence import savedlab
 from k8slab.course.lessons.checkpoints.changes import summary
 from k8slab.course.lessons.checkpoints.runner import Runner
 from k8slab.course.lessons.saved_lesson import Cell
+from k8slab.course.lessons.task_cells import has_blank
 from k8slab.course.records import results
 from k8slab.errors import K8sLabError
 from k8slab.i18n import _
@@ -34,6 +35,9 @@ class DockBar:
         self._due: float | None = None
         self._offered: object = None
         self._progress = ""
+        #: The latest message with each task's answer, and the pages that have asked for what they missed.
+        self._answers: dict[str, dict[str, Any]] = {}
+        self._reconnected: list[tuple[dict[str, Any], Send]] = []
         runner.store, runner.workspace.before_leaving = self._store, self._save_drafts
 
     def listen(self) -> None:
@@ -54,6 +58,10 @@ class DockBar:
         if self._player is not None:
             # Pyodide does not convert JavaScript's null to None.
             self._player.ask(self, self._act, verb, value if isinstance(value, int) else None, reply)
+
+    def resend(self, notebook: dict[str, Any], reply: Send) -> None:
+        """Queue a repeat of what a page has missed. `notebook` has its stored `work` and the sources of its `tasks`."""
+        self._reconnected.append((notebook, reply))
 
     def rewind(self, time: int) -> None:
         """Begin an experiment at an earlier lab time, in microseconds. Raises K8sLabError."""
@@ -88,6 +96,8 @@ class DockBar:
         runner, workspace = self._runner, self._runner.workspace
         if not results.restoring:
             runner.replay_challenge()
+        while self._reconnected:
+            self._resend(*self._reconnected.pop(0))
         actions = workspace.log.actions()
         activity = (workspace.log, len(actions), [(len(one.entries), len(one.output)) for one in actions[-1:]])
         if activity != self._activity:
@@ -103,11 +113,27 @@ class DockBar:
             self._sent = state
             self._dock._send({"lesson": {"state": state}})
 
+    def _resend(self, notebook: dict[str, Any], reply: Send) -> None:
+        if (work := self._runner.stored_work.missed(notebook.get("work", {}))) is not None:
+            reply({"lesson": {"work": work}})
+        for task, answer in self._answers.items():
+            source = notebook.get("tasks", {}).get(task, "").strip()
+            is_unanswered = source == answer["original"] or has_blank(source)
+            is_incomplete = answer["source"].startswith(source + "\n#")
+            is_due = self._runner.verdicts.awaits_run(task)
+            # Any other source is a later edit by the learner, which stays.
+            if is_due or is_unanswered or is_incomplete:
+                reply({"lesson": {"answer": answer | {"runs": is_due}}})
+
     def _after_activity(self) -> None:
         """Store the learner's work, and check the open task unless that would close an editor."""
-        runner = self._runner
+        runner, notices = self._runner, self._runner.workspace.notices
+        earlier = len(notices)
         if (work := runner.stored_work.changed(runner.place == "challenge")) is not None:
             self._dock._send({"lesson": {"work": work}})
+        # The next cell shows these warnings too, but the learner may leave without running one.
+        if notices[earlier:] and self._dock.view is not None:
+            self._dock.view._say(" ".join(notices[earlier:]), "error")
         if self._dock.terminal is not None and self._dock.terminal._editing_tabs():
             self._due = monotonic() + QUIET
             return
@@ -151,6 +177,7 @@ class DockBar:
 
     def _store(self, cell: Cell, source: str, runs: bool = False) -> None:
         answer = {"task": cell.task, "original": cell.source, "source": source, "runs": runs}
+        self._answers[cell.task] = answer
         self._dock._send({"lesson": {"answer": answer}})
 
     def _save_drafts(self) -> None:

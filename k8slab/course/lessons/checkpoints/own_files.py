@@ -77,7 +77,7 @@ class OwnFiles:
         return renamed
 
     def remove(self, lab: Lab) -> None:
-        """Remove the files from a lab's nodes, as a kernel restart would."""
+        """Remove the files from a lab's nodes, which leaves those of the lesson."""
         for node, path in self._placed(lab):
             lab.cluster.kubelets[node].files.pop(path, None)
 

@@ -193,7 +193,7 @@ class TaskTrials:
 
     def _try(self, source: str) -> Outcome:
         if source not in self._outcomes:
-            # The cell must also work after a kernel restart, when the learner's files are gone.
+            # The cell must not depend on the learner's files, because they may change or be deleted later.
             self._outcomes[source] = self._run(source, has_files=False)
         return self._outcomes[source]
 

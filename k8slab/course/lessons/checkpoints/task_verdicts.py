@@ -12,8 +12,10 @@ from k8slab.course.lessons.saved_lesson import Cell
 from k8slab.course.lessons.short_tasks import Attempt, ShortTask, TaskResult
 from k8slab.course.lessons.task_cells import has_blank
 from k8slab.i18n import N_, _
+from k8slab.views.state import pod_state
 
 REBUILD = N_("Run `lesson.reset()` in a new cell. It rebuilds the cluster with the lesson's own answers.")
+_AHEAD = N_("The check let time pass on a copy of the cluster. Press Play to see the same on the board.")
 _SOLVED_OUTSIDE = N_("You solved this outside the cell. The lab has repeated your solution on the lesson's cluster.")
 
 
@@ -54,6 +56,11 @@ class TaskVerdicts:
                     self.outside[index] = answer
         return (self._cells[index], self.outside[index]) if index in self.outside else None
 
+    def awaits_run(self, task: str) -> bool:
+        """Return whether this task is the open one, and has been solved outside its cell."""
+        index = len(self._navigator.after)
+        return index in self.outside and self._cells[index].task == task
+
     def progress(self) -> str:
         """Say what is still missing, if the learner has worked on the open task outside its cell."""
         trials = self._open_trials()
@@ -91,9 +98,21 @@ class TaskVerdicts:
     def check(
         self, index: int, trials: TaskTrials, started: float, attempt: Attempt, variables: Variables
     ) -> TaskResult:
-        """Check and record an attempt. A right one becomes the step's result, unless later steps build on another."""
+        """Check and record an attempt that began at the lab time `started`, with these variables."""
+        task = self._tasks[self._cells[index].task]
+        settled = task.settled(self._lab)
+        checked = _pod_states(settled)
+        result = task.verdict(settled, attempt, self._shell.user_ns)
+        result = self._conclude(index, trials, started, attempt, variables, result)
+        reads_lab = result.failed.needs_lab if result.failed else result.passed and settled is not self._lab
+        is_ahead = reads_lab and settled.now > self._lab.now and checked != _pod_states(self._lab)
+        return result._replace(board_note=_(_AHEAD)) if is_ahead else result
+
+    def _conclude(
+        self, index: int, trials: TaskTrials, started: float, attempt: Attempt, variables: Variables, result: TaskResult
+    ) -> TaskResult:
+        """Record an attempt. A right one becomes the step's result, unless later steps build on another."""
         cell, task = self._cells[index], self._tasks[self._cells[index].task]
-        result = task.judge(self._lab, attempt, self._shell.user_ns)
         if not result.passed and not trials.reference.passed:
             why = _("The lesson's own answer fails on this cluster too, so yours may be right.")
             return TaskResult(None, _("Not checked."), (why, _(REBUILD)), task.answer)
@@ -115,3 +134,8 @@ class TaskVerdicts:
         self._navigator.commit(index, variables)
         is_outside = index in self.outside and attempt.source.startswith(self.outside[index].source)
         return result._replace(footer=_(_SOLVED_OUTSIDE) if is_outside else "")
+
+
+def _pod_states(lab: Any) -> dict[str, int]:
+    """Return the state in which the board shows each Pod."""
+    return {pod.metadata.uid: pod_state(pod)[0] for pod in lab.cluster.snapshot().list("pods")}
