@@ -231,6 +231,18 @@ class ShellSession:
             self._step(f"(saved {name})")
             return ""
 
+    def _unused_name(self, name: str) -> str:
+        """Return the first of NAME, NAME.1, NAME.2 and so on that does not exist among the open editor's files."""
+        with self.lab.lock:
+            candidate, number = name, 0
+            while isinstance(self._request, ScreenRequest):
+                shell, path = self._editor_file(candidate)
+                if path not in shell.files and not shell.files.is_directory(path):
+                    break
+                number += 1
+                candidate = f"{name}.{number}"
+            return candidate
+
     def _editor_file(self, name: str) -> tuple[Shell, str]:
         """Return a shell with the open editor's files, and the absolute path of a name that was typed in the editor."""
         assert isinstance(self._request, ScreenRequest)

@@ -89,9 +89,12 @@ class ShellTab:
         return error
 
     def save_draft(self) -> None:
-        """Write the editor's unsaved text to ``~/NAME.save``, because the editor is about to be closed."""
+        """Write the editor's unsaved text to ``~/NAME.save``, because the editor is about to be closed.
+
+        If that file exists, the name gets a number, as in nano.
+        """
         if self._edit is not None and self.draft is not None:
-            path = f"~/{self._edit.name.rpartition('/')[2] or 'draft'}.save"
+            path = self.session._unused_name(f"~/{self._edit.name.rpartition('/')[2] or 'draft'}.save")
             error = self.session.save_edit_as(path, self.draft, is_forced=True)
             self._message += (error or _("k8slab: your unsaved text is in {path}.").format(path=path)) + "\n"
 

@@ -37,7 +37,7 @@ class ExperimentMethods:
         kept = self._runner().workspace.experiments
         number = len(kept) if number is None else number
         if not isinstance(number, int) or not 1 <= number <= len(kept):
-            raise ExerciseError(_("there is no such experiment: {count} are set aside").format(count=len(kept)))
+            raise ExerciseError(_("there is no such experiment (set aside: {count})").format(count=len(kept)))
         self._runner().navigator.reopen(kept[number - 1])
 
     def reset(self) -> None:

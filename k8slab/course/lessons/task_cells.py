@@ -9,7 +9,7 @@ import ast
 import sys
 from abc import ABC, abstractmethod
 from collections.abc import Callable
-from contextlib import ExitStack, redirect_stderr, redirect_stdout
+from contextlib import AbstractContextManager, ExitStack, redirect_stderr, redirect_stdout
 from io import StringIO
 from typing import TYPE_CHECKING, Any
 from uuid import uuid4  # noqa: TID251 (an output's ID must differ between kernels, and is no part of a history)
@@ -181,6 +181,11 @@ class TaskCells(ABC):
         sys.stdout.flush()
         options = {"transient": {"display_id": display_id}, "update": is_update} if display_id else {}
         self._shell.display_pub.publish({"text/plain": result.text(), "text/html": result.html()}, {}, **options)
+
+
+def copying_errors(parts: list[str]) -> AbstractContextManager[object]:
+    """Return a context in which error output is also appended to `parts`."""
+    return redirect_stderr(_Copying(sys.stderr, parts))
 
 
 def run_code(shell: Any, code: str) -> Attempt:

@@ -6,8 +6,8 @@
 from __future__ import annotations
 
 import ast
-from collections.abc import Callable, Sequence
-from contextlib import ExitStack
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import ExitStack, contextmanager
 from functools import partial
 from html import escape
 from threading import RLock  # noqa: TID251 (no thread is started)
@@ -24,13 +24,18 @@ from k8slab.course.lessons.checkpoints.task_verdicts import REBUILD, TaskVerdict
 from k8slab.course.lessons.checkpoints.workspace import Workspace
 from k8slab.course.lessons.saved_lesson import Cell
 from k8slab.course.lessons.short_tasks import MARKER, Attempt, ShortTask, TaskResult
-from k8slab.course.lessons.task_cells import TaskCells, has_blank
+from k8slab.course.lessons.task_cells import TaskCells, copying_errors, has_blank
 from k8slab.course.lessons.task_editor import replacing_cell
 from k8slab.course.records.results import Records
-from k8slab.i18n import _
+from k8slab.i18n import N_, _
 from k8slab.sim.clock import SECOND
 from k8slab.sim.duration import format_duration
 from k8slab.views.result_box import result_box
+
+_KEEPS_OBJECTS = N_(
+    "A challenge keeps the objects of your earlier attempts. To start without them, click Reset the cluster "
+    "below the board, or run lesson.reset(). Then run this cell again."
+)
 
 
 class Runner(TaskCells):
@@ -150,6 +155,8 @@ class Runner(TaskCells):
                 if "lesson.check(" in source:
                     self.replay_challenge()
                 self._start_cell()
+                if index >= self.navigator.challenge and self.workspace.changes():
+                    self._cleanup.enter_context(self._explaining_conflicts())
                 self._finish = partial(self._end_step, index)
 
     def _after_cell(self, result: Any) -> None:
@@ -161,6 +168,15 @@ class Runner(TaskCells):
             finally:
                 self.workspace.log.cell_finished("attempt")
                 self.is_in_cell = False
+
+    @contextmanager
+    def _explaining_conflicts(self) -> Iterator[None]:
+        """Say how to start over if a cell of the challenge fails on an object of an earlier attempt."""
+        errors: list[str] = []
+        with copying_errors(errors):
+            yield
+        if "already exists" in "".join(errors):
+            self.workspace.notices.append(_(_KEEPS_OBJECTS))
 
     def _identify(self, info: Any) -> int | None:
         """Return the index of the running cell, or None for a cell of the learner's own."""

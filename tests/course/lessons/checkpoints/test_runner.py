@@ -4,7 +4,7 @@ import pytest
 
 from k8slab.terminal.shell_session import ShellSession
 from k8slab.widgets.shell_tab import ShellTab
-from tests.course.lessons.checkpoints.conftest import CELLS, CREATE, LABEL, USUAL
+from tests.course.lessons.checkpoints.conftest import CELLS, CREATE, LABEL, TASKS, USUAL
 from tests.notebooks.trial import type_lines
 
 
@@ -20,7 +20,7 @@ def test_an_experiment_is_named_set_aside_and_reopened(page, has_ids):
     assert page.names() == set()
     page.run("own", "lesson.back()")
     assert page.names() == {"first", "menu"}
-    assert "1 are set aside" in page.run("own", "try: lesson.reopen(2)\nexcept Exception as error: print(error)")
+    assert "set aside: 1" in page.run("own", "try: lesson.reopen(2)\nexcept Exception as error: print(error)")
 
 
 def test_looking_and_waiting_need_no_message(page):
@@ -72,18 +72,21 @@ def test_an_open_editors_text_is_saved(page):
     page.play("handles")
     tab = ShellTab(1, page.lab._shell_session, None)
     page.shell.k8slab_tasks.workspace.before_leaving = tab.save_draft
+    page.type("echo earlier > pod.yaml.save")
     tab.enter("vi pod.yaml")
     tab.poll(always=True)
     tab.draft = "kind: Pod\n"
     page.run("handles")
-    assert "~/pod.yaml.save" in tab.poll(always=True)["output"]
-    assert page.type("cat pod.yaml.save") == "kind: Pod\n"
+    assert "~/pod.yaml.save.1" in tab.poll(always=True)["output"]
+    assert page.type("cat pod.yaml.save pod.yaml.save.1") == "earlier\nkind: Pod\n"
 
 
 def test_a_challenge_keeps_everything_until_it_is_reset(page):
     page.play("challenge")
     page.type("kubectl create configmap typed")
     assert "lesson.reset()" in page.run("check")
+    assert "Reset the cluster" not in page.run("challenge", "kubectl create configmap again")
+    assert "Reset the cluster" in page.run("challenge")
     page.run("challenge", "apiVersion: v1\nkind: Secret\nmetadata:\n  name: key")
     assert page.run("first") == "configmap/first created\n"
     assert "✗" not in page.run("check") and "typed" in page.names()
@@ -178,3 +181,17 @@ def test_going_back_in_time_is_an_experiment(page):
     page.shell.k8slab_tasks.rewind(50_000)
     assert page.names() == {"first"}
     assert "(went back to 50ms) was set aside" in page.run("check") and "typed" in page.names()
+
+
+def test_a_verdict_says_if_its_check_is_ahead_of_the_board(page, tmp_path):
+    (tmp_path / "support/mine/tasks.yaml").write_text(TASKS.replace("wait: 0s", "wait: 10s"))
+    page.play("task-make")
+    for more in ("", "kubectl run web --image=nginx"):
+        page.run("task-make", f"{CREATE}\n{more}")
+        assert ("Press Play" in page.shell.k8slab_tasks.results[-1].html()) == bool(more)
+
+
+def test_a_lesson_needs_no_file_but_its_tasks(page, tmp_path):
+    (tmp_path / "support/mine/checks.py").unlink()
+    page.run("setup")
+    assert "Your turn" in page.run("task-make")
