@@ -43,7 +43,7 @@ class MarkRow {
     const [, kind, , label] = group.findLast(isFault) ?? group[0];
     const lines = group.slice(0, TOOLTIP_LINES).map(([time, , text]) => `${clockText(time)}: ${text}`);
     const title = [...lines, ...(group.length > TOOLTIP_LINES ? ["…"] : [])].join("\n");
-    const text = label && group.length > 1 ? `${label} +${group.length - 1}` : label;
+    const text = label && group.length > 1 ? `${label}, …` : label;
     const onclick = () => this.seek(group[group.length - 1][0]);
     return el("span", { class: `is-${kind}`, title, onclick }, el("span", {}, text));
   }

@@ -142,9 +142,10 @@ class View {
     const modes = [this.board.element, this.stage.element, this.interactive.element];
     this.picture = el("div", { class: "k8slab-board", tabindex: -1 }, ...modes, this.tip.element);
     this.panel = el("div", { class: "k8slab-panel" }, this.inspector.element, this.feed.element);
-    this.body = el("div", { class: "k8slab-body" }, this.picture, this.legend.element, this.panel);
+    const anchor = el("div", { class: "k8slab-toast-anchor" }, this.message);
+    this.body = el("div", { class: "k8slab-body" }, this.picture, this.legend.element, anchor, this.panel);
     this.root.dataset.lmSuppressShortcuts = "true";
-    this.root.append(this.loss, this.toolbar.element, this.body, this.message, this.help, this.creator, this.speaker);
+    this.root.append(this.loss, this.toolbar.element, this.body, this.help, this.creator, this.speaker);
     element.classList.add("k8slab-view-host");
     element.append(this.root);
     this.applyTheme();
@@ -406,7 +407,9 @@ class View {
     const inspected = this.inspector.element.hidden ? "" : `${this.model.get("selected")}|${this.inspector.tab}`;
     if (inspected === this.inspected) return;
     this.inspected = inspected;
-    if (!inspected || !this.root.matches(":hover, :focus-within")) return;
+    if (inspected && !this.root.matches(":hover, :focus-within")) return;
+    this.root.dispatchEvent(new CustomEvent("k8slab-inspect", { bubbles: true, detail: Boolean(inspected) }));
+    if (!inspected) return;
     const part = this.root.classList.contains("is-side") ? this.inspector.element.firstElementChild : this.panel;
     part?.scrollIntoView({ block: "nearest" });
   }

@@ -8,6 +8,8 @@ const GUTTER = 22;
 const TRACK = 11;
 const MAX_TRACKS = 77;
 const TYPICAL_GUTTER = 44;
+/** The state code of a running and ready Pod (`RUNNING` in `k8slab/views/state.py`). */
+const READY = 3;
 
 export interface Placed {
   box: Box;
@@ -71,9 +73,10 @@ function boxElement(box: Box): HTMLElement {
     box.state ? stateIcon(box.state) : null,
     el("span", {}, box.title),
   );
-  const switches = box.switches.map(([kind, works]) =>
-    el("span", { class: `k8slab-switch${works ? " is-on" : ""}`, "data-probe": kind }, kind[0]),
-  );
+  const switches = box.switches.map(([kind, works]) => {
+    const look = kind === "Readiness" && box.state !== READY ? " is-on is-unready" : " is-on";
+    return el("span", { class: `k8slab-switch${works ? look : ""}`, "data-probe": kind }, kind[0]);
+  });
   const note = box.note || switches.length ? el("span", { class: "k8slab-caption" }, el("span", {}, box.note)) : null;
   note?.append(...switches);
   const label = button.role && box.about.replaceAll("\n", ", ");

@@ -9,6 +9,9 @@ import { Connection } from "./connection";
 import { WidgetSlot } from "./slot";
 import { DockTabs } from "./tabs";
 
+/** The pixels that the board needs to show its nodes above a readable inspector. */
+const INSPECTING_HEIGHT = 570;
+
 export class NotebookDock extends SplitPanel {
   readonly connection: Connection;
   /** The board, and the tabs beside it. */
@@ -20,6 +23,8 @@ export class NotebookDock extends SplitPanel {
   private readonly toggle = document.createElement("button");
   private terminalOpen = false;
   private terminalUsed = false;
+  /** The sizes to return to while the inspector has some of the terminal's height. */
+  private usualSizes: number[] | null = null;
 
   constructor(notebook: NotebookPanel) {
     super({ orientation: "vertical", spacing: 1 });
@@ -35,6 +40,14 @@ export class NotebookDock extends SplitPanel {
     });
     // On first use the terminal arrives later, and takes the keyboard unless the user has moved on.
     this.node.addEventListener("k8slab-ready", () => document.activeElement === this.toggle && this.focusTerminal());
+    this.node.addEventListener("k8slab-inspect", (event) =>
+      (event as CustomEvent<boolean>).detail ? this.shrinkTerminal() : this.restoreTerminal(),
+    );
+    for (const type of ["click", "keydown"])
+      this.terminal.node.addEventListener(type, () => this.restoreTerminal(), true);
+    this.handleMoved.connect(() => {
+      this.usualSizes = null;
+    });
     this.lower.addWidget(new Widget({ node: this.toggle }));
     this.addWidget(this.lower);
     BoxPanel.setStretch(this.terminal, 1);
@@ -80,6 +93,7 @@ export class NotebookDock extends SplitPanel {
   /** Open or close the terminal. Its shell keeps running while it is closed. */
   showTerminal(open: boolean): void {
     this.terminalOpen = open;
+    this.usualSizes = null;
     this.terminalUsed ||= open;
     this.toggle.setAttribute("aria-expanded", String(open));
     this.terminal.setHidden(!open);
@@ -88,6 +102,19 @@ export class NotebookDock extends SplitPanel {
     // An open terminal widens the dock, and Jupyter Notebook's side panel does not pass that on by itself.
     for (let outer = this.parent; outer; outer = outer.parent) outer.fit();
     this.refresh();
+  }
+
+  /** Give the inspector some of the terminal's height, until it closes or the learner returns to the terminal. */
+  private shrinkTerminal(): void {
+    if (!this.terminalOpen || this.board.node.offsetHeight >= INSPECTING_HEIGHT) return;
+    this.usualSizes ??= this.relativeSizes();
+    const share = Math.min(1, INSPECTING_HEIGHT / this.node.offsetHeight);
+    this.setRelativeSizes([share, 1 - share]);
+  }
+
+  private restoreTerminal(): void {
+    if (this.usualSizes && !this.isLent) this.setRelativeSizes(this.usualSizes);
+    this.usualSizes = null;
   }
 
   private focusTerminal(): void {
