@@ -9,7 +9,7 @@ from playwright.sync_api import expect
 
 from k8slab.course.publishing.folder import notebook_bytes, prepare
 from tests.browser import geometry
-from tests.browser.experiments import confirm, solve_and_break
+from tests.browser.experiments import confirm, solve_and_break, type_command
 from tests.browser.guide import GuidedLearner, with_python_kernel
 from tests.browser.jupyter import Notebook
 from tests.notebooks.lessons import COURSE, NAMES, load
@@ -235,3 +235,55 @@ def test_a_curious_learner_breaks_the_first_lesson(open_lesson, course):
     kept = {cell["id"]: "".join(cell["source"]) for cell in load(path.with_suffix(".earlier1.ipynb"))["cells"]}
     assert kept["task-nodes"] == "# task: nodes\nkubectl get no"
     assert notebook.errors == []
+
+
+@pytest.mark.thorough
+def test_a_lesson_keeps_its_work_and_its_place_when_it_reconnects(open_lesson):
+    notebook, learner = open_lesson(FIRST)
+    page, panel = notebook.page, "jupyterapp.shell.currentWidget"
+    learner.press("Start")
+    page.locator(".k8slab-dock-toggle").click()
+    expect(page.locator(".xterm-rows")).to_contain_text("root@")
+    notebook.run("dock = get_ipython().k8slab_dock; dock._send = lambda lost: None")
+    type_command(page, "echo note > notes.txt\nkubectl create deployment hello --image=nginx:1.29 --replicas=3")
+    while not notebook.ask("bool(dock._lesson._offered)"):
+        page.wait_for_timeout(500)
+    notebook.run("del dock._send")
+    page.evaluate(f"{panel}.sessionContext.session.kernel.reconnect()")
+    expect(learner.cell("task-create")).to_contain_text("✓ Correct")
+    assert "/root/notes.txt" in page.evaluate(f"{panel}.model.toString()")
+
+    learner.press("Continue")
+    page.evaluate(f"void {panel}.model.sharedModel.insertCell(3, {{cell_type: 'code', source: 'print(1)'}})")
+    learner.button("Show all").click()
+    page.evaluate(EXECUTE, ["docmanager:save", {}])
+    notebook.open(f"guided/{COURSE.entry(FIRST).place}")
+    expect(learner.cell("pods")).to_be_in_viewport()
+    assert (learner.count, learner.active) == ("2 of 18", "pods")
+
+
+@pytest.mark.thorough
+def test_the_board_is_readable_above_the_terminal(open_lesson):
+    notebook, learner = open_lesson(FIRST)
+    page, dock = notebook.page, notebook.page.locator("#k8slab-dock")
+    learner.press("Start")
+    dock.locator(".k8slab-dock-toggle").click()
+    expect(dock.locator(".xterm-rows")).to_contain_text("root@")
+    terminal, inspector = dock.locator(".k8slab-dock-terminal"), dock.locator(".k8slab-inspector")
+    usual = terminal.bounding_box()["height"]
+    dock.locator(".k8slab-board").hover()
+    notebook.run('view = get_ipython().k8slab_dock.view; view.selected = "node/worker-1"')
+    expect(inspector.get_by_text("InternalIP")).to_be_in_viewport()
+    inspector.get_by_role("button", name="Cordon").click()
+    toast = dock.locator(".k8slab-toast:visible")
+    toast.wait_for()
+    assert toast.bounding_box()["y"] < inspector.bounding_box()["y"]
+
+    type_command(page, "kubectl run web --image=nginx --port=80 --expose")
+    expect(dock.locator(".k8slab-marks").first).to_contain_text(", …")
+    assert terminal.bounding_box()["height"] == pytest.approx(usual, abs=1)
+    container = {"name": "web", "image": "nginx", "readinessProbe": {"httpGet": {"port": 81}}}
+    overrides = json.dumps({"spec": {"containers": [container]}})
+    type_command(page, f"kubectl run unready --image=nginx -l run=web --overrides='{overrides}'; sleep 10")
+    notebook.run('view.mode = "traffic"')
+    expect(dock.locator(".k8slab-switch.is-unready")).to_have_count(1)

@@ -78,7 +78,7 @@ export class Guide {
 
   /** Find the current step. It follows from the cells that have run, so a saved notebook opens at its step. */
   locate(): void {
-    this.steps = stepsOf(this.panel.content.widgets);
+    this.steps = stepsOf(this.panel.content);
     const stepOf = (id?: string) => this.steps.findIndex(({ cells }) => cells.some(({ model }) => model.id === id));
     const last = this.lastRun?.model.id;
     this.index = Math.max(0, stepOf(last), last && this.reached.after === last ? stepOf(this.reached.step) : 0);

@@ -8,9 +8,7 @@ import type { Contents } from "@jupyterlab/services";
 import { ToolbarButton } from "@jupyterlab/ui-components";
 import { _ } from "../../i18n";
 import { reopen, save } from "../notebook/saving";
-
-/** The notebook metadata with the released cells (`k8slab/course/structure/release.py`). */
-const ORIGINAL = "k8slab_original";
+import { ORIGINAL } from "./steps";
 
 export function offerStartAgain(app: JupyterFrontEnd, panel: NotebookPanel, forgetStep: () => void): void {
   if (!Array.isArray(panel.context.model.getMetadata(ORIGINAL))) return;

@@ -1,6 +1,7 @@
 // The steps of a lesson, derived from its cells. `docs/reference/course-files.md` describes the rules.
 
 import type { Cell, CodeCell, ICellModel } from "@jupyterlab/cells";
+import type { Notebook } from "@jupyterlab/notebook";
 import { isRecorded } from "../dock/recorded";
 import { KUBECTL_LINE } from "../notebook/cell-language";
 import { sourceOf } from "../workbench/cells";
@@ -22,6 +23,9 @@ export interface Step {
   after: CodeCell[];
 }
 
+/** The notebook metadata with the released cells (`k8slab/course/structure/release.py`). */
+export const ORIGINAL = "k8slab_original";
+
 const TASK = /^# task: ([\w-]+)/m;
 const CALLS: [Role, RegExp][] = [
   ["question", /^(\w+ *= *)?((lesson\.)?predict|lesson\.recall)\(/],
@@ -42,13 +46,19 @@ export function taskName(cell: Cell): string {
   return (TASK.exec(sourceOf(cell)) ?? /^task-(.+)/.exec(cell.model.id))?.[1] ?? "";
 }
 
-function classify(cell: Cell, isFirstCode: boolean): Kind {
+/** Tell whether the learner has added a cell. One that was cut and pasted has a new ID, but a released source. */
+function isOwn(cell: Cell, released: unknown): boolean {
+  if (!Array.isArray(released)) return false;
+  return released.every((one) => one?.id && one.id !== cell.model.id && one.source !== sourceOf(cell));
+}
+
+function classify(cell: Cell, isFirstCode: boolean, released: unknown): Kind {
   const shown = (role: Role) => ({ role, isHidden: false });
   if (cell.model.type !== "code" || isRecorded(cell)) return shown("passive");
   const [tags, lines] = [cell.model.getMetadata("tags") ?? [], codeLines(cell)];
   if (tags.includes("challenge") || /^# Write your (answer|YAML) here/m.test(sourceOf(cell))) return shown("challenge");
   if (taskName(cell)) return shown("task");
-  if (!lines.length) return shown("passive");
+  if (!lines.length || isOwn(cell, released)) return shown("passive");
   const hasCommand = lines.some((line) => KUBECTL_LINE.test(line));
   if (isFirstCode) return { role: "setup", isHidden: !hasCommand && /^(%load_ext|from) k8slab/m.test(sourceOf(cell)) };
   const [role, call] = CALLS.find(([, pattern]) => lines.some((line) => pattern.test(line))) ?? [];
@@ -74,14 +84,17 @@ function endOfStep(cells: readonly Cell[], index: number): number {
 }
 
 /** Divide a lesson into steps. The first is the introduction, up to the set-up. */
-export function stepsOf(cells: readonly Cell[]): Step[] {
+export function stepsOf({ widgets: cells, model }: Notebook): Step[] {
+  // Reading metadata copies it, and this function runs for each frame.
+  const released = cells.some((cell) => !kinds.has(cell.model)) && model?.getMetadata(ORIGINAL);
   let isFirstCode = true;
   for (const cell of cells) {
-    if (!kinds.has(cell.model)) kinds.set(cell.model, { ...classify(cell, isFirstCode), source: sourceOf(cell) });
+    if (!kinds.has(cell.model))
+      kinds.set(cell.model, { ...classify(cell, isFirstCode, released), source: sourceOf(cell) });
     isFirstCode &&= kindOf(cell).role === "passive";
   }
   const isActive = (cell: Cell): cell is CodeCell => kindOf(cell).role !== "passive";
-  // An empty cell that the learner adds below a step belongs to that step.
+  // A code cell that the learner adds below a step belongs to that step.
   const isAdded = (cell?: Cell) => cell?.model.type === "code" && !isActive(cell);
   const steps: Step[] = [];
   for (let start = 0; start < cells.length; ) {

@@ -82,7 +82,7 @@ export class GuidedView {
     activateLinkTargets(content, () => this.scroller.release());
     onRestartNotice(panel.node, () => this.onRestore());
     this.draw();
-    if (!this.showsAll && this.guide.index) void panel.revealed.then(() => content.activeCellIndex || this.goToStep());
+    if (this.guide.index) void panel.revealed.then(() => content.activeCellIndex || this.goToStep());
   }
 
   private addControls(): void {
