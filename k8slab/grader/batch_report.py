@@ -85,7 +85,7 @@ def write_reports(order: Order, taken: Intake, graded: list[Result], records: Re
         notes.append(f"not submitted: {', '.join(missing)}")
     if undecided := dict.fromkeys(who(one) for one in results if one.verdict == UNDECIDED):
         notes.append(
-            f"needs a decision: {', '.join(undecided)}. See {overview.FILE}, write yes beside the path to grade in "
+            f"needs a decision: {', '.join(undecided)}. {overview.FILE} says why. To choose a path, write yes in "
             f"{main / decisions.FILE}, and run `k8slab regrade`."
         )
     return Graded(results, notes)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Collection, Iterable
 from pathlib import Path
@@ -58,6 +59,7 @@ def take_in(order: Order, settings: Settings, unavailable: Collection[str], reco
     exercises = [*settings.rubrics, *unavailable]
     hand_ins = _collect(order, into, settings)
     earlier = {one.origin.place: one for one in records.results if one.origin.place and not one.parts}
+    hand_ins[:] = [each for one in hand_ins for each in _for_each_part(one, order, settings)]
     hand_ins[:] = [_with_exercise(one, earlier.get(one.place), settings) for one in hand_ins]
     earlier_ids.keep_for_repositories(hand_ins, records.results)
     learners = gradebook.ClassList(map(Path, order.rosters))
@@ -105,6 +107,14 @@ def _with_exercise(one: intake.HandIn, earlier: Result | None, settings: Setting
     if earlier and earlier.verdict != UNDECIDED:
         possible = [earlier.exercise]
     return one._replace(exercise=one.exercise or settings.exercise or (possible[0] if len(possible) == 1 else ""))
+
+
+def _for_each_part(one: intake.HandIn, order: Order, settings: Settings) -> list[intake.HandIn]:
+    """Return files that name no exercise once for each exercise of the assignment that takes files."""
+    parts = [name for name, assignment in settings.assignments.items() if assignment.name == order.exercise]
+    is_unnamed = one.has_yaml and not one.exercise and not in_title(one, parts)
+    parts = [name for name in parts if is_unnamed and takes_files(settings.rubrics[name])]
+    return [one._replace(exercise=name) for name in parts] or [one]
 
 
 def _enrol(
@@ -157,9 +167,11 @@ def _shared_ids(hand_ins: intake.HandIns) -> list[str]:
     places: dict[tuple[str, str], set[str]] = {}
     for one in hand_ins:
         if not one.system and not one.terms.group and one.attempt == 1:
-            places.setdefault((same_id(one.id), one.exercise), set()).add(f"{one.source}/{one.place.partition('/')[0]}")
+            places.setdefault((same_id(re.sub(r" ?\(\d+\)$", "", one.id)), one.exercise), set()).add(
+                f"{one.source}/{one.place.partition('/')[0]}"
+            )
     return [
-        f"{' and '.join(sorted(found))} have the same ID, {student}. If they are from different learners, rename one."
+        f"{' and '.join(sorted(found))} seem to be from one learner, {student}: remove or rename one of them."
         for (student, _), found in places.items()
         if len(found) > 1
     ]

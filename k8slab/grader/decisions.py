@@ -60,12 +60,12 @@ class Decisions:
         students = dict.fromkeys(same_id(name) for one in team for name in (one.student, one.origin.terms.group))
         rows = [row for student in students for row in self._accepted.get((same_id(exercise), student), ())]
         self._unused = [row for row in self._unused if row not in rows]
-        return list(dict.fromkeys(path.strip() for row in rows for path in row.path.split(PLUS)))
+        return list(dict.fromkeys(path.strip() for row in rows for path in _split(row.path, team[0])))
 
     def warnings(self, graded: Collection[str], known: Collection[str]) -> list[str]:
         """Return a line for each decision that had no effect, unless it is for another of the ``known`` exercises."""
         return [
-            f"{FILE}: {row.student_id} has no submission for {row.assignment}; copy both from grades.csv"
+            f"{FILE}: {row.student_id} has no submission that is graded as {row.assignment}"
             for row in self._unused
             if row.assignment in graded or row.assignment not in known
         ]
@@ -77,7 +77,7 @@ class Decisions:
         rows = [row for row in self._rows if row.subject not in outdated]
         listed = {(row.subject, row.path) for row in rows}
         rows += [row for one in results for row in _offers(one) if (row.subject, row.path) not in listed]
-        is_needed = not self._exists and any(one.files for one in results)
+        is_needed = not self._exists and any(one.files or one.verdict == UNDECIDED for one in results)
         if sorted(rows) == sorted(self._rows) and not is_needed:
             return []
         csv.writer(text := io.StringIO()).writerows([Row._fields, *(map(as_text, row) for row in rows)])
@@ -89,13 +89,16 @@ class Decisions:
         return []
 
 
+def _split(cell: str, one: Submission) -> list[str]:
+    """Return the paths in a cell. The name of a learner's folder may have a plus sign too."""
+    return [cell] if any(cell.removeprefix("./") in name for name, _ in one.files) else cell.split(PLUS)
+
+
 def _offers(result: Result) -> Iterator[Row]:
     for one in result.alternatives[:OFFERED]:
         # A spreadsheet would change a folder such as `01` or `1.10` into another number.
         path = PLUS.join(f"./{path}" if path[:1].isdigit() else path for path in one.paths)
         yield Row(result.exercise, result.student, "", path, one.outcome)
-    if result.verdict == UNDECIDED and not result.alternatives and not result.parts:
-        yield Row(result.exercise, result.student, "", "", result.message)
 
 
 def _read(path: Path) -> Iterator[Row]:

@@ -43,7 +43,7 @@ def common_prefix(hand_ins: Sequence[HandIn]) -> list[str]:
     ids = sorted({one.id for one in hand_ins if one.repository})
     starts = [ids[0][: dash.start()] for dash in re.finditer("-", ids[0])] if ids[1:] else []
     prefix = max((start for start in starts if all(one.startswith(f"{start}-") for one in ids)), default="")
-    if not prefix:
+    if not prefix or all(one.removeprefix(f"{prefix}-").isdigit() for one in ids):
         return []
     return [
         f"The IDs of all repositories begin with `{prefix}-`. To get only the logins, give a --roster, or rename "

@@ -28,6 +28,7 @@ from k8slab.grader.checks.broken_checks import excuse
 from k8slab.grader.checks.messages import Evidence
 from k8slab.grader.checks.reference import recall, try_reference
 from k8slab.grader.checks.rubric import Rubric
+from k8slab.grader.intake.archives import UNSUPPORTED
 from k8slab.grader.intake.entries import NoRoomError as NoRoomError
 from k8slab.grader.jail import isolation
 from k8slab.grader.jail.session import Session, Template
@@ -207,6 +208,8 @@ class Task(NamedTuple):
 
 def look(one: Submission, settings: Settings) -> Task | Result:
     """Return the task for a submission, or its result if that is already known. Raises Unreadable."""
+    if one.missing.endswith(UNSUPPORTED):
+        raise NeedsDecision(one.missing)
     if one.missing:
         raise Unreadable(one.missing)
     notebook, digest = read(one.path)

@@ -119,7 +119,7 @@ class _Matcher:
         learner = self._learners.find(self._aliases.get(same_id(one.id), ""), one.id)
         if learner is None and one.repository:
             # An unusual name of the assignment may precede the login.
-            learner = self._learners.find(*(one.id[dash.end() :] for dash in re.finditer("-", one.id)))
+            learner = self._learners.find(*(one.repository[dash.end() :] for dash in re.finditer("-", one.repository)))
             self.guesses += [f"{one.repository} as {learner.id}"] if learner else []
         return _Match(one, learner, learner.rows[0].roster, scope) if learner else None
 

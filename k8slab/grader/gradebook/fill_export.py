@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Sequence
 from pathlib import Path
 from typing import NamedTuple
@@ -57,7 +57,8 @@ def give_back(results: Sequence[Result], path: Path, column: str = "") -> Filled
         each = _of_one_exercise(roster, target, each, notes)
         chosen = best(each)
         if len(chosen) < len(each):
-            notes.append(f"{each[0].exercise}: some learners have several results; the best counts")
+            names = ", ".join(name for name, often in Counter(map(who, each)).items() if often > 1)
+            notes.append(f"{each[0].exercise}: some learners have several results; the best counts for {names}")
         count += sum(_enter(roster, target, one, notes) for one in chosen)
     return Filled(roster.sheet.data(), count, notes, roster.layout.system)
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import bz2
 import gzip
 import io
 import lzma
@@ -24,13 +25,15 @@ MAX_RATIO, MAX_DENSE_BYTES = 100, 64 * 2**20
 #: The maximum sizes of a zip's list of files and of a tar's header, each of which Python parses in one step.
 MAX_ZIP_DIRECTORY, MAX_TAR_HEADER = 64 * 2**20, 2**14
 LINK = "it is a link, not an ordinary file: hand in the file itself"
+UNSUPPORTED = "k8slab cannot unpack this kind of archive: replace it with a folder or an ordinary zip"
 #: The errors that Python's libraries raise for a damaged archive.
 DAMAGE = (
     *(zipfile.BadZipFile, tarfile.TarError, zlib.error, lzma.LZMAError, struct.error),
     *(EOFError, OSError, ValueError, OverflowError, IndexError, MemoryError, RecursionError, NotImplementedError),
 )
-_SUFFIX = re.compile(r"\.(zip|tar|tgz|tar\.gz)\Z", re.IGNORECASE)
+_SUFFIX = re.compile(r"\.(zip|tar|tgz|tar(-\d+| ?\(\d+\))?\.(gz|bz2|xz)|rar|7z)\Z", re.IGNORECASE)
 _IS_UTF8 = 0x800
+_COMPRESSIONS: dict[bytes, Callable[[Path], Any]] = {b"\x1f\x8b": gzip.open, b"BZh": bz2.open, b"\xfd7zXZ": lzma.open}
 
 
 class Broken(K8sLabError):
@@ -48,7 +51,7 @@ class Member(NamedTuple):
 
 
 def is_archive(name: str) -> bool:
-    """Return whether a file name is that of a zip or tar archive."""
+    """Return whether a file name is that of an archive."""
     return bool(_SUFFIX.search(name))
 
 
@@ -100,8 +103,10 @@ class Zip:
         _refuse_bomb(info.compress_size, info.file_size)
         try:
             source: Any = self._archive.open(info)
+        except NotImplementedError:
+            raise Broken(UNSUPPORTED) from None
         except RuntimeError:
-            raise Broken("its zip has a password or an unusual compression: pack it again without them") from None
+            raise Broken("its zip has a password: pack it again without one") from None
         # With bzip2 and LZMA, Python expands all input of a step at once, whatever size the zip declares.
         step = 2**20 if info.compress_type in (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED) else 64
         source.MIN_READ_SIZE = step
@@ -143,13 +148,16 @@ def open_archive(path: Path, store: Callable[[Iterator[bytes]], Path]) -> Zip | 
     """Open an archive by its content, because people rename them. ``store`` writes a temporary file."""
     with path.open("rb") as file:
         start = file.read(262)
-    if start.startswith(b"\x1f\x8b"):
-        return Tar(store(_decompressed(path)))
+    if start.startswith((b"Rar!", b"7z\xbc\xaf")):
+        raise Broken(UNSUPPORTED)
+    for signature, opener in _COMPRESSIONS.items():
+        if start.startswith(signature):
+            return Tar(store(_decompressed(path, opener)))
     return Tar(path) if start.endswith(b"ustar") else Zip(path)
 
 
-def _decompressed(path: Path) -> Iterator[bytes]:
-    with gzip.open(path) as source:
+def _decompressed(path: Path, opener: Callable[[Path], Any]) -> Iterator[bytes]:
+    with opener(path) as source:
         while chunk := source.read(2**20):
             _refuse_bomb(path.stat().st_size, source.tell())
             yield chunk

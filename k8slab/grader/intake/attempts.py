@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
 
+from k8slab.grader.intake.extraction import Named
 from k8slab.grader.intake.handin import REPLACED, File, HandIn, LeftOut
 from k8slab.grader.intake.owners import Attempt
-from k8slab.grader.intake.reading import Named, Work
+from k8slab.grader.intake.reading import Work
 from k8slab.grader.intake.systems import Claim, Person
 
-_NO_NOTEBOOK = "an attempt without a notebook; an older one counts"
+_NO_NOTEBOOK = "an attempt with nothing to grade; an older one counts"
 
 
 def hand_ins(

@@ -12,7 +12,7 @@ from k8slab.grader.intake import archives
 from k8slab.grader.intake.attempts import hand_ins
 from k8slab.grader.intake.downloads import Download, find_downloads, top_of
 from k8slab.grader.intake.entries import Unpacking, on_disk
-from k8slab.grader.intake.file_names import SETTINGS_FILE, is_notebook, is_yaml, why_no_work, without_branch
+from k8slab.grader.intake.file_names import SETTINGS_FILE, is_work, why_no_work, without_branch
 from k8slab.grader.intake.handin import File, HandIn, HandIns
 from k8slab.grader.intake.owners import Owner, name_owners
 from k8slab.grader.intake.reading import Expected, read_hand_in
@@ -102,11 +102,21 @@ def _guesses(download: Download, owners: list[Owner]) -> Iterator[str]:
             f"The names in {download.name} are not UTF-8, and were read as GBK or code page 437: {listed(recoded)}. "
             "If they are wrong, unpack it on the computer that packed it, and grade that folder."
         )
-    if len(owners) == 1 and owners[0].system is BY_HAND:
-        names = [name for name, _ in firsts[0].entries if not why_no_work(name)]
-        tops = {top_of(name) for name in names if is_yaml(name) or is_notebook(name) or archives.is_archive(name)}
-        if len(tops) > 1 and SETTINGS_FILE not in names and not all(map(is_project_name, tops)):
+    for owner in (one for one in owners if one.system is BY_HAND):
+        if tops := _possible_learners([name for name, _ in owner.attempts[0].entries], len(owners) == 1):
             yield (
-                f"{quoted(firsts[0].claim.key)} was read as the folder of one learner. If {listed(sorted(tops))} are "
-                "from several learners, give the pattern of their names with --names."
+                f"{quoted(owner.attempts[0].claim.key)} was read as the folder of one learner. If {listed(tops)} are "
+                "from several learners, grade that folder, or give the pattern of their names with --names."
             )
+
+
+def _possible_learners(names: list[str], is_alone: bool) -> list[str]:
+    """Return the entries of a folder if they look like the hand-ins of a class, or else none."""
+    work = [name for name in names if is_work(name) and not why_no_work(name)]
+    tops = sorted(top for top in set(map(top_of, work)) if not is_project_name(top))
+    inner = [name.partition("/")[2] for name in work if top_of(name) in tops and "/" in name]
+    # Weeks differ only in a short number, and learners have the same files under different names.
+    are_different = len({re.sub(r"(?<!\d)\d{1,2}(?!\d)", "", top) for top in tops}) > 1
+    is_one = SETTINGS_FILE in names or (not is_alone and not {".git", "README.md"}.isdisjoint(names))
+    is_likely = tops[1:] if is_alone else are_different and len(set(inner)) < len(inner)
+    return tops if is_likely and not is_one else []

@@ -11,12 +11,12 @@ from typing import NamedTuple
 
 from k8slab import storage
 from k8slab.course.structure.release import LESSON
-from k8slab.grader.intake.file_names import HIDDEN, is_notebook, is_yaml, why_no_work
-from k8slab.grader.intake.handin import METADATA, REPLACED, HandIn, HandIns, LeftOut
+from k8slab.grader.intake.file_names import HIDDEN, is_notebook, is_yaml, original, why_no_work
+from k8slab.grader.intake.handin import METADATA, OF_OTHER_EXERCISE, REPLACED, HandIn, HandIns, LeftOut
 from k8slab.grader.intake.submissions import student_id
 from k8slab.grader.reports.plaintext import as_text, clean
 from k8slab.grader.reports.result import UNDECIDED, Result
-from k8slab.grader.repository.report import listed
+from k8slab.grader.repository.report import listed, quoted
 
 _NOBODY = HandIn("")
 _ARCHIVES = (".zip", ".tar", ".gz", ".tgz", ".bz2", ".xz", ".zst", ".7z", ".rar")
@@ -49,7 +49,10 @@ def uses(hand_ins: HandIns, results: Sequence[Result] = ()) -> Iterator[Use]:
 
 
 def _of_files(one: HandIn, result: Result) -> Iterator[Use]:
-    graded = set(result.files)
+    graded, notes = set(result.files), " ".join(result.flags)
+    # Canvas numbers the files of a second attempt, and a kustomization reads them under their original names.
+    renamed = graded - {file.name for file in one.files}
+    graded |= {file.name for file in one.files if original(file.name)[0] in renamed}
     for file in filter(None, (one.notebook, *one.files)):
         is_other_notebook = is_notebook(file.name) and file is not one.notebook
         is_archive = file.name.lower().endswith(_ARCHIVES)
@@ -65,6 +68,8 @@ def _of_files(one: HandIn, result: Result) -> Iterator[Use]:
             yield Use(one, file.name, "beside the notebook", cause, is_other_notebook and not is_lesson)
         elif is_notebook(file.name):
             yield Use(one, file.name, "not graded", "the manifests beside it were graded instead", may_be_work=True)
+        elif is_yaml(file.name) and quoted(file.name) in notes:
+            yield Use(one, file.name, "not graded", "a manifest that was not applied; the feedback says why", True)
         elif is_archive:
             yield Use(one, file.name, "not graded", "an archive beside the graded files", may_be_work=True)
         else:
@@ -74,7 +79,7 @@ def _of_files(one: HandIn, result: Result) -> Iterator[Use]:
 
 def _left_out(one: HandIn, left: LeftOut) -> Use:
     is_junk = left.why == why_no_work(left.name) and not (left.why == HIDDEN and is_notebook(left.name))
-    is_routine = is_junk or left.why.startswith(METADATA) or left.why.endswith(REPLACED)
+    is_routine = is_junk or left.why.startswith(METADATA) or left.why.endswith((REPLACED, OF_OTHER_EXERCISE))
     return Use(one, left.name, f"left out: {left.why}", left.why, not is_routine)
 
 

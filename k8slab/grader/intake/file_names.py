@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 
+from k8slab.grader.intake.archives import is_archive
 from k8slab.grader.repository.settings_file import SETTINGS_FILE as SETTINGS_FILE
 
 _NOTEBOOK = re.compile(r".+\.ipynb(?:\s*\(\d+\))?(?:\.(?:txt|json|download))?", re.IGNORECASE)
@@ -62,6 +63,11 @@ def is_yaml(path: str) -> bool:
     [True, True, True, False]
     """
     return bool(_YAML.fullmatch(path)) or is_kustomization(path)
+
+
+def is_work(name: str) -> bool:
+    """Return whether a file can hold an answer: a notebook, a YAML file or an archive."""
+    return is_notebook(name) or is_yaml(name) or is_archive(name)
 
 
 def without_branch(name: str) -> str:

@@ -12,6 +12,7 @@ from k8slab.grader.origin import Terms
 #: The start of the reason for leaving out a learning system's own file, and the end of that for an earlier attempt.
 METADATA, REPLACED = "metadata from ", "a newer one counts"
 OF_ANOTHER = "another notebook in a folder that several learners may share"
+OF_OTHER_EXERCISE = "in the repository of another exercise"
 
 
 class File(NamedTuple):

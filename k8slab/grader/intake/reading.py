@@ -6,16 +6,18 @@ YAML is parsed only later, in the jail (``repository/``).
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from contextlib import suppress
-from pathlib import PurePath
+from pathlib import PurePath, PurePosixPath
+from posixpath import dirname, join
 from typing import Any, NamedTuple
 
 from k8slab.course.structure.release import LESSON, read_exercise, release_notebook
 from k8slab.errors import K8sLabError
 from k8slab.grader.checks.rubric import Rubric, takes_files
 from k8slab.grader.intake.archives import is_archive
-from k8slab.grader.intake.entries import Broken, Entry, Unpacking, is_zip
+from k8slab.grader.intake.entries import Unpacking
+from k8slab.grader.intake.extraction import Found, Named, extracted, unpacked, with_contents, without_checkpoint
 from k8slab.grader.intake.file_names import (
     HIDDEN,
     SETTINGS_FILE,
@@ -24,19 +26,13 @@ from k8slab.grader.intake.file_names import (
     original,
     why_no_work,
 )
-from k8slab.grader.intake.handin import OF_ANOTHER, File, LeftOut
-from k8slab.grader.intake.repositories import ROOT_FILES
+from k8slab.grader.intake.handin import OF_ANOTHER, OF_OTHER_EXERCISE, File, LeftOut
 from k8slab.grader.repository.report import may_be_manifest
 from k8slab.grader.repository.settings_file import named_exercise
-from k8slab.grader.submission import MAX_BYTES, MAX_FILES, Unreadable, claimed, read, read_bytes
+from k8slab.grader.submission import Unreadable, claimed, read, read_bytes
 
-#: The maximum number of YAML files in a repository. One for a whole term may have copies of large charts.
-MAX_YAML_FILES = 10_000
-#: The maximum number of archives around a hand-in, such as a `.tar.gz` in a zip.
-MAX_WRAPPERS = 2
-
-#: The files of a hand-in, each under the name that the learner gave it.
-Named = list[tuple[str, Entry]]
+#: The maximum number of `k8slab.toml` files that are read in one hand-in.
+MAX_REPOSITORIES = 100
 
 
 class Expected(NamedTuple):
@@ -59,11 +55,6 @@ class Work(NamedTuple):
     exercise: str = ""
 
 
-class _Found(NamedTuple):
-    file: File
-    changed: float
-
-
 def read_hand_in(entries: Named, unpacking: Unpacking, expected: Expected, *, several: bool = False) -> list[Work]:
     """Split the files of one attempt into a Work for each exercise. Every command reads hand-ins with this function.
 
@@ -71,21 +62,45 @@ def read_hand_in(entries: Named, unpacking: Unpacking, expected: Expected, *, se
     same file.
     """
     with unpacking.limits():
-        left_out: list[LeftOut] = []
-        entries = _unpacked(entries, unpacking, left_out)
-        has_notebook = any(is_notebook(name) and not why_no_work(name) for name, _ in entries)
-        useful = []
-        for name, entry in entries:
-            # Some learners submit a checkpoint by mistake for the notebook, and a kustomization may read `.env`.
-            why = why_no_work(name if has_notebook or not is_notebook(name) else _plain(name))
-            if why in ("", HIDDEN):
-                useful.append((name, entry))
-            else:
-                left_out.append(LeftOut(name, why))
-        found = list(_within_limits(useful, unpacking, left_out))
+        unread: list[LeftOut] = []
+        entries = unpacked(entries, unpacking, unread)
+        found, left_out = extracted(entries, unpacking)
+        files = tuple(one.file for one in found)
+        has_archive = any(is_archive(file.name) for file in files)
+        if has_archive and not any(is_notebook(file.name) for file in files) and not _has_manifests(files):
+            found, left_out = extracted(with_contents(entries, is_archive, unpacking, unread), unpacking)
+    left_out += unread
+    parts = _by_repository(found)
+    if expected.exercise in parts.keys() - {""} and len(parts.keys() - {""}) > 1:
+        others = (one for name, some in parts.items() if name not in ("", expected.exercise) for one in some)
+        left_out += [LeftOut(one.file.name, OF_OTHER_EXERCISE) for one in others]
+        found = [*parts[expected.exercise], *parts.get("", ())]
+    elif not expected.exercise and len(parts) > 1:
+        works = [work for some in parts.values() for work in _works(some, [], expected, several)]
+        named = [work for work in works if work.exercise]
+        if len({work.exercise for work in named}) == len(named) > 1:
+            rest = (file for work in works if not work.exercise for file in (work.notebook, *work.files) if file)
+            left_out += [LeftOut(file.name, "outside the exercises' repositories") for file in rest]
+            return [work._replace(left_out=(*work.left_out, *left_out)) for work in named]
+    return _works(found, left_out, expected, several)
+
+
+def _by_repository(found: list[Found]) -> dict[str, list[Found]]:
+    """Group files by the exercise that the uppermost `k8slab.toml` above them names. Without one, it is ""."""
+    settings = [one.file for one in found if PurePosixPath(one.file.name).name == SETTINGS_FILE]
+    roots = {PurePosixPath(file.name).parent: named_exercise([file]) for file in settings[:MAX_REPOSITORIES]}
+    parts: dict[str, list[Found]] = {}
+    for one in found:
+        folders = reversed(PurePosixPath(one.file.name).parents) if roots else ()
+        parts.setdefault(next((roots[folder] for folder in folders if folder in roots), ""), []).append(one)
+    return parts
+
+
+def _works(found: list[Found], left_out: list[LeftOut], expected: Expected, several: bool) -> list[Work]:
+    """Return the notebooks to grade among some files, or else the files themselves."""
     files = tuple(one.file for one in found)
-    visible = [one for one in found if not why_no_work(_plain(one.file.name))]
-    hidden = [LeftOut(file.name, HIDDEN) for file in files if why_no_work(_plain(file.name))]
+    visible = [one for one in found if not why_no_work(without_checkpoint(one.file.name))]
+    hidden = [LeftOut(file.name, HIDDEN) for file in files if why_no_work(without_checkpoint(file.name))]
     works = _by_exercise(visible, left_out + hidden, expected.exercise, several)
     exercise = expected.exercise or named_exercise(files)
     if works and (not _has_manifests(files) or any(_is_answer(work, expected, exercise) for work in works)):
@@ -127,81 +142,7 @@ def _code(notebook: Mapping[str, Any]) -> set[str]:
     return {"".join(cell["source"]).strip() for cell in notebook["cells"] if cell["cell_type"] == "code"} - {""}
 
 
-def _plain(name: str) -> str:
-    return name.replace(".ipynb_checkpoints/", "").replace("-checkpoint.", ".")
-
-
-def _unpacked(entries: Named, unpacking: Unpacking, left_out: list[LeftOut]) -> Named:
-    """Return the entries with archives replaced by their contents.
-
-    A tar beside the work is data or a packed chart, and a zip in a repository is usually an old copy, so both stay.
-    """
-    for _ in range(MAX_WRAPPERS):
-        if not any((is_yaml(name) or is_notebook(name)) and not why_no_work(name) for name, _ in entries):
-            entries = list(_replaced(entries, is_archive, unpacking, left_out))
-    names = [name.rpartition("/")[2] for name, _ in entries]
-    if not ROOT_FILES.isdisjoint(names) and any(is_yaml(name) and not why_no_work(name) for name, _ in entries):
-        return entries
-    return list(_replaced(entries, is_zip, unpacking, left_out))
-
-
-def _replaced(
-    entries: Named, is_packed: Callable[[str], bool], unpacking: Unpacking, left_out: list[LeftOut]
-) -> Iterator[tuple[str, Entry]]:
-    for name, entry in entries:
-        if not is_packed(name) or why_no_work(name):
-            yield name, entry
-            continue
-        try:
-            inside = unpacking.listed(unpacking.path(entry))
-        except Broken as error:
-            left_out.append(LeftOut(name, str(error)))
-            continue
-        if not inside:
-            left_out.append(LeftOut(name, "it is empty: pack your files again"))
-        folder = name.rpartition("/")[0]
-        yield from ((f"{folder}/{one.path}".lstrip("/"), one) for one in inside)
-
-
-def _within_limits(entries: Named, unpacking: Unpacking, left_out: list[LeftOut]) -> Iterator[_Found]:
-    """Yield the files that fit the limits, preferring notebooks, then YAML files, then shallow paths."""
-    room, used = MAX_BYTES, set[str]()
-    ordered = sorted(entries, key=lambda pair: _priority(pair[0], pair[1].size))
-    most = MAX_FILES + min(sum(is_yaml(name) for name, _ in entries), MAX_YAML_FILES)
-    for name, entry in ordered[:most]:
-        if entry.size > room:
-            left_out.append(LeftOut(name, f"more than {MAX_BYTES >> 20} MiB were handed in"))
-            continue
-        try:
-            path = unpacking.path(entry)
-        except Broken as error:
-            left_out.append(LeftOut(name, str(error)))
-            continue
-        room -= entry.size
-        name = _free(name, used)
-        used.add(name)
-        yield _Found(File(name, path), entry.changed)
-    if more := ordered[most:]:
-        why = f"{len(more):,} files from here to {more[-1][0]}: more than {MAX_FILES:,} were handed in"
-        left_out.append(LeftOut(more[0][0], why))
-
-
-def _priority(name: str, size: int) -> tuple[object, ...]:
-    is_configuration = is_yaml(name) or name.endswith((".tpl", SETTINGS_FILE))
-    return not is_notebook(name), not is_configuration, why_no_work(name) == HIDDEN, size > 2**16, name.count("/"), name
-
-
-def _free(name: str, used: set[str]) -> str:
-    """Return an unused name, because a zip can contain the same name twice."""
-    stem, dot, ending = name.rpartition(".")
-    number, free = 1, name
-    while free in used:
-        number += 1
-        free = f"{stem} ({number}){dot}{ending}" if stem else f"{name} ({number})"
-    return free
-
-
-def _by_exercise(found: list[_Found], left_out: list[LeftOut], assigned: str, several: bool) -> list[Work]:
+def _by_exercise(found: list[Found], left_out: list[LeftOut], assigned: str, several: bool) -> list[Work]:
     """Return a Work for each notebook that is graded. Scratch notebooks count only if there is no other."""
     notebooks = [one for one in found if is_notebook(one.file.name)]
     # A handout includes its lesson, and some learners submit the whole folder.
@@ -210,7 +151,7 @@ def _by_exercise(found: list[_Found], left_out: list[LeftOut], assigned: str, se
         # Browsers may save notebooks as .json or .txt, so check the content.
         texts = [one for one in found if one.file.name.lower().endswith((".json", ".txt"))]
         notebooks = [one for one in texts if claimed(one.file.path)]
-    exercises: dict[str, dict[str, list[_Found]]] = {}
+    exercises: dict[str, dict[str, list[Found]]] = {}
     for one in notebooks:
         exercise = claimed(one.file.path)
         first = original(one.file.name)[0] if several else ""
@@ -218,13 +159,15 @@ def _by_exercise(found: list[_Found], left_out: list[LeftOut], assigned: str, se
     graded = [assigned] if assigned and assigned in exercises else list(filter(None, exercises)) or list(exercises)
     works = []
     for exercise in graded:
+        stems = {name: PurePath(name).name.partition(".")[0] for name in exercises[exercise]}
+        is_distinct = len(set(stems.values())) == len(stems)
         for name, group in exercises[exercise].items():
-            part = PurePath(name).name.partition(".")[0] if len(exercises[exercise]) > 1 else ""
-            works.append(_work(group, found, left_out, part, exercise))
+            part = stems[name] if is_distinct else join(dirname(name), stems[name]).replace("/", "-")
+            works.append(_work(group, found, left_out, part if len(stems) > 1 else "", exercise))
     return works
 
 
-def _work(group: list[_Found], found: list[_Found], left_out: list[LeftOut], part: str, exercise: str) -> Work:
+def _work(group: list[Found], found: list[Found], left_out: list[LeftOut], part: str, exercise: str) -> Work:
     """Return the Work for the newest notebook in a group, listing the others as left out."""
     newest = max(group, key=lambda one: (one.changed, original(one.file.name)[1], one.file.name))
     why = f"answers the same exercise as {newest.file.name}, which is newer"

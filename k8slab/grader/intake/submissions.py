@@ -5,9 +5,8 @@ from __future__ import annotations
 from collections import Counter
 from pathlib import Path, PurePath
 
-from k8slab.grader.intake.archives import is_archive
-from k8slab.grader.intake.file_names import is_notebook, why_no_work
-from k8slab.grader.intake.handin import OF_ANOTHER, REPLACED, HandIn
+from k8slab.grader.intake.file_names import is_work, why_no_work
+from k8slab.grader.intake.handin import OF_ANOTHER, OF_OTHER_EXERCISE, REPLACED, HandIn
 from k8slab.grader.intake.systems import nbgrader
 from k8slab.grader.origin import Origin
 from k8slab.grader.reports.plaintext import clean
@@ -51,14 +50,14 @@ def _submission(one: HandIn, several: bool, used: set[str]) -> Submission:
     )
     files = tuple((file.name, file.path) for file in one.files)
     # A learner's feedback does not list earlier attempts, which are normal and would look like mistakes.
-    current = (left for left in one.left_out if not left.why.endswith((REPLACED, OF_ANOTHER)))
+    current = (left for left in one.left_out if not left.why.endswith((REPLACED, OF_ANOTHER, OF_OTHER_EXERCISE)))
     left_out = tuple((left.name, left.why) for left in current if not why_no_work(left.name))
     # A group's members try the same logins in the same order, so that their notebook runs only once.
     own = () if one.terms.group else (one.id,)
     logins = tuple(dict.fromkeys(filter(None, (*own, *one.logins, one.key))))
     if one.notebook:
         return Submission(name, one.notebook.path, one.notebook.name, files, left_out, student, "", origin, logins)
-    spoilt = next((f"{file}: {why}" for file, why in left_out if is_notebook(file) or is_archive(file)), "")
+    spoilt = next((f"{file}: {why}" for file, why in left_out if is_work(file)), "")
     seen = ", ".join([file for file, _ in (*files, *left_out) if not why_no_work(file)][:5])
     missing = spoilt or f"no notebook was handed in, only {seen}: hand in the .ipynb file"
     return Submission(name, Path(one.source), "", files, left_out, student, missing, origin, logins)

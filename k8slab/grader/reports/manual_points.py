@@ -131,7 +131,11 @@ class ByHand:
             if not found:
                 result.score += one.points
                 result.comments.append(f"Points adjusted by hand: {one.points:+g}.")
-        if places and result.verdict == UNDECIDED and not result.parts:
+        if places and result.verdict == UNDECIDED:
+            # A deduction waits for the grade, and a total for its exercises.
+            if result.score < 0 or result.parts:
+                result.score = 0.0
+                return
             self._warnings.add(f"{places[-1]}: no check ran for {who(result)}, so these points are the whole grade")
             result.verdict, result.message, result.alternatives = "graded", "", []
         if places:

@@ -16,7 +16,7 @@ from k8slab import storage
 from k8slab.errors import K8sLabError
 from k8slab.grader.origin import Origin
 from k8slab.grader.reports.plaintext import as_text
-from k8slab.grader.repository.report import PLUS, quoted
+from k8slab.grader.repository.report import described
 
 SCHEMA = "k8slab-result/1"
 TABLE = "grades.csv"
@@ -47,7 +47,7 @@ class Alternative(msgspec.Struct):
         return f"passes {self.passed} of {self.checks} public checks" if self.checks else "not tried"
 
     def __str__(self) -> str:
-        return f"{PLUS.join(map(quoted, self.paths))}: {self.outcome}"
+        return f"{described(self.paths)}: {self.outcome}"
 
 
 class Result(msgspec.Struct, kw_only=True):

@@ -69,7 +69,7 @@ class Repository:
             own = [one for one in candidates if one.place == folder]
             yield [folder or "."]
             yield from ([one.path] for one in own if one.form != MANIFESTS)
-            if any(one.form == MANIFESTS for one in own):
+            if any(one.form == MANIFESTS or self.rendered(one).error for one in own):
                 yield from self._versions(posixpath.join(folder, "*"))
         if hidden := dict.fromkeys(one.place for one in self.at(path, with_hidden=True) if one not in self.at(path)):
             yield [*(posixpath.join(folder, "*") for folder in hidden), path]

@@ -71,14 +71,15 @@ def _chosen(repository: Repository) -> tuple[list[Document], Report]:
         report.alternatives = list(different)
     if not found:
         report.question = report.limit or (str(errors[0]) if report.alternatives else "")
-        report.refusal = "" if report.question else str(errors[0])
+        report.refusal = "" if report.limit else str(errors[0])
     elif bundle.is_decided:
         report.limit = ""
     applied = (one for one in candidates if repository.rendered(one).documents)
     report.files = list(dict.fromkeys(name for one in applied for name in one.files))
     report.notes += [f"{error}\nThat part was not applied." for error in errors[:MAX_ERRORS]]
     if omitted := [one.path for one in repository.search.omitted_by(candidates)]:
-        report.notes.append(f"{listed(omitted)}: not graded, because the kustomization does not include it.")
+        report.notes.append(f"{listed(omitted)}: not graded, because the kustomization or chart does not include it.")
+        report.files = [name for name in report.files if name not in omitted]
     seen = (one for path in paths for one in repository.at(path, with_hidden=True))
     if hidden := [one.path for one in seen if one not in candidates]:
         report.notes.append(f"{listed(hidden)}: not graded, because it is hidden and there are other manifests.")

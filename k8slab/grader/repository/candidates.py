@@ -30,6 +30,7 @@ _TOOLS = re.compile(
     r"|kubeadm\.k8s\.io|audit\.k8s\.io)/"
 )
 _OF_TOOLS = re.compile(r"(^|/)\.(history|idea|vscode|github|devcontainer)/")
+_OF_CHART = re.compile(r"/?(templates|crds|charts)/", re.IGNORECASE)
 _KEY = re.compile(r"^[^\w\n#]{0,5}(apiversion|kind|metadata|spec)\b", re.IGNORECASE | re.MULTILINE)
 
 
@@ -55,7 +56,7 @@ class Search:
 
     def __init__(self, texts: Mapping[str, str], unread: Collection[str] = ()) -> None:
         self._texts, self._tree, self._charts = texts, FileTree(texts), _charts(texts)
-        in_charts = {name for one in self._charts for name in one.files}
+        in_charts = {name for one in self._charts for name in one.files if _OF_CHART.match(name[len(one.place) :])}
         self._names = [name for name in texts if name not in in_charts and (texts[name] or name in unread)]
         self._is_manifest = cache(lambda name: is_yaml(name) if name in unread else is_manifest(name, texts[name]))
         self._kustomization = cache(partial(_kustomization, tree=self._tree))
@@ -93,9 +94,10 @@ class Search:
         return [one for one in found if not _is_hidden(one.path)] or found
 
     def omitted_by(self, chosen: Sequence[Candidate]) -> list[Candidate]:
-        """Return the manifests that lie in the folders of some kustomizations, but that those do not include."""
-        used = {name for one in chosen for name in one.files}
+        """Return the manifests that lie in the folders of kustomizations or charts, but that those do not apply."""
+        used = {name for one in chosen if one.form != CHART for name in one.files}
         folders = {folder_of(name) for name in used if is_kustomization(name)}
+        folders |= {one.place for one in chosen if one.form == CHART}
         names = (name for name in self._names if name not in used and not _is_hidden(name))
         return self._manifests(name for name in names if any(is_below(name, folder) for folder in folders))
 
@@ -148,7 +150,7 @@ def _locate(texts: Mapping[str, str], tree: FileTree, path: str, root: str) -> s
     if len(found) > 1:
         raise PathError(f"the path to grade is {quoted(path)}, but there are several: {listed(found)}")
     if not found:
-        raise PathError(f"the path to grade is {quoted(path)}, but there is no such file or folder")
+        raise PathError(f"{quoted(path)} should be graded, but there is no such file or folder")
     return found[0]
 
 

@@ -15,8 +15,7 @@ import msgspec
 from k8slab import storage, textfile
 from k8slab.grader.checks.rubric import Rubric
 from k8slab.grader.checks.rubric import takes_files as takes_files
-from k8slab.grader.intake.archives import is_archive
-from k8slab.grader.intake.file_names import CHECKS_FOLDER, is_kustomization, is_notebook, is_yaml, original
+from k8slab.grader.intake.file_names import CHECKS_FOLDER, is_kustomization, is_work, is_yaml, original
 from k8slab.grader.reports.plaintext import clean
 from k8slab.grader.repository.report import BUNDLE, MAX_TEXT, VARIABLE, Bundle, listed, may_be_manifest, quoted
 from k8slab.grader.repository.settings_file import RepositorySettings, read_settings
@@ -44,9 +43,8 @@ def convert(one: Submission, rubric: Rubric | None, into: Path, decided: Sequenc
     If the files cannot be graded, ``missing`` says why. ``rubric`` is None if the exercise is unknown. The paths that
     the instructor has ``decided`` on are graded even if there is a notebook.
     """
-    names = [name for name, _ in (*one.files, *one.left_out)]
-    has_yaml = any(map(is_yaml, names))
-    is_spoilt = any(is_notebook(name) or is_archive(name) for name, _ in one.left_out)
+    has_yaml = any(is_yaml(name) for name, _ in one.files)
+    is_spoilt = any(is_work(name) for name, _ in one.left_out)
     if not (one.missing or decided) or (not has_yaml and (is_spoilt or not takes_files(rubric))):
         return one
     folder = Path(tempfile.mkdtemp(dir=into))
@@ -73,7 +71,7 @@ def convert(one: Submission, rubric: Rubric | None, into: Path, decided: Sequenc
 
 
 def _may_matter(name: str, why: str) -> bool:
-    return is_yaml(name) or is_archive(name) or "files" in why
+    return is_work(name) or "files" in why
 
 
 def _read_into(bundle: Bundle, files: Iterable[tuple[str, Path]]) -> list[str]:

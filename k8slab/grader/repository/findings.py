@@ -23,16 +23,21 @@ def report_of(found: Found, session: Session | Player) -> Report:
     if VARIABLE not in found.answers:
         raise K8sLabError(f"the grader failed on the files: {' '.join([*session.errors, *found.problems.values()])}")
     report = msgspec.convert(found.answers[VARIABLE], Report)
-    if report.refusal:
+    if report.refusal and not report.question:
         raise Unreadable(report.refusal)
     return report
 
 
 def add_to(result: Result, report: Report, ranking: Ranking) -> None:
-    """Add the files, places and notes to a repository's result, or turn it into one that needs a decision."""
+    """Add the files, places and notes to a repository's result, or turn it into one that needs a decision.
+
+    Raises Unreadable if its files have a mistake, and no other part of it can be the answer.
+    """
     question, alternatives = (
         (report.question, ranking.of(report.alternatives)) if report.question else ranking.doubt(report, result)
     )
+    if report.refusal and all(one.checks and not one.passed for one in alternatives):
+        raise Unreadable(report.refusal)
     if question:
         result.verdict, result.message, result.alternatives = UNDECIDED, question, alternatives
         result.score, result.tests, result.login = 0.0, [], None

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import shlex
 import tempfile
+from contextlib import suppress
 from pathlib import Path
 
 from k8slab.course.lessons.assessment import assessment_of
@@ -15,6 +16,7 @@ from k8slab.grader.rehearsal import grade_public, public_rubric
 from k8slab.grader.reports.result import Result
 from k8slab.grader.repository.conversion import convert, takes_files, why_no_files
 from k8slab.grader.repository.settings_file import read_settings
+from k8slab.grader.submission import Unreadable
 
 
 def check_folder(folder: Path, exercise: str = "", login: str = "") -> Result:
@@ -33,7 +35,10 @@ def check_folder(folder: Path, exercise: str = "", login: str = "") -> Result:
             raise K8sLabError(f"{why_no_files(rubric)}: run `exercise.check()` in its notebook")
         hand_in = intake.collect_one(folder, into, intake.Expected({rubric.exercise: rubric}, rubric.exercise))
         one = convert(intake.submissions([hand_in])[0]._replace(logins=()), rubric, into)
-        result = grade_public(one, checks, login, supply=read_settings(hand_in.files).supply)
+        supply: tuple[str, ...] = ()
+        with suppress(Unreadable):  # The result has a note on a mistake in the file.
+            supply = read_settings(hand_in.files).supply
+        result = grade_public(one, checks, login, supply=supply)
     if assessment_of(checks):
         # The instructor limits or counts the hints, and a command cannot count them.
         result.tests = [{**test, "hint": ""} for test in result.tests]

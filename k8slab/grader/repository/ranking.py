@@ -12,7 +12,7 @@ from k8slab.grader.checks.messages import PATIENCE, Evidence
 from k8slab.grader.checks.rubric import Rubric, public_rubric
 from k8slab.grader.jail.session import Session, Template
 from k8slab.grader.reports.result import Alternative, Result
-from k8slab.grader.repository.report import BUNDLE, PLUS, Report, quoted
+from k8slab.grader.repository.report import BUNDLE, Report, described
 from k8slab.grader.submission import Submission
 
 _CODE = "from k8slab.grader.repository.answer import answer_at\n{answer} = ''\n{answer} = answer_at({paths!r})"
@@ -46,7 +46,7 @@ class Ranking(NamedTuple):
         parts = self.of(report.alternatives)
         ranked = sorted([whole, *parts], key=lambda one: -one.passed)
         if ranked[0] is not whole:
-            return f"{quoted(PLUS.join(ranked[0].paths))} passes more public checks than the whole repository", ranked
+            return f"{described(ranked[0].paths)} passes more public checks than the whole repository", ranked
         if not result.score and any(one.passed == one.checks for one in parts):
             return "the whole repository gets no points, but a part of it may be the answer", ranked
         return report.limit, ranked

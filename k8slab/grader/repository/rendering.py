@@ -135,6 +135,8 @@ def _kustomized(given: _Source) -> Iterator[Document]:
         built = build(f"/{given.place}", MemoryDisk(given.files), lambda _warning: None)
     except (CommandError, K8sLabError) as error:
         cause = str(error).removeprefix("error: ")
+        if missing := re.search(r"evalsymlink failure on '/?([^']+)'", cause):
+            cause = f"{quoted(missing[1])} is missing"
         exact = (text for name, text in mistakes if name in cause.casefold() or "yaml:" in cause)
         raise K8sLabError(next(exact, f"{quoted(first)} cannot be built: {cause}")) from None
     for body in built:

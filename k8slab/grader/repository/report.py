@@ -55,6 +55,7 @@ class Report(msgspec.Struct):
     """The objects in the graded ``paths`` and ``files``, with notes for the feedback.
 
     If there are none, ``refusal`` names the learner's mistake, or ``question`` says what the instructor must decide.
+    With both, the question counts only if an alternative passes a public check.
     ``alternatives`` are the other paths that could be graded. ``limit`` names something that k8slab could not read.
     """
 
@@ -104,3 +105,9 @@ def listed(names: Sequence[str], most: int = 6) -> str:
     '`a.yaml`, `b.yaml` and 1 more'
     """
     return ", ".join(map(quoted, names[:most])) + (f" and {len(names) - most} more" if names[most:] else "")
+
+
+def described(paths: Sequence[str]) -> str:
+    """Return some paths to grade for a message."""
+    meanings = {EVERYTHING: " (everything)", "*": " (the files in the top folder)", ".": " (the top folder)"}
+    return PLUS.join(quoted(path) + meanings.get(path, "") for path in paths)

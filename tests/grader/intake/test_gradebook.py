@@ -115,7 +115,7 @@ def test_the_best_of_several_results_counts(tmp_path):
     path.write_text(SAKAI)
     found = give_back([result(score=9), result(score=3)], path)
     assert b'"Ada","9"' in found.data
-    assert found.notes == ["web-server: some learners have several results; the best counts"]
+    assert found.notes == ["web-server: some learners have several results; the best counts for Ada"]
 
 
 def test_a_grade_finds_its_column(tmp_path):

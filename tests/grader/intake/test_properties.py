@@ -10,10 +10,10 @@ from k8slab.course.structure.release import read_exercise, release_notebook
 from k8slab.grader import earlier_ids, intake
 from k8slab.grader.batch import grade_folder
 from k8slab.grader.checks.rubric import public_rubric
-from k8slab.grader.gradebook import ClassList
+from k8slab.grader.gradebook import ClassList, enrol
 from k8slab.grader.intake import file_list
 from k8slab.grader.intake.systems import nbgrader
-from k8slab.grader.reports.result import read_all
+from k8slab.grader.reports.result import Result, read_all
 from k8slab.hub.submissions import folder_name
 from tests.grader.intake.test_systems import collect
 from tests.grader.repository.samples import JOB, POD, below, tarred, write, zipped
@@ -100,7 +100,7 @@ def grade(folder, learners, strays=()):
 
 @pytest.mark.parametrize("seed", [0, *(pytest.param(one, marks=pytest.mark.thorough) for one in range(1, 10))])
 def test_grades_ignore_the_class_and_each_file_is_graded_or_named(tmp_path, warm, capsys, seed):
-    learners, strays = draw(seed, 6), ("README.md", "deployment.yaml", "cy.7z")
+    learners, strays = draw(seed, 6), ("README.md", "deployment.yaml", "cy.pdf")
     results = grade(tmp_path, learners, strays)
     warnings = "".join(line for line in capsys.readouterr().out.splitlines() if line.startswith("warning"))
     assert all(name in warnings for name in strays)
@@ -141,3 +141,18 @@ def test_a_notebook_is_graded_instead_of_the_files_only_if_it_is_an_answer(tmp_p
     expected = intake.Expected({exercise.name: public_rubric(exercise)}, exercise.name)
     found = *collect(tmp_path, folder.parent, expected=expected), intake.collect_one(folder, tmp_path, expected)
     assert [one.has_yaml for one in found] == [which != "solved"] * 2
+
+
+def test_a_clone_with_an_unusual_prefix_gets_its_login_from_the_roster_or_the_stored_grades(tmp_path):
+    files = {f"in/my-shop-{login}/{name}": JOB for login in ("ada", "bo-ada") for name in (".git", "job.yaml")}
+    write(tmp_path, files | {"roster.csv": "login\nada\nbo-ada\n"})
+    rostered, regraded = collect(tmp_path, tmp_path / "in"), collect(tmp_path, tmp_path / "in")
+    assert "`my-shop-submissions`" in earlier_ids.common_prefix(rostered)[0]
+    enrol(rostered, ClassList([tmp_path / "roster.csv"]))
+    stored = [
+        Result(exercise="", learner="", verdict="", student=one.student, origin=one.origin)
+        for one in intake.submissions(rostered)
+    ]
+    earlier_ids.keep_for_repositories(regraded, stored)
+    renamed = collect(tmp_path, (tmp_path / "in").rename(tmp_path / "my-shop-submissions"))
+    assert [one.id for one in (*rostered, *regraded, *renamed)] == ["ada", "bo-ada"] * 3

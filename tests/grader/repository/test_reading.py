@@ -143,7 +143,7 @@ def test_the_exercise_or_else_the_learner_names_the_path(read, settings, path, g
 
 
 def test_a_missing_path_and_an_exercise_without_a_manifest_are_named(read):
-    assert "the path to grade is `k8s`, but there is no such" in read({"job.yaml": JOB}, path="k8s")[2].question
+    assert "`k8s` should be graded, but there is no such" in read({"job.yaml": JOB}, path="k8s")[2].question
     assert "cannot be graded from files" in read({"job.yaml": JOB}, journal=True)[2].refusal
 
 
@@ -154,7 +154,9 @@ def test_the_project_gets_a_flat_folder_with_safe_names(read):
 
 def test_a_manifest_that_the_kustomization_omits_is_reported(read):
     report = read(KUSTOMIZED | {"deploy/base/pod.yaml": POD})[2]
-    assert report.notes == ["`deploy/base/pod.yaml`: not graded, because the kustomization does not include it."]
+    assert report.notes == [
+        "`deploy/base/pod.yaml`: not graded, because the kustomization or chart does not include it."
+    ]
 
 
 OLD = JOB.replace("1.0", "0.1")
@@ -220,6 +222,40 @@ def test_links_and_paths_do_not_leave_the_repository(read, tmp_path):
     (tmp_path / "in/ada").mkdir(parents=True)
     (tmp_path / "in/ada/job.yaml").symlink_to(secret / "job.yaml")
     (tmp_path / "in/ada/k8s").symlink_to(secret)
-    assert "`job.yaml` was not read: it is a link" in read({"README.md": ""})[0].notes[0]
+    assert "job.yaml: it is a link" in read({"README.md": ""})[2].refusal
     for path in ("job.yaml", "k8s/job.yaml", "../../outside/job.yaml", str(secret / "job.yaml")):
         assert "cannot be built" in read({"kustomization.yaml": f"resources: ['{path}']"})[2].refusal
+
+
+@pytest.mark.parametrize(
+    ("files", "path"),
+    [
+        (CHART | {"helm/report/k8s/pod.yaml": POD}, "helm/report/k8s"),
+        ({"kustomization.yaml": "resources: [pod.yaml, secret.yaml]", "pod.yaml": POD}, "*"),
+        ({"v1.zip": zipped({"job.yaml": OLD}), "v2.zip": zipped({"job.yaml": JOB})}, "v2.zip"),
+    ],
+)
+def test_a_manifest_that_is_not_applied_is_an_alternative(read, files, path):
+    report = read(files)[2]
+    assert [path] in report.alternatives and not any(name.startswith(path) for name in report.files)
+
+
+@pytest.mark.parametrize(("own", "graded"), [("# Write here", "job.yaml"), (POD, "a.yaml")])
+def test_an_archive_in_a_repository_counts_only_if_there_is_no_manifest(read, own, graded):
+    assert read({"k8slab.toml": "", "a.yaml": own, "b.zip": zipped({"job.yaml": JOB})})[2].files == [graded]
+
+
+def test_each_repository_of_a_hand_in_is_for_its_own_exercise(tmp_path):
+    first, second = ({"k8slab.toml": f"exercise = '{name}'", "job.yaml": JOB} for name in "ab")
+    files = below("in/ada", below("x", first) | {"work.ipynb": NOTEBOOK})
+    files |= below("in/bo", {"x.zip": zipped(first), "y.zip": zipped(second)})
+    found = sorted((one.id, one.exercise) for one in collect(tmp_path, files))
+    assert found == [("ada", "a"), ("ada", "one-time-task"), ("bo", "a"), ("bo", "b")]
+    bo = collect(tmp_path, {}, expected=intake.Expected(exercise="b"))[-1]
+    assert [file.name for file in bo.files] == ["y.zip/job.yaml", "y.zip/k8slab.toml"]
+
+
+def test_a_folder_with_several_learners_gets_a_warning(tmp_path):
+    files = {f"in/{folder}/job.yaml": JOB for folder in ("class/ada", "class/bo", "cy/week1", "cy/week2")}
+    (warning,) = collect(tmp_path, files).warnings
+    assert "`ada`, `bo` are from several learners" in warning
