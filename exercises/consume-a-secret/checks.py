@@ -33,7 +33,10 @@ def rotated(case):
 
 def inside(lab, command):
     """Run a command in the application's container, and return its output."""
-    return lab.kubectl(f"exec deployment/billing -- {command}", echo=False).stdout.strip()
+    pod = observe.deployed(lab, "billing")[0]
+    containers = (*pod.spec.containers, *(pod.spec.initContainers or ()))
+    name = next(one.name for one in containers if observe.is_image(one.image, "billing:1.4") and not one.command)
+    return lab.kubectl(f"exec {pod.metadata.name} -c {name} -- {command}", echo=False).stdout.strip()
 
 
 @check(
@@ -82,7 +85,8 @@ def variable(case):
 )
 def file(case):
     lab = case.begin(rotated)
-    files = inside(lab, "ls /etc/billing").split()
+    # The kubelet keeps its own entries in the volume, whose names start with two dots.
+    files = [name for name in inside(lab, "ls -A /etc/billing").split() if not name.startswith("..")]
     case.expect("api.key" in files, "there is no file `/etc/billing/api.key`")
     case.expect(
         inside(lab, "cat /etc/billing/api.key") == ROTATED["api-key"],

@@ -1,5 +1,7 @@
 """Public checks of the exercise "A log agent on every node"."""
 
+from pathlib import PurePosixPath
+
 from k8slab.course import check, observe
 
 WORKERS_HINT = "A DaemonSet runs one Pod on each node, however many nodes there are."
@@ -36,6 +38,30 @@ def expect_on_workers(case, workers, taint):
         lab.kubectl(f"delete pod {pod.metadata.name} -n {pod.metadata.namespace} --now", echo=False)
     lab.run("30s")
     expect_one_each(case, lab, nodes)
+    kinds = {owner.kind for pod in agents(lab) for owner in pod.metadata.ownerReferences or ()}
+    case.expect(kinds == {"DaemonSet"}, "the agent has a fixed number of replicas, which a growing cluster exceeds")
+
+
+def expect_readable(case, lab, pod):
+    lab.node(pod.spec.nodeName).sh("echo started > /var/log/test.log", echo=False)
+    inside = f"exec {pod.metadata.name} -n {pod.metadata.namespace} --"
+    content = lab.kubectl(f"{inside} cat /logs/test.log", echo=False).stdout
+    case.expect("started" in content, "a file in the node's `/var/log` does not appear in the agent's `/logs`")
+
+
+def writable_logs(pod):
+    """Yield each path at which a container mounts some of the node's `/var/log` without `readOnly`.
+
+    File permissions are no substitute, because any log file may be writable for all users.
+    """
+    logs = PurePosixPath("/var/log")
+    on_node = {one.name: one.hostPath.path for one in pod.spec.volumes or () if one.hostPath}
+    for container in (*pod.spec.containers, *(pod.spec.initContainers or ())):
+        for mount in container.volumeMounts or ():
+            if mount.name in on_node and not mount.readOnly:
+                source = PurePosixPath(on_node[mount.name], mount.subPath or "")
+                if source.is_relative_to(logs) or logs.is_relative_to(source):
+                    yield mount.mountPath
 
 
 @check("Every worker runs exactly one agent", points=2, answers=("manifest",), hint=WORKERS_HINT)
@@ -57,9 +83,8 @@ def on_tainted_nodes(case):
 def reads_logs(case):
     lab = case.begin(started, 4, "reserved")
     case.expect(agents(lab), "no agent Pod is ready")
-    pod = agents(lab)[0]
-    lab.node(pod.spec.nodeName).sh("echo started > /var/log/test.log", echo=False)
-    inside = f"exec {pod.metadata.name} -n {pod.metadata.namespace} --"
-    content = lab.kubectl(f"{inside} cat /logs/test.log", echo=False).stdout
-    case.expect("started" in content, "a file in the node's `/var/log` does not appear in the agent's `/logs`")
-    case.expect(lab.kubectl(f"{inside} touch /logs/new", echo=False).exit_code, "the agent can write to `/logs`")
+    # Pods of one workload have the same mounts, so one of each is enough.
+    for pod in {pod.metadata.generateName or pod.metadata.name: pod for pod in agents(lab)}.values():
+        expect_readable(case, lab, pod)
+        for path in writable_logs(pod):
+            case.expect(False, f"the agent can write to `{path}`")

@@ -42,7 +42,7 @@ def expect_rebuild(case, pages):
     lab = case.begin(built)
     expect_pages(case, lab, started(case, lab, "plain"), 8080, PAGES)
     for name, text in pages.items():
-        sh(lab, f"echo '{text}' > menu/pages/{name}")
+        sh(lab, f"mkdir -p menu/pages/{name.rpartition('/')[0]}; echo '{text}' > menu/pages/{name}")
     result = sh(lab, "docker build -t rebuilt:1 menu && kind load docker-image rebuilt:1")
     case.expect(result.exit_code == 0, "~/menu/Dockerfile does not build", "Run `docker build menu` to see the error.")
     base = lab.layers("rebuilt:1").graph["rebuilt:1"]["base"]
@@ -55,6 +55,11 @@ def expect_port(case, port):
     expect_pages(case, lab, started(case, lab, "with-args", args=[str(port)]), port, PAGES)
 
 
+def layer_files(lab, image):
+    """List the path and the text of each file in each layer of an image."""
+    return [one for layer in lab.layers(image).graph[image]["layers"] for one in layer.items()]
+
+
 @check(
     "A container serves all pages on port 8080, also after a build with other pages",
     points=2,
@@ -62,7 +67,8 @@ def expect_port(case, port):
     hint="Copy `serve.sh` and the whole directory `pages`, and start the script with the argument 8080.",
 )
 def serves(case):
-    expect_rebuild(case, {"index.html": "tomato-soup", "hours.html": "9-to-5"})
+    pages = {"index.html": "tomato-soup", "hours.html": "9-to-5", "soups.txt": "leek", "drinks/hot/tea.html": "green"}
+    expect_rebuild(case, pages)
 
 
 @check(
@@ -90,11 +96,15 @@ def non_root(case):
 def no_key(case):
     lab = case.begin(built)
     case.expect(KEY in sh(lab, "cat menu/deploy.key").stdout, "~/menu/deploy.key was moved or changed")
-    files = [one for layer in lab.layers(IMAGE).graph[IMAGE]["layers"] for one in layer.items()]
+    files = layer_files(lab, IMAGE)
     for path, text in files:
         case.expect(KEY not in (text or ""), f"a layer has the key in {path}")
     has_pages = any(PAGES["index.html"] in (text or "") for _, text in files)
     case.expect(has_pages, "the image does not have the application's pages")
+    # A Dockerfile that does not build loses the points of another check.
+    if sh(lab, "docker build -t rebuilt:1 menu").exit_code == 0:
+        for path, text in layer_files(lab, "rebuilt:1"):
+            case.expect(KEY not in (text or ""), f"after a new build, a layer has the key in {path}")
 
 
 @check(

@@ -49,12 +49,15 @@ def expect_settings(case, lab, **wanted):
 
 
 def expect_newer_base(case, currency, port):
-    """Change each file of the base, and expect the changes in production."""
+    """Change each file of the base, add another one, and expect the changes in production."""
     change = rf"""
         cd /root/shop/base
         sed -i 's/CURRENCY=EUR/CURRENCY={currency}\n  - REGION=north/' kustomization.yaml
         sed -i 's/^    spec:/    spec:\n      terminationGracePeriodSeconds: {port}/' deployment.yaml
         sed -i 's/port: 80/port: {port}\n    targetPort: 80/' service.yaml
+        sed -i 's/^        envFrom:/        env: [{{name: THEME, value: dark}}]\n        envFrom:/' deployment.yaml
+        echo '{{apiVersion: v1, kind: ServiceAccount, metadata: {{name: reports}}}}' > account.yaml
+        sed -i 's/^- service.yaml/- service.yaml\n- account.yaml/' kustomization.yaml
     """
     lab = deployed_anew(case, change)
     has_change = replicas(case, lab)[0].spec.terminationGracePeriodSeconds == port
@@ -63,6 +66,10 @@ def expect_newer_base(case, currency, port):
         observe.connects(lab, "shop", port, NAMESPACE), "a change to the base's Service does not reach production"
     )
     expect_settings(case, lab, CURRENCY=currency, REGION="north")
+    variables = [one.name for container in replicas(case, lab)[0].spec.containers for one in container.env or ()]
+    case.expect("THEME" in variables, "a new variable of the base's container does not reach production")
+    account = observe.find(lab, "serviceaccounts", "reports", NAMESPACE)
+    case.expect(account, "a new object of the base does not reach production")
 
 
 @check(

@@ -52,8 +52,12 @@ def runs_restricted(case):
 def read_only(case):
     lab = case.replay()
     pod = serving(case, lab)[0]
-    written = lab.kubectl(f"exec {pod.metadata.name} -n shop -- touch /test", echo=False)
-    case.expect("Read-only file system" in written.stderr, "the container's root file system is not read-only")
+    sidecars = [one for one in pod.spec.initContainers or () if one.restartPolicy == "Always"]
+    for name in (
+        one.name for one in (*pod.spec.containers, *sidecars) if observe.is_image(one.image, "storefront:3.1")
+    ):
+        written = lab.kubectl(f"exec {pod.metadata.name} -n shop -c {name} -- touch /test", echo=False)
+        case.expect("Read-only file system" in written.stderr, "the container's root file system is not read-only")
 
 
 @check(

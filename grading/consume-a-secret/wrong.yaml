@@ -115,3 +115,41 @@ container-from-the-lesson:
             volumes: [{name: key, secret: {secretName: billing, items: [{key: api-key, path: api.key}]}}]
   points: 1
   told: no longer runs the application
+
+hidden-file:
+  thought: A file whose name starts with a dot does not count.
+  cells:
+    manifest:
+      replace:
+      - 'path: api.key'
+      - |-
+        path: api.key
+                  - key: password
+                    path: .password
+  points: 3
+  told: more than one file
+
+key-in-another-container:
+  thought: The containers of a Pod share their mounts.
+  cells:
+    manifest: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: billing}
+      spec:
+        selector: {matchLabels: {app: billing}}
+        template:
+          metadata: {labels: {app: billing}}
+          spec:
+            containers:
+            - name: helper
+              image: busybox:1.37
+              command: [sleep, infinity]
+              env: [{name: DB_PASSWORD, valueFrom: {secretKeyRef: {name: billing, key: password}}}]
+              volumeMounts: [{name: key, mountPath: /etc/billing}]
+            - name: billing
+              image: billing:1.4
+              env: [{name: DB_PASSWORD, valueFrom: {secretKeyRef: {name: billing, key: password}}}]
+            volumes: [{name: key, secret: {secretName: billing, items: [{key: api-key, path: api.key}]}}]
+  points: 3
+  told: there is no file

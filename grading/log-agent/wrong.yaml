@@ -108,3 +108,53 @@ writable:
             volumes: [{name: logs, hostPath: {path: /var/log}}]
   points: 4
   told: can write to `/logs`
+
+second-writable-mount:
+  thought: The agent keeps its position in a file next to the logs.
+  cells:
+    manifest:
+      replace:
+      - 'readOnly: true'
+      - |-
+        readOnly: true
+                - name: logs
+                  mountPath: /state
+  points: 4
+  told: '`/state`'
+
+not-root:
+  thought: A user other than root cannot write to the logs.
+  cells:
+    manifest:
+      replace:
+      - '  readOnly: true'
+      - 'securityContext: {runAsUser: 1000}'
+  points: 4
+  told: can write to `/logs`
+
+spare-replicas:
+  thought: With anti-affinity, ten replicas give each node one Pod.
+  cells:
+    manifest: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: log-agent}
+      spec:
+        replicas: 10
+        selector: {matchLabels: {app: log-agent}}
+        template:
+          metadata: {labels: {app: log-agent}}
+          spec:
+            tolerations: [{operator: Exists}]
+            affinity:
+              podAntiAffinity:
+                requiredDuringSchedulingIgnoredDuringExecution:
+                - {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: log-agent}}}
+            containers:
+            - name: agent
+              image: busybox:1.37
+              command: [sleep, infinity]
+              volumeMounts: [{name: logs, mountPath: /logs, readOnly: true}]
+            volumes: [{name: logs, hostPath: {path: /var/log}}]
+  points: 4
+  told: fixed number

@@ -12,7 +12,8 @@ from k8slab.course import check
     hint="Copy `serve.sh` and the whole directory `pages`, and start the script with the argument 8080.",
 )
 def serves(case):
-    public_checks.expect_rebuild(case, {"prices.html": "2-euros-each", "specials.html": "lemon-tart"})
+    pages = {"prices.html": "2-euros-each", "specials.html": "lemon-tart", "menu.txt": "cake", "cakes/new/a.css": "red"}
+    public_checks.expect_rebuild(case, pages)
 
 
 @check(

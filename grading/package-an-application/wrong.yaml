@@ -82,3 +82,42 @@ stale-replicas:
     image: {replace: ["docker build -t menu:1.0 menu\nkind load docker-image menu:1.0\nkubectl create deployment menu --image=menu:1.0 --replicas=2", "grep -v USER menu/Dockerfile > first\ndocker build -t menu:1.0 -f first menu\nkind load docker-image menu:1.0\nkubectl create deployment menu --image=menu:1.0 --replicas=2\nsleep 20\ndocker build -t menu:1.0 menu\nkind load docker-image menu:1.0"]}
   points: 7
   told: "an earlier build"
+
+flattened-pages:
+  thought: A wildcard includes everything in the directory.
+  cells:
+    image:
+      replace:
+      - COPY pages pages
+      - COPY pages/* pages/
+  points: 6
+  told: does not serve cakes/
+
+only-html:
+  thought: All pages are HTML files.
+  cells:
+    image:
+      replace:
+      - COPY pages pages
+      - COPY pages/*.html pages/
+  points: 6
+  told: does not serve menu.txt
+
+key-moved-for-one-build:
+  thought: I copy everything, and move the key away while I build.
+  cells:
+    image: |
+      cat > menu/Dockerfile <<'EOF'
+      FROM busybox:1.37
+      COPY . /app
+      USER 1000
+      ENTRYPOINT ["sh", "/app/serve.sh"]
+      CMD ["8080"]
+      EOF
+      mv menu/deploy.key .
+      docker build -t menu:1.0 menu
+      mv deploy.key menu/
+      kind load docker-image menu:1.0
+      kubectl create deployment menu --image=menu:1.0 --replicas=2
+  points: 6
+  told: a new build

@@ -188,3 +188,39 @@ not-applied:
       EOF
   points: 7
   told: "kubectl apply -k"
+
+containers-replaced:
+  thought: A patch replaces the list of containers with my own.
+  cells:
+    overlay:
+      replace:
+      - |-
+        images:
+        - name: nginx
+          newTag: "1.29"
+      - |-
+        patches:
+        - target: {kind: Deployment}
+          patch: |
+            - op: replace
+              path: /spec/template/spec/containers
+              value: [{name: web, image: "nginx:1.29", envFrom: [{configMapRef: {name: settings}}]}]
+  points: 6
+  told: base's container
+
+namespace-for-each-kind:
+  thought: A patch sets the namespace of each kind that the base has.
+  cells:
+    overlay:
+      replace:
+      - 'namespace: production'
+      - |-
+        patches:
+        - target: {kind: Deployment}
+          patch: '[{"op": "add", "path": "/metadata/namespace", "value": "production"}]'
+        - target: {kind: Service}
+          patch: '[{"op": "add", "path": "/metadata/namespace", "value": "production"}]'
+        - target: {kind: ConfigMap}
+          patch: '[{"op": "add", "path": "/metadata/namespace", "value": "production"}]'
+  points: 6
+  told: new object

@@ -122,3 +122,26 @@ version-1-33:
     label: kubectl label namespace shop pod-security.kubernetes.io/enforce=restricted pod-security.kubernetes.io/enforce-version=v1.33
   points: 5
   told: An older `enforce-version`
+
+only-the-first-container:
+  thought: The setting of the first container applies to the whole Pod.
+  cells:
+    manifest:
+      replace:
+      - |2
+              - name: storefront
+                image: storefront:3.1
+                securityContext:
+                  allowPrivilegeEscalation: false
+                  readOnlyRootFilesystem: true
+      - |2
+              - name: helper
+                image: busybox:1.37
+                command: [sleep, infinity]
+                securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
+              - name: storefront
+                image: storefront:3.1
+                securityContext:
+                  allowPrivilegeEscalation: false
+  points: 5
+  told: is not read-only
