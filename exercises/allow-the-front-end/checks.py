@@ -17,6 +17,7 @@ def protected(case):
     lab.kubectl("create namespace staging", echo=False)
     for namespace, app in LATER:
         lab.kubectl(f"-n {namespace} run new-{app} --image=nginx:1.29 --labels=app={app}", echo=False)
+    lab.kubectl("-n shop run new-test --image=nginx:1.29", echo=False)
     # Replacement Pods get new IP addresses, which a policy must not depend on.
     for namespace, app in (("shop", "frontend"), ("monitoring", "scraper")):
         lab.kubectl(f"-n {namespace} delete pods -l app={app} --now", echo=False)
@@ -99,7 +100,7 @@ def nobody_else(case):
 )
 def others_stay_open(case):
     lab, _ = case.begin(protected)
-    for pod in observe.pods(lab, "app in (frontend,blog,reports)", "shop"):
+    for pod in observe.pods(lab, "app!=api", "shop"):
         denied = observe.blocked(lab, pod, "Ingress")
         case.expect(
             not denied, f"the Pod `{pod.metadata.name}` no longer accepts connections from {next(iter(denied), None)}"

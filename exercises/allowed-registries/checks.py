@@ -11,6 +11,7 @@ REGISTRIES = ("docker.io/library", "registry.k8s.io", "quay.io", "ghcr.io")
 SIMILAR = (
     *("registry.example.com.test/web:1.4", "mirror.test/registry.example.com/web:1.4"),
     *("my-registry.example.com/web:1.4", "registry-example.com/web:1.4"),
+    *("registry.example.community/web:1.4", "test.registry.example.com/web:1.4"),
 )
 
 
@@ -38,6 +39,8 @@ def expect_image_kept(case, lab, container, init_images):
     create(lab, "shop", [OWN], init_images, options="")
     output = lab.kubectl(f"-n shop set image pod/checked {container}={FOREIGN}", echo=False)
     case.expect(is_denied(output), f"`kubectl set image` can change a Pod's image to `{FOREIGN}`")
+    output = lab.kubectl(f"-n shop set image pod/checked {container}=registry.example.com/tools/proxy:2", echo=False)
+    case.expect(not is_denied(output), f"a Pod with only the company's images is rejected: {output.stderr.strip()}")
 
 
 def enforced(case):

@@ -5,6 +5,8 @@ import json
 from k8slab.course import check, observe
 
 RESOURCE = "caches.platform.example.com"
+#: Most of these engines resemble an allowed one, because a `pattern` can match more than its author expects.
+OTHER_ENGINES = ("postgres", "redis-cluster", "my-redis", "memcached2", "my-memcached", "Redis", "")
 
 
 def create(lab, spec, options="--dry-run=server -o json"):
@@ -44,10 +46,12 @@ def expect_sizes(case, valid, invalid):
     lab = case.begin(defined)
     for size in valid:
         expect_accepted(case, lab, {"size": size, "engine": "redis"})
-    for size in invalid:
+    listed = lab.kubectl(f"get crd {RESOURCE} -o jsonpath={{..size.enum[*]}}", echo=False).stdout.split()
+    for size in (*invalid, *(int(one) for one in listed if one.isdecimal() and int(one) > 5)):
         hint = "Give `size` the `type` `integer`, a `minimum` and a `maximum`."
         expect_rejected(case, lab, {"size": size, "engine": "redis"}, hint)
     expect_rejected(case, lab, {"engine": "redis"}, "List `size` under `required`, next to the `properties` of `spec`.")
+    expect_rejected(case, lab, {"size": None}, "A required field can be null if it is `nullable`.")
     case.expect(
         create(lab, None).exit_code,
         "a Cache without a `spec` is accepted",
@@ -77,7 +81,7 @@ def engine(case):
     lab = case.begin(defined)
     expect_accepted(case, lab, {"size": 1, "engine": "memcached"})
     listed = lab.kubectl(f"get crd {RESOURCE} -o jsonpath={{..engine.enum[*]}}", echo=False).stdout.split()
-    for other in ("postgres", *sorted(set(listed) - {"redis", "memcached"})):
+    for other in (*OTHER_ENGINES, *sorted(set(listed) - {"redis", "memcached"})):
         expect_rejected(case, lab, {"size": 1, "engine": other}, "List the two allowed values under `enum`.")
     stored = expect_accepted(case, lab, {"size": 1})
     case.expect(stored.get("engine") == "redis", "a missing `engine` is not set to `redis`", "Add `default: redis`.")

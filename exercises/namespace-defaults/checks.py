@@ -99,9 +99,10 @@ def maximum(case):
 def cpu_budget(case):
     lab = case.begin(emptied)
     # Both rounds request the same, with other limits, so no quota on `limits.cpu` can pass both.
-    for one, limit in ((lab.fork(), "1"), (lab, "500m")):
-        for used in range(0, 2000, 500):
-            case.expect(create(one, cpu("500m", limit)), f"a request of 500m is rejected when only {used}m is in use")
+    for one, request, limit in ((lab.fork(), 200, "1"), (lab, 500, "500m")):
+        for used in range(0, 2000, request):
+            reason = f"a request of {request}m is rejected when only {used}m is in use"
+            case.expect(create(one, cpu(f"{request}m", limit)), reason)
         expect_rejected(case, one, "another Pod is accepted although 2 CPUs are already requested", cpu("1m", "1m"))
 
 
@@ -113,6 +114,9 @@ def cpu_budget(case):
 )
 def pod_budget(case):
     lab = case.begin(emptied)
+    small = {field: {"cpu": "1m", "memory": "16Mi"} for field in ("requests", "limits")}
+    error = observe.rejection(lab, observe.trial_pod(NAMESPACE, {"resources": small}))
+    case.expect(not error, f"a very small Pod is rejected: {error}", "The task sets no minimum for a container.")
     accepted = sum(create(lab, cpu("100m", "100m")) is not None for _ in range(14))
     case.expect(accepted == 12, f"{accepted} of 14 small Pods were accepted, instead of 12")
     nothing = {field: {"cpu": "0", "memory": "0"} for field in ("requests", "limits")}

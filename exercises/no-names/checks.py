@@ -60,12 +60,13 @@ def expect_closed(case, lab):
 def expect_new_addresses(case, lab):
     lab.kubectl("-n kube-system delete pods -l k8s-app=kube-dns --wait=false", echo=False)
     lab.kubectl("delete pods -l app=prices --wait=false", echo=False)
+    lab.kubectl("rollout restart deployment till", echo=False)
     lab.kubectl("delete service prices", echo=False)
     lab.kubectl("create service clusterip prices --tcp=80", echo=False)
     lab.run("45s")
     case.expect(
         not failing(lab),
-        "requests fail after CoreDNS and `prices` get new IP addresses",
+        "requests from new `till` Pods fail after CoreDNS and `prices` get new IP addresses",
         "IP addresses change. Select destinations by label or by port, and let the Pods use DNS.",
     )
 

@@ -25,6 +25,7 @@ def restricted(case):
     lab.apply(PROBE, echo=False)
     for namespace, app in (("shop", "reports"), ("default", "db")):
         lab.kubectl(f"-n {namespace} run new-{app} --image=busybox:1.37 --labels=app={app} -- sleep 1d", echo=False)
+    lab.kubectl("-n shop run new-test --image=busybox:1.37 -- sleep 1d", echo=False)
     # The replacement Pod gets a new IP address, which a policy must not depend on.
     lab.kubectl("-n data delete pods -l app=db --now", echo=False)
     lab.run("15s")
@@ -55,6 +56,14 @@ def refuse(case, app, found, hint):
     case.expect(not found, f"the `{app}` Pods can reach {next(iter(found), None)}", hint)
 
 
+def provider_addresses(lab):
+    """List the provider's addresses at the edges of every `ipBlock`, where any gap in its range shows."""
+    rules = (rule for policy in lab.list("networkpolicies") for rule in policy.spec.egress or ())
+    blocks = [peer.ipBlock for rule in rules for peer in rule.to or () if peer.ipBlock]
+    edges = observe.range_edges(cidr for one in blocks for cidr in (one.cidr, *(one.except_ or ())))
+    return sorted({address for address in edges if address.startswith(PROVIDER)})
+
+
 @check(
     "Every Pod in `shop` can resolve names, and still accepts connections",
     answers=("journal",),
@@ -63,7 +72,7 @@ def refuse(case, app, found, hint):
 )
 def names(case):
     lab, _ = case.begin(restricted)
-    for client in ("deploy/checkout", "deploy/catalog", "pod/new-reports"):
+    for client in ("deploy/checkout", "deploy/catalog", "pod/new-reports", "pod/new-test"):
         resolves = succeeds(lab, client, "nslookup db.data.svc.cluster.local")
         case.expect(resolves, f"`{client}` cannot resolve the name of the Service `db`")
     for pod in observe.pods(lab, namespace="shop", ready=True):
@@ -104,7 +113,7 @@ def exceptions(case):
     is_lasting = any(is_database(one) and one.pod.metadata.uid for one in allowed["checkout"])
     case.expect(connects and is_lasting, "`checkout` cannot connect to `db.data:6379`")
     peers = [one.peer for one in allowed["checkout"] if is_payment(one)]
-    for address in (f"{PROVIDER}0", f"{PROVIDER}255"):
+    for address in provider_addresses(lab):
         case.expect(any(peer.endswith(address) for peer in peers), f"`checkout` cannot connect to {address}:443")
 
 

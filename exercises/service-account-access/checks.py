@@ -39,6 +39,16 @@ def refuse(case, who, found, hint):
     case.expect(not found, f"{who} also has the permission {next(iter(found), None)}", hint)
 
 
+def mounts_token_secret(lab, pod):
+    """Return whether a Pod has a volume with a Secret that holds a long-lived token."""
+    volumes = pod.spec.volumes or ()
+    sources = [source for one in volumes if one.projected for source in one.projected.sources or ()]
+    names = {one.secret.secretName for one in volumes if one.secret}
+    names |= {one.secret.name for one in sources if one.secret}
+    secrets = lab.list("secrets", namespace="shop")
+    return any(one.metadata.name in names and one.type == "kubernetes.io/service-account-token" for one in secrets)
+
+
 @check(
     "`reporter` can get and list ConfigMaps with its own ServiceAccount",
     points=2,
@@ -46,10 +56,17 @@ def refuse(case, who, found, hint):
     hint="Create a Role for `configmaps` in `shop`, and bind it with `--serviceaccount=shop:NAME`.",
 )
 def reads(case):
-    lab, pod, _ = reporter(case)
+    lab, pod, found = reporter(case)
     for command in ("get configmaps", "get configmap kube-root-ca.crt"):
         output = lab.kubectl(f"-n shop exec {pod.metadata.name} -- kubectl {command}", echo=False)
         case.expect(not output.exit_code, f"`kubectl {command}` fails in the `reporter` Pod")
+    case.expect(
+        observe.Permission("get", "configmaps", "shop") in found,
+        "`reporter` can get only some ConfigMaps",
+        "A rule with `resourceNames` does not cover ConfigMaps that are created later.",
+    )
+    accounts = {one.spec.serviceAccountName for one in observe.deployed(lab, "web", "shop")}
+    case.expect(pod.spec.serviceAccountName not in accounts, "`reporter` shares its ServiceAccount with `web`")
 
 
 @check("`reporter` can do nothing else", answers=("journal",))
@@ -78,8 +95,8 @@ def default_account(case):
     hint="Set `automountServiceAccountToken: false` in the Pod template. Existing Pods keep their token.",
 )
 def no_token(case):
-    _, pod = running(case, "web")
-    case.expect(not observe.has_token(pod), "the `web` Pod still has a token")
+    lab, pod = running(case, "web")
+    case.expect(not observe.has_token(pod) and not mounts_token_secret(lab, pod), "the `web` Pod still has a token")
 
 
 @check("The group `auditors` can read nodes and PersistentVolumes, and nothing else", points=2, answers=("journal",))

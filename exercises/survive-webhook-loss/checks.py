@@ -4,6 +4,7 @@ from k8slab.course import check, observe, replicas
 from k8slab.objects import to_dict
 
 IMAGE = "registry.example.com/policy:1.0"
+SIMILAR_NAMESPACES = ("kube-system-test", "test-kube-system", "policy-test", "test-policy")
 
 
 def readiness_probes(pod):
@@ -43,7 +44,10 @@ def admits(lab, namespace, options=""):
 def named_namespaces(lab):
     """Return the names of the namespaces that the webhooks may treat differently."""
     values = observe.policy_values(lab)
-    return sorted({*values.words, *(value for _key, value in values.namespace_labels)})
+    # An expression can exempt every name with the prefix or the suffix of an exempt namespace.
+    webhooks = [one for each in lab.list("validatingwebhookconfigurations") for one in each.webhooks or ()]
+    similar = SIMILAR_NAMESPACES if any(one.matchConditions for one in webhooks) else ()
+    return sorted({*similar, *values.words, *(value for _key, value in values.namespace_labels)})
 
 
 def expect_no_exemption(case, lab, namespace):

@@ -128,3 +128,19 @@ namespaces-of-the-future:
             ports:
   points: 5
   told: team=operations
+
+unlabeled-pods-isolated:
+  thought: Pods without an app label should accept nothing.
+  cells:
+    monitoring:
+      replace:
+      - '### END SOLUTION'
+      - |-
+        ---
+        apiVersion: networking.k8s.io/v1
+        kind: NetworkPolicy
+        metadata: {name: unlabeled, namespace: shop}
+        spec: {podSelector: {matchExpressions: [{key: app, operator: DoesNotExist}]}}
+        ### END SOLUTION
+  points: 6
+  told: no longer accepts connections

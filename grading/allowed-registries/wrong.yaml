@@ -225,3 +225,25 @@ init-containers-only-at-creation:
       - '"request.operation == ''UPDATE'' || !has(object.spec.initContainers) ||'
   points: 6
   told: set image
+
+no-further-dot:
+  thought: A similar name continues with a dot.
+  cells:
+    policy:
+      replace:
+      - spec.containers.all(c, c.image.startsWith('registry.example.com/')
+      - spec.containers.all(c, c.image.startsWith('registry.example.com') && !c.image.startsWith('registry.example.com.')
+  points: 6
+  told: registry.example.community
+
+no-image-changes:
+  thought: The safest rule for updates is that no image changes.
+  cells:
+    policy:
+      replace:
+      - '### END SOLUTION'
+      - |2-
+          - expression: "oldObject == null || object.spec.containers.map(c, c.image) == oldObject.spec.containers.map(c, c.image)"
+        ### END SOLUTION
+  points: 6
+  told: only the company's images is rejected

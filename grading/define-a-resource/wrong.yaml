@@ -248,3 +248,25 @@ spec-is-optional:
                     engine: {type: string, enum: [redis, memcached], default: redis}
   points: 5
   told: a Cache without a `spec` is accepted
+
+pattern-without-a-group:
+  thought: The anchors apply to both alternatives.
+  cells:
+    definition:
+      replace:
+      - 'enum: ["redis", "memcached"]'
+      - 'pattern: "^redis|memcached$"'
+  points: 5
+  told: redis-cluster
+
+nullable-size:
+  thought: A required field always has a value.
+  cells:
+    definition:
+      replace:
+      - 'minimum: 1'
+      - |-
+        minimum: 1
+                        nullable: true
+  points: 5
+  told: '"size": null'

@@ -136,3 +136,74 @@ https-for-two-paths:
           backendRefs: [{name: api, port: 8080}]
   points: 5
   told: https://shop.example.com/status
+
+any-host-over-https:
+  thought: The host name of the first listener applies to the whole Gateway.
+  cells:
+    gateway:
+      replace:
+      - 'port: 80'
+      - |-
+        port: 80
+            hostname: shop.example.com
+    route:
+      replace:
+      - |2
+          hostnames:
+          - shop.example.com
+      - ''
+  points: 5
+  told: https://blog.example.com/
+
+only-get:
+  thought: Testers only read from the API.
+  cells:
+    route:
+      replace:
+      - '      headers:'
+      - |2-
+              method: GET
+              headers:
+  points: 5
+  told: POST
+
+header-as-a-pattern:
+  thought: Any version that starts with beta is a beta version.
+  cells:
+    route:
+      replace:
+      - 'value: beta'
+      - |-
+        type: RegularExpression
+                value: beta.*
+  points: 5
+  told: 'X-Version: beta2'
+
+path-as-a-pattern:
+  thought: Every path that starts with /api is under it.
+  cells:
+    route:
+      replace:
+      - |-
+        PathPrefix
+                value: /api
+              headers
+      - |-
+        RegularExpression
+                value: /api.*
+              headers
+  points: 5
+  told: /apiary
+
+beta-status:
+  thought: Testers also want the status of the beta version.
+  cells:
+    route:
+      replace:
+      - 'value: beta'
+      - |-
+        value: beta
+            - path: {type: Exact, value: /status}
+              headers: [{name: X-Version, value: beta}]
+  points: 5
+  told: /status

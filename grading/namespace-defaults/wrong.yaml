@@ -92,3 +92,28 @@ a-little-more:
     budget: kubectl create quota budget -n research --hard=requests.cpu=2005m,pods=12
   points: 4
   told: although 2 CPUs
+
+with-a-minimum:
+  thought: A LimitRange with a maximum needs a minimum too.
+  cells:
+    containers:
+      replace:
+      - '    max:'
+      - |2-
+            min:
+              cpu: 100m
+            max:
+  points: 5
+  told: small Pod
+
+limits-capped-too:
+  thought: The default limit is twice the request, so I also cap the limits at 4 CPUs.
+  cells:
+    budget:
+      replace:
+      - 'pods: "12"'
+      - |-
+        pods: "12"
+            limits.cpu: "4"
+  points: 4
+  told: is rejected when only

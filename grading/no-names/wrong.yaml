@@ -120,3 +120,19 @@ prices-in-any-namespace:
         - ports: [{port: 53, protocol: UDP}]
   points: 4
   told: kube-public/created-later
+
+dns-for-the-running-pods:
+  thought: I label the running Pods, and allow DNS for that label.
+  cells:
+    policy:
+    - kubectl label pods -l app=till dns=allowed
+    - |
+      apiVersion: networking.k8s.io/v1
+      kind: NetworkPolicy
+      metadata: {name: dns}
+      spec:
+        podSelector: {matchLabels: {dns: allowed}}
+        policyTypes: [Egress]
+        egress: [{ports: [{port: 53, protocol: UDP}]}]
+  points: 4
+  told: '`till` Pod'

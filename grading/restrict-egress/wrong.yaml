@@ -133,3 +133,34 @@ only-labelled-pods:
         - {to: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}}], ports: [{port: 53, protocol: UDP}, {port: 53}]}
   points: 5
   told: Select all Pods
+
+part-of-the-provider:
+  thought: I keep the exception from an example of ipBlock.
+  cells:
+    checkout:
+      replace:
+      - 'cidr: 198.51.100.0/24'
+      - |-
+        cidr: 198.51.100.0/24
+                except: [198.51.100.64/26]
+  points: 5
+  told: cannot connect to 198.51.100.
+
+dns-only-with-a-label:
+  thought: One policy denies everything, and another allows DNS for every application.
+  cells:
+    default:
+      replace:
+      - |2
+          podSelector: {}
+      - |2
+          podSelector: {}
+          policyTypes: [Egress]
+        ---
+        apiVersion: networking.k8s.io/v1
+        kind: NetworkPolicy
+        metadata: {name: applications, namespace: shop}
+        spec:
+          podSelector: {matchExpressions: [{key: app, operator: Exists}]}
+  points: 6
+  told: cannot resolve

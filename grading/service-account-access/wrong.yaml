@@ -76,3 +76,43 @@ token-at-another-path:
         [{"name": "token", "mountPath": "/token"}]}]}'
   points: 6
   told: still has a token
+
+configmaps-by-name:
+  thought: I name the two ConfigMaps that exist.
+  cells:
+    reporter:
+      replace:
+      - --verb=get,list --resource=configmaps
+      - |-
+        --verb=list --resource=configmaps
+        kubectl create role named -n shop --verb=get --resource=configmaps --resource-name=prices --resource-name=kube-root-ca.crt
+        kubectl create rolebinding named -n shop --role=named --serviceaccount=shop:reporter
+  points: 5
+  told: only some ConfigMaps
+
+shared-account:
+  thought: Both Deployments can use the new account.
+  cells:
+    web:
+      replace:
+      - '### END SOLUTION'
+      - |-
+        kubectl set serviceaccount deployment web reporter -n shop
+        ### END SOLUTION
+  points: 5
+  told: shares its ServiceAccount
+
+token-from-a-secret:
+  thought: Only the automatic token counts.
+  cells:
+    web:
+    - |
+      apiVersion: v1
+      kind: Secret
+      metadata: {name: token, namespace: shop, annotations: {kubernetes.io/service-account.name: default}}
+      type: kubernetes.io/service-account-token
+    - |
+      kubectl delete clusterrolebinding quick-fix
+      kubectl patch deployment web -n shop -p '{"spec": {"template": {"spec": {"automountServiceAccountToken": false, "volumes": [{"name": "token", "secret": {"secretName": "token"}}], "containers": [{"name": "nginx", "volumeMounts": [{"name": "token", "mountPath": "/token"}]}]}}}}'
+  points: 6
+  told: still has a token

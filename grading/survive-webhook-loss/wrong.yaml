@@ -249,3 +249,16 @@ exempts-critical-pods:
             expression: "!has(object.spec.priorityClassName) || object.spec.priorityClassName != 'system-cluster-critical'"
   points: 4
   told: system-cluster-critical
+
+exempts-a-prefix:
+  thought: Every namespace that starts with kube- belongs to the system.
+  cells:
+    manifest:
+      replace:
+      - 'values: [kube-system, policy]'
+      - |-
+        values: [policy]
+          matchConditions:
+          - {name: not-system, expression: "!request.namespace.startsWith('kube-')"}
+  points: 4
+  told: is admitted in the namespace
