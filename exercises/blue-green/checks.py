@@ -1,9 +1,11 @@
 """Public checks of the exercise "A blue-green switch"."""
 
-from k8slab.course import check, observe, replay_without_own_loads
+from k8slab.course import check, observe, replay_without_own_loads, replicas
 
 OLD, NEW = "shop:1.0", "shop:2.0"
 AGAIN = "Run the set-up cell to start again."
+#: The lab time in seconds at which the scenario's replicas are ready.
+SHOP_OPENS = 60
 
 
 def switched(case):
@@ -67,5 +69,8 @@ def no_loss(case):
     hint="Keep `shop-blue` at three replicas of `shop:1.0`.",
 )
 def blue_kept(case):
-    blue = [pod for pod in observe.deployed(case.begin(switched), "shop-blue") if observe.uses(pod, OLD)]
+    lab = case.begin(switched)
+    blue = [pod for pod in observe.deployed(lab, "shop-blue") if observe.uses(pod, OLD)]
     case.expect(len(blue) >= 3, f"{len(blue)} of 3 replicas of `shop-blue` are ready and run `shop:1.0`")
+    fewest = replicas.fewest_ready(lab, OLD, lab.at(SHOP_OPENS).revision)
+    case.expect(fewest >= 3, f"for a while, {fewest} of 3 replicas of `shop-blue` were ready", hint=AGAIN)

@@ -5,6 +5,10 @@ import yaml
 from k8slab.course import check, observe
 
 PAGE = "Welcome to the shop"
+#: The chart's defaults for the values that the last working revision does not set.
+DEFAULTS = {"service": {"type": "ClusterIP", "port": 80}, "resources": {}}
+#: The number of revisions that Helm keeps.
+HISTORY_MAX = 10
 
 
 def finished(case, name):
@@ -22,9 +26,9 @@ def helm(case, lab, command, name):
 
 
 def expect_chart(case, lab, name):
-    """Expect that the newest revision has deployed web-1.1.0, and return its number."""
+    """Expect that the newest revision has deployed web-1.1.0, and return the numbers of all revisions."""
     rows = [line.split("\t") for line in helm(case, lab, "history", name).splitlines() if line.count("\t") >= 5]
-    revision, _, status, chart, *_ = (cell.strip() for cell in rows[-1])
+    _, _, status, chart, *_ = (cell.strip() for cell in rows[-1])
     case.expect(
         status == "deployed",
         f"the newest revision has the status {status}",
@@ -32,15 +36,17 @@ def expect_chart(case, lab, name):
         "If it reported a conflict, run the set-up cell to start again.",
     )
     case.expect(chart == "web-1.1.0", f"the newest revision uses the chart {chart}")
-    return int(revision)
+    return [int(row[0]) for row in rows if row[0].strip().isdecimal()]
 
 
 def expect_values(case, lab, name, replicas, page):
+    """Expect a release to have these replicas, this page and the chart's image tag, and return its values."""
     values = yaml.safe_load(helm(case, lab, "get values", name).partition("\n")[2]) or {}
     case.expect(str(values.get("replicaCount")) == str(replicas), "the release does not have the right `replicaCount`")
     case.expect(str(values.get("message")).strip() == page, "the release does not have the right `message`")
     tag = (values.get("image") or {}).get("tag")
     case.expect(tag in (None, "", "1.28.0"), "the release does not have the right `image.tag`")
+    return values
 
 
 def expect_serving(case, lab, name, replicas, page):
@@ -88,8 +94,14 @@ def shop_runs(case):
 )
 def shop_release(case):
     lab = case.begin(finished, "shop")
-    case.expect(expect_chart(case, lab, "shop") > 5, "the release has lost its history")
-    expect_values(case, lab, "shop", 3, PAGE)
+    revisions = expect_chart(case, lab, "shop")
+    is_complete = revisions[-1] > 5 and len(revisions) >= min(revisions[-1], HISTORY_MAX)
+    case.expect(is_complete, "the release has lost its history")
+    values = expect_values(case, lab, "shop", 3, PAGE)
+    for key, default in DEFAULTS.items():
+        given = values.get(key) or {}
+        is_same = isinstance(given, dict) and default | given == default
+        case.expect(is_same, f"the value `{key}` differs from that of the last working revision")
 
 
 @check(

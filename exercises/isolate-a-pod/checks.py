@@ -20,6 +20,17 @@ def faulty(lab):
     return pod if pod and pod.metadata.generateName else None
 
 
+def expect_others_kept(case, lab):
+    """Expect that no healthy Pod has left the Deployment."""
+    released = [pod for pod in observe.pods(lab) if pod.metadata.generateName and not pod.metadata.ownerReferences]
+    for name, page in observe.pages(lab, released).items():
+        case.expect(
+            "ERROR" in page,
+            f"the healthy Pod {name} was also taken out of the Deployment",
+            hint="Undo that change, or start again with a new cluster.",
+        )
+
+
 @check(
     "The faulty Pod runs, but no longer belongs to the Deployment",
     answers=("journal",),
@@ -68,3 +79,4 @@ def served(case):
         f"the number of healthy replicas behind the Service is {len(healthy)}, not 4",
         hint="The Deployment creates a replacement only when the faulty Pod no longer matches its selector.",
     )
+    expect_others_kept(case, lab)

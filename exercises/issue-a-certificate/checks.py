@@ -39,6 +39,19 @@ def openssl(lab, arguments):
     return lab.node("control-plane-1").sh(f"{READ}; openssl {arguments}", echo=False)
 
 
+def is_unchanged(lab, name):
+    """Return whether a Deployment has the Pod spec that the scenario gave it."""
+    first = next(one for one in lab.history.changes() if one.write.key == f"/registry/deployments/shop/{name}")
+    found = observe.find(lab, "deployments", name, "shop")
+    return found and found.spec.template.spec == first.object.spec.template.spec
+
+
+def identity(lab):
+    """Return the issuer of the Secret's certificate, and the host names for which it is valid."""
+    text = openssl(lab, "x509 -in ~/checked.crt -noout -text").stdout
+    return set(re.findall(r"Issuer:.*|DNS:[^,\s]+", text))
+
+
 @check("cert-manager is running", answers=("journal",))
 def operator(case):
     case.begin(installed)
@@ -48,6 +61,7 @@ def operator(case):
 def starts(case):
     lab = case.begin(issued)
     case.expect(observe.eventually(lab, lambda: observe.deployed(lab, "web", "shop")), "`web` has no ready Pod")
+    case.expect(is_unchanged(lab, "web"), "the Deployment `web` was changed", "Run the set-up cell to start again.")
 
 
 @check(
@@ -84,6 +98,8 @@ def signed(case):
 )
 def comes_back(case):
     lab = case.begin(issued)
+    before = identity(lab)
     lab.kubectl("-n shop delete secret web-tls", echo=False)
     lab.run("10s")
     case.expect(observe.find(lab, "secrets", "web-tls", "shop"), "the Secret `web-tls` stays deleted")
+    case.expect(identity(lab) == before, "the Secret `web-tls` comes back with another issuer or other host names")

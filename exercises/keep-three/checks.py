@@ -19,6 +19,11 @@ def replicas(case, lab):
     return found
 
 
+def web_servers(lab):
+    """List all Pods, except standalone test Pods with another image."""
+    return [pod for pod in observe.pods(lab) if pod.metadata.ownerReferences or "nginx" in pod.spec.containers[0].image]
+
+
 @check(
     "The Deployment shop replaces a deleted Pod",
     task=2,
@@ -48,7 +53,7 @@ def comes_back(case):
     hint="`kubectl get pods` should list three Pods, each with a generated name.",
 )
 def not_more(case):
-    servers = [pod for pod in observe.pods(restored(case)) if "nginx" in pod.spec.containers[0].image]
+    servers = web_servers(restored(case))
     alone = [pod.metadata.name for pod in servers if not pod.metadata.ownerReferences]
     case.expect(
         not alone,

@@ -42,7 +42,8 @@ def expect_table(case, lab):
             case.expect(observe.is_image(found, image), f"`{name}` runs `{found}` instead of `{image}`")
             case.expect(pod.spec.nodeName.startswith("worker"), f"`{name}` runs on the control plane node")
     for kind, known in (("Deployment", set(WANTED)), ("Service", {*WANTED, "kubernetes"})):
-        new = {one.metadata.name for one in lab.list(f"{kind.lower()}s", namespace="default")} - known
+        found = [one.metadata for one in lab.list(f"{kind.lower()}s") if one.metadata.namespace != "kube-system"]
+        new = {one.name if one.namespace == "default" else f"{one.namespace}/{one.name}" for one in found} - known
         case.expect(not new, f"there is a new {kind}: `{min(new, default=None)}`")
 
 
@@ -94,6 +95,7 @@ def expect_replaced(case, lab):
     hint = "Fix the cause, so that new Pods work too. Check for cordoned nodes and quotas, and read the Pod template."
     expect_responses(case, lab, "after the Pods were deleted, ", hint)
     for name in WANTED:
+        case.expect(observe.rolled_out(lab, name), f"some deleted Pods of `{name}` are not replaced", hint)
         observe.expect_lasting_selector(case, lab, name, observe.deployed(lab, name))
 
 

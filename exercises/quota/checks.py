@@ -15,6 +15,13 @@ def cpu_requests(pods):
     return [amounts(pod_requests(pod)).get("cpu", 0) for pod in pods]
 
 
+def expect_replaced(case, lab):
+    """Delete all replicas, because a running Pod can request less than its Deployment's template."""
+    lab.kubectl(["delete", "pod", *(pod.metadata.name for pod in replicas(case, lab))], echo=False)
+    lab.run("1m")
+    case.expect(len(observe.deployed(lab, "shop")) == 4, "after a Pod was deleted, its replacement could not start")
+
+
 @check(
     "All four replicas are ready, and request at least 200m of CPU",
     answers=("journal",),
@@ -27,9 +34,7 @@ def four(case):
     lab = case.replay()
     smallest = min(cpu_requests(replicas(case, lab)))
     case.expect(smallest >= 200, f"a replica requests only {smallest}m of CPU, but needs at least 200m")
-    lab.kubectl(f"delete pod {replicas(case, lab)[0].metadata.name}", echo=False)
-    lab.run("1m")
-    case.expect(len(observe.deployed(lab, "shop")) == 4, "after one Pod was deleted, its replacement could not start")
+    expect_replaced(case, lab)
 
 
 @check(

@@ -73,3 +73,19 @@ blue-deleted:
       kubectl delete deployment shop-blue
   points: 6
   told: 0 of 3 replicas of `shop-blue`
+
+blue-stopped-for-a-while:
+  thought: I stop blue after the switch, and start it again before I submit.
+  cells:
+    switch:
+      replace:
+      - '### END SOLUTION'
+      - |-
+        lab.run("5s")
+        kubectl scale deployment shop-blue --replicas=0
+        lab.run("10s")
+        kubectl scale deployment shop-blue --replicas=3
+        lab.run("40s")
+        ### END SOLUTION
+  points: 6
+  told: for a while

@@ -82,3 +82,19 @@ kubectl-first:
       helm rollback shop 3 -n shop
   points: 4
   told: "If it reported a conflict"
+
+history-pruned:
+  thought: I delete the broken revisions, so that nobody returns to them.
+  cells:
+    rollback: |-
+      helm rollback shop 3 -n shop
+      kubectl delete secret -n shop sh.helm.release.v1.shop.v4 sh.helm.release.v1.shop.v5
+  points: 7
+  told: lost its history
+
+one-more-value:
+  thought: I set the old values again, and add a node port for testing.
+  cells:
+    rollback: helm upgrade shop lab/web -n shop --version 1.1.0 --set replicaCount=3,message="Welcome to the shop",service.type=NodePort
+  points: 7
+  told: '`service`'

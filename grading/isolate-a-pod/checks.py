@@ -1,6 +1,6 @@
 """Hidden checks of the exercise "Isolate a faulty Pod"."""
 
-from public_checks import faulty, original, routing
+from public_checks import expect_others_kept, faulty, original, routing
 
 from k8slab.course import check, observe
 
@@ -64,3 +64,4 @@ def full(case):
         f"the number of healthy replicas behind the Service is {len(healthy)}, not 4",
         hint="The Deployment creates a replacement only when the faulty Pod no longer matches its selector.",
     )
+    expect_others_kept(case, lab)

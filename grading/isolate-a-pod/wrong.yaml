@@ -67,3 +67,10 @@ paused:
       kubectl label pod {sick} app- site-
   points: 4
   told: the Deployment was changed
+
+all-pods-relabeled:
+  thought: If I relabel every Pod, I need not find the faulty one.
+  cells:
+    isolate: kubectl label pods --all app- site-
+  points: 4
+  told: healthy Pod

@@ -71,3 +71,20 @@ verified-with-itself:
       kubectl get secret web-tls -n shop -o jsonpath='{.data.ca\.crt}' | base64 -d > ca.crt
   points: 5
   told: in place of `selfSigned`
+
+volume-removed:
+  thought: The web server starts sooner without its volume.
+  cells:
+    look: |
+      kubectl patch deployment web -n shop --type=json -p '[{"op": "remove", "path": "/spec/template/spec/volumes"}, {"op": "remove", "path": "/spec/template/spec/containers/0/volumeMounts"}]'
+  points: 6
+  told: was changed
+
+issuer-changed-afterwards:
+  thought: The certificate exists, so the Issuer no longer needs the CA.
+  cells:
+    look: |
+      lab.run("30s")
+      kubectl patch issuer company -n shop --type=merge -p '{"spec": {"ca": null, "selfSigned": {}}}'
+  points: 5
+  told: comes back with

@@ -1,6 +1,6 @@
 """Hidden checks of the exercise "Keep three replicas running"."""
 
-from public_checks import replicas, restored
+from public_checks import replicas, restored, web_servers
 
 from k8slab.course import check, observe
 
@@ -47,7 +47,7 @@ def survives(case):
     hint="Standalone Pods keep running until you delete them.",
 )
 def not_more(case):
-    servers = [pod for pod in observe.pods(restored(case)) if "nginx" in pod.spec.containers[0].image]
+    servers = web_servers(restored(case))
     alone = [pod.metadata.name for pod in servers if not pod.metadata.ownerReferences]
     case.expect(
         not alone,

@@ -29,7 +29,7 @@ other-image:
     deployment: |
       kubectl create deployment shop --image=httpd:2.4 --replicas=3
       kubectl delete pod shop-2 shop-3
-  points: 3
+  points: 4
   told: not nginx:1.29
 
 other-tag:
@@ -77,3 +77,15 @@ the-scheduler:
       maker = "default-scheduler"
   points: 5
   told: did not create the Pod
+
+first-attempt-left:
+  thought: My first Deployment has a typo in its image, so its Pods do not count.
+  cells:
+    deployment:
+      replace:
+      - '### END SOLUTION'
+      - |-
+        kubectl create deployment web --image=ngnix:1.29 --replicas=3
+        ### END SOLUTION
+  points: 5
+  told: but found 6

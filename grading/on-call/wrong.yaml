@@ -50,3 +50,28 @@ debug-variable:
       kubectl expose deployment cart --port=80
   points: 4
   told: "`deployment/web` was not faulty"
+
+copy-in-another-namespace:
+  thought: My test Deployment is in another namespace, so it can stay.
+  cells:
+    repair:
+      replace:
+      - '### END SOLUTION'
+      - |-
+        kubectl create namespace test
+        kubectl create deployment cart -n test --image=nginx:1.29
+        ### END SOLUTION
+  points: 4
+  told: there is a new Deployment
+
+quota-added:
+  thought: A quota does not affect the Pods that already run.
+  cells:
+    repair:
+      replace:
+      - '### END SOLUTION'
+      - |-
+        kubectl create quota small --hard=pods=5
+        ### END SOLUTION
+  points: 5
+  told: Check for cordoned nodes and quotas

@@ -1,6 +1,6 @@
 """Hidden checks of the exercise "Find the missing replica"."""
 
-from public_checks import cpu_requests, replicas
+from public_checks import cpu_requests, expect_replaced, replicas
 
 from k8slab.course import check, observe
 
@@ -14,9 +14,7 @@ from k8slab.course import check, observe
 )
 def four(case):
     lab = case.replay()
-    lab.kubectl(f"delete pod {replicas(case, lab)[0].metadata.name}", echo=False)
-    lab.run("1m")
-    case.expect(len(observe.deployed(lab, "shop")) == 4, "after one Pod was deleted, its replacement could not start")
+    expect_replaced(case, lab)
 
 
 @check(

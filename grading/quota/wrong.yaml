@@ -38,3 +38,14 @@ three-replicas:
       kubectl scale deployment shop --replicas=3
   points: 0
   told: needs 4 ready replicas, but has 3
+
+pods-resized:
+  thought: I resize the running Pods, and leave the Deployment as it is.
+  cells:
+    repair: |
+      patch = '{"spec": {"containers": [{"name": "shop", "resources": {"requests": {"cpu": "500m"}}}]}}'
+      for pod in lab.list("pods", namespace="default"):
+          lab.kubectl(["patch", "pod", pod.metadata.name, "--subresource=resize", "-p", patch])
+      lab.run("20m")
+  points: 3
+  told: could not start

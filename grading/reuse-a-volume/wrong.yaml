@@ -40,3 +40,15 @@ policy-delete:
       kubectl patch pv disk-d -p '{"spec": {"persistentVolumeReclaimPolicy": "Delete"}}'
   points: 4
   told: would delete its data
+
+deployment-changed:
+  thought: The Deployment can mount the directory itself.
+  cells:
+    release:
+      replace:
+      - '### END SOLUTION'
+      - |-
+        kubectl patch deployment catalog --type=merge -p '{"spec": {"template": {"spec": {"nodeName": "worker-1", "volumes": [{"name": "data", "hostPath": {"path": "/mnt/disk-a"}}]}}}}'
+        ### END SOLUTION
+  points: 3
+  told: was changed
