@@ -40,6 +40,15 @@ def starts(lab):
     return sum(1 + status.restartCount for status in statuses(lab))
 
 
+def expect_retry_after_any_failure(case, lab):
+    """Expect a retry after the exit codes that a Job's `podFailurePolicy` treats differently."""
+    policies = [job.spec.podFailurePolicy for job in lab.list("jobs") if job.spec.podFailurePolicy]
+    for codes in (rule.onExitCodes for one in policies for rule in one.rules if rule.onExitCodes):
+        code = codes.values[-1] + (codes.operator == "NotIn")
+        retried = starts(run_report(case, code, "80s", workers=1)) > 1
+        case.expect(retried, f"the report failed with the exit code {code}, and it was not retried")
+
+
 @check(
     "It runs once, to completion",
     answers=("manifest",),
@@ -70,3 +79,4 @@ def again(case):
         "the report failed, and it was not retried",
         hint="A standalone Pod with `restartPolicy: Never` runs only once. A Job retries up to `backoffLimit` times.",
     )
+    expect_retry_after_any_failure(case, lab)

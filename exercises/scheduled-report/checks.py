@@ -10,9 +10,12 @@ REPORT, IMPORTER = "report:1.0", "importer:1.0"
 LOGS_KEPT = 600
 
 
-def started(case, resource, name, report="90s", importer="30s"):
-    """Return a lab that runs the learner's manifests, with tasks that take these times."""
-    programs = {REPORT: Program(runs_for=report, stop_code=143), IMPORTER: Program(runs_for=importer, stop_code=143)}
+def started(case, resource, name, report="90s", importer="30s", exit_code=0):
+    """Return a lab that runs the learner's manifests, with these times for the tasks and this exit code for imports."""
+    programs = {
+        REPORT: Program(runs_for=report, stop_code=143),
+        IMPORTER: Program(runs_for=importer, stop_code=143, exit_code=exit_code),
+    }
     lab = case.applied(programs=programs, workers=1)
     found = observe.find(lab, resource, name)
     case.expect(found, f"`kubectl get {resource}` does not list `{name}`")
@@ -50,6 +53,18 @@ def follow(lab, image):
             succeeded.add(pod.metadata.uid)
         peak = max(peak, len(active))
     return minutes, peak, len(succeeded)
+
+
+def expect_counted(case, code):
+    """Expect that the import retries, and then gives up, if every Pod exits with this code."""
+    lab = started(case, "jobs", "import", exit_code=code)
+    lab.run("5m")
+    # Two Pods run at a time, so a fourth may have started before the third fails.
+    case.expect(
+        len(follow(lab, IMPORTER)[0]) in (3, 4),
+        f"with the exit code {code}, the import does not give up at the third failure",
+        hint="Every failure counts, whatever its exit code. Remove `podFailurePolicy`.",
+    )
 
 
 @check(
@@ -92,9 +107,16 @@ def no_overlap(case):
     hint="`completions` is the number of Pods that must succeed, and `parallelism` the number that run at once.",
 )
 def six_in_pairs(case):
-    lab = started(case, "jobs", "import")
-    lab.run("5m")
+    lab = started(case, "jobs", "import", importer="4m")
+    deadline = lab.get("job/import").spec.activeDeadlineSeconds
+    lab.run("14m")
+    observe.eventually(lab, lambda: not running(lab, IMPORTER), 720)
     _, peak, succeeded = follow(lab, IMPORTER)
+    case.expect(
+        succeeded == 6 or not deadline,
+        "when each file takes four minutes, the import does not finish",
+        hint="The task sets no time limit. Remove `activeDeadlineSeconds`.",
+    )
     case.expect(succeeded == 6, f"expected 6 successful import Pods, but found {succeeded}")
     case.expect(peak == 2, f"expected 2 import Pods at a time, but found {peak}")
 
@@ -118,11 +140,16 @@ def gives_up(case):
         f"the Pods and their logs would be deleted {seconds} seconds after the import ends",
         hint="Remove `ttlSecondsAfterFinished`, so that the log of a failed attempt is kept.",
     )
+    policy = lab.get("job/import").spec.podFailurePolicy
     lab.run("20s")
     for failures in range(3):
         pods = running(lab, IMPORTER)
         case.expect(pods, f"the import stopped too early, with a failure count of {failures}")
         # The Job controller counts a deleted Pod as failed, so this causes exactly one failure at a time.
-        lab.kubectl(f"delete pod {pods[0]}", echo=False)
+        # The Pods take turns, because an Indexed Job can count the failures of each index separately.
+        lab.kubectl(f"delete pod {pods[failures % len(pods)]}", echo=False)
         lab.run("1m")
     case.expect(not running(lab, IMPORTER), "the import is still running after three failures")
+    for rule in policy.rules if policy else ():
+        if codes := rule.onExitCodes:
+            expect_counted(case, codes.values[-1] + (codes.operator == "NotIn"))

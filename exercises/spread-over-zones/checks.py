@@ -43,6 +43,14 @@ def prefer(lab, zone):
     lab.kubectl(f"taint nodes -l {others} busy=true:PreferNoSchedule", echo=False)
 
 
+def run_other_application(lab, node):
+    """Start two Pods on a node, which the constraint of `shop` must not count."""
+    for _ in range(2):
+        pod = observe.trial_pod("default", nodeName=node)
+        pod["metadata"]["labels"] = {"app": "blog"}
+        lab.client.create(pod)
+
+
 @check(
     "The replicas are spread evenly over the three zones, even after scaling",
     points=5,
@@ -54,6 +62,7 @@ def prefer(lab, zone):
 def even(case):
     lab = case.lab(workers=[{"zone": zone} for zone in ("north", "north", "north", "south", "harbour")])
     prefer(lab, "north")
+    run_other_application(lab, "worker-4")
     case.apply(lab)
     expect_even(case, lab, "when the scheduler prefers `north`")
     replicas = lab.get("deployment/shop").spec.replicas + 7

@@ -55,6 +55,21 @@ def expect_only_fast(case, disks):
             hint="Select nodes by their `disk` label, and list both values in one expression.",
         )
     expect_beside_others(case, lab, sorted(nodes))
+    expect_no_other_disk(case, lab, f"worker-{disks.index('hdd') + 1}")
+
+
+def expect_no_other_disk(case, lab, node):
+    """Give a node an unknown disk, and each slow one that the node affinity names, while Pods wait for a node."""
+    query = "get deployment search -o jsonpath={..nodeSelectorTerms[*].matchExpressions[*].values[*]}"
+    named = set(lab.kubectl(query, echo=False).stdout.split()) - set(FAST)
+    for disk in (f"model-{case.seed}", *sorted(named)):
+        lab.kubectl(["label", "node", node, f"disk={disk}", "--overwrite"], echo=False)
+        lab.run("15s")
+        case.expect(
+            all(pod.spec.nodeName != node for pod in observe.deployed(lab, "search", ready=False)),
+            f"a Pod runs on a node with `disk={disk}`, which is not a fast disk",
+            hint="Use the operator `In`, and list only `ssd` and `nvme`.",
+        )
 
 
 def expect_beside_others(case, lab, fast):

@@ -17,7 +17,7 @@ spec:
 OTHER = """
 apiVersion: v1
 kind: Pod
-metadata: {{name: render-docs-{node}, labels: {labels}}}
+metadata: {{name: render-docs-{name}-{node}, labels: {labels}}}
 spec:
   nodeSelector: {{kubernetes.io/hostname: {node}}}
   containers: [{{name: main, image: "nginx:1.29"}}]
@@ -50,14 +50,27 @@ def expect_two_full_nodes(case, lab, when, hint=""):
 def expect_others_free(case, lab):
     """Expect Pods without the label to run on every one of four workers."""
     for number in range(1, 5):
-        lab.apply(OTHER.format(node=f"worker-{number}", labels="{app: docs}" if number % 2 else "null"), echo=False)
+        for name, labels in (("plain", "null"), ("similar", "{app: render-docs, team: render}")):
+            lab.apply(OTHER.format(name=name, node=f"worker-{number}", labels=labels), echo=False)
     lab.run("15s")
     pending = [pod for pod in observe.pods(lab) if "docs" in pod.metadata.name and not pod.spec.nodeName]
     case.expect(
         not pending,
-        f"{len(pending)} of 4 Pods without the label `app: render` stay Pending",
+        f"{len(pending)} of 8 Pods without the label `app: render` stay Pending",
         "The filter is called for every Pod. Return `True` for the others, including Pods whose labels are `None`.",
     )
+
+
+def most_nodes(lab):
+    """Return the largest number of nodes that had an unfinished Pod of `render` at the same time."""
+    nodes, most = {}, 0
+    for change in lab.history.changes():
+        if change.write.key.startswith("/registry/pods/"):
+            pod = change.after
+            counts = pod and (pod.metadata.labels or {}).get("app") == "render" and not observe.has_ended(pod)
+            nodes[change.write.key] = counts and pod.spec.nodeName
+            most = max(most, len(set(filter(None, nodes.values()))))
+    return most
 
 
 def expect_licence_moves(case, lab, nodes):
@@ -65,6 +78,9 @@ def expect_licence_moves(case, lab, nodes):
     lab.run("30s")
     hint = "Do not store node names. Look at `handle.nodes` in each call to see where the Pods run now."
     expect_two_full_nodes(case, lab, "after a licensed node was drained", hint)
+    most = most_nodes(lab)
+    hint = "A terminating Pod still runs, so its node needs a license until the Pod is gone."
+    case.expect(most <= 2, f"during a drain, Pods with the label `app: render` ran on {most} nodes", hint)
 
 
 @check(

@@ -1,6 +1,6 @@
 """Hidden checks of the exercise "Run a task once"."""
 
-from public_checks import all_pods, run_report, starts, statuses
+from public_checks import all_pods, expect_retry_after_any_failure, run_report, starts, statuses
 
 from k8slab.course import check, observe
 
@@ -35,6 +35,7 @@ def again(case):
         "the report failed, and it was not retried",
         hint="A standalone Pod with `restartPolicy: Never` runs only once. A Job retries up to `backoffLimit` times.",
     )
+    expect_retry_after_any_failure(case, lab)
     # A container that always restarts does not tell failure from success.
     policies = {pod.spec.restartPolicy for pod in all_pods(lab) if observe.uses(pod, "report:1.0")}
     case.expect("Always" not in policies, "it is restarted whether it fails or succeeds")

@@ -128,3 +128,16 @@ wrong-api-version:
               image: report:1.0
   points: 0
   told: A Job is in `batch/v1`
+
+one-exit-code-not-retried:
+  thought: Exit code 1 is a bug, so a retry would not help.
+  cells:
+    manifest:
+      replace:
+      - '  template:'
+      - |2-
+          podFailurePolicy:
+            rules: [{action: FailJob, onExitCodes: {operator: In, values: [1]}}]
+          template:
+  points: 3
+  told: it was not retried

@@ -73,6 +73,7 @@ def render_there(case):
     # Without worker-2, a mere preference for it sends a Pod elsewhere. A cordon would not do: a Pod can tolerate it.
     lab.fail_node("worker-2")
     lab.kubectl("delete node worker-2", echo=False)
+    lab.kubectl("uncordon worker-1 worker-3", echo=False)
     lab.kubectl("scale deployment render --replicas=3", echo=False)
     lab.run("5s")
     placed = {pod.spec.nodeName for pod in (*render, *observe.deployed(lab, "render", ready=False))}

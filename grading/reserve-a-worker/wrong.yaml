@@ -288,3 +288,22 @@ cordon-instead-of-taint:
             containers: [{name: render, image: "nginx:1.29"}]
   points: 4
   told: worker-2 is cordoned
+
+other-workers-cordoned:
+  thought: With the other workers cordoned, render needs no node selector.
+  cells:
+    clear:
+      replace:
+      - '### END SOLUTION'
+      - |-
+        lab.run("30s")
+        kubectl cordon worker-1 worker-3
+        ### END SOLUTION
+    render:
+      replace:
+      - |2
+              nodeSelector:
+                kubernetes.io/hostname: worker-2
+      - ''
+  points: 4
+  told: a node other than worker-2

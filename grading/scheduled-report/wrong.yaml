@@ -156,3 +156,41 @@ weekdays-and-cleanup:
           spec: {restartPolicy: Never, containers: [{name: import, image: "importer:1.0"}]}
   points: 4
   told: deleted 0 seconds after the import ends
+
+retries-for-each-file:
+  thought: Each file gets two retries.
+  cells:
+    import:
+      replace:
+      - 'backoffLimit: 2'
+      - |-
+        completionMode: Indexed
+          backoffLimitPerIndex: 2
+          maxFailedIndexes: 0
+  points: 6
+  told: still running after three failures
+
+import-with-a-deadline:
+  thought: Six files never take more than five minutes.
+  cells:
+    import:
+      replace:
+      - 'backoffLimit: 2'
+      - |-
+        backoffLimit: 2
+          activeDeadlineSeconds: 300
+  points: 6
+  told: does not finish
+
+one-exit-code-ends-the-import:
+  thought: Exit code 1 is a bug, so a retry would not help.
+  cells:
+    import:
+      replace:
+      - 'backoffLimit: 2'
+      - |-
+        backoffLimit: 2
+          podFailurePolicy:
+            rules: [{action: FailJob, onExitCodes: {operator: In, values: [1]}}]
+  points: 6
+  told: exit code 1

@@ -1,6 +1,6 @@
 """Hidden checks: the same three zones, with other nodes, loads and replica counts."""
 
-from public_checks import expect_even, prefer
+from public_checks import expect_even, prefer, run_other_application
 
 from k8slab.course import check, observe
 
@@ -26,6 +26,7 @@ def even(case):
 def still_even(case):
     lab = case.lab(workers=[{"zone": zone} for zone in ("harbour", "north", "south", "harbour")])
     prefer(lab, "harbour")
+    run_other_application(lab, "worker-2")
     case.apply(lab)
     expect_even(case, lab, "when the scheduler prefers `harbour`")
     scale_up(case, lab, 6)

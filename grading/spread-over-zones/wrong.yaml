@@ -108,3 +108,15 @@ no-selector:
               whenUnsatisfiable: DoNotSchedule
   points: 0
   told: selects the Pods that are counted
+
+counts-every-application:
+  thought: Any Pod with an app label is one of mine.
+  cells:
+    manifest:
+      replace:
+      - |2-
+                  matchLabels:
+                    app: shop
+      - '          matchExpressions: [{key: app, operator: Exists}]'
+  points: 2
+  told: the replicas are uneven

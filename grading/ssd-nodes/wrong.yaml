@@ -193,3 +193,28 @@ avoids-every-application:
       replace: ["matchLabels:\n                app: search", "matchExpressions: [{key: app, operator: Exists}]"]
   points: 4
   told: must match only the Pods of `search`
+
+known-slow-disks:
+  thought: I exclude every slow disk that I have seen.
+  cells:
+    manifest:
+      replace:
+      - |-
+        operator: In
+                        values: ["ssd", "nvme"]
+      - |-
+        operator: NotIn
+                        values: [hdd, network]
+                      - {key: disk, operator: Exists}
+  points: 4
+  told: is not a fast disk
+
+third-kind-of-disk:
+  thought: Flash storage is fast too.
+  cells:
+    manifest:
+      replace:
+      - '"nvme"]'
+      - '"nvme", "flash"]'
+  points: 4
+  told: is not a fast disk

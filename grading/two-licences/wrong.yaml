@@ -65,3 +65,23 @@ one-namespace:
           return not is_render(pod) or node.name in used or len(used) < 2
   points: 0
   told: in any namespace
+
+any-label-with-the-value:
+  thought: The key of the label does not matter.
+  cells:
+    plugin:
+      replace:
+      - (pod.metadata.labels or {}).get("app") == "render"
+      - '"render" in (pod.metadata.labels or {}).values()'
+  points: 4
+  told: stay Pending
+
+terminating-pods-ignored:
+  thought: A terminating Pod needs no license.
+  cells:
+    plugin:
+      replace:
+      - is_render(each) for
+      - is_render(each) and not each.metadata.deletionTimestamp for
+  points: 3
+  told: 3 nodes
