@@ -37,6 +37,11 @@ def service(lab, name, namespace="default"):
     return observe.find(lab, "services", name, namespace)
 
 
+def with_service(lab):
+    """List the name and namespace of each Deployment that started with the label, and has a Service."""
+    return [(name, namespace) for name, namespace, *_ in SHOPS[:2] if service(lab, name, namespace)]
+
+
 def expect_reachable(case, lab):
     case.expect(
         service(lab, "fish", "harbour"),
@@ -55,32 +60,38 @@ def expect_reachable(case, lab):
 
 
 def expect_recreated(case, lab):
-    lab.kubectl("delete service bakery", echo=False)
+    shops = with_service(lab)
+    for name, namespace in shops:
+        lab.kubectl(f"delete service {name} -n {namespace}", echo=False)
     lab.run("30s")
     hint = 'Your controller is called for changes to its Services only if you add `owns=["services"]`.'
-    case.expect(service(lab, "bakery"), "a deleted Service is not re-created", hint)
+    case.expect(with_service(lab) == shops, "a deleted Service is not re-created", hint)
 
 
 def expect_follows_label(case, lab):
-    for change, reason in (
-        ("door-", "the Service remains after the label is removed"),
-        ("door=open", ""),
-        ("door=closed", "the Service remains after the label is changed to `door: closed`"),
-    ):
-        lab.kubectl(f"label deployment bakery {change} --overwrite", echo=False)
+    shops = with_service(lab)
+    hint = "Reconcile in both directions: unless the label has the value `open`, delete the Service."
+    for value in ("", "open", "closed", "not-open"):
+        for name, namespace in shops:
+            change = f"door={value}" if value else "door-"
+            lab.kubectl(f"label deployment {name} -n {namespace} {change} --overwrite", echo=False)
         lab.run("15s")
-        case.expect(
-            not (reason and service(lab, "bakery")),
-            reason,
-            "Reconcile in both directions: unless the label has the value `open`, delete the Service.",
-        )
+        if value == "open":
+            case.expect(with_service(lab) == shops, "the Service does not come back when the label is added again")
+        elif value:
+            case.expect(
+                not with_service(lab), f"the Service remains after the label is changed to `door: {value}`", hint
+            )
+        else:
+            case.expect(not with_service(lab), "the Service remains after the label is removed", hint)
 
 
 def expect_deleted_with_owner(case, lab):
-    lab.kubectl("delete deployment bakery", echo=False)
+    for name, namespace in with_service(lab):
+        lab.kubectl(f"delete deployment {name} -n {namespace}", echo=False)
     lab.run("30s")
     hint = "Pass `owner=shop` to `client.apply`. The garbage collector then deletes the Service with its owner."
-    case.expect(not service(lab, "bakery"), "the Service remains after its Deployment is deleted", hint)
+    case.expect(not with_service(lab), "the Service remains after its Deployment is deleted", hint)
 
 
 @check(

@@ -2,6 +2,7 @@
 
 from k8slab.course.stages import replicaset
 from k8slab.course.stages.bystanders import (
+    SECOND_NAMESPACE,
     UNREADY,
 )
 from k8slab.course.stages.component_checks import (
@@ -38,6 +39,20 @@ def releases(case):
     lab.run("1s")
     hint = "Compare the labels with the selector, not with the template."
     case.expect(name in owned(lab), "a Pod with an additional label is released, although it still matches", hint)
+    expect_release_elsewhere(case, lab)
+
+
+def expect_release_elsewhere(case, lab):
+    """Relabel two Pods at once in another namespace."""
+    scale(lab, 2, namespace=SECOND_NAMESPACE)
+    names = [pod.metadata.name for pod in active_pods(lab, namespace=SECOND_NAMESPACE)]
+    lab.kubectl(["label", "pod", *names, "app=debug", "--overwrite", "-n", SECOND_NAMESPACE], echo=False)
+    lab.run("1s")
+    case.expect(
+        not any(pod.metadata.ownerReferences for pod in active_pods(lab, "app=debug", SECOND_NAMESPACE)),
+        "in another namespace, a Pod that no longer matches the selector is not released",
+        "Use the namespace of the request in every call.",
+    )
 
 
 def expect_release(case, lab, label):

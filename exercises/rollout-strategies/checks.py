@@ -4,6 +4,7 @@ import json
 
 from k8slab.course import observe
 from k8slab.course.stages import deployment
+from k8slab.course.stages.bystanders import SECOND_NAMESPACE
 from k8slab.course.stages.component_checks import (
     active_pods,
     add_finalizer,
@@ -53,14 +54,14 @@ def recreate_problem(lab, since):
 @component_check("`Recreate` waits until the old Pods have disappeared", points=2)
 def recreates(case):
     # By name, one of the empty ReplicaSets is listed before the one with the last Pod, and the other after it.
-    expect_recreate(case, ("bad", "typo"), "10s")
+    expect_recreate_elsewhere(case, expect_recreate(case, ("bad", "typo"), "10s"))
     # A short wait ends just after a reconcile, which is the worst moment for a timer. A long one shows a backoff.
     for wait in ("1s", "62s"):
         expect_recreate(case, (), wait)
 
 
 def expect_recreate(case, skipped, wait):
-    """Expect a `Recreate` update to nginx:1.29, after updates to the `skipped` tags that never get a Pod."""
+    """Expect a `Recreate` update to nginx:1.29, after `skipped` tags that never get a Pod. Return the lab."""
     lab = started(case, 2, "{type: Recreate}")
     since = lab.history.revision
     case.expect(active_pods(lab), "no Pod is created", "With `Recreate`, `spec.strategy.rollingUpdate` is `None`.")
@@ -88,6 +89,23 @@ def expect_recreate(case, skipped, wait):
     lab.run("15s")
     expect_size(case, lab, "1.29", 3, "Wait only for the Pods of the old ReplicaSets.")
     expect_status(case, lab, replicas=3, updatedReplicas=3, readyReplicas=3, availableReplicas=3)
+    return lab
+
+
+def expect_recreate_elsewhere(case, lab):
+    """Expect that a `Recreate` update also waits for a terminating Pod in another namespace."""
+    manifest = deployment.DEPLOYMENT.format(replicas=1, strategy="{type: Recreate}")
+    lab.kubectl(f"apply -f - -n {SECOND_NAMESPACE}", manifest, echo=False)
+    lab.run("10s")
+    for pod in active_pods(lab, namespace=SECOND_NAMESPACE):
+        add_finalizer(lab, pod.metadata.name, SECOND_NAMESPACE)
+    lab.kubectl(f"set image deployment/web web=nginx:1.29 -n {SECOND_NAMESPACE}", echo=False)
+    lab.run("11s")
+    case.expect(
+        not any(observe.uses(pod, "nginx:1.29") for pod in active_pods(lab, namespace=SECOND_NAMESPACE)),
+        "in another namespace, a new Pod is created while an old Pod still exists",
+        "Use the namespace of the request in every call.",
+    )
 
 
 @component_check(

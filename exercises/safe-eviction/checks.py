@@ -13,6 +13,20 @@ from k8slab.course.stages.component_checks import (
 )
 from k8slab.course.stages.node_controller import is_evicted, ready, start_pod, started
 
+DAEMON_SET = """
+apiVersion: apps/v1
+kind: DaemonSet
+metadata: {name: monitor, namespace: kube-system}
+spec:
+  selector: {matchLabels: {app: monitor}}
+  template:
+    metadata: {labels: {app: monitor}}
+    spec:
+      nodeSelector: {kubernetes.io/hostname: worker-1}
+      tolerations: [{operator: Exists}]
+      containers: [{name: monitor, image: "nginx:1.29"}]
+"""
+
 
 @component_check("Eviction stops while more than half of the nodes are unreachable", points=2)
 def large_outage(case):
@@ -70,12 +84,19 @@ def out_of_service(case):
         "The Pod may still be running. Use `grace_period_seconds=0` only if the node is out of service.",
     )
     create_pod(lab, "agent", SECOND_NAMESPACE, nodeName="worker-1", tolerations=[{"operator": "Exists"}])
+    lab.apply(DAEMON_SET, echo=False)
     start_pod(lab, "elsewhere", None, node="worker-2")
     lab.fail_node("worker-2")
     lab.run("60s")
+    lab.faults.pause("daemonset")  # This controller would replace its force-deleted Pod.
     confirm(lab)
     hint = "Force-delete terminating and tolerant Pods too. Test for this taint before you test for a large outage."
     case.expect(not left_over(lab), left_over(lab), hint)
+    case.expect(
+        not lab.list("pods", "kube-system", selector="app=monitor"),
+        "a DaemonSet's Pod in `kube-system` still exists on a node that is out of service",
+        "Force-delete the Pods of every namespace, including those of DaemonSets.",
+    )
     hint = "Force-delete only the Pods of a node that is both unreachable and out of service."
     case.expect(not is_evicted(lab, "elsewhere"), "a Pod is force-deleted although its node is only unreachable", hint)
     lab = started(case, web=None)

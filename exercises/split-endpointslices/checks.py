@@ -5,6 +5,7 @@ from collections import Counter
 from k8slab.course import observe
 from k8slab.course.stages import endpointslices
 from k8slab.course.stages.bystanders import (
+    SECOND_NAMESPACE,
     UNREADY,
 )
 from k8slab.course.stages.component_checks import (
@@ -63,6 +64,22 @@ def remove_pod(lab):
     lab.run("1s")
 
 
+def expect_cleanup_elsewhere(case, lab):
+    """Shrink a Service in another namespace from three Pods to two."""
+    for name in "xyz":
+        create_pod(lab, name, SECOND_NAMESPACE, LABELS)
+    lab.run("10s")
+    expose(lab, "shop", SECOND_NAMESPACE)
+    lab.kubectl(f"label pod x app- -n {SECOND_NAMESPACE}", echo=False)
+    lab.run("2s")
+    count = len(lab.list("endpointslices", namespace=SECOND_NAMESPACE, selector="kubernetes.io/service-name=shop"))
+    case.expect(
+        count == 1,
+        f"in another namespace, a Service with two Pods has {count} EndpointSlices instead of 1",
+        "Use the namespace of the request in every call.",
+    )
+
+
 @component_check("The Pods fill as few EndpointSlices of 2 endpoints as possible", points=2)
 def sizes(case):
     lab = three_pods(case)
@@ -89,6 +106,7 @@ def sizes(case):
     case.expect(
         not found, found, "A Pod has left the Service. Delete each owned EndpointSlice that you did not just apply."
     )
+    expect_cleanup_elsewhere(case, lab)
 
 
 @component_check("A named target port is looked up in each Pod", points=2)

@@ -111,3 +111,23 @@ first-label-only:
               client.delete("services", request.name, request.namespace)
   points: 3
   told: does not select exactly the Pods
+
+deletes-only-in-default:
+  thought: My Services are all in the namespace default.
+  cells:
+    controller:
+      replace:
+      - service.metadata.name, request.namespace
+      - service.metadata.name, "default"
+  points: 4
+  told: the Service remains
+
+anything-but-closed:
+  thought: A door that is not closed is open.
+  cells:
+    controller:
+      replace:
+      - .get("door") == "open"
+      - .get("door", "closed") != "closed"
+  points: 4
+  told: 'door: not-open'

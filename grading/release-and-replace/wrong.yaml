@@ -112,3 +112,13 @@ releases-only-once:
               client.patch("pods", pod.metadata.name, {"metadata": {"ownerReferences": None}}, pod.metadata.namespace)
   points: 3
   told: conflict
+
+releases-only-in-default:
+  thought: My Pods are all in the namespace default.
+  cells:
+    controller:
+      replace:
+      - None}}, pod.metadata.namespace)
+      - None}}, "default")
+  points: 2
+  told: another namespace

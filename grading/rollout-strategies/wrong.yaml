@@ -92,3 +92,13 @@ polls-every-14-seconds:
       - self.retry = "14s"
   points: 4
   told: has not been scaled up
+
+waits-only-in-default:
+  thought: My Pods are all in the namespace default.
+  cells:
+    controller:
+      replace:
+      - client.owned(rs, "pods")
+      - client.list("pods", "default", selector="pod-template-hash=" + rs.metadata.labels["pod-template-hash"])
+  points: 4
+  told: another namespace

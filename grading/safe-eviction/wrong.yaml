@@ -64,3 +64,26 @@ marks-the-node-first:
               delete_all(client, node, pods)
   points: 4
   told: After a crash
+
+spares-system-pods:
+  thought: The Pods in kube-system must stay.
+  cells:
+    controller:
+      replace:
+      - 'for pod in pods:'
+      - 'for pod in [one for one in pods if one.metadata.namespace != "kube-system"]:'
+  points: 4
+  told: still exists
+
+spares-daemon-pods:
+  thought: A drain leaves the Pods of DaemonSets, so I do too.
+  cells:
+    controller:
+      replace:
+      - 'for pod in pods:'
+      - |-
+        for pod in pods:
+                if any(one.kind == "DaemonSet" for one in pod.metadata.ownerReferences or ()):
+                    continue
+  points: 4
+  told: still exists

@@ -77,3 +77,13 @@ remembers-names:
                   client.delete("endpointslices", name, service.metadata.namespace)
   points: 4
   told: fails with a conflict
+
+deletes-only-in-default:
+  thought: My EndpointSlices are all in the namespace default.
+  cells:
+    controller:
+      replace:
+      - one.metadata.name, one.metadata.namespace
+      - one.metadata.name, "default"
+  points: 4
+  told: another namespace
