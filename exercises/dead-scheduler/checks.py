@@ -41,7 +41,7 @@ def right_program(case):
     answers=("journal",),
     hint="Run `kubectl -n kube-system get pods`. Is the component's Pod there, and is it running?\n"
     "If the Pod exists, `kubectl -n kube-system logs` and `describe` show why it does not start.\n"
-    "On `control-plane-1`, correct the typo in `/etc/kubernetes/manifests/kube-scheduler.yaml` everywhere it occurs. "
+    "On `control-plane-1`, correct the typo in its manifest in `/etc/kubernetes/manifests` everywhere it occurs. "
     "If the file is missing, look for it under `/etc/kubernetes` and move it back.",
 )
 def shop_runs(case):

@@ -4,6 +4,12 @@ import re
 
 from k8slab.course import check, observe
 
+#: Controllers that `*` turns on, without the hyphens and the suffix of their names. A list without `*` must name them.
+ON_BY_DEFAULT = (
+    *("clusterroleaggregation", "cronjob", "daemonset", "deployment", "disruption", "endpointslicemirroring"),
+    *("ephemeralvolume", "garbagecollector", "namespace", "nodelifecycle", "persistentvolumebinder", "replicaset"),
+    *("resourcequota", "serviceaccount", "serviceaccounttoken", "statefulset", "tainteviction", "ttl"),
+)
 TEST_JOB = """
 apiVersion: batch/v1
 kind: Job
@@ -22,7 +28,7 @@ def repaired(case):
     selector = "kubernetes.io/service-name=controller-test"
     case.expect(
         observe.eventually(lab, lambda: lab.list("endpointslices", selector=selector)),
-        "a new Service gets no EndpointSlice",
+        "the controller still does not do its work for a new Service",
         hint="Check that the controller manager is running, with `kubectl get pods -n kube-system`. "
         "Then read its `--controllers` flag. Keep backups outside `/etc/kubernetes/manifests`, because the kubelet "
         "reads them as manifests too.",
@@ -48,7 +54,7 @@ def right_controller(case):
     task=2,
     answers=("journal",),
     hint="In `kube-controller-manager.yaml`, a `-` before a name in `--controllers` turns that controller off.\n"
-    "Remove `,-endpointslice-controller` from the flag. The kubelet restarts the controller manager by itself.",
+    "Remove the entry of the controller from question 1. The kubelet restarts the controller manager by itself.",
 )
 def follows_pods(case):
     lab = repaired(case)
@@ -79,4 +85,6 @@ def others_unchanged(case):
     entries = {re.sub("(?<=.)-|controller$", "", entry) for entry in ",".join(flags).split(",")}
     changed = {entry[1:] for entry in entries - {"-ttlafterfinished", "-endpointslice"} if entry.startswith("-")}
     changed |= {"bootstrapsigner", "tokencleaner"} - entries
+    if flags and "*" not in entries:
+        changed |= set(ON_BY_DEFAULT) - entries
     case.expect(not changed, f"these controllers were running, but are now turned off: {', '.join(sorted(changed))}")

@@ -37,9 +37,9 @@ def expect_original(case, lab):
 
 
 def expect_tolerates_failure(case, lab):
-    hint = "Two of three members are a quorum, but they tolerate no further failure. Repair the third member too."
+    hint = "A member that is down counts as a failure already. Repair every member."
     observe.eventually(lab, lambda: len(running(lab)) == 3)
-    case.expect(len(running(lab)) == 3, f"{len(running(lab))} of 3 etcd members are running", hint)
+    case.expect(len(running(lab)) == 3, "not all etcd members are running", hint)
     lab.fail_node("control-plane-2")
     lab.run("10s")
     accepts = observe.eventually(lab, lambda: write(lab, "after-the-failure").exit_code == 0)

@@ -49,7 +49,10 @@ def expect_fast_replacement(case):
     # The extra second is for the controllers, which need a moment to create the Pod.
     delay = observe.longest_delay(delay_after, period=15, limit=101)
     hint = "If the power is cut just after a heartbeat, the node gets its taint up to a minute later."
-    reason = f"the replacement was created {delay:.0f} seconds after the power cut"
+    reason = "the replacement was created more than 100 seconds after the power cut"
+    if delay >= 300:
+        # The default delay is the answer to task 2, and the lab's picture would show it.
+        case.labs.clear()
     case.expect(delay <= 101, reason, hint if delay < 300 else "")
     case.labs[-1].run("45s")
     is_ready = len(replicas(case.labs[-1])) == 3
@@ -120,8 +123,8 @@ def measured(case):
     "The second manifest recovers within 100 seconds",
     task=3,
     answers=("fast_manifest",),
-    hint="A node without power gets the taint `node.kubernetes.io/unreachable`, which a Pod tolerates for 300 "
-    "seconds by default.\n"
+    hint="A node without power gets the taint `node.kubernetes.io/unreachable`, which a Pod tolerates for a "
+    "while by default.\n"
     "Add a toleration for that key to the Pod template, with `operator: Exists`, `effect: NoExecute` and "
     "`tolerationSeconds: 20`.",
 )

@@ -26,7 +26,7 @@ def right_program(case):
     "All four replicas of `shop` are running",
     points=2,
     answers=("journal",),
-    hint="`kubectl -n kube-system get pods` shows the scheduler's state. Its manifest is in "
+    hint="`kubectl -n kube-system get pods` shows the component's state. Its manifest is in "
     "`/etc/kubernetes/manifests`.",
 )
 def shop_runs(case):
@@ -40,7 +40,7 @@ def shop_runs(case):
     "New Pods are assigned to nodes automatically",
     points=3,
     answers=("journal",),
-    hint="Repair the scheduler. Setting `nodeName` by hand does not help other Pods.",
+    hint="Repair the component that assigns Pods to nodes. Setting `nodeName` by hand does not help other Pods.",
 )
 def scheduled(case):
     ready = len(observe.deployed(case.begin(with_new_pods), "newcomers"))

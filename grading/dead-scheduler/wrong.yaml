@@ -5,7 +5,7 @@ node-name-by-hand:
     repair: |
       kubectl patch deployment shop -p '{"spec": {"template": {"spec": {"nodeName": "worker-1"}}}}'
   points: 3
-  told: Repair the scheduler
+  told: Repair the component
 
 delete-the-mirror-pod:
   thought: Deleting a Pod restarts it.

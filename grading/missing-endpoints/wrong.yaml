@@ -22,7 +22,7 @@ slice-by-hand:
       endpoints: [{{addresses: [{addresses[0]}]}}, {{addresses: [{addresses[1]}]}}]
       """)
   points: 1
-  told: a new Service gets no EndpointSlice
+  told: still does not do its work
 
 only-this-controller:
   thought: The flag names the controller to turn on.
@@ -50,3 +50,11 @@ star-is-everything:
       sed -i 's/--controllers=.*/--controllers=*,-ttl-after-finished-controller/' kube-controller-manager.yaml
   points: 4
   told: "now turned off: bootstrapsigner, tokencleaner"
+
+list-without-the-star:
+  thought: I list the controllers that I know.
+  cells:
+    repair: |
+      sed -i 's/--controllers=.*/--controllers=endpointslice-controller,deployment-controller,replicaset-controller,job-controller,serviceaccount-controller,root-ca-certificate-publisher-controller,bootstrapsigner,tokencleaner/' /etc/kubernetes/manifests/kube-controller-manager.yaml
+  points: 4
+  told: now turned off

@@ -4,7 +4,7 @@ only-one-member:
   cells:
     repair: ssh control-plane-1 mv /etc/kubernetes/old/etcd.yaml /etc/kubernetes/manifests/
   points: 4
-  told: Repair the third member too
+  told: Repair every member
 
 all-three-needed:
   thought: A cluster of three members needs all three.

@@ -34,7 +34,7 @@ def any_pod_comes_back(case):
     "Pods that are lost with their node are replaced",
     points=2,
     answers=("manifest",),
-    hint="The Pods of a failed node are evicted after about 350 seconds, and replaced if another node can run them.",
+    hint="The Pods of a failed node are evicted when their toleration ends, and replaced if another node can run them.",
 )
 def survives_a_dead_worker(case):
     lab = case.begin(started, "manifest", 3)
