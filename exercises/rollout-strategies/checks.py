@@ -14,6 +14,18 @@ from k8slab.course.stages.component_checks import (
 )
 from k8slab.course.stages.deployment import expect_size, expect_status, rollout_problem, size, started, states, update
 
+RECREATED = """
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec:
+  replicas: 1
+  strategy: {type: Recreate}
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec: {containers: [{name: web, image: "nginx:1.28"}]}
+"""
 #: The replicas, `maxSurge` and `maxUnavailable` of a Deployment, with the fewest ready Pods and the most Pods.
 LIMITS = (
     (5, "25%", "35%", 4, 7),
@@ -94,8 +106,7 @@ def expect_recreate(case, skipped, wait):
 
 def expect_recreate_elsewhere(case, lab):
     """Expect that a `Recreate` update also waits for a terminating Pod in another namespace."""
-    manifest = deployment.DEPLOYMENT.format(replicas=1, strategy="{type: Recreate}")
-    lab.kubectl(f"apply -f - -n {SECOND_NAMESPACE}", manifest, echo=False)
+    lab.kubectl(f"apply -f - -n {SECOND_NAMESPACE}", RECREATED, echo=False)
     lab.run("10s")
     for pod in active_pods(lab, namespace=SECOND_NAMESPACE):
         add_finalizer(lab, pod.metadata.name, SECOND_NAMESPACE)
