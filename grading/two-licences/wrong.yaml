@@ -49,7 +49,7 @@ only-a-score:
       @lab.plugin(point="score", weight=100)
       def licences(pod, node):
           return 100 if any((one.metadata.labels or {}).get("app") == "render" for one in node.pods) else 0
-  points: 3
+  points: 1
   told: A `score` is only a preference
 
 one-namespace:
