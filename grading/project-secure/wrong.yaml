@@ -85,3 +85,19 @@ one-outside-network:
             - ipBlock: {cidr: 198.51.100.0/24}
   points: 17
   told: can connect to the external address 198.51.100.
+
+writable-init-container:
+  thought: An init container exits before anyone can attack it.
+  cells:
+    web:
+      replace:
+      - '      containers:'
+      - |2-
+              initContainers:
+              - name: prepare
+                image: busybox:1.37
+                command: ["true"]
+                securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+              containers:
+  points: 16
+  told: writable root filesystem

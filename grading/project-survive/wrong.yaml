@@ -83,3 +83,20 @@ autoscaler-with-a-minimum-of-one:
         apiVersion: policy/v1
   points: 7
   told: one replica
+
+sidecar-without-a-limit:
+  thought: A sidecar is an init container, so it needs no limit.
+  cells:
+    web:
+      replace:
+      - '      containers:'
+      - |2-
+              initContainers:
+              - name: helper
+                image: busybox:1.37
+                command: [sleep, infinity]
+                restartPolicy: Always
+                securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
+              containers:
+  points: 17
+  told: without a memory limit

@@ -30,8 +30,9 @@ _PRIVATE = (
 )
 
 
-def _containers(shop: Shop) -> Iterator[tuple[Any, str]]:
-    return ((pod, one.name) for pod in observe.pods(shop.lab) for one in pod.spec.containers)
+def _containers(shop: Shop) -> Iterator[tuple[Any, Any]]:
+    for pod in observe.pods(shop.lab):
+        yield from ((pod, one) for one in (*pod.spec.containers, *(pod.spec.initContainers or ())))
 
 
 @check("All Pods meet the `restricted` Pod Security Standard", points=4, answers=(ANSWER,))
@@ -51,12 +52,12 @@ def restricted(case: Case) -> None:
 
 @check("No container can change its image's files or has an API token", points=4, answers=(ANSWER,))
 def confined(case: Case) -> None:
-    """Try both in every container."""
+    """Read the settings of every container, because an init container that has exited cannot run a command."""
     shop = with_order(case)
-    for pod, container in _containers(shop):
-        name = pod.metadata.name
+    for pod, one in _containers(shop):
+        name, container = pod.metadata.name, one.name
         case.expect(
-            "Read-only" in shop.execute(pod, container, "touch", "/probe").stderr,
+            one.securityContext and one.securityContext.readOnlyRootFilesystem,
             f"the container `{container}` of `{name}` has a writable root filesystem",
             "Set `readOnlyRootFilesystem` in the container's `securityContext`.",
         )

@@ -35,8 +35,10 @@ def budget(case: Case) -> None:
             requests.get("cpu", 0) >= _POD_CPU and requests.get("memory", 0) >= _POD_MEMORY * _MI,
             f"`{name}` must request at least {_POD_CPU}m of CPU and {_POD_MEMORY}Mi of memory",
         )
+        sidecars = [one for one in pod.spec.initContainers or () if one.restartPolicy == "Always"]
         whole, *each = (
-            one.resources and "memory" in (one.resources.limits or {}) for one in (pod.spec, *pod.spec.containers)
+            one.resources and "memory" in (one.resources.limits or {})
+            for one in (pod.spec, *pod.spec.containers, *sidecars)
         )
         case.expect(whole or all(each), f"`{name}` has a container without a memory limit")
         cpu += requests["cpu"]
