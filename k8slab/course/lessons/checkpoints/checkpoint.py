@@ -40,9 +40,12 @@ class Checkpoint:
         states = [_state_of(lab) for lab in self.labs]
         parts = {name: _without_widget(value) for name, value in self._values.items() if _is_copied(value)}
         try:
-            self._mould: Mould = _mould(states, parts)
+            mould, copied = _mould(states, parts)
         except _COPY_ERRORS as error:
             raise CheckpointError(str(error)) from None
+        self._mould: Mould = mould
+        # The original of a copied variable, such as a load, would keep a whole replaced cluster in memory.
+        self._values = {name: one for name, one in self._values.items() if name not in copied or type(one) is list}
         if earlier is not None:
             self._mould.share_streams(earlier._mould)
 
@@ -92,8 +95,8 @@ def _without_widget(value: object) -> object:
     return Traffic(value._cluster, value._load) if isinstance(value, Traffic) else value
 
 
-def _mould(states: list[Variables], parts: Variables) -> Mould:
-    """Snapshot the labs' states, and those of the other variables that can be copied."""
+def _mould(states: list[Variables], parts: Variables) -> tuple[Mould, set[str]]:
+    """Snapshot the labs' states, and those of the other variables that can be copied. Return their names too."""
     shared = (Lab, ModuleType, answers.Answerable, getattr(sys.modules.get("ipywidgets"), "Widget", Lab))
 
     def can_copy(part: object) -> bool:
@@ -104,6 +107,7 @@ def _mould(states: list[Variables], parts: Variables) -> Mould:
         return True
 
     try:
-        return Mould((states, parts), shared)
+        return Mould((states, parts), shared), set(parts)
     except _COPY_ERRORS:
-        return Mould((states, {name: part for name, part in parts.items() if can_copy(part)}), shared)
+        parts = {name: part for name, part in parts.items() if can_copy(part)}
+        return Mould((states, parts), shared), set(parts)
