@@ -98,7 +98,7 @@ def warnings(found: Iterable[Use]) -> list[str]:
     for use in found:
         if use.may_be_work:
             paths[use.cause][use.owner.id or use.name].append(use.path)
-    return [f"Not graded: {', '.join(map(listed, some.values()))} ({cause})" for cause, some in paths.items()]
+    return [f"Not graded ({cause}): {', '.join(map(listed, some.values()))}" for cause, some in paths.items()]
 
 
 def write_list(

@@ -110,4 +110,6 @@ def listed(names: Sequence[str], most: int = 6) -> str:
 def described(paths: Sequence[str]) -> str:
     """Return some paths to grade for a message."""
     meanings = {EVERYTHING: " (everything)", "*": " (the files in the top folder)", ".": " (the top folder)"}
-    return PLUS.join(quoted(path) + meanings.get(path, "") for path in paths)
+    shown = [quoted(path) + meanings.get(path, "") for path in paths]
+    # Alternatives differ in their first or last path.
+    return PLUS.join([shown[0], f"{len(shown) - 2} more", shown[-1]] if shown[3:] else shown)
