@@ -15,6 +15,9 @@ from k8slab.grader.intake.repositories import is_one_repository
 from k8slab.grader.intake.systems import BY_HAND, System, recognised
 from k8slab.grader.submission import Unreadable, read_bytes
 
+#: The number of paths that tell a learning system's archive from a learner's, which may have any number of files.
+SAMPLE = 500
+
 
 class Download(NamedTuple):
     """A folder or archive, and the system that has named each file or folder at its top.
@@ -73,7 +76,8 @@ def _is_download(entry: Entry, unpacking: Unpacking) -> bool:
     """Return whether a file is a learning system's archive. A damaged one is reported as a learner's file."""
     if archives.is_archive(entry.path) and not why_no_work(entry.path):
         with suppress(Broken), unpacking.limits():
-            return bool(recognised([f"archive/{one.path}" for one in unpacking.listed(unpacking.path(entry))]))
+            inside = unpacking.listed(unpacking.path(entry))
+            return bool(recognised([f"archive/{one.path}" for one in inside[:: len(inside) // SAMPLE + 1]]))
     return False
 
 

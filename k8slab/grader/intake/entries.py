@@ -24,6 +24,8 @@ from k8slab.grader.submission import MAX_BYTES
 
 #: The bytes that one hand-in may unpack: its archive, the decompressed tar in that, and the files.
 MAX_UNPACKED = 3 * MAX_BYTES
+#: The maximum length of a path in an archive, which is that of macOS. It bounds the time for matching names.
+MAX_PATH = 1024
 
 
 class NoRoomError(K8sLabError):
@@ -148,6 +150,8 @@ class Unpacking:
         closed = set[str]()
         for member in self._open[path].members():
             self._spend(0)
+            if len(member.name) > MAX_PATH:
+                raise Broken(f"a path in it has more than {MAX_PATH:,} characters: hand in only your own files")
             parts = _tidy(member.name).split("/")
             depth = next((depth for depth, part in enumerate(parts, 1) if part in TOOL_FOLDERS), 0)
             name = "/".join(parts[: depth or None])

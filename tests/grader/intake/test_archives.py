@@ -63,3 +63,8 @@ def test_each_hand_in_has_its_own_limits(tmp_path, monkeypatch):
     write(tmp_path / "in", {f"{name}.tar.gz": tarred({"a.yaml": "#" * (size - 1000)}) for name, size in sizes.items()})
     assert [one.has_yaml for one in collect(tmp_path, tmp_path / "in")] == [True, False, True]
     assert all("CPU time" in one.left_out[0].why for one in collect(tmp_path, tmp_path / "in", seconds=-1))
+
+
+def test_a_very_long_path_is_refused_before_its_name_is_matched(tmp_path):
+    (one,) = collect(tmp_path, write(tmp_path / "in", {"ada.zip": zipped({"a_" * 600: ""})}))
+    assert "1,024 characters" in one.left_out[0].why
