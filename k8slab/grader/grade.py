@@ -63,8 +63,7 @@ class Settings(NamedTuple):
     """Settings for grading a batch: folders, an optional single exercise, and timeouts in seconds.
 
     ``timeout`` limits a notebook run and ``check_seconds`` a hidden check. ``usual`` is the exercise under which an
-    ungraded submission is listed if it names none.
-    ``trust`` allows notebooks to run when no jail is available.
+    ungraded submission is listed if it names none. ``trust`` allows notebooks to run when no jail is available.
     """
 
     exercises: Path

@@ -110,10 +110,13 @@ def _works(found: list[Found], left_out: list[LeftOut], expected: Expected, seve
 
 def _has_manifests(files: tuple[File, ...]) -> bool:
     for file in files:
+        is_json = file.name.lower().endswith(".json")
+        if not (is_json or is_yaml(file.name)):
+            continue
         with suppress(Unreadable):
             # Without its zero bytes, UTF-16 has the same keys as any other encoding.
-            start = read_bytes(file.path, 2**16).replace(b"\0", b"") if is_yaml(file.name) else b""
-            if may_be_manifest(file.name, start.decode("latin-1")):
+            start = read_bytes(file.path, 2**16).replace(b"\0", b"").decode("latin-1")
+            if may_be_manifest(file.name, start) and (not is_json or '"apiVersion"' in start):
                 return True
     return False
 

@@ -259,3 +259,7 @@ def test_a_folder_with_several_learners_gets_a_warning(tmp_path):
     files = {f"in/{folder}/job.yaml": JOB for folder in ("class/ada", "class/bo", "cy/week1", "cy/week2")}
     (warning,) = collect(tmp_path, files).warnings
     assert "`ada`, `bo` are from several learners" in warning
+
+
+def test_a_json_manifest_is_graded_instead_of_a_notebook_of_notes(read):
+    assert read({"job.json": json.dumps(documents.load(JOB)), "notes.ipynb": '{"cells": []}'})[2].files == ["job.json"]
