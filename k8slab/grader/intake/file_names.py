@@ -6,11 +6,12 @@ import re
 
 from k8slab.grader.intake.archives import is_archive
 from k8slab.grader.repository.settings_file import SETTINGS_FILE as SETTINGS_FILE
+from k8slab.grader.repository.yaml_names import is_kustomization as is_kustomization
+from k8slab.grader.repository.yaml_names import is_yaml as is_yaml
 
 _NOTEBOOK = re.compile(r".+\.ipynb(?:\s*\(\d+\))?(?:\.(?:txt|json|download))?", re.IGNORECASE)
 _COPY = re.compile(r"(.+?)(?: ?\((\d+)\)|[-+](\d{1,2})| - Cop(?:y|ie)| copy| Kopie)((?:\.\w+)+)", re.IGNORECASE)
 _LEFT_BEHIND = frozenset({"thumbs.db", "desktop.ini", "icon\r"})
-_YAML = re.compile(r".+\.ya?ml(?:\.txt)?", re.IGNORECASE | re.DOTALL)
 
 HIDDEN = "hidden"
 #: The folder of a repository that has the public checks of an instructor's own exercise.
@@ -49,20 +50,6 @@ def is_notebook(name: str) -> bool:
     [True, True, False]
     """
     return bool(_NOTEBOOK.fullmatch(name))
-
-
-def is_kustomization(path: str) -> bool:
-    """Return whether a path is that of a kustomization file, in any letter case."""
-    return path.rpartition("/")[2].lower() in ("kustomization.yaml", "kustomization.yml", "kustomization")
-
-
-def is_yaml(path: str) -> bool:
-    """Return whether a path is that of a YAML file, even with a suffix added by an editor.
-
-    >>> [is_yaml(name) for name in ("k8s/JOB.YAML", "job.yml.txt", "Kustomization", "job.py")]
-    [True, True, True, False]
-    """
-    return bool(_YAML.fullmatch(path)) or is_kustomization(path)
 
 
 def is_work(name: str) -> bool:

@@ -11,7 +11,6 @@ from typing import NamedTuple
 from k8slab.api import documents
 from k8slab.errors import K8sLabError
 from k8slab.grader.checks.submitted_files import texts_in
-from k8slab.grader.intake.file_names import is_kustomization, is_yaml
 from k8slab.grader.repository.file_tree import FileTree, folder_of, is_below
 from k8slab.grader.repository.report import (
     CHART,
@@ -23,6 +22,7 @@ from k8slab.grader.repository.report import (
     may_be_manifest,
     quoted,
 )
+from k8slab.grader.repository.yaml_names import is_kustomization, is_yaml
 
 #: The API groups of files that configure a tool. They look like manifests, but no cluster receives them.
 _TOOLS = re.compile(
