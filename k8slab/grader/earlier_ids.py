@@ -14,7 +14,7 @@ from k8slab.grader.intake.handin import HandIn
 from k8slab.grader.intake.submissions import student_id
 from k8slab.grader.reports.result import Result
 from k8slab.grader.submission import safe_name, same_id
-from k8slab.hub.submissions import folder_name
+from k8slab.hub_client.logins import folder_name
 
 
 def keep_for_repositories(hand_ins: list[HandIn], results: Sequence[Result]) -> None:

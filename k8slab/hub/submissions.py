@@ -10,7 +10,6 @@ import io
 import os
 import re
 import threading
-import unicodedata
 import zipfile
 from collections.abc import Iterable, Iterator
 from datetime import UTC, datetime, timedelta
@@ -21,6 +20,7 @@ from urllib.parse import unquote
 import msgspec
 
 from k8slab import storage
+from k8slab.hub_client.logins import folder_name as folder_name
 from k8slab.hub_client.protocol import Receipt, Refused
 from k8slab.storage.files import flush
 
@@ -57,18 +57,6 @@ class Version(NamedTuple):
         """Return the receipt for the notebook as it is on disk."""
         digest = hashlib.sha256((self.folder / NOTEBOOK).read_bytes()).hexdigest()
         return Receipt(self.login, self.exercise, self.number, self.time, digest)
-
-
-def folder_name(login: str) -> str:
-    """Percent-encode a login for use in a path. Different logins get different names.
-
-    >>> folder_name("ann.lee@example.org"), folder_name("../ann+1")
-    ('ann.lee@example.org', '%2E.%2Fann%2B1')
-    """
-    # The grader normalizes Unicode in paths, which would merge a login with its normal form.
-    flags = 0 if unicodedata.is_normalized("NFC", login) else re.ASCII
-    unsafe = re.compile(r"^[^\w]|^__|[^\w@. -]|[. ]\Z", flags)
-    return unsafe.sub(lambda found: "".join(f"%{byte:02X}" for byte in found[0].encode()), login)
 
 
 class Submissions:

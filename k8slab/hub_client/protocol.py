@@ -37,6 +37,64 @@ class Receipt(msgspec.Struct, frozen=True):
     sha256: str
 
 
+class Deadline(msgspec.Struct, frozen=True, rename="camel"):
+    """A learner's own deadline for an exercise, and the effect of handing in now, by the service's clock.
+
+    ``penalty`` is the percentage of its points that a new version would lose. ``kept_version`` is the number of the
+    version that would still count instead of it, or 0.
+    """
+
+    due: datetime | None = None
+    is_late: bool = False
+    penalty: float = 0
+    kept_version: int = 0
+
+
+class CountedVersion(msgspec.Struct, frozen=True, rename="camel"):
+    """The version that counts for a learner. ``member`` is the login of the group member who handed it in, or ""."""
+
+    version: int
+    time: datetime
+    is_late: bool
+    member: str = ""
+
+
+class AssignedExercise(msgspec.Struct, frozen=True, rename="camel"):
+    """An exercise of an assignment. ``newest`` is the number of the learner's own newest version, or 0."""
+
+    exercise: str
+    counted: CountedVersion | None
+    newest: int
+
+
+class PublishedMark(msgspec.Struct, frozen=True, rename="camel"):
+    """A learner's mark, and the URL of its feedback. The points are None if an uploaded page does not state them.
+
+    ``is_outdated`` means that the mark is for another version than the one that counts now.
+    """
+
+    score: float | None
+    max_score: float | None
+    url: str
+    is_outdated: bool
+
+
+class Assigned(msgspec.Struct, frozen=True, rename="camel"):
+    """An assignment on a learner's home page, with their own deadline.
+
+    Each started day after it costs ``daily_penalty`` percent of the points, up to ``max_penalty`` percent.
+    """
+
+    name: str
+    title: str
+    due: datetime | None
+    is_extended: bool
+    daily_penalty: float
+    max_penalty: float
+    exercises: list[AssignedExercise]
+    mark: PublishedMark | None
+
+
 class StepReport(msgspec.Struct, frozen=True):
     """The step that a learner has reached in a lesson, as in "3 of 8"."""
 
