@@ -19,6 +19,8 @@ from k8slab.grader.backends.dask_cluster import grade_afar
 from k8slab.grader.backends.papermill_import import load_papermill
 from k8slab.grader.backends.storage import is_address, send, without_token
 from k8slab.grader.batch_options import Order, absolute
+from k8slab.grader.batch_outcome import outcome_of
+from k8slab.grader.batch_record import FolderRecord, Record
 from k8slab.grader.batch_report import Graded, print_summary, write_reports
 from k8slab.grader.checks.rubric import Rubric
 from k8slab.grader.class_intake import Intake, Records, take_in, usual
@@ -27,6 +29,7 @@ from k8slab.grader.grade import Settings, grade_one
 from k8slab.grader.identities import Identities
 from k8slab.grader.jail import isolation
 from k8slab.grader.jail.session import Template
+from k8slab.grader.record import database, values
 from k8slab.grader.reports import manual_points
 from k8slab.grader.reports.late_penalty import Rule
 from k8slab.grader.reports.manual_points import ByHand
@@ -38,7 +41,9 @@ from k8slab.grader.submission import Submission
 
 #: The number of submissions per worker from which it pays to run the reference solution first and cache results.
 MANY = 4
+_NOT_UPLOADED = orders.LOCATION, earlier_batches.FOLDER, database.FILE, values.UPLOADS, values.RUNS
 
+Progress = Callable[[int, int], None]
 Grade = Callable[[list[Submission]], dict[str, Result]]
 
 
@@ -100,7 +105,7 @@ def grade_folder(
     if upload:
         # A token in the order would give everyone who can read the grades access to the submissions.
         has_token = any(is_address(place) and place != without_token(place) for place in order.submissions)
-        print(send(out, upload, but=[orders.LOCATION, earlier_batches.FOLDER, *([orders.FILE] if has_token else [])]))
+        print(send(out, upload, but=[*_NOT_UPLOADED, *([orders.FILE] if has_token else [])]))
     return 0
 
 
@@ -113,6 +118,8 @@ def grade_all(
     template: Template | None = None,
     needed: Collection[str] = (),
     is_new: bool = False,
+    record: Record | None = None,
+    progress: Progress | None = None,
 ) -> Graded:
     """Grade the submissions of an `Order`.
 
@@ -120,37 +127,44 @@ def grade_all(
 
     ``home`` is the folder with earlier results and manually assigned points, if that is not ``out``. ``template`` is an
     already running template process, which is closed afterwards. If the batch ``is_new``, the marks in ``out`` that it
-    does not replace are kept.
+    does not replace are kept. ``record`` replaces the folder's own gradebook, and ``progress`` the progress bar.
     """
     intake.require([Path(place) for place in order.submissions if not is_address(place)])
-    folders = (Path(one) if one else None for one in (order.course, order.exercises, order.rubrics))
+    record = record or FolderRecord(home or out, order, is_new)
+    automatic: dict[str, Result] = {}
     main = earlier_batches.main_folder(home or out)
     with ExitStack() as stack:
-        sources = stack.enter_context(open_sources(*folders))
+        sources = stack.enter_context(open_sources(*order.folders))
         unpacked = stack.enter_context(tempfile.TemporaryDirectory(prefix="k8slab-"))
         rubrics = _rubrics(order, sources, [out, main])
-        settings = _settings(order, sources, rubrics, needed, out)._replace(home=home)
+        settings = Settings(sources.exercises, out, rubrics, timeout=order.timeout, trust=order.trust, late=order.late)
+        assignments = read_assignments(sources.settings, [*rubrics, *sources.unavailable])
+        settings = record.prepare(settings._replace(home=home, assignments=assignments, automatic=automatic))
+        settings = settings._replace(exercise=_single_exercise(order, sources, settings, needed))
         if not order.trust and not isolation.shuts_in():
             raise K8sLabError(isolation.WEAK)
-        records = Records(
-            Identities(home or out), Decisions(main), [] if is_new else earlier_batches.results_in(home or out)
-        )
+        identities = Identities(home or out, settings.instructions.logins)
+        records = Records(identities, Decisions(main), [] if is_new else earlier_batches.results_in(home or out))
         taken = take_in(order, settings, sources.unavailable, records, Path(unpacked))
 
         found, staged = taken.submissions, stack.enter_context(_updating(out))
         by_hand = ByHand.read(main, order.unlimited_points, not order.by_hand_after_penalty)
         by_hand.rename(taken.renamed)
         settings = settings._replace(by_hand=by_hand, staged=staged, usual=usual(taken.hand_ins, settings))
-        settings = settings._replace(many=bool(dask) or len(found) >= MANY * workers, coming=len(found))
+        many = settings.many or bool(dask) or len(found) >= MANY * workers
+        settings = settings._replace(many=many, coming=len(found))
         coming = [
             batch_results.expected(one, taken.wrong.get(at, one.exercise), settings) for at, one in enumerate(found)
         ]
         kept = earlier_batches.keep(out, coming, by_hand) if is_new else None
         by_hand.leave_out(others := earlier_batches.rows_of_others(home or out, coming, by_hand.entries))
+        by_hand.add(record.marks(coming))
 
-        with _grader(settings, workers, dask, template) as grade:
+        with _grader(settings, workers, dask, template, progress) as grade:
             graded = _grade_each(taken, grade, records.identities, settings)
         results, notes = write_reports(order, taken, graded, records, settings)
+        if not home:
+            record.store(outcome_of(order, taken, Graded(results, notes), automatic, settings), settings)
     if kept:
         earlier_batches.remove_pages(out, kept, results)
         notes.append(f"the marks and feedback that were in {out} are now in {kept}")
@@ -188,11 +202,9 @@ def _updating(out: Path) -> Iterator[Path]:
         yield staged
 
 
-def _settings(
-    order: Order, sources: Sources, rubrics: dict[str, Rubric], needed: Collection[str], out: Path
-) -> Settings:
-    """Return the settings of a batch. Raises K8sLabError if an exercise that it needs has no checks."""
-    assignments = read_assignments(sources.settings, [*rubrics, *sources.unavailable])
+def _single_exercise(order: Order, sources: Sources, settings: Settings, needed: Collection[str]) -> str | None:
+    """Return the only exercise of a batch, or None. Raises K8sLabError if an exercise that it needs has no checks."""
+    assignments, rubrics = settings.assignments, settings.rubrics
     parts = [name for name, one in assignments.items() if one.name == order.exercise and one.has_total]
     for name in filter(None, (*(parts or [order.exercise]), *sorted(needed))):
         if name in sources.unavailable:
@@ -200,8 +212,7 @@ def _settings(
         if name not in rubrics:
             known = ", ".join(dict.fromkeys([*rubrics, *(one.name for one in assignments.values())]))
             raise K8sLabError(f"there is no rubric for {name!r}, only for {known}: check --course")
-    settings = Settings(sources.exercises, out, rubrics, None if parts else order.exercise, order.timeout)
-    return settings._replace(trust=order.trust, late=order.late, assignments=assignments)
+    return None if parts else order.exercise
 
 
 def _rubrics(order: Order, sources: Sources, grades: list[Path]) -> dict[str, Rubric]:
@@ -213,22 +224,37 @@ def _rubrics(order: Order, sources: Sources, grades: list[Path]) -> dict[str, Ru
 
 
 @contextmanager
-def _grader(settings: Settings, workers: int, dask: str, template: Template | None) -> Iterator[Grade]:
+def _grader(
+    settings: Settings, workers: int, dask: str, template: Template | None, progress: Progress | None
+) -> Iterator[Grade]:
     """Yield a function that grades submissions and returns their results by ``learner``."""
     starting = nullcontext() if dask else template or Template()
     load_papermill()
     with starting as running:
-        yield functools.partial(grade_batch, settings, workers, dask, running)
+        yield functools.partial(grade_batch, settings, workers, dask, running, progress=progress)
 
 
 def grade_batch(
-    settings: Settings, workers: int, dask: str, template: Template | None, found: list[Submission], leave: bool = True
+    settings: Settings,
+    workers: int,
+    dask: str,
+    template: Template | None,
+    found: list[Submission],
+    leave: bool = True,
+    progress: Progress | None = None,
 ) -> dict[str, Result]:
     """Grade submissions on Dask or with a running template. With ``leave``, the progress bar stays on the screen."""
     if not found:
         return {}
     graded = grade_afar(dask, found, settings) if dask else _graded(found, settings, workers, template)
-    return {result.learner: result for result in _progress(graded, len(found), leave)}
+    if progress is None:
+        return {result.learner: result for result in _progress(graded, len(found), leave)}
+    results = {}
+    progress(0, len(found))
+    for result in graded:
+        results[result.learner] = result
+        progress(len(results), len(found))
+    return results
 
 
 def _graded(found: list[Submission], settings: Settings, workers: int, template: Template) -> Iterator[Result]:

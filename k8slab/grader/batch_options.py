@@ -42,6 +42,12 @@ class Order(msgspec.Struct, kw_only=True):
     #: Earlier releases applied the late penalty to points by hand too, and their folders must keep their grades.
     by_hand_after_penalty: bool = False
 
+    @property
+    def folders(self) -> tuple[Path | None, Path | None, Path | None]:
+        """The arguments of ``open_sources``."""
+        course, exercises, rubrics = (Path(one) if one else None for one in (self.course, self.exercises, self.rubrics))
+        return course, exercises, rubrics
+
 
 def absolute(place: str | Path | None) -> str:
     """Make a path absolute. A storage URL is returned unchanged, and an empty value as ""."""
@@ -103,6 +109,11 @@ def load(grades: Path, overrides: dict[str, Any]) -> tuple[Order, list[str]]:
         return str(found or "")
 
     return msgspec.structs.replace(_with_paths(order, locate), **overrides), notes
+
+
+def course_of(grades: Path) -> tuple[Path | None, Path | None, Path | None]:
+    """Return the course, the exercises and the hidden checks of a grades folder. Raises K8sLabError."""
+    return load(grades, {"submissions": [], "rosters": []})[0].folders
 
 
 def _with_paths(order: Order, change: Callable[[str, str], str]) -> Order:

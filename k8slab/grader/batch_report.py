@@ -74,7 +74,7 @@ def write_reports(order: Order, taken: Intake, graded: list[Result], records: Re
     missing = clean_all([named(name, student) for student, name in taken.missing.items()])
     titles = {name: rubric.title for name, rubric in settings.rubrics.items()}
     titles |= {one.name: one.title for one in settings.assignments.values() if one.has_total}
-    handouts = _handouts(settings.exercises, exercises)
+    handouts = handouts_of(settings.exercises, exercises)
     page = overview.page(results, out, titles, missing, warnings, handouts, file_list.by_cause(uses))
     storage.write(staged / overview.FILE, page, sync=False)
 
@@ -85,8 +85,8 @@ def write_reports(order: Order, taken: Intake, graded: list[Result], records: Re
         notes.append(f"not submitted: {', '.join(missing)}")
     if undecided := dict.fromkeys(who(one) for one in results if one.verdict == UNDECIDED):
         notes.append(
-            f"needs a decision: {', '.join(undecided)}. {overview.FILE} says why. To choose a path, write yes in "
-            f"{main / decisions.FILE}, and run `k8slab regrade`."
+            f"needs a decision: {', '.join(undecided)}. {overview.FILE} says why. Decide in `k8slab gradebook {main}`. "
+            f"To choose a path, you can also write yes in {main / decisions.FILE}, and run `k8slab regrade`."
         )
     return Graded(results, notes)
 
@@ -110,7 +110,7 @@ def _on_zeros(taken: Intake, graded: list[Result], settings: Settings) -> Iterat
         )
 
 
-def _handouts(exercises: Path, names: Iterable[str]) -> dict[str, dict[str, Any]]:
+def handouts_of(exercises: Path, names: Iterable[str]) -> dict[str, dict[str, Any]]:
     """Return the released notebook of each exercise that has one."""
     found = {}
     for name in names:

@@ -3,11 +3,15 @@
 from __future__ import annotations
 
 import re
+import tempfile
 from collections import Counter
 from collections.abc import Collection, Iterable
 from pathlib import Path
 from typing import NamedTuple
 
+from msgspec.structs import replace
+
+from k8slab import storage
 from k8slab.errors import K8sLabError
 from k8slab.grader import earlier_ids, gradebook, intake
 from k8slab.grader.assignments import in_title, mismatches
@@ -17,6 +21,7 @@ from k8slab.grader.decisions import Decisions
 from k8slab.grader.grade import Settings
 from k8slab.grader.gradebook.enrol import Enrolment, Scope
 from k8slab.grader.identities import Identities
+from k8slab.grader.late_versions import prefer_punctual
 from k8slab.grader.reports.result import (
     UNDECIDED,
     WRONG_EXERCISE,
@@ -31,7 +36,8 @@ class Intake(NamedTuple):
     """The hand-ins of a batch, and the submission of each at the same position.
 
     ``wrong`` has the exercise or assignment that a submission should have been for, by position. ``missing`` has the
-    learners without a submission (ID to name), and ``renamed`` is from `earlier_ids.renamed`.
+    learners without a submission (ID to name). ``renamed`` is from `earlier_ids.renamed`, and ``too_late`` from
+    `prefer_punctual`.
     """
 
     hand_ins: intake.HandIns
@@ -41,6 +47,7 @@ class Intake(NamedTuple):
     missing: dict[str, str]
     renamed: dict[str, str]
     warnings: list[str]
+    too_late: Collection[tuple[str, str]] = ()
 
 
 class Records(NamedTuple):
@@ -57,15 +64,26 @@ def take_in(order: Order, settings: Settings, unavailable: Collection[str], reco
     Raises K8sLabError, also if a submission is for one of the ``unavailable`` exercises.
     """
     exercises = [*settings.rubrics, *unavailable]
-    hand_ins = _collect(order, into, settings)
     earlier = {one.origin.place: one for one in records.results if one.origin.place and not one.parts}
-    hand_ins[:] = [each for one in hand_ins for each in _for_each_part(one, order, settings)]
-    hand_ins[:] = [_with_exercise(one, earlier.get(one.place), settings) for one in hand_ins]
-    earlier_ids.keep_for_repositories(hand_ins, records.results)
-    learners = gradebook.ClassList(map(Path, order.rosters))
+
+    def read(options: Order, folder: Path) -> intake.HandIns:
+        found = _collect(options, folder, settings)
+        found[:] = [each for one in found for each in _for_each_part(one, options, settings)]
+        found[:] = [_with_exercise(one, earlier.get(one.place), settings) for one in found]
+        earlier_ids.keep_for_repositories(found, records.results)
+        return found
+
+    def every_attempt() -> intake.HandIns:
+        found = read(options := replace(order, best_attempt=True), Path(tempfile.mkdtemp(dir=into)))
+        _enrol(found, learners, records.identities, options, settings)
+        return found
+
+    hand_ins = read(order, into)
+    learners = gradebook.ClassList(_rosters(order, hand_ins, settings, into))
     renamed = earlier_ids.renamed(hand_ins, learners)
     records.identities.rename(renamed)
     enrolment = _enrol(hand_ins, learners, records.identities, order, settings)
+    too_late = set() if order.best_attempt else prefer_punctual(hand_ins, every_attempt, settings)
     compared, claims = [] if order.any_exercise else hand_ins, [one.exercise for one in hand_ins]
     wrong = mismatches(compared, claims, exercises, order.exercise, settings.assignments)
     for number, one in enumerate([] if order.exercise else compared):
@@ -78,7 +96,17 @@ def take_in(order: Order, settings: Settings, unavailable: Collection[str], reco
     warnings = [*hand_ins.warnings, *wrong.warnings, *enrolment.warnings, *enrolment.bad_cells, *_shared_ids(hand_ins)]
     warnings += [*earlier_ids.common_prefix(hand_ins), *_unknown_assignments(learners, exercises, settings)]
     submissions = _submissions(hand_ins, records.decisions, settings, into)
-    return Intake(hand_ins, submissions, wrong.expected, learners, enrolment.missing, renamed, warnings)
+    return Intake(hand_ins, submissions, wrong.expected, learners, enrolment.missing, renamed, warnings, too_late)
+
+
+def _rosters(order: Order, hand_ins: intake.HandIns, settings: Settings, into: Path) -> list[Path]:
+    """Return the rosters of a batch. The groups that were entered in the gradebook are a further one."""
+    paths = list(map(Path, order.rosters))
+    if any(settings.instructions.groups.get(settings.exercise or one.exercise) for one in hand_ins):
+        others = [] if paths else [one.id for one in hand_ins]
+        storage.write(into / "groups.csv", settings.instructions.roster(others), sync=False)
+        paths.append(into / "groups.csv")
+    return paths
 
 
 def _collect(order: Order, into: Path, settings: Settings) -> intake.HandIns:
@@ -157,6 +185,7 @@ def _submissions(hand_ins: intake.HandIns, decisions: Decisions, settings: Setti
     for hand_in, one in pairs:
         exercise = settings.exercise or hand_in.exercise
         decided = decisions.paths(exercise, teams[hand_in.notebook, hand_in.files or one.learner])
+        decided = settings.instructions.paths.get(exercise, {}).get(one.student, decided)
         one = one._replace(any_login=True, exercise=exercise)
         made.append(convert(one, settings.rubrics.get(exercise), into, decided))
     return made

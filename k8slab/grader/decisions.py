@@ -6,8 +6,6 @@ of a grades folder share the file.
 
 from __future__ import annotations
 
-import csv
-import io
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Sequence
 from pathlib import Path
@@ -15,10 +13,8 @@ from typing import NamedTuple
 
 from k8slab import storage
 from k8slab.errors import K8sLabError
-from k8slab.grader.gradebook.exports.layout import header_with
+from k8slab.grader.answer_table import ANSWERS, read_rows, write_rows
 from k8slab.grader.gradebook.roster import read_sheets
-from k8slab.grader.identities import ANSWERS, EDITED
-from k8slab.grader.reports.plaintext import as_text
 from k8slab.grader.reports.result import UNDECIDED, Result
 from k8slab.grader.repository.report import PLUS
 from k8slab.grader.submission import Submission, same_id
@@ -49,7 +45,7 @@ class Decisions:
     def __init__(self, grades: Path) -> None:
         self._file = storage.WorkFile(grades / FILE)
         self._exists = self._file.read() is not None
-        self._rows = list(_read(grades / FILE)) if self._exists else []
+        self._rows = list(rows_in(grades / FILE)) if self._exists else []
         self._unused = [row for row in self._rows if ANSWERS[row.accept.casefold()]]
         self._accepted: dict[tuple[str, str], list[Row]] = defaultdict(list)
         for row in self._unused:
@@ -80,13 +76,7 @@ class Decisions:
         is_needed = not self._exists and any(one.files or one.verdict == UNDECIDED for one in results)
         if sorted(rows) == sorted(self._rows) and not is_needed:
             return []
-        csv.writer(text := io.StringIO()).writerows([Row._fields, *(map(as_text, row) for row in rows)])
-        try:
-            # The byte order mark makes Excel open and save the file as UTF-8.
-            self._file.write(text.getvalue().encode("utf-8-sig"))
-        except storage.ConflictError:
-            return [EDITED.format(file=FILE)]
-        return []
+        return write_rows(self._file, Row._fields, rows)
 
 
 def _split(cell: str, one: Submission) -> list[str]:
@@ -101,20 +91,16 @@ def _offers(result: Result) -> Iterator[Row]:
         yield Row(result.exercise, result.student, "", path, one.outcome)
 
 
-def _read(path: Path) -> Iterator[Row]:
+def rows_in(path: Path) -> Iterator[Row]:
+    """Yield the rows of the file. Raises K8sLabError."""
     sheet = read_sheets(path)[0]
-    found = header_with(sheet, "assignment", "student_id|student id", "accept", "path")
-    if found is None:
-        raise K8sLabError(f"{path} lacks a column: its first row should be {','.join(Row._fields)}")
     if sheet.is_doubtful:
         raise K8sLabError(sheet.encoding_problem())
-    header, titles = found[0], {title.replace(" ", "_"): number for title, number in found[1].items()}
-    for number in range(header + 1, len(sheet.rows)):
-        row = Row(*(sheet.value(number, titles.get(name)) for name in Row._fields))
-        is_own = row.path and not row.reason
-        if row.accept.casefold() not in ANSWERS or (is_own and not row.accept):
-            raise K8sLabError(f"{path}, row {number + 1}: accept is {row.accept!r}: write yes or no")
+    for place, cells in read_rows(sheet, Row._fields, optional=["reason"]):
+        row = Row(*cells)
+        if row.path and not row.reason and not row.accept:
+            raise K8sLabError(f"{place}: accept is '': write yes or no")
         if ANSWERS[row.accept.casefold()] and not (row.assignment and row.student_id and row.path):
-            raise K8sLabError(f"{path}, row {number + 1}: fill in assignment, student_id and path")
+            raise K8sLabError(f"{place}: fill in assignment, student_id and path")
         if any(row):
             yield row

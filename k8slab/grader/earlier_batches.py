@@ -35,6 +35,19 @@ def _numbered(grades: Path) -> dict[int, Path]:
     return dict(sorted((int(found[1]), path) for found, path in names if found))
 
 
+def batches(grades: Path) -> list[Path]:
+    """Return the folders of all batches of a grades folder, oldest first."""
+    return [one for one in (*_numbered(grades).values(), grades) if (one / "grades.json").is_file()]
+
+
+def replaced_in(batch: Path) -> set[tuple[str, str]]:
+    """Return the exercises and learners that have a submission in a newer batch than this one."""
+    folders = [one.resolve() for one in batches(main_folder(batch))]
+    newer = folders[folders.index(batch.resolve()) + 1 :] if batch.resolve() in folders else []
+    results = (one for folder in newer for one in results_in(folder) if one.verdict != NOT_SUBMITTED)
+    return {(one.exercise, one.student or one.learner) for one in results}
+
+
 def results_in(batch: Path) -> list[Result]:
     """Return the results of a batch, or none if they cannot be read."""
     with suppress(K8sLabError):

@@ -33,8 +33,10 @@ from k8slab.grader.intake.entries import NoRoomError as NoRoomError
 from k8slab.grader.jail import isolation
 from k8slab.grader.jail.session import Session, Template
 from k8slab.grader.owner import candidates, owner
+from k8slab.grader.record.instructions import Instructions
 from k8slab.grader.reports import activity, feedback
-from k8slab.grader.reports.late_penalty import Rule, charge
+from k8slab.grader.reports.final_grade import complete
+from k8slab.grader.reports.late_penalty import Rule
 from k8slab.grader.reports.manual_points import ByHand
 from k8slab.grader.reports.plaintext import clean_all
 from k8slab.grader.reports.result import UNDECIDED, Result, lab_file
@@ -88,6 +90,11 @@ class Settings(NamedTuple):
     """The folder for feedback pages, if they move to ``out`` only together with the grades."""
     observe: Callable[[Evidence], object] | None = None
     """A function that receives the answers of each run, which a rehearsal compares with those of the session."""
+    instructions: Instructions = Instructions()
+    has_markers: bool = False
+    """True if people mark the exercises' criteria. An exercise's self-check and Gradescope leave them out."""
+    automatic: dict[str, Result] | None = None
+    """A dictionary that receives each result by its ``learner``, before the late penalty and manual points."""
 
     @property
     def pages(self) -> Path:
@@ -95,7 +102,9 @@ class Settings(NamedTuple):
         return self.staged or self.out
 
     def deadline(self, exercise: str) -> Rule | None:
-        """Return the late penalty rule of the command line, or else that of the exercise's assignment."""
+        """Return the late penalty rule of the gradebook's page, the command line, or ``course.toml``, in this order."""
+        if exercise in self.instructions.assignments:
+            return self.instructions.assignments[exercise].late
         return self.late or (self.assignments[exercise].late if exercise in self.assignments else None)
 
 
@@ -135,11 +144,16 @@ def finish(result: Result, one: Submission, settings: Settings) -> Result:
     result.part_of = assignment.name if assignment and assignment.has_total and not settings.exercise else ""
     if group := one.origin.terms.group:
         result.flags.append(N_("This is the submission of your group, {group}.").format(group=group))
-    settings.by_hand.apply(result, partial(charge, result, settings.deadline(result.exercise)))
     result.flags += activity.time_notes(result)
-    result = _cleaned(result)
-    title = settings.rubrics[result.exercise].title if result.exercise in settings.rubrics else result.exercise
-    return write_feedback(result, title, one, settings)
+    result, rubric = _cleaned(result), settings.rubrics.get(result.exercise)
+    if settings.automatic is not None:
+        settings.automatic[result.learner] = result.copy()
+    terms = settings.instructions.terms(result.exercise, result.student, result.origin.terms)
+    result.origin = msgspec.structs.replace(result.origin, terms=terms)
+    criteria = rubric.criteria if rubric and settings.has_markers else ()
+    complete(result, criteria, settings.deadline(result.exercise), settings.by_hand)
+    result.comments = clean_all(result.comments)
+    return write_feedback(result, rubric.title if rubric else result.exercise, one, settings)
 
 
 def _cleaned(result: Result) -> Result:
@@ -152,12 +166,12 @@ def write_feedback(result: Result, title: str, one: Submission, settings: Settin
     _write_labs(result, settings.pages / "feedback")
     result.feedback = f"feedback/{result.learner}.html"
     with using(language := ENGLISH if one.missing or not one.path.is_file() else language_of(one.path)):
-        folders = _catalogues(result, settings) if language != ENGLISH else ()
+        folders = catalogues(result, settings) if language != ENGLISH else ()
         storage.write(settings.pages / result.feedback, feedback.page(result, title, *folders), sync=False)
     return result
 
 
-def _catalogues(result: Result, settings: Settings) -> tuple[Path, ...]:
+def catalogues(result: Result, settings: Settings) -> tuple[Path, ...]:
     """Return the folders whose catalogues translate a result: those of its checks, exercise and bundled lesson."""
     names = [test["name"] for test in result.tests] if result.parts else [result.exercise]
     return tuple(

@@ -5,8 +5,6 @@ A roster rarely has every login of a learner, so the login in a notebook counts 
 
 from __future__ import annotations
 
-import csv
-import io
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from pathlib import Path
@@ -15,18 +13,17 @@ from typing import NamedTuple
 from k8slab import storage
 from k8slab.course.lessons.learner_values import identity
 from k8slab.errors import K8sLabError
+from k8slab.grader.answer_table import ANSWERS, read_rows, write_rows
+from k8slab.grader.answer_table import EDITED as EDITED
 from k8slab.grader.gradebook.class_list import ClassList
-from k8slab.grader.gradebook.exports.layout import header_with
 from k8slab.grader.gradebook.roster import read_sheets
-from k8slab.grader.reports.plaintext import as_text, clean
+from k8slab.grader.reports.plaintext import clean
 from k8slab.grader.reports.result import Result, named, who
 from k8slab.grader.submission import Submission, same_id
 
 FILE = "identities.csv"
 #: The maximum number of learners that one warning lists.
 LISTED = 10
-ANSWERS = {"": None, "yes": True, "y": True, "true": True, "no": False, "n": False, "false": False}
-EDITED = "{file} was edited during grading, so these grades do not include the edit. Run `k8slab regrade`."
 _SETTLE = f"Settle it in {FILE}, then run `k8slab regrade`."
 
 
@@ -41,12 +38,20 @@ class Entry(NamedTuple):
 
 
 class Identities:
-    """The instructor's decisions in a grades folder, and the doubts that grading finds. Raises K8sLabError."""
+    """The instructor's decisions in a grades folder, and the doubts that grading finds. Raises K8sLabError.
 
-    def __init__(self, grades: Path) -> None:
+    ``given`` has the gradebook's decisions by learner and login, which replace those of the file.
+    """
+
+    def __init__(self, grades: Path, given: Mapping[str, Mapping[str, bool]] | None = None) -> None:
+        self._given = [
+            Entry(learner, "", login, "yes" if is_theirs else "no", "")
+            for learner, logins in (given or {}).items()
+            for login, is_theirs in logins.items()
+        ]
         self._file = storage.WorkFile(grades / FILE)
         self._exists = self._file.read() is not None
-        self._stored = _read(grades / FILE) if self._exists else []
+        self._stored = rows_in(grades / FILE) if self._exists else []
         self._decided = [one for one in self._stored if one.accept]
         self._open: dict[tuple[str, str], Entry] = {}
         self._claims: dict[str, str] = {}
@@ -60,10 +65,14 @@ class Identities:
             one._replace(student_id=ids.get(same_id(one.student_id), one.student_id)) for one in self._decided
         ]
 
+    def _in_force(self) -> list[Entry]:
+        entries = (*self._decided, *self._given)
+        return list({(same_id(one.student_id), identity(one.login)): one for one in entries}.values())
+
     def accepted(self) -> dict[str, list[str]]:
         """Return the logins that the instructor accepted, by ``same_id`` of the learner."""
         found = defaultdict(list)
-        for one in self._decided:
+        for one in self._in_force():
             if one.login and ANSWERS[one.accept.casefold()]:
                 found[same_id(one.student_id)].append(one.login)
         return found
@@ -116,7 +125,7 @@ class Identities:
 
     def note_nameless(self, results: Sequence[Result]) -> None:
         """Report the notebooks that name no login. A zero is doubtful, because the learner may have had one."""
-        decided = {same_id(one.student_id) for one in self._decided}
+        decided = {same_id(one.student_id) for one in self._in_force()}
         for result in results:
             if result.login != "" or same_id(result.student) in decided:
                 continue
@@ -155,13 +164,7 @@ class Identities:
         entries = [*self._open.values(), *self._decided]
         if sorted(entries) == sorted(self._stored) and self._exists:
             return []
-        csv.writer(text := io.StringIO()).writerows([Entry._fields, *(map(as_text, one) for one in entries)])
-        try:
-            # The byte order mark makes Excel open and save the file as UTF-8.
-            self._file.write(text.getvalue().encode("utf-8-sig"))
-        except storage.ConflictError:
-            return [EDITED.format(file=FILE)]
-        return []
+        return write_rows(self._file, Entry._fields, entries)
 
     def _ask(self, result: Result, login: str, reason: str) -> None:
         entry = Entry(result.student, result.origin.name, login, "", clean(reason))
@@ -169,28 +172,24 @@ class Identities:
 
     def _is_rejected(self, one: Submission, login: str) -> bool:
         # An accepted login is one of the submission's own, so any decision that is left is a rejection.
-        return any(identity(entry.login) == identity(login) and one.has_id(entry.student_id) for entry in self._decided)
+        return any(
+            identity(entry.login) == identity(login) and one.has_id(entry.student_id) for entry in self._in_force()
+        )
 
 
 def _listed(names: list[str]) -> str:
     return ", ".join(names[:LISTED]) + (f" and {len(names) - LISTED} more" if names[LISTED:] else "")
 
 
-def _read(path: Path) -> list[Entry]:
-    sheet = read_sheets(path)[0]
-    found = header_with(sheet, "student_id|student id", "login", "accept")
-    if found is None:
-        raise K8sLabError(f"{path} lacks a column: its first row should be {','.join(Entry._fields)}")
-    header, titles = found[0], {title.replace(" ", "_"): number for title, number in found[1].items()}
-    entries = []
-    for row in range(header + 1, len(sheet.rows)):
-        entry = Entry(*(sheet.value(row, titles.get(name)) for name in Entry._fields))
+def rows_in(path: Path) -> list[Entry]:
+    """Return the rows of the file. Raises K8sLabError."""
+    sheet, entries = read_sheets(path)[0], []
+    for place, cells in read_rows(sheet, Entry._fields, optional=["name", "reason"]):
+        entry = Entry(*cells)
         if sheet.is_doubtful and not (entry.student_id + entry.login).isascii():
             raise K8sLabError(sheet.encoding_problem())
-        if entry.accept.casefold() not in ANSWERS:
-            raise K8sLabError(f"{path}, row {row + 1}: accept is {entry.accept!r}: write yes or no")
         if entry.accept and not entry.student_id:
-            raise K8sLabError(f"{path}, row {row + 1} has no student_id: copy it from grades.csv")
+            raise K8sLabError(f"{place} has no student_id: copy it from grades.csv")
         if entry.student_id:
             entries.append(Entry(*map(clean, entry)))
     return entries

@@ -8,11 +8,13 @@ from pathlib import Path
 from typing import Any
 
 from k8slab.grader import batch_options as orders
-from k8slab.grader.batch import grade_all
+from k8slab.grader.batch import Progress, grade_all
 from k8slab.grader.reports.result import UNDECIDED, Result, read_all, who
 
 
-def regrade(grades: Path, workers: int = 1, *, diff: bool = False, **overrides: Any) -> Iterator[str]:
+def regrade(
+    grades: Path, workers: int = 1, *, diff: bool = False, progress: Progress | None = None, **overrides: Any
+) -> Iterator[str]:
     """Grade the submissions of a grades folder again; yield lines that say whose points changed, and why.
 
     With ``diff`` nothing is saved. ``overrides`` replace fields of the stored ``Order``. Raises K8sLabError.
@@ -25,7 +27,7 @@ def regrade(grades: Path, workers: int = 1, *, diff: bool = False, **overrides: 
         with tempfile.TemporaryDirectory(prefix="k8slab-") as folder:
             graded = grade_all(order, Path(folder), workers, home=grades, needed=needed)
     else:
-        graded = grade_all(order, grades, workers, needed=needed)
+        graded = grade_all(order, grades, workers, needed=needed, progress=progress)
     yield from changes(before, graded.results)
     yield from graded.notes
 

@@ -34,8 +34,8 @@ NOT_INSTALLED = (
     f"{version()} (see course.md in `k8slab docs`)"
 )
 TABLES = "course.toml"
-#: The keys about repositories, which an instructor can also set for a bundled or one-notebook exercise.
-_FOR_FILES = frozenset({"path", "supply"})
+#: The keys that an instructor can also set for a bundled or one-notebook exercise.
+_ADJUSTABLE = frozenset({"path", "supply", "criteria"})
 
 
 class Sources(NamedTuple):
@@ -97,7 +97,7 @@ def open_sources(
     inline = {one.name: one for one in sorted(exercises.glob("*")) if is_one_notebook(one)} if exercises else {}
     # An exercise in assessment mode needs its released settings next to its checks.
     tables = _tables(rubrics).values()
-    if inline or any(assessment.KEY in table or (table and table.keys() <= _FOR_FILES) for table in tables):
+    if inline or any(assessment.KEY in table or (table and table.keys() <= _ADJUSTABLE) for table in tables):
         listed = {name: (exercises or content() / "exercises") / name for name in _tables(rubrics)}
         with gathered(listed | inline, rubrics) as sources:
             yield sources
@@ -142,7 +142,7 @@ def gathered(
         sources.rubrics.mkdir()
         for name, folder in folders.items():
             hidden, table = rubrics, own.get(name)
-            path = {key: value for key, value in (table or {}).items() if key in _FOR_FILES}
+            path = {key: value for key, value in (table or {}).items() if key in _ADJUSTABLE}
             if table and (path or assessment.KEY in table):
                 table = {key: value for key, value in table.items() if key not in (assessment.KEY, *path)} or None
             if folder.resolve().parent == content() / "exercises":
@@ -158,7 +158,7 @@ def gathered(
             if rubrics:
                 assessment.write_settings(folder, rubrics, sources.exercises / name)
         if tables:
-            (sources.rubrics / TABLES).write_text(_toml(tables), encoding="utf-8")
+            (sources.rubrics / TABLES).write_text(as_toml(tables), encoding="utf-8")
         yield sources._replace(unavailable=tuple(unavailable), settings=rubrics)
 
 
@@ -223,10 +223,19 @@ def read_tables(rubrics: Path | None, kind: str) -> dict[str, dict[str, Any]]:
     return tables
 
 
-def _toml(tables: dict[str, dict[str, Any]]) -> str:
-    """Format tables of strings, numbers, booleans and lists as TOML. These values have the same syntax in JSON."""
+def as_toml(tables: dict[str, dict[str, Any]]) -> str:
+    """Format the tables of exercises as TOML."""
     lines = []
     for name, table in tables.items():
         lines.append(f'[exercises."{name}"]')
-        lines += [f'"{key}" = {json.dumps(value, ensure_ascii=False, default=str)}' for key, value in table.items()]
+        lines += [f'"{key}" = {_toml_value(value)}' for key, value in table.items()]
     return "\n".join(lines) + "\n"
+
+
+def _toml_value(value: object) -> str:
+    if isinstance(value, dict):
+        return "{" + ", ".join(f"{_toml_value(key)} = {_toml_value(one)}" for key, one in value.items()) + "}"
+    if isinstance(value, list):
+        return f"[{', '.join(map(_toml_value, value))}]"
+    # Strings, numbers and booleans have the same syntax in JSON.
+    return json.dumps(value, ensure_ascii=False, default=str)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import hashlib
+import math
 import re
 import tomllib
 from pathlib import Path
@@ -21,13 +22,40 @@ class RubricError(K8sLabError):
     """Raised if the rubrics folder is invalid. The message gives the location of the problem."""
 
 
+class Item(NamedTuple):
+    """A check, or a criterion that a person marks."""
+
+    name: str
+    title: str
+    points: float
+
+    def without_points(self) -> dict[str, Any]:
+        """Return the item as a test of a result, for which nothing has run."""
+        about = {"name": self.name, "title": self.title, "score": 0.0, "max_score": self.points}
+        return about | {"status": "failed", "output": "", "hint": ""}
+
+
+class Outline(NamedTuple):
+    """What an exercise gives points for, without the code of its checks."""
+
+    title: str
+    checks: tuple[Item, ...] = ()
+    criteria: tuple[Item, ...] = ()
+
+    @property
+    def points(self) -> float:
+        """The maximum number of points."""
+        return sum(one.points for one in (*self.checks, *self.criteria))
+
+
 class Rubric(NamedTuple):
     """The grading rules of one exercise. ``folder`` has the hidden checks, and ``public`` the exercise's own files.
 
     ``private`` are the paths of submissions and grades, which checks must not read even inside these folders.
     Without ``pictures``, a failed check gets no picture and no saved lab, which is faster. With ``stops_early``,
     it gets no diagnosis either, and the remaining checks get no verdict. ``path`` has the files or folders to grade in
-    a repository, and ``supply`` what the grader may create for it (``repository/supply.py``).
+    a repository, and ``supply`` what the grader may create for it (``repository/supply.py``). A person marks the
+    ``criteria``.
     """
 
     exercise: str
@@ -42,6 +70,7 @@ class Rubric(NamedTuple):
     stops_early: bool = False
     path: str | tuple[str, ...] = ""
     supply: tuple[str, ...] = ()
+    criteria: tuple[Item, ...] = ()
 
     @property
     def paths(self) -> tuple[str, ...]:
@@ -61,6 +90,13 @@ class Rubric(NamedTuple):
     def checks(self) -> list[Check]:
         """Load the hidden checks from disk. Raises ExerciseError if they cannot be loaded."""
         return load_checks(self.folder / "checks.py", public=self.public)
+
+    def outline(self) -> Outline:
+        """Return the exercise's outline. Raises K8sLabError."""
+        checks = tuple(Item(check.name, check.title, float(check.points)) for check in self.checks())
+        if shared := {one.name for one in checks} & {one.name for one in self.criteria}:
+            raise RubricError(f"{self.exercise} has a check and a criterion named {min(shared)}: rename the criterion")
+        return Outline(self.title, checks, self.criteria)
 
     def digest(self) -> str:
         """Return the SHA-256 of the hidden checks and the settings. Results use it to identify their rubric."""
@@ -123,7 +159,23 @@ def _rubric(path: Path, exercises: Path, name: str, table: dict[str, Any]) -> Ru
         raise RubricError(f'{path}: [exercises.{name}] path must be a path within a repository, such as "k8s"')
     rubric = Rubric(name, str(table.get("title", name)), answers, journal, seed, folder, exercises / name)
     rubric = rubric._replace(path=paths if paths[1:] else "".join(paths), supply=supply)
+    rubric = rubric._replace(criteria=_criteria(table.get("criteria", {}), f"{path}: [exercises.{name}]"))
     if "answers" in table or "journal" in table:
         return rubric
     names = dict.fromkeys(answer for check in rubric.checks() for answer in check.answers)
     return rubric._replace(answers=[one for one in names if one != "journal"], journal="journal" in names)
+
+
+def _criteria(tables: object, place: str) -> tuple[Item, ...]:
+    example = 'criteria.explanation = { title = "The explanation is right", points = 2 }'
+    problem = RubricError(f"{place} each criterion needs a title and points above zero, as in {example}")
+    if not isinstance(tables, dict):
+        raise problem
+    found = []
+    for name, table in tables.items():
+        match table:
+            case {"title": str(title), "points": int(points) | float(points)} if name and 0 < points < math.inf:
+                found.append(Item(name, title, float(points)))
+            case _:
+                raise problem
+    return tuple(found)

@@ -44,7 +44,7 @@ def give_back(results: Sequence[Result], path: Path, column: str = "") -> Filled
         exercises[one.exercise].append(one)
     notes = [warning] if (warning := roster.sheet.encoding_warning()) else []
     targets: dict[Column, list[Result]] = defaultdict(list)
-    titled = any(_titled(roster, exercise) for exercise in exercises)
+    titled = any(titled_columns(roster, exercise) for exercise in exercises)
     for exercise, each in exercises.items():
         if target := _column(roster, exercise, column, len(exercises) == 1, titled):
             targets[target] += each
@@ -63,7 +63,7 @@ def give_back(results: Sequence[Result], path: Path, column: str = "") -> Filled
     return Filled(roster.sheet.data(), count, notes, roster.layout.system)
 
 
-def _titled(roster: Roster, title: str) -> list[Column]:
+def titled_columns(roster: Roster, title: str) -> list[Column]:
     """Return the columns that have this title, or else those that have it in their title."""
     found = [one for one in roster.layout.grades if title and _plain(title) in _plain(one.title)]
     return [one for one in found if _plain(re.sub(r"\(\d+\)$", "", one.title)) == _plain(title)] or found
@@ -74,7 +74,7 @@ def _column(roster: Roster, exercise: str, wanted: str, only: bool, titled: bool
 
     ``only`` means that there is no other exercise, ``titled`` that a column has the name of some exercise.
     """
-    columns = _titled(roster, wanted or exercise)
+    columns = titled_columns(roster, wanted or exercise)
     if not wanted and not titled and len(roster.layout.grades) == 1:
         columns = list(roster.layout.grades)
     if len(columns) == 1:

@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 import io
+import re
 import secrets
 import zipfile
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
+
+from msgspec.structs import replace
 
 from k8slab import storage
 from k8slab.errors import K8sLabError
@@ -17,6 +20,9 @@ from k8slab.grader.gradebook.formats import FORMATS
 from k8slab.grader.intake.systems import SYSTEMS, nbgrader
 from k8slab.grader.reports.plaintext import clean
 from k8slab.grader.reports.result import UNDECIDED, Result, lab_file, read_all, who
+from k8slab.hub_client.logins import folder_name
+
+_HUB_VERSION = re.compile(r" UTC\+v\d+/")
 
 
 def return_all(
@@ -47,7 +53,8 @@ def return_all(
             f"warning: held back the grade and feedback of {', '.join(undecided)}, because each needs a decision. "
             f"{grades / 'class.html'} says what to decide."
         )
-    yield from (lines := list(_feedback(settled, grades, out, sakai)))
+    is_hub = any(_HUB_VERSION.search(one.origin.place) for one in everything)
+    yield from (lines := list(_feedback(settled, grades, out, sakai, is_hub)))
     if settled and not (lines or filled or formats):
         yield (
             "wrote nothing, because these submissions came from no learning system that takes feedback. Send each "
@@ -63,13 +70,14 @@ def return_all(
         )
 
 
-def _feedback(results: Sequence[Result], grades: Path, out: Path, sakai: Path | None) -> Iterator[str]:
+def _feedback(results: Sequence[Result], grades: Path, out: Path, sakai: Path | None, is_hub: bool) -> Iterator[str]:
     """Write a feedback zip for each learning system that accepts one, with the file names it expects."""
     back = {system.name: system.back for system in SYSTEMS}
     pages: dict[str, dict[str, Path | str]] = defaultdict(dict)
     by_name = {one.learner: one for one in results}
     recipients: dict[tuple[str, str], list[Result]] = defaultdict(list)
-    for one in (result for result in results if not result.part_of):
+    unsent = []
+    for one in _with_hub_places([result for result in results if not result.part_of], by_name, is_hub):
         is_shared = one.origin.system == "Moodle" and one.origin.terms.group and one.origin.place
         recipients[one.exercise, one.origin.place if is_shared else one.learner].append(one)
     for one, *others in recipients.values():
@@ -81,11 +89,14 @@ def _feedback(results: Sequence[Result], grades: Path, out: Path, sakai: Path | 
             continue
         way = back.get(one.origin.system)
         title = one.exercise or "feedback"
+        if not (way and way(one.origin.place, title)):
+            unsent.append(who(one))
+            continue
         if one.origin.system == nbgrader.SYSTEM.name:
             # nbgrader finds a page by the name of its notebook and the submission's secret.
             title = Path(one.submission).stem or title
             receipt = dict(one.origin.receipt)
-            if nbgrader.SECRET not in receipt:
+            if nbgrader.SECRET not in receipt and not is_hub:
                 yield f"  {who(one)} has no {nbgrader.SECRET}, so cannot fetch the feedback"
             # `nbgrader release_feedback` stops for the whole class at the first missing file.
             receipt = {nbgrader.TIMESTAMP: one.origin.when, nbgrader.SECRET: secrets.token_hex(), **receipt}
@@ -95,7 +106,7 @@ def _feedback(results: Sequence[Result], grades: Path, out: Path, sakai: Path | 
         parts = [by_name[name] for name in one.parts] or [one]
         names |= {name: name for name in (Path(lab_file(part, test)).name for part in parts for test in part.tests)}
         for theirs, ours in names.items():
-            name, file = way(one.origin.place, theirs) if way else "", grades / "feedback" / ours
+            name, file = way(one.origin.place, theirs), grades / "feedback" / ours
             if name and file.is_file():
                 pages[one.origin.system][name] = file
     if sakai and pages["Sakai"]:
@@ -110,3 +121,18 @@ def _feedback(results: Sequence[Result], grades: Path, out: Path, sakai: Path | 
                 archive.writestr(name, content if isinstance(content, str) else content.read_bytes())
         storage.write(path, buffer.getvalue())
         yield f"wrote {path} with {len(files)} files"
+    if pages and unsent:
+        yield (
+            f"warning: no zip has the feedback of {', '.join(unsent)}, because the learning system has no submission "
+            "to attach it to. Send them their pages from the folder `feedback` yourself."
+        )
+
+
+def _with_hub_places(results: Sequence[Result], by_name: Mapping[str, Result], is_hub: bool) -> Iterator[Result]:
+    """Yield the results. A hub also takes feedback for learners who handed in nothing, so these get a place there."""
+    for one in results:
+        if is_hub and not one.origin.place:
+            exercise = by_name[one.parts[0]].exercise if one.parts else one.exercise
+            place = f"submitted/{folder_name(one.student)}/{exercise}/exercise.ipynb"
+            one = replace(one, origin=replace(one.origin, system=nbgrader.SYSTEM.name, place=place))
+        yield one

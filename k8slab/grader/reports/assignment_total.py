@@ -12,7 +12,7 @@ import msgspec
 
 from k8slab import storage
 from k8slab.grader.assignment_rules import Assignment
-from k8slab.grader.checks.rubric import Rubric
+from k8slab.grader.checks.rubric import Outline, Rubric
 from k8slab.grader.reports.result import NOT_SUBMITTED, UNDECIDED, Result, who
 from k8slab.grader.submission import file_stem
 from k8slab.i18n import N_
@@ -30,20 +30,27 @@ def totals(
     for one in sorted(results, key=lambda one: (one.rank, one.verdict == "graded")):
         if one.part_of:
             submitted[one.part_of, one.student][one.exercise] = one
-    maxima: dict[str, float] = {}
+    outlines: dict[str, Outline] = {}
     for _, parts in sorted(submitted.items()):
         assignment = assignments[next(iter(parts))]
-        for name in assignment.weights.keys() - maxima.keys():
-            maxima[name] = assignment.weights[name] or sum(check.points for check in rubrics[name].checks())
-        tests = [_test(rubrics[name], parts.get(name), maxima[name]) for name in assignment.weights]
-        yield _total(assignment, [parts[name] for name in assignment.weights if name in parts], tests)
+        outlines |= {name: rubrics[name].outline() for name in assignment.weights.keys() - outlines.keys()}
+        yield total_of(assignment, parts, outlines)
 
 
-def _test(rubric: Rubric, part: Result | None, weight: float) -> dict[str, Any]:
+def total_of(assignment: Assignment, parts: Mapping[str, Result], outlines: Mapping[str, Outline]) -> Result:
+    """Return a learner's total, given their results by exercise."""
+    tests = [
+        _test(name, outlines[name].title, parts.get(name), weight or outlines[name].points)
+        for name, weight in assignment.weights.items()
+    ]
+    return _total(assignment, [parts[name] for name in assignment.weights if name in parts], tests)
+
+
+def _test(name: str, title: str, part: Result | None, weight: float) -> dict[str, Any]:
     score = round(weight * part.score / part.max_score, 2) if part and part.max_score else 0.0
     return {
-        "name": rubric.exercise,
-        "title": rubric.title,
+        "name": name,
+        "title": title,
         "status": "passed" if score >= round(weight, 2) else "failed",
         "score": score,
         "max_score": weight,
@@ -90,9 +97,14 @@ def incomplete(results: Sequence[Result]) -> list[str]:
 
 def append_pages(total: Path, parts: Sequence[Path]) -> None:
     """Append the content of the exercises' feedback pages to the page of their total."""
-    bodies = (_BODY.search(path.read_text(encoding="utf-8"))[1] for path in parts)
+    pages = [path.read_text(encoding="utf-8") for path in (total, *parts)]
+    storage.write(total, joined_pages(pages[0], pages[1:]), sync=False)
+
+
+def joined_pages(total: str, parts: Sequence[str]) -> str:
+    """Return the feedback page of a total with the content of its exercises' pages."""
     style = "margin-top:3rem;padding-top:2rem;border-top:2px solid var(--line)"
-    start, _, end = total.read_text(encoding="utf-8").rpartition("</body>")
-    sections = "".join(f'<section style="{style}">{body}</section>\n' for body in bodies)
+    start, _, end = total.rpartition("</body>")
+    sections = "".join(f'<section style="{style}">{_BODY.search(page)[1]}</section>\n' for page in parts)
     # Each exercise has a footer with its details, so the total needs none.
-    storage.write(total, f"{start.rpartition('<footer>')[0] or start}{sections}</body>{end}", sync=False)
+    return f"{start.rpartition('<footer>')[0] or start}{sections}</body>{end}"

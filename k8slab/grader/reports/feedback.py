@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import functools
 import re
+from collections.abc import Mapping
 from pathlib import Path
-from typing import Any
 
 from jinja2 import Environment, Template
 from markupsafe import Markup
@@ -46,6 +46,10 @@ _PAGE = """<!doctype html>
 <meta http-equiv="Content-Security-Policy"
  content="default-src 'none'; style-src 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'">
 <meta name="viewport" content="width=device-width, initial-scale=1">
+{% if not is_undecided %}
+<meta name="k8slab-mark"
+ content="{{ result.exercise }} {{ result.score | round(2) }} {{ result.max_score | round(2) }}">
+{% endif %}
 <title>{{ title }}: {{ name }}</title>
 <style>
 {{ style }}
@@ -68,7 +72,7 @@ _PAGE = """<!doctype html>
 {% for test in result.tests if not is_undecided %}
 <article class="{{ test.status }}">
 <header><span>{{ "✓" if test.status == "passed" else "✗" }} {{ shown(test.title) | marked }}</span>
-<span>{% if test.by_hand %}{{ labels.by_hand }} {% endif %}
+<span>{% if test.by_hand and not test.is_criterion %}{{ labels.by_hand }} {% endif %}
 {{ "%g" % test.score | round(2) }} / {{ "%g" % test.max_score | round(2) }}</span></header>
 {% if test.status != "passed" %}<p>{{ shown(test.output) | marked }}</p>
 {% if test.places %}<p><b>{{ labels.places }}</b></p>
@@ -76,7 +80,7 @@ _PAGE = """<!doctype html>
 {% if test.hint %}<p><b>{{ labels.hint }}</b> {{ shown(test.hint) | marked }}</p>{% endif %}
 {% if test.picture %}
 <details open><summary>{{ labels.picture }}</summary>
-<figure>{{ picture(test) }}</figure></details>
+<figure>{{ picture(test.picture) }}</figure></details>
 {% endif %}
 {% if test.lab %}<p class="soft">{{ (labels.lab | safe).format(file=test.lab | urlencode) }}
 <code>from k8slab import Lab; lab = Lab.load("{{ test.lab }}"); lab.view()</code></p>{% endif %}
@@ -155,14 +159,15 @@ def percent_of(result: Result) -> int:
     return round(100 * result.score / result.max_score) if result.max_score else 0
 
 
-def page(result: Result, title: str, *folders: Path) -> str:
+def page(result: Result, title: str, *folders: Path, translations: Mapping[str, str] | None = None) -> str:
     """Render the feedback page of a result. Everything that comes from a learner is escaped.
 
-    The page is in the current language. ``folders`` have the catalogues of the exercise and its checks.
+    The page is in the current language. ``folders`` have the catalogues of the exercise and its checks, unless
+    ``translations`` has their texts already.
     """
 
     def shown(text: str) -> str:
-        return translate(text, *folders)
+        return (translations or {}).get(text) or translate(text, *folders)
 
     heading = HEADINGS.get(result.verdict, "")
     details = _("Submission: {file} ({digest}). Checks: {checks}. Seed: {seed}. Isolation: {isolation}.").format(
@@ -189,10 +194,11 @@ def page(result: Result, title: str, *folders: Path) -> str:
         "percent": percent_of(result),
         "heading": heading and _(heading),
     }
-    return template_of(_PAGE).render(values, picture=_picture, shown=shown, style=STYLE)
+    return template_of(_PAGE).render(values, picture=safe_picture, shown=shown, style=STYLE)
 
 
-def _picture(test: dict[str, Any]) -> Markup:
+def safe_picture(html: str) -> Markup:
+    """Return a check's picture for a page that forbids scripts and requests."""
     # The HTML comes from a process that simulated the learner's input. The page's Content-Security-Policy stops scripts
     # and requests in it, but not a redirect or a prefetch.
-    return Markup("" if _ACTIVE.search(test["picture"]) else test["picture"])
+    return Markup("" if _ACTIVE.search(html) else html)

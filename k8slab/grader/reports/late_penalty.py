@@ -7,22 +7,69 @@ import re
 from collections.abc import Sequence
 from datetime import datetime, timedelta
 from typing import NamedTuple
+from zoneinfo import ZoneInfo
 
 import msgspec
 
 from k8slab.errors import K8sLabError
+from k8slab.grader.origin import Terms
 from k8slab.grader.reports.result import Result, who
 from k8slab.i18n import N_
 
 _RULE = re.compile(r"(\d+(?:\.\d+)?) ?% ?(?:a|per|/) ?day(?:,? (?:at most|up to) (\d+(?:\.\d+)?) ?%)?", re.IGNORECASE)
+_NOTES = re.compile(r"Submitted late\. |Your deadline was extended |\d+ days? late: ")
 
 
 class Rule(NamedTuple):
-    """A late penalty rule: the deadline, and the share of points deducted per started day, up to ``most``."""
+    """A late penalty rule: the deadline, and the share of points deducted per started day, up to ``most``.
+
+    The deadline and all other times without an offset are in the time ``zone``, or else in the machine's.
+    """
 
     due: datetime
     share: float = 0.0
     most: float = 1.0
+    zone: str = ""
+
+    def local(self, moment: datetime) -> datetime:
+        """Return a time as the clocks of the rule's zone show it."""
+        return _local(moment, self.zone)
+
+    @property
+    def moment(self) -> datetime:
+        """The deadline with its time zone."""
+        return self.due.replace(tzinfo=ZoneInfo(self.zone)) if self.zone else self.due.astimezone()
+
+    def with_terms(self, terms: Terms) -> Rule:
+        """Return the rule for a learner who may have extensions or a waiver."""
+        if not (terms.extensions or terms.is_waived):
+            return self
+        due = max([self.due, *map(self._extended, terms.extensions)])
+        return self._replace(due=due, share=0.0 if terms.is_waived else self.share)
+
+    def _extended(self, extension: str) -> datetime:
+        is_days = extension.startswith("+")
+        return self.due + timedelta(days=int(extension)) if is_days else self.local(datetime.fromisoformat(extension))
+
+    def days_late(self, moment: datetime) -> int:
+        """Return the number of started days since the deadline. The deadline's own minute is on time."""
+        seconds = (self.local(moment).replace(second=0, microsecond=0) - self.due).total_seconds()
+        return max(0, math.ceil(seconds / 86_400))
+
+    def penalty(self, moment: datetime) -> float:
+        """Return the share of its points that a version of this time loses."""
+        return min(self.days_late(moment) * self.share, self.most)
+
+    def takes_all(self, moment: datetime | None) -> bool:
+        """Return whether a version of this time loses all points. It then displaces no earlier version."""
+        return moment is not None and self.penalty(moment) >= 1
+
+    @property
+    def cutoff(self) -> datetime | None:
+        """The last time at which a version earns points, or None if there is no such time."""
+        if not self.share or self.most < 1:
+            return None
+        return self.moment + timedelta(days=min(math.ceil(1 / self.share) - 1, 36_500))
 
 
 def rule(due: str, costs: str = "", prefix: str = "--") -> Rule | None:
@@ -48,8 +95,8 @@ def rule(due: str, costs: str = "", prefix: str = "--") -> Rule | None:
     return Rule(_local(moment), float(share) / 100, min(float(most), 100) / 100)
 
 
-def _local(moment: datetime) -> datetime:
-    return moment.astimezone().replace(tzinfo=None) if moment.tzinfo else moment
+def _local(moment: datetime, zone: str = "") -> datetime:
+    return moment.astimezone(ZoneInfo(zone) if zone else None).replace(tzinfo=None) if moment.tzinfo else moment
 
 
 def unknown_times(results: Sequence[Result]) -> list[str]:
@@ -66,13 +113,7 @@ def unknown_times(results: Sequence[Result]) -> list[str]:
 
 def days_late(when: str, due: datetime) -> int:
     """Return the number of days, rounded up, from the deadline to an ISO 8601 time."""
-    seconds = (_local(datetime.fromisoformat(when)) - due).total_seconds()
-    return max(0, math.ceil(seconds / 86_400))
-
-
-def _extended(due: datetime, extension: str) -> datetime:
-    is_days = extension.startswith("+")
-    return due + timedelta(days=int(extension)) if is_days else _local(datetime.fromisoformat(extension))
+    return Rule(due).days_late(datetime.fromisoformat(when))
 
 
 def charge(result: Result, late: Rule | None) -> None:
@@ -84,10 +125,11 @@ def charge(result: Result, late: Rule | None) -> None:
         if origin.late:
             result.flags.append(N_("Submitted late. The exact time is not known, so no points were deducted."))
         return
-    due = max([late.due, *(_extended(late.due, one) for one in origin.terms.extensions)])
-    if due > late.due:
-        result.flags.append(N_("Your deadline was extended to {time}.").format(time=f"{due:%Y-%m-%d %H:%M}"))
-    days = days_late(origin.when, due)
+    own = late.with_terms(origin.terms)
+    if own.due > late.due:
+        time = f"{own.due:%Y-%m-%d %H:%M} {late.zone}".strip()
+        result.flags.append(N_("Your deadline was extended to {time}.").format(time=time))
+    days = own.days_late(datetime.fromisoformat(origin.when))
     result.origin = msgspec.structs.replace(origin, days_late=days, late=days > 0)
     if days and origin.terms.is_waived:
         result.flags.append(N_("Submitted late. Your instructor waived the penalty."))
@@ -97,3 +139,9 @@ def charge(result: Result, late: Rule | None) -> None:
         if result.penalty:
             one, more = N_("1 day late: {points} points deducted."), N_("{days} days late: {points} points deducted.")
             result.flags.append((one if days == 1 else more).format(days=days, points=f"{result.penalty:g}"))
+
+
+def refund(result: Result) -> None:
+    """Undo `charge`."""
+    result.score, result.penalty = round(result.score + result.penalty, 2), 0.0
+    result.flags = [flag for flag in result.flags if not _NOTES.match(flag)]

@@ -71,7 +71,7 @@ class ByHand:
             with suppress(storage.ConflictError):
                 storage.WorkFile(grades / FILE).write(f"{','.join(COLUMNS)}\n".encode("utf-8-sig"))
         sheets = [read_sheets(grades / name)[0] for name in (FILE, WORKBOOK) if (grades / name).is_file()]
-        tables = [_entries(sheet) for sheet in sheets]
+        tables = [entries_in(sheet) for sheet in sheets]
         if len(tables) > 1 and all(tables):
             raise K8sLabError(f"both {FILE} and {WORKBOOK} in {grades} have rows: move them into one of the files")
         warnings = [warning for sheet in sheets if (warning := sheet.encoding_warning())]
@@ -94,6 +94,10 @@ class ByHand:
         """Ignore the rows that are for other batches."""
         self._entries = [one for one in self.entries if one not in rows]
 
+    def add(self, rows: Sequence[Entry]) -> None:
+        """Add the points that were given on the gradebook's pages. They apply after those of the table."""
+        self._entries = [*self._entries, *rows]
+
     def without_result(self, results: Sequence[Result]) -> list[Entry]:
         """Return the rows for which there is no submission."""
         return [one for one in self._entries if not any(map(one.is_for, results))]
@@ -105,15 +109,20 @@ class ByHand:
 
     def apply(self, result: Result, charge: Callable[[], None] = lambda: None) -> None:
         """Add the points and comments for this result's learner to it. ``charge`` deducts the late penalty."""
+        rows = [row for row in self._entries if row.is_for(result) and not row.is_for_total(result)]
+        criteria = {test[key] for test in result.tests if test.get("is_criterion") for key in ("name", "title")}
+        # The points for a criterion are earned by the work, so the late penalty applies to them.
+        self._add_points(result, [row for row in rows if row.check in criteria])
         if not self._before_penalty:
             charge()
-        self._apply(result)
+        self._settle(result, self._add_points(result, [row for row in rows if row.check not in criteria]))
         if self._before_penalty:
             charge()
 
-    def _apply(self, result: Result) -> None:
+    def _add_points(self, result: Result, rows: list[Entry]) -> list[str]:
+        """Apply rows to a result, and return the places of those that have points."""
         places = []
-        for one in filter(lambda entry: entry.is_for(result) and not entry.is_for_total(result), self._entries):
+        for one in rows:
             found = [test for test in result.tests if one.check in (test["name"], test["title"])]
             if one.check and not found:
                 continue
@@ -131,6 +140,10 @@ class ByHand:
             if not found:
                 result.score += one.points
                 result.comments.append(f"Points adjusted by hand: {one.points:+g}.")
+        return places
+
+    def _settle(self, result: Result, places: list[str]) -> None:
+        """Keep the grade within its limits after manual points, which also decide a result that has no grade."""
         if places and result.verdict == UNDECIDED:
             # A deduction waits for the grade, and a total for its exercises.
             if result.score < 0 or result.parts:
@@ -162,7 +175,8 @@ class ByHand:
         return sorted(self._warnings) + unused
 
 
-def _entries(sheet: Sheet) -> list[Entry]:
+def entries_in(sheet: Sheet) -> list[Entry]:
+    """Return the rows of a table of manual points. Raises K8sLabError."""
     if sheet.is_doubtful:
         raise K8sLabError(sheet.encoding_problem())
     found = header_with(sheet, *(f"{name}|{name.replace('_', ' ')}" for name in COLUMNS))
@@ -176,13 +190,14 @@ def _entries(sheet: Sheet) -> list[Entry]:
         if any(cell.value.strip() for cell in sheet.rows[row][len(sheet.rows[header]) :]):
             raise K8sLabError(f"{place} has more cells than the header: put quotes around a cell that has a comma")
         if student:
-            entries.append(Entry(place, assignment, student, check, _number(points, place), comment))
+            entries.append(Entry(place, assignment, student, check, read_points(points, place), comment))
         elif any(values):
             raise K8sLabError(f"{place} has no student_id: copy it from grades.csv")
     return entries
 
 
-def _number(text: str, place: str) -> float | None:
+def read_points(text: str, place: str) -> float | None:
+    """Return the number that a person typed, or None for no text. Raises K8sLabError."""
     if not text:
         return None
     try:

@@ -105,6 +105,11 @@ class Result(msgspec.Struct, kw_only=True):
         """The score for a message."""
         return "undecided" if self.verdict == UNDECIDED else f"{round(self.score, 2):g}"
 
+    def copy(self) -> Result:
+        """Return a copy whose tests, flags and comments can change without changing this result."""
+        tests = [dict(test) for test in self.tests]
+        return msgspec.structs.replace(self, tests=tests, flags=list(self.flags), comments=list(self.comments))
+
     @property
     def rank(self) -> tuple[float, bool]:
         """The order among one learner's results. An undecided one may turn out better than any without all points."""

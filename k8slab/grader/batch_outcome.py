@@ -1,0 +1,76 @@
+"""The outcome of a batch for the gradebook: each result before penalties and manual points, with its work."""
+
+from __future__ import annotations
+
+import base64
+from collections import Counter
+from collections.abc import Mapping
+from typing import Any
+
+import msgspec
+
+from k8slab.grader.batch_options import Order
+from k8slab.grader.batch_report import Graded, handouts_of
+from k8slab.grader.class_intake import Intake
+from k8slab.grader.grade import Settings, catalogues
+from k8slab.grader.intake import HandIn
+from k8slab.grader.record.database import Files
+from k8slab.grader.record.outcome import Outcome
+from k8slab.grader.record.shown_work import work_of
+from k8slab.grader.record.standings import cutoff_text
+from k8slab.grader.record.values import Automatic, Details, Run
+from k8slab.grader.reports import overview
+from k8slab.grader.reports.plaintext import clean
+from k8slab.grader.reports.result import Result, who
+from k8slab.grader.submission import Submission, as_id, language_of
+from k8slab.i18n import ENGLISH, translate, using
+
+
+def outcome_of(
+    order: Order, taken: Intake, graded: Graded, automatic: Mapping[str, Result], settings: Settings
+) -> Outcome:
+    """Return the outcome of a batch. ``automatic`` has the checks' own results by ``learner``."""
+    submitted = {one.learner: (one, hand_in) for one, hand_in in zip(taken.submissions, taken.hand_ins, strict=True)}
+    results = [one for one in graded.results if one.learner in submitted and one.exercise]
+    counted = {(one.exercise, one.student): one for one in sorted(results, key=lambda one: one.rank)}
+    exercises = sorted({one.exercise for one in graded.results if one.exercise and not one.parts})
+    files, handouts = Files(), handouts_of(settings.exercises, exercises)
+    outcome = Outcome(exercises=exercises, aliases=taken.renamed, files=files)
+    outcome.learners = {as_id(learner): clean(name) for learner, name in taken.missing.items()}
+    for final in counted.values():
+        (one, hand_in), result = submitted[final.learner], automatic[final.learner]
+        result.doubt = final.doubt
+        details = _details(result, one, hand_in, handouts.get(result.exercise), settings, files)
+        stored = Automatic(result, files.add(msgspec.json.encode(details)), late=order.late)
+        stored.unlimited, stored.before_penalty = order.unlimited_points, not order.by_hand_after_penalty
+        stored.decided = settings.instructions.decided(result.exercise, result.student, result.login is not None)
+        if hand_in.attempt > 1 or (hand_in.id, hand_in.exercise) in taken.too_late:
+            stored.cutoff = cutoff_text(settings.deadline(result.exercise), final.origin.terms)
+        outcome.results.append(stored)
+        outcome.learners[result.student] = result.origin.name
+    warnings = [note.removeprefix("warning: ") for note in graded.notes if note.startswith("warning: ")]
+    if repeated := [
+        name for (_, name), count in Counter((one.exercise, who(one)) for one in results).items() if count > 1
+    ]:
+        warnings.append(f"Several submissions were found, and the best one counts, for {', '.join(repeated)}.")
+    outcome.run = Run([], warnings, files.add((settings.pages / overview.FILE).read_bytes()))
+    return outcome
+
+
+def _details(
+    result: Result, one: Submission, hand_in: HandIn, handout: dict[str, Any] | None, settings: Settings, files: Files
+) -> Details:
+    """Move the pictures and labs out of a result, and return them with its work."""
+    details = Details(work_of(one, hand_in.files, result.files, handout))
+    for test in result.tests:
+        if picture := test.pop("picture", ""):
+            details.pictures[test["name"]] = files.add(picture.encode())
+        if lab := test.pop("lab", ""):
+            details.labs[test["name"]] = files.add(base64.b64decode(lab))
+    details.language = ENGLISH if one.missing else language_of(one.path)
+    if details.language != ENGLISH:
+        texts = [settings.rubrics[result.exercise].title, result.lesson, result.message, *result.flags, *result.refused]
+        texts += [test.get(part, "") for test in result.tests for part in ("title", "output", "hint")]
+        with using(details.language):
+            details.translations = {text: translate(text, *catalogues(result, settings)) for text in texts if text}
+    return details

@@ -1,0 +1,61 @@
+"""``k8slab return`` on a gradebook: it returns the marks of the pages too, and records what it has returned."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+
+from k8slab import storage
+from k8slab.grader import batch_options, earlier_batches
+from k8slab.grader.gradebook.return_grades import return_all
+from k8slab.grader.record import database, publication
+from k8slab.grader.record.database import Gradebook, local_author, open_gradebook
+from k8slab.grader.record.definitions import read_definitions
+from k8slab.grader.record.importing import follow_folder
+from k8slab.grader.record.standings import Standing, Standings, read_learners
+
+#: The note which says that the pages have changed a gradebook, so that the folder's own tables may be outdated.
+USED = "pages used"
+
+
+def return_grades(
+    grades: Path, exports: Sequence[Path], out: Path, column: str, formats: Sequence[str], doubtful: bool = False
+) -> Iterator[str]:
+    """Do what `return_all` does, with the gradebook's marks. Raises K8sLabError."""
+    folder = earlier_batches.main_folder(grades)
+    if not (folder / database.FILE).is_file():
+        yield from return_all(grades, exports, out, column, formats, doubtful)
+        return
+    with open_gradebook(folder) as book, storage.scratch_folder() as scratch:
+        follow_folder(book)
+        chosen = marks_of_batch(book, grades)
+        if book.note(USED):
+            publication.export(book, chosen, scratch)
+            lines = list(return_all(scratch, exports, out, column, formats, doubtful))
+            # The lines refer to these files, and those of the grades folder may lack the latest marks.
+            publication.export(book, chosen, current := out / "marks")
+            for line in lines:
+                for name in ("feedback", "grades.csv"):
+                    line = line.replace(str(scratch / name), str(current / name))
+                yield line.replace(str(scratch / "class.html"), "`k8slab gradebook`").replace(str(scratch), str(grades))
+        else:
+            yield from return_all(grades, exports, out, column, formats, doubtful)
+        returned = earlier_batches.results_in(scratch if book.note(USED) else grades)
+        points = {(one.exercise, one.student, one.points) for one in returned}
+        for standings, everyone in chosen if os.access(folder, os.W_OK) else ():
+            same = [
+                one
+                for one in everyone
+                if one.result and (one.result.exercise, one.learner, one.result.points) in points
+            ]
+            publication.publish(book, standings, publication.plan_of(same), local_author())
+
+
+def marks_of_batch(book: Gradebook, batch: Path) -> list[tuple[Standings, list[Standing]]]:
+    """Return the standings in the assignments of a batch, or in all assignments if only the pages have graded."""
+    is_batch = (batch / batch_options.FILE).is_file()
+    exercises = {one.exercise for one in earlier_batches.results_in(batch)}
+    definitions = [one for one in read_definitions(book) if not is_batch or exercises.intersection(one.subjects)]
+    found = (Standings(book, one, read_learners(book)) for one in definitions)
+    return [(standings, standings.all()) for standings in found]

@@ -1,0 +1,104 @@
+"""The tables that instructors edit in a grades folder. The gradebook follows them, so their edits still count.
+
+Between a table's row and a page's value for the same thing, the later one counts.
+"""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from k8slab import storage
+from k8slab.course.lessons.learner_values import identity
+from k8slab.grader import decisions, identities
+from k8slab.grader.gradebook.roster import read_sheets
+from k8slab.grader.record import values
+from k8slab.grader.record.database import Files, Gradebook, Key
+from k8slab.grader.record.definitions import outline_of
+from k8slab.grader.record.values import Mark, Table
+from k8slab.grader.reports import manual_points
+from k8slab.grader.reports.manual_points import Entry
+from k8slab.grader.reports.result import Result
+from k8slab.grader.submission import same_id
+
+NAMES = manual_points.FILE, manual_points.WORKBOOK, identities.FILE, decisions.FILE
+#: The note with the exercises of the newest batch, to which rows without an assignment apply.
+NEWEST_BATCH = "newest batch"
+
+
+def follow_tables(book: Gradebook) -> None:
+    """Record the edits of the tables. Raises K8sLabError if one has a mistake."""
+    for name in NAMES:
+        path, files = book.folder / name, Files()
+        old = book.get(values.TABLE, Key(item=name)) or Table("")
+        digest = files.add(path.read_bytes()) if path.is_file() else ""
+        if digest == old.file:
+            continue
+        new = _read(path, digest) if digest else Table("")
+        if (new.marks, new.answers) == (old.marks, old.answers):
+            continue
+        with book.change(name, f"Read the edits of {name}"):
+            book.add_files(files)
+            book.put(values.TABLE, Key(item=name), new)
+            known = {row[1:5] for row in old.marks}
+            _replace_points(book, [row for row in new.marks if row[1:5] not in known])
+            _replace_answers(book, name, set(new.answers) - set(old.answers))
+
+
+def _read(path: Path, digest: str) -> Table:
+    if path.name == identities.FILE:
+        logins = (row for row in identities.rows_in(path) if row.accept)
+        return Table(digest, answers=[(same_id(row.student_id), identity(row.login), row.accept) for row in logins])
+    if path.name == decisions.FILE:
+        paths = (row for row in decisions.rows_in(path) if row.accept)
+        return Table(digest, answers=[(*row.subject, row.path, row.accept) for row in paths])
+    return Table(digest, manual_points.entries_in(read_sheets(path)[0]))
+
+
+def _replace_points(book: Gradebook, rows: list[Entry]) -> None:
+    rows = [row for row in rows if row.check and row.points is not None]
+    newest = book.note(NEWEST_BATCH).split("/")
+    totals = {name: key.subject for key, one in book.all(values.ASSIGNMENT).items() for name in one.subjects}
+    for key, mark in book.all(values.MARK).items() if rows else ():
+        outline, stored = outline_of(book, key.subject), book.get(values.RESULT, key._replace(item=""))
+        checks = {text for one in (*outline.checks, *outline.criteria) if one.name == key.item for text in one[:2]}
+        result = stored.result if stored else Result(exercise=key.subject, learner=key.learner, verdict="")
+        result.part_of = totals.get(key.subject, "")
+        if any(
+            row.check in checks and (row.assignment or key.subject in newest) and row.is_for(result) for row in rows
+        ):
+            book.put(values.MARK, key, Mark(None, mark.comment, mark.submission) if mark.comment else None)
+
+
+def _replace_answers(book: Gradebook, name: str, rows: set[tuple[str, ...]]) -> None:
+    answered = {row[:2] for row in rows}
+    for key in book.all(values.LOGIN) if name == identities.FILE else ():
+        if (same_id(key.learner), identity(key.item)) in answered:
+            book.put(values.LOGIN, key, None)
+    for key in book.all(values.PATHS) if name == decisions.FILE else ():
+        if (same_id(key.subject), same_id(key.learner)) in answered:
+            book.put(values.PATHS, key, None)
+
+
+def restore_tables(book: Gradebook, before: dict[Key, Table]) -> None:
+    """Write the tables whose values an undo has changed."""
+    for name in NAMES:
+        table = book.get(values.TABLE, Key(item=name))
+        if table == before.get(Key(item=name)):
+            continue
+        if table and table.file:
+            storage.write(book.folder / name, book.file(table.file))
+        else:
+            (book.folder / name).unlink(missing_ok=True)
+
+
+def manual_rows(book: Gradebook, subjects: list[str]) -> list[Entry]:
+    """Return the rows of manual points for an assignment and its exercises, with current IDs."""
+    names = {subject.casefold() for subject in subjects}
+    if set(subjects).intersection(book.note(NEWEST_BATCH).split("/")):
+        names.add("")
+    rows = [row for table in book.all(values.TABLE).values() for row in table.marks]
+    return [
+        row._replace(student=book.get(values.ALIAS, Key(item=same_id(row.student))) or row.student)
+        for row in rows
+        if row.assignment.casefold() in names
+    ]
