@@ -1,4 +1,4 @@
-"""Commands for graders: ``grade``, ``regrade`` and ``return``."""
+"""Commands for graders: ``gradebook``, ``grade``, ``regrade`` and ``return``."""
 
 from __future__ import annotations
 
@@ -17,9 +17,33 @@ if TYPE_CHECKING:
 
 def add(commands: Commands) -> None:
     """Add these commands to the parser."""
+    _add_gradebook(commands)
     _add_grade(commands)
     _add_regrade(commands)
     _add_return(commands)
+
+
+def _add_gradebook(commands: Commands) -> None:
+    book = commands.add_parser("gradebook", help="set deadlines, grade, mark and publish in a browser")
+    book.add_argument(
+        "folder",
+        nargs="?",
+        type=Path,
+        metavar="DIR",
+        help="the class's folder (default: this one if it has grades, or else grades)",
+    )
+    book.add_argument("--demo", action="store_true", help="grade a small class made from the bundled samples")
+    _add_course(book)
+    book.add_argument("--port", type=int, default=0, help="the port on 127.0.0.1 (default: a free one)")
+    book.add_argument("--no-browser", action="store_true", help="only print the address")
+    book.add_argument(
+        "--workers",
+        type=int,
+        metavar="N",
+        help="submissions to grade at the same time (default: half the cores, at most 8)",
+    )
+    _add_limits(book)
+    book.set_defaults(run=_gradebook, extra="grading")
 
 
 def _add_grade(commands: Commands) -> None:
@@ -47,22 +71,30 @@ def _add_grade(commands: Commands) -> None:
     )
     grade.add_argument("--upload", default="", metavar="URL", help="also upload the results to s3://, gs:// or abs://")
     grade.add_argument("--dask", default="", metavar="ADDRESS", help="grade on the Dask cluster of this scheduler")
-    grade.add_argument(
-        "--timeout", type=float, default=60, help="seconds of CPU time for one submission (default: %(default)s)"
-    )
-    grade.add_argument(
-        "--trust", action="store_true", help="grade even if this machine cannot isolate notebooks (macOS, Windows)"
-    )
+    _add_limits(grade)
     grade.set_defaults(run=_grade, extra="grading")
 
 
-def _add_inputs(command: argparse.ArgumentParser) -> None:
-    """Add the options that ``grade`` records and ``regrade`` can override."""
+def _add_limits(command: argparse.ArgumentParser) -> None:
+    command.add_argument(
+        "--timeout", type=float, default=60, help="seconds of CPU time for one submission (default: %(default)s)"
+    )
+    command.add_argument(
+        "--trust", action="store_true", help="grade even if this machine cannot isolate notebooks (macOS, Windows)"
+    )
+
+
+def _add_course(command: argparse.ArgumentParser) -> None:
     command.add_argument(
         "--course", type=Path, metavar="DIR", help="your course (default: the current folder's, or the bundled one)"
     )
     command.add_argument("--exercises", type=Path, metavar="DIR", help="folder of exercises, instead of --course")
     command.add_argument("--rubrics", type=Path, metavar="DIR", help="folder of hidden checks, instead of --course")
+
+
+def _add_inputs(command: argparse.ArgumentParser) -> None:
+    """Add the options that ``grade`` records and ``regrade`` can override."""
+    _add_course(command)
     which = command.add_mutually_exclusive_group()
     which.add_argument(
         "--exercise",
@@ -120,6 +152,27 @@ def _add_return(commands: Commands) -> None:
     )
     back.add_argument("--include-doubtful", action="store_true", help="also return grades whose login is in doubt")
     back.set_defaults(run=_return, extra="grading")
+
+
+def _gradebook(arguments: argparse.Namespace) -> int:
+    from k8slab import storage
+    from k8slab.gradebook import demo, local
+    from k8slab.gradebook.runner import Options
+    from k8slab.grader.record.database import FILE
+
+    options = Options(arguments.workers or Options().workers, arguments.timeout, arguments.trust)
+    is_given = arguments.course or arguments.exercises or arguments.rubrics
+    if arguments.demo:
+        if is_given:
+            raise K8sLabError("--demo uses the bundled course: leave out --course, --exercises and --rubrics")
+        with storage.scratch_folder() as scratch:
+            site = demo.create(arguments.folder or scratch / "demo", options)
+            local.serve(site, arguments.port, browser=not arguments.no_browser, page=f"assignment?name={demo.FIRST}")
+        return 0
+    folder = arguments.folder or Path("." if Path(FILE).exists() or Path("grades.json").exists() else "grades")
+    site = local.open_site(folder, options, _sources(arguments) if is_given else local.BUNDLED, _sources(arguments))
+    local.serve(site, arguments.port, browser=not arguments.no_browser)
+    return 0
 
 
 def _grade(arguments: argparse.Namespace) -> int:
@@ -182,7 +235,9 @@ def _grade_with(template: Template | None, arguments: argparse.Namespace) -> int
 
 
 def _regrade(arguments: argparse.Namespace) -> int:
+    from k8slab.grader import batch_options
     from k8slab.grader.batch_options import absolute
+    from k8slab.grader.record import values
     from k8slab.grader.regrade import regrade
 
     _refuse_both(arguments)
@@ -195,16 +250,28 @@ def _regrade(arguments: argparse.Namespace) -> int:
     overrides = {name: value for name, value in given.items() if value}
     if arguments.any_exercise:
         overrides["exercise"] = None
-    for line in regrade(Path(arguments.grades), arguments.workers, diff=arguments.diff, **overrides):
+    grades = Path(arguments.grades)
+    if (grades / values.UPLOADS).is_dir() and not (grades / batch_options.FILE).exists():
+        from k8slab.gradebook.regrading import regrade_all
+
+        if arguments.diff or overrides.keys() - {"course", "exercises", "rubrics"}:
+            raise K8sLabError(
+                f"{grades} has no {batch_options.FILE} from `k8slab grade`, so only its course and --workers can be "
+                f"set here: use `k8slab gradebook {grades}` for the rest"
+            )
+        lines = regrade_all(grades, arguments.workers, (arguments.course, arguments.exercises, arguments.rubrics))
+    else:
+        lines = regrade(grades, arguments.workers, diff=arguments.diff, **overrides)
+    for line in lines:
         say(line)
     return 0
 
 
 def _return(arguments: argparse.Namespace) -> int:
-    from k8slab.grader.gradebook.return_grades import return_all
+    from k8slab.grader.record.returning import return_grades
 
     exports = [Path(path) for path in arguments.exports]
     options = arguments.column, arguments.formats, arguments.include_doubtful
-    for line in return_all(Path(arguments.grades), exports, Path(arguments.out), *options):
+    for line in return_grades(Path(arguments.grades), exports, Path(arguments.out), *options):
         say(line)
     return 0

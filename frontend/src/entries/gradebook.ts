@@ -1,0 +1,17 @@
+// The script of the gradebook's pages, which the server renders.
+
+import { enhanceForms } from "../gradebook/forms";
+import { listenToKeys } from "../gradebook/keys";
+import { fitPictures } from "../gradebook/pictures";
+import { followProgress } from "../gradebook/progress";
+import { acceptFiles } from "../gradebook/uploads";
+
+enhanceForms();
+listenToKeys();
+fitPictures();
+acceptFiles();
+void followProgress();
+
+for (const time of document.querySelectorAll("time")) {
+  time.textContent = new Date(time.dateTime).toLocaleString([], { dateStyle: "medium", timeStyle: "long" });
+}

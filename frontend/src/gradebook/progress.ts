@@ -1,0 +1,26 @@
+// The progress bar of a grading run.
+
+import { hasEdits } from "./forms";
+
+/** Update the bar until the run ends. Then show its results, unless that would discard typed text. */
+export async function followProgress(): Promise<void> {
+  const box = document.querySelector<HTMLElement>("[data-progress]");
+  const [bar, label] = [box?.querySelector("progress"), box?.querySelector("span")];
+  if (!(box?.dataset.progress && bar && label)) return;
+  for (;;) {
+    try {
+      const progress: [number, number] | null = await (await fetch(box.dataset.progress)).json();
+      if (!progress) break;
+      const [done, total] = progress;
+      if (total) [bar.max, bar.value] = [total, done];
+      label.textContent = total ? `Graded ${done} of ${total}. You can leave this page.` : "Grading is about to start.";
+    } catch {
+      label.textContent = "The gradebook does not answer. Grading resumes when it runs again; then reload this page.";
+    }
+    await new Promise((resolve) => setTimeout(resolve, 1000));
+  }
+  bar.remove();
+  label.textContent = "Grading has ended. Save your changes to see the results.";
+  // A page with an action in its URL shows a refused form, whose text is not saved either.
+  if (!hasEdits() && !new URLSearchParams(location.search).has("action")) location.reload();
+}

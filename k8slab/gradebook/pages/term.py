@@ -1,0 +1,47 @@
+"""The term: learners by assignments."""
+
+from __future__ import annotations
+
+from functools import lru_cache
+from urllib.parse import quote
+
+from markupsafe import Markup, escape
+
+from k8slab.errors import K8sLabError
+from k8slab.gradebook import rendering
+from k8slab.gradebook.inputs import uploads_of
+from k8slab.gradebook.web import Request, Response
+from k8slab.grader.gradebook.formats import FORMATS
+from k8slab.grader.record import values
+from k8slab.grader.record.database import Key
+from k8slab.grader.record.term_table import Cell, read_table
+from k8slab.grader.submission import as_id
+
+
+def show(request: Request) -> Response:
+    """Show the table."""
+    table = read_table(request.book, request.learners)
+    names = [escape(quote(column.assignment.name, safe="")) for column in table.columns]
+    return request.show(
+        "term",
+        table=table,
+        cells_of=lambda row: zip(names, map(_content, row.cells), strict=True),
+        uploads=uploads_of(request.book, [""]),
+        formats=FORMATS,
+    )
+
+
+@lru_cache(maxsize=1000)
+def _content(cell: Cell) -> Markup:
+    """Render a cell. A term has thousands, but few different ones."""
+    return Markup(rendering.render("cell", {"cell": cell}))
+
+
+def add_learner(request: Request) -> Response:
+    """Add a learner who has handed in nothing, or give a learner a name."""
+    learner, name = request.text("id"), request.text("full_name")
+    if not learner or (learner not in request.learners and as_id(learner) != learner):
+        raise K8sLabError("give the learner's login or email address as their ID")
+    with request.change(f"{'Named' if learner in request.learners else 'Added'} the learner {learner}"):
+        request.book.put(values.LEARNER, Key(learner=learner), name or request.learners.get(learner, ""))
+    return request.redirect("")

@@ -1,0 +1,70 @@
+"""Files that are dropped on a page: an assignment's downloads and lists, and the class list of the term."""
+
+from __future__ import annotations
+
+import hashlib
+import re
+
+from k8slab import storage
+from k8slab.errors import K8sLabError
+from k8slab.gradebook.inputs import path_of
+from k8slab.gradebook.web import Request, Response
+from k8slab.grader.gradebook import ClassList
+from k8slab.grader.record import values
+from k8slab.grader.record.database import Key
+from k8slab.grader.record.values import Upload
+from k8slab.grader.reports.plaintext import clean
+from k8slab.grader.submission import as_id
+
+_LISTS = ".csv", ".tsv", ".txt", ".xlsx", ".xls"
+_WORK = ".zip", ".tar", ".tar.gz", ".tgz", ".ipynb", ".yaml", ".yml"
+
+
+def add(request: Request) -> Response:
+    """Store the request's body as a file. It replaces an upload of the same name."""
+    name = re.sub(r'[\\/:*?"<>|\t\n]', "_", request.text("file")).encode()[-200:].decode(errors="ignore").lstrip(". ")
+    content, subjects = request.visit.body, _subjects(request)
+    is_roster, is_term = name.lower().endswith(_LISTS), not subjects[-1]
+    if not is_roster and (is_term or not name.lower().endswith(_WORK)):
+        wanted = "" if is_term else "the zip with all submissions, a notebook, a manifest, or "
+        raise K8sLabError(f"{name} cannot be used here: add {wanted}a list of learners (CSV or .xlsx)")
+    if not content:
+        raise K8sLabError(f"{name} is empty: download it again")
+    learners = _learners(name, content, is_term) if is_roster else {}
+    upload = Upload(hashlib.sha256(content).hexdigest(), len(content), is_roster)
+    path_of(request.book, upload).parent.mkdir(exist_ok=True)
+    storage.write(path_of(request.book, upload), content)
+    with request.change(f"Added the file {name}"):
+        for key, other in request.book.all(values.UPLOAD, subjects).items():
+            if key.item.casefold() == name.casefold() or other.digest == upload.digest:
+                request.book.put(values.UPLOAD, key, None)
+        request.book.put(values.UPLOAD, Key(subjects[-1], item=name), upload)
+        for learner in sorted(learners.keys() - request.learners.keys()) if not request.site.is_hub else ():
+            request.book.put(values.LEARNER, Key(learner=learner), learners[learner])
+    return request.redirect(request.page, name=request.text("name"))
+
+
+def _learners(name: str, content: bytes, is_term: bool) -> dict[str, str]:
+    """Return the learners whom a list enrolls. Raises K8sLabError if it is not a list of learners."""
+    with storage.scratch_folder() as folder:
+        storage.write(folder / name, content, sync=False)
+        try:
+            found = ClassList([folder / name])
+        except K8sLabError as error:
+            raise K8sLabError(str(error).replace(str(folder / name), name)) from None
+    if is_term and found.rosters[0].layout.system == "Moodle":
+        raise K8sLabError(f"{name} is the worksheet of one assignment: add it on that assignment's page")
+    # An instructor's own list may name learners by other IDs than the learning system's, which only grading matches.
+    return {} if found.rosters[0].is_own_list else {as_id(one.id): clean(one.name) for one in found.learners}
+
+
+def remove(request: Request) -> Response:
+    """Remove an upload. Its file stays, so that this can be undone."""
+    with request.change(f"Removed the file {request.text('file')}"):
+        for subject in _subjects(request):
+            request.book.put(values.UPLOAD, Key(subject, item=request.text("file")), None)
+    return request.redirect(request.page, name=request.text("name"))
+
+
+def _subjects(request: Request) -> list[str]:
+    return request.standings.definition.subjects if request.page else [""]
