@@ -37,6 +37,9 @@ def add(commands: Commands) -> None:
         metavar="LOGIN",
         help="add a login that may see all submissions and return feedback; can be repeated",
     )
+    hub.add_argument(
+        "--with-checks", action="store_true", help="give the hub a private copy of the hidden checks, so that it grades"
+    )
     hub.set_defaults(run=_hub, extra="hub")
 
     kernel = commands.add_parser("kernel", help="manage the Jupyter kernel that runs kubectl and YAML cells")
@@ -68,17 +71,34 @@ def _site(arguments: argparse.Namespace) -> int:
 
 
 def _hub(arguments: argparse.Namespace) -> int:
-    from k8slab.grader.sources import PACKAGE, bundled_solutions, installed_solutions
-    from k8slab.hub.configuration import problems
+    from k8slab.grader.sources import PACKAGE, TABLES, bundled_solutions, installed_solutions
+    from k8slab.hub.configuration import grader_problems, problems
+    from k8slab.hub.hidden_checks import is_public
     from k8slab.kernel.hub import write_hub
 
-    if installed_solutions():
-        raise K8sLabError(f"learners could read {PACKAGE} in this environment: install the hub in another one")
-    config = write_hub(arguments.out, arguments.course, arguments.instructor)
-    for problem in problems(config):
-        say(f"warning: {problem}")
-    if checkout := bundled_solutions():
-        say(f"warning: k8slab runs from {checkout}, where learners can read the solutions: install its wheel instead")
+    solutions = bundled_solutions()
+    # The bundled hidden checks come from a second, private environment, which only runs this command.
+    is_private = arguments.with_checks and solutions and not is_public(solutions / "grading" / TABLES)
+    if installed_solutions() and not is_private:
+        raise K8sLabError(
+            f"learners could read {PACKAGE} in this environment: install the hub in another one. To copy the hidden "
+            "checks to the hub, use --with-checks from an environment whose folder has mode 700"
+        )
+    warnings: list[str] = []
+    config = write_hub(
+        arguments.out, arguments.course, arguments.instructor, with_checks=arguments.with_checks, warn=warnings.append
+    )
+    warnings += problems(config)
+    if arguments.with_checks:
+        warnings += grader_problems(config)
+    if solutions and not is_private:
+        warnings.append(
+            f"k8slab runs from {solutions}, where learners can read the solutions: install its wheel instead"
+        )
+    for warning in warnings:
+        say(f"warning: {warning}")
+    if arguments.with_checks:
+        say("Copied the hidden checks, so instructors can grade on the class page.")
     say(f"Wrote {config} and the learners' course. Start the hub with: jupyterhub -f {config}")
     return 0
 

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 
 from k8slab import storage, textfile
 from k8slab.errors import K8sLabError
+from k8slab.hub.grader_account import ACCOUNT_VARIABLE, DEFAULT_ACCOUNT, account_ids
 from k8slab.hub_client.protocol import ACCESS_SCOPE, INSTRUCTOR_SCOPE, INSTRUCTORS, SERVICE
 
 if TYPE_CHECKING:
@@ -23,6 +24,7 @@ SERVER_SETTINGS = Path(__file__).parent / "settings"
 ROOT_PORT, USER_PORT = 810, 10810
 #: An assignment that discards what `add_service` has added.
 _ASSIGNED = re.compile(r"^c\.(JupyterHub\.(?:services|load_roles|custom_scopes)) *=", re.MULTILINE)
+_NAMES_ACCOUNT = re.compile(r"^[^#\n]*\bgrader_account *=", re.MULTILINE)
 _HEADER = "# The logins that may open the class page, one on each line. Restart the hub after a change.\n"
 
 
@@ -64,6 +66,16 @@ def problems(config_file: Path) -> list[str]:
     return found
 
 
+def grader_problems(config_file: Path) -> list[str]:
+    """Return a message if this hub would grade with the default account, and that account cannot be used."""
+    if sys.platform == "linux" and os.geteuid() == 0 and not _NAMES_ACCOUNT.search(textfile.read(config_file)):
+        try:
+            account_ids(DEFAULT_ACCOUNT)
+        except K8sLabError as error:
+            return [str(error)]
+    return []
+
+
 def _has_account(login: str) -> bool:
     try:
         Path(f"~{login}").expanduser()
@@ -72,7 +84,7 @@ def _has_account(login: str) -> bool:
     return True
 
 
-def add_service(config: Config, course: Path, port: int = 0) -> str:
+def add_service(config: Config, course: Path, port: int = 0, grader_account: str = "") -> str:
     """Add the service, its scope and its roles to JupyterHub's options, and return its URL on this machine."""
     url = f"http://127.0.0.1:{port or (ROOT_PORT if os.geteuid() == 0 else USER_PORT)}"
     hub, folder = config.JupyterHub, course.parent
@@ -81,6 +93,7 @@ def add_service(config: Config, course: Path, port: int = 0) -> str:
             "name": SERVICE,
             "url": url,
             "command": [sys.executable, "-P", "-m", "k8slab.hub.service", str(course), str(folder / DATA)],
+            "environment": {ACCOUNT_VARIABLE: grader_account},
             "oauth_no_confirm": True,
             "oauth_client_allowed_scopes": [INSTRUCTOR_SCOPE],
         }

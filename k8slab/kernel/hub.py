@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import os
 import sys
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from importlib import import_module
 from pathlib import Path
 from typing import Any
@@ -43,16 +43,18 @@ configure(c, Path(__file__).with_name("{COURSE}"))
 '''
 
 
-def configure(config: Any, course: Path | None = None, service_port: int = 0) -> None:
+def configure(config: Any, course: Path | None = None, service_port: int = 0, *, grader_account: str = "") -> None:
     """Set JupyterHub's options. ``course`` is a released course that all accounts can read (default: bundled).
 
     The service is added if ``k8slab hub`` has created its folder next to the course. It listens on ``service_port``.
+    If the hub runs as root, grading runs as ``grader_account`` (default: k8slab-grader).
     """
     config.JupyterHub.setdefault("authenticator_class", "k8slab.hub.authenticator.LocalAccounts")
     # -P keeps a folder named k8slab in the learner's home from replacing the package.
     config.Spawner.cmd = [sys.executable, "-P", "-m", "k8slab.kernel.hub", *([str(course.resolve())] if course else [])]
     if course and (course.parent / configuration.DATA).is_dir():
-        config.Spawner.cmd.append(_SERVICE_OPTION + configuration.add_service(config, course.absolute(), service_port))
+        url = configuration.add_service(config, course.absolute(), service_port, grader_account)
+        config.Spawner.cmd.append(_SERVICE_OPTION + url)
     config.Spawner.default_url = f"/lab/tree/{COPY}/{START}"
     # Idle kernels can stop, because running a notebook's cells again restores its lab.
     config.Spawner.args = [
@@ -61,18 +63,29 @@ def configure(config: Any, course: Path | None = None, service_port: int = 0) ->
     ]
 
 
-def write_hub(folder: Path, source: Path | None = None, instructors: Sequence[str] = ()) -> Path:
+def write_hub(
+    folder: Path,
+    source: Path | None = None,
+    instructors: Sequence[str] = (),
+    *,
+    with_checks: bool = False,
+    warn: Callable[[str], object] = print,
+) -> Path:
     """Write the learners' version of a course and a configuration file to a folder; return that file.
 
-    An existing configuration file is kept, and ``instructors`` are added to the earlier ones. Raises K8sLabError.
+    An existing configuration file is kept, and ``instructors`` are added to the earlier ones. ``with_checks`` gives
+    the service the hidden checks, so that it can grade. Raises K8sLabError.
     """
+    from k8slab.hub import hidden_checks  # A learner's server must start without importing the grader.
+
     for login in instructors:
         configuration.require_login(login)
-    release_course(source, folder / COURSE)
+    with hidden_checks.replacing(folder / configuration.DATA, source, with_checks, warn):
+        release_course(source, folder / COURSE)
+        configuration.prepare_service(folder, instructors)
     # Each learner's server reads the course with the learner's own permissions.
     for path in (folder, folder / COURSE, *(folder / COURSE).rglob("*")):
         path.chmod(path.stat().st_mode | (0o055 if path.is_dir() else 0o044))
-    configuration.prepare_service(folder, instructors)
     if not (folder / CONFIG_FILE).exists():
         storage.write(folder / CONFIG_FILE, _CONFIG)
     return folder / CONFIG_FILE

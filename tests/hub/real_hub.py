@@ -5,6 +5,7 @@ from __future__ import annotations
 import importlib.util
 import os
 import secrets
+import shutil
 import signal
 import socket
 import subprocess
@@ -17,6 +18,7 @@ from urllib.parse import quote
 from k8slab.hub_client.client import Client
 from k8slab.hub_client.protocol import ACCESS_SCOPE
 from k8slab.kernel.hub import CONFIG_FILE, write_hub
+from tests.hub import mount_namespace
 
 ROOT = Path(__file__).parents[2]
 PROXY_FOLDER = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache", "k8slab/hub-proxy/node_modules/.bin")
@@ -69,24 +71,42 @@ def new_session():
 
 
 class RealHub:
-    """A running hub below the URL path ``base``, with one instructor. Every login has the same ``password``."""
+    """A running hub below the URL path ``base``, with one instructor. Every login has the same ``password``.
 
-    def __init__(self, folder: Path, course: str = COURSE, base: str = "/", python: str = sys.executable) -> None:
+    ``with_checks`` lets its service grade. ``course_toml`` is the text of the instructor's ``grading/course.toml``.
+    """
+
+    def __init__(
+        self,
+        folder: Path,
+        course: str = COURSE,
+        base: str = "/",
+        python: str = sys.executable,
+        *,
+        with_checks: bool = False,
+        course_toml: str = "",
+    ) -> None:
         (source := folder / "source").mkdir()
         (source / "course.yaml").write_text(course)
+        if course_toml:
+            (source / "grading").mkdir()
+            (source / "grading/course.toml").write_text(course_toml)
         self.folder, self.data, self.password = folder, folder / "hub/class-data", secrets.token_hex()
-        config = write_hub(folder / "hub", source, [INSTRUCTOR])
+        config = write_hub(folder / "hub", source, [INSTRUCTOR], with_checks=with_checks)
         public, hub, proxy, service = free_ports(4)
-        written = config.read_text().replace('("course"))', f'("course"), {service})')
+        account = f", grader_account={mount_namespace.ACCOUNT!r}" if with_checks else ""
+        written = config.read_text().replace('("course"))', f'("course"), {service}{account})')
         values = {"public": public, "hub": hub, "proxy": proxy, "folder": folder, "token": self.password, "base": base}
         config.write_text(written + _SETTINGS.format(**values))
         self.url, self.service_url = f"http://127.0.0.1:{public}{base}", f"http://127.0.0.1:{service}"
         self.pages = f"{self.url}services/k8slab/"
         path = os.pathsep.join([str(Path(python).parent), str(PROXY_FOLDER), os.environ["PATH"]])
         environment = {name: value for name, value in os.environ.items() if not name.lower().endswith("_proxy")}
+        programs = [PROXY_FOLDER.parent, Path(python).parents[1], Path(shutil.which("node")).parents[1]]
+        prefix = mount_namespace.command_prefix(folder, *programs) if with_checks else []
         with (folder / "hub.log").open("w") as log:
             self._process = subprocess.Popen(
-                [python, "-m", "jupyterhub", "-f", CONFIG_FILE],
+                [*prefix, python, "-m", "jupyterhub", "-f", CONFIG_FILE],
                 cwd=config.parent,
                 env=environment | {"PATH": path, "PYTHONPATH": str(ROOT) if python == sys.executable else ""},
                 stdout=log,
