@@ -40,6 +40,11 @@ def add(commands: Commands) -> None:
     hub.add_argument(
         "--with-checks", action="store_true", help="give the hub a private copy of the hidden checks, so that it grades"
     )
+    hub.add_argument(
+        "--existing-hub",
+        action="store_true",
+        help="for a hub that has its own configuration: write no configuration file",
+    )
     hub.set_defaults(run=_hub, extra="hub")
 
     kernel = commands.add_parser("kernel", help="manage the Jupyter kernel that runs kubectl and YAML cells")
@@ -71,36 +76,44 @@ def _site(arguments: argparse.Namespace) -> int:
 
 
 def _hub(arguments: argparse.Namespace) -> int:
+    from k8slab.hub.configuration import grader_problems, instructor_problems, problems
+    from k8slab.kernel.hub import write_class, write_hub
+
+    folder, with_checks = arguments.out, arguments.with_checks
+    warnings = _check_solutions(with_checks)
+    if arguments.existing_hub:
+        write_class(folder, arguments.course, arguments.instructor, with_checks, warnings.append)
+        warnings += instructor_problems(folder)
+        result = f"Wrote the learners' course to {folder}. To add it to your hub, see existing-hub.md in `k8slab docs`."
+    else:
+        config = write_hub(
+            folder, arguments.course, arguments.instructor, with_checks=with_checks, warn=warnings.append
+        )
+        warnings += problems(config) + (grader_problems(config) if with_checks else [])
+        result = f"Wrote {config} and the learners' course. Start the hub with: jupyterhub -f {config}"
+    for warning in warnings:
+        say(f"warning: {warning}")
+    if with_checks:
+        say("Copied the hidden checks, so instructors can grade on the class page.")
+    say(result)
+    return 0
+
+
+def _check_solutions(with_checks: bool) -> list[str]:
+    """Raise K8sLabError if learners could read the installed solutions, and return a warning for a checkout's."""
     from k8slab.grader.sources import PACKAGE, TABLES, bundled_solutions, installed_solutions
-    from k8slab.hub.configuration import grader_problems, problems
     from k8slab.hub.hidden_checks import is_public
-    from k8slab.kernel.hub import write_hub
 
     solutions = bundled_solutions()
     # The bundled hidden checks come from a second, private environment, which only runs this command.
-    is_private = arguments.with_checks and solutions and not is_public(solutions / "grading" / TABLES)
-    if installed_solutions() and not is_private:
+    if not solutions or (with_checks and not is_public(solutions / "grading" / TABLES)):
+        return []
+    if installed_solutions():
         raise K8sLabError(
             f"learners could read {PACKAGE} in this environment: install the hub in another one. To copy the hidden "
             "checks to the hub, use --with-checks from an environment whose folder has mode 700"
         )
-    warnings: list[str] = []
-    config = write_hub(
-        arguments.out, arguments.course, arguments.instructor, with_checks=arguments.with_checks, warn=warnings.append
-    )
-    warnings += problems(config)
-    if arguments.with_checks:
-        warnings += grader_problems(config)
-    if solutions and not is_private:
-        warnings.append(
-            f"k8slab runs from {solutions}, where learners can read the solutions: install its wheel instead"
-        )
-    for warning in warnings:
-        say(f"warning: {warning}")
-    if arguments.with_checks:
-        say("Copied the hidden checks, so instructors can grade on the class page.")
-    say(f"Wrote {config} and the learners' course. Start the hub with: jupyterhub -f {config}")
-    return 0
+    return [f"k8slab runs from {solutions}, where learners can read the solutions: install its wheel instead"]
 
 
 def _install(arguments: argparse.Namespace) -> int:

@@ -11,7 +11,8 @@ from typing import TYPE_CHECKING
 
 from k8slab import storage, textfile
 from k8slab.errors import K8sLabError
-from k8slab.hub.grader_account import ACCOUNT_VARIABLE, DEFAULT_ACCOUNT, account_ids
+from k8slab.hub.grader_account import DEFAULT_ACCOUNT, account_ids
+from k8slab.hub.service_settings import ServiceSettings
 from k8slab.hub_client.protocol import ACCESS_SCOPE, INSTRUCTOR_SCOPE, INSTRUCTORS, SERVICE
 
 if TYPE_CHECKING:
@@ -20,8 +21,6 @@ if TYPE_CHECKING:
 DATA, INSTRUCTORS_FILE = "class-data", "instructors.txt"
 #: The settings folder that enables `server_extension.py` in a learner's server.
 SERVER_SETTINGS = Path(__file__).parent / "settings"
-#: Only root can listen on a port below 1024, so a learner cannot take the service's place while it is down.
-ROOT_PORT, USER_PORT = 810, 10810
 #: An assignment that discards what `add_service` has added.
 _ASSIGNED = re.compile(r"^c\.(JupyterHub\.(?:services|load_roles|custom_scopes)) *=", re.MULTILINE)
 _NAMES_ACCOUNT = re.compile(r"^[^#\n]*\bgrader_account *=", re.MULTILINE)
@@ -61,9 +60,14 @@ def problems(config_file: Path) -> list[str]:
         for login in logins
         if not _has_account(login)
     ]
-    if not logins:
-        found.append(f"only members of the hub's group {INSTRUCTORS} can see submissions: add --instructor LOGIN")
-    return found
+    return found + instructor_problems(config_file.parent)
+
+
+def instructor_problems(folder: Path) -> list[str]:
+    """Return a message if a hub's folder names no instructor."""
+    if instructors(folder):
+        return []
+    return [f"only members of the hub's group {INSTRUCTORS} can see submissions: add --instructor LOGIN"]
 
 
 def grader_problems(config_file: Path) -> list[str]:
@@ -84,16 +88,23 @@ def _has_account(login: str) -> bool:
     return True
 
 
-def add_service(config: Config, course: Path, port: int = 0, grader_account: str = "") -> str:
-    """Add the service, its scope and its roles to JupyterHub's options, and return its URL on this machine."""
-    url = f"http://127.0.0.1:{port or (ROOT_PORT if os.geteuid() == 0 else USER_PORT)}"
+def add_service(config: Config, course: Path, settings: ServiceSettings) -> None:
+    """Add the service to a hub that `k8slab hub` has set up, and let all users and their servers use it."""
+    register_service(config, course, settings)
+    config.JupyterHub.load_roles.append({"name": "user", "scopes": ["self", ACCESS_SCOPE]})
+    # A server's token never has the instructors' scope, so no notebook can read the work of the class.
+    config.Spawner.server_token_scopes = ["users:activity!user", "access:servers!server", ACCESS_SCOPE]
+
+
+def register_service(config: Config, course: Path, settings: ServiceSettings) -> None:
+    """Add the service, its own role, and the instructors' scope and role to JupyterHub's options."""
     hub, folder = config.JupyterHub, course.parent
     hub.services.append(
         {
             "name": SERVICE,
-            "url": url,
+            "url": settings.url,
             "command": [sys.executable, "-P", "-m", "k8slab.hub.service", str(course), str(folder / DATA)],
-            "environment": {ACCOUNT_VARIABLE: grader_account},
+            "environment": settings.environment(),
             "oauth_no_confirm": True,
             "oauth_client_allowed_scopes": [INSTRUCTOR_SCOPE],
         }
@@ -101,8 +112,12 @@ def add_service(config: Config, course: Path, port: int = 0, grader_account: str
     hub.custom_scopes.update({INSTRUCTOR_SCOPE: {"description": "Read all submissions, and return feedback"}})
     hub.load_roles.extend(
         [
-            {"name": "user", "scopes": ["self", ACCESS_SCOPE]},
-            {"name": INSTRUCTORS, "scopes": [INSTRUCTOR_SCOPE], "users": instructors(folder), "groups": [INSTRUCTORS]},
+            {
+                "name": INSTRUCTORS,
+                "scopes": [INSTRUCTOR_SCOPE, ACCESS_SCOPE],
+                "users": instructors(folder),
+                "groups": [INSTRUCTORS],
+            },
             {
                 "name": "k8slab-service",
                 "scopes": ["list:users", "read:users:groups", "read:roles:users"],
@@ -110,6 +125,3 @@ def add_service(config: Config, course: Path, port: int = 0, grader_account: str
             },
         ]
     )
-    # A server's token never has the instructors' scope, so no notebook can read the work of the class.
-    config.Spawner.server_token_scopes = ["users:activity!user", "access:servers!server", ACCESS_SCOPE]
-    return url

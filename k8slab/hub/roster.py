@@ -37,9 +37,13 @@ class Members(NamedTuple):
 
 
 class Roster:
-    """A cache of the hub's users. ``api_url`` and ``token`` are those that the hub has given to the service."""
+    """A cache of the hub's users. ``api_url`` and ``token`` are those that the hub has given to the service.
 
-    def __init__(self, api_url: str, token: str) -> None:
+    With a ``group``, only its members are learners.
+    """
+
+    def __init__(self, api_url: str, token: str, group: str = "") -> None:
+        self._group = group
         self._url = f"{api_url}/users"
         self._headers = {"Authorization": f"token {token}", "Accept": "application/jupyterhub-pagination+json"}
         self._members, self._fetched = Members(), float("-inf")
@@ -66,4 +70,5 @@ class Roster:
             if not page.items or len(users) >= page.pagination.total:
                 break
         instructors = frozenset(one.name for one in users if INSTRUCTORS in (*one.roles, *one.groups))
-        return Members(frozenset(one.name for one in users) - instructors, instructors, True)
+        in_class = frozenset(one.name for one in users if not self._group or self._group in one.groups)
+        return Members(in_class - instructors, instructors, True)

@@ -19,6 +19,7 @@ from k8slab.errors import K8sLabError
 from k8slab.hub import api, pages
 from k8slab.hub.classroom import Classroom
 from k8slab.hub.roster import Roster
+from k8slab.hub.service_settings import BIND_VARIABLE, GROUP_VARIABLE
 
 #: The size limit for every request but an upload.
 MAX_BODY_BYTES = 4096
@@ -29,12 +30,13 @@ AUTH_CACHE_SECONDS = 60
 def application(course: Path, data: Path) -> web.Application:
     """Create the service from the environment variables that JupyterHub sets. Raises K8sLabError."""
     auth = HubOAuth.instance(cache_max_age=AUTH_CACHE_SECONDS)
+    roster = Roster(auth.api_url, auth.api_token, os.environ.get(GROUP_VARIABLE, ""))
     prefix = os.environ["JUPYTERHUB_SERVICE_PREFIX"]
     url = os.environ.get("JUPYTERHUB_PUBLIC_URL") or prefix
     routes = [*pages.ROUTES, ("oauth_callback", HubOAuthCallbackHandler)]
     return web.Application(
         [*api.ROUTES, *((re.escape(prefix) + path, handler) for path, handler in routes)],
-        classroom=Classroom(course, data, Roster(auth.api_url, auth.api_token), url),
+        classroom=Classroom(course, data, roster, url),
         cookie_secret=os.urandom(32),
         xsrf_cookies=True,
         log_function=_log_failure,
@@ -48,9 +50,15 @@ def _log_failure(handler: web.RequestHandler) -> None:
 
 
 async def _serve(course: Path, data: Path) -> None:
-    address = urlsplit(os.environ["JUPYTERHUB_SERVICE_URL"])
+    address = urlsplit(os.environ.get(BIND_VARIABLE) or os.environ["JUPYTERHUB_SERVICE_URL"])
     server = HTTPServer(application(course, data), xheaders=True, max_body_size=MAX_BODY_BYTES, body_timeout=20)
-    server.listen(address.port or 80, address.hostname, backlog=1024)
+    try:
+        server.listen(address.port or 80, address.hostname, backlog=1024)
+    except OSError as error:
+        raise K8sLabError(
+            f"cannot listen on {address.netloc} ({error.strerror}): in the hub's configuration, give k8slab a "
+            "service_url or bind_url with an address of this machine and a free port"
+        ) from None
     await asyncio.Event().wait()
 
 

@@ -17,9 +17,13 @@ from k8slab import storage
 from k8slab.course.publishing.folder import START, prepare
 from k8slab.course.publishing.handout import release_course
 from k8slab.course.structure.content import content
+from k8slab.errors import K8sLabError
 from k8slab.hub import configuration
+from k8slab.hub.service_settings import ServiceSettings, checked_url, loopback_url
 from k8slab.hub_client.protocol import URL_VARIABLE
 from k8slab.kernel.launch import jupyter_environment
+
+__all__ = ["join"]
 
 #: The learner's copy of the course, in their home folder.
 COPY = "k8slab-course"
@@ -43,17 +47,26 @@ configure(c, Path(__file__).with_name("{COURSE}"))
 '''
 
 
-def configure(config: Any, course: Path | None = None, service_port: int = 0, *, grader_account: str = "") -> None:
+def configure(
+    config: Any,
+    course: Path | None = None,
+    service_port: int = 0,
+    *,
+    service_url: str = "",
+    bind_url: str = "",
+    grader_account: str = "",
+) -> None:
     """Set JupyterHub's options. ``course`` is a released course that all accounts can read (default: bundled).
 
     The service is added if ``k8slab hub`` has created its folder next to the course. It listens on ``service_port``.
-    If the hub runs as root, grading runs as ``grader_account`` (default: k8slab-grader).
+    The other arguments are those of `join`, and ``service_url`` takes precedence over ``service_port``.
     """
     config.JupyterHub.setdefault("authenticator_class", "k8slab.hub.authenticator.LocalAccounts")
     # -P keeps a folder named k8slab in the learner's home from replacing the package.
     config.Spawner.cmd = [sys.executable, "-P", "-m", "k8slab.kernel.hub", *([str(course.resolve())] if course else [])]
     if course and (course.parent / configuration.DATA).is_dir():
-        url = configuration.add_service(config, course.absolute(), service_port, grader_account)
+        url = checked_url(service_url or loopback_url(service_port), "service_url")
+        configuration.add_service(config, course.absolute(), ServiceSettings(url, bind_url, grader_account))
         config.Spawner.cmd.append(_SERVICE_OPTION + url)
     config.Spawner.default_url = f"/lab/tree/{COPY}/{START}"
     # Idle kernels can stop, because running a notebook's cells again restores its lab.
@@ -61,6 +74,36 @@ def configure(config: Any, course: Path | None = None, service_port: int = 0, *,
         "--MappingKernelManager.cull_idle_timeout=3600",
         "--ServerApp.shutdown_no_activity_timeout=7200",
     ]
+
+
+def join(
+    config: Any,
+    folder: str | Path,
+    *,
+    group: str = "",
+    service_url: str = "",
+    bind_url: str = "",
+    grader_account: str = "",
+) -> None:
+    """Add k8slab's service to an existing JupyterHub. Call this after the rest of the hub's configuration.
+
+    Args:
+        config: the ``c`` of a JupyterHub configuration file.
+        folder: the folder that ``k8slab hub --existing-hub`` has written.
+        group: the hub's group that has the class's learners; by default, all users are learners.
+        service_url: the URL at which the hub and its proxy reach the service; by default on 127.0.0.1.
+        bind_url: the URL on which the service listens; by default ``service_url``.
+        grader_account: the system account that grades if the hub runs as root; by default k8slab-grader.
+
+    Raises K8sLabError if the folder or a URL is wrong.
+    """
+    from k8slab.hub import existing_hub  # A learner's server must start without importing the hub's application.
+
+    folder = Path(folder).absolute()
+    if not (folder / COURSE).is_dir() or not (folder / configuration.DATA).is_dir():
+        raise K8sLabError(f"{folder} has no class: create it with `k8slab hub {folder} --existing-hub`")
+    url = checked_url(service_url or loopback_url(), "service_url")
+    existing_hub.add_service(config, folder / COURSE, ServiceSettings(url, bind_url, grader_account, group))
 
 
 def write_hub(
@@ -76,6 +119,16 @@ def write_hub(
     An existing configuration file is kept, and ``instructors`` are added to the earlier ones. ``with_checks`` gives
     the service the hidden checks, so that it can grade. Raises K8sLabError.
     """
+    write_class(folder, source, instructors, with_checks, warn)
+    if not (folder / CONFIG_FILE).exists():
+        storage.write(folder / CONFIG_FILE, _CONFIG)
+    return folder / CONFIG_FILE
+
+
+def write_class(
+    folder: Path, source: Path | None, instructors: Sequence[str], with_checks: bool, warn: Callable[[str], object]
+) -> None:
+    """Write the files of `write_hub` except the configuration file, which an existing hub does not need."""
     from k8slab.hub import hidden_checks  # A learner's server must start without importing the grader.
 
     for login in instructors:
@@ -86,9 +139,6 @@ def write_hub(
     # Each learner's server reads the course with the learner's own permissions.
     for path in (folder, folder / COURSE, *(folder / COURSE).rglob("*")):
         path.chmod(path.stat().st_mode | (0o055 if path.is_dir() else 0o044))
-    if not (folder / CONFIG_FILE).exists():
-        storage.write(folder / CONFIG_FILE, _CONFIG)
-    return folder / CONFIG_FILE
 
 
 def main() -> None:

@@ -94,11 +94,9 @@ class RealHub:
         self.folder, self.data, self.password = folder, folder / "hub/class-data", secrets.token_hex()
         config = write_hub(folder / "hub", source, [INSTRUCTOR], with_checks=with_checks)
         public, hub, proxy, service = free_ports(4)
-        account = f", grader_account={mount_namespace.ACCOUNT!r}" if with_checks else ""
-        written = config.read_text().replace('("course"))', f'("course"), {service}{account})')
-        values = {"public": public, "hub": hub, "proxy": proxy, "folder": folder, "token": self.password, "base": base}
-        config.write_text(written + _SETTINGS.format(**values))
         self.url, self.service_url = f"http://127.0.0.1:{public}{base}", f"http://127.0.0.1:{service}"
+        values = {"public": public, "hub": hub, "proxy": proxy, "folder": folder, "token": self.password, "base": base}
+        self.configure(config, _SETTINGS.format(**values), service)
         self.pages = f"{self.url}services/k8slab/"
         path = os.pathsep.join([str(Path(python).parent), str(PROXY_FOLDER), os.environ["PATH"]])
         environment = {name: value for name, value in os.environ.items() if not name.lower().endswith("_proxy")}
@@ -117,6 +115,11 @@ class RealHub:
         except BaseException:
             self.close()
             raise
+
+    def configure(self, config: Path, settings: str, service_port: int) -> None:
+        """Add the tests' settings to the configuration file that `k8slab hub` has written."""
+        arguments = f'("course"), {service_port}, grader_account={mount_namespace.ACCOUNT!r})'
+        config.write_text(config.read_text().replace('("course"))', arguments) + settings)
 
     def wait_for_service(self) -> None:
         """Wait until the service answers through the proxy, which sends a visitor to the login."""
