@@ -37,6 +37,14 @@ def add(commands: Commands) -> None:
         metavar="LOGIN",
         help="add a login that may see all submissions and return feedback; can be repeated",
     )
+    hub.add_argument(
+        "--with-checks", action="store_true", help="give the hub a private copy of the hidden checks, so that it grades"
+    )
+    hub.add_argument(
+        "--existing-hub",
+        action="store_true",
+        help="for a hub that has its own configuration: write no configuration file",
+    )
     hub.set_defaults(run=_hub, extra="hub")
 
     kernel = commands.add_parser("kernel", help="manage the Jupyter kernel that runs kubectl and YAML cells")
@@ -68,19 +76,44 @@ def _site(arguments: argparse.Namespace) -> int:
 
 
 def _hub(arguments: argparse.Namespace) -> int:
-    from k8slab.grader.sources import PACKAGE, bundled_solutions, installed_solutions
-    from k8slab.hub.configuration import problems
-    from k8slab.kernel.hub import write_hub
+    from k8slab.hub.configuration import grader_problems, instructor_problems, problems
+    from k8slab.kernel.hub import write_class, write_hub
 
-    if installed_solutions():
-        raise K8sLabError(f"learners could read {PACKAGE} in this environment: install the hub in another one")
-    config = write_hub(arguments.out, arguments.course, arguments.instructor)
-    for problem in problems(config):
-        say(f"warning: {problem}")
-    if checkout := bundled_solutions():
-        say(f"warning: k8slab runs from {checkout}, where learners can read the solutions: install its wheel instead")
-    say(f"Wrote {config} and the learners' course. Start the hub with: jupyterhub -f {config}")
+    folder, with_checks = arguments.out, arguments.with_checks
+    warnings = _check_solutions(with_checks)
+    if arguments.existing_hub:
+        write_class(folder, arguments.course, arguments.instructor, with_checks, warnings.append)
+        warnings += instructor_problems(folder)
+        result = f"Wrote the learners' course to {folder}. To add it to your hub, see existing-hub.md in `k8slab docs`."
+    else:
+        config = write_hub(
+            folder, arguments.course, arguments.instructor, with_checks=with_checks, warn=warnings.append
+        )
+        warnings += problems(config) + (grader_problems(config) if with_checks else [])
+        result = f"Wrote {config} and the learners' course. Start the hub with: jupyterhub -f {config}"
+    for warning in warnings:
+        say(f"warning: {warning}")
+    if with_checks:
+        say("Copied the hidden checks, so instructors can grade on the class page.")
+    say(result)
     return 0
+
+
+def _check_solutions(with_checks: bool) -> list[str]:
+    """Raise K8sLabError if learners could read the installed solutions, and return a warning for a checkout's."""
+    from k8slab.grader.sources import PACKAGE, TABLES, bundled_solutions, installed_solutions
+    from k8slab.hub.hidden_checks import is_public
+
+    solutions = bundled_solutions()
+    # The bundled hidden checks come from a second, private environment, which only runs this command.
+    if not solutions or (with_checks and not is_public(solutions / "grading" / TABLES)):
+        return []
+    if installed_solutions():
+        raise K8sLabError(
+            f"learners could read {PACKAGE} in this environment: install the hub in another one. To copy the hidden "
+            "checks to the hub, use --with-checks from an environment whose folder has mode 700"
+        )
+    return [f"k8slab runs from {solutions}, where learners can read the solutions: install its wheel instead"]
 
 
 def _install(arguments: argparse.Namespace) -> int:
