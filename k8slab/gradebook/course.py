@@ -18,7 +18,7 @@ class Course:
     def __init__(self, course: Path | None = None, exercises: Path | None = None, rubrics: Path | None = None) -> None:
         self.folders = course, exercises, rubrics
         self.titles: dict[str, str] = {}
-        self._followed: object = None
+        self._followed: tuple[set[str], list[int]] | None = None
 
     @property
     def has_checks(self) -> bool:
@@ -38,10 +38,18 @@ class Course:
             [course / "course.yaml", course / "grading" / TABLES] if course else [rubrics / TABLES] if rubrics else []
         )
 
+    def _modified(self) -> list[int]:
+        return [path.stat().st_mtime_ns if path.exists() else 0 for path in self.settings_files()]
+
+    @property
+    def has_changed(self) -> bool:
+        """Whether a settings file has changed since the last `follow`."""
+        return self._followed is None or self._followed[1] != self._modified()
+
     def follow(self, book: Gradebook, *, always: bool = False) -> None:
         """Copy the assignments and outlines to a gradebook, unless it has them already. Raises K8sLabError."""
         assigned = {name for one in read_definitions(book) for name in one.assignment.weights}
-        state = assigned, [path.exists() and path.stat().st_mtime_ns for path in self.settings_files()]
+        state = assigned, self._modified()
         if always or state != self._followed:
             self.copy_to(book, assigned)
             self._followed = state

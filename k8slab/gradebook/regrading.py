@@ -20,7 +20,6 @@ def regrade_all(folder: Path, workers: int, course: Folders) -> Iterator[str]:
     site = open_site(folder, Options(workers), course)
     with open_gradebook(folder) as book:
         before = _results(book)
-        site.follow(book)
         for standings, _ in marks_of_batch(book, folder):
             if standings.results:
                 site.runner.grade(standings.assignment.name, local_author())

@@ -42,7 +42,8 @@ class Options(NamedTuple):
 class Runner:
     """Grades one assignment at a time in a separate process. ``errors`` has the failure of each one's last run."""
 
-    def __init__(self, folder: Path, course: Course, options: Options) -> None:
+    def __init__(self, folder: Path, course: Course, options: Options, follow: Callable[[Gradebook], None]) -> None:
+        self._follow = follow
         self._folder, self._course, self._options = folder, course, options
         self._lock = threading.Lock()
         #: The assignments with those who asked for their grading. The first one is being graded.
@@ -97,6 +98,7 @@ class Runner:
     def grade(self, name: str, author: str) -> None:
         """Grade an assignment now, and store its results as one change. Raises K8sLabError or OSError."""
         with open_gradebook(self._folder) as book, self._course.open() as sources:
+            self._follow(book)
             self._course.follow(book, always=True)
             standings = Standings(book, find_definition(book, name), read_learners(book))
             order, files, names = inputs.gather(book, standings, sources)

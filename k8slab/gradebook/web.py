@@ -31,7 +31,7 @@ class Site:
 
     def __init__(self, folder: Path, course: Course, title: str, options: Options) -> None:
         self.folder, self.course, self.title = folder, course, title
-        self.runner = Runner(folder, course, options)
+        self.runner = Runner(folder, course, options, self.follow)
 
     def follow(self, book: Gradebook) -> None:
         """Record what has changed in the files around the gradebook. Raises K8sLabError."""

@@ -6,13 +6,13 @@ No request names a learner or a time: the login comes from the token, and the ti
 from __future__ import annotations
 
 from asyncio import to_thread
+from datetime import UTC, datetime
 from typing import TypeVar
 
 import msgspec
 from msgspec.structs import replace
 from tornado import web
 
-from k8slab.hub.classroom import Work
 from k8slab.hub.handler import Handler, Upload
 from k8slab.hub_client.protocol import MAX_NOTEBOOK_BYTES, AnswerReport, Refused, StepReport
 
@@ -61,30 +61,27 @@ class SubmissionHandler(Upload, ApiHandler):
 
 
 class HomeHandler(ApiHandler):
-    """Tells a learner's home page what they have handed in."""
+    """Tells a learner's home page what is assigned, and what they have handed in."""
 
     async def get(self) -> None:
-        """Answer with the learner's own work and feedback, and for an instructor with the link to the class page."""
+        """Answer with the learner's own work and marks, and for an instructor with the link to the class page."""
         classroom = self.classroom
-        work = await to_thread(classroom.work, login=self.login)
-        is_instructor = self.login in (await classroom.roster.members()).instructors
-        self.answer(
-            {
-                "work": [self._row(one) for one in sorted(work, key=lambda one: one.newest.time, reverse=True)],
-                "isLive": classroom.live.is_on,
-                "classPage": classroom.url if is_instructor else "",
-            }
+        own = await classroom.for_learner(
+            self.login, lambda view: {"assignments": view.assignments(), "work": view.work()}
         )
+        is_instructor = self.login in (await classroom.roster.members()).instructors
+        self.answer({**own, "isLive": classroom.live.is_on, "classPage": classroom.url if is_instructor else ""})
 
-    def _row(self, work: Work) -> dict[str, object]:
-        row: dict[str, object] = {
-            "exercise": work.newest.exercise,
-            "version": work.newest.number,
-            "time": work.newest.time,
-        }
-        if work.feedback:
-            row["feedback"] = {"url": self.classroom.url + work.feedback_path, "version": work.feedback.version}
-        return row
+
+class DeadlineHandler(ApiHandler):
+    """Tells a learner whether a hand-in would be late."""
+
+    async def get(self, name: str) -> None:
+        """Answer with the learner's own deadline."""
+        exercise = self.classroom.catalogue.exercise(name).name
+        self.answer(
+            await self.classroom.for_learner(self.login, lambda view: view.deadline(exercise, datetime.now(UTC)))
+        )
 
 
 class LiveSettingHandler(ApiHandler):
@@ -125,6 +122,7 @@ class AnswerHandler(ApiHandler):
 ROUTES = [
     (r"/api/submissions/([^/]+)", SubmissionHandler),
     (r"/api/home", HomeHandler),
+    (r"/api/deadlines/([^/]+)", DeadlineHandler),
     (r"/api/live", LiveSettingHandler),
     (r"/api/steps", StepHandler),
     (r"/api/answers", AnswerHandler),

@@ -2,34 +2,30 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
-from itertools import groupby
+import asyncio
+from collections.abc import Callable, Collection
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from pathlib import Path
-from typing import NamedTuple
-from urllib.parse import quote
+from typing import TypeVar
 
+from tornado.log import app_log
+
+from k8slab.errors import K8sLabError
+from k8slab.grader.record.database import open_gradebook
+from k8slab.grader.record.standings import read_learners
 from k8slab.hub.catalogue import Catalogue
-from k8slab.hub.feedback import FeedbackStore, Returned
+from k8slab.hub.class_gradebook import HubSite
+from k8slab.hub.feedback import FeedbackStore, Upload
+from k8slab.hub.learner_view import LearnerView
 from k8slab.hub.live import LiveReports
 from k8slab.hub.rate_limit import RateLimit
 from k8slab.hub.roster import Roster
-from k8slab.hub.submissions import Submissions, Version
+from k8slab.hub.submissions import Submissions
 
 #: The numbers of submissions, and of all other requests, that one login may send in a minute.
 SUBMISSIONS_PER_MINUTE, REQUESTS_PER_MINUTE = 10, 240
-
-
-class Work(NamedTuple):
-    """A learner's newest version for one exercise, and the feedback on any of their versions."""
-
-    newest: Version
-    feedback: Returned | None
-
-    @property
-    def feedback_path(self) -> str:
-        """The feedback page's URL relative to the service, or "" if there is none."""
-        parts = ("feedback", self.newest.login, self.newest.exercise, self.feedback.page) if self.feedback else ()
-        return "/".join(quote(part, safe="") for part in parts)
+T = TypeVar("T")
 
 
 class Classroom:
@@ -43,12 +39,35 @@ class Classroom:
         self.feedback = FeedbackStore(data / "feedback")
         self.live = LiveReports(data / "live-view.txt")
         self.submission_limit, self.request_limit = RateLimit(SUBMISSIONS_PER_MINUTE), RateLimit(REQUESTS_PER_MINUTE)
+        self.site = HubSite(data, self.catalogue, self.submissions, self.feedback)
+        # Readers may wait for the gradebook, and must not take the threads that store hand-ins.
+        self._readers = ThreadPoolExecutor(2)
+        try:
+            self.site.runner.resume()
+        except K8sLabError as error:
+            # Learners can hand in without the gradebook, and the class page shows the error too.
+            app_log.error("%s", error)
 
-    def work(self, exercise: str = "", login: str = "") -> list[Work]:
-        """Return the work for one exercise and learner, or for all, sorted by login."""
-        groups = groupby(self.submissions.versions(exercise, login), lambda one: (one.login, one.exercise))
-        return [self._work(versions) for _key, versions in groups]
+    async def for_learner(self, login: str, read: Callable[[LearnerView], T]) -> T:
+        """Read from a learner's view of the gradebook, in a thread. Raises Refused or K8sLabError."""
 
-    def _work(self, versions: Iterable[Version]) -> Work:
-        own = list(versions)
-        return Work(own[-1], self.feedback.find(own))
+        def run() -> T:
+            with open_gradebook(self.site.folder) as book:
+                self.site.import_feedback(book)
+                # A mistake in the course is for the instructor's pages. Learners keep the last valid assignments.
+                with suppress(K8sLabError, OSError):
+                    if self.site.course.has_changed:
+                        self.site.course.follow(book)
+                return read(LearnerView(book, self.submissions, self.catalogue, login, self.url))
+
+        return await asyncio.get_running_loop().run_in_executor(self._readers, run)
+
+    def return_feedback(self, data: bytes, learners: Collection[str], author: str) -> Upload:
+        """Publish the feedback in a zip from another computer. Raises Refused, K8sLabError or OSError."""
+        versions, exercises = self.submissions.versions(), self.submissions.exercises()
+        with open_gradebook(self.site.folder) as book:
+            self.site.import_feedback(book)
+            others = [(login, exercise) for login in read_learners(book, learners) for exercise in exercises]
+            return self.feedback.add(
+                data, versions, others, lambda some: self.site.publish_uploaded(book, some, author)
+            )

@@ -8,9 +8,10 @@ import threading
 import zipfile
 import zlib
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Callable, Iterable, Sequence
 from pathlib import Path
 from typing import NamedTuple
+from urllib.parse import unquote
 
 from k8slab import storage
 from k8slab.hub.submissions import TIMESTAMP, Version, folder_name
@@ -60,13 +61,31 @@ class FeedbackStore:
             raise Refused(404, "there is no such feedback")
         return path.read_bytes()
 
-    def add(self, data: bytes, versions: Sequence[Version]) -> Upload:
+    def recipients(self) -> list[tuple[str, str]]:
+        """Return the logins and exercises that have feedback."""
+        folders = {page.parent for page in self._folder.glob("[!.]*/[!.]*/*.html")}
+        return sorted((unquote(one.parent.name), one.name) for one in folders if (one / TIMESTAMP).is_file())
+
+    def contents(self, login: str, exercise: str) -> tuple[dict[str, bytes], str]:
+        """Return the files of a recipient with the page first, and the timestamp of the graded version."""
+        folder = self._folder / folder_name(login) / exercise
+        paths = [*sorted(folder.glob("*.html")), *sorted(folder.glob("*.k8slab"))]
+        return {path.name: path.read_bytes() for path in paths}, (folder / TIMESTAMP).read_text("utf-8", "replace")
+
+    def add(
+        self,
+        data: bytes,
+        versions: Sequence[Version],
+        others: Iterable[tuple[str, str]] = (),
+        publish: Callable[[list[tuple[str, str]]], None] = lambda _: None,
+    ) -> Upload:
         """Store the feedback in a zip, in place of earlier feedback for the same learners and exercises.
 
-        The folders' names come from the stored ``versions``, never from the zip. Raises Refused before anything is
-        stored, or OSError.
+        The folders' names come from the stored ``versions`` and from the ``others`` (logins and exercises), never from
+        the zip. ``publish`` gets the recipients. Raises Refused before anything is stored, or OSError.
         """
-        known = {(folder_name(one.login), one.exercise): one for one in versions}
+        possible = (*((one.login, one.exercise) for one in versions), *others)
+        known = {(folder_name(login), exercise): (login, exercise) for login, exercise in possible}
         with self._lock, _opened(data) as archive:
             pages = _pages(archive)
             matching = pages.keys() & known.keys()
@@ -77,13 +96,14 @@ class FeedbackStore:
                     "that `k8slab return` wrote",
                 )
             for key in matching:
-                folder = self._folder_of(known[key])
+                folder = self._folder.joinpath(*key)
                 # The files are replaced one by one, because a kill during a swap of folders would leave no page.
                 with storage.writing_folder(folder) as staged:
                     for name, member in pages[key].items():
                         storage.write(staged / name, archive.read(member), sync=False)
                 for name in {path.name for path in folder.iterdir() if path.is_file()} - pages[key].keys():
                     (folder / name).unlink()
+            publish(sorted(known[key] for key in matching))
         return Upload(len(matching), sorted("/".join(key) for key in pages.keys() - matching))
 
     def _folder_of(self, version: Version) -> Path:

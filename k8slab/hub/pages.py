@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from asyncio import to_thread
-from collections import defaultdict
 from urllib.parse import urlencode
 
 from jinja2 import Environment, PackageLoader, StrictUndefined
@@ -11,7 +10,9 @@ from markupsafe import Markup
 from tornado import httputil, web
 
 from k8slab.course.lessons.predict import marked
-from k8slab.hub.classroom import Work
+from k8slab.gradebook import routes
+from k8slab.gradebook.handler import GradebookHandler
+from k8slab.gradebook.web import Visit
 from k8slab.hub.feedback import MAX_ZIP_BYTES, ZIP_NAME
 from k8slab.hub.handler import Handler, Upload
 from k8slab.hub.submissions import zipped
@@ -64,9 +65,7 @@ class FeedbackHandler(PageHandler):
         """Answer with a file in a sandbox."""
         if login != self.login and not self.is_instructor:
             raise Refused(403, "this feedback is for another learner")
-        if not (versions := await to_thread(self.classroom.submissions.versions, exercise, login)):
-            raise Refused(404, "there is no such feedback")
-        content = await to_thread(self.classroom.feedback.read, versions[0], name)
+        content = await self.classroom.for_learner(login, lambda view: view.feedback(exercise, name))
         self.set_header("Content-Security-Policy", FEEDBACK_POLICY)
         # Browsers refuse to show a sandboxed page that has an opener policy.
         self.clear_header("Cross-Origin-Opener-Policy")
@@ -91,39 +90,30 @@ class InstructorHandler(PageHandler):
         return urlencode({"_xsrf": self.xsrf_token})
 
 
-class OverviewHandler(InstructorHandler):
-    """Shows how many learners have handed in each exercise."""
+class ClassPageHandler(InstructorHandler, GradebookHandler):
+    """Serves the gradebook."""
 
-    async def get(self) -> None:
-        """Show the class page."""
-        classroom, members = self.classroom, await self.classroom.roster.members(max_age=0)
-        by_exercise: dict[str, list[Work]] = defaultdict(list)
-        for one in await to_thread(classroom.work):
-            by_exercise[one.newest.exercise].append(one)
-        rows = [
-            {
-                "name": name,
-                "title": classroom.catalogue.title(name),
-                "count": len(work),
-                "total": len(members.learners | {one.newest.login for one in work}),
-                "latest": max(one.newest.time for one in work),
-                "returned": sum(one.feedback is not None for one in work),
-            }
-            for name, work in sorted(by_exercise.items())
-        ]
-        self.show("overview", rows=rows, members=members, is_live=classroom.live.is_on, xsrf=self.xsrf_query)
+    async def prepare(self) -> None:
+        """Admit an instructor, with the hub's learners and the forms that only a hub has."""
+        await super().prepare()
+        if self.is_instructor:
+            classroom, is_term = self.classroom, not self.path_args[0]
+            members = await classroom.roster.members(max_age=0 if is_term else 30)
+            values = {"base": classroom.url, "xsrf": self.xsrf_query, "is_live": classroom.live.is_on}
+            panel = Markup(_TEMPLATES.get_template("overview.html").render(values, members=members))
+            self.admit(classroom.site, Visit(self.login, {}, b"", self.xsrf_token.decode(), members.learners, panel))
 
 
 class ExerciseHandler(InstructorHandler):
-    """Shows who has handed in an exercise, and who has not."""
+    """Shows who has handed in an exercise, and who has not. It works without the gradebook."""
 
     async def get(self, name: str) -> None:
         """Show the exercise's page."""
         classroom, members = self.classroom, await self.classroom.roster.members(max_age=0)
-        work = await to_thread(classroom.work, name)
-        title = classroom.catalogue.title(name) if work else classroom.catalogue.exercise(name).title
-        missing = sorted(members.learners - {one.newest.login for one in work})
-        self.show("exercise", name=name, title=title, work=work, missing=missing, members=members)
+        newest = {one.login: one for one in await to_thread(classroom.submissions.versions, name)}
+        title = classroom.catalogue.title(name) if newest else classroom.catalogue.exercise(name).title
+        missing = sorted(members.learners - newest.keys())
+        self.show("exercise", name=name, title=title, work=newest.values(), missing=missing, members=members)
 
 
 class DownloadHandler(InstructorHandler):
@@ -161,8 +151,8 @@ class ReturnHandler(Upload, InstructorHandler):
             data = files["zip"][0]["body"]
         except (httputil.HTTPInputError, KeyError):
             raise Refused(400, f"no file was sent: choose the file {ZIP_NAME} that `k8slab return` wrote") from None
-        versions = await to_thread(self.classroom.submissions.versions)
-        self.show("returned", upload=await to_thread(self.classroom.feedback.add, data, versions))
+        learners = (await self.classroom.roster.members(max_age=0)).learners
+        self.show("returned", upload=await to_thread(self.classroom.return_feedback, data, learners, self.login))
 
 
 class LiveHandler(InstructorHandler):
@@ -202,7 +192,7 @@ class LiveHandler(InstructorHandler):
 
 
 ROUTES = [
-    (r"", OverviewHandler),
+    (routes.PATTERN, ClassPageHandler),
     (r"exercises/([^/]+)", ExerciseHandler),
     (r"downloads/([^/]+)\.zip", DownloadHandler),
     (r"feedback", ReturnHandler),

@@ -70,6 +70,10 @@ class Submissions:
         """Return the names of the exercises that have a folder."""
         return sorted(filter(_EXERCISE.fullmatch, _names_in(self._folder)))
 
+    def folders(self, exercise: str) -> set[str]:
+        """Return the names in an exercise's folder, which is much faster than `versions`."""
+        return set(_names_in(self._folder / exercise))
+
     def versions(self, exercise: str = "", login: str = "") -> list[Version]:
         """Return the versions for one exercise and learner, or for all, in the order of their numbers."""
         start = f"{folder_name(login)}+" if login else ""

@@ -34,6 +34,7 @@ CREATE TABLE IF NOT EXISTS changes (
 CREATE TABLE IF NOT EXISTS entries (
     kind TEXT, subject TEXT, learner TEXT, item TEXT, change INTEGER NOT NULL, value TEXT,
     PRIMARY KEY (kind, subject, learner, item));
+CREATE INDEX IF NOT EXISTS entries_of_learner ON entries (learner, kind);
 CREATE TABLE IF NOT EXISTS history (
     kind TEXT, subject TEXT, learner TEXT, item TEXT, change INTEGER NOT NULL, before TEXT, after TEXT);
 CREATE INDEX IF NOT EXISTS history_of_change ON history (change);

@@ -264,8 +264,7 @@ def _digest(results: Sequence[Result]) -> str:
 
 def _state(one: Standing) -> str:
     result, published = one.result, one.published
-    is_uploaded = published is not None and not published.digest
-    if published and is_uploaded and not result and set(published.versions) <= set(one.versions):
+    if published and not published.digest and not result and published.is_for(one.versions):
         return PUBLISHED
     if any(part.needs_grading for part in one.parts):
         return UNGRADED
@@ -273,5 +272,5 @@ def _state(one: Standing) -> str:
         return MISSING
     if result.doubt or result.verdict in (UNDECIDED, "error"):
         return WAITING
-    is_current = published and published.digest == one.digest and published.versions == one.versions
+    is_current = published and published.digest == one.digest and published.is_for(one.versions)
     return PUBLISHED if is_current else UNPUBLISHED

@@ -125,6 +125,10 @@ class Published(Struct):
     versions: list[str] = []
     digest: str = ""
 
+    def is_for(self, counted: list[str]) -> bool:
+        """Return whether this is the mark for some versions. Uploaded feedback names at most one of them."""
+        return set(self.versions) == set(counted) if self.digest else set(self.versions) <= set(counted)
+
 
 # Each comment names the parts of the kind's key.
 LEARNER = Kind("learner", str)  # learner; the value is the name
