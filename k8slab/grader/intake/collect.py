@@ -17,7 +17,7 @@ from k8slab.grader.intake.handin import File, HandIn, HandIns
 from k8slab.grader.intake.owners import Owner, name_owners
 from k8slab.grader.intake.reading import Expected, read_hand_in
 from k8slab.grader.intake.repositories import is_project_name, is_repository, login_in
-from k8slab.grader.intake.systems import BY_HAND, SYSTEMS, named
+from k8slab.grader.intake.systems import BY_HAND, SYSTEMS, canvas, named
 from k8slab.grader.repository.report import listed, quoted
 from k8slab.grader.repository.settings_file import named_exercise
 
@@ -102,6 +102,12 @@ def _guesses(download: Download, owners: list[Owner]) -> Iterator[str]:
             f"The names in {download.name} are not UTF-8, and were read as GBK or code page 437: {listed(recoded)}. "
             "If they are wrong, unpack it on the computer that packed it, and grade that folder."
         )
+    for attempt in (one.attempts[0] for one in owners if one.system is canvas.SYSTEM):
+        if len(dict(attempt.entries)) < len(attempt.entries):
+            yield (
+                f"{listed([entry.path for _, entry in attempt.entries])} were read as the files of one Canvas user. "
+                "If they are from several learners, give the pattern of their names with --names."
+            )
     for owner in (one for one in owners if one.system is BY_HAND):
         if tops := _possible_learners([name for name, _ in owner.attempts[0].entries], len(owners) == 1):
             yield (

@@ -12,7 +12,7 @@ from k8slab.grader.intake import archives
 from k8slab.grader.intake.entries import Broken, Entry, Unpacking
 from k8slab.grader.intake.file_names import is_notebook, is_yaml, why_no_work
 from k8slab.grader.intake.repositories import is_one_repository
-from k8slab.grader.intake.systems import BY_HAND, System, recognised
+from k8slab.grader.intake.systems import BY_HAND, System, canvas, recognised
 from k8slab.grader.submission import Unreadable, read_bytes
 
 #: The number of paths that tell a learning system's archive from a learner's, which may have any number of files.
@@ -67,6 +67,9 @@ def _systems(entries: list[Entry], custom: System | None = None) -> dict[str, Sy
     for entry in entries:
         tops.setdefault(top_of(entry.path), []).append(entry.path)
     found = {top: system for top, paths in tops.items() if (system := custom or recognised(paths))}
+    from_canvas = [top for top, system in found.items() if system is canvas.SYSTEM]
+    if canvas.is_false_match(from_canvas):
+        found = {top: system for top, system in found.items() if not (system is canvas.SYSTEM and system.claim(top))}
     for system in dict.fromkeys(found.values()):
         found |= {top: system for top, paths in tops.items() if all(map(system.is_note, paths))}
     return found
