@@ -45,7 +45,8 @@ def common_prefix(hand_ins: Sequence[HandIn]) -> list[str]:
     prefix = max((start for start in starts if all(one.startswith(f"{start}-") for one in ids)), default="")
     if not prefix or all(one.removeprefix(f"{prefix}-").isdigit() for one in ids):
         return []
+    removed = next(one.repository.rpartition(one.id)[0] for one in hand_ins if one.repository)
     return [
         f"The IDs of all repositories begin with `{prefix}-`. To get only the logins, give a --roster, or rename "
-        f"their folder to `{prefix}-submissions`."
+        f"their folder to `{removed}{prefix}-submissions`."
     ]

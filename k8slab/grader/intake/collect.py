@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 from pathlib import Path
@@ -55,10 +56,12 @@ def collect(
             owners = name_owners(download, unpacking)
             found.left_out += owners.left_out
             found.warnings += _guesses(download, owners.named)
+            read_here = []
             for owner in owners.named:
                 read_attempt = partial(read, several=owner.system is BY_HAND)
                 for one in hand_ins(owner.attempts, read_attempt, every_attempt, files_replace):
-                    found.append(_with_origin(one, owner, download.name, number))
+                    read_here.append(_with_origin(one, owner, download, number))
+            found += _with_logins(read_here, download, found.warnings)
     if not found:
         where = ", ".join(map(str, paths))
         seen = f", but has only {listed([one.name for one in found.left_out])}" if found.left_out else ""
@@ -78,19 +81,43 @@ def collect_one(path: Path, into: Path, expected: Expected) -> HandIn:
     return one._replace(exercise=work.exercise)
 
 
-def _with_origin(one: HandIn, owner: Owner, source: str, number: int) -> HandIn:
+def _with_origin(one: HandIn, owner: Owner, download: Download, number: int) -> HandIn:
     # Two downloads can have the same name: Canvas calls each one submissions.zip.
-    parts = str(number), source, *owner.folders, owner.attempts[0].claim.task
-    one = one._replace(source=source, assignment="/".join(filter(None, parts)))
+    parts = str(number), download.name, *owner.folders, owner.attempts[0].claim.task
+    one = one._replace(source=download.name, assignment="/".join(filter(None, parts)))
     if owner.system in SYSTEMS:
         return one._replace(system=owner.system.name)
     files = (name for name, _ in (*one.files, *one.left_out))
     has_settings = any(file.name.endswith(SETTINGS_FILE) for file in one.files)
     if owner.system is BY_HAND and (has_settings or not one.notebook) and is_repository(one.id, files):
-        # GitHub Classroom clones the repositories `NAME-LOGIN` into a folder `NAME-submissions`.
-        titles = one.exercise, named_exercise(one.files), re.sub(r"-submissions$", "", archives.stem(source))
-        one = one._replace(id=login_in(one.id, titles), repository=without_branch(one.id))
+        one = one._replace(repository=without_branch(one.id))
     return one._replace(key="")
+
+
+def _with_logins(found: list[HandIn], download: Download, warnings: list[str]) -> list[HandIn]:
+    """Give each repository its login as the ID, unless a hand-in with another name would get the same ID."""
+    logins = [_login(one, download) for one in found]
+    names: dict[tuple[str, str], set[str]] = defaultdict(set)
+    for one, login in zip(found, logins, strict=True):
+        names[login.casefold(), one.exercise].add(one.id)
+    renamed = []
+    for one, login in zip(found, logins, strict=True):
+        others = names[login.casefold(), one.exercise] - {one.id}
+        if others and login != one.id:
+            warnings.append(
+                f"{quoted(one.id)} keeps its whole name as its ID, because {listed(sorted(others))} also gives "
+                f"{quoted(login)}. If they are from one learner, remove one of them."
+            )
+        renamed.append(one if others else one._replace(id=login))
+    return renamed
+
+
+def _login(one: HandIn, download: Download) -> str:
+    if not one.repository:
+        return one.id
+    # GitHub Classroom clones the repositories `NAME-LOGIN` into a folder `NAME-submissions`.
+    title = archives.stem(download.name).removesuffix("-submissions")
+    return login_in(one.id, (one.exercise, named_exercise(one.files), title))
 
 
 def _guesses(download: Download, owners: list[Owner]) -> Iterator[str]:

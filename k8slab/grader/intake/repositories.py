@@ -18,13 +18,12 @@ _PROJECT_WORD = re.compile(
     r"|deploy|deployment|service|svc|ingress|config|configmap|secret|statefulset|daemonset|namespace|(cron)?job|pod"
     r"|pvc?|hpa|pdb|solution|answer|all|main|app|web|api|db|shop|frontend|backend|nginx|redis|mysql|postgres)s?\d*"
 )
-#: The name of an assignment at the start of a repository's name, such as `hw1-` or `cs101-k8s-lab-2-services-`.
+#: The name of an assignment at the start of a repository's name, such as `hw1-` or `cs101-k8s-lab-2-`. It ends
+#: with its number, because any later word may belong to the login.
 _ASSIGNMENT = re.compile(
     r"([a-z]{2,4}-?\d{3,4}-)?((k8s|kubernetes)-)?"
     r"((hw|homework|assignment|exercise|lab|task|project|week|sheet|pset|ex)[-_]?\d{1,2}[a-z]?-"
-    r"|(hw|homework|assignment|exercise|(final-)?project)-|(?<=s-)(lab-)?)"
-    # A login may begin with a word such as `web`, so only clear topics count as a part of the assignment's name.
-    r"((k8s|kubernetes|intro(-to)?|basics|(cron)?jobs?|pods|deployments?|services|ingress|volumes|networking)-)*",
+    r"|(hw|homework|assignment|exercise|(final-)?project)-|(?<=s-)(lab-)?)",
     re.IGNORECASE,
 )
 
@@ -70,8 +69,8 @@ def login_in(name: str, titles: Iterable[str] = ()) -> str:
 
     >>> login_in("hw-1-bo-b-main"), login_in("lab2-sidecar-ada", ["sidecar"]), login_in("team-a")
     ('bo-b', 'ada', 'team-a')
-    >>> login_in("kubernetes-job-al"), login_in("assignment-1-jobs-da"), login_in("project-team-1")
-    ('al', 'da', 'project-team-1')
+    >>> login_in("hw1-k8s-ada"), login_in("project-team-1")
+    ('k8s-ada', 'project-team-1')
     """
     name = without_branch(name)
     usual = found[0] if (found := _ASSIGNMENT.match(name)) else ""

@@ -2,6 +2,7 @@
 
 import pytest
 
+from k8slab.grader import earlier_ids
 from tests.grader.intake.test_systems import NOTEBOOK, collect
 from tests.grader.repository.samples import JOB, write
 
@@ -30,3 +31,25 @@ def test_student_numbers_are_not_the_files_of_one_canvas_user(tmp_path, names):
 def test_a_canvas_user_with_one_file_name_twice_gets_a_warning(tmp_path):
     found = read(tmp_path, {f"{name}_job.yaml": JOB for name in ("ada_101_1", "ada_101_2", "bo_102_3")})
     assert [one.id for one in found] == ["ada_101", "bo_102"] and "ada_101_2_job.yaml" in found.warnings[0]
+
+
+def clones(*names):
+    return {f"{name}/{file}": JOB for name in names for file in (".git/HEAD", "job.yaml")}
+
+
+@pytest.mark.parametrize("logins", [["k8s-ada"], ["ada", "jobs-ada", "k8s-ada"]])
+def test_the_words_after_the_number_of_an_assignment_belong_to_the_login(tmp_path, logins):
+    assert ids(tmp_path, clones(*(f"hw1-{login}" for login in logins))) == logins
+
+
+@pytest.mark.parametrize("names", [["ada", "k8s-ada"], ["hw1-web", "hw1-web-master"]])
+def test_clones_that_would_share_an_id_keep_their_names(tmp_path, names):
+    found = read(tmp_path, clones(*names, "hw1-zoe"))
+    assert [one.id for one in found] == [*names, "zoe"] and "keeps its whole name" in found.warnings[0]
+
+
+def test_the_folder_name_that_the_warning_suggests_gives_the_logins(tmp_path):
+    (warning,) = earlier_ids.common_prefix(read(tmp_path, clones("lab2-jobs-ada", "lab2-jobs-bo")))
+    assert "`lab2-jobs-submissions`" in warning
+    renamed = (tmp_path / "in").rename(tmp_path / "lab2-jobs-submissions")
+    assert [one.id for one in collect(tmp_path, renamed)] == ["ada", "bo"]
