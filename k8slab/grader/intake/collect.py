@@ -16,7 +16,7 @@ from k8slab.grader.intake.entries import Unpacking, on_disk
 from k8slab.grader.intake.file_names import SETTINGS_FILE, is_work, why_no_work, without_branch
 from k8slab.grader.intake.handin import File, HandIn, HandIns
 from k8slab.grader.intake.owners import Owner, name_owners
-from k8slab.grader.intake.reading import Expected, read_hand_in
+from k8slab.grader.intake.reading import Contents, Expected, read_hand_in, select_work, unpack
 from k8slab.grader.intake.repositories import is_project_name, is_repository, login_in
 from k8slab.grader.intake.systems import BY_HAND, SYSTEMS, canvas, named
 from k8slab.grader.repository.report import listed, quoted
@@ -74,9 +74,19 @@ def collect(
 
 def collect_one(path: Path, into: Path, expected: Expected) -> HandIn:
     """Return a folder, archive or file as the hand-in of one learner."""
+    return as_hand_in(path, unpack_one(path, into), expected)
+
+
+def unpack_one(path: Path, into: Path) -> Contents:
+    """Extract one learner's folder, archive or file, for a caller that does not know the exercise yet."""
     with Unpacking(into) as unpacking:
         entries = unpacking.listed(path) if path.is_dir() else [on_disk(path.resolve(), path.name)]
-        work = read_hand_in([(entry.path, entry) for entry in entries], unpacking, expected)[0]
+        return unpack([(entry.path, entry) for entry in entries], unpacking)
+
+
+def as_hand_in(path: Path, contents: Contents, expected: Expected) -> HandIn:
+    """Return the hand-in in what `unpack_one` has extracted from a path."""
+    work = select_work(contents, expected)[0]
     one = HandIn(path.resolve().name, notebook=work.notebook, files=work.files, left_out=work.left_out)
     return one._replace(exercise=work.exercise)
 

@@ -93,6 +93,8 @@ class Unpacking:
     def __init__(self, into: Path, seconds: float = 60) -> None:
         self._into, self._seconds = into, seconds
         self._open: dict[Path, Zip | Tar] = {}
+        #: The extracted files by archive and member. A decompressed tar has no member.
+        self._extracted: dict[tuple[Path, int | None], Path] = {}
         self._deadline = self._room = math.inf
 
     def __enter__(self) -> Unpacking:
@@ -139,14 +141,14 @@ class Unpacking:
         # The learner chose the name, so keep only characters that every file system accepts.
         name = re.sub(r"[^\w.@+-]+", "_", clean(entry.name))[-60:].lstrip(".") or "unnamed"
         try:
-            return self._store(self._open[entry.file].chunks(entry.member), name)
+            return self._extract((entry.file, entry.member), self._open[entry.file].chunks(entry.member), name)
         except DAMAGE as error:
             raise Broken(f"it is damaged inside its archive ({error}): hand it in again") from None
 
     def _in_archive(self, path: Path) -> Iterator[Entry]:
         self._spend(0)
         if path not in self._open:
-            self._open[path] = open_archive(path, self._store)
+            self._open[path] = open_archive(path, lambda chunks: self._extract((path, None), chunks, "files.tar"))
         closed = set[str]()
         for member in self._open[path].members():
             self._spend(0)
@@ -159,7 +161,15 @@ class Unpacking:
                 closed |= {name} if depth else set()
                 yield Entry(name, member.size, member.changed, path, member.number, member.is_recoded)
 
-    def _store(self, chunks: Iterator[bytes], name: str = "files.tar") -> Path:
+    def _extract(self, key: tuple[Path, int | None], chunks: Iterator[bytes], name: str) -> Path:
+        """Write a file only once. It counts against the current limits even if it was written before."""
+        if key in self._extracted:
+            self._spend(self._extracted[key].stat().st_size)
+        else:
+            self._extracted[key] = self._store(chunks, name)
+        return self._extracted[key]
+
+    def _store(self, chunks: Iterator[bytes], name: str) -> Path:
         self._spend(0)
         try:
             target = Path(tempfile.mkdtemp(dir=self._into), name)

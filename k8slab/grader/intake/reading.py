@@ -55,12 +55,24 @@ class Work(NamedTuple):
     exercise: str = ""
 
 
+class Contents(NamedTuple):
+    """The extracted files of a hand-in, and those that are left out."""
+
+    found: list[Found]
+    left_out: list[LeftOut]
+
+
 def read_hand_in(entries: Named, unpacking: Unpacking, expected: Expected, *, several: bool = False) -> list[Work]:
-    """Split the files of one attempt into a Work for each exercise. Every command reads hand-ins with this function.
+    """Split the files of one attempt into a Work for each exercise. Every command takes these two steps.
 
     ``several`` means that the files may be from several learners. In that case a newer file replaces only copies of the
     same file.
     """
+    return select_work(unpack(entries, unpacking), expected, several=several)
+
+
+def unpack(entries: Named, unpacking: Unpacking) -> Contents:
+    """Extract the files of one attempt under the limits of a hand-in."""
     with unpacking.limits():
         unread: list[LeftOut] = []
         entries = unpacked(entries, unpacking, unread)
@@ -69,7 +81,12 @@ def read_hand_in(entries: Named, unpacking: Unpacking, expected: Expected, *, se
         has_archive = any(is_archive(file.name) for file in files)
         if has_archive and not any(is_notebook(file.name) for file in files) and not _has_manifests(files):
             found, left_out = extracted(with_contents(entries, is_archive, unpacking, unread), unpacking)
-    left_out += unread
+    return Contents(found, left_out + unread)
+
+
+def select_work(contents: Contents, expected: Expected, *, several: bool = False) -> list[Work]:
+    """Choose the notebook or the files to grade for each exercise. ``several`` is as in `read_hand_in`."""
+    found, left_out = contents.found, list(contents.left_out)
     parts = _by_repository(found)
     if expected.exercise in parts.keys() - {""} and len(parts.keys() - {""}) > 1:
         others = (one for name, some in parts.items() if name not in ("", expected.exercise) for one in some)

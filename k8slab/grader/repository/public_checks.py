@@ -11,6 +11,7 @@ from k8slab.course.lessons.assessment import assessment_of
 from k8slab.course.structure.content import content, find, nearest
 from k8slab.errors import K8sLabError
 from k8slab.grader import intake
+from k8slab.grader.intake.collect import as_hand_in, unpack_one
 from k8slab.grader.intake.file_names import CHECKS_FOLDER, SETTINGS_FILE
 from k8slab.grader.rehearsal import grade_public, public_rubric
 from k8slab.grader.reports.result import Result
@@ -29,11 +30,12 @@ def check_folder(folder: Path, exercise: str = "", login: str = "") -> Result:
         raise K8sLabError(f"there is no folder {folder}")
     with tempfile.TemporaryDirectory(prefix="k8slab-") as temporary:
         into = Path(temporary)
-        checks = _named(exercise) if exercise else _own(folder, intake.collect_one(folder, into, intake.Expected()))
+        contents = unpack_one(folder, into)
+        checks = _named(exercise) if exercise else _own(folder, as_hand_in(folder, contents, intake.Expected()))
         rubric = public_rubric(checks)
         if not takes_files(rubric):
             raise K8sLabError(f"{why_no_files(rubric)}: run `exercise.check()` in its notebook")
-        hand_in = intake.collect_one(folder, into, intake.Expected({rubric.exercise: rubric}, rubric.exercise))
+        hand_in = as_hand_in(folder, contents, intake.Expected({rubric.exercise: rubric}, rubric.exercise))
         one = convert(intake.submissions([hand_in])[0]._replace(logins=()), rubric, into)
         supply: tuple[str, ...] = ()
         with suppress(Unreadable):  # The result has a note on a mistake in the file.

@@ -68,3 +68,9 @@ def test_each_hand_in_has_its_own_limits(tmp_path, monkeypatch):
 def test_a_very_long_path_is_refused_before_its_name_is_matched(tmp_path):
     (one,) = collect(tmp_path, write(tmp_path / "in", {"ada.zip": zipped({"a_" * 600: ""})}))
     assert "1,024 characters" in one.left_out[0].why
+
+
+def test_each_archive_is_unpacked_once(tmp_path):
+    write(tmp_path, {"class.zip": zipped({"ada.tar.gz": tarred({"job.yaml": JOB})})})
+    collect(tmp_path, tmp_path / "class.zip")
+    assert sorted(path.name for path in tmp_path.glob("unpacked/*/*")) == ["ada.tar.gz", "files.tar", "job.yaml"]
