@@ -13,7 +13,7 @@ from k8slab.grader.intake import archives
 from k8slab.grader.intake.attempts import hand_ins
 from k8slab.grader.intake.downloads import Download, find_downloads, top_of
 from k8slab.grader.intake.entries import Unpacking, on_disk
-from k8slab.grader.intake.file_names import SETTINGS_FILE, is_work, why_no_work, without_branch
+from k8slab.grader.intake.file_names import SETTINGS_FILE, is_notebook, is_work, is_yaml, why_no_work, without_branch
 from k8slab.grader.intake.handin import File, HandIn, HandIns
 from k8slab.grader.intake.owners import Owner, name_owners
 from k8slab.grader.intake.reading import Contents, Expected, read_hand_in, select_work, unpack
@@ -146,11 +146,25 @@ def _guesses(download: Download, owners: list[Owner]) -> Iterator[str]:
                 "If they are from several learners, give the pattern of their names with --names."
             )
     for owner in (one for one in owners if one.system is BY_HAND):
-        if tops := _possible_learners([name for name, _ in owner.attempts[0].entries], len(owners) == 1):
+        names = [name for name, _ in owner.attempts[0].entries]
+        if tops := _possible_learners(names, len(owners) == 1):
             yield (
                 f"{quoted(owner.attempts[0].claim.key)} was read as the folder of one learner. If {listed(tops)} are "
                 "from several learners, grade that folder, or give the pattern of their names with --names."
             )
+        elif download.owner and (loose := _loose_answers(names)):
+            yield (
+                f"{listed(loose)} was read as a part of the project {quoted(download.owner)}. If it is a learner's "
+                "whole answer, put it into a folder with that learner's name."
+            )
+
+
+def _loose_answers(names: list[str]) -> list[str]:
+    """Return the YAML files at the top of a project that may be named after a learner."""
+    manifests = [name for name in names if is_yaml(name) and not why_no_work(name)]
+    if len(manifests) < 2 or SETTINGS_FILE in names or any(map(is_notebook, names)):
+        return []
+    return [name for name in manifests if "/" not in name and not is_project_name(name)]
 
 
 def _possible_learners(names: list[str], is_alone: bool) -> list[str]:

@@ -44,7 +44,7 @@ def find_downloads(path: Path, custom: System | None, unpacking: Unpacking) -> I
         # Only the folder name `submitted` distinguishes nbgrader's layout from other folders.
         entries = [entry._replace(path=f"submitted/{entry.path}") for entry in entries]
     systems = _systems(entries, custom)
-    if not systems and is_one_repository(entries, name):
+    if not systems and is_one_repository(entries, name, unpacking):
         yield Download(path.name, entries, {}, (path.stem if is_yaml(name) else name).lstrip(".") or "learner")
         return
     rest = []

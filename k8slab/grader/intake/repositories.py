@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Iterable, Sequence
 
 from k8slab.grader.intake.archives import is_archive
-from k8slab.grader.intake.entries import Entry
+from k8slab.grader.intake.entries import Broken, Entry, Unpacking
 from k8slab.grader.intake.file_names import SETTINGS_FILE, is_notebook, is_yaml, why_no_work, without_branch
+from k8slab.grader.submission import Unreadable, read_bytes
 
 ROOT_FILES = frozenset({".git", SETTINGS_FILE})
 #: The files that a project has in its top folder, and that the folder of a class rarely has.
@@ -39,8 +41,11 @@ def is_project_name(name: str) -> bool:
     return bool(words) and all(map(_PROJECT_WORD.fullmatch, words))
 
 
-def is_one_repository(entries: Sequence[Entry], name: str) -> bool:
-    """Return whether a folder or archive with this name is one learner's repository, and not the work of a class."""
+def is_one_repository(entries: Sequence[Entry], name: str, unpacking: Unpacking | None = None) -> bool:
+    """Return whether a folder or archive with this name is one learner's repository, and not the work of a class.
+
+    With ``unpacking``, the objects in loose YAML files count too, and not only the names of the files.
+    """
     paths = [entry.path.lower().split("/") for entry in entries]
     if not any(is_yaml(parts[-1]) for parts in paths) or any(ROOT_FILES & set(parts[1:2]) for parts in paths):
         return False
@@ -56,7 +61,35 @@ def is_one_repository(entries: Sequence[Entry], name: str) -> bool:
         return False
     with_yaml = {parts[0] for parts in paths if is_yaml(parts[-1]) and not why_no_work(parts[0])}
     others = [top for top in with_yaml if not is_project_name(top)]
-    return bool(tops & _PROJECT_FILES) or (all(map(is_yaml, others)) and 2 * len(others) <= len(with_yaml))
+    if tops & _PROJECT_FILES:
+        return True
+    if not all(map(is_yaml, others)) or 2 * len(others) > len(with_yaml):
+        return False
+    return not (others and unpacking and _repeats_an_object(others, entries, unpacking))
+
+
+def _repeats_an_object(names: list[str], entries: Sequence[Entry], unpacking: Unpacking) -> bool:
+    """Return whether one of the named files defines an object of another file, as a second answer to a task does."""
+    manifests = [entry for entry in entries if is_yaml(entry.path) and not why_no_work(entry.path)]
+    with unpacking.limits():
+        objects = {entry.path.lower(): _objects_in(entry, unpacking) for entry in manifests}
+    often = Counter(one for some in objects.values() for one in some)
+    return any(often[one] > 1 for name in names for one in objects.get(name, ()))
+
+
+def _objects_in(entry: Entry, unpacking: Unpacking) -> set[tuple[bytes, bytes]]:
+    """Return the kinds and names at the start of a file. This searches the text, because only the jail parses YAML."""
+    try:
+        text = read_bytes(unpacking.path(entry), 2**16).replace(b"\0", b"")
+    except (Broken, Unreadable):
+        return set()
+    found = set()
+    for document in text.split(b"\n---"):
+        kind = re.search(rb"(?m)^kind:\W+(\w+)", document)
+        name = re.search(rb"[\s{,]name:\W+([\w.-]+)", document.partition(b"metadata:")[2])
+        if kind and name:
+            found.add((kind[1], name[1]))
+    return found
 
 
 def is_repository(name: str, files: Iterable[str]) -> bool:

@@ -4,7 +4,7 @@ import pytest
 
 from k8slab.grader import earlier_ids
 from tests.grader.intake.test_systems import NOTEBOOK, collect
-from tests.grader.repository.samples import JOB, write
+from tests.grader.repository.samples import JOB, POD, write
 
 
 def read(folder, files):
@@ -53,3 +53,14 @@ def test_the_folder_name_that_the_warning_suggests_gives_the_logins(tmp_path):
     assert "`lab2-jobs-submissions`" in warning
     renamed = (tmp_path / "in").rename(tmp_path / "lab2-jobs-submissions")
     assert [one.id for one in collect(tmp_path, renamed)] == ["ada", "bo"]
+
+
+@pytest.mark.parametrize("learners", [["ada"], ["ada", "bo"]])
+def test_a_loose_answer_keeps_its_id_beside_an_answer_without_a_name(tmp_path, learners):
+    found = read(tmp_path, {f"{name}.yaml": JOB for name in (*learners, "job")})
+    assert [one.id for one in found] == learners and [one.name for one in found.left_out] == ["job.yaml"]
+
+
+def test_loose_files_with_different_objects_are_one_project_with_a_warning(tmp_path):
+    found = read(tmp_path, {"job.yaml": JOB, "debug.yaml": POD})
+    assert [one.id for one in found] == ["in"] and "`debug.yaml` was read as a part" in found.warnings[0]
