@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
@@ -17,7 +16,7 @@ from k8slab.grader.intake.file_names import SETTINGS_FILE, is_notebook, is_work,
 from k8slab.grader.intake.handin import File, HandIn, HandIns
 from k8slab.grader.intake.owners import Owner, name_owners
 from k8slab.grader.intake.reading import Contents, Expected, read_hand_in, select_work, unpack
-from k8slab.grader.intake.repositories import is_project_name, is_repository, login_in
+from k8slab.grader.intake.repositories import differ_beyond_numbers, is_project_name, is_repository, login_in
 from k8slab.grader.intake.systems import BY_HAND, SYSTEMS, canvas, named
 from k8slab.grader.repository.report import listed, quoted
 from k8slab.grader.repository.settings_file import named_exercise
@@ -49,9 +48,12 @@ def collect(
     """
     require(paths)
     custom, found = named(names) if names else None, HandIns([], [])
+    expected = expected or Expected()
     with Unpacking(into, seconds) as unpacking:
-        read = partial(read_hand_in, unpacking=unpacking, expected=expected or Expected())
-        downloads = (download for path in paths for download in find_downloads(path, custom, unpacking))
+        read = partial(read_hand_in, unpacking=unpacking, expected=expected)
+        downloads = (
+            download for path in paths for download in find_downloads(path, custom, unpacking, expected.rubrics)
+        )
         for number, download in enumerate(downloads):
             owners = name_owners(download, unpacking)
             found.left_out += owners.left_out
@@ -93,7 +95,7 @@ def as_hand_in(path: Path, contents: Contents, expected: Expected) -> HandIn:
 
 def _with_origin(one: HandIn, owner: Owner, download: Download, number: int) -> HandIn:
     # Two downloads can have the same name: Canvas calls each one submissions.zip.
-    parts = str(number), download.name, *owner.folders, owner.attempts[0].claim.task
+    parts = str(number), download.name, download.wrapper, *owner.folders, owner.attempts[0].claim.task
     one = one._replace(source=download.name, assignment="/".join(filter(None, parts)))
     if owner.system in SYSTEMS:
         return one._replace(system=owner.system.name)
@@ -126,12 +128,18 @@ def _login(one: HandIn, download: Download) -> str:
     if not one.repository:
         return one.id
     # GitHub Classroom clones the repositories `NAME-LOGIN` into a folder `NAME-submissions`.
-    title = archives.stem(download.name).removesuffix("-submissions")
-    return login_in(one.id, (one.exercise, named_exercise(one.files), title))
+    folders = archives.stem(download.name), *download.wrapper.split("/")
+    titles = [folder.removesuffix("-submissions") for folder in folders]
+    return login_in(one.id, (one.exercise, named_exercise(one.files), *titles))
 
 
 def _guesses(download: Download, owners: list[Owner]) -> Iterator[str]:
     """Yield a warning for each guess about the owners that may be wrong."""
+    if download.wrapper:
+        yield (
+            f"{quoted(download.wrapper)} in {download.name} was read as the folder of a class. If it is one learner's, "
+            "give the pattern of the names with --names."
+        )
     firsts = [owner.attempts[0] for owner in owners]
     recoded = [one.claim.id for one in firsts if any(entry.is_recoded for _, entry in one.entries)]
     if recoded := [name for name in recoded if not name.isascii()]:
@@ -172,8 +180,7 @@ def _possible_learners(names: list[str], is_alone: bool) -> list[str]:
     work = [name for name in names if is_work(name) and not why_no_work(name)]
     tops = sorted(top for top in set(map(top_of, work)) if not is_project_name(top))
     inner = [name.partition("/")[2] for name in work if top_of(name) in tops and "/" in name]
-    # Weeks differ only in a short number, and learners have the same files under different names.
-    are_different = len({re.sub(r"(?<!\d)\d{1,2}(?!\d)", "", top) for top in tops}) > 1
     is_one = SETTINGS_FILE in names or (not is_alone and not {".git", "README.md"}.isdisjoint(names))
-    is_likely = tops[1:] if is_alone else are_different and len(set(inner)) < len(inner)
+    # Learners have the same files under different names.
+    is_likely = tops[1:] if is_alone else differ_beyond_numbers(tops) and len(set(inner)) < len(inner)
     return tops if is_likely and not is_one else []

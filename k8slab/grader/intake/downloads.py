@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from contextlib import suppress
 from pathlib import Path
 from typing import NamedTuple
@@ -13,6 +13,7 @@ from k8slab.grader.intake.entries import Broken, Entry, Unpacking
 from k8slab.grader.intake.file_names import is_notebook, is_yaml, why_no_work
 from k8slab.grader.intake.repositories import is_one_repository
 from k8slab.grader.intake.systems import BY_HAND, System, canvas, recognised
+from k8slab.grader.intake.wrapper_folder import find_wrapper, without_wrapper
 from k8slab.grader.submission import Unreadable, read_bytes
 
 #: The number of paths that tell a learning system's archive from a learner's, which may have any number of files.
@@ -22,16 +23,20 @@ SAMPLE = 500
 class Download(NamedTuple):
     """A folder or archive, and the system that has named each file or folder at its top.
 
-    If all of it is one learner's hand-in, ``owner`` is that learner's ID.
+    If all of it is one learner's hand-in, ``owner`` is that learner's ID. ``wrapper`` is the folder around all
+    hand-ins, which the entries' paths leave out.
     """
 
     name: str
     entries: list[Entry]
     systems: dict[str, System]
     owner: str = ""
+    wrapper: str = ""
 
 
-def find_downloads(path: Path, custom: System | None, unpacking: Unpacking) -> Iterator[Download]:
+def find_downloads(
+    path: Path, custom: System | None, unpacking: Unpacking, exercises: Collection[str] = ()
+) -> Iterator[Download]:
     """Yield the learning systems' archives in a folder or archive, and then the rest of it. Raises K8sLabError."""
     try:
         entries = unpacking.listed(path)
@@ -54,7 +59,13 @@ def find_downloads(path: Path, custom: System | None, unpacking: Unpacking) -> I
             yield Download(entry.name, inside, _systems(inside))
         else:
             rest.append(entry)
-    yield Download(path.name, rest, systems, "" if systems else _owner_of_only_notebook(rest, unpacking))
+    if systems:
+        yield Download(path.name, rest, systems)
+    elif wrapper := find_wrapper(rest, {name, *exercises}, unpacking):
+        inside = without_wrapper(rest, wrapper)
+        yield Download(path.name, inside, _systems(inside), wrapper=wrapper)
+    else:
+        yield Download(path.name, rest, {}, _owner_of_only_notebook(rest, unpacking))
 
 
 def top_of(path: str) -> str:

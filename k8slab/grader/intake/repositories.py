@@ -41,6 +41,16 @@ def is_project_name(name: str) -> bool:
     return bool(words) and all(map(_PROJECT_WORD.fullmatch, words))
 
 
+def is_assignment_name(name: str) -> bool:
+    """Return whether a name is that of an assignment, such as `hw1`."""
+    return bool(_ASSIGNMENT.fullmatch(f"{name}-"))
+
+
+def differ_beyond_numbers(names: Iterable[str]) -> bool:
+    """Return whether names differ in more than a short number, as learners do and weeks or versions do not."""
+    return len({re.sub(r"(?<!\d)\d{1,2}(?!\d)", "", name) for name in names}) > 1
+
+
 def is_one_repository(entries: Sequence[Entry], name: str, unpacking: Unpacking | None = None) -> bool:
     """Return whether a folder or archive with this name is one learner's repository, and not the work of a class.
 

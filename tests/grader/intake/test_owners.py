@@ -4,7 +4,7 @@ import pytest
 
 from k8slab.grader import earlier_ids
 from tests.grader.intake.test_systems import NOTEBOOK, collect
-from tests.grader.repository.samples import JOB, POD, write
+from tests.grader.repository.samples import JOB, POD, below, write, zipped
 
 
 def read(folder, files):
@@ -64,3 +64,35 @@ def test_a_loose_answer_keeps_its_id_beside_an_answer_without_a_name(tmp_path, l
 def test_loose_files_with_different_objects_are_one_project_with_a_warning(tmp_path):
     found = read(tmp_path, {"job.yaml": JOB, "debug.yaml": POD})
     assert [one.id for one in found] == ["in"] and "`debug.yaml` was read as a part" in found.warnings[0]
+
+
+@pytest.mark.parametrize(
+    ("wrapper", "files"),
+    [
+        ("spring", clones("hw1-ada", "hw1-bo")),
+        ("2026/spring", {f"{name}.zip": zipped({"job.yaml": JOB}) for name in ("ada", "bo")}),
+        ("spring", {"ada/web.ipynb": NOTEBOOK, "bo/web.ipynb": NOTEBOOK}),
+        ("shop-submissions", clones("shop-ada", "shop-bo")),
+        ("hw1", {"ada/job.yaml": JOB, "bo.yaml": JOB}),
+        ("in", {"ada/job.yaml": JOB, "bo/k8s/job.yaml": JOB}),
+    ],
+)
+def test_the_learners_in_a_wrapper_folder_are_kept_apart(tmp_path, wrapper, files):
+    files = below(wrapper, files) | {"notes.txt": "", f"__MACOSX/{wrapper}/._ada": ""}
+    archive = write(tmp_path, {"in.zip": zipped(files)}) / "in.zip"
+    assert ids(tmp_path, files) == [one.id for one in collect(tmp_path, archive)] == ["ada", "bo"]
+
+
+@pytest.mark.parametrize(
+    "files",
+    [
+        {"dev/job.yaml": JOB, "prod/job.yaml": JOB},
+        {"hw1/report.yaml": JOB, "hw1/debug.yaml": POD},
+        {"submissions/first/job.yaml": JOB},
+        clones("week1", "week2"),
+        clones("jobs-lab", "sidecar")
+        | {f"{name}/k8slab.toml": f"exercise = '{name}'" for name in ("jobs-lab", "sidecar")},
+    ],
+)
+def test_the_folder_of_the_only_learner_is_no_wrapper(tmp_path, files):
+    assert set(ids(tmp_path, below("ada", files))) == {"ada"}
