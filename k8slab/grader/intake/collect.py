@@ -11,7 +11,7 @@ from k8slab.errors import K8sLabError
 from k8slab.grader.intake import archives
 from k8slab.grader.intake.attempts import hand_ins
 from k8slab.grader.intake.downloads import Download, find_downloads, top_of
-from k8slab.grader.intake.entries import Unpacking, on_disk
+from k8slab.grader.intake.entries import Broken, Unpacking, on_disk
 from k8slab.grader.intake.file_names import SETTINGS_FILE, is_notebook, is_work, is_yaml, why_no_work, without_branch
 from k8slab.grader.intake.handin import File, HandIn, HandIns
 from k8slab.grader.intake.owners import Owner, name_owners
@@ -82,7 +82,10 @@ def collect_one(path: Path, into: Path, expected: Expected) -> HandIn:
 def unpack_one(path: Path, into: Path) -> Contents:
     """Extract one learner's folder, archive or file, for a caller that does not know the exercise yet."""
     with Unpacking(into) as unpacking:
-        entries = unpacking.listed(path) if path.is_dir() else [on_disk(path.resolve(), path.name)]
+        try:
+            entries = unpacking.listed(path) if path.is_dir() else [on_disk(path.resolve(), path.name)]
+        except Broken as error:
+            raise K8sLabError(f"{path} cannot be read: {error}") from None
         return unpack([(entry.path, entry) for entry in entries], unpacking)
 
 

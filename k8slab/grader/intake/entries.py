@@ -8,7 +8,7 @@ import re
 import tempfile
 import time
 import unicodedata
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from typing import NamedTuple
@@ -26,6 +26,10 @@ from k8slab.grader.submission import MAX_BYTES
 MAX_UNPACKED = 3 * MAX_BYTES
 #: The maximum length of a path in an archive, which is that of macOS. It bounds the time for matching names.
 MAX_PATH = 1024
+#: The maximum number of files in a download or archive. Even a large class with many files each has fewer.
+MAX_ENTRIES = 200_000
+#: The maximum number of folders that are skipped to stay within that limit.
+MAX_SKIPPED = 10
 
 
 class NoRoomError(K8sLabError):
@@ -36,7 +40,7 @@ class Entry(NamedTuple):
     """A submitted file: its path in the download, size, modification time, and location on disk.
 
     ``member`` is its index in the archive ``file``, or -1 if ``file`` is the submitted file itself. ``is_recoded``
-    means that its path was not UTF-8.
+    means that its path was not UTF-8. An entry that ``is_skipped`` stands for all files of a folder with too many.
     """
 
     path: str
@@ -45,6 +49,7 @@ class Entry(NamedTuple):
     file: Path
     member: int = -1
     is_recoded: bool = False
+    is_skipped: bool = False
 
     @property
     def name(self) -> str:
@@ -63,9 +68,43 @@ def on_disk(path: Path, name: str) -> Entry:
     return Entry(_tidy(decoded), info.st_size, info.st_mtime, path, is_recoded=decoded != name)
 
 
-def _in_folder(folder: Path) -> Iterator[Entry]:
+def _limited(entries: Iterable[Entry], skipped: list[str]) -> list[Entry]:
+    """Return at most `MAX_ENTRIES` entries, sorted by path. Raises Broken if there are more.
+
+    One learner's files must not stop the class, so a folder with most of the files is added to ``skipped`` instead.
+    """
+    kept: list[Entry] = []
+    refusal = Broken(f"it has more than {MAX_ENTRIES:,} files")
+    for entry in entries:
+        if not entry.path.startswith(tuple(skipped)):
+            kept.append(entry)
+        if len(kept) > MAX_ENTRIES:
+            folder = _folder_with_most([one.path for one in kept])
+            if not folder or len(skipped) == MAX_SKIPPED:
+                raise refusal
+            skipped.append(folder)
+            kept = [one for one in kept if not one.path.startswith(folder)]
+            kept.append(Entry(f"{folder}*", 0, 0, entry.file, is_skipped=True))
+    if skipped and all(one.is_skipped for one in kept):
+        raise refusal
+    return sorted(kept, key=lambda entry: entry.path)
+
+
+def _folder_with_most(paths: list[str]) -> str:
+    """Return the deepest folder with more than half of the paths, including its last slash, or ""."""
+    ordered, half = sorted(paths), len(paths) // 2
+    # The paths of a folder are adjacent when sorted, so two of them are half of the list apart.
+    starts = (os.path.commonprefix(pair) for pair in zip(ordered, ordered[half:], strict=False))
+    return max((start[: start.rfind("/") + 1] for start in starts), key=len)
+
+
+def _in_folder(folder: Path, skipped: list[str]) -> Iterator[Entry]:
+    """Yield the files below a folder. The caller may add to the ``skipped`` folders meanwhile."""
     unlisted: list[OSError] = []
     for parent, folders, names in os.walk(folder, onerror=unlisted.append):
+        if skipped and f"{Path(parent).relative_to(folder).as_posix()}/".startswith(tuple(skipped)):
+            folders.clear()
+            continue
         # Symbolic links to folders are listed but not followed.
         closed = [name for name in folders if name in TOOL_FOLDERS or os.path.islink(os.path.join(parent, name))]
         folders[:] = sorted(set(folders) - set(closed))
@@ -119,17 +158,20 @@ class Unpacking:
     def listed(self, source: Path) -> list[Entry]:
         """Return the files in a folder or archive by path, or a single notebook or YAML file. Raises Broken."""
         if source.is_dir():
-            return sorted(_in_folder(source), key=lambda entry: entry.path)
+            skipped: list[str] = []
+            return _limited(_in_folder(source, skipped), skipped)
         if is_notebook(source.name) or is_yaml(source.name):
             return [on_disk(source, source.name)]
         try:
-            return sorted(self._in_archive(source), key=lambda entry: entry.path)
+            return _limited(self._in_archive(source), [])
         except DAMAGE as error:
             kind = "zip" if is_zip(source.name) else "archive"
             raise Broken(f"it is not a whole {kind} ({error}): download or pack it again") from None
 
     def path(self, entry: Entry) -> Path:
         """Return a readable path for an entry, extracting it to its own folder if needed. Raises Broken."""
+        if entry.is_skipped:
+            raise Broken(f"its folder has more than {MAX_ENTRIES // 2:,} files: hand in only your own files")
         if entry.member < 0:
             if os.path.islink(entry.file):
                 raise Broken(LINK)

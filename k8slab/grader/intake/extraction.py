@@ -97,7 +97,7 @@ def with_contents(
 def _within_limits(entries: Named, unpacking: Unpacking, left_out: list[LeftOut]) -> Iterator[Found]:
     """Yield the files that fit the limits, preferring notebooks, then YAML files, then shallow paths."""
     room, used = MAX_BYTES, set[str]()
-    ordered = sorted(entries, key=lambda pair: _priority(pair[0], pair[1].size))
+    ordered = sorted(entries, key=lambda pair: (not pair[1].is_skipped, _priority(pair[0], pair[1].size)))
     most = MAX_FILES + min(sum(is_yaml(name) for name, _ in entries), MAX_YAML_FILES)
     for name, entry in ordered[:most]:
         if entry.size > room:

@@ -57,7 +57,7 @@ def _submission(one: HandIn, several: bool, used: set[str]) -> Submission:
     logins = tuple(dict.fromkeys(filter(None, (*own, *one.logins, one.key))))
     if one.notebook:
         return Submission(name, one.notebook.path, one.notebook.name, files, left_out, student, "", origin, logins)
-    spoilt = next((f"{file}: {why}" for file, why in left_out if is_work(file)), "")
+    spoilt = next((f"{file}: {why}" for file, why in left_out if is_work(file) or file.endswith("*")), "")
     seen = ", ".join([file for file, _ in (*files, *left_out) if not why_no_work(file)][:5])
     missing = spoilt or f"no notebook was handed in, only {seen}: hand in the .ipynb file"
     return Submission(name, Path(one.source), "", files, left_out, student, missing, origin, logins)

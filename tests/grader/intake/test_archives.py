@@ -8,6 +8,7 @@ import zipfile
 
 import pytest
 
+from k8slab.errors import K8sLabError
 from k8slab.grader.intake.name_encoding import decode_path
 from tests.grader.intake.test_systems import collect
 from tests.grader.repository.samples import JOB, tarred, write, zipped
@@ -74,3 +75,30 @@ def test_each_archive_is_unpacked_once(tmp_path):
     write(tmp_path, {"class.zip": zipped({"ada.tar.gz": tarred({"job.yaml": JOB})})})
     collect(tmp_path, tmp_path / "class.zip")
     assert sorted(path.name for path in tmp_path.glob("unpacked/*/*")) == ["ada.tar.gz", "files.tar", "job.yaml"]
+
+
+@pytest.fixture(params=["in", "in.zip"])
+def download(request, tmp_path, monkeypatch):
+    """Return a function that collects files from a folder or zip, which may have 20 of them."""
+    monkeypatch.setattr("k8slab.grader.intake.entries.MAX_ENTRIES", 20)
+
+    def run(names):
+        files = dict.fromkeys(names, JOB)
+        write(tmp_path / "in", files)
+        return collect(tmp_path, write(tmp_path, {"in.zip": zipped(files)}) / request.param)
+
+    return run
+
+
+@pytest.mark.parametrize("wrapper", ["", "hw1/"])
+def test_a_download_with_too_many_files_is_refused(download, wrapper):
+    with pytest.raises(K8sLabError, match="more than 20 files"):
+        download(f"{wrapper}s{number}/job.yaml" for number in range(21))
+
+
+@pytest.mark.parametrize("folder", ["{}", "hw1/{}", "submitted/{}/hw1"])
+def test_too_many_files_of_one_learner_cost_only_their_folder(download, folder):
+    names = [f"{folder.format('bo')}/data/{number}/a.txt" for number in range(50)]
+    found = download([*names, *(f"{folder.format(name)}/job.yaml" for name in ("ada", "bo", "cy"))])
+    assert [one.id for one in found if one.has_yaml] == ["ada", "bo", "cy"]
+    assert "more than 10 files" in dict(found[1].left_out)["data/*"]
