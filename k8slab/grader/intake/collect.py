@@ -14,6 +14,7 @@ from k8slab.grader.intake.downloads import Download, find_downloads, top_of
 from k8slab.grader.intake.entries import Broken, Unpacking, on_disk
 from k8slab.grader.intake.file_names import SETTINGS_FILE, is_notebook, is_work, is_yaml, why_no_work, without_branch
 from k8slab.grader.intake.handin import File, HandIn, HandIns
+from k8slab.grader.intake.owners import MAX_NOTE_BYTES as MAX_NOTE_BYTES
 from k8slab.grader.intake.owners import Owner, name_owners
 from k8slab.grader.intake.reading import Contents, Expected, read_hand_in, select_work, unpack
 from k8slab.grader.intake.repositories import differ_beyond_numbers, is_project_name, is_repository, login_in

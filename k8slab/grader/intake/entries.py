@@ -16,6 +16,8 @@ from typing import NamedTuple
 from k8slab import storage
 from k8slab.errors import K8sLabError
 from k8slab.grader.intake.archives import DAMAGE, LINK, Tar, Zip, open_archive
+from k8slab.grader.intake.archives import MAX_DENSE_BYTES as MAX_DENSE_BYTES
+from k8slab.grader.intake.archives import MAX_RATIO as MAX_RATIO
 from k8slab.grader.intake.archives import Broken as Broken
 from k8slab.grader.intake.file_names import TOOL_FOLDERS, is_notebook, is_yaml
 from k8slab.grader.intake.name_encoding import decode_path
@@ -60,6 +62,12 @@ class Entry(NamedTuple):
 def is_zip(name: str) -> bool:
     """Return whether a file name ends in `.zip`."""
     return name.lower().endswith(".zip")
+
+
+def listed(source: Path) -> list[Entry]:
+    """Return the files in a folder or archive, as `Unpacking.listed` does. Raises Broken."""
+    with tempfile.TemporaryDirectory(prefix="k8slab-") as folder, Unpacking(Path(folder)) as unpacking:
+        return unpacking.listed(source)
 
 
 def on_disk(path: Path, name: str) -> Entry:
@@ -180,6 +188,8 @@ class Unpacking:
             return entry.file
         if entry.size > MAX_BYTES:
             raise Broken(f"it has {entry.size >> 20:,} MiB unpacked, and the limit is {MAX_BYTES >> 20} MiB")
+        if entry.file not in self._open:
+            self.listed(entry.file)  # The entry is from another listing, so its archive is not open yet.
         # The learner chose the name, so keep only characters that every file system accepts.
         name = re.sub(r"[^\w.@+-]+", "_", clean(entry.name))[-60:].lstrip(".") or "unnamed"
         try:

@@ -16,6 +16,8 @@ MAX_TEXT = 1_000_000
 #: The path of a whole repository, and the text between several paths in a message or a table.
 EVERYTHING, PLUS = "**", " + "
 OBJECT_KEYS = frozenset({"apiversion", "kind", "metadata", "spec"})
+#: The maximum number of objects that the feedback on one check names.
+MAX_PLACES = 5
 
 
 class Bundle(msgspec.Struct):
