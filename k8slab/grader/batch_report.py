@@ -12,7 +12,7 @@ from k8slab import storage
 from k8slab.course.project import files as project
 from k8slab.course.structure.release import ReleaseError, read_exercise, release_notebook
 from k8slab.grader import batch_options as orders
-from k8slab.grader import batch_results, decisions, earlier_batches, intake
+from k8slab.grader import batch_results, decisions, earlier_batches
 from k8slab.grader.batch_options import Order
 from k8slab.grader.checks.broken_checks import report
 from k8slab.grader.class_intake import Intake, Records
@@ -50,7 +50,7 @@ def write_reports(order: Order, taken: Intake, graded: list[Result], records: Re
     out, staged, by_hand = settings.out, settings.pages, settings.by_hand
     main = earlier_batches.main_folder(settings.home or out)
     uses = list(file_list.uses(taken.hand_ins, graded))
-    intake.write_list(taken.hand_ins, staged / "handed-in.csv", taken.missing, graded)
+    file_list.write_uses(uses, staged / "handed-in.csv", taken.missing)
     warnings = [*_on_zeros(taken, graded, settings), *taken.warnings, *file_list.warnings(uses)]
 
     results = best(graded) if order.best_attempt else list(graded)

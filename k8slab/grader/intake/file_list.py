@@ -105,11 +105,16 @@ def write_list(
     hand_ins: HandIns, path: Path, missing: Mapping[str, str] | None = None, results: Sequence[Result] = ()
 ) -> None:
     """Write a CSV file with the owner and use of every submitted file, and the missing learners (ID to name)."""
+    write_uses(uses(hand_ins, results), path, missing)
+
+
+def write_uses(found: Iterable[Use], path: Path, missing: Mapping[str, str] | None = None) -> None:
+    """Write the file of `write_list` from uses that are already known."""
     with io.StringIO() as file:
         table = csv.writer(file)
         table.writerow(["student_id", "name", "attempt", "handed_in", "late", "file", "use", "source"])
         nobodys = [(*one, "", "", "", "", "not handed in", "") for one in (missing or {}).items()]
-        for row in (*map(_row, uses(hand_ins, results)), *nobodys):
+        for row in (*map(_row, found), *nobodys):
             table.writerow([as_text(clean(str(cell))) for cell in row])
         storage.write(path, file.getvalue(), sync=False)
 
