@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 
 from k8slab.grader.intake.extraction import Named
-from k8slab.grader.intake.handin import REPLACED, File, HandIn, LeftOut
+from k8slab.grader.intake.handin import REPLACED, File, HandIn, LeftOut, NotNeeded
 from k8slab.grader.intake.owners import Attempt
 from k8slab.grader.intake.reading import Work
 from k8slab.grader.intake.systems import Claim, Person
@@ -28,7 +28,7 @@ def hand_ins(
     made: list[list[HandIn]] = []
     for number, (claim, entries, people) in reversed(list(enumerate(attempts, 1))):
         if made and not every_attempt and made[0][0].notebook:
-            older += [LeftOut(name, f"attempt {number}; {REPLACED}") for name, _ in entries]
+            older += [NotNeeded(name, f"attempt {number}; {REPLACED}") for name, _ in entries]
             continue
         works = read(entries)
         place = entries[0][1].path if entries else ""
@@ -41,7 +41,7 @@ def hand_ins(
             best = next((one for one in reversed(made) if one[0].notebook or one[0].has_yaml), best)
         for one in made:
             if one[0].attempt < best[0].attempt:
-                older += [LeftOut(name, f"attempt {one[0].attempt}; {REPLACED}") for name in _names(one[0])]
+                older += [NotNeeded(name, f"attempt {one[0].attempt}; {REPLACED}") for name in _names(one[0])]
             elif one is not best:
                 older += [LeftOut(name, _NO_NOTEBOOK) for name in _names(one[0])]
         made = [best]

@@ -12,7 +12,7 @@ from typing import NamedTuple
 from k8slab import storage
 from k8slab.course.structure.release import LESSON
 from k8slab.grader.intake.file_names import HIDDEN, is_notebook, is_yaml, original, why_no_work
-from k8slab.grader.intake.handin import METADATA, OF_OTHER_EXERCISE, REPLACED, HandIn, HandIns, LeftOut
+from k8slab.grader.intake.handin import HandIn, HandIns, LeftOut, NotNeeded
 from k8slab.grader.intake.submissions import student_id
 from k8slab.grader.reports.plaintext import as_text, clean
 from k8slab.grader.reports.result import UNDECIDED, Result
@@ -79,7 +79,7 @@ def _of_files(one: HandIn, result: Result) -> Iterator[Use]:
 
 def _left_out(one: HandIn, left: LeftOut) -> Use:
     is_junk = left.why == why_no_work(left.name) and not (left.why == HIDDEN and is_notebook(left.name))
-    is_routine = is_junk or left.why.startswith(METADATA) or left.why.endswith((REPLACED, OF_OTHER_EXERCISE))
+    is_routine = is_junk or isinstance(left, NotNeeded)
     return Use(one, left.name, f"left out: {left.why}", left.why, not is_routine)
 
 

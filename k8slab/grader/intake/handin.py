@@ -9,10 +9,8 @@ from typing import NamedTuple
 from k8slab.grader.intake.file_names import is_yaml
 from k8slab.grader.origin import Terms
 
-#: The start of the reason for leaving out a learning system's own file, and the end of that for an earlier attempt.
-METADATA, REPLACED = "metadata from ", "a newer one counts"
-OF_ANOTHER = "another notebook in a folder that several learners may share"
-OF_OTHER_EXERCISE = "in the repository of another exercise"
+#: The end of the reason for leaving out an earlier attempt.
+REPLACED = "a newer one counts"
 
 
 class File(NamedTuple):
@@ -27,6 +25,14 @@ class LeftOut(NamedTuple):
 
     name: str
     why: str
+
+
+class NotNeeded(LeftOut):
+    """A file such as an earlier attempt or a system's metadata. Neither a warning nor the feedback names it."""
+
+
+class OfAnotherLearner(LeftOut):
+    """A file that may be another learner's, so the feedback does not name it."""
 
 
 class HandIn(NamedTuple):

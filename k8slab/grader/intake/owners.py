@@ -9,7 +9,7 @@ from k8slab import textfile
 from k8slab.grader.intake.downloads import Download, top_of
 from k8slab.grader.intake.entries import Broken, Entry, Unpacking
 from k8slab.grader.intake.file_names import is_notebook, is_yaml, why_no_work
-from k8slab.grader.intake.handin import METADATA, LeftOut
+from k8slab.grader.intake.handin import LeftOut, NotNeeded
 from k8slab.grader.intake.systems import BY_HAND, SYSTEMS, About, Claim, Person, System, folders_above
 from k8slab.grader.reports.plaintext import clean
 
@@ -47,7 +47,7 @@ def name_owners(download: Download, unpacking: Unpacking) -> Owners:
         return Owners([Owner(BY_HAND, (), [Attempt(Claim(download.owner, ""), files, [])])], [])
     notes = _notes(download)
     people = _people(notes, unpacking)
-    left_out = [LeftOut(entry.path, METADATA + system.name) for entry, system in notes.items()]
+    left_out: list[LeftOut] = [NotNeeded(entry.path, f"metadata from {system.name}") for entry, system in notes.items()]
     owners: dict[tuple[System, tuple[str, ...], str, str, str], dict[str, Attempt]] = defaultdict(dict)
     for entry in download.entries:
         system, folders, claim = _claim(entry.path, download)

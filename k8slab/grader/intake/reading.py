@@ -26,7 +26,7 @@ from k8slab.grader.intake.file_names import (
     original,
     why_no_work,
 )
-from k8slab.grader.intake.handin import OF_ANOTHER, OF_OTHER_EXERCISE, File, LeftOut
+from k8slab.grader.intake.handin import File, LeftOut, NotNeeded, OfAnotherLearner
 from k8slab.grader.repository.report import may_be_manifest
 from k8slab.grader.repository.settings_file import named_exercise
 from k8slab.grader.submission import Unreadable, claimed, read, read_bytes
@@ -95,7 +95,7 @@ def select_work(contents: Contents, expected: Expected, *, several: bool = False
     parts = _by_repository(found)
     if expected.exercise in parts.keys() - {""} and len(parts.keys() - {""}) > 1:
         others = (one for name, some in parts.items() if name not in ("", expected.exercise) for one in some)
-        left_out += [LeftOut(one.file.name, OF_OTHER_EXERCISE) for one in others]
+        left_out += [NotNeeded(one.file.name, "in the repository of another exercise") for one in others]
         found = [*parts[expected.exercise], *parts.get("", ())]
     elif not expected.exercise and len(parts) > 1:
         works = [work for some in parts.values() for work in _works(some, [], expected, several)]
@@ -200,7 +200,8 @@ def _work(group: list[Found], found: list[Found], left_out: list[LeftOut], part:
     dropped = {one.name for one in older}
     beside = [one.file for one in found if one is not newest and one.file.name not in dropped]
     if part:
-        older += [LeftOut(file.name, OF_ANOTHER) for file in beside if is_notebook(file.name)]
+        why = "another notebook in a folder that several learners may share"
+        older += [OfAnotherLearner(file.name, why) for file in beside if is_notebook(file.name)]
         beside = [file for file in beside if not is_notebook(file.name)]
     return Work(newest.file, tuple(_with_original_names(beside)), (*left_out, *older), part, exercise)
 

@@ -7,7 +7,7 @@ from importlib import import_module
 from pathlib import Path, PurePath
 
 from k8slab.grader.intake.file_names import is_work, why_no_work
-from k8slab.grader.intake.handin import OF_ANOTHER, OF_OTHER_EXERCISE, REPLACED, HandIn
+from k8slab.grader.intake.handin import HandIn, NotNeeded, OfAnotherLearner
 from k8slab.grader.intake.systems import nbgrader
 from k8slab.grader.origin import Origin
 from k8slab.grader.reports.plaintext import clean
@@ -51,7 +51,7 @@ def _submission(one: HandIn, several: bool, used: set[str]) -> Submission:
     )
     files = tuple((file.name, file.path) for file in one.files)
     # A learner's feedback does not list earlier attempts, which are normal and would look like mistakes.
-    current = (left for left in one.left_out if not left.why.endswith((REPLACED, OF_ANOTHER, OF_OTHER_EXERCISE)))
+    current = (left for left in one.left_out if not isinstance(left, NotNeeded | OfAnotherLearner))
     left_out = tuple((left.name, left.why) for left in current if not why_no_work(left.name))
     # A group's members try the same logins in the same order, so that their notebook runs only once.
     own = () if one.terms.group else (one.id,)

@@ -8,6 +8,7 @@ import pytest
 
 from k8slab.errors import K8sLabError
 from k8slab.grader import intake
+from k8slab.grader.intake import file_list
 from tests.grader.intake.test_systems import NOTEBOOK, collect, pack
 
 OTHER = json.dumps({"metadata": {"k8slab": {"exercise": "other"}}, "cells": []})
@@ -164,3 +165,10 @@ def test_the_functions_that_moved_keep_their_earlier_names(tmp_path):
         (work,) = sort_out([(entry.path, entry) for entry in entries], unpacking)
     assert work.notebook.path.read_text() == NOTEBOOK
     assert write_list is intake.write_list and rendering.read_answer is answer.read_answer
+
+
+def test_an_earlier_attempt_is_in_neither_the_warnings_nor_the_feedback(tmp_path):
+    files = [f"hw_ada_attempt_2026-01-0{day}-15-00-00_web.ipynb" for day in (1, 2)]
+    found = collect(tmp_path, pack(tmp_path / "in.zip", files))
+    assert found[0].left_out and not intake.submissions(found)[0].left_out
+    assert not any(use.may_be_work for use in file_list.uses(found) if use.use.startswith("left out"))
