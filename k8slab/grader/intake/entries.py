@@ -100,10 +100,14 @@ def _limited(entries: Iterable[Entry], skipped: list[str]) -> list[Entry]:
 
 def _folder_with_most(paths: list[str]) -> str:
     """Return the deepest folder with more than half of the paths, including its last slash, or ""."""
-    ordered, half = sorted(paths), len(paths) // 2
-    # The paths of a folder are adjacent when sorted, so two of them are half of the list apart.
-    starts = (os.path.commonprefix(pair) for pair in zip(ordered, ordered[half:], strict=False))
-    return max((start[: start.rfind("/") + 1] for start in starts), key=len)
+    # The paths of a folder are adjacent when sorted, so such a folder has the middle one.
+    middle, found = sorted(paths)[len(paths) // 2], ""
+    for name in middle.split("/")[:-1]:
+        folder = f"{found}{name}/"
+        if 2 * sum(path.startswith(folder) for path in paths) <= len(paths):
+            break
+        found = folder
+    return found
 
 
 def _in_folder(folder: Path, skipped: list[str]) -> Iterator[Entry]:

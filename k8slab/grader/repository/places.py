@@ -8,7 +8,7 @@ from typing import Any
 
 from k8slab.grader.repository.report import MAX_PLACES, Place, Rejection, listed, quoted
 
-#: The maximum number of places that a failed check names, and of notes on rejected objects.
+#: The maximum number of notes on rejected objects.
 MAX_NOTES = 20
 _WORKLOADS = ("Pod", "ReplicaSet", "Deployment", "StatefulSet", "DaemonSet", "Job", "CronJob")
 _LINE = re.compile(r"line (\d{1,9})(, column \d+)?: (.*)", re.DOTALL)
