@@ -62,7 +62,7 @@ def only_by_hand(
         exercise = known.get(same_id(row.assignment or (next(iter(exercises)) if len(exercises) == 1 else "")))
         if not exercise or any(map(row.is_for, made)):
             continue
-        student = ids.get(same_id(row.student), row.student)
+        student = row.student if row.student in enrolled else ids.get(same_id(row.student), row.student)
         if student not in enrolled:
             warnings.append(f"{row.place}: {student} has no submission for {exercise}; check that the ID is right")
         learner = file_stem(student)

@@ -13,7 +13,7 @@ from k8slab.grader.intake.downloads import top_of
 from k8slab.grader.intake.handin import HandIn
 from k8slab.grader.intake.submissions import student_id
 from k8slab.grader.reports.result import Result
-from k8slab.grader.submission import safe_name, same_id
+from k8slab.grader.submission import HUB_SYSTEM, safe_name, same_id
 from k8slab.hub.submissions import folder_name
 
 
@@ -27,14 +27,20 @@ def keep_for_repositories(hand_ins: list[HandIn], results: Sequence[Result]) -> 
 
 
 def renamed(hand_ins: Sequence[HandIn], learners: ClassList) -> dict[str, str]:
-    """Return current IDs by `same_id` of the former ones, unless a former one may mean another learner."""
+    """Return current IDs by `same_id` of the former ones, unless a former one may mean another learner.
+
+    An ID that is compared exactly is also listed under its own `same_id`, so that its other spellings still find it.
+    """
     current = {*map(student_id, hand_ins), *(one.id for one in learners.learners)}
+    exact = current - {student_id(one) for one in hand_ins if one.system != HUB_SYSTEM}
     found: dict[str, set[str]] = {}
     for student in current:
         for former in (student, safe_name(student), safe_name(folder_name(student))):
             found.setdefault(same_id(former), set()).add(student)
     return {
-        former: student for former, (student, *others) in found.items() if not others and former != same_id(student)
+        former: student
+        for former, (student, *others) in found.items()
+        if not others and (student in exact or former != same_id(student))
     }
 
 

@@ -11,7 +11,7 @@ import os
 import re
 import stat
 import sys
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -33,7 +33,8 @@ MAX_FILES = 1_000
 MAX_CELLS = 2_000
 #: The maximum number of lists and objects in a notebook, which bounds the time and memory for parsing it.
 MAX_CONTAINERS = 5_000_000
-
+#: The system of the hub's hand-ins, whose IDs are logins exactly as they are.
+HUB_SYSTEM = "nbgrader"
 
 #: Matches the line that opens an exercise, also when it is JSON-escaped.
 _OPENING_LINE = r"Exercise\(\s*\\?['\"]([\w.-]{1,100})\\?['\"]"
@@ -92,6 +93,16 @@ class Submission(NamedTuple):
 def same_id(student: str) -> str:
     """Return the form in which IDs that people typed are compared."""
     return as_id(student.strip()).casefold()
+
+
+def is_same_login(first: str, second: str) -> bool:
+    """Return whether two logins are one. Unlike with `same_id`, `a b` and `a_b` differ, as they do on a hub."""
+    return first.strip().casefold() == second.strip().casefold()
+
+
+def is_lookalike(login: str, ids: Collection[str]) -> bool:
+    """Return whether a login is not among some IDs, although `same_id` takes it for one of them."""
+    return same_id(login) in map(same_id, ids) and not any(is_same_login(login, one) for one in ids)
 
 
 def as_id(text: str) -> str:

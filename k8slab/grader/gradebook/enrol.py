@@ -19,7 +19,7 @@ from k8slab.grader.intake.file_names import is_yaml
 from k8slab.grader.intake.handin import HandIn, HandIns, LeftOut
 from k8slab.grader.origin import Terms
 from k8slab.grader.reports.result import named
-from k8slab.grader.submission import safe_name, same_id
+from k8slab.grader.submission import HUB_SYSTEM, is_lookalike, safe_name, same_id
 
 
 class Enrolment(NamedTuple):
@@ -66,7 +66,7 @@ def enrol(
     groups: dict[tuple[str, str, str], list[_Match]] = defaultdict(list)
     for one in hand_ins:
         match = matcher.match(one, scope_of(one))
-        if match is None:
+        if match is None or (one.system == HUB_SYSTEM and is_lookalike(one.id, match.learner.logins)):
             made.append(one._replace(logins=tuple(matcher.accepted.get(same_id(one.id), ()))))
             unknown[named(one.name, one.id)] = None
         elif group := _group(match.learner, match):

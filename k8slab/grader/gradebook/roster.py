@@ -30,8 +30,9 @@ class Roster:
         rows = range(self.layout.header + 1, len(self.sheet.rows))
         # Skip rows without an ID, such as totals, units and points possible.
         self.rows = [row for row in rows if any(self.ids(row))]
-        self._by_id = self._index(self.ids)
-        self._by_name = self._index(self._other_names)
+        self._by_id = self._index(self.ids, _normalize_name)
+        self._by_exact_id = self._index(self.ids, str.casefold)
+        self._by_name = self._index(self._other_names, _normalize_name)
 
     @property
     def is_own_list(self) -> bool:
@@ -43,7 +44,7 @@ class Roster:
 
         Names may be ambiguous, so they are used only if there is no key.
         """
-        found = self._by_id.get(_normalize_name(key))
+        found = self._by_exact_id.get(key.casefold(), self._by_id.get(_normalize_name(key)))
         if found is not None or key:
             return found
         known = (index.get(_normalize_name(name)) for name in names for index in (self._by_id, self._by_name))
@@ -59,12 +60,12 @@ class Roster:
             return ""
         return " ".join(filter(None, (self.sheet.value(row, column) for column in self.layout.names)))
 
-    def _index(self, names_of: Callable[[int], Iterable[str]]) -> dict[str, int]:
+    def _index(self, names_of: Callable[[int], Iterable[str]], normalize: Callable[[str], str]) -> dict[str, int]:
         """Return a map from names to rows, without names that several learners share."""
         rows: dict[str, set[int]] = defaultdict(set)
         for row in self.rows:
             for name in names_of(row):
-                rows[_normalize_name(name)].add(row)
+                rows[normalize(name)].add(row)
         return {name: min(found) for name, found in rows.items() if name and len(found) == 1}
 
     def ids(self, row: int) -> tuple[str, ...]:

@@ -18,8 +18,8 @@ from k8slab.errors import K8sLabError
 from k8slab.grader.gradebook.exports.layout import header_with
 from k8slab.grader.gradebook.roster import read_sheets
 from k8slab.grader.gradebook.sheet import Sheet
-from k8slab.grader.reports.result import UNDECIDED, Result, who
-from k8slab.grader.submission import same_id
+from k8slab.grader.reports.result import NOT_SUBMITTED, UNDECIDED, Result, who
+from k8slab.grader.submission import HUB_SYSTEM, is_lookalike, is_same_login, same_id
 
 FILE = "by-hand.csv"
 WORKBOOK = "by-hand.xlsx"
@@ -38,6 +38,9 @@ class Entry(NamedTuple):
 
     def is_for(self, result: Result) -> bool:
         """Return whether the row names this result's learner or group, and its exercise or assignment."""
+        has_exact_id = result.origin.system == HUB_SYSTEM or result.verdict == NOT_SUBMITTED
+        if has_exact_id and is_lookalike(self.student, [result.student]):
+            return False
         students = filter(None, (result.student or result.learner, result.origin.terms.group))
         names = "", result.exercise.casefold(), result.part_of.casefold()
         return same_id(self.student) in map(same_id, students) and self.assignment.casefold() in names
@@ -87,7 +90,8 @@ class ByHand:
         """Let the rows with an ID of an earlier release count. ``ids`` has the current ID by `same_id` of that one."""
         for number, row in enumerate(self.entries):
             if new := ids.get(same_id(row.student)):
-                self._warnings.add(f"{row.place}: {row.student} was read as {new}; change the row to that ID")
+                if not is_same_login(new, row.student):
+                    self._warnings.add(f"{row.place}: {row.student} was read as {new}; change the row to that ID")
                 self.entries[number] = row._replace(student=new)
 
     def leave_out(self, rows: Collection[Entry]) -> None:

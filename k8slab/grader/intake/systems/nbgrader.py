@@ -11,6 +11,7 @@ from datetime import UTC, datetime
 from urllib.parse import unquote
 
 from k8slab.grader.intake.systems.claim import ABOVE, About, Claim, Person, System
+from k8slab.grader.submission import HUB_SYSTEM
 
 TIMESTAMP, SECRET = RECEIPT = "timestamp.txt", "submission_secret.txt"
 _MOMENT = r"\d{4}-\d\d-\d\d \d\d[:_]\d\d[:_]\d\d(?:\.\d+)? ?\w*"
@@ -66,4 +67,4 @@ def _back(place: str, file: str) -> str:
     return f"feedback/{match[1]}/{match[2]}/{file}" if match else ""
 
 
-SYSTEM = System("nbgrader", _claim, _is_note, _people, back=_back)
+SYSTEM = System(HUB_SYSTEM, _claim, _is_note, _people, back=_back)
