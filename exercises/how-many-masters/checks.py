@@ -31,13 +31,16 @@ def enough(case):
     points=2,
     task=2,
     answers=("rooms",),
-    hint="Suppose that the room with the most nodes fails. How many of the five members are left?\n"
-    "Three members must be left, so no room can hold more than two.",
+    hint="Suppose that the room with the most nodes fails. How many members are left?\n"
+    "More than half must be left, so no room can hold more than two.",
 )
 def spread(case):
     # The workbench's text field gives a string if the brackets are left out.
     items = str(case.answer("rooms")).strip("[]() ").replace(",", " ").split()
     rooms = [number(case, one, "each item of `rooms`") for one in items]
-    case.expect(len(rooms) == 3 and sum(rooms) == 5, "`rooms` must be a list of three numbers that add up to 5")
-    reason = f"if the fullest room fails, {5 - max(rooms)} of 5 members are left, which is not a quorum"
+    case.expect(
+        len(rooms) == 3 and sum(rooms) == 5,
+        "`rooms` must be a list of three numbers that add up to the number of nodes",
+    )
+    reason = "if the fullest room fails, the remaining members are not a quorum"
     case.expect(has_quorum(5, max(rooms)), reason)

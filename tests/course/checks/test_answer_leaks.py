@@ -18,6 +18,7 @@ ANSWERS = [
     ("find-the-leader", "etcd", r"control-plane-\d"),
     ("find-the-lost-pod", "machine", r"worker-\d"),
     ("helm-rollback", "bad_revision", r"(revision|shop) [34]\b"),
+    ("how-many-masters", "masters", r"\b(5|five)\b"),
     ("keep-three", "maker", "replicaset"),
     ("missing-endpoints", "controller", "endpointslice"),
     ("no-majority", "needed", "(two|2) of (three|3)"),
