@@ -39,13 +39,6 @@ def openssl(lab, arguments):
     return lab.node("control-plane-1").sh(f"{READ}; openssl {arguments}", echo=False)
 
 
-def is_unchanged(lab, name):
-    """Return whether a Deployment has the Pod spec that the scenario gave it."""
-    first = next(one for one in lab.history.changes() if one.write.key == f"/registry/deployments/shop/{name}")
-    found = observe.find(lab, "deployments", name, "shop")
-    return found and found.spec.template.spec == first.object.spec.template.spec
-
-
 def identity(lab):
     """Return the issuer of the Secret's certificate, and the host names for which it is valid."""
     text = openssl(lab, "x509 -in ~/checked.crt -noout -text").stdout
@@ -61,7 +54,11 @@ def operator(case):
 def starts(case):
     lab = case.begin(issued)
     case.expect(observe.eventually(lab, lambda: observe.deployed(lab, "web", "shop")), "`web` has no ready Pod")
-    case.expect(is_unchanged(lab, "web"), "the Deployment `web` was changed", "Run the set-up cell to start again.")
+    case.expect(
+        observe.has_original_pod_spec(lab, "web", "shop"),
+        "the Deployment `web` was changed",
+        "Run the set-up cell to start again.",
+    )
 
 
 @check(

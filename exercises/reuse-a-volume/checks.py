@@ -11,13 +11,6 @@ def volume_on(lab, disk):
     return next((one for one in volumes if one.spec.local and one.spec.local.path == f"/mnt/{disk}"), None)
 
 
-def is_unchanged(lab, name):
-    """Return whether a Deployment has the Pod spec that the scenario gave it."""
-    first = next(one for one in lab.history.changes() if one.write.key == f"/registry/deployments/default/{name}")
-    found = observe.find(lab, "deployments", name)
-    return found and found.spec.template.spec == first.object.spec.template.spec
-
-
 def bound(case, name, disk, file):
     """Return the learner's lab, in which an application must read its file through a claim on this disk."""
     lab = case.replay()
@@ -35,7 +28,7 @@ def bound(case, name, disk, file):
         f"the claim {name} is bound to {claim.spec.volumeName}, which does not hold its data",
         hint=f"Set the volume's `storageClassName`, and name the volume in `volumeName`. {AGAIN}",
     )
-    case.expect(is_unchanged(lab, name), f"the Deployment {name} was changed", hint=AGAIN)
+    case.expect(observe.has_original_pod_spec(lab, name), f"the Deployment {name} was changed", hint=AGAIN)
     observe.eventually(lab, lambda: observe.deployed(lab, name))
     case.expect(
         "teapot" in lab.kubectl(f"exec deployment/{name} -- cat /data/{file}", echo=False).stdout,

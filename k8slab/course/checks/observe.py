@@ -102,6 +102,14 @@ def find(lab: Lab, resource: str, name: str, namespace: str | None = "default") 
     return next((one for one in lab.list(resource, namespace=namespace) if one.metadata.name == name), None)
 
 
+def has_original_pod_spec(lab: Lab, name: str, namespace: str = "default") -> bool:
+    """Return whether a Deployment exists, and has the Pod spec with which it was first created."""
+    found = find(lab, "deployments", name, namespace)
+    key = f"/registry/deployments/{namespace}/{name}"
+    first = next((one.object for one in lab.history.changes() if one.write.key == key), None)
+    return bool(found and first and found.spec.template.spec == first.spec.template.spec)
+
+
 def has_ended(pod: Any) -> bool:
     """Return whether a Pod has succeeded or failed."""
     return is_terminal(pod)
