@@ -16,6 +16,7 @@ def servers(lab):
 @check(
     "The cluster accepts the manifest",
     answers=("manifest",),
+    all_objects=True,
     hint="The error message names the line.\n"
     'A Deployment needs `apiVersion: apps/v1`, and the variable needs `value: "100"`, with quotes.',
 )

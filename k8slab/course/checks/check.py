@@ -444,9 +444,11 @@ class Check:
         answers: Sequence[str],
         hint: str,
         task: int | None = None,
+        all_objects: bool | None = None,
     ) -> None:
         self.function, self.title, self.points = function, title, points
         self.answers, self.hint, self.task = tuple(answers), hint, task
+        self.all_objects = all_objects
         self.name = function.__name__
         self.__doc__ = function.__doc__
 
@@ -464,7 +466,13 @@ class Check:
 
 
 def check(
-    title: str, *, points: float = 1, answers: Sequence[str] = (), hint: str = "", task: int | None = None
+    title: str,
+    *,
+    points: float = 1,
+    answers: Sequence[str] = (),
+    hint: str = "",
+    task: int | None = None,
+    all_objects: bool | None = None,
 ) -> Callable[[Callable[[Case], object]], Check]:
     r"""Turn a function that takes a ``Case`` into a check. The check passes if the function returns.
 
@@ -474,6 +482,8 @@ def check(
         answers: The names of the answers that the check reads. ``"journal"`` is the learner's work on ``lab``.
         hint: Advice that is shown when the check fails.
         task: The number of the task that the check belongs to, if the exercise has several.
+        all_objects: Whether the check fails if the cluster rejects any object of a repository. By default, it does
+            only if it does nothing but apply the manifest.
 
     Examples:
         >>> @check("The namespace shop exists", points=2, answers=("manifest",))
@@ -486,7 +496,7 @@ def check(
     """
 
     def wrap(function: Callable[[Case], object]) -> Check:
-        return Check(function, title, points, answers, hint, task)
+        return Check(function, title, points, answers, hint, task, all_objects)
 
     return wrap
 

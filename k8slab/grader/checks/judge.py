@@ -32,7 +32,7 @@ from k8slab.grader.checks import submitted_files
 from k8slab.grader.checks.case import PastCase, Together
 from k8slab.grader.checks.messages import PATIENCE, Answer, Question
 from k8slab.grader.jail import frames, isolation, seccomp, warm
-from k8slab.grader.repository.applying import only_applies
+from k8slab.grader.repository.applying import needs_all_objects
 from k8slab.i18n import ENGLISH, using
 from k8slab.sim.gc_tuning import seldom
 
@@ -194,7 +194,7 @@ def judge(
         else:
             together = Together(announce=announce)  # checks can share a lab only by forking
         case = PastCase(question.evidence, question.seed, question.known, together, lent)
-        case.needs_all = only_applies(check)
+        case.needs_all = needs_all_objects(check)
         try:
             answer = _run(check, case, question)
         except _Elsewhere as fork:

@@ -78,7 +78,10 @@ def submitted(answer: Any, wanted: Collection[str], log: Applied, needs_all: boo
     return text
 
 
-def only_applies(check: Check) -> bool:
-    """Return whether a check does nothing but apply the manifest, and so asks whether the cluster accepts it."""
+def needs_all_objects(check: Check) -> bool:
+    """Return whether a check fails if the cluster rejects any object."""
+    if check.all_objects is not None:
+        return check.all_objects
+    # Checks written for k8slab 1.1 lack the argument, and one that only applies the manifest would always pass.
     code = getattr(check.function, "__code__", None)
     return code is not None and not code.co_freevars and set(code.co_names) <= {"applied", "apply", "lab", "manifest"}

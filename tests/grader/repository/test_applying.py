@@ -6,7 +6,7 @@ from k8slab.course import check
 from k8slab.course.checks.check import Failed
 from k8slab.grader.checks.case import PastCase, Together
 from k8slab.grader.checks.messages import Evidence
-from k8slab.grader.repository.applying import only_applies
+from k8slab.grader.repository.applying import needs_all_objects
 from k8slab.grader.repository.places import rejection_notes, with_places
 from k8slab.grader.repository.report import Place
 from k8slab.grader.repository.settings_file import SUPPLIES
@@ -55,8 +55,10 @@ def test_the_objects_after_a_rejected_one_are_applied_and_each_error_is_reported
 
 
 def test_a_check_that_only_applies_needs_every_object():
-    assert only_applies(check("")(lambda case: case.applied(workers=1)))
-    assert not only_applies(check("")(lambda case: case.applied().get("job/report")))
+    assert needs_all_objects(check("")(lambda case: case.applied(workers=1)))
+    assert not needs_all_objects(check("")(lambda case: case.applied().get("job/report")))
+    assert needs_all_objects(check("", all_objects=True)(lambda case: case.applied().get("job/report")))
+    assert not needs_all_objects(check("", all_objects=False)(lambda case: case.applied()))
     case, _ = case_of(SETTINGS % "a", JOB)
     case.needs_all = True
     with pytest.raises(Failed, match="rejected an object"):
