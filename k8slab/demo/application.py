@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 from k8slab.api.documents import DocumentError, dump, load, split
 from k8slab.api.scheme import Scheme
 from k8slab.containers.images.existence import slipped
-from k8slab.demo.operators import GROUPS, Operator, operating
+from k8slab.demo.operators import GROUPS, Operator, defining, operating
 from k8slab.demo.placeholders import fill, is_foreign
 
 HOOK = "helm.sh/hook"
@@ -119,9 +119,13 @@ class Application:
         kinds = {f"{obj['kind']} ({obj['apiVersion']})" for part in self.parts for obj in _foreign(part, scheme)}
         return sorted(kinds)
 
-    def operators(self, scheme: Scheme) -> list[Operator]:
-        """Return the built-in operators that the manifest needs but does not include."""
-        return operating({(obj["apiVersion"], obj["kind"]) for part in self.parts for obj in _foreign(part, scheme)})
+    def operators(self, scheme: Scheme, any_kind: bool = False) -> list[Operator]:
+        """Return the built-in operators that the manifest needs but does not include.
+
+        With ``any_kind``, a kind that has no effect by itself counts too, such as a ServiceMonitor.
+        """
+        kinds = {(obj["apiVersion"], obj["kind"]) for part in self.parts for obj in _foreign(part, scheme)}
+        return defining(kinds) if any_kind else operating(kinds)
 
     def outdated(self, scheme: Scheme) -> list[str]:
         """Return a message for each kind in a removed API version, naming the current version."""

@@ -108,3 +108,8 @@ GROUPS = frozenset(each.version.partition("/")[0] for each in OPERATORS)
 def operating(kinds: Collection[tuple[str, str]]) -> list[Operator]:
     """Return the operators that reconcile any of these kinds, given as (apiVersion, kind)."""
     return [each for each in OPERATORS if any((each.version, kind) in kinds for kind in each.acts)]
+
+
+def defining(kinds: Collection[tuple[str, str]]) -> list[Operator]:
+    """Return the operators that define any of these kinds, even if they only read it."""
+    return [each for each in OPERATORS if any((each.version, kind) in kinds for kind in (*each.acts, *each.kinds))]

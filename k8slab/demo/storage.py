@@ -37,3 +37,13 @@ def directories(lab: Lab) -> list[str]:
     """Return the directories that hostPath volumes need but the nodes lack."""
     said = (event.message or "" for event in lab.list("events") if event.reason == "FailedMount")
     return list(dict.fromkeys(path for text in said for path in NO_DIRECTORY.findall(text)))
+
+
+def has_unscheduled_host_path(lab: Lab) -> bool:
+    """Return whether a Pod that may be waiting for a claim also needs an existing directory on its node."""
+    for pod in lab.list("pods"):
+        volumes = pod.spec.volumes or ()
+        has_directory = any(one.hostPath and one.hostPath.type == "Directory" for one in volumes)
+        if has_directory and not pod.spec.nodeName and any(one.persistentVolumeClaim for one in volumes):
+            return True
+    return False

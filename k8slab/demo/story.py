@@ -31,6 +31,8 @@ NOTICED = 10
 DEFINED = 5
 #: Seconds to watch for another crash, because a container without a probe is Ready as soon as it starts.
 SETTLED = 5
+#: Seconds until a new provisioner has bound the pending claims.
+BOUND = 30
 
 
 class StuckError(CommandError):
@@ -161,10 +163,10 @@ def _prepare(story: Story, application: Application) -> None:
         story.notice(f"Skipped these kinds, because nothing defines them: {', '.join(foreign)}")
 
 
-def install_operators(story: Story, application: Application) -> None:
-    """Install the built-in operators that an application's custom resources need."""
+def install_operators(story: Story, application: Application, any_kind: bool = False) -> None:
+    """Install the built-in operators that an application's custom resources need, as `Application.operators` says."""
     lab = story.lab
-    for operator in application.operators(lab.cluster.server.scheme):
+    for operator in application.operators(lab.cluster.server.scheme, any_kind):
         story.notice(f"Installed an operator that the manifest needs: {operator.name}")
         for text in (operator.definitions, operator.manifest) if operator.image else (addons.manifest(operator.name),):
             _apply(story, text)
@@ -227,6 +229,10 @@ def provide_storage(story: Story) -> None:
     for name in storage.provisioners(lab):
         story.notice(f"Installed for the pending volume claims: a stand-in for {name}")
         _apply(story, storage.provisioner(name))
+    # A kubelet reports a missing directory only after the Pod's claims are bound and the Pod is scheduled.
+    end = lab.now + BOUND
+    while storage.has_unscheduled_host_path(lab) and lab.now < end:
+        lab.run(SETTLED)
     for path in storage.directories(lab):
         story.notice(f"Created on the nodes, because a volume needs it: {path}")
         for node in lab.cluster.kubelets:

@@ -15,9 +15,10 @@ from k8slab.hints.manifest import field, for_rejection
 from k8slab.hints.yaml_errors import located
 from k8slab.lab import Lab
 from k8slab.lab.naming import SelfApplying
+from k8slab.lazy import lazy_imports
 
-#: The seconds until a new namespace has its ServiceAccount, and the API server serves the kinds of a new definition.
-ACCOUNTED, DEFINED = 1, 5
+with lazy_imports(globals()):
+    from k8slab.demo import story
 
 
 class Submitted(SelfApplying):
@@ -50,7 +51,7 @@ class Submitted(SelfApplying):
     def _one_by_one(self, lab: Lab, written: list[str], texts: list[str], options: list[str]) -> list[str]:
         """Apply the objects again, as a learner would after an error, to tell which ones the cluster rejects."""
         objects = [Document(documents.load(text), text, "", 1) for text in written]
-        lab.run(DEFINED if any(one.kind == "CustomResourceDefinition" for one in objects) else ACCOUNTED)
+        lab.run(story.DEFINED if any(one.kind == "CustomResourceDefinition" for one in objects) else story.ACCOUNTED)
         accepted = []
         for one, text in zip(objects, texts, strict=True):
             is_generated = not one.name and field(one.body, "metadata", "generateName")

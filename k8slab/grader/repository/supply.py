@@ -82,7 +82,7 @@ class Supply:
         if "images" in self._wanted:
             story.load_images(steps, self._application.loaded())
         if "operators" in self._wanted and not self._application.definitions:
-            story.install_operators(steps, self._application)
+            story.install_operators(steps, self._application, any_kind=True)
         self._log += steps.notices
 
     def after(self, lab: Lab) -> None:

@@ -2,7 +2,7 @@
 
 import pytest
 
-from k8slab.course import check
+from k8slab.course import check, observe
 from k8slab.course.checks.check import Failed
 from k8slab.grader.checks.case import PastCase, Together
 from k8slab.grader.checks.messages import Evidence
@@ -102,3 +102,66 @@ def test_the_object_of_the_hint_is_named_first(hint, first):
     ]
     test = {"status": "failed", "title": "", "output": "shop-1a2b was evicted", "hint": hint}
     assert with_places(test, places)["places"][0].startswith(f"`{first}`")
+
+
+def custom(version, kind, spec):
+    return f"apiVersion: {version}\nkind: {kind}\nmetadata: {{name: web}}\nspec: {spec}\n"
+
+
+def test_supplied_operators_reconcile_their_objects():
+    selector = "selector: {matchLabels: {app: web}}"
+    template = "template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, image: nginx}]}}"
+    case, log = case_of(
+        custom("cert-manager.io/v1", "Issuer", "{selfSigned: {}}"),
+        custom("cert-manager.io/v1", "Certificate", "{secretName: tls, dnsNames: [a.test], issuerRef: {name: web}}"),
+        custom("argoproj.io/v1alpha1", "Rollout", f"{{{selector}, {template}, strategy: {{canary: {{}}}}}}"),
+        custom("monitoring.coreos.com/v1", "ServiceMonitor", f"{{{selector}, endpoints: [{{port: http}}]}}"),
+        mounting("secret: {secretName: tls}"),
+        supply=("operators", "secrets"),
+    )
+    lab = case.applied(workers=1)
+    lab.run("90s")
+    assert not log.rejected and [line.startswith("Installed an operator") for line in log.supplied] == [True] * 3
+    assert "tls.crt" in lab.get("secret/tls").data and len(observe.pods(lab, ready=True)) == 2
+
+
+def mounting(*sources):
+    volumes = ", ".join(f"{{name: v{number}, {source}}}" for number, source in enumerate(sources))
+    mounts = ", ".join(f"{{name: v{number}, mountPath: /v{number}}}" for number in range(len(sources)))
+    container = f"{{name: web, image: nginx, volumeMounts: [{mounts}]}}"
+    return custom("v1", "Pod", f"{{containers: [{container}], volumes: [{volumes}]}}")
+
+
+CLAIMED, ON_HOST = "persistentVolumeClaim: {claimName: web}", "hostPath: {path: /srv/pages, type: Directory}"
+STORAGE = """apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata: {name: own}
+provisioner: example.com/disks
+volumeBindingMode: %s
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: web}
+spec: {storageClassName: own, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+"""
+
+
+@pytest.mark.parametrize("mode", ["Immediate", "WaitForFirstConsumer"])
+@pytest.mark.parametrize("volumes", [[CLAIMED], [ON_HOST], [CLAIMED, ON_HOST]])
+def test_supplied_storage_lets_the_pod_start(mode, volumes):
+    case, log = case_of(STORAGE % mode, mounting(*volumes), supply=("storage",))
+    lab = case.applied(workers=1)
+    lab.run("45s")
+    assert observe.pods(lab, ready=True), log.supplied
+    assert ("/srv/pages" in " ".join(log.supplied)) == (ON_HOST in volumes)
+
+
+def test_the_secret_of_a_certificate_is_not_made_up():
+    case, log = case_of(
+        custom("cert-manager.io/v1", "Issuer", "{selfSigned: {}}"),
+        custom("cert-manager.io/v1", "Certificate", "{secretName: tls, dnsNames: [a.test], issuerRef: {name: web}}"),
+        mounting("secret: {secretName: tls}"),
+        supply=SUPPLIES,
+    )
+    case.applied(workers=1)
+    assert not log.rejected and log.supplied == ["Installed an operator that the manifest needs: cert-manager"]
