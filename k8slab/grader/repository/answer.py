@@ -52,7 +52,7 @@ def answer_at(paths: Sequence[str]) -> Answer:
 def _chosen(repository: Repository) -> tuple[list[Document], Report]:
     bundle = repository.bundle
     paths, problems = _located(repository)
-    if problems:
+    if problems and not _cover_everything(repository, paths):
         if not repository.at(EVERYTHING):
             return [], Report(refusal=why_nothing(bundle.files))
         others = [one for one in repository.alternatives([EVERYTHING]) if one != paths]
@@ -76,6 +76,7 @@ def _chosen(repository: Repository) -> tuple[list[Document], Report]:
         report.limit = ""
     applied = (one for one in candidates if repository.rendered(one).documents)
     report.files = list(dict.fromkeys(name for one in applied for name in one.files))
+    report.notes += [f"Only the other paths were graded: {problem}." for problem in problems]
     report.notes += [f"{error}\nThat part was not applied." for error in errors[:MAX_ERRORS]]
     if omitted := [one.path for one in repository.search.omitted_by(candidates)]:
         report.notes.append(f"{listed(omitted)}: not graded, because the kustomization or chart does not include it.")
@@ -100,6 +101,12 @@ def _located(repository: Repository) -> tuple[list[str], list[str]]:
         else:
             problems.append(f"the path to grade is {quoted(path)}, but it has no manifest")
     return paths, problems
+
+
+def _cover_everything(repository: Repository, paths: list[str]) -> bool:
+    """Return whether some paths have all manifests, so that the work for a missing path cannot be elsewhere."""
+    covered = repository.candidates(paths)
+    return bool(covered) and all(one in covered for one in repository.at(EVERYTHING, with_hidden=True))
 
 
 def _objects(repository: Repository, candidates: Iterable[Candidate]) -> tuple[list[Document], list[str]]:

@@ -20,6 +20,7 @@ from k8slab.grader.regrade import regrade
 from k8slab.grader.reports.result import read_all
 from k8slab.grader.repository import public_checks
 from tests.grader.repository.samples import CHART, JOB, KUSTOMIZED, OTHER, POD, below, write, zipped
+from tests.grader.repository.test_applying import ON_HOST, custom, mounting
 from tests.grader.submitting import EXERCISES, RUBRICS
 
 TABLES = tomllib.loads((RUBRICS / "course.toml").read_text("utf-8"))["exercises"]
@@ -155,3 +156,20 @@ def test_the_gradescope_autograder_takes_files(tmp_path, template, monkeypatch):
     results = json.loads((tmp_path / "results/results.json").read_text("utf-8"))
     assert results["score"] == sum(test["max_score"] for test in results["tests"]) > 0
     assert results["tests"][0]["output"] == "Graded files: k8s/job.yaml"
+
+
+def test_a_starter_with_a_list_of_paths_and_supplied_objects(tmp_path):
+    assert main(["exercise", "new", "own", "--one-notebook"]) == 0
+    settings = 'path = ["common", "week-2/*"]\nsupply = ["operators", "storage"]\n'
+    write(tmp_path, {"grading/course.toml": f"[exercises.own]\n{settings}"})
+    starter = release("exercises/own", tmp_path)
+    assert tomllib.loads(starter["k8slab.toml"]) == {"exercise": "own", **tomllib.loads(settings)}
+    in_one = starter | {"week-2/manifest.yaml": mounting(ON_HOST)}
+    in_both = in_one | {"common/manifest.yaml": custom("cert-manager.io/v1", "Issuer", "{selfSigned: {}}")}
+    write(tmp_path / "in", below("ada", in_both | {"week-1/job.yaml": JOB}) | below("bo", in_one))
+    assert main(["grade", "in", "--trust", "--workers", "1", "--out", "out"]) == 0
+    results = {result.student: result for result in read_all(tmp_path / "out")}
+    for name in ("ada", "bo"):
+        assert results[name].score == results[name].max_score > 0, results[name]
+    assert len(results["ada"].supplied) == 2
+    assert main(["check", "in/bo", "--exercise", "in/bo/.k8slab/own"]) == 0

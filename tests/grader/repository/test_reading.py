@@ -263,3 +263,10 @@ def test_a_folder_with_several_learners_gets_a_warning(tmp_path):
 
 def test_a_json_manifest_is_graded_instead_of_a_notebook_of_notes(read):
     assert read({"job.json": json.dumps(documents.load(JOB)), "notes.ipynb": '{"cells": []}'})[2].files == ["job.json"]
+
+
+def test_an_empty_path_of_a_list_is_a_question_only_if_its_work_may_be_elsewhere(read):
+    files = {"common/manifest.yaml": "# Write here", "week-2/job.yaml": JOB}
+    _, answer, report = read(files, path=("common", "week-2"))
+    assert answer == JOB and "`common`" in report.notes[0]
+    assert "`common`" in read(files | {"shared/pod.yaml": POD}, path=("common", "week-2"))[2].question
