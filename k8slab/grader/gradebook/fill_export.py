@@ -15,6 +15,7 @@ from k8slab.grader.assignments import majority
 from k8slab.grader.gradebook.exports import Column, points
 from k8slab.grader.gradebook.roster import Roster
 from k8slab.grader.reports.result import NOT_SUBMITTED, UNDECIDED, WRONG_EXERCISE, Result, best, who
+from k8slab.grader.submission import HUB_SYSTEM, is_lookalike
 
 _YES = "", "yes", "ja", "oui", "sí", "sì", "sim"
 #: Some systems read comments as HTML, in which `<name>` would vanish.
@@ -117,7 +118,10 @@ def _of_one_exercise(roster: Roster, column: Column, results: list[Result], note
 
 
 def _row(roster: Roster, result: Result) -> int | None:
-    return roster.find(result.origin.key, result.student or result.learner, result.origin.name)
+    row = roster.find(result.origin.key, result.student or result.learner, result.origin.name)
+    if row is not None and result.origin.system == HUB_SYSTEM and is_lookalike(result.student, roster.ids(row)):
+        return None
+    return row
 
 
 def _plain(title: str) -> str:

@@ -4,6 +4,8 @@ import pytest
 
 from k8slab.grader import earlier_ids
 from k8slab.grader.gradebook import ClassList, enrol
+from k8slab.grader.gradebook.fill_export import _row
+from k8slab.grader.gradebook.roster import Roster
 from k8slab.grader.reports.manual_points import ByHand, Entry
 from tests.grader.intake.test_properties import HUB, grade, notebook
 from tests.grader.intake.test_systems import collect
@@ -23,6 +25,8 @@ def test_each_login_has_its_own_points_and_feedback(tmp_path, warm):
     assert [results[login].score for login in LOGINS] == [0.25, 0.5]
     pages = [(tmp_path / "out" / results[login].feedback).read_text("utf-8") for login in LOGINS]
     assert [("With a space" in page, "With an underscore" in page) for page in pages] == [(True, False), (False, True)]
+    roster = Roster(write(tmp_path, {"roster.csv": "login\na_b\n"}) / "roster.csv")
+    assert [_row(roster, results[login]) for login in LOGINS] == [None, 1]
 
 
 @pytest.mark.parametrize("rows", ["a_b,7 days", "a b,\na_b,7 days"])
