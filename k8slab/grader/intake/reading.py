@@ -26,7 +26,7 @@ from k8slab.grader.intake.file_names import (
     original,
     why_no_work,
 )
-from k8slab.grader.intake.handin import OF_ANOTHER, OF_OTHER_EXERCISE, File, LeftOut
+from k8slab.grader.intake.handin import File, LeftOut, NotNeeded, OfAnotherLearner
 from k8slab.grader.repository.report import may_be_manifest
 from k8slab.grader.repository.settings_file import named_exercise
 from k8slab.grader.submission import Unreadable, claimed, read, read_bytes
@@ -55,12 +55,29 @@ class Work(NamedTuple):
     exercise: str = ""
 
 
+class Contents(NamedTuple):
+    """The extracted files of a hand-in, and those that are left out."""
+
+    found: list[Found]
+    left_out: list[LeftOut]
+
+
 def read_hand_in(entries: Named, unpacking: Unpacking, expected: Expected, *, several: bool = False) -> list[Work]:
-    """Split the files of one attempt into a Work for each exercise. Every command reads hand-ins with this function.
+    """Split the files of one attempt into a Work for each exercise. Every command takes these two steps.
 
     ``several`` means that the files may be from several learners. In that case a newer file replaces only copies of the
     same file.
     """
+    return select_work(unpack(entries, unpacking), expected, several=several)
+
+
+def sort_out(entries: Named, unpacking: Unpacking, *, several: bool = False) -> list[Work]:
+    """Call `read_hand_in` without an expected exercise. This is its name in k8slab 1.1."""
+    return read_hand_in(entries, unpacking, Expected(), several=several)
+
+
+def unpack(entries: Named, unpacking: Unpacking) -> Contents:
+    """Extract the files of one attempt under the limits of a hand-in."""
     with unpacking.limits():
         unread: list[LeftOut] = []
         entries = unpacked(entries, unpacking, unread)
@@ -69,11 +86,16 @@ def read_hand_in(entries: Named, unpacking: Unpacking, expected: Expected, *, se
         has_archive = any(is_archive(file.name) for file in files)
         if has_archive and not any(is_notebook(file.name) for file in files) and not _has_manifests(files):
             found, left_out = extracted(with_contents(entries, is_archive, unpacking, unread), unpacking)
-    left_out += unread
+    return Contents(found, left_out + unread)
+
+
+def select_work(contents: Contents, expected: Expected, *, several: bool = False) -> list[Work]:
+    """Choose the notebook or the files to grade for each exercise. ``several`` is as in `read_hand_in`."""
+    found, left_out = contents.found, list(contents.left_out)
     parts = _by_repository(found)
     if expected.exercise in parts.keys() - {""} and len(parts.keys() - {""}) > 1:
         others = (one for name, some in parts.items() if name not in ("", expected.exercise) for one in some)
-        left_out += [LeftOut(one.file.name, OF_OTHER_EXERCISE) for one in others]
+        left_out += [NotNeeded(one.file.name, "in the repository of another exercise") for one in others]
         found = [*parts[expected.exercise], *parts.get("", ())]
     elif not expected.exercise and len(parts) > 1:
         works = [work for some in parts.values() for work in _works(some, [], expected, several)]
@@ -178,7 +200,8 @@ def _work(group: list[Found], found: list[Found], left_out: list[LeftOut], part:
     dropped = {one.name for one in older}
     beside = [one.file for one in found if one is not newest and one.file.name not in dropped]
     if part:
-        older += [LeftOut(file.name, OF_ANOTHER) for file in beside if is_notebook(file.name)]
+        why = "another notebook in a folder that several learners may share"
+        older += [OfAnotherLearner(file.name, why) for file in beside if is_notebook(file.name)]
         beside = [file for file in beside if not is_notebook(file.name)]
     return Work(newest.file, tuple(_with_original_names(beside)), (*left_out, *older), part, exercise)
 

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Iterable, Sequence
 
 from k8slab.grader.intake.archives import is_archive
-from k8slab.grader.intake.entries import Entry
+from k8slab.grader.intake.entries import Broken, Entry, Unpacking
 from k8slab.grader.intake.file_names import SETTINGS_FILE, is_notebook, is_yaml, why_no_work, without_branch
+from k8slab.grader.submission import Unreadable, read_bytes
 
 ROOT_FILES = frozenset({".git", SETTINGS_FILE})
 #: The files that a project has in its top folder, and that the folder of a class rarely has.
@@ -18,13 +20,12 @@ _PROJECT_WORD = re.compile(
     r"|deploy|deployment|service|svc|ingress|config|configmap|secret|statefulset|daemonset|namespace|(cron)?job|pod"
     r"|pvc?|hpa|pdb|solution|answer|all|main|app|web|api|db|shop|frontend|backend|nginx|redis|mysql|postgres)s?\d*"
 )
-#: The name of an assignment at the start of a repository's name, such as `hw1-` or `cs101-k8s-lab-2-services-`.
+#: The name of an assignment at the start of a repository's name, such as `hw1-` or `cs101-k8s-lab-2-`. It ends
+#: with its number, because any later word may belong to the login.
 _ASSIGNMENT = re.compile(
     r"([a-z]{2,4}-?\d{3,4}-)?((k8s|kubernetes)-)?"
     r"((hw|homework|assignment|exercise|lab|task|project|week|sheet|pset|ex)[-_]?\d{1,2}[a-z]?-"
-    r"|(hw|homework|assignment|exercise|(final-)?project)-|(?<=s-)(lab-)?)"
-    # A login may begin with a word such as `web`, so only clear topics count as a part of the assignment's name.
-    r"((k8s|kubernetes|intro(-to)?|basics|(cron)?jobs?|pods|deployments?|services|ingress|volumes|networking)-)*",
+    r"|(hw|homework|assignment|exercise|(final-)?project)-|(?<=s-)(lab-)?)",
     re.IGNORECASE,
 )
 
@@ -40,8 +41,21 @@ def is_project_name(name: str) -> bool:
     return bool(words) and all(map(_PROJECT_WORD.fullmatch, words))
 
 
-def is_one_repository(entries: Sequence[Entry], name: str) -> bool:
-    """Return whether a folder or archive with this name is one learner's repository, and not the work of a class."""
+def is_assignment_name(name: str) -> bool:
+    """Return whether a name is that of an assignment, such as `hw1`."""
+    return bool(_ASSIGNMENT.fullmatch(f"{name}-"))
+
+
+def differ_beyond_numbers(names: Iterable[str]) -> bool:
+    """Return whether names differ in more than a short number, as learners do and weeks or versions do not."""
+    return len({re.sub(r"(?<!\d)\d{1,2}(?!\d)", "", name) for name in names}) > 1
+
+
+def is_one_repository(entries: Sequence[Entry], name: str, unpacking: Unpacking | None = None) -> bool:
+    """Return whether a folder or archive with this name is one learner's repository, and not the work of a class.
+
+    With ``unpacking``, the objects in loose YAML files count too, and not only the names of the files.
+    """
     paths = [entry.path.lower().split("/") for entry in entries]
     if not any(is_yaml(parts[-1]) for parts in paths) or any(ROOT_FILES & set(parts[1:2]) for parts in paths):
         return False
@@ -57,7 +71,35 @@ def is_one_repository(entries: Sequence[Entry], name: str) -> bool:
         return False
     with_yaml = {parts[0] for parts in paths if is_yaml(parts[-1]) and not why_no_work(parts[0])}
     others = [top for top in with_yaml if not is_project_name(top)]
-    return bool(tops & _PROJECT_FILES) or (all(map(is_yaml, others)) and 2 * len(others) <= len(with_yaml))
+    if tops & _PROJECT_FILES:
+        return True
+    if not all(map(is_yaml, others)) or 2 * len(others) > len(with_yaml):
+        return False
+    return not (others and unpacking and _repeats_an_object(others, entries, unpacking))
+
+
+def _repeats_an_object(names: list[str], entries: Sequence[Entry], unpacking: Unpacking) -> bool:
+    """Return whether one of the named files defines an object of another file, as a second answer to a task does."""
+    manifests = [entry for entry in entries if is_yaml(entry.path) and not why_no_work(entry.path)]
+    with unpacking.limits():
+        objects = {entry.path.lower(): _objects_in(entry, unpacking) for entry in manifests}
+    often = Counter(one for some in objects.values() for one in some)
+    return any(often[one] > 1 for name in names for one in objects.get(name, ()))
+
+
+def _objects_in(entry: Entry, unpacking: Unpacking) -> set[tuple[bytes, bytes]]:
+    """Return the kinds and names at the start of a file. This searches the text, because only the jail parses YAML."""
+    try:
+        text = read_bytes(unpacking.path(entry), 2**16).replace(b"\0", b"")
+    except (Broken, Unreadable):
+        return set()
+    found = set()
+    for document in text.split(b"\n---"):
+        kind = re.search(rb"(?m)^kind:\W+(\w+)", document)
+        name = re.search(rb"[\s{,]name:\W+([\w.-]+)", document.partition(b"metadata:")[2])
+        if kind and name:
+            found.add((kind[1], name[1]))
+    return found
 
 
 def is_repository(name: str, files: Iterable[str]) -> bool:
@@ -70,8 +112,8 @@ def login_in(name: str, titles: Iterable[str] = ()) -> str:
 
     >>> login_in("hw-1-bo-b-main"), login_in("lab2-sidecar-ada", ["sidecar"]), login_in("team-a")
     ('bo-b', 'ada', 'team-a')
-    >>> login_in("kubernetes-job-al"), login_in("assignment-1-jobs-da"), login_in("project-team-1")
-    ('al', 'da', 'project-team-1')
+    >>> login_in("hw1-k8s-ada"), login_in("project-team-1")
+    ('k8s-ada', 'project-team-1')
     """
     name = without_branch(name)
     usual = found[0] if (found := _ASSIGNMENT.match(name)) else ""
