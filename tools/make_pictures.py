@@ -29,6 +29,7 @@ from k8slab.grader.batch import grade_folder
 from tests.browser.guide import GuidedLearner, with_python_kernel
 from tests.browser.jupyter import CHROMIUM, FLAGS, Notebook, Server, write_notebook
 from tests.browser.practice import Practice
+from tests.gradebook.serving import served
 
 DOCS = Path(__file__).parent.parent / "docs"
 IMAGES = DOCS / "images"
@@ -161,6 +162,16 @@ class Studio:
         page.goto((grades / "class.html").as_uri())
         _save(page.screenshot(), "class-report")
         page.close()
+
+    def marking(self) -> None:
+        """Save the gradebook's marking page for a learner of the demonstration."""
+        with served(self.folder / "demo", "--demo") as url:
+            page = self.browser.new_page(viewport={"width": 1366, "height": 768})
+            page.goto(f"{url}marking?name=one-time-task&learner=learner-02@example.org")
+            page.locator("iframe").wait_for(timeout=120_000)
+            page.wait_for_timeout(1000)
+            _save(page.screenshot(), "marking")
+            page.close()
 
     def animation(self) -> None:
         """Save the animation of the first lesson's node failure, in the guided view."""

@@ -28,7 +28,7 @@ class Course:
     @contextmanager
     def open(self) -> Iterator[Sources]:
         """Yield the exercises and the hidden checks. Raises K8sLabError."""
-        with open_sources(*self.folders) as sources:
+        with open_sources(*self.folders, whole=True) as sources:
             yield sources
 
     def settings_files(self) -> list[Path]:

@@ -87,7 +87,7 @@ def create(folder: Path, options: Options) -> Site:
         raise K8sLabError(f"{folder} is not empty: give --demo a new folder, or none")
     (course := folder / "course").mkdir(parents=True)
     (course / "grading").mkdir()
-    lessons = [{"name": "pods", "exercises": [*_SAMPLES]}]
+    lessons = [{"name": "pods", "exercises": [*_SAMPLES, "sidecar", "quota"]}]
     storage.write(course / "course.yaml", json.dumps({"title": "Demo", "lessons": lessons}))
     storage.write(course / "grading" / TABLES, f"[exercises.{SECOND}]\n{_CRITERION}\n")
     site = open_site(folder, options, (course, None, None))

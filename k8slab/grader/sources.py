@@ -80,9 +80,12 @@ def bundled_solutions() -> Path | None:
 
 @contextmanager
 def open_sources(
-    course: Path | None = None, exercises: Path | None = None, rubrics: Path | None = None
+    course: Path | None = None, exercises: Path | None = None, rubrics: Path | None = None, *, whole: bool = False
 ) -> Iterator[Sources]:
-    """Yield the sources of a course, or else of the given folders, or else the bundled ones. Raises K8sLabError."""
+    """Yield the sources of a course, or else of the given folders, or else the bundled ones. Raises K8sLabError.
+
+    Tables that adjust bundled exercises also select them, unless the ``whole`` bundled course is wanted.
+    """
     if course:
         found = read_course(course)
         if found.file.parent.name.startswith("."):
@@ -98,7 +101,10 @@ def open_sources(
     # An exercise in assessment mode needs its released settings next to its checks.
     tables = _tables(rubrics).values()
     if inline or any(assessment.KEY in table or (table and table.keys() <= _ADJUSTABLE) for table in tables):
-        listed = {name: (exercises or content() / "exercises") / name for name in _tables(rubrics)}
+        names = list(_tables(rubrics))
+        if not exercises and (whole or any("criteria" in table for table in tables)):
+            names[:0] = [one.name for lesson in read_course().lessons for one in lesson.exercises]
+        listed = {name: (exercises or content() / "exercises") / name for name in names}
         with gathered(listed | inline, rubrics) as sources:
             yield sources
     elif rubrics and (_tables(rubrics) or not read_tables(rubrics, "assignments")):

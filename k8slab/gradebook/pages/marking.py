@@ -52,7 +52,8 @@ def fields_of(standings: Standings, one: Standing) -> Iterator[Field]:
 
     for part in one.parts:
         outline, tests = standings.outlines[part.exercise], list(part.automatic.result.tests if part.automatic else ())
-        tests += [item.without_points() | {"is_criterion": True} for item in outline.criteria if tests]
+        # The criteria come first, because they wait for the marker.
+        tests[:0] = [item.without_points() | {"is_criterion": True} for item in outline.criteria if tests]
         yield from (field(part.exercise, test["name"], test["title"], test["max_score"], test) for test in tests)
         # A mark stays when its check has gone, so it needs a field in which it can be cleared.
         others = {key.item for key in marks if key.subject == part.exercise} - {"", *(test["name"] for test in tests)}

@@ -163,6 +163,10 @@ class Standings:
             return []
         names = dict.fromkeys(map(same_id, filter(None, (learner, self.groups.get(learner)))))
         rows = (row for name in names for row in self._rows.get(name, ()))
+        # Two logins, such as `a b` and `a_b`, can be the same ID when it is typed loosely.
+        rows = (
+            row for row in rows if row.student not in self.names or row.student in (learner, self.groups.get(learner))
+        )
         return sorted(rows, key=lambda row: int(row.place.rpartition(" ")[2]))
 
     def of(self, learner: str) -> Standing:
