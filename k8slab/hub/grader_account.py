@@ -88,7 +88,7 @@ def _hide_this_process() -> None:
 
 def _prepare_folder(folder: Path, user: int, group: int) -> None:
     """Create the grader's folder or check its owner. The grader controls its content, so this never looks inside."""
-    if not os.path.lexists(folder):
+    if not folder.exists() and not folder.is_symlink():
         with suppress(FileExistsError), storage.writing_folder(folder, sync=False) as staged:
             staged.chmod(0o700)
             os.chown(staged, user, group)
@@ -114,5 +114,5 @@ def _set_up(options: dict[str, Any], user: int) -> None:
         reason = str(error)
     raise K8sLabError(
         f"the grader cannot start with user ID {user} ({reason}): let that account run "
-        f"{os.path.realpath(sys.executable)}, read {Path(__file__).parents[1]}, and enter {options['cwd'].parent}"
+        f"{Path(sys.executable).resolve()}, read {Path(__file__).parents[1]}, and enter {options['cwd'].parent}"
     )
