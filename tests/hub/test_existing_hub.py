@@ -86,6 +86,7 @@ def hub(tmp_path_factory):
         yield made
 
 
+@pytest.mark.thorough
 def test_a_learner_of_the_group_gets_the_course_and_hands_in(hub):
     assert (hub.start_server("learner-01") / COPY / "start.ipynb").is_file(), hub.log()
     assert hub.request("GET", f"user/learner-01/api/contents/{COPY}/.k8slab").ok
