@@ -6,6 +6,8 @@ from contextlib import suppress
 from pathlib import Path
 
 from k8slab.course.lessons.questions import Question, load_questions
+from k8slab.course.lessons.step_titles import step_titles
+from k8slab.course.structure.release import read_notebook
 from k8slab.course.structure.syllabus import Course, ExerciseEntry, LessonEntry, read_course
 from k8slab.errors import K8sLabError
 from k8slab.hub_client.protocol import Refused
@@ -22,6 +24,7 @@ class Catalogue:
         self._course = read_course(self._folder)
         self._changed = self._course.file.stat().st_mtime_ns
         self._questions: dict[str, dict[str, Question]] = {}
+        self._step_titles: dict[str, list[str]] = {}
 
     @property
     def course(self) -> Course:
@@ -55,3 +58,17 @@ class Catalogue:
             path = entry.support / "questions.yaml"
             self._questions[entry.name] = load_questions(path) if path.is_file() else {}
         return self._questions[entry.name]
+
+    def projector_questions(self, lesson: str) -> dict[str, Question]:
+        """Return a lesson's predictions without former names, worded for use outside the lesson. Raises Refused."""
+        names: dict[Question, str] = {}
+        for name, question in self.questions(lesson).items():
+            names.setdefault(question, name)
+        return {name: question.standalone() for question, name in names.items()}
+
+    def step_titles(self, lesson: str) -> list[str]:
+        """Return the title of each step of a lesson. Raises Refused if there is no such lesson."""
+        entry = self.lesson(lesson)
+        if entry.name not in self._step_titles:
+            self._step_titles[entry.name] = step_titles(read_notebook(entry.path)["cells"])
+        return self._step_titles[entry.name]

@@ -7,13 +7,17 @@ cannot make the service grow without limit.
 from __future__ import annotations
 
 import time
+from base64 import b64encode
 from collections import Counter
 from collections.abc import Callable, Collection
+from functools import cache
+from hashlib import sha256
 from pathlib import Path
 from typing import NamedTuple
 
 from k8slab import storage
 from k8slab.hub_client.protocol import AnswerReport, StepReport
+from k8slab.widgets.frontend_bundles import bundle
 
 #: The seconds for which a report counts. An open lesson repeats its step every minute.
 STEP_SECONDS, ANSWER_SECONDS = 15 * 60, 3 * 3600
@@ -38,6 +42,36 @@ class Counts(NamedTuple):
 
     steps: list[int]
     answers: dict[str, Counter[int]]
+
+
+class Section(NamedTuple):
+    """Consecutive steps that have the same title. ``counts`` has the number of learners by the step's number."""
+
+    title: str
+    counts: dict[int, int]
+
+
+def sections(titles: list[str], counts: list[int]) -> list[Section]:
+    """Group the numbers of learners at each step by the steps' titles."""
+    if not counts:
+        counts = [0] * len(titles)
+    elif len(counts) != len(titles):
+        # Most learners have another version of the lesson than the hub, so its titles would be at the wrong steps.
+        titles = [""] * len(counts)
+    found: list[Section] = []
+    for number, (title, count) in enumerate(zip(titles, counts, strict=True), 1):
+        if not found or found[-1].title != title:
+            found.append(Section(title, {}))
+        found[-1].counts[number] = count
+    return found
+
+
+@cache
+def page_script() -> tuple[str, str]:
+    """Return the script that updates the live view, and the Content Security Policy directives that allow it."""
+    script = bundle("hub-live-view")
+    digest = b64encode(sha256(script.encode()).digest()).decode()
+    return script, f"script-src 'sha256-{digest}'; connect-src 'self'"
 
 
 class LiveReports:

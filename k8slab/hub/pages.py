@@ -15,6 +15,7 @@ from k8slab.gradebook.handler import GradebookHandler
 from k8slab.gradebook.web import Visit
 from k8slab.hub.feedback import MAX_ZIP_BYTES, ZIP_NAME
 from k8slab.hub.handler import Handler, Upload
+from k8slab.hub.live import page_script, sections
 from k8slab.hub.submissions import zipped
 from k8slab.hub_client.protocol import Refused
 from k8slab.views.theme import report_css
@@ -163,22 +164,26 @@ class LiveHandler(InstructorHandler):
         catalogue, live = self.classroom.catalogue, self.classroom.live
         instructors = (await self.classroom.roster.members()).instructors
         lessons = live.lessons(instructors)
-        lesson = self.get_argument("lesson", next(iter(lessons), ""))
-        questions = catalogue.questions(lesson) if lesson else {}
+        lesson = self.get_argument("lesson", "") or next(iter(lessons), "")
+        questions = catalogue.projector_questions(lesson) if lesson else {}
         counts = live.counts(lesson, instructors)
         answered = [name for name in counts.answers if name in questions]
-        name = self.get_argument("question", answered[-1] if answered else "")
+        name = self.get_argument("question", "") or (answered[-1] if answered else "")
+        script, directives = page_script()
+        self.set_header("Content-Security-Policy", f"{PAGE_POLICY}; {directives}")
         self.show(
             "live",
+            script=script,
+            xsrf_token=self.xsrf_token.decode(),
             is_live=live.is_on,
             lesson=lesson,
-            lessons=lessons,
+            lessons={one.name: lessons.get(one.name, 0) for one in catalogue.course.lessons},
             title_of=catalogue.title,
             steps=counts.steps,
-            answered=answered,
+            sections=sections(catalogue.step_titles(lesson), counts.steps) if lesson and live.is_on else [],
+            questions=questions,
             name=name,
-            question=questions[name].standalone() if name in answered else None,
-            choices=counts.answers.get(name),
+            choices=counts.answers.get(name, {}),
             query={
                 key: self.get_argument(key) for key in ("lesson", "question", "answer") if self.get_argument(key, "")
             },

@@ -1,10 +1,12 @@
 """The counts of the live view, and the rate limit."""
 
+import json
 from types import SimpleNamespace
 
 import pytest
 
-from k8slab.hub.live import LiveReports
+from k8slab.hub.catalogue import Catalogue
+from k8slab.hub.live import LiveReports, sections
 from k8slab.hub.rate_limit import RateLimit
 from k8slab.hub_client.protocol import AnswerReport, Refused, StepReport
 
@@ -52,6 +54,37 @@ def test_turning_it_off_forgets_reports_and_survives_a_restart(live, tmp_path):
         one.note_step("ann", StepReport("pods", 1, 2))
         one.note_answer("bob", AnswerReport("pods", "why", 1))
         assert one.lessons() == {}
+
+
+def test_steps_are_grouped_by_title_unless_the_class_has_another_version():
+    assert sections(["A", "A", "B"], [1, 0, 2]) == [("A", {1: 1, 2: 0}), ("B", {3: 2})]
+    assert sections(["A"], []) == [("A", {1: 0})]
+    assert sections(["A"], [1, 2]) == [("", {1: 1, 2: 2})]
+
+
+def test_titles_and_questions_come_from_the_course(tmp_path):
+    cells = [
+        ("markdown", "# Own"),
+        ("code", "%load_ext k8slab"),
+        ("markdown", "## A [Pod](glossary.md)\n```sh\n## a comment\n```"),
+        ("code", 'guess = lesson.predict("new")\nguess'),
+        ("code", "kubectl get pods"),
+        ("code", 'lesson.reveal("new")'),
+        ("markdown", "## Challenge"),
+        ("code", "# Write your YAML here"),
+        ("code", 'lab.run("1m")'),
+        ("code", "lesson.check()"),
+        ("markdown", "## Summary\n## Next"),
+    ]
+    notebook = {"cells": [{"cell_type": kind, "source": source} for kind, source in cells], "metadata": {}}
+    (support := tmp_path / "lessons/support/own").mkdir(parents=True)
+    (tmp_path / "course.yaml").write_text("{title: Course, lessons: [own]}")
+    (tmp_path / "lessons/own.ipynb").write_text(json.dumps(notebook))
+    question = {"formerly": "old", "question": "Why?", "choices": [{"text": "a", "right": True}, {"text": "b"}]}
+    (support / "questions.yaml").write_text(json.dumps({"new": question}))
+    catalogue = Catalogue(tmp_path)
+    assert catalogue.step_titles("own") == ["A Pod", "A Pod", "Challenge", "Summary"]
+    assert list(catalogue.projector_questions("own")) == ["new"]
 
 
 def test_the_rate_limit_refills_with_time_but_saves_up_no_more_than_a_minute(clock):

@@ -1,4 +1,5 @@
 // The steps of a lesson, derived from its cells. `docs/reference/course-files.md` describes the rules.
+// `k8slab/course/lessons/step_titles.py` must find the same steps, because it names them in the hub's live view.
 
 import type { Cell, CodeCell, ICellModel } from "@jupyterlab/cells";
 import type { Notebook } from "@jupyterlab/notebook";
