@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import re
 from collections.abc import Sequence
 from html import escape
@@ -10,12 +11,18 @@ from pathlib import Path
 from k8slab.course.checks.check import Verdict
 from k8slab.course.lessons.predict import marked
 from k8slab.course.lessons.steps import Step as NextStep
+from k8slab.hub_client.protocol import URL_VARIABLE
 from k8slab.i18n import N_, _, translate
 from k8slab.views.result_box import block, check_mark, code_block, collapsed, result_box
 
 START_AGAIN = N_("To start again with a new cluster, run the first code cell of this notebook.")
 
 _ENGLISH = re.compile(r"(?:an?|another|after|it|its|no|not|nothing|the|there|these|when|while|with|two|expected) ")
+
+
+def shows_points() -> bool:
+    """Return whether public checks show their points. On a hub, learners would mistake those for their mark."""
+    return URL_VARIABLE not in os.environ
 
 
 class Feedback:
@@ -71,6 +78,9 @@ class Feedback:
         if self.steps:
             headline = _("All {total} steps passed") if self.passed else _("Step {number} of {total}")
             return headline.format(number=len(self.verdicts), total=len(self.steps))
+        if not shows_points():
+            success = _("All public checks passed") if self._graded else _("All checks passed")
+            return success if self.passed else _("Not correct yet")
         score = _("{earned:g} of {total:g} point") if self.max_points == 1 else _("{earned:g} of {total:g} points")
         success = _("All checks passed: {score}") if self._graded else _("Correct: {score}")
         headline = success if self.passed else _("Not correct yet: {score}")

@@ -11,6 +11,7 @@ from urllib.parse import quote
 
 from k8slab.course.checks.check import Check
 from k8slab.course.lessons.exercise import load_checks
+from k8slab.course.lessons.feedback import shows_points
 from k8slab.course.lessons.track_choice import chosen_track
 from k8slab.course.records.progress import Progress, course_root
 from k8slab.course.structure.links import START
@@ -141,7 +142,8 @@ class CoursePath:
 
     def _exercise(self, one: ExerciseEntry, upcoming: Entry | None) -> str:
         standing = self.standing(one)
-        return f"{standing.mark} {self._link(one, upcoming)} {standing.points:g}/{standing.max_points:g}"
+        points = f" {standing.points:g}/{standing.max_points:g}" if shows_points() else ""
+        return f"{standing.mark} {self._link(one, upcoming)}{points}"
 
     def _link(self, entry: Entry, upcoming: Entry | None) -> str:
         link = self._to(entry.path, entry.title)
@@ -158,6 +160,8 @@ class CoursePath:
         return _("**Next: {link}.**").format(link=self._link(upcoming, None)) + f" {self._points()}"
 
     def _points(self) -> str:
+        if not shows_points():
+            return ""
         standings = [standing for _entry, standing in self._standings()]
         earned, available = sum(one.points for one in standings), sum(one.max_points for one in standings)
         return _("You have {earned:g} of {available:g} points.").format(earned=earned, available=available)

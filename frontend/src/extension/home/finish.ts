@@ -7,6 +7,7 @@ import { _, language, ngettext } from "../../i18n";
 import { recordsOf } from "../../next-step";
 import { element } from "../../terminal/dom";
 import { isSkipped, type PracticeStep, progressIn, successes, type TrackProgress } from "../../tracks";
+import { isOnHub } from "../hub/service";
 import { copyButton, incidentOf } from "../workbench/share-link";
 import css from "./finish.css";
 import { chooseTrack } from "./goals";
@@ -32,7 +33,9 @@ function lessonRow(course: Course, lesson: Step, exercises: Step[]): HTMLElement
   const steps = [lesson, ...exercises].filter((step) => step.total && !isSkipped(step, course.records));
   const { earned, available } = pointsOf(course, steps);
   const mark = !steps.length ? "–" : steps.every(isFinished) ? "✓" : earned ? "◐" : "○";
-  const results = [isSkipped(lesson, course.records) && _("Skipped"), available && `${earned} / ${available}`];
+  // On a hub, learners would mistake the points of public checks for their mark.
+  const points = available && !isOnHub() ? `${earned} / ${available}` : "";
+  const results = [isSkipped(lesson, course.records) && _("Skipped"), points];
   return row(mark, lesson.title, results.filter(Boolean).join(" · "));
 }
 
@@ -54,7 +57,7 @@ function figures(course: Course, steps: Step[]): HTMLElement {
     { class: "is-figures" },
     ...share(_("Lessons"), done(true)),
     ...share(_("Exercises"), done(false)),
-    ...figure(_("Points"), earned, available),
+    ...(isOnHub() ? [] : figure(_("Points"), earned, available)),
     ...share(_("Tasks right at the first attempt"), tasks),
     ...(predictions ? [tile(_("Predictions made"), `${predictions}`)] : []),
   );

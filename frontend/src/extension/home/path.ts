@@ -4,6 +4,7 @@ import { _, ngettext } from "../../i18n";
 import { recordsOf } from "../../next-step";
 import { button, element } from "../../terminal/dom";
 import { isSkipped } from "../../tracks";
+import { isOnHub } from "../hub/service";
 import {
   type AnyStep,
   type Course,
@@ -37,7 +38,8 @@ const stepsIn = (rows: Row[]) => rows.flatMap(({ step, exercises }) => [step, ..
 
 function pointsAndTime(course: Course): HTMLElement[] {
   const { earned, available } = pointsOf(course, course.chosen?.steps ?? course.steps);
-  const points = _("{earned} of {available} points", { earned, available });
+  // On a hub, learners would mistake the points of public checks for their mark.
+  const points = isOnHub() ? _("Your progress") : _("{earned} of {available} points", { earned, available });
   return available ? [bar(earned / available), note([points, course.chosen?.time].filter(Boolean).join(" · "))] : [];
 }
 
