@@ -16,11 +16,11 @@ from urllib.parse import quote, urlsplit
 import msgspec
 
 from k8slab.errors import K8sLabError
-from k8slab.hub_client.protocol import MAX_NOTEBOOK_BYTES, URL_VARIABLE, AnswerReport, Receipt, Refused
+from k8slab.hub_client.protocol import MAX_NOTEBOOK_BYTES, URL_VARIABLE, AnswerReport, Deadline, Receipt, Refused
 
 #: The pauses in seconds before further attempts to hand in.
 RETRY_SECONDS = (0.5, 2.0)
-_SUBMISSION_SECONDS, _REPORT_SECONDS = 15, 3
+_SUBMISSION_SECONDS, _REPORT_SECONDS, _DEADLINE_SECONDS = 15, 3, 2
 T = TypeVar("T")
 
 
@@ -51,6 +51,13 @@ class Client:
                 return self._send_notebook(exercise, notebook)
             time.sleep(pause)
         return self._send_notebook(exercise, notebook)
+
+    def deadline(self, exercise: str) -> Deadline:
+        """Return the learner's deadline. It is empty if the service does not tell it quickly."""
+        try:
+            return self._request(f"deadlines/{quote(exercise, safe='')}", None, Deadline, _DEADLINE_SECONDS)
+        except (Refused, Unavailable):
+            return Deadline()
 
     def report(self, answer: AnswerReport) -> None:
         """Send an answer to a prediction, if the live view is on. Raises Refused or Unavailable."""

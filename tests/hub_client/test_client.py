@@ -1,5 +1,6 @@
 """`exercise.hand_in()` and the reports of predictions, with a server that loses answers or is down."""
 
+import hashlib
 import queue
 import threading
 from contextlib import contextmanager
@@ -8,7 +9,7 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 import msgspec
 import pytest
 
-from k8slab.course import Exercise, Lesson
+from k8slab.course import Exercise, Lesson, ProjectExercise
 from k8slab.course.checks.check import Verdict
 from k8slab.course.lessons import exercise as exercise_module
 from k8slab.course.lessons.exercise import ExerciseError
@@ -58,13 +59,80 @@ def exercise(tmp_path, monkeypatch):
     feedback = Feedback([Verdict(one, number > 0) for number, one in enumerate(made._checks)], {}, "")
     feedback.submission = NOTEBOOK
     monkeypatch.setattr(made, "rehearse", lambda: feedback)
+    monkeypatch.setattr(made, "_saved", lambda: NOTEBOOK)
     return made
+
+
+def accepting(time="2026-03-10T23:59:59Z", deadline=None, on_submission=lambda _body: None):
+    """Return the answers of a service that gives a receipt. Without ``deadline``, it has no such route."""
+
+    def answer(path, body):
+        if path.startswith("/api/deadlines/"):
+            return (200, deadline) if deadline else (404, {"message": ""})
+        on_submission(body)
+        digest = hashlib.sha256(body).hexdigest()
+        return 200, {"login": "learner", "exercise": "a", "version": 3, "time": time, "sha256": digest}
+
+    return answer
+
+
+@pytest.mark.parametrize("error", [KeyboardInterrupt, MemoryError])
+def test_the_receipt_is_shown_before_the_rehearsal_and_survives_it(serving, exercise, capsys, error):
+    shown = []
+
+    def rehearse():
+        shown.append(capsys.readouterr().out)
+        raise error
+
+    exercise.rehearse = rehearse
+    with serving(accepting()):
+        result = exercise.hand_in()
+    assert "Handed in: version 3" in shown[0]
+    assert (result.receipt.version, result.feedback.submission) == (3, NOTEBOOK) and "did not finish" in repr(result)
+
+
+def test_the_results_of_a_changed_notebook_are_not_shown_as_those_of_the_sent_one(serving, exercise):
+    exercise.rehearse().submission = b'{"cells": [{"cell_type": "code", "source": "1"}]}'
+    with serving(accepting()):
+        result = exercise.hand_in()
+    assert "has changed since it was sent" in repr(result) and not result.feedback.verdicts
+
+
+@pytest.mark.parametrize(("kept", "told"), [(0, "loses 12.5%"), (2, "Version 2 still counts")])
+def test_a_late_version_is_sent_after_a_warning(serving, exercise, capsys, kept, told):
+    deadline, shown = {"due": "2026-03-10T23:59:00Z", "isLate": True, "penalty": 12.5, "keptVersion": kept}, []
+    with serving(accepting("2026-03-11T08:00:00Z", deadline, lambda _body: shown.append(capsys.readouterr().out))):
+        result = exercise.hand_in()
+    assert told in shown[0] and told in repr(result)
+
+
+@pytest.mark.parametrize(("time", "is_late"), [("2026-03-10T23:59:59Z", False), ("2026-03-11T00:00:00Z", True)])
+def test_the_receipt_is_late_after_the_minute_of_the_deadline(serving, exercise, time, is_late):
+    with serving(accepting(time, {"due": "2026-03-10T23:59:00Z"})):
+        assert ("is late" in repr(exercise.hand_in())) == is_late
+
+
+def test_a_milestone_whose_notebook_lacks_its_files_is_not_sent(serving, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "own.ipynb").write_bytes(NOTEBOOK)
+    monkeypatch.setenv("JPY_SESSION_NAME", str(tmp_path / "own.ipynb"))
+    with serving(accepting()):
+        result = ProjectExercise("project-run").hand_in()
+    assert result.receipt is None and "`web.yaml`" in repr(result)
+
+
+def test_public_checks_show_no_points_on_a_hub(exercise, monkeypatch):
+    assert " points" in repr(exercise.rehearse())
+    monkeypatch.setenv(URL_VARIABLE, "set")
+    assert repr(exercise.rehearse()).startswith("Not correct yet\n")
 
 
 def test_a_lost_answer_stores_one_version_and_failed_checks_are_named(serving, exercise, tmp_path):
     store, is_lost = Submissions(tmp_path / "submissions"), iter([True, False])
 
     def answer(path, body):
+        if not body:
+            return None
         receipt = store.add("<ann>", path.rpartition("/")[2], body)
         return None if next(is_lost) else (200, receipt)
 
@@ -74,7 +142,7 @@ def test_a_lost_answer_stores_one_version_and_failed_checks_are_named(serving, e
     assert (version.folder / "exercise.ipynb").read_bytes() == NOTEBOOK
     assert result.receipt == version.receipt()
     for text in (repr(result), result._repr_html_()):
-        assert "Handed in: version 1" in text and "Checks that failed in this version: 1 of" in text
+        assert "Handed in: version 1" in text and "The public checks found a problem" in text
     assert "<ann>" not in result._repr_html_()
 
 
@@ -99,9 +167,8 @@ def test_without_a_receipt_the_download_is_offered(serving, exercise, response, 
     assert "k8slab-download" in result._repr_html_()
 
 
-@pytest.mark.parametrize("reason", ["not rehearsed", "grading", "restoring"])
+@pytest.mark.parametrize("reason", ["grading", "restoring"])
 def test_nothing_is_sent(serving, exercise, monkeypatch, reason):
-    exercise.rehearse().submission = None if reason == "not rehearsed" else NOTEBOOK
     monkeypatch.setattr(exercise_module, "REHEARSING", reason == "grading")
     monkeypatch.setattr(results, "restoring", reason == "restoring")
     requests = []

@@ -301,8 +301,10 @@ class Exercise(Answerable):
         """
         if _runs_for_answers():
             return Feedback([], {}, LATER)
-        if self._files:
-            self._files.update()
+        try:
+            self._store_files()
+        except rehearsal.CannotRehearse as error:
+            return Feedback([], {}, "", warning=str(error))
         try:
             feedback = self._rehearse() if rehearsal.has_grader() else self._rehearse_session()
         except rehearsal.CannotRehearse as error:
@@ -312,9 +314,10 @@ class Exercise(Answerable):
         return feedback
 
     def hand_in(self) -> HandIn | Feedback:
-        """Rehearse your saved notebook, and send it to your instructor. This needs a JupyterHub from ``k8slab hub``.
+        """Send your saved notebook to your instructor, and then rehearse it. This needs a hub with k8slab's service.
 
-        The notebook is sent even if checks fail. You can hand in again, and the hub keeps every version.
+        The receipt appears before the checks run. After your deadline, this warns and still sends the notebook. You can
+        hand in again, and the hub keeps every version.
 
         Returns:
             The receipt, or the reason why there is none, and the results of the rehearsal.
@@ -324,7 +327,7 @@ class Exercise(Answerable):
         """
         if _runs_for_answers() or results.restoring:
             return Feedback([], {}, LATER)
-        from k8slab.course.lessons.hand_in import send
+        from k8slab.course.lessons.hand_in import hand_in
         from k8slab.hub_client.client import client_here
 
         if not self.is_graded:
@@ -333,7 +336,18 @@ class Exercise(Answerable):
             raise ExerciseError(
                 _("there is no hub to hand in to: run `exercise.rehearse()`, and download the notebook")
             )
-        return send(client, self.name, self.rehearse())
+        return hand_in(client, self, running_shell())
+
+    def _store_files(self) -> None:
+        """Update the files in the saved notebook. Raises CannotRehearse if it cannot be graded without them."""
+        if self._files:
+            self._files.update()
+
+    def _rehearse_sent(self) -> Feedback:
+        """Rehearse for the dialog of the Hand in button, which has no link to the next step."""
+        feedback = self.rehearse()
+        feedback.next_step = None
+        return feedback
 
     def _saved(self) -> bytes:
         return rehearsal.saved_notebook(self.folder, _namespace())

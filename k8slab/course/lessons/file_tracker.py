@@ -64,6 +64,8 @@ class FileTracker:
         FileTracker.current = self
         modules = [getattr(one, "__dict__", {}).get("__file__") for one in list(sys.modules.values())]
         self._read.update(Path(one) for one in modules if isinstance(one, str) and one.startswith(str(self.folder)))
+        # The learner can hand in while a cell runs, so the files that the terminal has read are stored before it.
+        shell.events.register("pre_run_cell", lambda _info: self._store_changes())
         shell.events.register("post_run_cell", self._after_cell)
 
     def _restore(self) -> None:
@@ -103,6 +105,9 @@ class FileTracker:
         source = ((result and result.info and result.info.raw_cell) or "").strip()
         new = [path for path, written in self._written.copy().items() if written is None]
         self._written |= {path: _Written(source, _modified(path)) for path in new}
+        self._store_changes()
+
+    def _store_changes(self) -> None:
         if (files := self._collect()[0]) != self._sent:
             self._sent = files
             self.store.write(files)

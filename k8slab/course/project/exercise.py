@@ -13,7 +13,7 @@ from k8slab.course.checks import observe
 from k8slab.course.checks.check import Failed, Verdict
 from k8slab.course.lessons.exercise import CHECK_SEED, LATER, Exercise, ExerciseError, _runs_for_answers, running_shell
 from k8slab.course.lessons.feedback import Feedback
-from k8slab.course.lessons.rehearsal import saved_notebook
+from k8slab.course.lessons.rehearsal import CannotRehearse, saved_notebook
 from k8slab.course.lessons.stored_files import Store, cell_source
 from k8slab.course.project import experiments, files, shop, views
 from k8slab.course.project.files import ANSWER, CELL_ID, CODE, MILESTONES, Files, ProjectError
@@ -221,20 +221,23 @@ class ProjectExercise(Exercise):
         Returns:
             The results. Their attribute ``submission`` has the bytes of the notebook, or None if it cannot be sent.
         """
-        if _runs_for_answers() or self._solution:
-            return super().rehearse()
+        return super().rehearse()
+
+    def _store_files(self) -> None:
+        if self._solution:
+            return
         found = self._read()
         if found:
             self._store.write(files.to_stored(found), wait=True)
         carried = self._carried()
         names = ", ".join(f"`{one}`" for one in sorted(found | carried) if found.get(one) != carried.get(one))
         if carried and not names:
-            return super().rehearse()
+            return
         warning = _(
             "Do not submit yet: the saved notebook lacks your current version of {names}. Run `exercise.check()`, "
             "save the notebook, and run this cell again."
         )
-        return Feedback([], {}, "", warning=warning.format(names=names))
+        raise CannotRehearse(warning.format(names=names))
 
     def _compare_with_session(self, answers: dict[str, Any], verdicts: list[Verdict]) -> tuple[list[str], set[str]]:
         # Only the files count, and `rehearse` has compared them.
