@@ -5,6 +5,7 @@ import { NotebookActions, type NotebookPanel } from "@jupyterlab/notebook";
 import type { Kernel } from "@jupyterlab/services";
 import { Signal } from "@lumino/signaling";
 import { _ } from "../../i18n";
+import { isOnHub } from "../hub/service";
 import type { Block, Button } from "../workbench/practice-view";
 
 const TARGET = "k8slab.dock";
@@ -213,6 +214,8 @@ export class Connection {
   private onExecuted(_: unknown, { notebook }: { notebook: unknown }): void {
     // The browser site's kernel can miss a comm that is opened while it starts, and does not close it.
     if (notebook !== this.panel.content || !this.wanted || this.models.board || this.practice) return;
+    // A new comm would wait behind the queued cells, and a hand-in would lack the files that they store meanwhile.
+    if (isOnHub() && this.comm && !this.refused) return;
     this.reopen();
   }
 

@@ -65,6 +65,11 @@ function store(model: INotebookModel, { id, source, after, previous, initial }: 
   model.sharedModel.insertCell(index, { cell_type: "code", source, metadata });
 }
 
+/** Write the cell with a notebook's files, as the kernel does. */
+export function storeFiles(model: INotebookModel, source: string): void {
+  store(model, { id: source.split("\n", 1)[0].slice(MAGIC.length), source, after: "", previous: "" });
+}
+
 /** Return the recorded cells with their places. */
 function storedCells(model: INotebookModel): NotebookCells {
   const stored: NotebookCells["stored"] = {};

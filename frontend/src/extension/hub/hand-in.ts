@@ -1,76 +1,86 @@
-// The Hand in button. It saves the notebook, and shows the result of `exercise.hand_in()` in a dialog.
+// The Hand in button. The learner's server sends the saved notebook, so a busy or dead kernel cannot make it late.
 
-import { Dialog } from "@jupyterlab/apputils";
-import { NotebookActions, type NotebookPanel } from "@jupyterlab/notebook";
-import { OutputAreaModel, SimplifiedOutputArea } from "@jupyterlab/outputarea";
-import { Panel, Widget } from "@lumino/widgets";
+import type { ICodeCellModel } from "@jupyterlab/cells";
+import type { NotebookPanel } from "@jupyterlab/notebook";
 import { _ } from "../../i18n";
-import { button, element } from "../../terminal/dom";
-import { hasVariable } from "../notebook/kernel-variables";
+import { button } from "../../terminal/dom";
+import { storeFiles } from "../dock/recorded";
 import { courseMetadata } from "../notebook/notebooks";
-import { save } from "../notebook/saving";
-import { isOnHub } from "./service";
+import { confirmLate, explain, showProblem, showReceipt } from "./receipt";
+import { codeOf, rehearse } from "./rehearsal";
+import { isOnHub, request } from "./service";
+
+/** The longest time for which a hand-in waits for the kernel, and for the service to tell the deadline. */
+const WAIT_MILLISECONDS = 2000;
+/** Running any code also ends the current recording, so that the notebook has the latest terminal commands. */
+const STORE_WORK = 'if getattr(globals().get("exercise"), "_files", None): exercise._store_files()';
+
+const sending = new WeakSet<NotebookPanel>();
 
 /** Return the Hand in button of an exercise on a hub, and no button otherwise. */
 export function handInButton(panel: NotebookPanel): HTMLElement[] {
   if (!isOnHub() || !courseMetadata(panel).exercise) return [];
-  const title = _("Check the saved notebook, and send it to your instructor");
-  return [button(_("Hand in"), () => handIn(panel), { class: "k8slab-hand-in is-primary", title })];
+  const onClick = async () => {
+    if (sending.has(panel)) return;
+    sending.add(panel);
+    try {
+      await handIn(panel, node);
+    } finally {
+      sending.delete(panel);
+      node.textContent = _("Hand in");
+    }
+  };
+  const title = _("Save the notebook, and send it to your instructor");
+  const node = button(_("Hand in"), onClick, { class: "k8slab-hand-in is-primary", title });
+  return [node];
 }
 
-/** Return the code that hands in. A new kernel has no variable `exercise` yet, but the saved notebook is enough. */
-function handInCode(panel: NotebookPanel): string {
-  const { exercise, project, language = "" } = courseMetadata(panel);
-  const opened = `__import__("k8slab.course").course.${project ? "ProjectExercise" : "Exercise"}`;
-  const created = `${opened}(${JSON.stringify(exercise)}, language=${JSON.stringify(language)})`;
-  return `(exercise if hasattr(globals().get("exercise"), "hand_in") else ${created}).hand_in()`;
+/** Return a promise's value, or null if it fails or takes too long. */
+function ifQuick<Value>(promise: Promise<Value>): Promise<Value | null> {
+  const timeout = new Promise<null>((resolve) => setTimeout(resolve, WAIT_MILLISECONDS, null));
+  return Promise.race([promise.catch(() => null), timeout]);
 }
 
-async function handIn(panel: NotebookPanel): Promise<void> {
-  const status = element("p", { role: "status" }, _("Checking your saved notebook, and sending it…"));
-  const waiting = showDialog(new Widget({ node: element("div", {}, status) }));
-  const model = new OutputAreaModel({ trusted: true });
-  const output = new SimplifiedOutputArea({ model, rendermime: panel.content.rendermime });
-  const problem = await run(panel, output).catch(() => _("The kernel has stopped, so there is no receipt."));
-  const result = new Panel();
-  if (problem) {
-    const download = element(
-      "button",
-      { class: "k8slab-download jp-mod-styled jp-mod-accept" },
-      _("Download notebook"),
-    );
-    const node = element("div", {}, element("h3", {}, _("Not handed in")), element("p", {}, problem), download);
-    result.addWidget(new Widget({ node }));
+/** Have the kernel write the latest recorded actions and files into the notebook. */
+async function storeWork({ sessionContext }: NotebookPanel): Promise<void> {
+  const options = { code: STORE_WORK, store_history: false, stop_on_error: false };
+  await sessionContext.session?.kernel?.requestExecute(options).done;
+}
+
+/** Save the notebook with its stored files as they are on disk. Returns the saved code, and a warning or "". */
+async function saveWithFiles(panel: NotebookPanel): Promise<{ code: string; warning: string }> {
+  const { context } = panel;
+  let code = codeOf(panel);
+  await context.save();
+  const files = await request("files", { path: context.localPath, isProject: Boolean(courseMetadata(panel).project) });
+  if (files?.source) storeFiles(context.model, files.source);
+  if (codeOf(panel) !== code) {
+    code = codeOf(panel);
+    await context.save();
   }
-  result.addWidget(output);
-  // The result has a dialog of its own, so that a learner who has closed the first one still sees it.
-  waiting.dispose();
-  showDialog(result);
+  if (files && !files.problem) return { code, warning: "" };
+  const warning = _("This version may lack the latest changes to your files.");
+  return { code, warning: files ? `${warning} (${files.problem})` : warning };
 }
 
-function showDialog(body: Widget): Dialog<unknown> {
-  body.addClass("k8slab-hand-in-result");
-  const dialog = new Dialog({ title: _("Hand in"), body, buttons: [Dialog.cancelButton({ label: _("Close") })] });
-  // Disposing of an open dialog rejects its promise.
-  dialog.launch().catch(() => {});
-  return dialog;
+/** Return a warning or "". Only the kernel knows which files its cells read, except in a milestone of the project. */
+function runningWarning(panel: NotebookPanel): string {
+  const isRunning = panel.content.widgets.some(({ model }) => (model as ICodeCellModel).executionState === "running");
+  if (!isRunning || courseMetadata(panel).project) return "";
+  return _("Cells were still running. If they read a new file, hand in again when they have finished.");
 }
 
-/** Save the notebook and hand it in. Returns the reason if the kernel could not try that, and otherwise "". */
-async function run(panel: NotebookPanel, output: SimplifiedOutputArea): Promise<string> {
-  await panel.sessionContext.ready;
-  const kernel = panel.sessionContext.session?.kernel;
-  if (!kernel) return _("This notebook has no kernel. Go back to the notebook and select one.");
-  // The kernel can store the project's files in the notebook only after the set-up cell has connected it to this page.
-  if (courseMetadata(panel).project && !(await hasVariable(panel, "exercise"))) {
-    const setup = panel.content.widgets.filter(({ model }) => model.getMetadata("tags")?.includes("setup"));
-    await NotebookActions.runCells(panel.content, setup, panel.sessionContext);
-  }
-  // Running code ends the current recording, so that the saved notebook has the latest terminal commands.
-  await kernel.requestExecute({ code: "pass", store_history: false }).done;
-  if (!(await save(panel))) return _("The notebook could not be saved.");
-  const future = kernel.requestExecute({ code: handInCode(panel), store_history: false, stop_on_error: false });
-  output.future = future;
-  const reply = await future.done;
-  return reply.content.status === "ok" ? "" : _("An error occurred, so there is no receipt.");
+async function handIn(panel: NotebookPanel, clicked: HTMLElement): Promise<void> {
+  const exercise = encodeURIComponent(courseMetadata(panel).exercise ?? "");
+  const stored = ifQuick(storeWork(panel));
+  const deadline = await ifQuick(request(`deadlines/${exercise}`));
+  if (deadline?.isLate && !(await confirmLate(deadline))) return;
+  clicked.textContent = _("Sending…");
+  await stored;
+  const running = runningWarning(panel);
+  const saved = await saveWithFiles(panel).catch(() => null);
+  if (!saved) return showProblem(_("The notebook could not be saved."));
+  const answer = await request(`submissions/${exercise}`, { path: panel.context.localPath });
+  if (!answer || "status" in answer) return showProblem(explain(answer));
+  void rehearse(panel, saved.code, showReceipt(answer, deadline, saved.warning || running));
 }

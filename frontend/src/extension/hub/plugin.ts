@@ -11,6 +11,7 @@ import { handInButton } from "./hand-in";
 import { isOnHub } from "./service";
 import { reportSteps } from "./steps";
 import css from "./style.css";
+import { LocalTimeElement } from "./time";
 
 /** Add the Hand in button to the toolbar, and below the text that says how to submit. */
 async function offerHandIn(panel: NotebookPanel): Promise<void> {
@@ -31,6 +32,7 @@ export const hubPlugin: JupyterFrontEndPlugin<void> = {
   activate(app, tracker: INotebookTracker) {
     if (!isOnHub()) return;
     addStyle(css);
+    customElements.define("k8slab-time", LocalTimeElement);
     document.addEventListener("click", ({ target }) => {
       if ((target as Element).closest?.(".k8slab-download")) void app.commands.execute("docmanager:download");
     });

@@ -12,8 +12,57 @@ export interface Work {
   feedback?: { url: string; version: number };
 }
 
+// `k8slab/hub_client/protocol.py` describes the fields of the next five types.
+export interface Receipt {
+  login: string;
+  version: number;
+  time: string;
+  sha256: string;
+}
+
+export interface Deadline {
+  due: string | null;
+  isLate: boolean;
+  penalty: number;
+  keptVersion: number;
+}
+
+export interface AssignedExercise {
+  exercise: string;
+  counted: { version: number; time: string; isLate: boolean; member: string } | null;
+  newest: number;
+}
+
+export interface PublishedMark {
+  score: number | null;
+  maxScore: number | null;
+  url: string;
+  isOutdated: boolean;
+}
+
+export interface Assigned {
+  name: string;
+  title: string;
+  due: string | null;
+  isExtended: boolean;
+  dailyPenalty: number;
+  maxPenalty: number;
+  exercises: AssignedExercise[];
+  mark: PublishedMark | null;
+}
+
+export interface Refusal {
+  status: number;
+  reason: string;
+  maxMebibytes: number;
+}
+
 interface Answers {
-  home: { work: Work[]; isLive: boolean; classPage: string };
+  /** The service of an earlier release sends no assignments. */
+  home: { work: Work[]; assignments?: Assigned[]; isLive: boolean; classPage: string };
+  files: { source?: string; problem?: string };
+  [path: `deadlines/${string}`]: Deadline;
+  [path: `submissions/${string}`]: Receipt | Refusal;
   live: { isLive: boolean };
   steps: object;
 }
