@@ -1,10 +1,21 @@
-// The home page's card on a JupyterHub: what the learner has handed in, and the instructor's feedback.
+// The home page's card on a JupyterHub: the learner's assignments, deadlines, versions and published marks.
 
-import { _, language } from "../../i18n";
+import { _ } from "../../i18n";
 import { element } from "../../terminal/dom";
-import { liveNotice, request, type Work } from "../hub/service";
+import {
+  type Assigned,
+  type AssignedExercise,
+  liveNotice,
+  type PublishedMark,
+  request,
+  type Work,
+} from "../hub/service";
+import { isAfter, localTime } from "../hub/time";
 import type { Course } from "./outline";
 import { type Child, card, link, note } from "./parts";
+
+/** The numbers of past and of future assignments that stay unfolded, so that the card stays short all term. */
+const [RECENT, NEXT] = [2, 4];
 
 const newTab = (href: string, className: string, text: string) =>
   element("a", { href, class: className, target: "_blank", rel: "noopener" }, text);
@@ -14,24 +25,107 @@ export async function classCard(course: Course): Promise<HTMLElement> {
   const home = await request("home");
   const show = (...children: Child[]) => card("class", _("Your class"), ...children);
   if (!home) return show(note(_("The hub's service does not answer, so your submissions cannot be listed now.")));
-  const rows = home.work.map((work) => row(course, work));
+  const lists = assignmentLists(course, home.assignments ?? home.work.map(asAssigned));
   const classPage = newTab(home.classPage, "is-button is-primary", _("Open the class page"));
-  if (home.classPage) return show(element("div", { class: "is-buttons" }, classPage), element("ul", {}, ...rows));
+  if (home.classPage) return show(element("div", { class: "is-buttons" }, classPage), ...lists);
   return show(
-    rows.length
-      ? element("ul", {}, ...rows)
-      : note(_("You have not handed in anything yet. Each exercise has a Hand in button.")),
+    ...(lists.length ? lists : [note(_("You have not handed in anything yet. Each exercise has a Hand in button."))]),
     ...(home.isLive ? [note(liveNotice())] : []),
   );
 }
 
-function row(course: Course, { exercise, version, time, feedback }: Work): HTMLElement {
+/** Convert the answer of a service from an earlier release, which has no deadlines and no points. */
+function asAssigned({ exercise, version, time, feedback }: Work): Assigned {
+  const isOutdated = Boolean(feedback?.version) && feedback?.version !== version;
+  return {
+    name: exercise,
+    title: exercise,
+    due: null,
+    isExtended: false,
+    dailyPenalty: 0,
+    maxPenalty: 0,
+    exercises: [{ exercise, counted: { version, time, isLate: false, member: "" }, newest: version }],
+    mark: feedback ? { score: null, maxScore: null, url: feedback.url, isOutdated } : null,
+  };
+}
+
+function assignmentLists(course: Course, assignments: Assigned[]): HTMLElement[] {
+  if (!assignments.length) return [];
+  const list = (listed: Assigned[]) => element("ul", {}, ...listed.map((one) => assignmentItem(course, one)));
+  const earlier = assignments.filter(({ due }) => isAfter(due, Date.now())).slice(0, -RECENT);
+  const later = assignments.filter(({ due }) => due && !isAfter(due, Date.now())).slice(NEXT);
+  const folded = (title: string, listed: Assigned[]) =>
+    listed.length ? [element("details", {}, element("summary", {}, title), list(listed))] : [];
+  return [
+    ...folded(_("Earlier assignments ({count})", { count: earlier.length }), earlier),
+    list(assignments.filter((one) => !earlier.includes(one) && !later.includes(one))),
+    ...folded(_("Later assignments ({count})", { count: later.length }), later),
+  ];
+}
+
+function exerciseLink(course: Course, exercise: string): HTMLElement {
   const step = course.steps.find(({ names }) => names.includes(exercise));
-  const when = new Date(time).toLocaleString(language(), { dateStyle: "medium", timeStyle: "short" });
-  const title = step ? link(course, step.path, "", step.title) : exercise;
-  const text = element("div", {}, title, note(_("Version {number}, {time}", { number: version, time: when })));
-  if (!feedback) return element("li", {}, text);
-  const isOlder = feedback.version && feedback.version !== version;
-  const label = isOlder ? _("Feedback on version {number}", { number: feedback.version }) : _("Feedback");
-  return element("li", {}, text, newTab(feedback.url, "is-button is-primary", label));
+  return step ? link(course, step.path, "", step.title) : element("span", {}, exercise);
+}
+
+function assignmentItem(course: Course, assigned: Assigned): HTMLElement {
+  const { name, due, exercises, mark } = assigned;
+  const title = assigned.title || name;
+  const links = exercises.map(({ exercise }) => exerciseLink(course, exercise));
+  // An assignment that is named after its only exercise needs one title.
+  const hasOneTitle =
+    exercises.length === 1 &&
+    (title === links[0].textContent || title === exercises[0].exercise || (!due && name === exercises[0].exercise));
+  const isOverdue = !mark && isAfter(due, Date.now());
+  const rows = exercises.map((one, at) =>
+    element("div", { class: "is-exercise" }, hasOneTitle ? "" : links[at], ...versionNotes(one, isOverdue)),
+  );
+  return element(
+    "li",
+    { "data-assignment": name },
+    element("div", { class: "is-heading" }, element("h3", {}, hasOneTitle ? links[0] : title), ...markParts(mark)),
+    mark?.isOutdated ? note(_("This feedback is for another version than the one that counts now.")) : "",
+    ...deadlineNotes(assigned),
+    ...rows,
+  );
+}
+
+const rounded = (value: number) => +value.toFixed(2);
+
+function markParts(mark: PublishedMark | null): HTMLElement[] {
+  if (!mark) return [];
+  const feedback = mark.url ? [newTab(mark.url, "is-button is-primary", _("Feedback"))] : [];
+  if (mark.score === null || mark.maxScore === null) return feedback;
+  const text = _("Mark: {score} of {total}", { score: rounded(mark.score), total: rounded(mark.maxScore) });
+  return [element("b", { class: "is-score" }, text), ...feedback];
+}
+
+function deadlineNotes(assigned: Assigned): HTMLElement[] {
+  if (!assigned.due) return [];
+  const time = localTime(assigned.due);
+  const text = assigned.isExtended ? _("Due {time} (extended for you)", { time }) : _("Due {time}", { time });
+  return [element("p", { class: "is-deadline" }, text), note(lateRule(assigned))];
+}
+
+function lateRule({ dailyPenalty, maxPenalty }: Assigned): string {
+  const [percent, most] = [rounded(Math.min(dailyPenalty, maxPenalty)), rounded(maxPenalty)];
+  if (!percent) return _("Late work loses no points.");
+  if (percent >= 100) return _("Late work gets no points.");
+  if (percent === most) return _("Late work loses {percent}%.", { percent });
+  if (most >= 100) return _("Late work loses {percent}% for each started day.", { percent });
+  return _("Late work loses {percent}% for each started day, up to {most}%.", { percent, most });
+}
+
+function versionNotes({ counted, newest }: AssignedExercise, isOverdue: boolean): HTMLElement[] {
+  const flag = (text: string) => element("span", { class: "is-flag" }, text);
+  const unused = note(_("Your version {number} does not count.", { number: newest }));
+  if (!counted && newest) return [unused];
+  if (!counted) return [note(isOverdue ? flag(_("Not handed in")) : _("Not handed in"))];
+  const values = { number: counted.version, time: localTime(counted.time), login: counted.member };
+  const text = counted.member
+    ? _("Version {number} from {login} counts, handed in {time}", values)
+    : _("Version {number} counts, handed in {time}", values);
+  const notes = [note(text, " ", counted.isLate ? flag(_("Late")) : "")];
+  if (newest && (counted.member || newest !== counted.version)) notes.push(unused);
+  return notes;
 }

@@ -61,13 +61,9 @@ class Home extends Widget {
     this.node.append(
       element("header", {}, column(...text(0, middle)), column(this.slot("languages"), this.slot("continue"))),
       this.slot("notices"),
+      this.slot("class"),
       this.slot("goals"),
-      element(
-        "div",
-        { class: "is-columns" },
-        column(this.slot("path")),
-        column(this.slot("class"), this.slot("practice")),
-      ),
+      element("div", { class: "is-columns" }, column(this.slot("path")), column(this.slot("practice"))),
       element("div", { class: "is-columns is-even" }, this.slot("strength")),
       element("footer", {}, ...text(middle), button(_("Show as a notebook"), leave, { class: "is-button" })),
     );
