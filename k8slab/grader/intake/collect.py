@@ -113,12 +113,11 @@ def _with_origin(one: HandIn, owner: Owner, download: Download, number: int) -> 
 def _with_logins(found: list[HandIn], download: Download, warnings: list[str]) -> list[HandIn]:
     """Give each repository its login as the ID, unless a hand-in with another name would get the same ID."""
     logins = [_login(one, download) for one in found]
-    names: dict[tuple[str, str], set[str]] = defaultdict(set)
-    for one, login in zip(found, logins, strict=True):
-        names[login.casefold(), one.exercise].add(one.id)
+    # If `hw1-ada` exists, the topic in `hw1-k8s-ada` is a part of that learner's login.
+    shared = _sharing(found, logins)
+    logins = [_login(one, download, has_topics=not others) for one, others in zip(found, shared, strict=True)]
     renamed = []
-    for one, login in zip(found, logins, strict=True):
-        others = names[login.casefold(), one.exercise] - {one.id}
+    for one, login, others in zip(found, logins, _sharing(found, logins), strict=True):
         if others and login != one.id:
             warnings.append(
                 f"{quoted(one.id)} keeps its whole name as its ID, because {listed(sorted(others))} also gives "
@@ -128,13 +127,21 @@ def _with_logins(found: list[HandIn], download: Download, warnings: list[str]) -
     return renamed
 
 
-def _login(one: HandIn, download: Download) -> str:
+def _sharing(found: list[HandIn], logins: list[str]) -> list[set[str]]:
+    """Return for each hand-in the other names that give the same login for its exercise."""
+    names: dict[tuple[str, str], set[str]] = defaultdict(set)
+    for one, login in zip(found, logins, strict=True):
+        names[login.casefold(), one.exercise].add(one.id)
+    return [names[login.casefold(), one.exercise] - {one.id} for one, login in zip(found, logins, strict=True)]
+
+
+def _login(one: HandIn, download: Download, has_topics: bool = True) -> str:
     if not one.repository:
         return one.id
     # GitHub Classroom clones the repositories `NAME-LOGIN` into a folder `NAME-submissions`.
     folders = archives.stem(download.name), *download.wrapper.split("/")
     titles = [folder.removesuffix("-submissions") for folder in folders]
-    return login_in(one.id, (one.exercise, named_exercise(one.files), *titles))
+    return login_in(one.id, (one.exercise, named_exercise(one.files), *titles), has_topics=has_topics)
 
 
 def _guesses(download: Download, owners: list[Owner]) -> Iterator[str]:

@@ -20,14 +20,15 @@ _PROJECT_WORD = re.compile(
     r"|deploy|deployment|service|svc|ingress|config|configmap|secret|statefulset|daemonset|namespace|(cron)?job|pod"
     r"|pvc?|hpa|pdb|solution|answer|all|main|app|web|api|db|shop|frontend|backend|nginx|redis|mysql|postgres)s?\d*"
 )
-#: The name of an assignment at the start of a repository's name, such as `hw1-` or `cs101-k8s-lab-2-`. It ends
-#: with its number, because any later word may belong to the login.
+#: The name of an assignment at the start of a repository's name, such as `hw1-` or `cs101-k8s-lab-2-`.
 _ASSIGNMENT = re.compile(
     r"([a-z]{2,4}-?\d{3,4}-)?((k8s|kubernetes)-)?"
     r"((hw|homework|assignment|exercise|lab|task|project|week|sheet|pset|ex)[-_]?\d{1,2}[a-z]?-"
     r"|(hw|homework|assignment|exercise|(final-)?project)-|(?<=s-)(lab-)?)",
     re.IGNORECASE,
 )
+#: The topics that may follow it. A login may begin with a word such as `web`, so only clear ones are listed.
+_TOPICS = r"((k8s|kubernetes|intro(-to)?|basics|(cron)?jobs?|pods|deployments?|services|ingress|volumes|networking)-)*"
 
 
 def is_project_name(name: str) -> bool:
@@ -107,16 +108,16 @@ def is_repository(name: str, files: Iterable[str]) -> bool:
     return without_branch(name) != name or any(file.rpartition("/")[2] in ROOT_FILES for file in files)
 
 
-def login_in(name: str, titles: Iterable[str] = ()) -> str:
+def login_in(name: str, titles: Iterable[str] = (), *, has_topics: bool = True) -> str:
     """Return the login in a repository's name. ``titles`` are further names that its assignment may have.
 
     >>> login_in("hw-1-bo-b-main"), login_in("lab2-sidecar-ada", ["sidecar"]), login_in("team-a")
     ('bo-b', 'ada', 'team-a')
-    >>> login_in("hw1-k8s-ada"), login_in("project-team-1")
-    ('k8s-ada', 'project-team-1')
+    >>> login_in("lab2-jobs-ada"), login_in("hw1-k8s-ada", has_topics=False), login_in("project-team-1")
+    ('ada', 'k8s-ada', 'project-team-1')
     """
     name = without_branch(name)
-    usual = found[0] if (found := _ASSIGNMENT.match(name)) else ""
+    usual = found[0] if (found := re.match(_ASSIGNMENT.pattern + _TOPICS * has_topics, name, re.IGNORECASE)) else ""
     prefixes = [usual, *(f"{start}{title}-" for title in titles if title for start in ("", usual))]
     login = name[max(len(one) for one in prefixes if name.lower().startswith(one.lower())) :]
     return name if re.fullmatch(r"\d{0,2}|(team|group)-\d+", login) else login

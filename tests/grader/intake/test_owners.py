@@ -37,9 +37,9 @@ def clones(*names):
     return {f"{name}/{file}": JOB for name in names for file in (".git/HEAD", "job.yaml")}
 
 
-@pytest.mark.parametrize("logins", [["k8s-ada"], ["ada", "jobs-ada", "k8s-ada"]])
-def test_the_words_after_the_number_of_an_assignment_belong_to_the_login(tmp_path, logins):
-    assert ids(tmp_path, clones(*(f"hw1-{login}" for login in logins))) == logins
+@pytest.mark.parametrize(("prefix", "logins"), [("lab2-jobs", ["ada", "bo"]), ("hw1", ["ada", "jobs-ada", "k8s-ada"])])
+def test_clones_keep_the_ids_of_release_1_1(tmp_path, prefix, logins):
+    assert ids(tmp_path, clones(*(f"{prefix}-{login}" for login in logins))) == logins
 
 
 @pytest.mark.parametrize("names", [["ada", "k8s-ada"], ["hw1-web", "hw1-web-master"]])
@@ -49,9 +49,9 @@ def test_clones_that_would_share_an_id_keep_their_names(tmp_path, names):
 
 
 def test_the_folder_name_that_the_warning_suggests_gives_the_logins(tmp_path):
-    (warning,) = earlier_ids.common_prefix(read(tmp_path, clones("lab2-jobs-ada", "lab2-jobs-bo")))
-    assert "`lab2-jobs-submissions`" in warning
-    renamed = (tmp_path / "in").rename(tmp_path / "lab2-jobs-submissions")
+    (warning,) = earlier_ids.common_prefix(read(tmp_path, clones("lab2-shop-ada", "lab2-shop-bo")))
+    assert "`lab2-shop-submissions`" in warning
+    renamed = (tmp_path / "in").rename(tmp_path / "lab2-shop-submissions")
     assert [one.id for one in collect(tmp_path, renamed)] == ["ada", "bo"]
 
 
