@@ -33,7 +33,7 @@ from tests.gradebook.serving import served
 
 DOCS = Path(__file__).parent.parent / "docs"
 IMAGES = DOCS / "images"
-GROUPS = ("animation", "dock", "dashboard", "workbench", "incident", "exam", "report", "gallery", "home")
+GROUPS = ("animation", "dock", "dashboard", "workbench", "incident", "exam", "report", "marking", "gallery", "home")
 #: A code example, and the name of the picture that directly follows it, if any.
 EXAMPLE = re.compile(r"^```(?:python|yaml)\n(.*?)\n```\n(?:\n!\[[^\]]*\]\(images/([\w-]+)\.png\))?", re.S | re.M)
 RUN_CELL = """async index => { jupyterapp.shell.currentWidget.content.activeCellIndex = index;

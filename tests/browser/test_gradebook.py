@@ -13,7 +13,7 @@ from tests.browser.geometry import accessibility
 from tests.browser.jupyter import PATIENCE
 from tests.browser.test_hub import log_in
 from tests.gradebook.serving import served
-from tests.hub import real_hub
+from tests.hub import mount_namespace, real_hub
 from tests.hub.real_hub import INSTRUCTOR, RealHub
 
 expect = pytest.importorskip("playwright.sync_api").expect
@@ -31,7 +31,7 @@ DROP = """files => {
 class Instructor:
     def __init__(self, page):
         self.page, self.errors = page, []
-        page.on("pageerror", lambda error: self.errors.append(error))
+        page.on("pageerror", lambda error: self.errors.append(error.message))
 
     def go(self, *links):
         for name in links:
@@ -163,6 +163,8 @@ def test_two_assignments_with_moodles_downloads(chromium, tmp_path):
 def hub(tmp_path):
     if not real_hub.IS_INSTALLED:
         pytest.skip(real_hub.MISSING)
+    if not mount_namespace.is_possible():
+        pytest.skip("as root, the grader's account needs a mount namespace to reach Python")
     made = RealHub(tmp_path, with_checks=True, course_toml=CRITERION)
     yield made
     made.close()

@@ -9,6 +9,7 @@ from __future__ import annotations
 import ctypes
 import os
 import stat
+import subprocess
 import sys
 from pathlib import Path
 
@@ -24,6 +25,12 @@ def command_prefix(folder: Path, *needed: Path) -> list[str]:
     folder.chmod(0o755)
     paths = [folder, Path(__file__).parents[2], sys.prefix, sys.base_prefix, *needed]
     return [sys.executable, "-I", "-S", __file__, os.pathsep.join(map(str, paths))]
+
+
+def is_possible() -> bool:
+    """Return whether the namespace can be created, or is not needed. A container may forbid it."""
+    probe = [sys.executable, "-I", "-S", __file__, os.pathsep.join([sys.prefix, sys.base_prefix]), "/bin/true"]
+    return os.geteuid() != 0 or subprocess.run(probe, cwd="/", capture_output=True, check=False).returncode == 0
 
 
 def _call(function: str, *arguments: object) -> None:
