@@ -25,6 +25,7 @@ EXCEPTIONS = {
     "cluster/persistence/upgrade.py upgrade": "reads a temporary copy, and gives the old database a second name",
     "course/lessons/rehearsal.py rehearse": _SCRATCH,
     "course/translation/edition.py": f"{_SCRATCH}, or {_STAGED}",
+    "gradebook/jobs.py receive": _SCRATCH,
     "grader/backends/buckets.py read": _SCRATCH,
     "grader/backends/dask_cluster.py _grade": _SCRATCH,
     "grader/backends/dask_cluster.py _place": _SCRATCH,

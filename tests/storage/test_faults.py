@@ -12,7 +12,18 @@ from k8slab.course.publishing import outline
 for module in ("resource", "jupyter_server", "papermill", "uvicorn"):
     pytest.importorskip(module)
 
-from tests.storage.kinds import course, data_directories, grades, hub, labs, lessons, links, notebooks, project  # noqa: E402
+from tests.storage.kinds import (  # noqa: E402
+    course,
+    data_directories,
+    gradebook,
+    grades,
+    hub,
+    labs,
+    lessons,
+    links,
+    notebooks,
+    project,
+)
 
 KINDS = [
     labs.SavedLab,
@@ -34,6 +45,7 @@ KINDS = [
     lessons.TerminalWork,
     lessons.StoredSolution,
     grades.Grades,
+    gradebook.Gradebook,
     hub.HandedIn,
     hub.ReturnedFeedback,
 ]

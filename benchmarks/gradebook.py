@@ -1,0 +1,81 @@
+"""The term's page of a gradebook with 20 assignments, for 50 and for 500 learners."""
+
+from __future__ import annotations
+
+import tempfile
+import time
+from collections.abc import Iterator
+from datetime import datetime, timedelta
+from http.client import HTTPConnection
+from pathlib import Path
+from statistics import median
+from urllib.parse import urlsplit
+
+from msgspec.structs import replace
+
+from benchmarks.measure import Figure, number, wall
+from k8slab.gradebook.demo import SECOND
+from k8slab.grader.assignment_rules import Assignment
+from k8slab.grader.checks.rubric import Outline
+from k8slab.grader.record import values
+from k8slab.grader.record.database import Key, open_gradebook
+from k8slab.grader.record.definitions import outline_of
+from k8slab.grader.record.standings import Standings
+from k8slab.grader.reports.late_penalty import Rule
+from tests.gradebook.serving import served
+
+ASSIGNMENTS, DUE = 20, datetime(2026, 3, 10, 23, 59)
+
+
+def fill(folder: Path, learners: int, samples: list[values.Automatic], outline: Outline) -> None:
+    """Store a term of copied results. A tenth is late, a fifth has a manual mark, and most is published."""
+    folder.mkdir(exist_ok=True)
+    with open_gradebook(folder) as book, book.change("benchmark", "Filled the gradebook"):
+        for week in range(ASSIGNMENTS):
+            name = f"week-{week:02}"
+            definition = values.Definition(
+                Assignment(name, name, {name: None}, Rule(DUE, 0.1, 0.5, "UTC")), values.PAGE
+            )
+            book.put(values.ASSIGNMENT, Key(name), definition)
+            book.put(values.EXERCISE, Key(name), outline)
+            for at in range(learners):
+                key, sample = Key(name, f"learner-{at:03}"), samples[(at + week) % len(samples)]
+                origin = replace(sample.result.origin, when=str(DUE + timedelta(hours=at % 10 - 8)))
+                result = replace(sample.result, exercise=name, student=key.learner, origin=origin)
+                book.put(values.LEARNER, Key(learner=key.learner), f"Learner {at:03}")
+                book.put(values.RESULT, key, replace(sample, result=result))
+                book.put(values.MARK, key, None if at % 5 else values.Mark(-1, "The labels are missing."))
+            for one in Standings(book, definition, {}).all() if week < ASSIGNMENTS - 2 else ():
+                assert one.result
+                published = values.Published(one.result.score, one.result.max_score, {}, [], one.digest)
+                book.put(values.PUBLISHED, Key(name, one.learner), published)
+
+
+def _get(url: str) -> bytes:
+    connection = HTTPConnection(urlsplit(url).netloc)
+    connection.request("GET", "/" + url.split("/", 3)[3])
+    return connection.getresponse().read()
+
+
+def _page_seconds(folder: Path, learners: int) -> float:
+    with served(folder) as url:
+        assert _get(url).count(b"<td><a ") == learners * ASSIGNMENTS
+        return median(wall(lambda: _get(url)) for _ in range(9))
+
+
+def figures() -> Iterator[Figure]:
+    """Grade the demonstration, and measure the page for copies of its results."""
+    with tempfile.TemporaryDirectory() as folder:
+        start = time.perf_counter()
+        with served(Path(folder, "demo"), "--demo") as url:
+            while _get(f"{url}progress?name={SECOND}") != b"null":
+                time.sleep(0.2)
+        yield Figure("gradebook --demo: until both assignments are graded", time.perf_counter() - start, "s")
+        with open_gradebook(Path(folder, "demo")) as book:
+            samples, outline = list(book.all(values.RESULT, [SECOND]).values()), outline_of(book, SECOND)
+        seconds = {}
+        for learners in (50, 500):
+            fill(Path(folder, str(learners)), learners, samples, outline._replace(criteria=()))
+            seconds[learners] = _page_seconds(Path(folder, str(learners)), learners)
+    peer = f"50 learners: {number(seconds[50])} s, so {number(seconds[500] / seconds[50])} times as long"
+    yield Figure("the term's page, 500 learners and 20 assignments", seconds[500], "s", peer)
