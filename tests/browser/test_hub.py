@@ -69,7 +69,7 @@ def test_a_learner_hands_in_and_gets_feedback(chromium, hub, tmp_path):
         archive.writestr("feedback/ann/one-time-task/exercise.html", FEEDBACK)
         archive.writestr("feedback/ann/one-time-task/a.k8slab", "a saved lab")
         archive.write(stored / "timestamp.txt", "feedback/ann/one-time-task/timestamp.txt")
-    instructor.locator("[type=file]").set_input_files(tmp_path / "feedback.zip")
+    instructor.get_by_label("The zip with the feedback").set_input_files(tmp_path / "feedback.zip")
     instructor.get_by_role("button", name="Return feedback").click()
     expect(instructor.locator("section")).to_contain_text("1 feedback page is now")
 
@@ -116,6 +116,18 @@ def answer_with(page, path, value):
     page.route(re.compile(f"/k8slab/hub/{path}"), lambda route: route.fulfill(json=value))
 
 
+def assign_overdue(chromium, hub):
+    page = log_in(chromium, hub, INSTRUCTOR, hub.pages)
+    page.get_by_role("link", name="New assignment").click()
+    page.locator("[name=exercise][value=one-time-task]").check()
+    for name, value in {"title": "Week 1", "due": DUE[:16], "zone": "UTC", "most": "50"}.items():
+        page.locator(f"input[name={name}]").fill(value)
+    page.locator("[name=late][value=daily]").check()
+    page.get_by_role("button", name="Save").click()
+    page.get_by_role("heading", name="Week 1").wait_for()
+    page.context.close()
+
+
 def test_deadlines_and_a_late_hand_in_while_the_kernel_is_busy(chromium, hub):
     from playwright.sync_api import expect
 
@@ -152,14 +164,20 @@ def test_deadlines_and_a_late_hand_in_while_the_kernel_is_busy(chromium, hub):
     page.locator(".jp-OutputArea-output", has_text="busy").wait_for(state="attached")
     path.with_name("job.yaml").write_text("# second draft")
 
-    answer_with(page, "deadlines", {"due": DUE, "isLate": True, "penalty": 20, "keptVersion": 0})
+    assign_overdue(chromium, hub)
     for choice in ("Cancel", "Hand in late"):
         page.locator(".jp-Toolbar").get_by_role("button", name="Hand in").click()
-        expect(dialog).to_contain_text("It loses 20% of its points")
+        expect(dialog).to_contain_text("It loses 50% of its points")
         assert not list(hub.data.glob("submissions/*/*"))
         dialog.get_by_role("button", name=choice).click()
     expect(dialog.locator(".k8slab-receipt")).to_contain_text(f"Your deadline was Tue, {DUE_IN_NEW_YORK}")
     expect(dialog).to_contain_text("Cells were still running")
     (sent,) = hub.data.glob("submissions/one-time-task/*/exercise.ipynb")
     assert "# second draft" in sent.read_text()
+
+    page.unroute_all()
+    dialog.get_by_role("button", name="Close").click()
+    page.locator(".lm-DockPanel-tabBar .lm-TabBar-tab").first.click()
+    expect(card).to_contain_text("for each started day, up to 50%")
+    expect(card.locator(".is-flag")).to_have_text("Late")
     page.context.close()

@@ -193,3 +193,12 @@ def test_restoring_follows_no_link(folder):
 
 def test_an_authors_files_are_not_released():
     assert release_notebook({"cells": [{"cell_type": "code", "source": f"{FILES_CELL}\n{{}}"}]})["cells"] == []
+
+
+def test_a_file_that_was_read_between_cells_is_stored_before_the_next_one_runs():
+    write({"a.yaml": MAP})
+    page = Page()
+    Path("a.yaml").read_bytes()
+    page.shell.user_ns["page"] = page
+    page.run("during = page.copy")
+    assert list(stored_files.in_cells(page.shell.user_ns["during"])) == ["a.yaml"]
