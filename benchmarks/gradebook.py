@@ -57,10 +57,19 @@ def _get(url: str) -> bytes:
     return connection.getresponse().read()
 
 
-def _page_seconds(folder: Path, learners: int) -> float:
-    with served(folder) as url:
+def _page_seconds(folder: Path, learners: int) -> dict[str, float]:
+    """Return the median time of the page after a change that outdates one cached column, and all of them."""
+    seconds: dict[str, list[float]] = {"after a mark": [], "with nothing cached": []}
+    with served(folder) as url, open_gradebook(folder) as book:
         assert _get(url).count(b"<td><a ") == learners * ASSIGNMENTS
-        return median(wall(lambda: _get(url)) for _ in range(9))
+        for turn in map(str, range(7)):
+            with book.change("benchmark", "Marked a learner"):
+                book.put(values.MARK, Key("week-00", "learner-001"), values.Mark(comment=turn))
+            seconds["after a mark"].append(wall(lambda: _get(url)))
+            with book.change("benchmark", "Named a learner"):
+                book.put(values.LEARNER, Key(learner="learner-001"), turn)
+            seconds["with nothing cached"].append(wall(lambda: _get(url)))
+    return {case: median(times) for case, times in seconds.items()}
 
 
 def figures() -> Iterator[Figure]:
@@ -77,5 +86,6 @@ def figures() -> Iterator[Figure]:
         for learners in (50, 500):
             fill(Path(folder, str(learners)), learners, samples, outline._replace(criteria=()))
             seconds[learners] = _page_seconds(Path(folder, str(learners)), learners)
-    peer = f"50 learners: {number(seconds[50])} s, so {number(seconds[500] / seconds[50])} times as long"
-    yield Figure("the term's page, 500 learners and 20 assignments", seconds[500], "s", peer)
+    for case, large in seconds[500].items():
+        peer = f"50 learners: {number(seconds[50][case])} s; the ratio is {number(large / seconds[50][case])}"
+        yield Figure(f"the term's page, 500 learners and 20 assignments, {case}", large, "s", peer)

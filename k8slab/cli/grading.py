@@ -159,6 +159,7 @@ def _gradebook(arguments: argparse.Namespace) -> int:
     from k8slab.gradebook import demo, local
     from k8slab.gradebook.runner import Options
     from k8slab.grader.record.database import FILE
+    from k8slab.hub.class_gradebook import kind_of_site
 
     options = Options(arguments.workers or Options().workers, arguments.timeout, arguments.trust)
     is_given = arguments.course or arguments.exercises or arguments.rubrics
@@ -170,7 +171,8 @@ def _gradebook(arguments: argparse.Namespace) -> int:
             local.serve(site, arguments.port, browser=not arguments.no_browser, page=f"assignment?name={demo.FIRST}")
         return 0
     folder = arguments.folder or Path("." if Path(FILE).exists() or Path("grades.json").exists() else "grades")
-    site = local.open_site(folder, options, _sources(arguments) if is_given else local.BUNDLED, _sources(arguments))
+    course = _sources(arguments)
+    site = local.open_site(folder, options, course if is_given else local.BUNDLED, course, kind_of_site(folder))
     local.serve(site, arguments.port, browser=not arguments.no_browser)
     return 0
 

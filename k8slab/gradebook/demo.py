@@ -106,7 +106,7 @@ def create(folder: Path, options: Options) -> Site:
     return site
 
 
-def _submit(site: Site, page: str, body: bytes = b"", **form: str) -> None:
+def _submit(site: Site, page: str, body: bytes = b"", /, **form: str) -> None:
     visit = Visit("demo", {name: [value] for name, value in form.items()}, body)
     if routes.respond(site, page, visit, is_post=True).status >= 400:
         raise K8sLabError(f"cannot create the demonstration in {site.folder}: check the disk's free space")

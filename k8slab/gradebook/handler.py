@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import io
-from asyncio import to_thread
-from typing import cast
+from asyncio import Future, to_thread
+from typing import Any, cast
 from urllib.parse import parse_qs, quote
 
 from tornado import web
@@ -34,6 +34,12 @@ class GradebookHandler(web.RequestHandler):
         """Keep a part of the body."""
         if self._admitted:
             self._body.write(chunk)
+
+    def finish(self, chunk: str | bytes | dict[str, Any] | None = None) -> Future[None]:
+        """End the response. Tornado closes the connection of a refused request, so a proxy must not use it again."""
+        if not self._admitted:
+            self.set_header("Connection", "close")
+        return super().finish(chunk)
 
     async def get(self, page: str) -> None:
         """Show a page."""

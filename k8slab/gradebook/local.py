@@ -26,7 +26,7 @@ from k8slab.gradebook.handler import GradebookHandler
 from k8slab.gradebook.runner import Options
 from k8slab.gradebook.web import Site, Visit
 from k8slab.grader import batch_options
-from k8slab.grader.record import values
+from k8slab.grader.record import returning, values
 from k8slab.grader.record.database import Gradebook, local_author, open_gradebook
 
 Folders = tuple[Path | None, Path | None, Path | None]
@@ -52,7 +52,9 @@ class _Elsewhere(web.RequestHandler):
         raise web.Finish(_REFUSAL)
 
 
-def open_site(folder: Path, options: Options, given: Folders = BUNDLED, nearby: Folders = BUNDLED) -> Site:
+def open_site(
+    folder: Path, options: Options, given: Folders = BUNDLED, nearby: Folders = BUNDLED, kind: type[Site] = Site
+) -> Site:
     """Open or create the gradebook in a folder. Raises K8sLabError.
 
     Its course is the ``given`` one, or else the one that the folder was last used with, or else the ``nearby`` one.
@@ -63,7 +65,8 @@ def open_site(folder: Path, options: Options, given: Folders = BUNDLED, nearby: 
         if any(given):
             course.follow(book)
         book.set_note(_COURSE, json.dumps([_places(one, folder) if one else [] for one in course.folders]))
-    return Site(folder.resolve(), course, folder.resolve().name, options)
+        book.set_note(returning.USED, "yes")
+    return kind(folder.resolve(), course, folder.resolve().name, options)
 
 
 def _places(path: Path, folder: Path) -> list[str]:

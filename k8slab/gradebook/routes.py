@@ -10,7 +10,6 @@ from k8slab.gradebook import rendering
 from k8slab.gradebook.advice import for_pages
 from k8slab.gradebook.pages import assignment, exports, failures, history, marking, publishing, settings, term, uploads
 from k8slab.gradebook.web import Request, Response, Site, Visit
-from k8slab.grader.record import returning
 from k8slab.grader.record.database import Gradebook, open_gradebook
 from k8slab.grader.reports.feedback import sentence
 
@@ -84,7 +83,6 @@ def _act(request: Request) -> Response:
     try:
         if name not in ACTIONS:
             raise K8sLabError("this form is outdated: reload the page")
-        request.book.set_note(returning.USED, "yes")
         response = ACTIONS[name](request)
     except (K8sLabError, OSError) as error:
         request.error = str(error)

@@ -53,6 +53,7 @@ def outcome_of(
         name for (_, name), count in Counter((one.exercise, who(one)) for one in results).items() if count > 1
     ]:
         warnings.append(f"Several submissions were found, and the best one counts, for {', '.join(repeated)}.")
+    warnings += [f"{who(one)} was not graded: {one.message}" for one in graded.results if not one.exercise]
     outcome.run = Run([], warnings, files.add((settings.pages / overview.FILE).read_bytes()))
     return outcome
 

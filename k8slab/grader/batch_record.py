@@ -13,7 +13,7 @@ from k8slab.grader.record import database, importing, tables, values
 from k8slab.grader.record.database import Gradebook, Key, local_author, open_gradebook
 from k8slab.grader.record.definitions import follow_course, read_definitions
 from k8slab.grader.record.instructions import Instructions, as_entry, read_instructions
-from k8slab.grader.record.outcome import Outcome, names_its_owner, store
+from k8slab.grader.record.outcome import Outcome, new_ids, store
 from k8slab.grader.reports.manual_points import Entry
 from k8slab.grader.reports.result import Result
 
@@ -63,18 +63,16 @@ class FolderRecord:
             return []
         subjects = {name for one in coming for name in (one.exercise, one.part_of) if name}
         with open_gradebook(self._folder) as book:
-            others = {key.learner for key in book.all(values.RESULT, subjects)} - {one.student for one in coming}
+            old = [one.result for one in book.all(values.RESULT, subjects).values()]
             marks = book.all(values.MARK, subjects)
-            # A roster can give a learner another ID, and `store` moves the marks only afterwards.
-            ids = {one.origin.place: one.student for one in coming if one.origin.place}
-            old = (one.result for one in book.all(values.RESULT, subjects).values() if names_its_owner(one.result))
-            renamed = {
-                one.student: ids[one.origin.place] for one in old if one.student in others and one.origin.place in ids
-            }
+        owners: dict[str, list[str]] = {one.student: [] for one in old}
+        # A roster can give a learner another ID, and `store` moves the marks only afterwards.
+        owners |= {key.learner: learners for key, learners in new_ids(old, coming).items()}
+        owners |= {one.student: [one.student] for one in coming}
         return [
-            as_entry(key._replace(learner=renamed.get(key.learner, key.learner)), mark)
+            as_entry(key._replace(learner=learner), mark)
             for key, mark in marks.items()
-            if key.learner not in others or key.learner in renamed
+            for learner in owners.get(key.learner, [key.learner])
         ]
 
     def store(self, outcome: Outcome, settings: Settings) -> None:

@@ -78,9 +78,9 @@ class DeadlineHandler(ApiHandler):
 
     async def get(self, name: str) -> None:
         """Answer with the learner's own deadline."""
-        exercise = self.classroom.catalogue.exercise(name).name
+        exercise, now = self.classroom.catalogue.exercise(name).name, datetime.now(UTC)
         self.answer(
-            await self.classroom.for_learner(self.login, lambda view: view.deadline(exercise, datetime.now(UTC)))
+            await self.classroom.for_learner(self.login, lambda view: view.deadline(exercise, now), is_urgent=True)
         )
 
 

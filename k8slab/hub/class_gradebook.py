@@ -14,6 +14,7 @@ from typing import Any
 
 from k8slab.errors import K8sLabError
 from k8slab.gradebook.course import Course
+from k8slab.gradebook.inputs import SUBMISSIONS
 from k8slab.gradebook.runner import Options
 from k8slab.gradebook.web import Site
 from k8slab.grader.assignment_rules import read_assignments
@@ -85,14 +86,12 @@ def as_stored(version: Version) -> values.Version:
     return values.Version(version.login, version.number, version.time, f"{version.exercise}/{version.folder.name}")
 
 
-class HubSite(Site):
-    """The gradebook as a hub's class page."""
+class ClassDataSite(Site):
+    """The gradebook of a folder with a hub's versions and feedback, which may be a copy on another computer."""
 
-    is_hub = True
-
-    def __init__(self, data: Path, catalogue: Catalogue, submissions: Submissions, feedback: FeedbackStore) -> None:
-        super().__init__(data, HubCourse(catalogue, data), catalogue.course.title, Options(process=_grader_process))
-        self._submissions, self._feedback = submissions, feedback
+    def __init__(self, folder: Path, course: Course, title: str, options: Options) -> None:
+        super().__init__(folder, course, title, options)
+        self._submissions, self._feedback = Submissions(folder / SUBMISSIONS), FeedbackStore(folder / "feedback")
         self._followed: dict[str, set[str]] = {}
         self._lock = threading.Lock()
 
@@ -146,3 +145,17 @@ class HubSite(Site):
                 book.add_files(files)
                 book.put(values.PUBLISHED, Key(subject, login), published)
             book.set_note(_IMPORTED, "yes")
+
+
+class HubSite(ClassDataSite):
+    """The gradebook as a hub's class page."""
+
+    is_hub = True
+
+    def __init__(self, data: Path, catalogue: Catalogue) -> None:
+        super().__init__(data, HubCourse(catalogue, data), catalogue.course.title, Options(process=_grader_process))
+
+
+def kind_of_site(folder: Path) -> type[Site]:
+    """Return the class that serves a folder on the instructor's computer."""
+    return ClassDataSite if Submissions(folder / SUBMISSIONS).versions() else Site

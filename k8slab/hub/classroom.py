@@ -39,16 +39,17 @@ class Classroom:
         self.feedback = FeedbackStore(data / "feedback")
         self.live = LiveReports(data / "live-view.txt")
         self.submission_limit, self.request_limit = RateLimit(SUBMISSIONS_PER_MINUTE), RateLimit(REQUESTS_PER_MINUTE)
-        self.site = HubSite(data, self.catalogue, self.submissions, self.feedback)
-        # Readers may wait for the gradebook, and must not take the threads that store hand-ins.
-        self._readers = ThreadPoolExecutor(2)
+        self.site = HubSite(data, self.catalogue)
+        # Readers may wait for the gradebook, and must not take the threads that store hand-ins. The
+        # warning before a late hand-in has its own thread, so that it does not wait behind the class's home pages.
+        self._readers, self._urgent = ThreadPoolExecutor(2), ThreadPoolExecutor(1)
         try:
             self.site.runner.resume()
         except K8sLabError as error:
             # Learners can hand in without the gradebook, and the class page shows the error too.
             app_log.error("%s", error)
 
-    async def for_learner(self, login: str, read: Callable[[LearnerView], T]) -> T:
+    async def for_learner(self, login: str, read: Callable[[LearnerView], T], *, is_urgent: bool = False) -> T:
         """Read from a learner's view of the gradebook, in a thread. Raises Refused or K8sLabError."""
 
         def run() -> T:
@@ -60,7 +61,7 @@ class Classroom:
                         self.site.course.follow(book)
                 return read(LearnerView(book, self.submissions, self.catalogue, login, self.url))
 
-        return await asyncio.get_running_loop().run_in_executor(self._readers, run)
+        return await asyncio.get_running_loop().run_in_executor(self._urgent if is_urgent else self._readers, run)
 
     def return_feedback(self, data: bytes, learners: Collection[str], author: str) -> Upload:
         """Publish the feedback in a zip from another computer. Raises Refused, K8sLabError or OSError."""

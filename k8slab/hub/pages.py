@@ -1,4 +1,4 @@
-"""The service's pages: the instructor's pages, and each learner's feedback. None of them has a script."""
+"""The service's pages: the instructor's pages, and each learner's feedback."""
 
 from __future__ import annotations
 

@@ -6,7 +6,7 @@ from pathlib import Path
 import k8slab
 
 PACKAGE = Path(k8slab.__file__).parent
-ABOVE_THE_TERMINAL = {"cli", "kernel", "grader", "demo", "course", "lab"}
+ABOVE_THE_TERMINAL = {"cli", "kernel", "hub", "gradebook", "grader", "demo", "course", "lab"}
 # `os.path` is `ntpath` on Windows, while nodes and containers always have Linux paths.
 MAY_USE_OS_PATH = {
     "terminal/host_disk.py",

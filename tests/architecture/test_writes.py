@@ -26,6 +26,7 @@ EXCEPTIONS = {
     "course/lessons/rehearsal.py rehearse": _SCRATCH,
     "course/translation/edition.py": f"{_SCRATCH}, or {_STAGED}",
     "gradebook/jobs.py receive": _SCRATCH,
+    "gradebook/worker.py main": "opens its standard output",
     "grader/backends/buckets.py read": _SCRATCH,
     "grader/backends/dask_cluster.py _grade": _SCRATCH,
     "grader/backends/dask_cluster.py _place": _SCRATCH,

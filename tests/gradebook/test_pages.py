@@ -171,6 +171,6 @@ def test_a_newer_or_damaged_gradebook_is_left_alone(you):
     path = you.site.folder / "gradebook.sqlite"
     with closing(sqlite3.connect(path)) as connection:
         connection.execute("PRAGMA user_version = 2")
-    assert "newer k8slab" in you.send("").body
+    assert "newer release" in you.send("").body
     path.write_bytes(b"damaged" * 100)
     assert "restore it from a backup" in you.send("").body and path.read_bytes() == b"damaged" * 100

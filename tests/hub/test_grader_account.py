@@ -14,7 +14,10 @@ from k8slab.hub.grader_account import ACCOUNT_VARIABLE, FOLDER, process_options
 from tests.hub import mount_namespace
 from tests.hub.real_hub import ROOT
 
-pytestmark = pytest.mark.skipif(sys.platform != "linux" or os.geteuid() != 0, reason="needs root on Linux")
+pytestmark = pytest.mark.skipif(
+    sys.platform != "linux" or os.geteuid() != 0 or not mount_namespace.is_possible(),
+    reason="needs root on Linux, with mount namespaces",
+)
 
 SERVICE = """
 import pathlib, subprocess, sys

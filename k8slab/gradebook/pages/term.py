@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import lru_cache
 from urllib.parse import quote
 
-from markupsafe import Markup, escape
+from markupsafe import Markup
 
 from k8slab.errors import K8sLabError
 from k8slab.gradebook import rendering
@@ -14,27 +14,30 @@ from k8slab.gradebook.web import Request, Response
 from k8slab.grader.gradebook.formats import FORMATS
 from k8slab.grader.record import values
 from k8slab.grader.record.database import Key
-from k8slab.grader.record.term_table import Cell, read_table
+from k8slab.grader.record.term_table import Cell, Row, read_table
 from k8slab.grader.submission import as_id
+from k8slab.sim.gc_tuning import seldom
 
 
 def show(request: Request) -> Response:
     """Show the table."""
-    table = read_table(request.book, request.learners)
-    names = [escape(quote(column.assignment.name, safe="")) for column in table.columns]
-    return request.show(
-        "term",
-        table=table,
-        cells_of=lambda row: zip(names, map(_content, row.cells), strict=True),
-        uploads=uploads_of(request.book, [""]),
-        formats=FORMATS,
-    )
+    with seldom():
+        table = read_table(request.book, request.learners, request.site.columns)
+    names = [quote(column.assignment.name, safe="") for column in table.columns]
+
+    def cells_of(row: Row) -> Markup:
+        # A loop in the template would take most of the page's time. Both names are percent-encoded.
+        start = f'<td><a href="./marking?learner={quote(row.learner, safe="")}&amp;name='
+        cells = zip(names, map(_content, row.cells), strict=True)
+        return Markup("".join(f'{start}{name}">{content}</a></td>' for name, content in cells))
+
+    return request.show("term", table=table, cells_of=cells_of, uploads=uploads_of(request.book, [""]), formats=FORMATS)
 
 
 @lru_cache(maxsize=1000)
-def _content(cell: Cell) -> Markup:
+def _content(cell: Cell) -> str:
     """Render a cell. A term has thousands, but few different ones."""
-    return Markup(rendering.render("cell", {"cell": cell}))
+    return rendering.render("cell", {"cell": cell})
 
 
 def add_learner(request: Request) -> Response:

@@ -35,6 +35,7 @@ CREATE TABLE IF NOT EXISTS entries (
     kind TEXT, subject TEXT, learner TEXT, item TEXT, change INTEGER NOT NULL, value TEXT,
     PRIMARY KEY (kind, subject, learner, item));
 CREATE INDEX IF NOT EXISTS entries_of_learner ON entries (learner, kind);
+CREATE INDEX IF NOT EXISTS entries_of_subject ON entries (subject, change);
 CREATE TABLE IF NOT EXISTS history (
     kind TEXT, subject TEXT, learner TEXT, item TEXT, change INTEGER NOT NULL, before TEXT, after TEXT);
 CREATE INDEX IF NOT EXISTS history_of_change ON history (change);
@@ -98,7 +99,7 @@ def open_gradebook(folder: Path) -> Iterator[Gradebook]:
         with closing(sqlite3.connect(path, PATIENCE, isolation_level=None)) as connection:
             (found,) = connection.execute("PRAGMA user_version").fetchone()
             if found > FORMAT:
-                raise K8sLabError(f"{path} was written by a newer k8slab: upgrade k8slab to open it")
+                raise K8sLabError(f"{path} was written by a newer release: upgrade k8slab to open it")
             if not found:
                 connection.executescript(_SCHEMA)
             yield Gradebook(Path(os.path.abspath(folder)), connection)
@@ -140,6 +141,11 @@ class Gradebook:
     def latest(self) -> int:
         """Return the number of the newest change."""
         return int(self._sql.execute("SELECT coalesce(max(number), 0) FROM changes").fetchone()[0])
+
+    def latest_of(self, subject: str) -> int:
+        """Return the number of the newest change to a value of a subject."""
+        query = "SELECT max(change) FROM entries WHERE subject = ?"
+        return int(self._sql.execute(query, [subject]).fetchone()[0] or 0)
 
     @contextmanager
     def change(self, author: str, summary: str, *, seen: int | None = None, is_fixed: bool = False) -> Iterator[None]:

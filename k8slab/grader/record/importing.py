@@ -121,7 +121,8 @@ def _missing(batch: Path) -> dict[str, str]:
 
 def _course(batch: Path, results: list[Result]) -> tuple[dict[str, Assignment], dict[str, Outline]]:
     """Return the assignments and outlines of a batch. They come from its results if its course has gone."""
-    assignments, outlines = {}, {}
+    assignments: dict[str, Assignment] = {}
+    outlines: dict[str, Outline] = {}
     for one in sorted((one for one in results if one.exercise), key=lambda one: len(one.tests)):
         items = {Item(test["name"], test["title"], test["max_score"]): test.get("is_criterion") for test in one.tests}
         if one.parts:

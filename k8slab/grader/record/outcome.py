@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Sequence
 from typing import Any
 
 from msgspec import Struct, field
@@ -35,9 +36,9 @@ def store(book: Gradebook, outcome: Outcome, source: str, replaced: Collection[K
     for key, one in new.items():
         one.source = source
         book.put(values.RESULT, key, one)
-    renamed = _renamed(old, new)
-    for key, learner in renamed.items():
-        _move_decisions(book, key, learner)
+    renamed = new_ids((one.result for one in old.values()), [one.result for one in outcome.results])
+    for key, learners in renamed.items():
+        _move_decisions(book, key, learners)
     removed = sorted({*replaced, *renamed} - new.keys())
     for key in removed:
         book.put(values.RESULT, key, None)
@@ -52,24 +53,31 @@ def store(book: Gradebook, outcome: Outcome, source: str, replaced: Collection[K
         book.put(values.RUN, Key(exercise, item=source), outcome.run)
 
 
-def names_its_owner(result: Result) -> bool:
-    """Return whether a result's path in the download has its learner's name, unlike `k8s/job.yaml` in a repository."""
-    return bool(result.origin.place) and (
-        bool(result.origin.system) or result.student in result.origin.place.partition("/")[0]
+def new_ids(old: Iterable[Result], new: Sequence[Result]) -> dict[Key, list[str]]:
+    """Return the new owners of each old result whose path has changed its owner, as after a roster was added."""
+    before, after = (
+        {Key(one.exercise, one.student): one for one in old},
+        {Key(one.exercise, one.student) for one in new},
     )
+    owners = defaultdict(list)
+    for one in (one for one in new if Key(one.exercise, one.student) not in before):
+        owners[one.exercise, one.origin.place].append(one.student)
+    gone = {key: one for key, one in before.items() if key not in after and _names_its_owner(one)}
+    return {key: found for key, one in gone.items() if (found := owners[one.exercise, one.origin.place])}
 
 
-def _renamed(old: dict[Key, Automatic], new: dict[Key, Automatic]) -> dict[Key, str]:
-    """Return the new ID for each result whose path now has another owner, as after a roster was added."""
-    owners = {(key.subject, one.result.origin.place): key.learner for key, one in new.items() if key not in old}
-    gone = {key: one.result for key, one in old.items() if key not in new and names_its_owner(one.result)}
-    return {key: learner for key, one in gone.items() if (learner := owners.get((key.subject, one.origin.place)))}
+def _names_its_owner(result: Result) -> bool:
+    """Return whether a path belongs to one learner, unlike a group's folder, or `k8s/job.yaml` in a repository."""
+    origin = result.origin
+    has_name = origin.system or result.student in origin.place.partition("/")[0]
+    return bool(origin.place and has_name and not origin.terms.group)
 
 
-def _move_decisions(book: Gradebook, old: Key, learner: str) -> None:
+def _move_decisions(book: Gradebook, old: Key, learners: list[str]) -> None:
     totals = [key.subject for key, one in book.all(values.ASSIGNMENT).items() if old.subject in one.subjects]
     for kind in (*_DECISIONS, values.LOGIN):
         for key, value in book.all(kind, ["", old.subject, *totals], old.learner).items():
-            if book.get(kind, moved := key._replace(learner=learner)) is None:
-                book.put(kind, moved, value)
-                book.put(kind, key, None)
+            for moved in (key._replace(learner=learner) for learner in learners):
+                if book.get(kind, moved) is None:
+                    book.put(kind, moved, value)
+                    book.put(kind, key, None)

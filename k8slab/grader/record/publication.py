@@ -77,7 +77,8 @@ def details_of(book: Gradebook, part: Part) -> Details:
 def feedback_of(book: Gradebook, standings: Standings, one: Standing) -> tuple[str, dict[str, str]]:
     """Return the feedback page of a learner who has a result, and the stored file for each lab that it links to."""
     assert one.result is not None
-    pages, labs, translations, languages = [], {}, {}, []
+    pages, labs, languages = [], {}, []
+    translations: dict[str, str] = {}
     for part in one.parts:
         if part.result is None:
             continue

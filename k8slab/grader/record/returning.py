@@ -14,8 +14,9 @@ from k8slab.grader.record.database import Gradebook, local_author, open_gradeboo
 from k8slab.grader.record.definitions import read_definitions
 from k8slab.grader.record.importing import follow_folder
 from k8slab.grader.record.standings import Standing, Standings, read_learners
+from k8slab.grader.reports.result import Result
 
-#: The note which says that the pages have changed a gradebook, so that the folder's own tables may be outdated.
+#: The note which says that the pages have opened a gradebook, so that `grades.json` may be outdated.
 USED = "pages used"
 
 
@@ -28,28 +29,30 @@ def return_grades(
         yield from return_all(grades, exports, out, column, formats, doubtful)
         return
     with open_gradebook(folder) as book, storage.scratch_folder() as scratch:
-        follow_folder(book)
+        if is_used := bool(book.note(USED)):
+            follow_folder(book)
         chosen = marks_of_batch(book, grades)
-        if book.note(USED):
+        if is_used:
             publication.export(book, chosen, scratch)
-            lines = list(return_all(scratch, exports, out, column, formats, doubtful))
+        lines = list(return_all(source := scratch if is_used else grades, exports, out, column, formats, doubtful))
+        if is_used:
             # The lines refer to these files, and those of the grades folder may lack the latest marks.
-            publication.export(book, chosen, current := out / "marks")
-            for line in lines:
-                for name in ("feedback", "grades.csv"):
-                    line = line.replace(str(scratch / name), str(current / name))
-                yield line.replace(str(scratch / "class.html"), "`k8slab gradebook`").replace(str(scratch), str(grades))
-        else:
-            yield from return_all(grades, exports, out, column, formats, doubtful)
-        returned = earlier_batches.results_in(scratch if book.note(USED) else grades)
-        points = {(one.exercise, one.student, one.points) for one in returned}
-        for standings, everyone in chosen if os.access(folder, os.W_OK) else ():
-            same = [
-                one
-                for one in everyone
-                if one.result and (one.result.exercise, one.learner, one.result.points) in points
-            ]
-            publication.publish(book, standings, publication.plan_of(same), local_author())
+            publication.export(book, chosen, out / "marks")
+        if os.access(folder, os.W_OK):
+            _record(book, chosen, earlier_batches.results_in(source))
+    for line in lines:
+        for name in ("feedback", "grades.csv"):
+            line = line.replace(str(scratch / name), str(out / "marks" / name))
+        yield line.replace(str(scratch / "class.html"), "`k8slab gradebook`").replace(str(scratch), str(grades))
+
+
+def _record(book: Gradebook, chosen: list[tuple[Standings, list[Standing]]], returned: list[Result]) -> None:
+    """Publish the marks that are among the returned ones."""
+    points = {(one.exercise, one.student, one.points) for one in returned}
+    for standings, everyone in chosen:
+        name = standings.assignment.name
+        same = [one for one in everyone if one.result and (name, one.learner, one.result.points) in points]
+        publication.publish(book, standings, publication.plan_of(same), local_author())
 
 
 def marks_of_batch(book: Gradebook, batch: Path) -> list[tuple[Standings, list[Standing]]]:

@@ -188,7 +188,7 @@ class Standings:
                 "Manual points or comments were given for other work than what counts now. They still apply"
             )
         standing = Standing(learner, self.names.get(learner, ""), parts, result, self._published.get(learner), warnings)
-        standing.digest = _digest([result, *results.values()]) if result else ""
+        standing.digest = _digest([result, *results.values()] if result.parts else [result]) if result else ""
         standing.state = _state(standing)
         return standing
 
@@ -206,7 +206,8 @@ class Standings:
         versions = [one for member in team for one in self.versions.get(Key(exercise, member), ())]
         part = Part(exercise, counted_version(versions, late), late, automatic)
         if part.version:
-            part.needs_grading = not automatic or part.version.folder not in self.graded_inputs
+            is_new_member = not automatic and Key(exercise, part.version.login) in self.results
+            part.needs_grading = is_new_member or part.version.folder not in self.graded_inputs
         if automatic:
             decided = self.instructions.decided(exercise, learner, automatic.result.login is not None)
             has_new_cutoff = bool(automatic.cutoff) and automatic.cutoff != cutoff_text(rule, terms)
@@ -214,23 +215,26 @@ class Standings:
         return part
 
     def _result(self, part: Part, learner: str, by_hand: ByHand, has_others: bool) -> Result | None:
-        rule = self._rule(part.automatic)
         if part.automatic:
-            result = part.automatic.result.copy()
-            if part.automatic.is_imported and (rule or self.definition.source == values.PAGE):
-                refund(result)
-            mark = self.marks.get(learner, {}).get(Key(part.exercise, learner)) if result.verdict == "error" else None
-            if mark and mark.points is not None and not mark.submission:
-                # The marker saw that the grader had failed, so their points decide the grade.
-                result.verdict = UNDECIDED
-            terms = self.instructions.terms(part.exercise, learner, result.origin.terms)
-            result.origin = msgspec.structs.replace(result.origin, terms=terms)
-        elif (
-            not by_hand.entries or (result := self._not_submitted(part.exercise, learner, by_hand, has_others)) is None
-        ):
-            return None
-        result.part_of = self.assignment.name if self.assignment.has_total else ""
-        complete(result, self.outlines[part.exercise].criteria, rule, by_hand)
+            result: Result | None = self._submitted(part.automatic, learner)
+        else:
+            result = self._not_submitted(part.exercise, learner, by_hand, has_others) if by_hand.entries else None
+        if result:
+            result.part_of = self.assignment.name if self.assignment.has_total else ""
+            complete(result, self.outlines[part.exercise].criteria, self._rule(part.automatic), by_hand)
+        return result
+
+    def _submitted(self, automatic: Automatic, learner: str) -> Result:
+        """Return a copy of a stored result, with the learner's present extension."""
+        result = automatic.result.copy()
+        if automatic.is_imported and (self._rule(automatic) or self.definition.source == values.PAGE):
+            refund(result)
+        mark = self.marks.get(learner, {}).get(Key(result.exercise, learner)) if result.verdict == "error" else None
+        if mark and mark.points is not None and not mark.submission:
+            # The marker saw that the grader had failed, so their points decide the grade.
+            result.verdict = UNDECIDED
+        terms = self.instructions.terms(result.exercise, learner, result.origin.terms)
+        result.origin = msgspec.structs.replace(result.origin, terms=terms)
         return result
 
     def _not_submitted(self, exercise: str, learner: str, by_hand: ByHand, has_others: bool) -> Result | None:
@@ -263,7 +267,7 @@ def _digest(results: Sequence[Result]) -> str:
         (one.score, one.max_score, one.verdict, one.submission_sha256, one.flags, one.comments, one.tests)
         for one in results
     ]
-    return hashlib.sha256(msgspec.json.encode(shown)).hexdigest()[:20]
+    return hashlib.blake2b(msgspec.json.encode(shown), digest_size=10).hexdigest()
 
 
 def _state(one: Standing) -> str:

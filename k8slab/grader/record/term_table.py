@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import csv
 import io
+import math
 from datetime import UTC, datetime
 from typing import NamedTuple
 
@@ -12,6 +13,8 @@ from k8slab.grader.record import standings as states
 from k8slab.grader.record.database import Gradebook
 from k8slab.grader.record.definitions import read_definitions
 from k8slab.grader.record.standings import Standing, Standings
+from k8slab.grader.record.tables import NEWEST_BATCH
+from k8slab.grader.record.values import Definition
 from k8slab.grader.reports.plaintext import as_text
 
 #: The state of missing work before the learner's deadline.
@@ -83,13 +86,36 @@ def cell_of(one: Standing) -> Cell:
     return Cell(one.state, grade.score if grade else None, one.is_late)
 
 
-def read_table(book: Gradebook, learners: dict[str, str]) -> Table:
-    """Return the table of a gradebook. ``learners`` is from `read_learners`."""
+class Cached(NamedTuple):
+    """A column with its learners' names, what it was computed from, and the timestamp of its next deadline."""
+
+    column: Column
+    names: dict[str, str]
+    inputs: object
+    expires: float
+
+
+def _computed(book: Gradebook, definition: Definition, learners: dict[str, str], inputs: object) -> Cached:
+    standings, cells, expires = Standings(book, definition, learners), {}, math.inf
+    for one in map(standings.of, standings.names):
+        cells[one.learner] = cell_of(one)
+        if cells[one.learner].state == NOT_DUE and (late := one.parts[0].late):
+            expires = min(expires, late.moment.timestamp())
+    column = Column(definition.assignment._replace(late=standings.late), standings.maximum, cells)
+    return Cached(column, standings.names, inputs, expires)
+
+
+def read_table(book: Gradebook, learners: dict[str, str], cache: dict[str, Cached]) -> Table:
+    """Return the table of a gradebook. ``learners`` is from `read_learners`, and ``cache`` keeps unchanged columns."""
     columns, names = [], dict(learners)
     for definition in read_definitions(book):
-        standings = Standings(book, definition, learners)
-        cells = {learner: cell_of(standings.of(learner)) for learner in standings.names}
-        columns.append(Column(definition.assignment, standings.maximum, cells))
-        names |= standings.names
+        # The subject "" has the values of the whole term, such as the rows of `by-hand.csv`.
+        changes = [book.latest_of(subject) for subject in ("", *definition.subjects)]
+        inputs, name = (definition, learners, changes, book.note(NEWEST_BATCH)), definition.assignment.name
+        known = cache.get(name)
+        if known is None or known.inputs != inputs or known.expires <= datetime.now(UTC).timestamp():
+            known = cache[name] = _computed(book, definition, learners, inputs)
+        columns.append(known.column)
+        names |= known.names
     absent, order = Cell(states.MISSING), sorted(names, key=lambda one: ((names[one] or one).casefold(), one))
     return Table(columns, [Row(one, names[one], [each.cells.get(one, absent) for each in columns]) for one in order])

@@ -114,6 +114,9 @@ class ByHand:
     def apply(self, result: Result, charge: Callable[[], None] = lambda: None) -> None:
         """Add the points and comments for this result's learner to it. ``charge`` deducts the late penalty."""
         rows = [row for row in self._entries if row.is_for(result) and not row.is_for_total(result)]
+        if not rows:
+            charge()
+            return
         criteria = {test[key] for test in result.tests if test.get("is_criterion") for key in ("name", "title")}
         # The points for a criterion are earned by the work, so the late penalty applies to them.
         self._add_points(result, [row for row in rows if row.check in criteria])
