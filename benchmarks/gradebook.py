@@ -73,7 +73,7 @@ def _page_seconds(folder: Path, learners: int) -> dict[str, float]:
 
 
 def figures() -> Iterator[Figure]:
-    """Grade the demonstration, and measure the page for copies of its results."""
+    """Grade the demonstration, and measure the page for a term made of its results."""
     with tempfile.TemporaryDirectory() as folder:
         start = time.perf_counter()
         with served(Path(folder, "demo"), "--demo") as url:

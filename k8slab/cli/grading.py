@@ -150,6 +150,9 @@ def _add_return(commands: Commands) -> None:
         choices=("gradescope", "junit", "nbgrader", "nbgrader-db"),
         help="also write the results in this format",
     )
+    back.add_argument(
+        "--assignment", default="", metavar="NAME", help="an assignment of the gradebook (default: the last batch)"
+    )
     back.add_argument("--include-doubtful", action="store_true", help="also return grades whose login is in doubt")
     back.set_defaults(run=_return, extra="grading")
 
@@ -273,7 +276,7 @@ def _return(arguments: argparse.Namespace) -> int:
     from k8slab.grader.record.returning import return_grades
 
     exports = [Path(path) for path in arguments.exports]
-    options = arguments.column, arguments.formats, arguments.include_doubtful
+    options = arguments.column, arguments.formats, arguments.include_doubtful, arguments.assignment
     for line in return_grades(Path(arguments.grades), exports, Path(arguments.out), *options):
         say(line)
     return 0

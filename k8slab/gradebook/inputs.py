@@ -30,8 +30,9 @@ class Inputs(NamedTuple):
 
 
 def uploads_of(book: Gradebook, subjects: list[str]) -> dict[str, Upload]:
-    """Return the uploads for some subjects by their names. The subject "" has the lists of the whole term."""
-    return {key.item: one for key, one in book.all(values.UPLOAD, subjects).items()}
+    """Return the uploads for some subjects by their names, oldest first. The subject "" has the term's lists."""
+    found = sorted(book.all(values.UPLOAD, subjects).items(), key=lambda item: item[1].number)
+    return {key.item: one for key, one in found}
 
 
 def path_of(book: Gradebook, upload: Upload) -> Path:
@@ -72,7 +73,7 @@ def gather(book: Gradebook, standings: Standings, sources: Sources) -> Inputs:
     for name, upload in uploads.items():
         work[f"files/{name}" if name.lower().endswith(_SINGLE_FILES) else name] = path_of(book, upload)
     order.rosters = [name for name, upload in uploads.items() if upload.is_roster]
-    order.submissions = sorted({name.partition("/")[0] for name in work} - set(order.rosters))
+    order.submissions = list(dict.fromkeys(name.partition("/")[0] for name in work if name not in order.rosters))
     if not order.submissions:
         return Inputs(None, {}, [])
     files: dict[str, Path | str] = {f"work/{name}": path for name, path in work.items()}

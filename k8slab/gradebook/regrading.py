@@ -8,7 +8,7 @@ from pathlib import Path
 from k8slab import storage
 from k8slab.gradebook.local import Folders, open_site
 from k8slab.gradebook.runner import Options
-from k8slab.grader.record import importing, publication
+from k8slab.grader.record import importing, publication, tables
 from k8slab.grader.record.database import Gradebook, local_author, open_gradebook
 from k8slab.grader.record.returning import marks_of_batch
 from k8slab.grader.regrade import changes
@@ -27,6 +27,7 @@ def regrade_all(folder: Path, workers: int, course: Folders) -> Iterator[str]:
             publication.export(book, marks_of_batch(book, folder), staged)
             book.set_note(importing.batch_note(staged), "exported")
         yield from changes(before, _results(book))
+        yield from (f"warning: {line}" for line in tables.unused_rows(book))
 
 
 def _results(book: Gradebook) -> list[Result]:

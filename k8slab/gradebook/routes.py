@@ -11,6 +11,7 @@ from k8slab.gradebook.advice import for_pages
 from k8slab.gradebook.pages import assignment, exports, failures, history, marking, publishing, settings, term, uploads
 from k8slab.gradebook.web import Request, Response, Site, Visit
 from k8slab.grader.record.database import Gradebook, open_gradebook
+from k8slab.grader.record.tables import unused_rows
 from k8slab.grader.reports.feedback import sentence
 
 View = Callable[[Request], Response]
@@ -75,7 +76,7 @@ def _follow(site: Site, book: Gradebook) -> list[str]:
             follow(book)
         except (K8sLabError, OSError) as error:
             problems.append(str(error))
-    return problems
+    return problems + unused_rows(book)[:5]
 
 
 def _act(request: Request) -> Response:

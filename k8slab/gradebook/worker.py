@@ -38,7 +38,12 @@ class _JobRecord:
 
     def prepare(self, settings: Settings) -> Settings:
         # With `many`, results are cached in a class of any size.
-        return settings._replace(instructions=self._instructions, assignments=self._instructions.assignments, many=True)
+        return settings._replace(
+            instructions=self._instructions,
+            assignments=self._instructions.assignments,
+            many=True,
+            newest_download_counts=True,
+        )
 
     def marks(self, coming: Sequence[Result]) -> list[Entry]:
         return []

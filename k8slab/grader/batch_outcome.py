@@ -31,13 +31,19 @@ def outcome_of(
 ) -> Outcome:
     """Return the outcome of a batch. ``automatic`` has the checks' own results by ``learner``."""
     submitted = {one.learner: (one, hand_in) for one, hand_in in zip(taken.submissions, taken.hand_ins, strict=True)}
+
+    def download(one: Result) -> int:
+        return int(submitted[one.learner][1].assignment.partition("/")[0])
+
     results = [one for one in graded.results if one.learner in submitted and one.exercise]
-    counted = {(one.exercise, one.student): one for one in sorted(results, key=lambda one: one.rank)}
+    results.sort(key=lambda one: one.rank)
+    if settings.newest_download_counts:
+        results.sort(key=download)
     exercises = sorted({one.exercise for one in graded.results if one.exercise and not one.parts})
     files, handouts = Files(), handouts_of(settings.exercises, exercises)
     outcome = Outcome(exercises=exercises, aliases=taken.renamed, files=files)
     outcome.learners = {as_id(learner): clean(name) for learner, name in taken.missing.items()}
-    for final in counted.values():
+    for final in results:
         (one, hand_in), result = submitted[final.learner], automatic[final.learner]
         result.doubt = final.doubt
         details = _details(result, one, hand_in, handouts.get(result.exercise), settings, files)
@@ -49,9 +55,8 @@ def outcome_of(
         outcome.results.append(stored)
         outcome.learners[result.student] = result.origin.name
     warnings = [note.removeprefix("warning: ") for note in graded.notes if note.startswith("warning: ")]
-    if repeated := [
-        name for (_, name), count in Counter((one.exercise, who(one)) for one in results).items() if count > 1
-    ]:
+    sources = Counter((who(one), one.exercise, settings.newest_download_counts and download(one)) for one in results)
+    if repeated := dict.fromkeys(name for (name, *_), count in sources.items() if count > 1):
         warnings.append(f"Several submissions were found, and the best one counts, for {', '.join(repeated)}.")
     warnings += [f"{who(one)} was not graded: {one.message}" for one in graded.results if not one.exercise]
     outcome.run = Run([], warnings, files.add((settings.pages / overview.FILE).read_bytes()))

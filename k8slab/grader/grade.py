@@ -93,6 +93,8 @@ class Settings(NamedTuple):
     instructions: Instructions = Instructions()
     has_markers: bool = False
     """True if people mark the exercises' criteria. An exercise's self-check and Gradescope leave them out."""
+    newest_download_counts: bool = False
+    """True if a learner's work in a later download replaces that in an earlier one. Otherwise the best counts."""
     automatic: dict[str, Result] | None = None
     """A dictionary that receives each result by its ``learner``, before the late penalty and manual points."""
 

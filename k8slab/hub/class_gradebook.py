@@ -28,6 +28,7 @@ from k8slab.hub.catalogue import Catalogue
 from k8slab.hub.feedback import FeedbackStore
 from k8slab.hub.grader_account import process_options
 from k8slab.hub.submissions import Submissions, Version
+from k8slab.hub_client.protocol import Refused
 
 _IMPORTED = "feedback imported"
 _NUMBER = r"-?\d{1,9}(?:\.\d+)?"
@@ -84,6 +85,18 @@ def _grader_process(data: Path) -> dict[str, Any]:
 def as_stored(version: Version) -> values.Version:
     """Return a version as the gradebook has it."""
     return values.Version(version.login, version.number, version.time, f"{version.exercise}/{version.folder.name}")
+
+
+def require_total(definitions: Sequence[values.Definition], page: bytes) -> None:
+    """Raise Refused for the feedback on one exercise if the class page has made that a part of a total."""
+    mark = _MARK.search(page.decode(errors="replace"))
+    for one in (each.assignment for each in definitions if each.source == values.PAGE):
+        if mark and one.has_total and mark[1] in one.weights:
+            raise Refused(
+                400,
+                f"this zip has marks for {mark[1]} alone, but here it is a part of {one.title}: create an assignment "
+                "with the same exercises and points in `k8slab gradebook`, and upload its feedback",
+            )
 
 
 class ClassDataSite(Site):

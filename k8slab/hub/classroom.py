@@ -6,6 +6,7 @@ import asyncio
 from collections.abc import Callable, Collection
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
+from functools import partial
 from pathlib import Path
 from typing import TypeVar
 
@@ -13,9 +14,10 @@ from tornado.log import app_log
 
 from k8slab.errors import K8sLabError
 from k8slab.grader.record.database import open_gradebook
+from k8slab.grader.record.definitions import read_definitions
 from k8slab.grader.record.standings import read_learners
 from k8slab.hub.catalogue import Catalogue
-from k8slab.hub.class_gradebook import HubSite
+from k8slab.hub.class_gradebook import HubSite, require_total
 from k8slab.hub.feedback import FeedbackStore, Upload
 from k8slab.hub.learner_view import LearnerView
 from k8slab.hub.live import LiveReports
@@ -69,6 +71,7 @@ class Classroom:
         with open_gradebook(self.site.folder) as book:
             self.site.import_feedback(book)
             others = [(login, exercise) for login in read_learners(book, learners) for exercise in exercises]
+            publish = partial(self.site.publish_uploaded, book, author=author)
             return self.feedback.add(
-                data, versions, others, lambda some: self.site.publish_uploaded(book, some, author)
+                data, versions, others, publish, partial(require_total, read_definitions(book, ()))
             )

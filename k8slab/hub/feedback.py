@@ -78,11 +78,13 @@ class FeedbackStore:
         versions: Sequence[Version],
         others: Iterable[tuple[str, str]] = (),
         publish: Callable[[list[tuple[str, str]]], None] = lambda _: None,
+        check: Callable[[bytes], None] = lambda _: None,
     ) -> Upload:
         """Store the feedback in a zip, in place of earlier feedback for the same learners and exercises.
 
         The folders' names come from the stored ``versions`` and from the ``others`` (logins and exercises), never from
-        the zip. ``publish`` gets the recipients. Raises Refused before anything is stored, or OSError.
+        the zip. ``check`` can refuse each page, and ``publish`` gets the recipients. Raises Refused before anything
+        is stored, or OSError.
         """
         possible = (*((one.login, one.exercise) for one in versions), *others)
         known = {(folder_name(login), exercise): (login, exercise) for login, exercise in possible}
@@ -95,6 +97,8 @@ class FeedbackStore:
                     f"this zip has no feedback for work that was handed in here: upload the file {ZIP_NAME} "
                     "that `k8slab return` wrote",
                 )
+            for member in (member for key in matching for name, member in pages[key].items() if name.endswith(".html")):
+                check(archive.read(member))
             for key in matching:
                 folder = self._folder.joinpath(*key)
                 # The files are replaced one by one, because a kill during a swap of folders would leave no page.

@@ -5,6 +5,7 @@ from contextlib import closing
 
 import pytest
 
+from k8slab.cli import main
 from k8slab.grader.origin import Origin
 from tests.gradebook.classes import NAME, Instructor, result, write_course
 
@@ -113,6 +114,42 @@ def test_a_regrade_keeps_a_mark_also_under_a_new_id(you):
     assert "given for other work" in you.get("publish")
 
 
+def test_a_resubmission_in_a_later_download_does_not_wipe_the_punctual_mark(you):
+    def moodle(score, work, when):
+        return result("c", score, submission_sha256=work, origin=Origin(system="Moodle", when=when))
+
+    you.store(moodle(7, "first", "2026-03-09 10:00"))
+    you.store(moodle(10, "second", "2026-03-09 10:00"))
+    assert "c seems newer than the worksheet" in you.get("assignment")
+    # Both downloads get the time of the new worksheet, and a fixed check has changed the first result.
+    you.store(moodle(8, "first", "2026-03-14 10:00"), moodle(10, "second", "2026-03-14 10:00"))
+    assert you.marks()["c"] == "6 unpublished, late" and "seems newer" not in you.get("assignment")
+    you.assign(name=NAME, late="hard")
+    you.store(moodle(10, "second", "2026-03-14 10:00"))
+    assert you.marks()["c"] == "8 unpublished" and "too late for any points" in you.get("publish")
+    you.do("assignment", "extend", whom="c", until="2026-03-15T00:00")
+    assert you.marks()["c"] == "10 unpublished"
+
+
+def test_an_overruled_check_earns_no_more_than_a_right_answer(you):
+    you.store(result("b", 0, "2026-03-11 10:00"))
+    you.mark("b", 10, check="right")
+    assert you.marks() == {"a": "9 unpublished, late", "b": "9 unpublished, late"}
+
+
+def test_mistakes_in_the_table_are_named(you):
+    (you.site.folder / "by-hand.csv").write_text(f"{BY_HAND}Week 1,a,,1,\n{NAME},bb,,1,\n")
+    assert "row 2 was not used" in you.get("") and "Only by-hand.csv names this learner" in you.get("publish")
+
+
+def test_the_command_returns_one_assignment_at_a_time(you, tmp_path, capsys):
+    you.store(result("a", 10, exercise="quota"))
+    command = ["return", str(you.site.folder), "--out", str(tmp_path / "back")]
+    assert main(command) == 1 and "--assignment" in capsys.readouterr().err
+    assert main([*command, "--assignment", "quota"]) == 0
+    assert you.marks()["b"] == "0 unpublished" and "Already published: 1" in you.get("publish", name="quota")
+
+
 def test_a_criterion_waits_for_a_person_and_counts_before_the_penalty(you, tmp_path):
     write_course(tmp_path, 'criteria.why = { title = "Explains why", points = 10 }')
     you.mark("b", 1)
@@ -138,9 +175,9 @@ def test_only_the_plan_that_was_shown_is_published(you):
 def test_one_comment_serves_the_same_failure(you):
     you.store(result("c", 0, output="web-7c5dd-x2x9z is Pending"), result("d", 0, output="web-9f6bb-k4p7q is Pending"))
     failure = you.get("failures").partition('name="failure" value="')[2][:12]
-    form = {"failure": failure, f"comment:{failure}": "Lower the requests"}
-    assert "changed this group" in you.do("failures", "mark-failure", member=["b", "c"], **form)
-    assert you.do("failures", "mark-failure", member=["c", "d"], **form) == ""
+    form = {f"comment:{failure}": "Lower the requests"}
+    assert "changed this group" in you.do("failures", "mark-failure", **form | {f"member:{failure}": ["b", "c"]})
+    assert you.do("failures", "mark-failure", **form | {f"member:{failure}": ["c", "d"]}) == ""
     assert [one for one in "abcd" if "Lower the requests" in you.get("preview", learner=one)] == ["c", "d"]
 
 
@@ -156,6 +193,7 @@ def test_text_stays_text(you):
 
 
 def test_a_canvas_gradebook_gets_each_assignment_in_its_own_column(you):
+    you.store(result("a", 9, origin=Origin(system="Moodle", key="2")))
     head = "Student,ID,SIS User ID,SIS Login ID,Section,Week 10 (12),Week 1 (11)\n    Points Possible,,,,,10,100\n"
     assert you.do("", "upload", f"{head}A,1,,a,One,7,\n".encode(), file="canvas.csv") == ""
     assert you.get("filled", file="canvas.csv", download=1) == f"{head}A,1,,a,One,7,90\n".encode()

@@ -82,6 +82,9 @@ def test_uploaded_feedback_reaches_a_learner_without_a_submission(room, you):
     you.undo(number)
     with pytest.raises(Refused):
         seen(room, "b", lambda view: view.feedback(NAME, "page.html"))
+    you.assign(name=NAME, **{f"weight-{NAME}": 50})
+    with pytest.raises(Refused, match="a part of Week 1"):
+        room.return_feedback(data.getvalue(), ["b"], "teacher")
 
 
 def test_the_hub_does_not_grade_without_the_jail(room, you, monkeypatch):

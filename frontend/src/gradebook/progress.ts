@@ -15,7 +15,7 @@ export async function followProgress(): Promise<void> {
       if (total) [bar.max, bar.value] = [total, done];
       label.textContent = total ? `Graded ${done} of ${total}. You can leave this page.` : "Grading is about to start.";
     } catch {
-      label.textContent = "The gradebook does not answer. Grading resumes when it runs again; then reload this page.";
+      label.textContent = "The gradebook does not answer. Grading resumes when it next starts.";
     }
     await new Promise((resolve) => setTimeout(resolve, 1000));
   }

@@ -15,10 +15,10 @@ from k8slab.grader.gradebook.dates import ORDERS
 from k8slab.grader.origin import Terms
 from k8slab.grader.record import values
 from k8slab.grader.record.database import Key
-from k8slab.grader.record.instructions import PLACE
 from k8slab.grader.record.standings import Standings
 from k8slab.grader.record.term_table import cell_of
 from k8slab.grader.reports.late_penalty import unknown_times
+from k8slab.grader.reports.manual_points import PLACE
 
 #: The starts of the warnings that depend on marks and deadlines. The pages compute them anew.
 _COMPUTED = "No late penalty was applied", "by-hand.", PLACE
@@ -51,6 +51,10 @@ def warnings_of(standings: Standings) -> list[str]:
     stored = dict.fromkeys(line for run in standings.runs.values() for line in run.warnings)
     lines = [for_pages(line) for line in stored if not line.startswith(_COMPUTED)]
     results = [one.result for one in standings.results.values()] if standings.late else []
+    if stale := dict.fromkeys(key.learner for key, one in standings.results.items() if one.has_old_time and results):
+        lines.append(
+            f"The work of {', '.join(stale)} seems newer than the worksheet. Add the current one, and grade again."
+        )
     return lines + list(map(for_pages, unknown_times(results)))
 
 

@@ -5,10 +5,11 @@ from __future__ import annotations
 import hashlib
 import re
 from collections import Counter
+from functools import partial
 from typing import Any, NamedTuple
 
 from k8slab.errors import K8sLabError
-from k8slab.gradebook.pages.marking import picture_page, read_mark
+from k8slab.gradebook.pages.marking import edited, picture_page, read_mark
 from k8slab.gradebook.web import Request, Response
 from k8slab.grader.record import values
 from k8slab.grader.record.database import Key
@@ -57,22 +58,32 @@ def show(request: Request) -> Response:
         digest = details_of(request.book, part).pictures.get(failure.test["name"])
         return picture_page(request, digest) if digest else ""
 
-    return request.show("failures", failures=failures_of(request.standings), picture=picture)
+    return request.show(
+        "failures", failures=failures_of(request.standings), picture=picture, edited=partial(edited, request)
+    )
 
 
 def save(request: Request) -> Response:
-    """Give the selected learners of a failure the same points and comment."""
-    name, selected = request.text("failure"), set(request.texts("member"))
-    failure = failures_of(request.standings).get(name)
-    members = [one for one, _ in failure.members if one.learner in selected] if failure else []
-    if not selected:
-        raise K8sLabError("select at least one learner")
-    if failure is None or len(members) < len(selected):
-        raise K8sLabError("a regrade has changed this group since you opened the page: look at it, and save again")
-    test, texts = failure.test, (request.text(f"points:{name}"), request.text(f"comment:{name}"))
-    whom = f"{len(members)} learners" if members[1:] else members[0].learner
-    with request.change(f"Marked {whom} in {request.standings.assignment.title}. {test['title']}"):
+    """Mark the selected learners of each failure whose fields have changed, and of the one whose button was pressed."""
+    failures, marks, titles = failures_of(request.standings), {}, []
+    for name in (key.removeprefix("comment:") for key in request.visit.arguments if key.startswith("comment:")):
+        texts = request.text(f"points:{name}"), request.text(f"comment:{name}")
+        if edited(request, name) is None and name != request.text("failure"):
+            continue
+        failure, selected = failures.get(name), set(request.texts(f"member:{name}"))
+        members = [one for one, _ in failure.members if one.learner in selected] if failure else []
+        if failure is None or len(members) < len(selected):
+            raise K8sLabError("a regrade has changed this group since you opened the page: look at it, and save again")
+        test = failure.test
+        if not members:
+            raise K8sLabError(f"{test['title']}: select at least one learner")
+        titles.append(test["title"])
         for one in members:
             mark = read_mark(texts, test["title"], 0, test["max_score"], submission_of(one.parts, failure.exercise))
-            request.book.put(values.MARK, Key(failure.exercise, one.learner, test["name"]), mark)
+            marks[Key(failure.exercise, one.learner, test["name"])] = mark
+    learners = list({key.learner for key in marks})
+    whom = learners[0] if len(learners) == 1 else f"{len(learners)} learners"
+    with request.change(f"Marked {whom} in {request.standings.assignment.title}. {'; '.join(titles)}"):
+        for key, mark in marks.items():
+            request.book.put(values.MARK, key, mark)
     return request.redirect("failures", name=request.text("name"))

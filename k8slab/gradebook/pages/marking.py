@@ -50,6 +50,9 @@ def fields_of(standings: Standings, one: Standing) -> Iterator[Field]:
         key = Key(subject, one.learner, item)
         return Field(key, title, maximum, marks.get(key) or Mark(), test)
 
+    # Points for work that the checks have not seen would later add to theirs.
+    if not marks and any(part.needs_grading and not part.automatic for part in one.parts):
+        return
     for part in one.parts:
         outline, tests = standings.outlines[part.exercise], list(part.automatic.result.tests if part.automatic else ())
         # The criteria come first, because they wait for the marker.
@@ -82,7 +85,7 @@ def show(request: Request) -> Response:
         next=everyone[at + 1] if everyone[at + 1 :] else None,
         undecided=next((other for other in later if other.state == states.WAITING), None),
         fields=list(fields_of(standings, one)),
-        edited=lambda field: _edit(request, field) if request.error else None,
+        edited=lambda field: edited(request, field.name) if request.error else None,
         details={part.exercise: details_of(book, part) for part in one.parts},
         picture=lambda digest: picture_page(request, digest),
         submission_of=submission_of,
@@ -97,10 +100,10 @@ def picture_page(request: Request, digest: str) -> str:
     return rendering.render("picture", {"picture": safe_picture(request.book.file(digest).decode())})
 
 
-def _edit(request: Request, field: Field) -> tuple[str, str] | None:
+def edited(request: Request, name: str) -> tuple[str, str] | None:
     """Return a field's points and comment if the marker has changed them. Others may have changed the other fields."""
-    typed = request.text(f"points:{field.name}"), request.text(f"comment:{field.name}")
-    shown = request.text(f"shown-points:{field.name}"), request.text(f"shown-comment:{field.name}")
+    typed = request.text(f"points:{name}"), request.text(f"comment:{name}")
+    shown = request.text(f"shown-points:{name}"), request.text(f"shown-comment:{name}")
     return typed if typed != shown else None
 
 
@@ -118,7 +121,7 @@ def save(request: Request) -> Response:
     one, name = standings.of(learner), standings.assignment.name
     marks, parts, fields = {}, [], list(fields_of(standings, one))
     for field in fields:
-        if texts := _edit(request, field):
+        if texts := edited(request, field.name):
             lowest, seen = 0 if field.key.item else -field.maximum, request.text(f"submission:{field.key.subject}")
             marks[field.key] = read_mark(texts, field.title, lowest, field.maximum, seen)
             parts.append(f"{field.title}: {_described(field, texts)}")

@@ -21,7 +21,7 @@ _WORK = ".zip", ".tar", ".tar.gz", ".tgz", ".ipynb", ".yaml", ".yml"
 
 
 def add(request: Request) -> Response:
-    """Store the request's body as a file. It replaces an upload of the same name."""
+    """Store the request's body as a file. It replaces an upload of the same name, and an earlier worksheet."""
     name = re.sub(r'[\\/:*?"<>|\t\n]', "_", request.text("file")).encode()[-200:].decode(errors="ignore").lstrip(". ")
     content, subjects = request.visit.body, _subjects(request)
     is_roster, is_term = name.lower().endswith(_LISTS), not subjects[-1]
@@ -30,32 +30,40 @@ def add(request: Request) -> Response:
         raise K8sLabError(f"{name} cannot be used here: add {wanted}a list of learners (CSV or .xlsx)")
     if not content:
         raise K8sLabError(f"{name} is empty: download it again")
-    learners = _learners(name, content, is_term) if is_roster else {}
-    upload = Upload(hashlib.sha256(content).hexdigest(), len(content), is_roster)
+    learners, participants = _listed(name, content, is_term) if is_roster else ({}, [])
+    # Until the next grading, results without this list may have other IDs for the same learners.
+    if request.site.is_hub or (not is_term and request.standings.results):
+        learners = {}
+    upload = Upload(hashlib.sha256(content).hexdigest(), len(content), is_roster, request.latest, participants)
     path_of(request.book, upload).parent.mkdir(exist_ok=True)
     storage.write(path_of(request.book, upload), content)
     with request.change(f"Added the file {name}"):
         for key, other in request.book.all(values.UPLOAD, subjects).items():
-            if key.item.casefold() == name.casefold() or other.digest == upload.digest:
+            is_outdated = other.participants and 2 * len({*other.participants} & {*participants}) > len(
+                other.participants
+            )
+            if is_outdated or key.item.casefold() == name.casefold() or other.digest == upload.digest:
                 request.book.put(values.UPLOAD, key, None)
         request.book.put(values.UPLOAD, Key(subjects[-1], item=name), upload)
-        for learner in sorted(learners.keys() - request.learners.keys()) if not request.site.is_hub else ():
+        for learner in sorted(learners.keys() - request.learners.keys()):
             request.book.put(values.LEARNER, Key(learner=learner), learners[learner])
     return request.redirect(request.page, name=request.text("name"))
 
 
-def _learners(name: str, content: bytes, is_term: bool) -> dict[str, str]:
-    """Return the learners whom a list enrolls. Raises K8sLabError if it is not a list of learners."""
+def _listed(name: str, content: bytes, is_term: bool) -> tuple[dict[str, str], list[str]]:
+    """Return the learners whom a list enrolls, and its participant numbers if it is Moodle's. Raises K8sLabError."""
     with storage.scratch_folder() as folder:
         storage.write(folder / name, content, sync=False)
         try:
             found = ClassList([folder / name])
         except K8sLabError as error:
             raise K8sLabError(str(error).replace(str(folder / name), name)) from None
-    if is_term and found.rosters[0].layout.system == "Moodle":
+    (roster,) = found.rosters
+    participants = [roster.ids(row)[0] for row in roster.rows] if roster.layout.system == "Moodle" else []
+    if is_term and participants:
         raise K8sLabError(f"{name} is the worksheet of one assignment: add it on that assignment's page")
     # An instructor's own list may name learners by other IDs than the learning system's, which only grading matches.
-    return {} if found.rosters[0].is_own_list else {as_id(one.id): clean(one.name) for one in found.learners}
+    return {as_id(one.id): clean(one.name) for one in found.learners if not roster.is_own_list}, participants
 
 
 def remove(request: Request) -> Response:

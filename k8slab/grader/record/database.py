@@ -64,7 +64,7 @@ class Kind(Generic[T]):
 
 
 class Change(NamedTuple):
-    """An entry of the history. A fixed change copies a fact from outside the gradebook, so it has no undo."""
+    """An entry of the history. A fixed change records a fact from outside the gradebook, so it has no undo."""
 
     number: int
     time: str

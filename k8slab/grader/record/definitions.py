@@ -30,7 +30,10 @@ def find_definition(book: Gradebook, name: str) -> Definition:
     stored = book.get(values.ASSIGNMENT, Key(name))
     if found := stored or next((one for one in read_definitions(book) if one.assignment.name == name), None):
         return found
-    raise K8sLabError(f"the gradebook has no assignment {name!r}: choose one on the term's page")
+    names = ", ".join(one.assignment.name for one in read_definitions(book))
+    raise K8sLabError(
+        f"the gradebook has no assignment {name!r}: {f'choose one of {names}' if names else 'create one'}"
+    )
 
 
 def _order(one: Definition) -> tuple[float, str, str]:

@@ -15,11 +15,8 @@ from k8slab.grader.origin import Terms
 from k8slab.grader.record import values
 from k8slab.grader.record.database import Gradebook, Key
 from k8slab.grader.record.values import Definition, Mark
-from k8slab.grader.reports.manual_points import Entry
+from k8slab.grader.reports.manual_points import PLACE, Entry
 from k8slab.grader.reports.plaintext import as_text
-
-#: The place of a mark in warnings.
-PLACE = "A mark in the gradebook"
 
 
 class Instructions(Struct):

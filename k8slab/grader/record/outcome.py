@@ -8,7 +8,7 @@ from typing import Any
 
 from msgspec import Struct, field
 
-from k8slab.grader.record import values
+from k8slab.grader.record import resubmissions, values
 from k8slab.grader.record.database import Gradebook, Key, Kind
 from k8slab.grader.record.values import Automatic, Run
 from k8slab.grader.reports.result import Result
@@ -18,7 +18,10 @@ _DECISIONS: tuple[Kind[Any], ...] = values.MARK, values.PATHS, values.EXTENSION,
 
 
 class Outcome(Struct):
-    """The results of a run, with its learners (ID to name), their IDs in earlier releases, and its `Files`."""
+    """The results of a run, with its learners (ID to name), their IDs in earlier releases, and its `Files`.
+
+    If a learner has several results for an exercise, the preferred one comes last.
+    """
 
     results: list[Automatic] = []
     exercises: list[str] = []
@@ -32,10 +35,12 @@ def store(book: Gradebook, outcome: Outcome, source: str, replaced: Collection[K
     """Store an outcome within a change. ``replaced`` are the results of the run that it repeats."""
     book.add_files(outcome.files)
     old = book.all(values.RESULT, outcome.exercises)
-    new = {Key(one.result.exercise, one.result.student): one for one in outcome.results}
-    for key, one in new.items():
+    new: dict[Key, list[Automatic]] = defaultdict(list)
+    for one in outcome.results:
         one.source = source
-        book.put(values.RESULT, key, one)
+        new[Key(one.result.exercise, one.result.student)].append(one)
+    for key, found in new.items():
+        book.put(values.RESULT, key, resubmissions.newest(found, old.get(key)) if source == values.PAGE else found[-1])
     renamed = new_ids((one.result for one in old.values()), [one.result for one in outcome.results])
     for key, learners in renamed.items():
         _move_decisions(book, key, learners)

@@ -7,13 +7,15 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 
 from k8slab import storage
+from k8slab.errors import K8sLabError
 from k8slab.grader import batch_options, earlier_batches
 from k8slab.grader.gradebook.return_grades import return_all
 from k8slab.grader.record import database, publication
 from k8slab.grader.record.database import Gradebook, local_author, open_gradebook
-from k8slab.grader.record.definitions import read_definitions
+from k8slab.grader.record.definitions import find_definition, read_definitions
 from k8slab.grader.record.importing import follow_folder
 from k8slab.grader.record.standings import Standing, Standings, read_learners
+from k8slab.grader.record.tables import unused_rows
 from k8slab.grader.reports.result import Result
 
 #: The note which says that the pages have opened a gradebook, so that `grades.json` may be outdated.
@@ -21,28 +23,40 @@ USED = "pages used"
 
 
 def return_grades(
-    grades: Path, exports: Sequence[Path], out: Path, column: str, formats: Sequence[str], doubtful: bool = False
+    grades: Path,
+    exports: Sequence[Path],
+    out: Path,
+    column: str,
+    formats: Sequence[str],
+    doubtful: bool = False,
+    name: str = "",
 ) -> Iterator[str]:
-    """Do what `return_all` does, with the gradebook's marks. Raises K8sLabError."""
+    """Do what `return_all` does, with the gradebook's marks for a batch or for the assignment ``name``.
+
+    Raises K8sLabError."""
     folder = earlier_batches.main_folder(grades)
-    if not (folder / database.FILE).is_file():
+    if not (folder / database.FILE).is_file() and not (name and earlier_batches.batches(folder)):
         yield from return_all(grades, exports, out, column, formats, doubtful)
         return
     with open_gradebook(folder) as book, storage.scratch_folder() as scratch:
-        if is_used := bool(book.note(USED)):
+        if is_used := bool(name or book.note(USED)):
             follow_folder(book)
-        chosen = marks_of_batch(book, grades)
+        chosen = marks_of_batch(book, grades, name)
+        if is_used and chosen[1:] and not (grades / batch_options.FILE).is_file():
+            names = ", ".join(standings.assignment.name for standings, _ in chosen)
+            raise K8sLabError(f"{grades} has several assignments: choose one of {names} with --assignment")
         if is_used:
             publication.export(book, chosen, scratch)
         lines = list(return_all(source := scratch if is_used else grades, exports, out, column, formats, doubtful))
         if is_used:
             # The lines refer to these files, and those of the grades folder may lack the latest marks.
             publication.export(book, chosen, out / "marks")
+            lines += [f"warning: {line}" for line in unused_rows(book)]
         if os.access(folder, os.W_OK):
             _record(book, chosen, earlier_batches.results_in(source))
     for line in lines:
-        for name in ("feedback", "grades.csv"):
-            line = line.replace(str(scratch / name), str(out / "marks" / name))
+        for file in ("feedback", "grades.csv"):
+            line = line.replace(str(scratch / file), str(out / "marks" / file))
         yield line.replace(str(scratch / "class.html"), "`k8slab gradebook`").replace(str(scratch), str(grades))
 
 
@@ -55,10 +69,11 @@ def _record(book: Gradebook, chosen: list[tuple[Standings, list[Standing]]], ret
         publication.publish(book, standings, publication.plan_of(same), local_author())
 
 
-def marks_of_batch(book: Gradebook, batch: Path) -> list[tuple[Standings, list[Standing]]]:
-    """Return the standings in the assignments of a batch, or in all assignments if only the pages have graded."""
+def marks_of_batch(book: Gradebook, batch: Path, name: str = "") -> list[tuple[Standings, list[Standing]]]:
+    """Return the standings in a named assignment, or in those of a batch, or in all if only the pages have graded."""
     is_batch = (batch / batch_options.FILE).is_file()
     exercises = {one.exercise for one in earlier_batches.results_in(batch)}
     definitions = [one for one in read_definitions(book) if not is_batch or exercises.intersection(one.subjects)]
+    definitions = [find_definition(book, name)] if name else definitions
     found = (Standings(book, one, read_learners(book)) for one in definitions)
     return [(standings, standings.all()) for standings in found]

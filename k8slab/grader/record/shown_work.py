@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import itertools
 import json
+import re
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from pathlib import Path
@@ -36,11 +37,18 @@ def work_of(
 
 def cells_of(notebook: Path, handout: dict[str, Any] | None) -> list[Text]:
     """Return the cells of a notebook, or none if it is unreadable."""
-    given = {"".join(cell["source"]).strip() for cell in (handout or {}).get("cells", ())}
+    given = {_without_links("".join(cell["source"])) for cell in (handout or {}).get("cells", ())}
     with suppress(Unreadable):
         sources = enumerate((cell["source"] for cell in read(notebook)[0]["cells"]), 1)
-        return [Text(f"Cell {number}", text, text.strip() not in given) for number, text in sources if text.strip()]
+        return [
+            Text(f"Cell {number}", text, _without_links(text) not in given) for number, text in sources if text.strip()
+        ]
     return []
+
+
+def _without_links(source: str) -> str:
+    """Return a cell's text without its Markdown links, whose targets and numbers differ between courses."""
+    return re.sub(r"\[[^\[\]]{0,200}\]\([^()]{0,300}\)", "", source).strip()
 
 
 def _files(files: Iterable[tuple[str, Path]]) -> Iterator[Text]:

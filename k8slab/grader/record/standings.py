@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import hashlib
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
 import msgspec
 
 from k8slab.grader.origin import Origin, Terms
-from k8slab.grader.record import values
+from k8slab.grader.record import resubmissions, values
 from k8slab.grader.record.database import Gradebook, Key
 from k8slab.grader.record.definitions import outline_of
 from k8slab.grader.record.instructions import as_entry, read_instructions
@@ -38,6 +38,7 @@ class Part:
     automatic: Automatic | None
     result: Result | None = None
     needs_grading: bool = False
+    has_later_version: bool = False
 
     @property
     def is_late(self) -> bool:
@@ -76,7 +77,7 @@ class Standing:
     def withheld(self) -> str:
         """The reason why the mark cannot be published, or ""."""
         if self.state == UNGRADED:
-            return "the work or a decision is newer than the last grading"
+            return "a download, a hand-in or a decision is newer than the last grading"
         return (self.result.doubt or self.result.message) if self.state == WAITING and self.result else ""
 
     @property
@@ -114,6 +115,8 @@ class Standings:
         self.results = book.all(values.RESULT, exercises)
         self.runs = book.all(values.RUN, exercises)
         self.graded_inputs = {name for run in self.runs.values() for name in run.inputs}
+        uploads = book.all(values.UPLOAD, definition.subjects).values()
+        self._has_unread_work = any(not one.is_roster and one.digest not in self.graded_inputs for one in uploads)
         self._published = {key.learner: one for key, one in book.all(values.PUBLISHED, [self.assignment.name]).items()}
         self.versions: dict[Key, list[Version]] = defaultdict(list)
         for key, version in book.all(values.VERSION, exercises).items():
@@ -134,9 +137,9 @@ class Standings:
             self._members[group].append(learner)
         with_work = [*(key.learner for key in (*self.results, *self.versions)), *self.marks, *self._published]
         self.names = dict.fromkeys([*with_work, *self.groups], "") | learners
-        if self._rows:
-            known = set(map(same_id, (*self.names, *self._members)))
-            self.names |= {rows[0].student: "" for name, rows in self._rows.items() if name not in known}
+        known = set(map(same_id, (*self.names, *self._members))) if self._rows else set()
+        self._only_in_table = {rows[0].student: "" for name, rows in self._rows.items() if name not in known}
+        self.names |= self._only_in_table
 
     @property
     def maximum(self) -> float:
@@ -183,14 +186,25 @@ class Standings:
         if results and self.assignment.has_total:
             by_hand.apply(result := total_of(self.assignment, results, self.outlines))
         warnings = by_hand.warnings() if rows else []
-        if marks and any(mark.submission != submission_of(parts, key.subject) for key, mark in marks.items()):
-            warnings.append(
-                "Manual points or comments were given for other work than what counts now. They still apply"
-            )
         standing = Standing(learner, self.names.get(learner, ""), parts, result, self._published.get(learner), warnings)
         standing.digest = _digest([result, *results.values()] if result.parts else [result]) if result else ""
-        standing.state = _state(standing)
+        standing.state = _state(standing, self._has_unread_work)
+        standing.warnings += self._warnings(standing)
         return standing
+
+    def _warnings(self, one: Standing) -> Iterator[str]:
+        marks = self.marks.get(one.learner, {})
+        if any(mark.submission != submission_of(one.parts, key.subject) for key, mark in marks.items()):
+            yield "Manual points or comments were given for other work than what counts now. They still apply"
+        for part in one.parts:
+            if part.has_later_version:
+                yield f"A newer version of {part.exercise} is too late for any points. An extension can make it count"
+            if part.late and part.automatic and part.automatic.has_old_time:
+                yield "The work seems to have changed, but its time has not. Add the current worksheet, and grade again"
+        if one.published and not one.published.digest:
+            yield "The published mark is from another computer. A mark from here replaces it and its manual points"
+        if one.learner in self._only_in_table:
+            yield "Only by-hand.csv names this learner. Check that the ID is right"
 
     def _rule(self, automatic: Automatic | None) -> Rule | None:
         if automatic and automatic.late and self.definition.source != values.PAGE:
@@ -204,7 +218,13 @@ class Standings:
         late = rule.with_terms(terms) if rule else None
         team = self.team(learner) if learner in self.instructions.groups[exercise] else [learner]
         versions = [one for member in team for one in self.versions.get(Key(exercise, member), ())]
-        part = Part(exercise, counted_version(versions, late), late, automatic)
+        part = Part(
+            exercise, counted_version(versions, late), late, automatic and resubmissions.counted(automatic, late)
+        )
+        is_newest = part.automatic is automatic and not (
+            part.version and part.version.time < max(one.time for one in versions)
+        )
+        part.has_later_version = not is_newest
         if part.version:
             is_new_member = not automatic and Key(exercise, part.version.login) in self.results
             part.needs_grading = is_new_member or part.version.folder not in self.graded_inputs
@@ -270,14 +290,14 @@ def _digest(results: Sequence[Result]) -> str:
     return hashlib.blake2b(msgspec.json.encode(shown), digest_size=10).hexdigest()
 
 
-def _state(one: Standing) -> str:
+def _state(one: Standing, has_unread_work: bool) -> str:
     result, published = one.result, one.published
     if published and not published.digest and not result and published.is_for(one.versions):
         return PUBLISHED
     if any(part.needs_grading for part in one.parts):
         return UNGRADED
     if result is None:
-        return MISSING
+        return UNGRADED if has_unread_work else MISSING
     if result.doubt or result.verdict in (UNDECIDED, "error"):
         return WAITING
     is_current = published and published.digest == one.digest and published.is_for(one.versions)

@@ -13,7 +13,7 @@ from k8slab.grader import decisions, identities
 from k8slab.grader.gradebook.roster import read_sheets
 from k8slab.grader.record import values
 from k8slab.grader.record.database import Files, Gradebook, Key
-from k8slab.grader.record.definitions import outline_of
+from k8slab.grader.record.definitions import outline_of, read_definitions
 from k8slab.grader.record.values import Mark, Table
 from k8slab.grader.reports import manual_points
 from k8slab.grader.reports.manual_points import Entry
@@ -89,6 +89,18 @@ def restore_tables(book: Gradebook, before: dict[Key, Table]) -> None:
             storage.write(book.folder / name, book.file(table.file))
         else:
             (book.folder / name).unlink(missing_ok=True)
+
+
+def unused_rows(book: Gradebook) -> list[str]:
+    """Return a warning for each row of manual points that names no assignment of the gradebook."""
+    rows = [row for table in book.all(values.TABLE).values() for row in table.marks]
+    names = [name for one in read_definitions(book) for name in one.subjects] if rows else []
+    known = {name.casefold() for name in names} | ({""} if book.note(NEWEST_BATCH) else set())
+    return [
+        f"{row.place} was not used: under assignment, write one of {', '.join(names)}"
+        for row in rows
+        if row.assignment.casefold() not in known
+    ]
 
 
 def manual_rows(book: Gradebook, subjects: list[str]) -> list[Entry]:

@@ -47,6 +47,9 @@ class Automatic(Struct, omit_defaults=True):
     ``details`` is the file with its `Details`. ``late``, ``unlimited`` and ``before_penalty`` are options of the
     command that graded it. ``decided`` has the decisions that it was graded with. If the learner has other versions,
     ``cutoff`` is the time that selected this one ("none" without a cutoff). An imported result still has its penalty.
+
+    A download has only the newest version, so ``earlier`` keeps those of earlier downloads, oldest first.
+    ``has_old_time`` means that the work has changed while its submission time has not.
     """
 
     result: Result
@@ -58,6 +61,13 @@ class Automatic(Struct, omit_defaults=True):
     decided: str = ""
     cutoff: str = ""
     is_imported: bool = False
+    earlier: list[Automatic] = []
+    has_old_time: bool = False
+
+    @property
+    def time(self) -> datetime | None:
+        """The submission time, if it is known."""
+        return datetime.fromisoformat(self.result.origin.when) if self.result.origin.when else None
 
 
 class Text(Struct):
@@ -106,11 +116,16 @@ class Table(Struct):
 
 
 class Upload(Struct):
-    """A file that was dropped on an assignment's page. Its content is in `uploads/DIGEST`."""
+    """A file that was dropped on an assignment's page. Its content is in `uploads/DIGEST`.
+
+    A later upload has a higher ``number``. ``participants`` are the numbers in a worksheet of Moodle.
+    """
 
     digest: str
     size: int
     is_roster: bool
+    number: int = 0
+    participants: list[str] = []
 
 
 class Published(Struct):

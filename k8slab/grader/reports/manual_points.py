@@ -24,6 +24,8 @@ from k8slab.grader.submission import HUB_SYSTEM, is_lookalike, is_same_login, sa
 FILE = "by-hand.csv"
 WORKBOOK = "by-hand.xlsx"
 COLUMNS = ("assignment", "student_id", "check", "points", "comment")
+#: The place of a mark that was given on a page.
+PLACE = "A mark in the gradebook"
 
 
 class Entry(NamedTuple):
@@ -117,12 +119,15 @@ class ByHand:
         if not rows:
             charge()
             return
-        criteria = {test[key] for test in result.tests if test.get("is_criterion") for key in ("name", "title")}
-        # The points for a criterion are earned by the work, so the late penalty applies to them.
-        self._add_points(result, [row for row in rows if row.check in criteria])
+        # The points for a criterion, or for a check that a marker has overruled, are earned by the work. So the late
+        # penalty applies to them. The table's other rows apply after it.
+        overruled = {row.check for row in rows if row.place == PLACE and row.points is not None}
+        tests = [test for test in result.tests if test.get("is_criterion") or test["name"] in overruled]
+        earned = {test[key] for test in tests for key in ("name", "title")}
+        self._add_points(result, [row for row in rows if row.check in earned])
         if not self._before_penalty:
             charge()
-        self._settle(result, self._add_points(result, [row for row in rows if row.check not in criteria]))
+        self._settle(result, self._add_points(result, [row for row in rows if row.check not in earned]))
         if self._before_penalty:
             charge()
 
