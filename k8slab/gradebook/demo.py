@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import csv
-import hashlib
 import io
 import json
 import re
@@ -16,6 +15,7 @@ from k8slab.course.structure.release import read_exercise
 from k8slab.errors import K8sLabError
 from k8slab.gradebook import routes
 from k8slab.gradebook.local import open_site
+from k8slab.gradebook.pages.uploads import digest_of
 from k8slab.gradebook.runner import Options
 from k8slab.gradebook.web import Site, Visit
 from k8slab.grader.authoring.wrong_solutions import load_wrong
@@ -99,7 +99,7 @@ def create(folder: Path, options: Options) -> Site:
         times = [due + timedelta(hours=30 if at == 3 else -100 - at) for at in range(LEARNERS)]
         for name, content in moodle_download(work[exercise], times, LEARNERS).items():
             _submit(site, "assignment", content, action=routes.UPLOAD, name=exercise, file=name)
-            site.runner.trusted.add(hashlib.sha256(content).hexdigest())
+            site.runner.trusted.add(digest_of(name, content))
     with open_gradebook(folder) as book:
         for exercise in _SAMPLES:
             site.runner.start(book, exercise, "demo")

@@ -1,5 +1,6 @@
 """Deadlines, marking, publishing and exports, through the forms of the pages."""
 
+import re
 import sqlite3
 from contextlib import closing
 
@@ -203,6 +204,12 @@ def test_a_canvas_gradebook_gets_each_assignment_in_its_own_column(you):
 @pytest.mark.parametrize(("name", "content"), [("a.csv", b"x,y\n1,2"), ("a.zip", b""), ("a.pdf", b"x")])
 def test_a_useless_file_is_refused_by_name(you, name, content):
     assert you.do("assignment", "upload", content, file=name).startswith(name)
+
+
+def test_two_learners_can_hand_in_the_same_content(you):
+    for name in ("c.yaml", "d.yaml", "D.yaml"):
+        you.do("assignment", "upload", b"kind: Job", file=name)
+    assert re.findall(r'aria-label="Remove (.*?)"', you.get("assignment")) == ["c.yaml", "D.yaml"]
 
 
 def test_a_newer_or_damaged_gradebook_is_left_alone(you):

@@ -34,20 +34,29 @@ def add(request: Request) -> Response:
     # Until the next grading, results without this list may have other IDs for the same learners.
     if request.site.is_hub or (not is_term and request.standings.results):
         learners = {}
-    upload = Upload(hashlib.sha256(content).hexdigest(), len(content), is_roster, request.latest, participants)
+    upload = Upload(digest_of(name, content), len(content), is_roster, request.latest, participants)
     path_of(request.book, upload).parent.mkdir(exist_ok=True)
     storage.write(path_of(request.book, upload), content)
-    with request.change(f"Added the file {name}"):
-        for key, other in request.book.all(values.UPLOAD, subjects).items():
-            is_outdated = other.participants and 2 * len({*other.participants} & {*participants}) > len(
-                other.participants
-            )
-            if is_outdated or key.item.casefold() == name.casefold() or other.digest == upload.digest:
-                request.book.put(values.UPLOAD, key, None)
+    replaced = [
+        key
+        for key, other in request.book.all(values.UPLOAD, subjects).items()
+        if key.item.casefold() == name.casefold()
+        or 2 * len({*other.participants} & {*participants}) > len(other.participants)
+    ]
+    with request.change(
+        f"Added the file {name}" + (f" in place of the earlier {replaced[0].item}" if replaced else "")
+    ):
+        for key in replaced:
+            request.book.put(values.UPLOAD, key, None)
         request.book.put(values.UPLOAD, Key(subjects[-1], item=name), upload)
         for learner in sorted(learners.keys() - request.learners.keys()):
             request.book.put(values.LEARNER, Key(learner=learner), learners[learner])
     return request.redirect(request.page, name=request.text("name"))
+
+
+def digest_of(name: str, content: bytes) -> str:
+    """Return the identity of an upload. It includes the name, because two learners can hand in the same content."""
+    return hashlib.sha256(name.encode() + hashlib.sha256(content).digest()).hexdigest()
 
 
 def _listed(name: str, content: bytes, is_term: bool) -> tuple[dict[str, str], list[str]]:
