@@ -58,17 +58,18 @@ def _get(url: str) -> bytes:
 
 
 def _page_seconds(folder: Path, learners: int) -> dict[str, float]:
-    """Return the median time of the page after a change that outdates one cached column, and all of them."""
-    seconds: dict[str, list[float]] = {"after a mark": [], "with nothing cached": []}
+    """Return the median time of the page after a mark and a new learner, and with all cached columns removed."""
+    seconds: dict[str, list[float]] = {"after a change": [], "with an empty cache": []}
     with served(folder) as url, open_gradebook(folder) as book:
         assert _get(url).count(b"<td><a ") == learners * ASSIGNMENTS
         for turn in map(str, range(7)):
-            with book.change("benchmark", "Marked a learner"):
-                book.put(values.MARK, Key("week-00", "learner-001"), values.Mark(comment=turn))
-            seconds["after a mark"].append(wall(lambda: _get(url)))
-            with book.change("benchmark", "Named a learner"):
-                book.put(values.LEARNER, Key(learner="learner-001"), turn)
-            seconds["with nothing cached"].append(wall(lambda: _get(url)))
+            with book.change("benchmark", "Added and marked a learner"):
+                book.put(values.LEARNER, Key(learner="new"), turn)
+                book.put(values.MARK, Key("week-00", "new"), values.Mark(comment=turn))
+            seconds["after a change"].append(wall(lambda: _get(url)))
+            for name in book.subjects(values.ASSIGNMENT):
+                book.set_note(f"column {name}", "")
+            seconds["with an empty cache"].append(wall(lambda: _get(url)))
     return {case: median(times) for case, times in seconds.items()}
 
 

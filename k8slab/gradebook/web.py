@@ -21,7 +21,6 @@ from k8slab.grader.record.database import Gradebook
 from k8slab.grader.record.definitions import find_definition
 from k8slab.grader.record.importing import follow_folder
 from k8slab.grader.record.standings import Standings, read_learners
-from k8slab.grader.record.term_table import Cached
 from k8slab.grader.reports.plaintext import clean
 
 
@@ -33,7 +32,6 @@ class Site:
     def __init__(self, folder: Path, course: Course, title: str, options: Options) -> None:
         self.folder, self.course, self.title = folder, course, title
         self.runner = Runner(folder, course, options, self.follow)
-        self.columns: dict[str, Cached] = {}
 
     def follow(self, book: Gradebook) -> None:
         """Record what has changed in the files around the gradebook. Raises K8sLabError."""

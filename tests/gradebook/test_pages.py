@@ -212,6 +212,15 @@ def test_two_learners_can_hand_in_the_same_content(you):
     assert re.findall(r'aria-label="Remove (.*?)"', you.get("assignment")) == ["c.yaml", "D.yaml"]
 
 
+def test_the_cached_term_follows_new_learners_and_the_clock(you, monkeypatch):
+    you.assign(name=NAME, due="2150-01-01T00:00")
+    assert "c" not in you.marks()
+    you.do("", "add-learner", id="c")
+    assert you.marks()["c"] == "not due"
+    monkeypatch.setattr("time.time", lambda: 6e9)  # This is in the year 2160.
+    assert you.marks()["c"] == "missing"
+
+
 def test_a_newer_or_damaged_gradebook_is_left_alone(you):
     path = you.site.folder / "gradebook.sqlite"
     with closing(sqlite3.connect(path)) as connection:

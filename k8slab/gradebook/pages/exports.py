@@ -44,7 +44,7 @@ def term(request: Request) -> Response:
     """Download the marks of the term that are not withheld."""
     kind = request.text("format")
     if kind not in FORMATS:
-        return Response(read_table(request.book, request.learners, request.site.columns).as_csv(), filename="marks.csv")
+        return Response(read_table(request.book, request.learners).as_csv(), filename="marks.csv")
     results = [result for each in _term(request) for one in each.all() for result in _results(each, one)]
     with storage.scratch_folder() as folder:
         path = FORMATS[kind]([one for one in results if not one.parts], folder)

@@ -22,7 +22,7 @@ from k8slab.sim.gc_tuning import seldom
 def show(request: Request) -> Response:
     """Show the table."""
     with seldom():
-        table = read_table(request.book, request.learners, request.site.columns)
+        table = read_table(request.book, request.learners)
     names = [quote(column.assignment.name, safe="") for column in table.columns]
 
     def cells_of(row: Row) -> Markup:

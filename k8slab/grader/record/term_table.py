@@ -3,22 +3,32 @@
 from __future__ import annotations
 
 import csv
+import hashlib
 import io
-import math
+import sqlite3
+import time
+from contextlib import suppress
 from datetime import UTC, datetime
 from typing import NamedTuple
 
+import msgspec
+
+from k8slab.cluster.build import version
 from k8slab.grader.assignment_rules import Assignment
 from k8slab.grader.record import standings as states
+from k8slab.grader.record import values
 from k8slab.grader.record.database import Gradebook
 from k8slab.grader.record.definitions import read_definitions
 from k8slab.grader.record.standings import Standing, Standings
-from k8slab.grader.record.tables import NEWEST_BATCH
+from k8slab.grader.record.tables import manual_rows
 from k8slab.grader.record.values import Definition
 from k8slab.grader.reports.plaintext import as_text
+from k8slab.grader.submission import same_id
 
 #: The state of missing work before the learner's deadline.
 NOT_DUE = "not due"
+#: The key of the cell for the learners about whom an assignment has nothing.
+_ANYONE_ELSE = ""
 
 
 class Cell(NamedTuple):
@@ -80,42 +90,60 @@ def _number(score: float | None) -> str:
 
 def cell_of(one: Standing) -> Cell:
     """Return the cell for a learner's standing."""
-    if one.state == states.MISSING and (late := one.parts[0].late) and not late.days_late(datetime.now(UTC)):
+    if (
+        one.state == states.MISSING
+        and (late := one.parts[0].late)
+        and not late.days_late(datetime.fromtimestamp(time.time(), UTC))
+    ):
         return Cell(NOT_DUE)
     grade = one.grade
     return Cell(one.state, grade.score if grade else None, one.is_late)
 
 
-class Cached(NamedTuple):
-    """A column with its learners' names, what it was computed from, and the timestamp of its next deadline."""
+class _Cached(NamedTuple):
+    """A column, a digest of what it was computed from, and the timestamp of its next deadline."""
 
     column: Column
-    names: dict[str, str]
-    inputs: object
-    expires: float
+    inputs: str
+    expires: float | None
 
 
-def _computed(book: Gradebook, definition: Definition, learners: dict[str, str], inputs: object) -> Cached:
-    standings, cells, expires = Standings(book, definition, learners), {}, math.inf
-    for one in map(standings.of, standings.names):
+def _computed(standings: Standings, inputs: str) -> _Cached:
+    cells, deadlines = {}, []
+    extended = (learner for some in standings.instructions.extensions.values() for learner in some)
+    for one in map(standings.of, dict.fromkeys([_ANYONE_ELSE, *standings.names, *extended])):
         cells[one.learner] = cell_of(one)
         if cells[one.learner].state == NOT_DUE and (late := one.parts[0].late):
-            expires = min(expires, late.moment.timestamp())
-    column = Column(definition.assignment._replace(late=standings.late), standings.maximum, cells)
-    return Cached(column, standings.names, inputs, expires)
+            deadlines.append(late.moment.timestamp())
+    column = Column(standings.assignment._replace(late=standings.late), standings.maximum, cells)
+    return _Cached(column, inputs, min(deadlines, default=None))
 
 
-def read_table(book: Gradebook, learners: dict[str, str], cache: dict[str, Cached]) -> Table:
-    """Return the table of a gradebook. ``learners`` is from `read_learners`, and ``cache`` keeps unchanged columns."""
-    columns, names = [], dict(learners)
-    for definition in read_definitions(book):
-        # The subject "" has the values of the whole term, such as the rows of `by-hand.csv`.
-        changes = [book.latest_of(subject) for subject in ("", *definition.subjects)]
-        inputs, name = (definition, learners, changes, book.note(NEWEST_BATCH)), definition.assignment.name
-        known = cache.get(name)
-        if known is None or known.inputs != inputs or known.expires <= datetime.now(UTC).timestamp():
-            known = cache[name] = _computed(book, definition, learners, inputs)
-        columns.append(known.column)
-        names |= known.names
-    absent, order = Cell(states.MISSING), sorted(names, key=lambda one: ((names[one] or one).casefold(), one))
-    return Table(columns, [Row(one, names[one], [each.cells.get(one, absent) for each in columns]) for one in order])
+def _column(book: Gradebook, definition: Definition, learners: dict[str, str]) -> Column:
+    """Return an assignment's column. It is cached in the gradebook, because a term has thousands of marks."""
+    rows = manual_rows(book, definition.subjects)
+    # Only the learners whom `by-hand.csv` names matter, so a new learner outdates no column.
+    named = {same_id(row.student) for row in rows}
+    learners = {learner: "" for learner in sorted(learners) if named and same_id(learner) in named}
+    changes = list(map(book.latest_of, definition.subjects))
+    inputs = version(), time.tzname, definition, changes, rows, learners, list(book.all(values.LOGIN).items())
+    digest, note = hashlib.sha256(msgspec.json.encode(inputs)).hexdigest(), f"column {definition.assignment.name}"
+    with suppress(msgspec.MsgspecError):
+        known = msgspec.json.decode(book.note(note), type=_Cached)
+        if known.inputs == digest and (known.expires is None or time.time() < known.expires):
+            return known.column
+    made = _computed(Standings(book, definition, learners), digest)
+    with suppress(sqlite3.OperationalError):  # The marks can be read on a full disk too.
+        book.set_note(note, msgspec.json.encode(made).decode())
+    return made.column
+
+
+def read_table(book: Gradebook, learners: dict[str, str]) -> Table:
+    """Return the table of a gradebook. ``learners`` is from `read_learners`."""
+    columns = [_column(book, definition, learners) for definition in read_definitions(book)]
+    names = {learner: "" for column in columns for learner in column.cells if learner != _ANYONE_ELSE} | learners
+    rows = [
+        Row(learner, names[learner], [column.cells.get(learner) or column.cells[_ANYONE_ELSE] for column in columns])
+        for learner in sorted(names, key=lambda one: ((names[one] or one).casefold(), one))
+    ]
+    return Table(columns, rows)
