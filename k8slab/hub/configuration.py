@@ -12,7 +12,9 @@ from typing import TYPE_CHECKING
 from k8slab import storage, textfile
 from k8slab.errors import K8sLabError
 from k8slab.hub.grader_account import DEFAULT_ACCOUNT, account_ids
-from k8slab.hub.service_settings import ServiceSettings
+from k8slab.hub.service_settings import ROOT_PORT as ROOT_PORT
+from k8slab.hub.service_settings import USER_PORT as USER_PORT
+from k8slab.hub.service_settings import ServiceSettings, loopback_url
 from k8slab.hub_client.protocol import ACCESS_SCOPE, INSTRUCTOR_SCOPE, INSTRUCTORS, SERVICE
 
 if TYPE_CHECKING:
@@ -88,12 +90,14 @@ def _has_account(login: str) -> bool:
     return True
 
 
-def add_service(config: Config, course: Path, settings: ServiceSettings) -> None:
-    """Add the service to a hub that `k8slab hub` has set up, and let all users and their servers use it."""
+def add_service(config: Config, course: Path, port: int = 0, *, settings: ServiceSettings | None = None) -> str:
+    """Add the service to a hub that `k8slab hub` has set up, for all users and their servers. Return its URL."""
+    settings = settings or ServiceSettings(loopback_url(port))
     register_service(config, course, settings)
     config.JupyterHub.load_roles.append({"name": "user", "scopes": ["self", ACCESS_SCOPE]})
     # A server's token never has the instructors' scope, so no notebook can read the work of the class.
     config.Spawner.server_token_scopes = ["users:activity!user", "access:servers!server", ACCESS_SCOPE]
+    return settings.url
 
 
 def register_service(config: Config, course: Path, settings: ServiceSettings) -> None:

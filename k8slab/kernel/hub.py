@@ -66,7 +66,7 @@ def configure(
     config.Spawner.cmd = [sys.executable, "-P", "-m", "k8slab.kernel.hub", *([str(course.resolve())] if course else [])]
     if course and (course.parent / configuration.DATA).is_dir():
         url = checked_url(service_url or loopback_url(service_port), "service_url")
-        configuration.add_service(config, course.absolute(), ServiceSettings(url, bind_url, grader_account))
+        configuration.add_service(config, course.absolute(), settings=ServiceSettings(url, bind_url, grader_account))
         config.Spawner.cmd.append(_SERVICE_OPTION + url)
     config.Spawner.default_url = f"/lab/tree/{COPY}/{START}"
     # Idle kernels can stop, because running a notebook's cells again restores its lab.

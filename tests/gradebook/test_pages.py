@@ -62,9 +62,10 @@ def test_decisions_survive_when_an_assignment_grows_and_when_the_course_takes_it
     you.assign(name=NAME, exercise=[NAME, "quota"], **{f"weight-{NAME}": 30})
     you.store(result("b", 10, "2026-03-20 10:00", exercise="quota"))
     you.do("assignment", "extend", name="week-1", whom="b", waived="on")
-    assert you.marks() == {"a": "30 unpublished", "b": "25 unpublished, late"}
+    you.do("marking", "mark", **you.form("a", "week-1") | {"points:week-1/": "2"})
+    assert you.marks() == {"a": "32 unpublished", "b": "25 unpublished, late"}
     write_course(tmp_path, f"[assignments.hw]\nexercises = ['{NAME}', 'quota']\ndue = '2026-03-10'\nlate = '50% a day'")
-    assert you.marks() == {"a": "10 unpublished", "b": "15 unpublished, late"}
+    assert you.marks() == {"a": "12 unpublished", "b": "15 unpublished, late"}
     assert "course.toml</code> defines" in you.get("assignment", name="hw")
     assert "change it there" in you.assign(name="hw")
 

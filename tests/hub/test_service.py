@@ -14,6 +14,7 @@ import pytest
 
 from benchmarks import homework
 from k8slab.cli import main
+from k8slab.gradebook.routes import PAGES
 from k8slab.hub_client.client import Client
 from k8slab.hub_client.protocol import INSTRUCTORS, MAX_NOTEBOOK_BYTES, AnswerReport, Refused
 from tests.hub import real_hub
@@ -133,6 +134,16 @@ def test_only_instructors_open_the_pages(hub, instructor):
     hub.token("assistant")
     hub.api("POST", f"groups/{INSTRUCTORS}/users", {"users": ["assistant"]})
     assert hub.log_in("assistant").get(hub.pages).status_code == 200
+
+
+def test_the_gradebook_takes_forms_only_from_an_instructors_page(hub, instructor):
+    bob, content = hub.log_in("bob"), b"login\n" + b"bob\n" * 2000
+    assert {bob.get(f"{hub.pages}{page}?name=one-time-task&learner=bob").status_code for page in PAGES} == {403}
+    upload = html.unescape(re.search('data-upload="([^"]*)"', instructor.get(hub.pages).text)[1])
+    url = urljoin(hub.pages, upload) + "&file=class-list.csv"
+    assert bob.post(url).status_code == instructor.post(url.replace("_xsrf", "other")).status_code == 403
+    assert instructor.post(url, content, headers={"Sec-Fetch-Mode": "cors"}).status_code == 200
+    assert "class-list.csv" in instructor.get(hub.pages).text
 
 
 def test_the_api_needs_a_users_token_for_the_service(hub):

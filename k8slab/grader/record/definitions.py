@@ -60,6 +60,8 @@ def follow_course(
             if key.subject not in current and replaced.intersection(old.assignment.weights):
                 book.put(values.ASSIGNMENT, key, None)
                 _pass_on(book, old)
+                if successors := [assignments[name].name for name in old.assignment.weights if name in assignments]:
+                    _move_marks(book, old.assignment, successors[0])
         for name, definition in current.items():
             book.put(values.ASSIGNMENT, Key(name), definition)
         for name, outline in outlines.items():
@@ -74,3 +76,13 @@ def _pass_on(book: Gradebook, old: Definition) -> None:
             book.put(kind, key, None)
             for exercise in old.assignment.weights:
                 book.put(kind, key._replace(subject=exercise), value)
+
+
+def _move_marks(book: Gradebook, old: Assignment, successor: str) -> None:
+    """Give the adjustments and published marks of a total to the assignment that takes its place."""
+    kinds: tuple[Kind[Any], ...] = values.MARK, values.PUBLISHED
+    for kind in kinds if old.has_total else ():
+        for key, value in book.all(kind, [old.name]).items():
+            if book.get(kind, moved := key._replace(subject=successor)) is None:
+                book.put(kind, moved, value)
+                book.put(kind, key, None)
