@@ -9,6 +9,8 @@ import zipfile
 from pathlib import Path
 from typing import NamedTuple
 
+from msgspec.structs import replace
+
 from k8slab import storage
 from k8slab.errors import K8sLabError
 from k8slab.gradebook import inputs
@@ -74,6 +76,10 @@ def filled_list(request: Request) -> Response:
             if not (column := _column(Roster(path), standings)):
                 notes.append(f"{title}: not entered, because no single column has this title")
             elif results := [found[-1] for one in everyone if (found := _results(standings, one))]:
+                system = Roster(path).layout.system
+                # One system's number for a learner may belong to another learner in this list.
+                for result in (one for one in results if one.origin.system != system):
+                    result.origin = replace(result.origin, key="")
                 filled = give_back(results, path, column)
                 storage.write(path, filled.data, sync=False)
                 notes += [f"{title}: entered {filled.entered} of {len(results)} marks under {column}", *filled.notes]

@@ -118,9 +118,6 @@ def _of_one_exercise(roster: Roster, column: Column, results: list[Result], note
 
 
 def _row(roster: Roster, result: Result) -> int | None:
-    if result.origin.system == "Moodle" and roster.layout.system != "Moodle":
-        # A participant number means nothing in another system's list, or belongs to another learner there.
-        return roster.find("", result.student or result.learner, result.origin.name)
     row = roster.find(result.origin.key, result.student or result.learner, result.origin.name)
     if row is not None and result.origin.system == HUB_SYSTEM and is_lookalike(result.student, roster.ids(row)):
         return None
