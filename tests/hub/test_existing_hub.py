@@ -19,7 +19,7 @@ from tests.hub import real_hub
 from tests.hub.real_hub import INSTRUCTOR, RealHub
 
 OWN_SETTINGS = """
-c.Spawner.notebook_dir = "{folder}/work/{{username}}"
+c.Spawner.notebook_dir = "{folder}/notebooks/{{username}}"
 c.Spawner.environment = {{"JUPYTER_CONFIG_PATH": "{folder}/etc"}}
 c.JupyterHub.load_groups = {{"class": {{"users": ["learner-01", "learner-02"]}}, "physics": {{"users": ["outsider"]}}}}
 c.JupyterHub.load_roles.append({{"name": "user", "scopes": ["self", "read:hub"]}})
@@ -59,7 +59,7 @@ class ExistingHub(RealHub):
 
     def start_server(self, login) -> Path:
         """Start a user's server, and return its root folder."""
-        (root := self.folder / "work" / login).mkdir(parents=True)
+        (root := self.folder / "notebooks" / login).mkdir(parents=True)
         self.request("POST", f"hub/api/users/{login}/server")
         assert '"ready": true' in self.request("GET", f"hub/api/users/{login}/server/progress").text, self.log()
         return root
