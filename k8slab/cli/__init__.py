@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from typing import NoReturn
 
 from k8slab import __version__
-from k8slab.cli import authoring, chaos, check, cluster, diagnose, grading, jupyter, translations
+from k8slab.cli import authoring, chaos, check, cluster, diagnose, export, grading, jupyter, translations
 from k8slab.errors import K8sLabError
 from k8slab.terminal_escaping import escape, escaped_output
 
@@ -67,6 +67,6 @@ def _parser() -> argparse.ArgumentParser:
     parser.add_argument("--version", action="version", version=f"k8slab {__version__}")
     parser.set_defaults(extra="", error_code=1)
     commands = parser.add_subparsers(metavar="COMMAND", required=True)
-    for group in (jupyter, cluster, diagnose, chaos, check, authoring, translations, grading):
+    for group in (jupyter, cluster, export, diagnose, chaos, check, authoring, translations, grading):
         group.add(commands)
     return parser

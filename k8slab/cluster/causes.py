@@ -6,7 +6,7 @@ its actor and the revisions that triggered it.
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING, Any
 
 from k8slab.api.differences import changes
@@ -63,10 +63,36 @@ def cause_graph(
                 frontier.append(cause)
     # If the limit ended the search, some edges refer to writes that were not visited.
     graph.remove_nodes_from([number for number, data in graph.nodes(data=True) if "actor" not in data])
+    _add_faults(graph, changes, inputs)
+    return graph
+
+
+def shared_cause_graph(history: History, revisions: Iterable[int], inputs: Iterable[Entry]) -> networkx.DiGraph:
+    """Return one graph of many writes and all their causes, in the form of `cause_graph` but without its limit."""
+    import networkx
+
+    graph = networkx.DiGraph()
+    changes: dict[int, Change] = {}
+    frontier = list(revisions)
+    while frontier:
+        number = frontier.pop()
+        if number in changes:
+            continue
+        # A compacted revision has no change.
+        for change in history.changes(since=number - 1, until=number):
+            changes[number] = change
+            graph.add_node(number, **attributes(change))
+            frontier += change.write.causes
+    for number, change in changes.items():
+        graph.add_edges_from((cause, number) for cause in change.write.causes if cause in changes and cause != number)
+    _add_faults(graph, changes, inputs)
+    return graph
+
+
+def _add_faults(graph: networkx.DiGraph, changes: Mapping[int, Change], inputs: Iterable[Entry]) -> None:
     faults = [(-place, entry) for place, entry in enumerate(inputs, 1) if entry.kind == "fault"]
     for number in [number for number in graph if _fell_silent(changes[number])]:
         _blame(graph, number, changes[number].object.metadata.name, faults)
-    return graph
 
 
 def _fell_silent(change: Change) -> bool:

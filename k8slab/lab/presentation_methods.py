@@ -1,11 +1,11 @@
-"""The methods of `Lab` for charts, comparisons of forks, presentations and forms."""
+"""The methods of `Lab` for charts, comparisons of forks, presentations, exports and forms."""
 
 # i18n: engine-errors
 
 from __future__ import annotations
 
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast
 
 from k8slab.lab.explanation import Explanation
 from k8slab.lab.naming import CommandError, missing_extra
@@ -15,6 +15,7 @@ with lazy_imports(globals()):
     from k8slab.views.theme import Theme
 
 if TYPE_CHECKING:
+    from k8slab.lab.lab import Lab
     from k8slab.lab.scenario import Performance
     from k8slab.views.charts.static import Charts
     from k8slab.views.display import Display
@@ -140,6 +141,48 @@ class Stage(Explanation):
         except ImportError:
             return performance
         return Presentation(performance, theme, notes)
+
+    def export(
+        self,
+        path: str | Path,
+        *,
+        start: str | float | None = None,
+        end: str | float | None = None,
+        **options: Any,
+    ) -> Path:
+        """Write a replay of the lab as one HTML file that works offline, or a still picture as SVG.
+
+        The replay has the board, the timeline, and each object's state and causes. It holds no Secret's value.
+
+        Args:
+            path: The file to write, which ends in ``.html`` or ``.svg``. An existing file is replaced.
+            start: The first lab time, as a string or in seconds. The default is the beginning.
+            end: The last lab time, which a picture shows. The default is now.
+            **options: The page's ``title``, and options of ``view``, such as ``namespace``, ``system``, ``theme``,
+                ``selected`` and ``speed``. The export opens at ``time``, and plays at once with ``paused=False``.
+
+        Returns:
+            The path of the file.
+
+        Raises:
+            K8sLabError: An argument is invalid, the range has too many changes, or the file cannot be written.
+
+        Examples:
+            >>> lab = Lab()
+            >>> lab.fail_node("worker-1")
+            >>> lab.run("2m")
+            >>> lab.export("outage.html", system=False).name
+            'outage.html'
+        """
+        from k8slab.export import export_lab
+
+        return export_lab(cast("Lab", self), path, start=start, end=end, **options)
+
+    def _replay_page(self, **options: Any) -> str:
+        """Return the page of a replay, for the widgets, which may not import the export."""
+        from k8slab.export import replay_page
+
+        return replay_page(cast("Lab", self), **options)
 
     def form(self, kind: str = "deployment") -> Form:
         """Show a form that creates an object, with the matching YAML and kubectl command.

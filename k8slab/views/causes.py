@@ -68,7 +68,7 @@ def cause_steps(graph: Any) -> list[Step]:
     for revision in _in_order(graph):
         data = graph.nodes[revision]
         causes = tuple(dict.fromkeys(merged.get(cause, cause) for cause in sorted(graph.predecessors(revision))))
-        step = _step(revision, data, causes)
+        step = step_of(revision, data, causes)
         group = (step.time, step.actor, data["kind"], step.detail, step.why, causes)
         if not step.own and group in groups:
             index = groups[group]
@@ -82,7 +82,8 @@ def cause_steps(graph: Any) -> list[Step]:
     return steps
 
 
-def _step(revision: int, data: dict[str, Any], causes: tuple[int, ...]) -> Step:
+def step_of(revision: int, data: dict[str, Any], causes: tuple[int, ...]) -> Step:
+    """Convert one write of a cause graph to a step, in the user's language."""
     title = f"{data['kind']} {data['name']}".strip()
     what, own = data.get("summary") or data["verb"], bool(data.get("own"))
     return Step(

@@ -280,10 +280,7 @@ class Feed:
         if told is None or getattr(told, "reason", None) is None:
             return
         out.missed += len(out.events) == MAX_EVENTS
-        about = getattr(told, "involvedObject", None) or getattr(told, "regarding", None)
-        target = f"{about.kind}/{about.name}" if about else ""
-        text = getattr(told, "message", None) or getattr(told, "note", None) or ""
-        out.events.append([out.time, told.type or "Normal", told.reason, target, text[:300]])
+        out.events.append(event_row(out.time, told))
 
     # -- words and rows -------------------------------------------------------------------------------------------
 
@@ -366,6 +363,14 @@ class Feed:
 def _as_history(*messages: Message) -> list[Message]:
     """Mark messages as the complete history, so that the front end drops its old events and does not animate these."""
     return [Message({**message.content, "history": True}, message.buffers) for message in messages]
+
+
+def event_row(time: int, event: Any) -> list[Any]:
+    """Return an Event as a row of the list beside the board."""
+    about = getattr(event, "involvedObject", None) or getattr(event, "regarding", None)
+    target = f"{about.kind}/{about.name}" if about else ""
+    text = getattr(event, "message", None) or getattr(event, "note", None) or ""
+    return [time, event.type or "Normal", event.reason, target, text[:300]]
 
 
 def _names(pods: Iterable[Any]) -> list[str]:

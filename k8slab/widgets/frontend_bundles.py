@@ -21,7 +21,7 @@ from k8slab.widgets.protocol import SCHEMA
 
 STATIC = Path(__file__).parent / "static"
 BUNDLES = Path(__file__).parent / "bundles"
-VIEW, FORK_COMPARISON = "view", "fork-comparison"
+VIEW, FORK_COMPARISON, REPLAY = "view", "fork-comparison", "replay"
 #: Fallback fonts for Chinese text on a canvas, where a browser may otherwise pick a serif or Japanese font.
 _CJK_FONTS = ", 'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC'"
 

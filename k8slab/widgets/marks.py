@@ -57,7 +57,7 @@ class Marks:
         for change in store.entries(start + 1) if start < store.revision else ():
             if not is_renewal(change) and change.kv.key.startswith(EVENTS):
                 write = trace.write(change.kv.mod_revision)
-                if write and write.time > 0 and (mark := _event_mark(write.time, change.kv.value)):
+                if write and write.time > 0 and (mark := event_mark(write.time, change.kv.value)):
                     found.append(mark)
         self._events.extend(found)
         return bool(found)
@@ -66,13 +66,14 @@ class Marks:
         """Return the marks in time order."""
         self.read_events()
         entries = [*self._lab.cluster.told, *self._lab.cluster.journal][-3 * MOST :]
-        inputs = list(filter(None, map(_input_mark, entries)))[-MOST:]
+        inputs = list(filter(None, map(input_mark, entries)))[-MOST:]
         # The journal of an incident or an exam includes the cause, which a label would show without a request.
         inputs = self._lab._help.advice(inputs, [mark._replace(label="") for mark in inputs])
         return sorted([*inputs, *self._events], key=lambda mark: mark.time)
 
 
-def _input_mark(entry: Entry) -> Mark | None:
+def input_mark(entry: Entry) -> Mark | None:
+    """Return the mark of a journal entry, or None if it is neither a command nor a fault."""
     data = entry.data
     if entry.kind == "fault" and not is_attribute_change(data["verb"], data["targets"]):
         text = fault_label(data["verb"], data["targets"])
@@ -92,7 +93,8 @@ def _input_mark(entry: Entry) -> Mark | None:
     )
 
 
-def _event_mark(time: int, event: Any) -> Mark | None:
+def event_mark(time: int, event: Any) -> Mark | None:
+    """Return the mark of an Event that was written at a lab time, or None if it gets none."""
     if (about := getattr(event, "involvedObject", None)) is None:
         return None
     # A failing Pod repeats its Events, while a repeated Event of a node or an autoscaler is a new change.

@@ -209,6 +209,8 @@ class ClusterView(KeptWidget):
             self._player.ask(self, self._send_picture)
         elif kind == "export":
             self._player.ask(self, self._export)
+        elif kind == "replay":
+            self._player.ask(self, self._send_replay)
         elif kind == "look":
             self._player.ask(self, self._look, content.get("t"))
         elif kind == "tell":
@@ -293,6 +295,11 @@ class ClusterView(KeptWidget):
 
     def _export(self) -> None:
         self._interactive.export(self._past)
+
+    def _send_replay(self) -> None:
+        """Send the replay that the button Export downloads."""
+        options = {"namespace": self.namespace, "system": self.system, "theme": self.theme}
+        self.send({"k": "replay", "html": self._lab._replay_page(**options)})
 
     def _send_picture(self) -> None:
         """Send the static picture to a front end of another version, which cannot show the live view."""

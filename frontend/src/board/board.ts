@@ -198,7 +198,9 @@ export class Board {
 
   private thingAt(event: MouseEvent): Thing | null {
     const box = this.canvas.getBoundingClientRect();
-    const [x, y] = [event.clientX - box.left, event.clientY - box.top + this.element.scrollTop];
+    // A slide deck scales its slides, and the pointer's position is in the pixels of the screen.
+    const zoom = box.width / this.canvas.offsetWidth || 1;
+    const [x, y] = [(event.clientX - box.left) / zoom, (event.clientY - box.top) / zoom + this.element.scrollTop];
     return this.plan && hit(this.replica, this.plan, x / this.scale, y / this.scale);
   }
 

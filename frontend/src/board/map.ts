@@ -1,6 +1,7 @@
 // The parts of the map that need the browser: the height for "Fit", and the download of its SVG.
 
 import type { AnyModel } from "@anywidget/types";
+import { downloader } from "./download";
 
 /** Pixels: smaller changes of the height are ignored, so that resizing causes few drawings. */
 const STEP = 10;
@@ -8,26 +9,19 @@ const MIN_HEIGHT = 160;
 
 export class MapTools {
   private reportedHeight = 0;
-  private isExporting = false;
 
   constructor(
     private readonly model: AnyModel,
     private readonly element: HTMLElement,
     signal: AbortSignal,
   ) {
-    element.addEventListener("click", (event) => {
-      if (!(event.target as Element).closest("[data-export]")) return;
-      this.isExporting = true;
-      model.send({ k: "export" });
+    const download = downloader(model, signal, {
+      kind: "export",
+      field: "svg",
+      name: "map.svg",
+      type: "image/svg+xml",
     });
-    // Every view of the model gets the answer, and only the one that asked saves it.
-    const receive = (message: { k: string; svg: string }) => {
-      if (message.k !== "export" || !this.isExporting) return;
-      this.isExporting = false;
-      download(message.svg);
-    };
-    model.on("msg:custom", receive);
-    signal.addEventListener("abort", () => model.off("msg:custom", receive));
+    element.addEventListener("click", (event) => (event.target as Element).closest("[data-export]") && download());
   }
 
   /** Tell the kernel how much of a height the controls and the problems leave for the cards. */
@@ -43,10 +37,4 @@ export class MapTools {
     this.model.set("picture_height", height);
     this.model.save_changes();
   }
-}
-
-function download(svg: string): void {
-  const href = URL.createObjectURL(new Blob([svg], { type: "image/svg+xml" }));
-  Object.assign(document.createElement("a"), { href, download: "map.svg" }).click();
-  setTimeout(() => URL.revokeObjectURL(href), 60_000);
 }

@@ -18,11 +18,14 @@ export interface ToolbarActions {
   branch(index: number): void;
   compare(): void;
   create(): void;
+  export(): void;
   help(): void;
 }
 
 /** The state of a real cluster's connection. It is empty for a simulated lab. */
 export type Mirror = Partial<Record<"label" | "server" | "problem" | "actions" | "views", string>>;
+
+type Option = [value: string | number, label: string, title?: string];
 
 function select(label: string, choose: (value: string) => void): HTMLSelectElement {
   const made: HTMLSelectElement = el("select", { class: "k8slab-select", "aria-label": label, title: label });
@@ -31,10 +34,10 @@ function select(label: string, choose: (value: string) => void): HTMLSelectEleme
 }
 
 /** Give a menu these options. It is rebuilt only when they change, so that an open menu stays open. */
-function offer(menu: HTMLSelectElement, options: [value: string | number, label: string][], chosen: unknown): void {
+function offer(menu: HTMLSelectElement, options: Option[], chosen: unknown): void {
   const key = JSON.stringify(options);
   if (menu.dataset.options !== key)
-    menu.replaceChildren(...options.map(([value, text]) => el("option", { value }, text)));
+    menu.replaceChildren(...options.map(([value, text, title]) => el("option", { value, title }, text)));
   if (menu.dataset.options !== key || menu.dataset.chosen !== String(chosen)) menu.value = String(chosen);
   Object.assign(menu.dataset, { options: key, chosen });
 }
@@ -82,7 +85,6 @@ export class Toolbar {
     this.speed.classList.add("k8slab-speed");
     this.timeline = new TimelineSlider(actions.seekTime, ["", ""]);
     this.mode = select(_("View"), (mode) => actions.set("mode", mode));
-    this.mode.append(...MODES.map(([value, label, title]) => el("option", { value, title }, label)));
     const modes = el("label", { class: "k8slab-modes" }, el("span", {}, _("View")), this.mode);
     this.branch = select(_("Branch"), (index) => actions.branch(Number(index)));
     this.compare = button(_("Compare"), _("Show how the branches differ at this time"), actions.compare, undefined);
@@ -90,6 +92,8 @@ export class Toolbar {
     this.system.addEventListener("change", () => actions.set("system", this.system.checked));
     this.systemLabel = el("label", { class: "k8slab-check", title: _("Show system Pods") }, this.system, "kube-system");
     this.create = button(_("Create…"), _("Create a Deployment"), actions.create, undefined);
+    const exporter = button(_("Export"), _("Download a replay that needs no Python"), actions.export, undefined);
+    for (const each of [this.create, exporter]) each.classList.add("k8slab-needs-kernel");
     const more = iconButton("⋯", _("More: search, filters and help"), () => {
       more.setAttribute("aria-expanded", String(this.element.classList.toggle("is-open")));
     });
@@ -104,7 +108,7 @@ export class Toolbar {
       group("k8slab-time", this.play, this.step, this.speed, status),
       group("k8slab-what", modes, this.namespace, more),
       group("k8slab-branches", this.branch, this.compare),
-      group("k8slab-filters", search, this.systemLabel, this.create, help),
+      group("k8slab-filters", search, this.systemLabel, this.create, exporter, help),
       this.timeline.element,
     );
   }
@@ -119,7 +123,9 @@ export class Toolbar {
   update({ timeline, replica, model, marks }: Session, replaying: boolean): void {
     const past = !timeline.live;
     const mirror: Mirror = model.get("mirror") ?? {};
-    this.showPace(past ? replaying : !model.get("paused"), past, mirror);
+    const recorded: string[] | undefined = model.get("recorded_modes");
+    // A lab can be replayed in its past, and a recording at its end.
+    this.showPace(past ? replaying : !model.get("paused"), past, mirror, recorded ? !past : past);
     const speed: number = model.get("speed");
     const speeds = [...new Set([...SPEEDS, speed])].sort((a, b) => a - b);
     offer(
@@ -131,7 +137,9 @@ export class Toolbar {
     this.timeline.update(timeline.start, timeline.now, timeline.time, [marks]);
 
     const mode = model.get("mode");
-    if (this.mode.dataset.chosen !== mode) this.mode.value = this.mode.dataset.chosen = mode;
+    const modes = MODES.filter(([name]) => recorded?.includes(name) ?? true) as Option[];
+    offer(this.mode, modes, mode);
+    (this.mode.parentElement as HTMLElement).hidden = modes.length < 2;
     this.namespace.hidden = mode === "request-path";
     this.search.hidden = this.systemLabel.hidden = mode !== "board";
     const branch: { names: string[]; at: number } = model.get("branch");
@@ -148,12 +156,12 @@ export class Toolbar {
     this.system.checked = model.get("system");
   }
 
-  private showPace(running: boolean, past: boolean, mirror: Mirror): void {
+  private showPace(running: boolean, past: boolean, mirror: Mirror, replays: boolean): void {
     const key = `${running}|${past}|${mirror.label}|${mirror.server}`;
     if (this.shownPace === key) return;
     this.shownPace = key;
     const icon = svg(14, 16, { d: running ? ICONS.pause : ICONS.play, fill: "currentColor" });
-    this.play.replaceChildren(icon, el("span", {}, running ? _("Pause") : past ? _("Replay") : _("Play")));
+    this.play.replaceChildren(icon, el("span", {}, running ? _("Pause") : replays ? _("Replay") : _("Play")));
     this.pace.textContent = mirror.label ?? (running ? _("Playing") : _("Paused"));
     this.pace.title = mirror.server ?? "";
     this.pace.classList.toggle("is-playing", running && !mirror.problem);

@@ -16,6 +16,7 @@ import { Stage } from "../diagram/stage";
 import { onRestartNotice, restartNotice } from "../restart-notice";
 import { Board, type Space } from "./board";
 import { CatchUp } from "./catch-up";
+import { downloader } from "./download";
 import { EventList } from "./events";
 import { INTERACTIVE, Interactive } from "./interactive";
 import { MapTools } from "./map";
@@ -53,6 +54,18 @@ interface Notice {
   level?: string;
 }
 
+/** The parts of a view that depend on its source of frames, which is a kernel or a recording. */
+export interface ViewParts {
+  Replay: typeof Replay;
+  Inspector: typeof Inspector;
+  helpDialog(close: () => void): HTMLElement;
+  /** From this width in pixels on, the inspector is beside the picture. */
+  inspectorBeside: number;
+}
+
+const LIVE: ViewParts = { Replay, Inspector, helpDialog, inspectorBeside: SIDE_BY_SIDE };
+const REPLAY_FILE = { kind: "replay", field: "html", name: "replay.html", type: "text/html" };
+
 /** Limit the height of a picture that is made of elements. In full screen, `SlideZoom` sets its size instead. */
 function fitInto({ style, classList }: HTMLElement, space: Space): void {
   const isUnlimited = classList.toggle("is-unlimited", space.fit === "grow");
@@ -60,7 +73,7 @@ function fitInto({ style, classList }: HTMLElement, space: Space): void {
   Object.assign(style, { zoom: "", height: "", maxHeight: isUnlimited ? "" : `${space.height}px` });
 }
 
-class View {
+export class View {
   readonly root: HTMLElement = el("div", { class: "k8slab-view", tabindex: -1, hidden: true });
   readonly board: Board;
   readonly stage: Stage;
@@ -78,7 +91,7 @@ class View {
   private readonly panel: HTMLElement;
   private readonly body: HTMLElement;
   private readonly creator: HTMLElement;
-  private readonly help: HTMLElement = helpDialog(() => this.toggleHelp());
+  private readonly help: HTMLElement;
   private readonly message: HTMLElement = el("div", { class: "k8slab-toast", role: "status", hidden: true });
   private readonly speaker: HTMLElement = el("div", { class: "k8slab-hidden", "aria-live": "polite" });
   private readonly loss: HTMLElement = el("p", { class: "k8slab-loss", role: "alert", hidden: true });
@@ -102,8 +115,10 @@ class View {
     readonly session: Session,
     private catchUp: CatchUp,
     element: HTMLElement,
+    private parts = LIVE,
   ) {
     this.model = session.model;
+    this.help = parts.helpDialog(() => this.toggleHelp());
     onRestartNotice(this.loss, () => this.showLoss());
     const actions = {
       play: () => this.togglePlay(),
@@ -114,6 +129,7 @@ class View {
       branch: (at: number) => session.intend("branch", "", { at }),
       compare: () => session.ask("", "compare"),
       create: () => this.toggleCreate(),
+      export: downloader(this.model, this.closing.signal, REPLAY_FILE),
       help: () => this.toggleHelp(),
       select: (target: string) => session.select(target),
       ask: (target: string, what: string, typed?: string) => session.ask(target, what, typed),
@@ -121,11 +137,11 @@ class View {
       tip: (text: string, event?: PointerEvent) => this.tip.show(text, event),
       act: (verb: string, target: string, args?: object) => this.act(verb, target, args),
     };
-    this.replay = new Replay(session);
+    this.replay = new parts.Replay(session);
     this.board = new Board(session, actions, this.root);
     this.stage = new Stage(actions);
     this.mapTools = new MapTools(this.model, this.interactive.element, this.closing.signal);
-    this.inspector = new Inspector(actions);
+    this.inspector = new parts.Inspector(actions);
     this.search = new Search(session.replica, {
       named: (then: () => void) => session.named(then),
       look: (thing: Thing) => this.board.focusOn(thing),
@@ -291,9 +307,9 @@ class View {
   }
 
   private place(): Place {
-    if (this.root.closest(".k8slab-docked")) return "dock";
     const stage = this.root.closest(".k8slab-stage");
-    return !stage ? "inline" : stage === document.fullscreenElement ? "screen" : "slide";
+    if (stage && stage === document.fullscreenElement) return "screen";
+    return this.root.closest(".k8slab-docked") ? "dock" : stage ? "slide" : "inline";
   }
 
   /** Put the panel beside or below the picture, and return the space that is left for the picture. */
@@ -302,7 +318,8 @@ class View {
     const inspecting = !this.inspector.element.hidden;
     const eventsBeside = isBoard && (place === "inline" || place === "dock") && this.session.replica.total() <= CROWDED;
     if (this.root.dataset.place !== place) this.root.dataset.place = place;
-    const side = this.root.clientWidth >= SIDE_BY_SIDE && (inspecting || eventsBeside);
+    const width = this.root.clientWidth;
+    const side = inspecting ? width >= this.parts.inspectorBeside : eventsBeside && width >= SIDE_BY_SIDE;
     this.root.classList.toggle("is-side", side);
     this.root.classList.toggle("is-inspecting", inspecting);
     this.root.classList.toggle("has-events", isBoard || (place === "dock" && this.model.get("mode") === "owners"));
@@ -482,7 +499,7 @@ class View {
   }
 }
 
-function connect(model: AnyModel): { session: Session; catchUp: CatchUp } {
+export function connect(model: AnyModel): { session: Session; catchUp: CatchUp } {
   const session = new Session(model);
   return { session, catchUp: new CatchUp(session, () => [...session.views].some((view: View) => view.animates)) };
 }

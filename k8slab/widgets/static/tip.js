@@ -15,9 +15,10 @@ export class Tip {
     const [first, ...rest] = text.split("\n");
     this.element.replaceChildren(el("b", {}, first), ...rest.map((part) => el("span", {}, part)));
     const box = this.ground().getBoundingClientRect();
-    const x = Math.min(event.clientX - box.left + 14, box.width - this.element.offsetWidth - 6);
-    const y = event.clientY - box.top + 18;
+    const zoom = box.width / this.ground().offsetWidth || 1;
+    const x = Math.min((event.clientX - box.left) / zoom + 14, box.width / zoom - this.element.offsetWidth - 6);
+    const y = (event.clientY - box.top) / zoom + 18;
     this.element.style.left = `${Math.max(4, x)}px`;
-    this.element.style.top = `${y + this.element.offsetHeight > box.height ? y - this.element.offsetHeight - 28 : y}px`;
+    this.element.style.top = `${y + this.element.offsetHeight > box.height / zoom ? y - this.element.offsetHeight - 28 : y}px`;
   }
 }

@@ -1,0 +1,35 @@
+// The page of a replay: the board, below the slides if it has any. It fills its window or frame.
+
+import { el } from "../../../k8slab/widgets/static/elements.js";
+import { addStyle } from "../bundles";
+import type { Recording } from "./recording";
+import css from "./replay.css";
+import { followPresenter } from "./slide-deck";
+import { Source } from "./source";
+import { Steps } from "./steps";
+
+export function showReplay(recording: Recording): void {
+  const { options, parts } = recording;
+  const main = document.querySelector("main") as HTMLElement;
+  const [slides, board]: HTMLElement[] = [el("div", {}), el("div", {})];
+  const hasSlides = Boolean(parts[0].page);
+  addStyle(css);
+  main.className = hasSlides ? "k8slab-replay k8slab-stage" : "k8slab-replay";
+  main.classList.toggle("has-one-namespace", Boolean(options.namespace));
+  main.classList.toggle("has-no-full-screen", !document.fullscreenEnabled);
+  main.dataset.theme = options.theme;
+  if (options.height) main.style.maxHeight = `${options.height}px`;
+  main.append(hasSlides ? slides : "", el("div", { class: "k8slab-docked" }, board));
+
+  const source = new Source(recording, board);
+  const steps = hasSlides ? new Steps(recording, source, slides) : null;
+  followPresenter(source, steps);
+  if (steps) {
+    // A frame must not take the keyboard from the page around it.
+    if (parent === window) slides.focus({ preventScroll: true });
+    return;
+  }
+  source.showPart(parts.length - 1);
+  source.seek(options.time ?? parts[0].time);
+  if (!options.paused && !matchMedia("(prefers-reduced-motion: reduce)").matches) source.play();
+}

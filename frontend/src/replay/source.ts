@@ -1,0 +1,135 @@
+// The board's second source of frames: it answers the live view's messages from a recording, as a kernel would.
+
+import type { AnyModel } from "@anywidget/types";
+import type { Session } from "../../../k8slab/widgets/static/session.js";
+import { connect, View } from "../board/view";
+import { _ } from "../i18n";
+import { type CommMessage, Model } from "../site/widgets";
+import { causesHtml } from "./causes";
+import { RECORDED } from "./parts";
+import type { Message, Moment, Part, Recording } from "./recording";
+import { bytesOf } from "./unpack";
+
+/** The constants of the board's look. `k8slab/widgets/frontend_bundles.py` declares them. */
+declare const LOOK: { schema: number };
+
+const BOARD = "board";
+/** The default speed is the first of these at which a recording plays within `PLAYS_IN` real seconds. */
+const SPEEDS = [1, 2, 5, 10, 30, 60, 300, 3600];
+const PLAYS_IN = 30;
+
+/** The view's model. It ignores a change to a mode that was not recorded, which a key or a picture may ask for. */
+class RecordedModel extends Model {
+  override set(name: string, value: unknown): void {
+    if (name !== "mode" || this.get<unknown[]>("recorded_modes")?.includes(value)) super.set(name, value);
+  }
+}
+
+export class Source {
+  readonly view: View;
+  private readonly model: Model;
+  private readonly session: Session;
+  /** The number of parts that the view has. Later ones are held back, because they would give away a prediction. */
+  private count = 0;
+  private drawing: Message | undefined;
+
+  constructor(
+    private readonly recording: Recording,
+    element: HTMLElement,
+  ) {
+    const { options, parts } = recording;
+    const seconds = (parts[parts.length - 1].time - parts[0].time) / 1e6;
+    const speed = options.speed ?? SPEEDS.find((each) => seconds / each <= PLAYS_IN) ?? SPEEDS.at(-1);
+    const constants = { schema: LOOK.schema, paused: true, height: null, branch: { names: [], at: 0 } };
+    const state = { ...options, ...constants, speed, recorded_modes: [BOARD, options.mode] };
+    // The view starts a timer after it has sent a request, so the answer must come later.
+    this.model = new RecordedModel(state, (message) => queueMicrotask(() => this.answer(message)));
+    const { session, catchUp } = connect(this.model as unknown as AnyModel);
+    this.session = session;
+    this.view = new View(session, catchUp, element, RECORDED);
+  }
+
+  /** Show the recording up to the end of a part. The step to the next part is animated. */
+  showPart(index: number): void {
+    const { session, recording } = this;
+    const parts = recording.parts.slice(0, index + 1);
+    const isNext = index > 0 && index === this.count;
+    this.view.replay.scrub(Infinity);
+    const { view, drawings = [] } = parts[index];
+    if (view) this.model.receive({ method: "update", state: { ...view, recorded_modes: [BOARD, view.mode] } }, []);
+    for (const part of isNext ? [parts[index]] : parts) {
+      for (const [content, buffers] of part.messages) this.send({ ...content, history: !isNext }, buffers);
+    }
+    this.count = index + 1;
+    session.events = parts.flatMap((part) => part.events);
+    session.seen += 1;
+    this.send({ k: "marks", marks: parts.flatMap((part) => part.marks) });
+    for (const drawing of drawings) this.send({ ...drawing, past: false });
+    this.refresh();
+  }
+
+  /** Show a lab time, and stop playing. */
+  seek(time: number): void {
+    this.view.replay.slide(time);
+    this.refresh();
+  }
+
+  /** Play from the time that is shown, or from the beginning if that is the end. */
+  play(): void {
+    const { timeline } = this.session;
+    if (timeline.live) this.seek(timeline.start);
+    if (!this.view.replay.playing) this.view.replay.toggle();
+    this.view.request();
+  }
+
+  pause(): void {
+    if (this.view.replay.playing) this.view.togglePlay();
+  }
+
+  private get part(): Part {
+    return this.recording.parts[this.count - 1];
+  }
+
+  private get moment(): Moment {
+    const { timeline } = this.session;
+    return { time: timeline.live ? timeline.now : timeline.time, revision: this.part.revision };
+  }
+
+  private send(content: Message, buffers: string[] = []): void {
+    const views = buffers.map((text) => new DataView(bytesOf(text).buffer));
+    this.model.receive({ method: "custom", content }, views);
+  }
+
+  private answer({ state, content }: CommMessage): void {
+    const { verb } = (state?.intent ?? {}) as { verb?: string };
+    if (verb) this.send({ k: "heard" });
+    if (verb === "play") this.play();
+    else if (verb) this.view.toast({ text: _("This is a replay, so the cluster cannot be changed.") });
+    else if (content?.k === "tell") this.tell(String(content.target));
+    else {
+      // A slide's own view was recorded only at the end of its step.
+      if (this.part.view && state?.mode && state.mode !== BOARD) this.view.replay.scrub(Infinity);
+      else if (this.part.view && !this.session.timeline.live) this.model.set("mode", BOARD);
+      this.refresh();
+    }
+  }
+
+  /** Send the drawing and the selected object's summary for the time that is shown. */
+  private refresh(): void {
+    const { moment } = this;
+    const isPast = !this.session.timeline.live;
+    const drawing = this.recording.drawings.findLast(([time]) => time <= moment.time)?.[1];
+    if (drawing && drawing !== this.drawing) this.send({ ...drawing, past: isPast });
+    this.drawing = drawing;
+    const target = this.model.get<string>("selected") ?? "";
+    const versions = Object.hasOwn(this.recording.cards, target) ? this.recording.cards[target] : [];
+    const card = versions?.findLast(([revision, time]) => revision <= moment.revision && time <= moment.time)?.[2];
+    const diagnosis = { causes: (!isPast && card && this.part.problems?.[target]) || [] };
+    this.send({ k: "detail", target, card: card ? { ...card, diagnosis } : null, t: isPast ? moment.time : null });
+    if (this.session.question) this.tell(target);
+  }
+
+  private tell(target: string): void {
+    this.send({ k: "told", target, what: "why", html: causesHtml(this.recording, target, this.moment) });
+  }
+}

@@ -1,0 +1,55 @@
+"""The command ``export``, which writes a saved lab or a scenario as a replay or a picture."""
+
+from __future__ import annotations
+
+import argparse
+from pathlib import Path
+
+from k8slab.cli.common import Commands
+from k8slab.errors import CommandError
+
+_SCENARIO_FILES = (".yaml", ".yml")
+_OPTIONS = ("start", "end", "time", "title", "mode", "namespace", "system", "selected", "theme", "speed", "paused")
+
+
+def add(commands: Commands) -> None:
+    """Add this command to the parser."""
+    export = commands.add_parser("export", help="write a saved lab or a scenario as a web page that needs no Python")
+    export.add_argument("source", help="a file that lab.save() wrote, a scenario file, or a bundled scenario's name")
+    export.add_argument(
+        *("-o", "--output"),
+        metavar="FILE",
+        help="the replay (.html) or picture (.svg) to write (default: the source's name with .html, in this folder)",
+    )
+    export.add_argument("--start", metavar="TIME", help="the first lab time, such as 30s (default: the beginning)")
+    export.add_argument("--end", metavar="TIME", help="the last lab time, such as 5m (default: the end)")
+    export.add_argument("--time", metavar="TIME", help="the lab time at which a replay opens, or that a picture shows")
+    export.add_argument("--title", help="the title of the page")
+    export.add_argument("--mode", help="board (default), owners or map")
+    export.add_argument("-n", "--namespace", help="show only this namespace")
+    export.add_argument(
+        "--no-system", dest="system", action="store_const", const=False, help="hide Kubernetes' own Pods"
+    )
+    export.add_argument("--selected", metavar="OBJECT", help="open the details of an object, such as node/worker-1")
+    export.add_argument("--theme", choices=("auto", "light", "dark"), help="default: auto, or light for a picture")
+    export.add_argument("--speed", type=float, help="lab seconds per second (default: so that it plays in 30 s)")
+    export.add_argument("--play", dest="paused", action="store_const", const=False, help="play when the page opens")
+    export.set_defaults(run=_export, extra="widgets")
+
+
+def _export(arguments: argparse.Namespace) -> int:
+    from k8slab.export import export_lab, export_scenario
+    from k8slab.lab import Lab
+    from k8slab.lab.scenario.script import names
+
+    source = Path(arguments.source)
+    output = Path(arguments.output or f"{source.stem}.html")
+    options = {name: value for name in _OPTIONS if (value := getattr(arguments, name)) is not None}
+    if arguments.source in names() or source.suffix.lower() in _SCENARIO_FILES:
+        export_scenario(arguments.source, output, **options)
+    elif source.suffix or source.is_file():
+        export_lab(Lab.load(source), output, **options)
+    else:
+        raise CommandError(f'"{source}" is neither a file nor one of the scenarios {", ".join(names())}')
+    print(f"wrote {output} ({output.stat().st_size / 1000:,.0f} kB)")
+    return 0

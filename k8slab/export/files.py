@@ -1,0 +1,50 @@
+"""Writing of exported files. A file's suffix decides between a replay and a picture."""
+
+# i18n: engine-errors
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from k8slab import storage
+from k8slab.export.options import ExportError
+from k8slab.export.picture import picture_svg
+from k8slab.export.replay import replay_page
+from k8slab.export.slides import scenario_lab, slides_page
+
+if TYPE_CHECKING:
+    from k8slab.lab import Lab
+
+
+def export_lab(lab: Lab, path: str | Path, **options: Any) -> Path:
+    """Write a lab's replay or picture. ``Lab.export`` describes the options."""
+    path = Path(path)
+    return _write(path, picture_svg(lab, **options) if _is_picture(path) else replay_page(lab, **options))
+
+
+def export_scenario(scenario: str | Path, path: str | Path, **options: Any) -> Path:
+    """Write a scenario's replay, or a picture of its cluster after the last step."""
+    from k8slab.lab.scenario import rehearse
+
+    path = Path(path)
+    is_picture = _is_picture(path)
+    lab, found = scenario_lab(scenario)
+    if not is_picture:
+        return _write(path, slides_page(lab, found, **options))
+    rehearse(lab, found)
+    return _write(path, picture_svg(lab, **options))
+
+
+def _is_picture(path: Path) -> bool:
+    if path.suffix.lower() not in (".html", ".htm", ".svg"):
+        raise ExportError(f'"{path}" must end in .html for a replay, or in .svg for a picture')
+    return path.suffix.lower() == ".svg"
+
+
+def _write(path: Path, text: str) -> Path:
+    try:
+        storage.write(path, text)
+    except OSError as error:
+        raise ExportError(f'the path "{path}" cannot be written: {error.strerror}') from None
+    return path
