@@ -11,7 +11,6 @@ from hashlib import sha256
 from html import escape
 from typing import Any
 
-from k8slab import __version__
 from k8slab.i18n import _, language
 from k8slab.views.theme import theme_css
 from k8slab.widgets.frontend_bundles import REPLAY, bundle, module_message, style_text
@@ -23,7 +22,7 @@ _PAGE = """<!doctype html>
 <meta http-equiv="Content-Security-Policy" content="{policy}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="{scheme}">
-<meta name="generator" content="k8slab {version}">
+<meta name="generator" content="k8slab">
 <title>{title}</title>
 <link rel="icon" href="data:,">
 </head>
@@ -50,7 +49,6 @@ def page_html(title: str, recording: Mapping[str, Any]) -> str:
         language=language(),
         policy=" ".join((_POLICY, _source_hash(start), _source_hash(script))),
         scheme="light dark" if theme == "auto" else theme,
-        version=__version__,
         title=escape(title),
         no_script=escape(_("This replay of a Kubernetes cluster needs JavaScript.")),
         unsupported=escape(_("This replay could not start. Open it in a newer browser, or export it again.")),

@@ -16,7 +16,7 @@ with lazy_imports(globals()):
 
 if TYPE_CHECKING:
     from k8slab.lab.lab import Lab
-    from k8slab.lab.scenario import Performance
+    from k8slab.lab.scenario import Performance, Scenario
     from k8slab.views.charts.static import Charts
     from k8slab.views.display import Display
     from k8slab.widgets.fork_comparison import ForkComparison
@@ -183,6 +183,12 @@ class Stage(Explanation):
         from k8slab.export import replay_page
 
         return replay_page(cast("Lab", self), **options)
+
+    def _slides_page(self, scenario: Scenario, **options: Any) -> str:
+        """Play a scenario on a fork, and return the page of its replay."""
+        from k8slab.export.slides import slides_page
+
+        return slides_page(cast("Lab", self.fork()), scenario, **options)
 
     def form(self, kind: str = "deployment") -> Form:
         """Show a form that creates an object, with the matching YAML and kubectl command.

@@ -312,6 +312,7 @@ class Dock:
         if self.view is None:
             self.view = self.lab.view(**self._options)
             self.view._rewinds = self._rewind_lesson
+            self.view._kept.is_in_layout = False
         if self._records and self._feed is None and not (self.practice and self.practice.panel.stores_actions):
             from k8slab.widgets.recording import RecordingFeed
 

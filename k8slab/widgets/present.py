@@ -9,15 +9,18 @@ from typing import Any
 import anywidget
 import traitlets
 
+from k8slab.errors import K8sLabError
 from k8slab.i18n import _, translate, translate_engine
 from k8slab.sim.clock import SECOND
 from k8slab.sim.duration import parse_duration
 from k8slab.views.panel import line, panel
 from k8slab.views.theme import theme_css
 from k8slab.widgets.frontend_bundles import STATIC, bundle
+from k8slab.widgets.headless_runs import is_headless
 from k8slab.widgets.options import checked
 from k8slab.widgets.panel import Panel
 from k8slab.widgets.player import FRAME, player_of
+from k8slab.widgets.saved_replay import with_replay
 from k8slab.widgets.static_fallback import Kept
 from k8slab.widgets.view import ClusterView
 
@@ -51,6 +54,16 @@ class _SavedSlide(Kept):
     def bundle(self) -> dict[str, str]:
         """Return the current slide above the picture of the cluster."""
         return self._presentation.still()
+
+    def enrich(self, still: str) -> str:
+        """Add a replay of all slides if a program runs the notebook. A lecturer must not wait for that."""
+        performance = self._presentation.performance
+        if not is_headless() or performance.page.number:
+            return still
+        try:
+            return with_replay(still, performance.lab._slides_page(performance.scenario, theme=self._view.theme))
+        except K8sLabError:
+            return still
 
 
 class Presentation(Panel):

@@ -10,6 +10,7 @@ import traitlets
 
 from k8slab.sim.gc_tuning import undisturbed
 from k8slab.views.board import Board, board_model
+from k8slab.widgets.headless_runs import save_after_cells
 
 #: The saved picture is updated after this many seconds without changes.
 QUIET = 2.0
@@ -35,6 +36,9 @@ class Kept:
     It reads the view's ``lab``, ``namespace``, ``system``, ``theme`` and ``model_id``.
     """
 
+    #: Whether a live view without an output of its own may be in a layout, whose widget state a notebook can save.
+    is_in_layout = False
+
     def __init__(self, view: Any) -> None:
         self._view = view
         self._shown: Any = None  # the display handle
@@ -45,6 +49,15 @@ class Kept:
         """Return the static image of the cluster as a MIME bundle (plain text and HTML)."""
         with undisturbed():  # garbage collection in a large cluster would noticeably slow the drawing
             return self._view.still()._repr_mimebundle_()
+
+    def enrich(self, still: str) -> str:
+        """Return the HTML to save for a still picture. A subclass adds what takes too long for the first display."""
+        return still
+
+    @property
+    def follows_later_cells(self) -> bool:
+        """Whether an export shows the notebook's end: it does in a layout and for the dock, but not below a cell."""
+        return self._shown is None or bool(self.extra)
 
     def board(self) -> Board:
         """Return the model of nodes and Pods from which the static image is drawn."""
@@ -69,9 +82,19 @@ class Kept:
 
     def renew(self) -> None:
         """Redraw an outdated static image once nothing has changed for `QUIET` seconds."""
-        if self._changed and self._shown is not None and time.monotonic() - self._changed > QUIET:
-            self._changed = 0.0
-            self._shown.update(self._marked(self.bundle()), raw=True)
+        is_saved = self._shown is not None or self.is_in_layout
+        if self._changed and is_saved and time.monotonic() - self._changed > QUIET:
+            self.save()
+
+    def save(self) -> None:
+        """Redraw the static image in its output, or in the widget's state if it has no output."""
+        self._changed = 0.0
+        bundle = self.bundle()
+        html = self.enrich(bundle["text/html"])
+        if self._shown is None:
+            self._view.fallback = html
+        else:
+            self._shown.update(self._marked({**bundle, "text/html": html}), raw=True)
 
 
 class KeptWidget(anywidget.AnyWidget):
@@ -79,13 +102,33 @@ class KeptWidget(anywidget.AnyWidget):
 
     The lab's ``_player`` refreshes the widget, and ``_kept`` holds the image.
 
-    ``kept`` tells the front end which static picture the view replaces.
+    ``kept`` tells the front end which static picture the view replaces. In a layout, the view has no output of its
+    own, so ``fallback`` holds the HTML that the front end shows until a kernel answers.
     """
 
     kept = traitlets.Unicode("").tag(sync=True)
+    fallback = traitlets.Unicode("").tag(sync=True)
 
     _kept: Kept
     _player: Any
+    #: Whether the widget is complete, and no page has connected to it yet.
+    _is_unconnected = False
+
+    def __init__(self, **traits: Any) -> None:
+        super().__init__(**traits)
+        self._is_unconnected = True
+        self.on_msg(KeptWidget._note_connection)
+        save_after_cells(self)
+
+    def _note_connection(self, _content: Any, _buffers: Any) -> None:
+        self._is_unconnected = False
+
+    def get_state(self, key: Any = None, drop_defaults: bool = False) -> dict[str, Any]:
+        """Return the widget's state. ``ipywidgets.embed`` asks for all of it, and gets a current ``fallback``."""
+        if key is None and self._is_unconnected and not self.kept:
+            self._kept.save()
+        state: dict[str, Any] = super().get_state(key, drop_defaults)
+        return state
 
     def _ipython_display_(self, **_: Any) -> None:
         """Display the static picture, then the live view, which replaces it once the kernel has responded.

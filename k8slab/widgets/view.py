@@ -27,6 +27,7 @@ from k8slab.widgets.message import Message
 from k8slab.widgets.options import BOARD, CONTROL_PLANE, MODES, THEMES, TRAFFIC, checked
 from k8slab.widgets.player import MAX_SPEED, MIN_SPEED, player_of
 from k8slab.widgets.protocol import SCHEMA
+from k8slab.widgets.saved_replay import KeptBoard
 from k8slab.widgets.static_fallback import Kept, KeptWidget
 
 if TYPE_CHECKING:
@@ -105,7 +106,7 @@ class ClusterView(KeptWidget):
         self._sent = 0.0
         self._live = False
         self._reported: dict[str, Any] = {}  # what the view itself last wrote to traits that users also set
-        self._kept = Kept(self)
+        self._kept: Kept = KeptBoard(self)
         super().__init__(speed=lab.speed, paused=not lab.playing, branch=self.branches.data(), **options)
         self.on_msg(self._on_message)
         self.observe(self._on_intent, "intent")
@@ -277,6 +278,7 @@ class ClusterView(KeptWidget):
         self._show_marks()
         self._interactive.forget()
         self._show_stage()
+        self._kept.outdate()
         if self._opens_at is not None:
             self._rewind(self._opens_at)
 
