@@ -11,6 +11,7 @@ from k8slab.export.moment import Moment, inputs_of
 from k8slab.export.objects import target_of
 from k8slab.views.causes import step_of
 from k8slab.views.diagnosis import cause_lines, prose
+from k8slab.views.object import find_object
 from k8slab.views.steps import LANES, actor_label, lane_of
 
 if TYPE_CHECKING:
@@ -18,6 +19,10 @@ if TYPE_CHECKING:
     from k8slab.cluster.cluster import Cluster
     from k8slab.export.masking import ReplayMask
     from k8slab.lab import Lab
+
+#: So many broken objects get their own diagnosis, as in the live inspector. Each reads the whole cluster, so the others
+#: get the cluster's findings that name them.
+MAX_DIAGNOSED = 20
 
 
 def recorded_causes(cluster: Cluster, keys: Mapping[str, str], end: Moment, mask: ReplayMask) -> dict[str, Any]:
@@ -46,4 +51,7 @@ def present_problems(lab: Lab) -> dict[str, list[str]]:
     for finding in diagnosis.findings if diagnosis else ():
         for key in dict.fromkeys((finding.key, *finding.affected)):
             found[target_of(key.kind, key.namespace, key.name)].append(finding)
+    snapshot = lab.cluster.snapshot()
+    for target in sorted(found, key=lambda one: not one.startswith("node/"))[:MAX_DIAGNOSED]:
+        found[target] = lab._present_causes(find_object(snapshot, target))
     return {target: [prose(text) for text in cause_lines(findings)] for target, findings in found.items()}

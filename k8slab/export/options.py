@@ -34,10 +34,10 @@ def time_range(cluster: Cluster, start: str | float | None, end: str | float | N
     last = now if end is None else parse_duration(end)
     for time in (first, last):
         if not oldest <= time <= now:
-            asked, begins, ends = map(format_duration, (time, oldest, now))
+            asked, begins, ends = map(_shown, (time, oldest, now))
             raise ExportError(f"this lab has no time {asked}: choose a time from {begins} to {ends}")
     if first > last:
-        raise ExportError(f"start ({format_duration(first)}) must not be later than end ({format_duration(last)})")
+        raise ExportError(f"start ({_shown(first)}) must not be later than end ({_shown(last)})")
     return first, last
 
 
@@ -62,5 +62,16 @@ def board_options(options: Mapping[str, Any]) -> dict[str, Any]:
 def check_time(time: int | None, first: int, last: int) -> None:
     """Raise ExportError if the time at which an export opens is outside its range."""
     if time is not None and not first <= time <= last:
-        asked, begins, ends = map(format_duration, (time, first, last))
+        asked, begins, ends = map(_shown, (time, first, last))
         raise ExportError(f"time {asked} is outside the export: choose a time from {begins} to {ends}")
+
+
+def check_namespace(cluster: Cluster, namespace: str) -> None:
+    """Raise ExportError if the lab has never had a namespace, whose export would be empty."""
+    if namespace and not cluster.store.versions(f"/registry/namespaces/{namespace}", cluster.store.revision):
+        known = ", ".join(one.metadata.name for one in cluster.snapshot().list("namespaces"))
+        raise ExportError(f'this lab has no namespace "{namespace}": choose from {known}')
+
+
+def _shown(time: int) -> str:
+    return format_duration(time) if time else "0s"

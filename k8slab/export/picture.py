@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.export.drawings import Drawer
 from k8slab.export.masking import ReplayMask
-from k8slab.export.options import ExportError, board_options, check_time, time_range
+from k8slab.export.options import ExportError, board_options, check_namespace, check_time, time_range
 from k8slab.views.board import board_model, board_svg
 from k8slab.widgets.options import BOARD
 
@@ -31,6 +31,7 @@ def picture_svg(lab: Lab, start: str | float | None = None, end: str | float | N
         raise ExportError(f"a picture cannot show the mode {mode}: choose board or map")
     with lab.lock:
         first, last = time_range(lab.cluster, start, end)
+        check_namespace(lab.cluster, options["namespace"])
         check_time(options["time"], first, last)
         time = last if options["time"] is None else options["time"]
         past = time if time < lab.cluster.clock.now else None

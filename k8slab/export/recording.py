@@ -14,7 +14,7 @@ from k8slab.export.masking import ReplayMask
 from k8slab.export.moment import Moment, changes_between, inputs_of
 from k8slab.export.objects import ObjectHistory
 from k8slab.export.options import ExportError
-from k8slab.sim.duration import format_duration
+from k8slab.sim.clock import MILLISECOND, SECOND
 from k8slab.widgets.feed import EVENTS, event_row
 from k8slab.widgets.marks import Mark, event_mark, input_mark
 
@@ -56,10 +56,11 @@ class Recorder:
                 "choose a namespace, or export a picture (.svg)"
             )
         if objects + len(changes) > limit:
-            total, fits = objects + len(changes), format_duration(changes[limit - objects][0] // 1000 * 1000 - 1000)
+            total = objects + len(changes)
+            fits = max(self._start.time, changes[limit - objects][0] - MILLISECOND) / SECOND
             raise ExportError(
                 f"a replay holds at most {limit:,} objects and changes, and this one has {total:,}: "
-                f"choose a later start, or an end of at most {fits}"
+                f'choose a later start, or an earlier end such as end="{fits:.3f}s"'
             )
 
     def begin(self) -> Part:

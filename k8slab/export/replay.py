@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 from k8slab.export.causes import present_problems
 from k8slab.export.drawings import drawings_over_time, masked
 from k8slab.export.moment import moment_at
-from k8slab.export.options import ExportError, board_options, check_time, time_range
+from k8slab.export.options import ExportError, board_options, check_namespace, check_time, time_range
 from k8slab.export.page import page_html
 from k8slab.export.recording import MAX_CHANGES, Recorder
 from k8slab.i18n import _
@@ -35,6 +35,7 @@ def replay_page(
     with lab.lock:
         cluster = lab.cluster
         first, last = (moment_at(cluster, time) for time in time_range(cluster, start, end))
+        check_namespace(lab.cluster, options["namespace"])
         check_time(options["time"], first.time, last.time)
         recorder = Recorder(lab, first, options["namespace"])
         recorder.check_size(last, limit)

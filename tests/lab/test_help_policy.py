@@ -14,6 +14,7 @@ import k8slab
 from k8slab import K8sLabError, Lab
 from k8slab.course import Exam
 from k8slab.course.lessons.shell import make_shell
+from k8slab.export import replay_page
 from k8slab.sim.deep_copy import Mould
 from k8slab.views.display import Display
 from k8slab.views.interactive import INTERACTIVE
@@ -23,6 +24,7 @@ from k8slab.widgets.diagram_sender import Projector
 from k8slab.widgets.inspection import Inspection
 from k8slab.widgets.options import MODES
 from k8slab.widgets.pictures import DiagnosisView
+from tests.export.unpacking import all_text
 from tests.terminal.terminal_user import User
 
 MISTAKES = """
@@ -176,6 +178,7 @@ VIEWS = {
     "compare_profiles": (lambda lab: lab.compare_profiles(ROLE, None, "MostAllocated", 1, timeout="1s"), ""),
     "diff": (lambda lab: lab.diff(lab.now - 22), ""),
     "explain": (explain, "scheduler"),
+    "export": (lambda lab: all_text(replay_page(lab)), "diagnosis"),
     "kubectl": (cells, "typo yaml repeat deletion"),
     "layers": (lambda lab: attempt(lab.layers), ""),
     "map": (lambda lab: lab.map(), "diagnosis"),

@@ -17,6 +17,10 @@ function explain(): void {
   if (main && !main.querySelector("canvas")) main.textContent = main.dataset.unsupported ?? "";
 }
 
+// A slide deck announces its slide as soon as the page has loaded, which is before the front end listens.
+addEventListener("message", ({ source, data }) => {
+  if (source === parent && typeof data === "string") document.body.dataset.deckMessage = data;
+});
 addEventListener("error", explain);
 addEventListener("unhandledrejection", explain);
 start();

@@ -4,7 +4,7 @@ import { el } from "../../../k8slab/widgets/static/elements.js";
 import { addStyle } from "../bundles";
 import type { Recording } from "./recording";
 import css from "./replay.css";
-import { followPresenter } from "./slide-deck";
+import { followDeck, followPresenter } from "./slide-deck";
 import { Source } from "./source";
 import { Steps } from "./steps";
 
@@ -23,13 +23,13 @@ export function showReplay(recording: Recording): void {
 
   const source = new Source(recording, board);
   const steps = hasSlides ? new Steps(recording, source, slides) : null;
-  followPresenter(source, steps);
-  if (steps) {
-    // A frame must not take the keyboard from the page around it.
-    if (parent === window) slides.focus({ preventScroll: true });
-    return;
+  if (!steps) {
+    source.showPart(parts.length - 1);
+    source.seek(options.time ?? parts[0].time);
+    if (!options.paused && !matchMedia("(prefers-reduced-motion: reduce)").matches) source.play();
   }
-  source.showPart(parts.length - 1);
-  source.seek(options.time ?? parts[0].time);
-  if (!options.paused && !matchMedia("(prefers-reduced-motion: reduce)").matches) source.play();
+  // A frame must not take the keyboard from the page around it.
+  if (steps && parent === window) slides.focus({ preventScroll: true });
+  followPresenter(source, steps);
+  followDeck(source, steps);
 }

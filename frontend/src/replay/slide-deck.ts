@@ -36,15 +36,19 @@ export function followPresenter(source: Source, steps: Steps | null): void {
   };
   addEventListener("keydown", press, { capture: true });
   addEventListener("pointerdown", () => (usesPointer = true), { capture: true });
-  // reveal.js sends "slide:start" to a frame with the attribute data-autoplay when its slide appears.
-  addEventListener("message", ({ source: sender, data }) => {
-    if (sender !== parent) return;
-    if (data === "slide:stop") {
+}
+
+/** Start a replay when its slide appears. reveal.js tells that to a frame with the attribute data-autoplay. */
+export function followDeck(source: Source, steps: Steps | null): void {
+  const receive = (message: unknown) => {
+    if (message === "slide:stop") {
       source.pause();
       if (document.hasFocus()) parent.focus();
-    } else if (data === "slide:start" && steps) {
+    } else if (message === "slide:start" && steps) {
       focus();
       steps.element.focus({ preventScroll: true });
-    } else if (data === "slide:start") source.play();
-  });
+    } else if (message === "slide:start") source.play();
+  };
+  addEventListener("message", (event) => event.source === parent && receive(event.data));
+  receive(document.body.dataset.deckMessage);
 }

@@ -1,0 +1,293 @@
+"""Exported replays in a browser: beside the live board, in small frames, and in a reveal.js deck."""
+
+from __future__ import annotations
+
+import re
+from html import escape
+from pathlib import Path
+
+import nbformat
+import pytest
+from nbclient import NotebookClient
+from nbconvert import HTMLExporter
+from playwright.sync_api import expect
+
+from k8slab import Lab
+from k8slab.export import scenario_page
+from tests.browser import geometry
+from tests.browser.canvas import RECORDER, Drawing
+from tests.browser.live import LivePage
+
+REVEAL = Path(__file__).parents[2] / "frontend/node_modules/reveal.js/dist"
+MARKUP = """</script><img src=x onerror="window.injected=1">"""
+SCENARIO = """
+title: Mine
+lab: {workers: 2}
+steps:
+- say: '</script><img src=x onerror="window.injected=1">'
+  do: kubectl create deployment web --image=nginx --replicas=2
+  wait: 10s
+- predict:
+    question: What happens?
+    choices: [{text: It stops, right: true, why: The node is off.}, {text: Nothing}]
+  say: It has stopped.
+  do: fail_node worker-1
+  wait: 1m
+- {say: The owners., view: owners}
+"""
+#: What a reader can learn from the board. A live Pod keeps the cell that it got first, so each row is sorted.
+STATE = """() => ({
+  grid: [...document.querySelectorAll('.k8slab-mirror [role=row]')].map(
+    row => [...row.children].map(cell => cell.getAttribute('aria-label') ?? cell.textContent).sort()),
+  legend: [...document.querySelectorAll('.k8slab-nodes, .k8slab-state:not([hidden])')].map(
+    one => one.textContent).sort(),
+  events: [...document.querySelectorAll('.k8slab-feed li')].map(one => one.textContent),
+  details: [...document.querySelectorAll('.k8slab-inspector :is(dl, .k8slab-conditions, ul)')].map(
+    one => one.textContent),
+})"""
+
+
+@pytest.fixture(scope="module")
+def files(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("replays")
+    lab = Lab(workers=3)
+    lab.kubectl("create deployment web --image=nginx --replicas=3", echo=False)
+    lab.run("10s")
+    lab.fail_node("worker-2")
+    about = {"kind": "Node", "name": "worker-2"}
+    lab.apply(
+        {"apiVersion": "v1", "kind": "Event", "metadata": {"name": "note"}, "involvedObject": about}
+        | {"reason": "Noted", "type": "Normal", "message": MARKUP, "lastTimestamp": "2099-01-01T00:00:00Z"}
+    )
+    lab.run(380 - lab.now)
+    lab.export(folder / "outage.html", title=MARKUP)
+    lab.export(folder / "late.html", time="2m", speed=3600)
+    (folder / "mine.yaml").write_text(SCENARIO)
+    (folder / "mine.html").write_text(scenario_page(folder / "mine.yaml"), encoding="utf-8")
+    return folder
+
+
+@pytest.fixture
+def open_page(chromium):
+    """Open a file. The test fails if the page reports an error or asks for anything but local files."""
+    pages, problems = [], []
+
+    def open_file(path, width=800, height=500, **options):
+        page = chromium.new_page(viewport={"width": width, "height": height}, reduced_motion="reduce", **options)
+        page.on("pageerror", lambda error: problems.append(str(error)))
+        page.on("console", lambda message: message.type == "error" and problems.append(message.text))
+        page.on("request", lambda request: request.url.startswith("file:") or problems.append(request.url))
+        page.add_init_script(f"({RECORDER})()")
+        page.goto(path.as_uri())
+        pages.append(page)
+        return page
+
+    yield open_file
+    for page in pages:
+        page.close()
+    assert problems == []
+
+
+def seek(page, seconds):
+    page.locator(".k8slab-bar").fill(str(seconds * 1000))
+
+
+def click_text(page, frame, text, offset=(0, 0), scale=1):
+    """Click a text of the canvas. ``offset`` and ``scale`` place the frame in the page."""
+    shape = next(each for each in Drawing(frame.locator("canvas")).texts if each.text == text)
+    page.mouse.click(offset[0] + scale * (shape.x + 2), offset[1] + scale * (shape.y + shape.h / 2))
+
+
+def test_a_replay_and_the_live_board_agree_at_sampled_times(chromium, open_page, tmp_path):
+    lab = Lab(workers=2)
+    lab.kubectl("create deployment web --image=nginx --replicas=3", echo=False)
+    live = LivePage(chromium, viewport={"width": 1000, "height": 700}, reduced_motion="reduce")
+    view = lab.view(selected="node/worker-1")
+    live.show(board=view)
+    steps = {
+        10: lambda: lab.kubectl("run broken --image=busybox:1.36 -- false", echo=False),
+        20: lambda: lab.kubectl("taint node worker-2 disk=old:NoSchedule", echo=False),
+        30: lambda: lab.fail_node("worker-1"),
+        100: lambda: lab.kubectl("taint node worker-2 disk-", echo=False),
+        400: lambda: lab.recover_node("worker-1"),
+        430: lambda: lab.kubectl("drain worker-2 --force --ignore-daemonsets", echo=False),
+        500: lambda: None,
+    }
+    seen = {}
+    for second, action in steps.items():
+        lab.run(second - lab.now)
+        live.sync()
+        live.page.wait_for_function(f"document.querySelector('.k8slab-view').dataset.time == {second}e6")
+        # The grid for screen readers follows the canvas a moment later.
+        live.page.wait_for_timeout(400)
+        seen[second] = live.page.evaluate(STATE)
+        lab.run("1s")
+        action()
+    live.page.close()
+    view.close()
+    assert len({repr(state["grid"]) for state in seen.values()}) == len(steps)
+    assert all(state["details"] and state["events"] for state in seen.values())
+
+    page = open_page(lab.export(tmp_path / "replay.html", selected="node/worker-1"), 1000, 700)
+    for second in (100, 10, 500, 30, 430, 20, 400):
+        seek(page, second)
+        agrees = f"wanted => JSON.stringify(({STATE})()) === JSON.stringify(wanted)"
+        try:
+            page.wait_for_function(agrees, arg=seen[second], timeout=20_000)
+        finally:
+            assert page.evaluate(STATE) == seen[second], second
+
+
+def test_a_replay_plays_and_explains_by_keyboard_and_keeps_text_as_text(files, open_page):
+    page = open_page(files / "late.html")
+    clock, inspector = page.locator(".k8slab-clock"), page.locator(".k8slab-inspector")
+    expect(clock).to_have_text("2m00s")
+    page.keyboard.press("Tab")
+    page.keyboard.press("Enter")
+    expect(page.get_by_role("button", name="Replay")).to_be_visible()
+    expect(clock).to_have_text("6m20s")
+    page.locator(".k8slab-mirror [tabindex='0']").focus()
+    page.keyboard.press("/")
+    page.keyboard.type("worker-2")
+    page.keyboard.press("Enter")
+    expect(inspector).to_contain_text(MARKUP)
+    expect(inspector.locator(".k8slab-causes")).to_contain_text(re.compile("^The node worker-2 is not ready"))
+    assert inspector.get_by_role("button").all_inner_texts() == ["×"]
+    inspector.get_by_role("tab", name="Why").press("Enter")
+    expect(inspector).to_contain_text("power cut")
+    seek(page, 5)
+    expect(inspector).not_to_contain_text("power cut")
+    page.locator(".k8slab-mirror [tabindex='0']").press("f")
+    expect(page.get_by_text("the cluster cannot be changed")).to_be_visible()
+    page.keyboard.press("2")
+    expect(page.locator("canvas")).to_be_visible()
+    assert not page.evaluate("'injected' in window")
+    assert geometry.accessibility(page.locator("main")) == []
+
+
+@pytest.mark.parametrize(("width", "height", "scheme"), [(800, 500, "light"), (360, 640, "dark")])
+def test_a_replay_fits_a_frame_and_a_phone_in_their_theme(files, open_page, width, height, scheme):
+    page = open_page(files / "outage.html", width, height, color_scheme=scheme)
+    assert page.title() == MARKUP
+    seek(page, 370)
+    drawing = Drawing(page.locator("canvas"))
+    assert drawing.faults() == []
+    assert len(drawing.chips()) == 4
+    size = "[document.documentElement.scrollWidth, document.documentElement.scrollHeight]"
+    assert page.evaluate(size) == [width, height]
+    expect(page.locator(".k8slab-view")).to_have_css("color-scheme", scheme)
+
+
+def test_a_prediction_hides_its_outcome_also_after_going_back(files, open_page):
+    page = open_page(files / "mine.html")
+    main = page.locator("main")
+    page.get_by_role("button", name="Next").click()
+    expect(page.locator(".say")).to_have_text(MARKUP)
+    for _ in range(2):
+        page.keyboard.press("ArrowRight")
+        expect(main).to_contain_text("What happens?")
+        page.keyboard.press("b")
+        page.keyboard.press("ArrowRight")
+        expect(main).to_contain_text("You chose: Nothing")
+        expect(main).to_contain_text("2 of 3 nodes Ready")
+        page.keyboard.press("ArrowLeft")
+        expect(main).to_contain_text("3 of 3 nodes Ready")
+        expect(main).not_to_contain_text(re.compile("fail worker|NotReady|powered off"), use_inner_text=True)
+        page.keyboard.press("ArrowLeft")
+    for _ in range(3):
+        page.keyboard.press("PageDown")
+    expect(page.locator(".k8slab-diagram")).to_contain_text("ReplicaSet")
+    seek(page, 5)
+    expect(page.locator("canvas")).to_be_visible()
+
+
+def test_in_a_scaled_deck_clicks_hit_and_the_keys_leave_after_the_last_step(files, open_page):
+    frames = (
+        f'<iframe data-src="{name}.html" width="800" height="500" data-autoplay></iframe>' for name in ("mine", "late")
+    )
+    sections = "".join(f"<section>{each}</section>" for each in ("First", *frames, "Last"))
+    (files / "deck.html").write_text(
+        f'<!doctype html><link rel="stylesheet" href="{escape((REVEAL / "reveal.css").as_uri())}">'
+        f'<div class="reveal"><div class="slides">{sections}</div></div>'
+        f'<script src="{escape((REVEAL / "reveal.js").as_uri())}"></script>'
+        '<script>Reveal.initialize({transition: "none"})</script>'
+    )
+    page = open_page(files / "deck.html", 1920, 1080)
+
+    def reaches(slide):
+        page.wait_for_function(f"Reveal.isReady() && Reveal.getIndices().h === {slide}")
+
+    def click_node(frame):
+        box = page.locator("section.present iframe").bounding_box()
+        assert box["width"] > 1100
+        click_text(page, frame, "worker-2", (box["x"], box["y"]), box["width"] / 804)
+        expect(frame.locator(".k8slab-inspector header strong")).to_have_text("worker-2")
+
+    reaches(0)
+    page.keyboard.press("ArrowRight")
+    steps = page.frame_locator("section.present iframe")
+    expect(steps.locator(".k8slab-present")).to_be_focused()
+    click_node(steps)
+    for number in range(1, 5):
+        page.keyboard.press("ArrowRight")
+        expect(steps.locator(".place")).to_have_text(f"{number} / 4")
+    reaches(1)
+    page.keyboard.press("ArrowRight")
+    reaches(2)
+    expect(steps.get_by_role("button", name="Replay")).to_be_visible()
+    click_node(steps)
+    page.keyboard.press("PageDown")
+    reaches(3)
+    page.keyboard.press("Home")
+    reaches(0)
+
+
+def test_the_live_board_exports_and_takes_clicks_when_it_is_scaled(chromium, open_page, tmp_path):
+    lab = Lab(workers=2)
+    lab.run("5s")
+    live = LivePage(chromium, viewport={"width": 1400, "height": 900}, reduced_motion="reduce")
+    view = lab.view(system=False)
+    live.show('<div id=here style="width:880px;transform-origin:0 0;transform:scale(1.5)"></div>', board=view)
+    click_text(live.page, live.view, "worker-1")
+    live.sync()
+    assert view.selected == "node/worker-1"
+    with live.page.expect_download() as download:
+        live.view.get_by_role("button", name="Export").click()
+        live.sync()
+    download.value.save_as(tmp_path / download.value.suggested_filename)
+    live.page.close()
+    view.close()
+    expect(open_page(tmp_path / "replay.html").locator(".k8slab-nodes")).to_have_text("3 of 3 nodes Ready")
+
+
+NOTEBOOK = [
+    "from k8slab import Lab\nimport ipywidgets\nlab = Lab(workers=1)\nlab.run('5s')\nlab.view()",
+    "ipywidgets.HBox([lab.view()])",
+    "lab.dock()",
+    "lab.fail_node('worker-1')\nlab.run('1m')",
+]
+#: Renders a widget from its saved state, as the page of an exported notebook does.
+RENDER = """async state => {
+  const model = {get: name => state[name], set() {}, save_changes() {}, on() {}, off() {}, send() {}};
+  const module = await import(URL.createObjectURL(new Blob([state._esm], {type: "text/javascript"})));
+  module.default().render({model, el: document.body.appendChild(document.createElement("div"))});
+}"""
+
+
+def test_an_exported_notebook_has_replays_also_in_a_layout(chromium):
+    notebook = nbformat.v4.new_notebook(cells=[nbformat.v4.new_code_cell(cell) for cell in NOTEBOOK])
+    NotebookClient(notebook, kernel_name="python3").execute()
+    models = notebook.metadata.widgets["application/vnd.jupyter.widget-state+json"]["state"].values()
+    (in_layout,) = [model["state"] for model in models if model["state"].get("fallback")]
+    html = HTMLExporter().from_notebook_node(notebook)[0]
+    for has_scripts in (True, False):
+        page = chromium.new_page(java_script_enabled=has_scripts, viewport={"width": 1000, "height": 2500})
+        page.route("**/*", lambda route: route.abort())
+        page.set_content(html)
+        expect(page.get_by_text("As a table").locator("visible=true")).to_have_count(0 if has_scripts else 2)
+        if has_scripts:
+            page.evaluate(RENDER, in_layout)
+            # A board below a cell stays at that cell. The dock and the layout follow the notebook to its end.
+            for number, time in enumerate(("5.0s", "1m05s", "1m05s")):
+                expect(page.locator("iframe").nth(number).content_frame.locator(".k8slab-clock")).to_have_text(time)
+        page.close()
