@@ -30,6 +30,6 @@ export function showReplay(recording: Recording): void {
   }
   // A frame must not take the keyboard from the page around it.
   if (steps && parent === window) slides.focus({ preventScroll: true });
-  followPresenter(source, steps);
+  followPresenter(steps);
   followDeck(source, steps);
 }

@@ -23,7 +23,7 @@ function isForControl({ key, target }: KeyboardEvent, usesPointer: boolean): boo
 }
 
 /** Turn the steps with the presenter's keys. Beyond the first and the last step, the keys leave the frame. */
-export function followPresenter(source: Source, steps: Steps | null): void {
+export function followPresenter(steps: Steps | null): void {
   let usesPointer = false;
   const press = (event: KeyboardEvent) => {
     if (event.key === "Tab") usesPointer = false;
