@@ -41,6 +41,7 @@ from k8slab.cluster.history import History, Snapshot
 from k8slab.cluster.metrics.adapter import Adapter
 from k8slab.cluster.metrics.senders import Senders
 from k8slab.cluster.metrics.server import MetricsProcess, MetricsServer
+from k8slab.cluster.metrics.usage_history import UsageHistory
 from k8slab.cluster.registry import PLAUSIBLE, Registry
 from k8slab.cluster.sessions import Sessions
 from k8slab.cluster.standins.generated_secrets import Suppliers
@@ -236,6 +237,7 @@ class Cluster:
                 self._boot(pod_network(len(specs)))
         else:
             past.resume(self)
+        self.usage = self.history._usage = UsageHistory(self)
         self.compactor.start()
 
     # -- making -------------------------------------------------------------------------------------------------

@@ -21,6 +21,7 @@ class Remembering(System, Protocol):
 
     history: History
     cni: Any
+    usage: Any
 
 
 class Compactor:
@@ -49,4 +50,5 @@ class Compactor:
         if horizon <= 0 or revision <= max(store.compacted, 1):
             return
         store.compact(revision)
+        cluster.usage.forget(horizon)
         cluster.trace.forget(revision, {kv.mod_revision for kv in store.range("/", revision)})

@@ -60,6 +60,8 @@ class _Reader:
     """Base class of the objects that read a cluster's store, possibly while another thread advances its clock."""
 
     _gate: Gate | None = None
+    #: The cluster's `UsageHistory`, from which views take the usage of a snapshot's time.
+    _usage: Any = None
 
     @property
     def lock(self) -> AbstractContextManager[object]:
@@ -203,7 +205,9 @@ class History(_Reader):
         if revision < self._store.compacted:
             begins = seconds(time_of(self._trace, self._store.compacted))
             raise ForgottenError(revision, self._store.compacted, begins)
-        return Snapshot(self._store, self._scheme, time, revision, self._gate)
+        snapshot = Snapshot(self._store, self._scheme, time, revision, self._gate)
+        snapshot._usage = self._usage
+        return snapshot
 
     def diff(self, before: Snapshot, after: Snapshot) -> list[tuple[str, str, list[str]]]:
         """Compare two snapshots field by field.

@@ -109,6 +109,7 @@ class Execution:
         "_asked",
         "_complete",
         "_cost",
+        "_is_sampled",
         "_merged",
         "_outcome",
         "_point",
@@ -237,6 +238,7 @@ class Execution:
         self.beside: list[tuple[int, str, int, int]] = []
         self.felled: set[tuple[str, ...]] = set()
         self._outcome: Outcome | None = None
+        self._is_sampled = False  # whether `_upto` must not run the script
         self._reach = -1
         self._asked = -1
         self._point: tuple[Checkpoint, list[Any]] | None = None
@@ -469,6 +471,8 @@ class Execution:
 
     def _upto(self, now: int) -> Outcome:
         """Return the script's outcome at least up to `now`. The horizon doubles, so that frequent calls stay cheap."""
+        if self._is_sampled:
+            return self._outcome or Outcome([], None, 0, None, {})
         if self.running is not None and self.running.looked_at:
             # The script is querying its own Pod. Return its effects so far to avoid endless recursion.
             told = self._point[1] if self._point else []

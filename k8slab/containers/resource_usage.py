@@ -79,6 +79,29 @@ class Consumption(Speech):
             return self.turn().millicores
         return 1 + self._active_usage("cpu", now)
 
+    def sample_usage(self, at: int) -> tuple[int, int, int, bool]:
+        """Return `cpu`, `memory`, the CPU time of a request, and whether the first two stay the same as time passes.
+
+        A script is not run any further, so that sampling has no side effects.
+        """
+        self._is_sampled = True
+        try:
+            program = self._acting(at)
+            varies = any(at < until for _, _, _, until in self.beside)
+            if program is not None:
+                is_starting = program.startup_cpu is not None and not self._up(program, at)
+                varies = varies or is_starting or bool(program.memory_growth)
+            if self.script is not None and not varies:
+                outcome = self._upto(at)
+                varies = outcome.again_at is not None or any(
+                    self.started + (end if kind == "cpu" else begin) > at
+                    for begin, kind, _, end in outcome.effects
+                    if kind in ("cpu", "memory", "serve", "quit")
+                )
+            return self.cpu(at), self.memory(at), self.program.cpu_per_request, not varies
+        finally:
+            self._is_sampled = False
+
     def pids(self, now: int) -> int:
         """Return the number of processes and threads."""
         program = self._acting(now)

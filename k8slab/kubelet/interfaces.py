@@ -30,6 +30,7 @@ class Host(Protocol):
     rng: Any
     running: bool
     powered: bool
+    usage_changes: int
     caches: Client
     images: ImageStore
     heartbeat: Any

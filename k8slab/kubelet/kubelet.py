@@ -187,6 +187,7 @@ class Kubelet:
         self.registered = False
         self.complete = True
         self.senders: dict[str, tuple[PodWorker, Any]] = {}
+        self.usage_changes = 0  # counts the requests and exec commands that change usage without a write
         self.steps: list[Step] = []
         self.boots: int = 0
         self.relist_phase = int(self.rng.random() * RELIST)

@@ -13,7 +13,9 @@ class Moment(Snapshot):
     @classmethod
     def of(cls, snapshot: Snapshot) -> Self:
         """Create a Moment from a snapshot."""
-        return cls(snapshot._store, snapshot._scheme, snapshot.time, snapshot.revision, snapshot._gate)
+        moment = cls(snapshot._store, snapshot._scheme, snapshot.time, snapshot.revision, snapshot._gate)
+        moment._usage = snapshot._usage
+        return moment
 
     def _repr_mimebundle_(self, **_: Any) -> dict[str, str]:
         from k8slab.views.board import board_html, board_model, board_text

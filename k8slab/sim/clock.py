@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from heapq import heapify, heappop, heappush
+from math import inf
 from typing import Any
 
 from k8slab.errors import K8sLabError
@@ -46,7 +47,20 @@ class Clock:
     (['early', 'late'], 90000000, '2026-01-01T00:01:30Z')
     """
 
-    __slots__ = ("_cancelled", "_epochs", "_goal", "_heap", "_rfc3339", "_seq", "epoch", "fired", "now", "runs")
+    __slots__ = (
+        "_cancelled",
+        "_epochs",
+        "_goal",
+        "_heap",
+        "_rfc3339",
+        "_sample_at",
+        "_sampler",
+        "_seq",
+        "epoch",
+        "fired",
+        "now",
+        "runs",
+    )
 
     def __init__(self, start: int = 0, epoch: int = EPOCH_US) -> None:
         """Create a clock at lab time ``start`` (microseconds; negative while the cluster boots)."""
@@ -59,6 +73,22 @@ class Clock:
         self._cancelled = 0
         self._rfc3339: tuple[int, str] = (-1, "")
         self._goal = start  # the target time of the current run_until call
+        self._sampler: Callable[[int, int], object] | None = None
+        self._sample_at = inf
+
+    def sample_with(self, sampler: Callable[[int, int], object]) -> None:
+        """Call ``sampler(second, until)`` whenever time is about to pass a whole second and go on to ``until``.
+
+        No timer fires between the two times. Unlike a timer, a sampler does not affect the order of events.
+        """
+        self._sampler, self._sample_at = sampler, _whole_second(self.now)
+
+    def _sample(self, until: int) -> None:
+        # The time is already past the second that was due if a callback has called `glide`.
+        second = _whole_second(self.now)
+        self._sample_at = _whole_second(until)
+        if self._sampler is not None and second < until:
+            self._sampler(second, until)
 
     def call_at(self, when: int, callback: Callable[..., object], *args: Any) -> Timer:
         """Call ``callback(*args)`` at lab time ``when`` (microseconds), or now if that time has passed."""
@@ -127,6 +157,8 @@ class Clock:
         heap = self._heap
         at, limit = self.now, self.fired + STALL_LIMIT
         while heap and heap[0][0] <= when:
+            if heap[0][0] > self._sample_at and heap[0][2] is not None:
+                self._sample(heap[0][0])
             timer = heappop(heap)
             callback = timer[2]
             if callback is None:
@@ -144,6 +176,8 @@ class Clock:
             self.fired += 1
             callback(*timer[3])
         if when > self.now:
+            if when > self._sample_at:
+                self._sample(when)
             self.now = when
 
     def glide(self, when: int) -> bool:
@@ -200,3 +234,8 @@ class Clock:
     def rfc3339_micro(self) -> str:
         """Return the current time as metav1.MicroTime: ``2026-01-01T00:00:00.000000Z``."""
         return f"{self.rfc3339()[:-1]}.{(self.epoch + self.now) % SECOND:06}Z"
+
+
+def _whole_second(time: int) -> int:
+    """Round a lab time up to a whole second."""
+    return time + -time % SECOND

@@ -25,6 +25,8 @@ SIZE = 16
 _HEXAGON = "M8 .9l6.2 3.55v7.1L8 15.1l-6.2-3.55v-7.1z"
 _LOWER_HALF = "M1.8 8h12.4v3.55L8 15.1l-6.2-3.55z"
 _DISC = "M8 .75a7.25 7.25 0 1 1 0 14.5a7.25 7.25 0 1 1 0-14.5z"
+#: The mark of an overloaded Pod: a disc, and the two upward arrows on it.
+OVERLOAD = (_DISC, "M5 7.5l3-3l3 3M5 11.5l3-3l3 3")
 _TRIANGLE = "M7.1 1.6a1.05 1.05 0 0 1 1.8 0l6.2 11.1a1.05 1.05 0 0 1-.9 1.55H1.8a1.05 1.05 0 0 1-.9-1.55z"
 _DIAMOND = (
     "M7.2 1.1a1.1 1.1 0 0 1 1.6 0l6.1 6.1a1.1 1.1 0 0 1 0 1.6l-6.1 6.1a1.1 1.1 0 0 1-1.6 0L1.1 8.8a1.1 1.1 0 0 1 0-1.6z"
@@ -80,3 +82,11 @@ def draw_icon(svg: Svg, code: int, x: float, y: float, size: float = SIZE) -> No
         dash = " ".join(f"{part:g}" for part in layer.dash)
         svg.path(layer.path, paint[layer.fill], paint[layer.stroke], layer.width, dash)
     svg.close()
+
+
+def draw_overload_mark(svg: Svg, x: float, y: float, size: float) -> None:
+    """Draw the mark of an overloaded Pod with its upper left corner at a point."""
+    svg.add(f'<g transform="translate({x:g} {y:g}) scale({size / SIZE:g})" stroke-linecap="round">')
+    svg.path(OVERLOAD[0], "vermillion-line", "card")
+    svg.path(OVERLOAD[1], stroke="card", width=2)
+    svg.add("</g>")

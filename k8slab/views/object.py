@@ -6,8 +6,11 @@ from collections.abc import Callable, Iterable
 from typing import Any
 
 from k8slab.api.scheme import NoMatch
+from k8slab.i18n import _
+from k8slab.views.board.pod_index import Roster
 from k8slab.views.frame import columns, details, frame, table
 from k8slab.views.state import STATES, node_state, node_status, pod_state, ready_count, restarts, roles
+from k8slab.views.usage import node_usage, pod_usage
 
 #: The number of an object's newest Events that are shown.
 MAX_EVENTS = 8
@@ -35,11 +38,11 @@ _RESOURCES = {
 
 def find_object(snapshot: Any, target: str) -> Any:
     """Return the object that ``pod/<namespace>/<name>`` or ``node/<name>`` names in a snapshot, or None."""
-    kind, _, rest = target.partition("/")
+    kind, _slash, rest = target.partition("/")
     if kind not in _RESOURCES:
         return None
     resource, namespaced = _RESOURCES[kind]
-    namespace, _, name = rest.rpartition("/")
+    namespace, _slash, name = rest.rpartition("/")
     try:
         return snapshot.get(resource, namespace if namespaced else None, name)
     except NoMatch:  # the Gateway API is not installed
@@ -49,10 +52,13 @@ def find_object(snapshot: Any, target: str) -> Any:
 def object_card(obj: Any, snapshot: Any = None, about: Callable[[str], str] | None = None) -> Card:
     """Return a summary of a Kubernetes object: its key fields, conditions and Events.
 
-    Events come from the snapshot, and `about` returns the description of an image.
+    Events and usage come from the snapshot, and `about` returns the description of an image.
     """
     kind = getattr(obj, "kind", "") or type(obj).__name__
     rows = list(_ROWS.get(kind, _plain_rows)(obj))
+    if kind == "Node" and snapshot is not None:
+        rows[1:1] = _request_rows(obj, snapshot)
+    rows[1:1] = usage_rows(obj, snapshot)
     if about is not None and kind == "Pod":
         rows += [(f"About {container.name}", about(container.image or "")) for container in obj.spec.containers or ()]
     status = getattr(obj, "status", None)
@@ -67,6 +73,26 @@ def object_card(obj: Any, snapshot: Any = None, about: Callable[[str], str] | No
         "conditions": [_condition(c) for c in getattr(status, "conditions", None) or ()],
         "events": _events(obj, snapshot) if snapshot is not None else [],
     }
+
+
+def usage_rows(obj: Any, snapshot: Any) -> list[tuple[str, object]]:
+    """Return the rows about a node's or Pod's usage at a snapshot's time. There are none if it is unknown."""
+    kind = getattr(obj, "kind", "") or type(obj).__name__
+    if kind not in ("Node", "Pod"):
+        return []
+    usage, is_overloaded = pod_usage(snapshot, obj) if kind == "Pod" else (node_usage(snapshot, obj), False)
+    rows: list[tuple[str, object]] = []
+    if is_overloaded:
+        rows.append(("Overloaded", _("Requests queue or are dropped: the Pod is at its capacity or CPU limit.")))
+    if usage is not None:
+        rows.append(("Usage", f"cpu {usage.cpu}m, memory {usage.memory >> 20}Mi"))
+    return rows
+
+
+def _request_rows(node: Any, snapshot: Any) -> Iterable[tuple[str, object]]:
+    pods = [pod for pod in snapshot.list("pods") if pod.spec and pod.spec.nodeName == node.metadata.name]
+    cpu, memory = Roster(pods).places([node.metadata.name])[node.metadata.name].requested
+    yield "Requests", f"cpu {cpu}m, memory {memory >> 20}Mi"
 
 
 def object_text(card: Card) -> str:
@@ -114,7 +140,7 @@ def _pod_rows(pod: Any) -> Iterable[tuple[str, object]]:
 def _container(container: Any) -> str:
     requests = (container.resources.requests or {}) if container.resources else {}
     wants = ", ".join(f"{name} {amount}" for name, amount in requests.items())
-    return f"{container.image} ({wants})" if wants else container.image or ""
+    return f"{container.image} (requests: {wants})" if wants else container.image or ""
 
 
 def _node_rows(node: Any) -> Iterable[tuple[str, object]]:

@@ -28,6 +28,7 @@ from k8slab.widgets.protocol import (
     POWERED_OFF,
     RECORD,
 )
+from k8slab.widgets.usage import UsageFeed
 
 PODS, NODES, EVENTS = "/registry/pods/", "/registry/minions/", "/registry/events/"
 
@@ -44,7 +45,7 @@ U32 = 0xFFFF_FFFF
 class Feed:
     """A stream of a cluster's changes, encoded as messages for one live view.
 
-    It reads the cluster's ``store``, ``trace``, ``clock``, ``journal`` and ``faults``.
+    It reads the cluster's ``store``, ``trace``, ``clock``, ``journal``, ``faults`` and ``usage``.
 
     It reads the store's log on demand and keeps no state in the cluster, so a copied or saved cluster has no references
     to its viewers. The caller holds the lab's lock.
@@ -54,6 +55,7 @@ class Feed:
         self._cluster = cluster
         self._requests = Requests()
         self._roster: tuple[int, list[str], Roster] | None = None  # revision, the Pods' keys, and the roster
+        self._usage = UsageFeed(cluster, cluster.clock.now)
         self.seq = seq
         self._begin()
 
@@ -77,7 +79,7 @@ class Feed:
         """True if something has changed since the last message."""
         cluster = self._cluster
         moved = cluster.store.revision != self._revision or cluster.clock.now != self._time
-        return moved or cluster.faults.failed_nodes.keys() != self._off.keys()
+        return moved or cluster.faults.failed_nodes.keys() != self._off.keys() or self._usage.behind
 
     def follows(self, cluster: Any) -> bool:
         """Return whether this feed follows the given cluster."""
@@ -129,6 +131,7 @@ class Feed:
             out.pod_lines += _names(roster.pods)
         self._unnamed = self.seq + 1, () if is_named else roster.pods
         self._revision, self._time = revision, time
+        self._usage = UsageFeed(self._cluster, time)
         extra = {**self._words((1, 0, 0)), "t": time}
         return self._message("snap", [out.nodes, out.columns(), out.strings()], extra)
 
@@ -167,7 +170,7 @@ class Feed:
     # -- changes --------------------------------------------------------------------------------------------------
 
     def pull(self) -> Message | None:
-        """Return the changes since the last message, or None if only the time has changed.
+        """Return the changes since the last message, or None if only the time or the usage has changed.
 
         Returns a snapshot instead if that is smaller, or if the changes were compacted.
         """
@@ -206,13 +209,14 @@ class Feed:
         return self._message("d", [out.records, out.marks(), out.nodes, out.columns(), out.strings()], extra)
 
     def tick(self) -> Message:
-        """Return a message that updates only the time."""
+        """Return a message that updates only the time and the usage."""
         self._time = self._cluster.clock.now
         return self._message("d", [], {})
 
     def _message(self, kind: str, buffers: list[Any], extra: dict[str, Any]) -> Message:
         self.seq += 1
         content = {"k": kind, "seq": self.seq, "t": self._cluster.clock.now, **extra}
+        content |= self._usage.take(content["t"])
         return Message(content, [bytes(buffer) for buffer in buffers])
 
     def _taker(self, key: str) -> Callable[[Frame, Any], None] | None:

@@ -14,7 +14,7 @@ from typing import Any
 
 from k8slab.errors import K8sLabError
 from k8slab.i18n import ENGLISH, language
-from k8slab.views.icons import SIZE, layers, tokens
+from k8slab.views.icons import OVERLOAD, SIZE, layers, tokens
 from k8slab.views.state import STATES
 from k8slab.views.theme import COLOURS, FONT, MONO, theme_css
 from k8slab.widgets.protocol import SCHEMA
@@ -123,6 +123,7 @@ def look() -> dict[str, Any]:
         "schema": SCHEMA,
         "states": states,
         "iconSize": SIZE,
+        "overload": OVERLOAD,
         "tokens": list(COLOURS),
         "font": FONT + _CJK_FONTS,
         "mono": MONO + _CJK_FONTS,

@@ -9,7 +9,7 @@ from k8slab.errors import K8sLabError
 from k8slab.i18n import translate_engine
 from k8slab.views.diagnosis import cause_lines, prose
 from k8slab.views.diagram.controlplane import about_part
-from k8slab.views.object import find_object, object_card
+from k8slab.views.object import find_object, object_card, usage_rows
 from k8slab.widgets.diagram_modes import stopped
 from k8slab.widgets.object_details import tell
 from k8slab.widgets.past_details import tell_then
@@ -23,7 +23,7 @@ class Inspection:
 
     def __init__(self, lab: Any) -> None:
         self._lab = lab
-        self._told = ""  # the resourceVersion of the object last shown
+        self._told = ""  # the resourceVersion and the usage of the object last shown
         self._causes: list[str] = []  # the selected object's causes, as HTML
         self._diagnosed: object = None  # the state of the lab in which they were found
         self._due = 0.0
@@ -54,6 +54,8 @@ class Inspection:
         found = find_object(snapshot, selected)
         made = _component_card(self._lab, selected) if found is None else None
         revision = found.metadata.resourceVersion if found is not None else repr(made)
+        if found is not None:
+            revision += repr(usage_rows(found, snapshot))
         causes = self._causes
         # The rules read logs and machines, of which there is no past.
         is_diagnosed = found is not None and time is None and getattr(self._lab, "hints_enabled", False)

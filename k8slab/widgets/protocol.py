@@ -19,7 +19,7 @@ All numbers are little-endian. A message is a small JSON part and buffers:
 
 ``reasons`` lists the status words that were not sent before, in the order of their codes; code 0 means no reason.
 ``sizes`` (CPU, memory) and ``spaces`` (namespaces) are similar lists, starting at code 0. A change message lists only
-new Pods, whose states follow in the records.
+new Pods, whose states follow in the records. Both kinds of message may have ``usage``, which `usage.py` describes.
 """
 
 from __future__ import annotations

@@ -5,7 +5,6 @@ import { blocks, CHIPS, DENSITY, detail, hit, TILES } from "../../../k8slab/widg
 import { Mirror, nodeText, podText } from "../../../k8slab/widgets/static/mirror.js";
 import { Painter } from "../../../k8slab/widgets/static/paint.js";
 import type { Session } from "../../../k8slab/widgets/static/session.js";
-import { _ } from "../i18n";
 import { type CardPlan, layoutCards } from "./card-layout";
 import { Cards } from "./cards";
 import type { Changes, Cluster, Rect, Thing } from "./types";
@@ -96,6 +95,8 @@ export class Board {
   /** Paint what is in sight, and return whether something still moves. */
   paint(now: number, space: Space, { still, found, changes }: BoardScene): boolean {
     const { painter, replica } = this;
+    // The legend was updated before this frame, so it needs another one.
+    if (this.session.showUsage()) this.actions.refresh();
     const waiting = replica.waiting.used > 0;
     this.waitingSince = waiting ? this.waitingSince || (this.plan && !still ? now : -TRAY_DELAY) : 0;
     const showTray = waiting && now - this.waitingSince >= TRAY_DELAY;
@@ -146,6 +147,7 @@ export class Board {
       }
     }
     this.scale = this.cardPlan?.scale ?? 1;
+    this.element.classList.toggle("is-blocks", !this.cardPlan);
     this.resize(width, Math.round(this.plan.height * this.scale), space, resized);
     this.reflect();
   }
@@ -210,8 +212,7 @@ export class Board {
     this.canvas.style.cursor = thing ? "pointer" : "default";
     if (thing) {
       const text = thing.kind === "node" ? nodeText(replica.nodes[thing.slot]) : podText(replica, thing.slot);
-      const hint = thing.kind === "node" ? [_("The bars show what its Pods request")] : [];
-      this.actions.tip([...text.split(", "), ...hint].join("\n"), event);
+      this.actions.tip(text.split(", ").join("\n"), event);
     } else this.actions.tip("");
     if (!same) this.actions.refresh();
   }

@@ -3,6 +3,7 @@
 import { CORDONED, POWERED_OFF, READY } from "../../../k8slab/widgets/static/replica.js";
 import { _ } from "../i18n";
 import type { ClusterNode, Measure } from "./types";
+import { cores, gib } from "./usage";
 
 export const PAD = 10;
 const LINE = 17;
@@ -12,6 +13,7 @@ const SPACE = 8;
 const SYSTEM_ICON = 14;
 const SYSTEM_PITCH = 16;
 const SHORT_BAR = 30;
+const SHORTEST_BAR = 24;
 const SYSTEM = "kube-system";
 /** Taints that repeat what the node's status says. */
 const STATUS_TAINT = /^node\.kubernetes\.io\/(unreachable|not-ready|unschedulable):/;
@@ -30,7 +32,9 @@ export interface Meter {
   x: number;
   y: number;
   w: number;
+  /** The requested share of the node, and the used share if that is known. */
   share: number;
+  used: number | null;
 }
 
 /** Equal cells in rows, relative to the card. */
@@ -49,27 +53,51 @@ export interface Grid {
  */
 export type HeaderForm = "detailed" | "brief" | "minimal" | "slim";
 
-interface Usage {
+interface Resource {
   name: string;
   share: number;
-  text: string;
+  used: number | null;
+  /** The amounts in words, from the longest form to the shortest. */
+  texts: string[];
 }
 
-function usageOf(node: ClusterNode): Usage[] {
-  const cores = (milli: number) => Math.round(milli / 10) / 100;
-  const gib = (mib: number) => Math.round(mib / 102.4) / 10;
-  const share = (used: number, total: number) => (total ? Math.min(1, used / total) : 0);
-  const usage = [
-    { name: "CPU", share: share(node.usedCpu, node.cpu), text: `${cores(node.usedCpu)} / ${cores(node.cpu)}` },
+function amountTexts(requested: number, used: number | undefined, total: number, unit: string): string[] {
+  const amounts = { requested, used: used ?? "", total, unit };
+  if (used === undefined) {
+    const short = _("{requested} req / {total}{unit}", amounts);
+    return [_("{requested} requested / {total}{unit}", amounts), short, short];
+  }
+  return [
+    _("{requested} requested, {used} used / {total}{unit}", amounts),
+    _("{requested} req, {used} used / {total}{unit}", amounts),
+    _("{requested} req, {used}{unit} used", amounts),
+  ];
+}
+
+/** Texts of typical width. They keep the bars from changing their length whenever a number gains a digit. */
+const USUAL_TEXTS = amountTexts(0.1, 0.5, 15.9, "Gi");
+
+function resourcesOf(node: ClusterNode): Resource[] {
+  const { usage } = node;
+  const share = (amount: number, total: number) => (total ? Math.min(1, amount / total) : 0);
+  const resources = [
+    {
+      name: "CPU",
+      share: share(node.usedCpu, node.cpu),
+      used: usage && share(usage.cpu, node.cpu),
+      texts: amountTexts(cores(node.usedCpu), usage ? cores(usage.cpu) : undefined, cores(node.cpu), ""),
+    },
     {
       name: _("Mem"),
       share: share(node.usedMemory, node.memory),
-      text: `${gib(node.usedMemory)} / ${gib(node.memory)}Gi`,
+      used: usage && share(usage.memory, node.memory),
+      texts: amountTexts(gib(node.usedMemory), usage ? gib(usage.memory) : undefined, gib(node.memory), "Gi"),
     },
   ];
   // The Pod limit matters only on a node that may reach it.
-  const pods = { name: _("Pods"), share: share(node.count, node.most), text: `${node.count} / ${node.most}` };
-  return pods.share >= 0.5 ? [...usage, pods] : usage;
+  const texts = USUAL_TEXTS.map(() => `${node.count} / ${node.most}`);
+  const pods = { name: _("Pods"), share: share(node.count, node.most), used: null, texts };
+  return pods.share >= 0.5 ? [...resources, pods] : resources;
 }
 
 function statusOf(node: ClusterNode): [text: string, colour: string][] {
@@ -219,19 +247,19 @@ export class CardHeader {
   }
 
   private shortMeters(optional: boolean): void {
-    const usage = usageOf(this.node);
-    const widths = usage.map(({ name }) => this.measure(name, SMALL) + 4 + SHORT_BAR + SPACE);
+    const resources = resourcesOf(this.node);
+    const widths = resources.map(({ name }) => this.measure(name, SMALL) + 4 + SHORT_BAR + SPACE);
     const total = widths.reduce((sum, width) => sum + width, -SPACE);
     if (this.fits(total)) {
       this.right -= total + 2 * SPACE;
       let x = this.right + 2 * SPACE;
-      usage.forEach((each, index) => {
+      resources.forEach((each, index) => {
         this.shortMeter(each, x);
         x += widths[index];
       });
     } else if (!optional) {
       this.newLine();
-      usage.forEach((each, index) => {
+      resources.forEach((each, index) => {
         if (!this.fits(widths[index] - SPACE)) this.newLine();
         this.shortMeter(each, this.x);
         this.x += widths[index];
@@ -239,24 +267,32 @@ export class CardHeader {
     }
   }
 
-  private shortMeter({ name, share }: Usage, x: number): void {
+  private shortMeter({ name, share, used }: Resource, x: number): void {
     this.small(name, x);
-    this.meters.push({ x: x + this.measure(name, SMALL) + 4, y: this.y - 7, w: SHORT_BAR, share });
+    this.meters.push({ x: x + this.measure(name, SMALL) + 4, y: this.y - 7, w: SHORT_BAR, share, used });
   }
 
   private longMeters(): void {
-    const usage = usageOf(this.node);
-    const inRow = this.end - PAD >= 330 ? 2 : 1;
+    const resources = resourcesOf(this.node);
+    const nameWidth = Math.max(...resources.map(({ name }) => this.measure(name, SMALL))) + 6;
+    const textWidths = USUAL_TEXTS.map((usual, form) =>
+      Math.max(...[usual, ...resources.map(({ texts }) => texts[form])].map((text) => this.measure(text, SMALL))),
+    );
+    const leastOfTwo = 2 * (nameWidth + SHORT_BAR + 6 + this.measure(USUAL_TEXTS[0], SMALL) + SPACE);
+    const inRow = this.end - PAD >= leastOfTwo ? 2 : 1;
     const width = (this.end - PAD - (inRow - 1) * 2 * SPACE) / inRow;
-    const nameWidth = Math.max(...usage.map(({ name }) => this.measure(name, SMALL))) + 6;
-    const widest = Math.max(...["0.0 / 15.9Gi", ...usage.map(({ text }) => text)].map((t) => this.measure(t, SMALL)));
-    usage.forEach(({ name, share, text }, index) => {
+    const bars = textWidths.map((text) => width - nameWidth - text - 6);
+    const fitting = bars.findIndex((bar) => bar >= SHORTEST_BAR);
+    const form = fitting < 0 ? bars.length - 1 : fitting;
+    // In a very narrow card, the numbers take the place of the bars.
+    const w = bars[form] >= SHORTEST_BAR / 2 ? bars[form] : 0;
+    resources.forEach(({ name, share, used, texts }, index) => {
       if (index % inRow === 0) this.newLine();
       const x = PAD + (index % inRow) * (width + 2 * SPACE);
-      const w = Math.max(12, width - nameWidth - widest - 6);
       this.small(name, x);
-      this.meters.push({ x: x + nameWidth, y: this.y - 7, w, share });
-      this.small(text, x + nameWidth + w + 6);
+      if (w) this.meters.push({ x: x + nameWidth, y: this.y - 7, w, share, used });
+      const text = shorten(texts[form], width - nameWidth, (each) => this.measure(each, SMALL));
+      this.small(text, x + nameWidth + (w && w + 6));
     });
     this.x = this.end;
   }

@@ -3,9 +3,10 @@
 import type { Painter } from "../../../k8slab/widgets/static/paint.js";
 import { POWERED_OFF, READY } from "../../../k8slab/widgets/static/replica.js";
 import { _, ngettext } from "../i18n";
-import { PAD, shorten, shortenName } from "./card-header";
+import { type Meter, PAD, shorten, shortenName } from "./card-header";
 import { BADGE_INSET, type Card, type CardPlan, CHIP_INSET, NAME_SIZE, NOT_SCHEDULED, statusText } from "./card-layout";
 import type { Cluster, Look, Rect } from "./types";
+import { BAR_COLOURS, OVERLOADED, paintOverloadMark } from "./usage";
 
 declare const LOOK: Look;
 
@@ -137,14 +138,23 @@ export class Cards {
     for (const each of header.labels) {
       painter.text(each.text, x + each.x, y + each.y, each.colour, each.size, each.weight);
     }
-    for (const meter of header.meters) {
-      painter.box(x + meter.x, y + meter.y, meter.w, 6, 3, "line");
-      const colour = meter.share > NEARLY_FULL ? "orange-line" : "accent";
-      if (meter.share) painter.box(x + meter.x, y + meter.y, Math.max(4, meter.w * meter.share), 6, 3, colour);
-    }
+    for (const meter of header.meters) this.paintMeter(meter, x + meter.x, y + meter.y);
     if (!grid || node.own.used || plan.deleted.some((slot) => replica.oldNode[slot] === node.slot)) return;
     const empty = replica.namespace ? _("None in this namespace") : node.count ? _("Only system Pods") : _("No Pods");
     painter.text(empty, x + PAD, y + grid.y + Math.min(grid.h, 24) / 2 + 4, "muted", 12);
+  }
+
+  /** Paint the bar of the requests, and below it that of the usage if it is known. */
+  private paintMeter({ w, share, used }: Meter, x: number, y: number): void {
+    const bar = (top: number, h: number, part: number, colour: string) => {
+      this.painter.box(x, top, w, h, h / 2, "line");
+      if (part) this.painter.box(x, top, Math.max(4, w * part), h, h / 2, part > NEARLY_FULL ? "orange-line" : colour);
+    };
+    if (used === null) bar(y, 6, share, BAR_COLOURS.requested);
+    else {
+      bar(y - 2, 4, share, BAR_COLOURS.requested);
+      bar(y + 3.5, 4, used, BAR_COLOURS.used);
+    }
   }
 
   private paintPod(replica: Cluster, plan: CardPlan, slot: number, pod: ShownPod, scene: Scene, alpha: number): void {
@@ -165,24 +175,29 @@ export class Cards {
     }
     // Healthy system Pods are muted, so that the user's Pods stand out.
     context.globalAlpha = replica.theirs[slot] && name === "Running" ? alpha * 0.5 : alpha;
+    const isOverloaded = replica.overloaded.has(slot);
     if (w <= 20) {
       const revision = plan.revisions.get(slot);
       if (revision?.isMixed) this.paintBadge({ x: x - 1, y: y - 1, w: w + 2, h: h + 2 }, revision.index);
       if (pod.state) painter.icon(pod.state, x, y, w);
+      if (isOverloaded) paintOverloadMark(painter, x + w - 3, y + 3, 11);
     } else {
       const isNew = scene.created.has(slot);
       painter.box(x, y, w, h, 6, "card");
       context.globalAlpha = alpha * 0.14;
-      if (pod.state) painter.box(x, y, w, h, 6, colours.fill);
+      if (pod.state) painter.box(x, y, w, h, 6, isOverloaded ? "vermillion" : colours.fill);
       context.globalAlpha = alpha;
       if (!pod.state) painter.box(x, y, w, h, 6, null, "faint", 1.25, [4, 3]);
       if (isNew) painter.box(x, y, w, h, 6, null, "accent", 1.5);
+      if (isOverloaded) painter.box(x, y, w, h, 6, null, "vermillion-line", 1.5);
       // Icons are bitmaps, which the zoom would blur.
       context.scale(1 / zoom, 1 / zoom);
       painter.icon(pod.state, (x + 7) * zoom, (y + h / 2 - 8) * zoom, Math.round(16 * zoom));
       context.scale(zoom, zoom);
-      const status = pod.state ? statusText(replica, slot, name) : _("Deleted");
-      const ink = name === "Failing" || name === "Failed" ? "vermillion-line" : "muted";
+      if (isOverloaded) paintOverloadMark(painter, x + 20, y + h / 2 - 5, 11);
+      let status = pod.state ? statusText(replica, slot, name) : _("Deleted");
+      if (isOverloaded && status === "Running") status = OVERLOADED;
+      const ink = isOverloaded || name === "Failing" || name === "Failed" ? "vermillion-line" : "muted";
       this.paintLabels(replica, plan, slot, box, { status, ink, isNew, isDeleted: !pod.state });
     }
     context.restore();

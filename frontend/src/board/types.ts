@@ -29,8 +29,11 @@ export interface ClusterNode {
   cpu: number;
   memory: number;
   most: number;
+  /** The sums of its Pods' requests. */
   usedCpu: number;
   usedMemory: number;
+  /** What `kubectl top` shows at the board's time; null if that is unknown. */
+  usage: { cpu: number; memory: number } | null;
   count: number;
   own: Cells;
   theirs: Cells;
@@ -53,6 +56,8 @@ export interface Cluster {
   cell: Int32Array;
   theirs: Uint8Array;
   oldNode: Uint16Array;
+  /** The slots of the Pods that are overloaded at the board's time. */
+  overloaded: Set<number>;
   list(): ClusterNode[];
   spaceOf(slot: number): string;
   suffix(slot: number): string;
@@ -71,6 +76,9 @@ export interface Changes {
 /** The table of Pod states that `k8slab/widgets/frontend_bundles.py` declares at the top of the bundle. */
 export interface Look {
   states: { name: string; colours: Record<string, string> }[];
+  iconSize: number;
+  /** The paths of an overloaded Pod's mark: a disc, and the arrows on it. */
+  overload: string[];
 }
 
 /** Return the width of a text in pixels. */

@@ -114,7 +114,7 @@ class Senders:
                 files = {**files, "/etc/hosts": f"{address} {place.hostname}\n"}
             activity = self._activity if sparse else None
             route = cluster.cni, source, files, place
-            load = Load(*route, rate, timeout, queue_of, activity, schedule, retries, self._inputs, connections)
+            load = Load(*route, rate, timeout, queue_of, activity, schedule, retries, self.inputs, connections)
             self._loads.append(load)
             load.peers, load.repeats, load.probes_gaps = self._loads, repeats, probes_gaps
             self._distribute()
@@ -176,9 +176,9 @@ class Senders:
 
     def _activity(self) -> int:
         """Count writes other than heartbeats, and inputs."""
-        return len(self._cluster.gate.trace.writes) + self._inputs()
+        return len(self._cluster.gate.trace.writes) + self.inputs()
 
-    def _inputs(self) -> int:
+    def inputs(self) -> int:
         """Count the inputs. A final advance is left out, as a replay adds it later."""
         entries = self._cluster.gate.journal.entries
         if entries and entries[-1].kind == "advance":

@@ -107,6 +107,13 @@ class Resting:
         """Return False, because system components do not write enough to fill a disk."""
         return False
 
+    def sample_usage(self, at: int) -> tuple[int, int, int, bool]:
+        """Return what `Process.sample_usage` does, without creating the process."""
+        if self._found is not None:
+            return self._found.sample_usage(at)
+        program = self._worker.kubelet.images.present(self._container.spec.image).program
+        return program.cpu, program.memory, program.cpu_per_request, True
+
     @property
     def clock(self) -> Clock:
         """The lab's clock."""

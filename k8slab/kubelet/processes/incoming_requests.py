@@ -78,6 +78,7 @@ class Callers:
         # nginx forwards a load's sample as an ordinary request, whose CPU time the backend's queue already counts.
         if not (request.hops and getattr(self.worker.kubelet.cni, "forwarded", None)):
             container.demand.add(now, 1)
+            self.worker.kubelet.usage_changes += 1
         self.answered(container, answer)
         return answer
 

@@ -27,4 +27,5 @@ def press(worker: Any, host: str, port: int, rate: float, span: int, count: floa
     total = min(count, sum(accepted) * span / SECOND)
     for each, share in zip(there, accepted, strict=True):
         each.demand.add(worker.clock.now, total * share / sum(accepted), int(total / sum(accepted) * SECOND))
+    worker.kubelet.usage_changes += 1
     return sum(accepted)

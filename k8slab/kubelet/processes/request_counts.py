@@ -26,6 +26,10 @@ class Demand:
         for old in [number for number in self._counts if number < first - 2]:
             del self._counts[old]
 
+    def is_felt_after(self, now: int) -> bool:
+        """Return whether the rate is above 0 at `now`, or will be later."""
+        return bool(self._counts) and max(self._counts) >= now // WINDOW - 1
+
     def rate(self, now: int) -> float:
         """Return the requests per second in the last complete window."""
         return self._counts.get(now // WINDOW - 1, 0.0) * SECOND / WINDOW if self._counts else 0.0

@@ -284,6 +284,7 @@ class Exec(Session):
         """Charge the command's memory or CPU to its container. Exceeding the memory limit kills the whole container."""
         main = self.container.process
         main.beside.append((self.pid, kind, amount, until))
+        self.worker.kubelet.usage_changes += 1
         limit = bytes_of(self.container.actual, "memory")
         if kind == "memory" and amount > 0 and limit is not None and main.memory(self.clock.now) > limit:
             self.worker.stopper.exhaust(self.container)

@@ -33,6 +33,8 @@ class PodCell(NamedTuple):
     created: str
     #: See `revision_of`.
     revision: str = ""
+    #: Whether requests wait or are dropped because the Pod is at its capacity or CPU limit.
+    overloaded: bool = False
 
     @property
     def suffix(self) -> str:
@@ -48,18 +50,29 @@ class PodCell(NamedTuple):
 class Cells(Sequence[PodCell]):
     """The Pods of one node, or the unscheduled Pods, with system Pods last.
 
-    ``own`` and ``system`` hold the counts by state.
+    ``own`` and ``system`` hold the counts by state, and ``overloaded`` the ``namespace/name`` of overloaded Pods.
 
     A picture of 100,000 Pods shows only counts, so the individual cells are computed on demand.
     """
 
-    def __init__(self, pods: Sequence[Any], own: dict[int, int], system: dict[int, int], requests: Requests) -> None:
+    def __init__(
+        self,
+        pods: Sequence[Any],
+        own: dict[int, int],
+        system: dict[int, int],
+        requests: Requests,
+        overloaded: frozenset[str] = frozenset(),
+    ) -> None:
         self._pods, self._requests = pods, requests
         self.own, self.system = own, system
+        names = (f"{pod.metadata.namespace}/{pod.metadata.name}" for pod in pods)
+        self.overloaded = overloaded.intersection(names) if overloaded else overloaded
 
     @cached_property
     def _cells(self) -> tuple[PodCell, ...]:
         cells = [pod_cell(pod, self._requests) for pod in self._pods]
+        if self.overloaded:
+            cells = [cell._replace(overloaded=f"{cell.namespace}/{cell.name}" in self.overloaded) for cell in cells]
         # Sort oldest first, so that a Pod keeps its position while newer ones come and go.
         return tuple(sorted(cells, key=lambda cell: (cell.system, cell.created, cell.namespace, cell.name)))
 

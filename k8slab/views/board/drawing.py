@@ -2,15 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 
 from k8slab.i18n import _, ngettext, pgettext
 from k8slab.sim.duration import format_duration
 from k8slab.views.board.cells import Cells, PodCell
 from k8slab.views.board.layout import CHIP, CHIP_GAP, GAP, HEAD, MARGIN, PAD, SMALL, TILE, TILE_GAP, Layout, plan
+from k8slab.views.board.meters import draw_meters, resource_lines
 from k8slab.views.board.model import Board, NodeBox
 from k8slab.views.frame import Svg, fit, text_width
-from k8slab.views.icons import draw_icon
+from k8slab.views.icons import draw_icon, draw_overload_mark
 from k8slab.views.short_names import shorten_name
 from k8slab.views.state import NODE_READY, RUNNING, STATES
 from k8slab.views.theme import Theme
@@ -19,7 +20,6 @@ _TITLE = 44
 _NARROW = 170
 #: Taints that repeat what the node's status says.
 _STATUS_TAINTS = tuple(f"node.kubernetes.io/{name}:" for name in ("unreachable", "not-ready", "unschedulable"))
-_BUSY = 0.85  # a bar fuller than this is drawn in a warning colour
 
 
 def board_svg(board: Board, theme: Theme = "auto", width: float = 960) -> str:
@@ -141,6 +141,8 @@ def _draw_small(svg: Svg, node: NodeBox, layout: Layout, x: float, y: float) -> 
         y + 35,
         [(pgettext("node", "{n} Pods").format(n=len(node.pods)), 10.5, "muted", 400), (mark, 10.5, ink, 600)],
     )
+    if node.pods.overloaded:
+        draw_overload_mark(svg, x + layout.card - 9, y - 5, 14)
     svg.close()
     _draw_counts(svg, node.pods.states, x + 8, y + 45, layout.card - 16)
 
@@ -169,9 +171,7 @@ def _draw_head(svg: Svg, node: NodeBox, layout: Layout, x: float, y: float) -> N
         )
         note = next((each for each in notes if each and text_width(each, 11) <= inner), notes[-1])
         svg.text(x, y + 42, fit(note, inner, 11), 11, "muted")
-    _draw_bar(svg, "CPU", node.cpu_requested, node.cpu, _cores, "", x, y + 60, inner)
-    _draw_bar(svg, _("Mem"), node.memory_requested, node.memory, _gib, "Gi", x, y + 77, inner)
-    _draw_bar(svg, _("Pods"), len(node.pods), node.capacity, str, "", x, y + 94, inner)
+    draw_meters(svg, node, x, y + 60, inner)
     svg.close()
 
 
@@ -183,6 +183,9 @@ def _node_title(node: NodeBox) -> str:
         else f"{node.name}: {state}"
     ]
     lines += [_("taint {taint}").format(taint=taint) for taint in node.taints]
+    lines += resource_lines(node)
+    if node.pods.overloaded:
+        lines.append(_("{n} overloaded").format(n=len(node.pods.overloaded)))
     return "\n".join(lines)
 
 
@@ -191,23 +194,6 @@ def _short_taint(taint: str) -> str:
     key, _, effect = taint.rpartition(":")
     name = key.rpartition("/")[2]
     return effect if name == "control-plane" else f"{name}:{effect}"
-
-
-def _draw_bar(
-    svg: Svg, label: str, used: int, total: int, say: Callable[[int], str], unit: str, x: float, y: float, width: float
-) -> None:
-    share = min(1.0, used / total) if total else 0.0
-    room, text = (
-        (34, say(used))
-        if width < _NARROW
-        else (84, _("{used} of {total}{unit}").format(used=say(used), total=say(total), unit=unit))
-    )
-    left, length = x + 34, max(20, width - 34 - room)
-    svg.text(x, y + 4, label, 10.5, "muted")
-    svg.rect(left, y - 3, length, 6, "track", radius=3)
-    if share > 0:
-        svg.rect(left, y - 3, max(6, length * share), 6, "orange-line" if share > _BUSY else "accent", radius=3)
-    svg.text(x + width, y + 4, text, 10.5, "muted", anchor="end")
 
 
 def _draw_chips(
@@ -222,8 +208,10 @@ def _draw_chips(
 def _draw_chip(svg: Svg, pod: PodCell, names: frozenset[str], label: str, x: float, y: float, width: float) -> None:
     state = STATES[pod.state]
     svg.open(_pod_title(pod))
-    svg.rect(x, y, width, CHIP, state.fill, radius=5, opacity=0.13)
+    svg.rect(x, y, width, CHIP, "vermillion" if pod.overloaded else state.fill, radius=5, opacity=0.13)
     draw_icon(svg, pod.state, x + 5, y + 5, 14)
+    if pod.overloaded:
+        draw_overload_mark(svg, x + 12, y + 1, 11)
     left, room = x + 25, width - 31
     if label:
         svg.text(x + width - 6, y + 16.5, label, 11, weight=600, anchor="end")
@@ -231,6 +219,8 @@ def _draw_chip(svg: Svg, pod: PodCell, names: frozenset[str], label: str, x: flo
     name = shorten_name(pod.app, names, room, 12)
     # The suffix tells replicas apart, but the status of a Pod in trouble matters more.
     more = pod.reason if pod.state != RUNNING and pod.reason not in ("Running", "Pending") else pod.suffix
+    if pod.overloaded and more == pod.suffix:
+        more = _("Overloaded")
     space = room - text_width(name, 12) - 12
     parts = [(name, 12.0, "ink", 500)]
     forms = (more, more.removesuffix("BackOff").removeprefix("Container"), pod.suffix)
@@ -245,7 +235,10 @@ def _draw_tiles(svg: Svg, pods: Sequence[PodCell], x: float, y: float, in_row: i
     for index, pod in enumerate(pods):
         row, column = divmod(index, in_row)
         svg.open(_pod_title(pod))
-        draw_icon(svg, pod.state, x + column * (TILE + TILE_GAP), y + row * (TILE + TILE_GAP), TILE)
+        left, top = x + column * (TILE + TILE_GAP), y + row * (TILE + TILE_GAP)
+        draw_icon(svg, pod.state, left, top, TILE)
+        if pod.overloaded:
+            draw_overload_mark(svg, left + TILE - 9, top - 3, 12)
         svg.close()
 
 
@@ -267,7 +260,7 @@ def _pod_title(pod: PodCell) -> str:
     return _("{namespace}/{name}\n{reason}, {ready}/{containers} ready{again}, {where}").format(
         namespace=pod.namespace,
         name=pod.name,
-        reason=pod.reason,
+        reason=_("{status} (overloaded)").format(status=pod.reason) if pod.overloaded else pod.reason,
         ready=pod.ready,
         containers=pod.containers,
         again=again,
@@ -286,12 +279,10 @@ def _draw_legend(svg: Svg, board: Board, y: float) -> float:
         draw_icon(svg, code, x, y, 14)
         svg.flow(x + 20, y + 11.5, [(str(number), 12, "ink", 600), (name, 12, "muted", 400)], gap=4)
         x += width
+    if board.overloaded:
+        meaning = _("overloaded: requests queue or are dropped")
+        if x + 20 + text_width(f"{board.overloaded} {meaning}", 12) > svg.width - MARGIN:
+            x, y = float(MARGIN), y + 20
+        draw_overload_mark(svg, x, y, 14)
+        svg.flow(x + 20, y + 11.5, [(str(board.overloaded), 12, "ink", 600), (meaning, 12, "muted", 400)], gap=4)
     return y + 20
-
-
-def _cores(milli: int) -> str:
-    return f"{milli / 1000:.2f}".rstrip("0").rstrip(".")
-
-
-def _gib(size: int) -> str:
-    return f"{size / 2**30:.1f}".removesuffix(".0")

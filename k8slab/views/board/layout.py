@@ -16,7 +16,7 @@ BARS_NODES, BARS_PODS = 60, 1_500
 CHIPS_NODES, CHIPS_PODS = 24, 14
 
 MARGIN, GAP, PAD = 16, 12, 12
-HEAD = 102  # height of a card's header: name, roles, three bars
+HEAD = 132  # height of a card's header: name, roles, and the bars of CPU, memory and Pods
 SMALL = 72  # height of a small card
 CHIP, CHIP_GAP = 24, 5
 TILE, TILE_GAP = 18, 5
@@ -99,6 +99,5 @@ def _shown(board: Board) -> tuple[NodeBox, ...]:
 
 
 def _is_healthy(node: NodeBox) -> bool:
-    return (
-        node.ready == NODE_READY and not node.cordoned and node.pods.own.keys() | node.pods.system.keys() <= {RUNNING}
-    )
+    are_running = node.pods.own.keys() | node.pods.system.keys() <= {RUNNING}
+    return node.ready == NODE_READY and not node.cordoned and are_running and not node.pods.overloaded

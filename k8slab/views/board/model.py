@@ -6,17 +6,19 @@ from collections.abc import Callable, Iterable
 from typing import Any, NamedTuple
 
 from k8slab.api.quantity import milli, value
+from k8slab.cluster.metrics.usage_history import Sample, Usage
 from k8slab.i18n import _, ngettext
 from k8slab.views.board.cells import SYSTEM_NAMESPACES, Cells, PodCell, Requests, add_counts
 from k8slab.views.board.pod_index import Place, Roster
 from k8slab.views.state import NODE_READY, STATES, node_state, roles
+from k8slab.views.usage import usage_at
 
 
 class NodeBox(NamedTuple):
     """One node with its Pods.
 
     ``cpu`` (millicores) and ``memory`` (bytes) are allocatable amounts. ``*_requested`` are the sums of its Pods'
-    requests.
+    requests. ``usage`` is what `kubectl top` shows for the node, or None if that is unknown.
     """
 
     name: str
@@ -31,6 +33,7 @@ class NodeBox(NamedTuple):
     cpu_requested: int
     memory_requested: int
     version: str
+    usage: Usage | None = None
 
 
 class Board(NamedTuple):
@@ -61,12 +64,20 @@ class Board(NamedTuple):
         """Return the number of non-system Pods in each state that occurs."""
         return add_counts(place.own for place in self.places)
 
+    @property
+    def overloaded(self) -> int:
+        """The number of shown Pods that are overloaded."""
+        return sum(len(node.pods.overloaded) for node in self.nodes)
+
     def summary(self) -> str:
         """Summarize the board in one line: ``3 of 4 nodes Ready; 12 Pods: 10 Running, 2 Pending``."""
         ready = sum(node.ready == NODE_READY for node in self.nodes)
         counts = self.counts()
         total = sum(counts.values())
         parts = ", ".join(f"{number} {STATES[state].name}" for state, number in counts.items())
+        if self.overloaded:
+            overloaded = _("{n} overloaded").format(n=self.overloaded)
+            parts += f" ({overloaded})"
         nodes = _("{ready} of {n} nodes Ready").format(ready=ready, n=len(self.nodes))
         pods = ngettext("{n} Pod", "{n} Pods", total).format(n=total)
         return f"{nodes}; {pods}: {parts}" if parts else f"{nodes}; {pods}"
@@ -81,7 +92,8 @@ def board_model(
 ) -> Board:
     """Build the data of the nodes-and-Pods view from a cluster snapshot.
 
-    A snapshot is any object with ``time``, ``revision`` and ``list(resource)``.
+    A snapshot is any object with ``time``, ``revision`` and ``list(resource)``. That of a simulated cluster also
+    gives the usage and the overloaded Pods of its time.
 
     ``namespaces`` and ``selector`` (a label selector, as in kubectl) filter the Pods, and ``show_system`` includes
     kube-system. The nodes' bars count all their Pods regardless of the filter. ``roster`` holds the snapshot's Pods, if
@@ -90,8 +102,8 @@ def board_model(
     roster = roster or Roster(snapshot.list("pods"))
     nodes = snapshot.list("nodes")
     places = roster.places({node.metadata.name: node for node in nodes}, _choice(namespaces, selector, show_system))
-    requests = Requests()
-    boxes = tuple(_box(node, places[node.metadata.name], requests) for node in nodes)
+    requests, sample = Requests(), usage_at(snapshot)
+    boxes = tuple(_box(node, places[node.metadata.name], requests, sample) for node in nodes)
     return Board(snapshot.time, snapshot.revision, boxes, _cells(places[""], requests), show_system)
 
 
@@ -115,11 +127,11 @@ def _choice(namespaces: Iterable[str] | None, selector: str, show_system: bool) 
     return takes
 
 
-def _cells(place: Place, requests: Requests) -> Cells:
-    return Cells(place.pods, place.own, place.system, requests)
+def _cells(place: Place, requests: Requests, overloaded: frozenset[str] = frozenset()) -> Cells:
+    return Cells(place.pods, place.own, place.system, requests, overloaded)
 
 
-def _box(node: Any, place: Place, requests: Requests) -> NodeBox:
+def _box(node: Any, place: Place, requests: Requests, sample: Sample) -> NodeBox:
     ready, cordoned = node_state(node)
     allocatable = (node.status.allocatable or node.status.capacity or {}) if node.status else {}
     cpu_requested, memory_requested = place.requested
@@ -132,8 +144,9 @@ def _box(node: Any, place: Place, requests: Requests) -> NodeBox:
         cpu=milli(allocatable.get("cpu", 0)),
         memory=value(allocatable.get("memory", 0)),
         capacity=value(allocatable.get("pods", 0)),
-        pods=_cells(place, requests),
+        pods=_cells(place, requests, sample.overloaded),
         cpu_requested=cpu_requested,
         memory_requested=memory_requested,
         version=(node.status.nodeInfo.kubeletVersion if node.status and node.status.nodeInfo else "") or "",
+        usage=sample.nodes.get(node.metadata.name),
     )

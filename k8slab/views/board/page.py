@@ -21,7 +21,7 @@ _TWO_WIDTHS = (
     '<div style="container-type:inline-size;contain-intrinsic-inline-size:{width}px">'
     '<div class="k8slab-wide">{wide}</div><div class="k8slab-narrow" style="display:none">{narrow}</div></div>'
 )
-_NODE_HEAD = ("NAME", "STATUS", "ROLES", "PODS", "CPU", "MEMORY", "TAINTS")
+_NODE_HEAD = ("NAME", "STATUS", "ROLES", "PODS", "CPU REQUESTS", "CPU USED", "MEM REQUESTS", "MEM USED", "TAINTS")
 _POD_HEAD = ("NAMESPACE", "NAME", "READY", "STATUS", "RESTARTS", "NODE")
 
 
@@ -31,7 +31,7 @@ def board_html(board: Board, theme: Theme = "auto", width: float = 960) -> str:
     It is meant for saved notebooks, reports and screen readers.
     """
     nodes = table(
-        _NODE_HEAD, map(_node_row, board.nodes[:MAX_ROWS]), _caption(_("Nodes"), len(board.nodes)), (3,), wide=(6,)
+        _NODE_HEAD, map(_node_row, board.nodes[:MAX_ROWS]), _caption(_("Nodes"), len(board.nodes)), (3,), wide=(8,)
     )
     pods = islice(board.pods(), MAX_ROWS)
     listed = table(_POD_HEAD, map(_pod_row, pods), _caption(_("Pods"), sum(map(len, board.places))), (4,))
@@ -73,11 +73,14 @@ def _node_row(node: NodeBox) -> tuple[object, ...]:
         ",".join(node.roles) or "<none>",
         len(node.pods),
         f"{node.cpu_requested}m/{node.cpu}m",
+        f"{node.usage.cpu}m" if node.usage else "<unknown>",
         f"{node.memory_requested >> 20}Mi/{node.memory >> 20}Mi",
+        f"{node.usage.memory >> 20}Mi" if node.usage else "<unknown>",
         ",".join(node.taints) or "<none>",
     )
 
 
 def _pod_row(pod: PodCell) -> tuple[object, ...]:
     ready = f"{pod.ready}/{pod.containers}"
-    return pod.namespace, pod.name, ready, pod.reason, pod.restarts, pod.node or "<none>"
+    status = _("{status} (overloaded)").format(status=pod.reason) if pod.overloaded else pod.reason
+    return pod.namespace, pod.name, ready, status, pod.restarts, pod.node or "<none>"

@@ -1,5 +1,6 @@
 // Very many nodes on the canvas: squares in batches, or a density map made of pixels.
 
+import { paintOverloadMark } from "../../../frontend/src/board/usage";
 import { _ } from "../../../frontend/src/i18n";
 import { CORDONED, READY } from "./replica.js";
 import { DENSITY, M } from "./layout.js";
@@ -17,6 +18,10 @@ export class Blocks {
     this.paintOutlines(plan);
     if (plan.lod === DENSITY) this.paintPixels(replica, plan, scene);
     else this.paintSquares(replica, plan, scene.found);
+    for (const slot of replica.overloaded) {
+      const place = plan.place(slot);
+      if (place && this.painter.seen(place)) paintOverloadMark(this.painter, place.x + place.w / 2, place.y + place.h / 2, 10);
+    }
   }
 
   // A frame for each node, all alike in one path: those in trouble stand out.

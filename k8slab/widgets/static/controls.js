@@ -1,5 +1,6 @@
 // The parts around the board: legend, events, help.
 
+import { UsageLegend } from "../../../frontend/src/board/usage";
 import { _ } from "../../../frontend/src/i18n";
 import { button, el, stateIcon } from "./elements.js";
 import { READY } from "./replica.js";
@@ -27,10 +28,12 @@ export class Legend {
       this.troubled.push(this.troubled.shift());
       show(this.troubled[this.troubled.length - 1]);
     } });
-    this.element = el("div", { class: "k8slab-legend" }, this.nodes);
+    this.usage = new UsageLegend();
+    this.element = el("div", { class: "k8slab-legend" }, this.nodes, ...this.usage.elements);
   }
 
   update(replica) {
+    this.usage.update(replica);
     const nodes = replica.list();
     const troubled = nodes.filter((node) => node.state !== READY);
     if (troubled.length !== this.troubled.length || troubled.some((node) => !this.troubled.includes(node))) this.troubled = troubled;
@@ -61,6 +64,7 @@ export class Legend {
     const states = LOOK.states
       .map((state, code) => (replica.counts[code] ? `${replica.counts[code]} ${state.name}` : ""))
       .filter(Boolean);
+    if (replica.overloaded.size) states.push(_("{n} overloaded", { n: replica.overloaded.size }));
     return [...(bad.length > 3 ? [_("{n} nodes NotReady", { n: bad.length })] : bad), states.length ? _("Pods: {states}", { states: states.join(", ") }) : _("no Pods")].join("; ");
   }
 }

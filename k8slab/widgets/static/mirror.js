@@ -1,5 +1,6 @@
 // The same board as a grid of elements that nobody sees: for the keyboard and for people who hear pages.
 
+import { resourceTexts } from "../../../frontend/src/board/usage";
 import { _ } from "../../../frontend/src/i18n";
 import { CORDONED, POWERED_OFF, READY } from "./replica.js";
 
@@ -14,14 +15,15 @@ export function nodeText(node) {
     node.flags & POWERED_OFF ? _("powered off") : "",
     node.taints ? _("taints {taints}", { taints: node.taints }) : "",
   ].filter(Boolean);
-  return [_("Node {name}", { name: node.name }), state, ...more, _("{n} Pods", { n: node.count })].join(", ");
+  return [_("Node {name}", { name: node.name }), state, ...more, _("{n} Pods", { n: node.count }), ...resourceTexts(node)].join(", ");
 }
 
 export function podText(replica, slot) {
   const state = LOOK.states[replica.state[slot]].name;
   const reason = replica.reasonOf(slot);
   const word = reason && reason !== state ? `${state}, ${reason}` : state;
-  return [`Pod ${replica.names[slot]}`, _("namespace {name}", { name: replica.spaceOf(slot) }), word, ...(replica.revisions[slot] || "").split(" ").slice(1)].join(", ");
+  const overload = replica.overloaded.has(slot) ? [_("overloaded: requests queue or are dropped")] : [];
+  return [`Pod ${replica.names[slot]}`, _("namespace {name}", { name: replica.spaceOf(slot) }), word, ...overload, ...(replica.revisions[slot] || "").split(" ").slice(1)].join(", ");
 }
 
 // A grid with one row a node: first the node, then its Pods; arrow keys move, one cell is in the tab order.

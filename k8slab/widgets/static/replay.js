@@ -34,10 +34,14 @@ export class Replay {
     if (timeline.live) this.playing = false;
     if (!this.playing) return;
     if (!this.last) this.last = now;
-    const gap = ((timeline.frames[timeline.cursor]?.t ?? timeline.now) - timeline.time) / 1000 / speed;
+    const frame = timeline.frames[timeline.cursor]?.t ?? timeline.now;
+    const next = Math.min(frame, this.session.usage.nextOverloadChange(timeline.time));
+    const gap = (next - timeline.time) / 1000 / speed;
     if (now - this.last >= Math.min(gap, LONGEST)) {
       this.last = now;
-      this.session.seek(timeline.cursor + 1);
+      if (next < frame) this.session.seekTime(next);
+      else if (this.session.usage.nextOverloadChange(frame) < timeline.now) this.session.seekTime(frame);
+      else this.session.seek(timeline.cursor + 1);
     }
   }
 

@@ -59,7 +59,7 @@ export class Replica {
   }
 
   clear() {
-    this.nodes = []; // by slot: {name, roles, taints, state, flags, cpu, memory, most, usedCpu, usedMemory, count, own, theirs}
+    this.nodes = []; // by slot: {name, roles, taints, state, flags, cpu, memory, most, usedCpu, usedMemory, usage, count, own, theirs}
     this.order = null;
     this.pods = 0;
     this.node = new Uint16Array(0);
@@ -81,6 +81,7 @@ export class Replica {
     this.spread = []; // how many Pods each namespace has
     this.waiting = new Cells();
     this.counts = new Int32Array(16);
+    this.overloaded = new Set(); // the slots of overloaded Pods
     this.version += 1;
   }
 
@@ -132,7 +133,7 @@ export class Replica {
     while (this.nodes.length <= slot) {
       this.nodes.push({
         slot: this.nodes.length, name: "", roles: "", taints: "", state: NODE_GONE, flags: 0, cpu: 0, memory: 0, most: 0,
-        usedCpu: 0, usedMemory: 0, count: 0, own: new Cells(), theirs: new Cells(),
+        usedCpu: 0, usedMemory: 0, usage: null, count: 0, own: new Cells(), theirs: new Cells(),
       });
     }
     return this.nodes[slot];

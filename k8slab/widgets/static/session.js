@@ -1,6 +1,7 @@
 // What all views of one model share: the cluster as the kernel tells it, and the way to ask for something.
 // The session keeps the state, so that a second view and a view shown again are never blank.
 
+import { UsageHistory } from "../../../frontend/src/board/usage";
 import { _ } from "../../../frontend/src/i18n";
 import { Replica } from "./replica.js";
 import { Timeline } from "./timeline.js";
@@ -15,6 +16,7 @@ export class Session {
     this.model = model;
     this.replica = new Replica();
     this.timeline = new Timeline(this.replica);
+    this.usage = new UsageHistory();
     this.events = [];
     this.seen = 0; // how many events there were
     this.views = new Set();
@@ -90,13 +92,18 @@ export class Session {
       this.told = message;
     } else if (message.k === "seek") {
       this.seekTime(message.t ?? Infinity);
+    } else if (message.k === "usage") {
+      this.usage.take(message);
     } else if (message.k === "names") {
       this.replica.name(message, buffers);
       if (!this.replica.unnamed) this.curious.splice(0).forEach((then) => then());
     } else if (message.k === "snap" || message.k === "d") {
       // The whole history follows, possibly that of another lab.
       if (message.k === "snap" && message.history) Object.assign(this, { events: [], marks: [], detail: null, seen: this.seen + 1 });
+      const { seq } = this.timeline;
       if (!this.timeline.take(message, buffers)) this.model.send({ k: "resync" });
+      if (this.timeline.seq !== seq && message.k === "snap") this.usage = new UsageHistory();
+      if (this.timeline.seq !== seq && message.usage) this.usage.take(message.usage);
       if (message.ev) this.events.push(...message.ev);
       this.seen += message.ev ? message.ev.length : 0;
       if (this.events.length > 2 * MAX_EVENTS) this.events = this.events.slice(-MAX_EVENTS);
@@ -166,7 +173,14 @@ export class Session {
     return { t: Math.round(this.timeline.time), past: !this.timeline.live };
   }
 
+  // Give the replica the usage of the time that is shown, and return whether that changed it.
+  showUsage() {
+    if (this.usage.hasOverload && this.replica.unnamed && this.asked !== this.replica.snapshot) this.named();
+    return this.usage.show(this.replica, this.timeline.time);
+  }
+
   changed() {
+    this.showUsage();
     this.views.forEach((view) => view.request());
   }
 
