@@ -84,6 +84,9 @@ class Consumption(Speech):
 
         A script is not run any further, so that sampling has no side effects.
         """
+        own = self.reread or self.program
+        if self.script is None and not self.beside and own.startup_cpu is None and not own.memory_growth:
+            return own.cpu, min(own.memory, own.memory_limit or own.memory), self.program.cpu_per_request, True
         self._is_sampled = True
         try:
             program = self._acting(at)

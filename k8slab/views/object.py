@@ -6,8 +6,6 @@ from collections.abc import Callable, Iterable
 from typing import Any
 
 from k8slab.api.scheme import NoMatch
-from k8slab.i18n import _
-from k8slab.views.board.pod_index import Roster
 from k8slab.views.frame import columns, details, frame, table
 from k8slab.views.state import STATES, node_state, node_status, pod_state, ready_count, restarts, roles
 from k8slab.views.usage import node_usage, pod_usage
@@ -38,11 +36,11 @@ _RESOURCES = {
 
 def find_object(snapshot: Any, target: str) -> Any:
     """Return the object that ``pod/<namespace>/<name>`` or ``node/<name>`` names in a snapshot, or None."""
-    kind, _slash, rest = target.partition("/")
+    kind, _, rest = target.partition("/")
     if kind not in _RESOURCES:
         return None
     resource, namespaced = _RESOURCES[kind]
-    namespace, _slash, name = rest.rpartition("/")
+    namespace, _, name = rest.rpartition("/")
     try:
         return snapshot.get(resource, namespace if namespaced else None, name)
     except NoMatch:  # the Gateway API is not installed
@@ -56,8 +54,6 @@ def object_card(obj: Any, snapshot: Any = None, about: Callable[[str], str] | No
     """
     kind = getattr(obj, "kind", "") or type(obj).__name__
     rows = list(_ROWS.get(kind, _plain_rows)(obj))
-    if kind == "Node" and snapshot is not None:
-        rows[1:1] = _request_rows(obj, snapshot)
     rows[1:1] = usage_rows(obj, snapshot)
     if about is not None and kind == "Pod":
         rows += [(f"About {container.name}", about(container.image or "")) for container in obj.spec.containers or ()]
@@ -83,16 +79,10 @@ def usage_rows(obj: Any, snapshot: Any) -> list[tuple[str, object]]:
     usage, is_overloaded = pod_usage(snapshot, obj) if kind == "Pod" else (node_usage(snapshot, obj), False)
     rows: list[tuple[str, object]] = []
     if is_overloaded:
-        rows.append(("Overloaded", _("Requests queue or are dropped: the Pod is at its capacity or CPU limit.")))
+        rows.append(("Overloaded", "requests queue or are dropped"))
     if usage is not None:
         rows.append(("Usage", f"cpu {usage.cpu}m, memory {usage.memory >> 20}Mi"))
     return rows
-
-
-def _request_rows(node: Any, snapshot: Any) -> Iterable[tuple[str, object]]:
-    pods = [pod for pod in snapshot.list("pods") if pod.spec and pod.spec.nodeName == node.metadata.name]
-    cpu, memory = Roster(pods).places([node.metadata.name])[node.metadata.name].requested
-    yield "Requests", f"cpu {cpu}m, memory {memory >> 20}Mi"
 
 
 def object_text(card: Card) -> str:

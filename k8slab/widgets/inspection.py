@@ -55,7 +55,7 @@ class Inspection:
         made = _component_card(self._lab, selected) if found is None else None
         revision = found.metadata.resourceVersion if found is not None else repr(made)
         if found is not None:
-            revision += repr(usage_rows(found, snapshot))
+            revision = f"{revision} {usage_rows(found, snapshot)}"
         causes = self._causes
         # The rules read logs and machines, of which there is no past.
         is_diagnosed = found is not None and time is None and getattr(self._lab, "hints_enabled", False)

@@ -32,7 +32,7 @@ def test_pod():
     rows = dict(card["rows"])
     assert rows["Status"] == "CrashLoopBackOff"
     assert (rows["Ready"], rows["Restarts"], rows["Node"]) == ("0/1", "4", "worker-1")
-    assert rows["Container main"] == "x (cpu 100m, memory 128Mi)"
+    assert rows["Container main"] == "x (requests: cpu 100m, memory 128Mi)"
     assert card["kind"] == "Pod" and card["namespace"] == "default"
 
 

@@ -7,6 +7,7 @@ import { cores, gib } from "./usage";
 
 export const PAD = 10;
 const LINE = 17;
+const SECOND_LINE = 13;
 const SMALL = 11;
 const TITLE = 14;
 const SPACE = 8;
@@ -35,6 +36,8 @@ export interface Meter {
   /** The requested share of the node, and the used share if that is known. */
   share: number;
   used: number | null;
+  /** The distance to the bar of the usage if that has its own line, or else 0. */
+  pitch: number;
 }
 
 /** Equal cells in rows, relative to the card. */
@@ -57,24 +60,25 @@ interface Resource {
   name: string;
   share: number;
   used: number | null;
-  /** The amounts in words, from the longest form to the shortest. */
-  texts: string[];
+  /** The amounts in words, in forms from the widest to the narrowest. A form has one line or two. */
+  texts: string[][];
 }
 
-function amountTexts(requested: number, used: number | undefined, total: number, unit: string): string[] {
+function amountTexts(requested: number, used: number | undefined, total: number, unit: string): string[][] {
   const amounts = { requested, used: used ?? "", total, unit };
-  if (used === undefined) {
-    const short = _("{requested} req / {total}{unit}", amounts);
-    return [_("{requested} requested / {total}{unit}", amounts), short, short];
-  }
+  const long = _("{requested} requested / {total}{unit}", amounts);
+  const short = _("{requested} req / {total}{unit}", amounts);
+  if (used === undefined) return [[long], [long], [long], [short]];
+  const second = _("{used}{unit} used", amounts);
   return [
-    _("{requested} requested, {used} used / {total}{unit}", amounts),
-    _("{requested} req, {used} used / {total}{unit}", amounts),
-    _("{requested} req, {used}{unit} used", amounts),
+    [_("{requested} requested, {used} used / {total}{unit}", amounts)],
+    [_("{requested} req, {used} used / {total}{unit}", amounts)],
+    [long, second],
+    [short, second],
   ];
 }
 
-/** Texts of typical width. They keep the bars from changing their length whenever a number gains a digit. */
+/** Texts of typical width. They keep the layout from changing whenever a number gains a digit. */
 const USUAL_TEXTS = amountTexts(0.1, 0.5, 15.9, "Gi");
 
 function resourcesOf(node: ClusterNode): Resource[] {
@@ -95,7 +99,7 @@ function resourcesOf(node: ClusterNode): Resource[] {
     },
   ];
   // The Pod limit matters only on a node that may reach it.
-  const texts = USUAL_TEXTS.map(() => `${node.count} / ${node.most}`);
+  const texts = USUAL_TEXTS.map(() => [`${node.count} / ${node.most}`]);
   const pods = { name: _("Pods"), share: share(node.count, node.most), used: null, texts };
   return pods.share >= 0.5 ? [...resources, pods] : resources;
 }
@@ -269,16 +273,17 @@ export class CardHeader {
 
   private shortMeter({ name, share, used }: Resource, x: number): void {
     this.small(name, x);
-    this.meters.push({ x: x + this.measure(name, SMALL) + 4, y: this.y - 7, w: SHORT_BAR, share, used });
+    this.meters.push({ x: x + this.measure(name, SMALL) + 4, y: this.y - 7, w: SHORT_BAR, share, used, pitch: 0 });
   }
 
   private longMeters(): void {
     const resources = resourcesOf(this.node);
-    const nameWidth = Math.max(...resources.map(({ name }) => this.measure(name, SMALL))) + 6;
+    const measure = (text: string) => this.measure(text, SMALL);
+    const nameWidth = Math.max(...resources.map(({ name }) => measure(name))) + 6;
     const textWidths = USUAL_TEXTS.map((usual, form) =>
-      Math.max(...[usual, ...resources.map(({ texts }) => texts[form])].map((text) => this.measure(text, SMALL))),
+      Math.max(...[...usual, ...resources.flatMap(({ texts }) => texts[form])].map(measure)),
     );
-    const leastOfTwo = 2 * (nameWidth + SHORT_BAR + 6 + this.measure(USUAL_TEXTS[0], SMALL) + SPACE);
+    const leastOfTwo = 2 * (nameWidth + SHORT_BAR + 6 + measure(USUAL_TEXTS[0][0]) + SPACE);
     const inRow = this.end - PAD >= leastOfTwo ? 2 : 1;
     const width = (this.end - PAD - (inRow - 1) * 2 * SPACE) / inRow;
     const bars = textWidths.map((text) => width - nameWidth - text - 6);
@@ -289,10 +294,13 @@ export class CardHeader {
     resources.forEach(({ name, share, used, texts }, index) => {
       if (index % inRow === 0) this.newLine();
       const x = PAD + (index % inRow) * (width + 2 * SPACE);
+      const pitch = texts[form].length > 1 ? SECOND_LINE : 0;
       this.small(name, x);
-      if (w) this.meters.push({ x: x + nameWidth, y: this.y - 7, w, share, used });
-      const text = shorten(texts[form], width - nameWidth, (each) => this.measure(each, SMALL));
-      this.small(text, x + nameWidth + (w && w + 6));
+      if (w) this.meters.push({ x: x + nameWidth, y: this.y - 7, w, share, used, pitch });
+      texts[form].forEach((text, line) => {
+        this.y += line * pitch;
+        this.small(shorten(text, width - nameWidth, measure), x + nameWidth + (w && w + 6));
+      });
     });
     this.x = this.end;
   }

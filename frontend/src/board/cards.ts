@@ -145,16 +145,14 @@ export class Cards {
   }
 
   /** Paint the bar of the requests, and below it that of the usage if it is known. */
-  private paintMeter({ w, share, used }: Meter, x: number, y: number): void {
+  private paintMeter({ w, share, used, pitch }: Meter, x: number, y: number): void {
     const bar = (top: number, h: number, part: number, colour: string) => {
       this.painter.box(x, top, w, h, h / 2, "line");
       if (part) this.painter.box(x, top, Math.max(4, w * part), h, h / 2, part > NEARLY_FULL ? "orange-line" : colour);
     };
-    if (used === null) bar(y, 6, share, BAR_COLOURS.requested);
-    else {
-      bar(y - 2, 4, share, BAR_COLOURS.requested);
-      bar(y + 3.5, 4, used, BAR_COLOURS.used);
-    }
+    const [top, h] = used === null || pitch ? [y, 6] : [y - 2, 4];
+    bar(top, h, share, BAR_COLOURS.requested);
+    if (used !== null) bar(top + (pitch || 5.5), h, used, BAR_COLOURS.used);
   }
 
   private paintPod(replica: Cluster, plan: CardPlan, slot: number, pod: ShownPod, scene: Scene, alpha: number): void {

@@ -138,7 +138,7 @@ export function paintOverloadMark(painter: Painter, x: number, y: number, size: 
 function barKey(kind: keyof typeof BAR_COLOURS, text: string, title: string): HTMLElement {
   const lane = (y: number, colour: string) => ({ d: `M0 ${y}h16v4.5h-16z`, fill: `var(--k8s-${colour})` });
   const [upper, lower] = kind === "requested" ? [BAR_COLOURS[kind], "line"] : ["line", BAR_COLOURS[kind]];
-  return el("span", { class: "k8slab-key", title }, svg(14, 16, lane(3, upper), lane(9, lower)), text);
+  return el("span", { class: "k8slab-usage", title }, svg(14, 16, lane(3, upper), lane(9, lower)), text);
 }
 
 /** The legend's entries for the overloaded Pods and the nodes' bars. */
@@ -146,7 +146,7 @@ export class UsageLegend {
   private readonly count: HTMLElement = el("b", {});
   private readonly overload: HTMLElement = el(
     "span",
-    { class: "k8slab-key is-overload", hidden: true },
+    { class: "k8slab-usage is-overload", hidden: true },
     svg(
       14,
       LOOK.iconSize,

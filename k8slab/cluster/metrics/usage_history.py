@@ -9,7 +9,6 @@ from __future__ import annotations
 from array import array
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterator, Mapping
-from math import inf
 from typing import Any, NamedTuple
 
 from k8slab.api import quantity
@@ -282,8 +281,8 @@ def _is_overloaded(container: Container, load: float) -> bool:
     queue = container.queue
     if queue is None:
         return load >= ceiling(container)
-    has_backlog = queue.rate < inf and queue.length * SECOND >= LONG_WAIT * queue.rate and queue.length > 1
-    return has_backlog or max(load, queue.offered) >= queue.rate
+    rate: float = queue.rate
+    return bool(max(load, queue.offered) >= rate or queue.length > max(1, rate * LONG_WAIT / SECOND))
 
 
 def _sample(values: Mapping[Key, Usage]) -> Sample:

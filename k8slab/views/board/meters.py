@@ -14,7 +14,7 @@ def draw_meters(svg: Svg, node: NodeBox, x: float, y: float, width: float) -> No
     """Draw a node's bars downwards from ``y``. There is no bar for usage that is unknown."""
     used_cpu, used_memory = node.usage or (None, None)
     words = _("requested"), _("used")
-    left = x + _NAME + max(text_width(word, _SIZE) for word in words) + 5
+    left = x + _NAME + max(text_width(word, _SIZE) for word in words) + 8
     # A narrow box leaves out the totals, and then the bars.
     has_totals = x + width - left - text_width("15.9 of 15.9Gi", _SIZE) >= _SHORTEST
     length = x + width - left - text_width("15.9 of 15.9Gi" if has_totals else "15.9Gi", _SIZE) - 2

@@ -81,7 +81,7 @@ export class Inspector {
   head(thing, replica) {
     if (thing.kind === "node") {
       const node = replica.nodes[thing.slot];
-      return { title: node.name, kind: "Node", state: node.state === READY ? "Ready" : "NotReady", flags: node.flags, code: 0 };
+      return { title: node.name, kind: "Node", state: node.state === READY ? "Ready" : "NotReady", flags: node.flags, code: 0, requests: `cpu ${node.usedCpu}m, memory ${node.usedMemory}Mi` };
     }
     const code = replica.state[thing.slot];
     const name = code ? LOOK.states[code].name : _("Deleted");
@@ -100,7 +100,7 @@ export class Inspector {
     const tabs = kind !== "component" && kind !== "kubelet";
     if (tabs) parts.push(this.tabs(kind));
     if (this.shown(kind).some(([tab]) => tab && tab === this.tab) && tabs) parts.push(...(this.tab === "shell" ? this.shell(told) : [this.answer(told)]));
-    else if (card) parts.push(...this.causes(card), this.rows(card), ...this.lists(card));
+    else if (card) parts.push(...this.causes(card), this.rows(card, head), ...this.lists(card));
     else if (!head.code && thing && thing.kind === "pod") parts.push(el("p", { class: "k8slab-hint" }, _("This Pod has been deleted. Drag the time slider back to see it.")));
     return parts;
   }
@@ -206,9 +206,9 @@ export class Inspector {
     return [told ? this.command(told) : null, text ? el("pre", {}, text) : null, el("label", { class: "k8slab-line" }, "$", input)].filter(Boolean);
   }
 
-  rows(card) {
+  rows(card, { requests }) {
     const list = el("dl", {});
-    for (const [label, text] of card.rows) list.append(el("dt", {}, label), el("dd", {}, text));
+    for (const [label, text] of requests ? card.rows.toSpliced(1, 0, ["Requests", requests]) : card.rows) list.append(el("dt", {}, label), el("dd", {}, text));
     return list;
   }
 
