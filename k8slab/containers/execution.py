@@ -239,8 +239,7 @@ class Execution:
         self.felled: set[tuple[str, ...]] = set()
         self._outcome: Outcome | None = None
         self._is_sampled = False  # whether `_upto` must not run the script
-        self._reach = -1
-        self._asked = -1
+        self._reach = self._asked = -1
         self._point: tuple[Checkpoint, list[Any]] | None = None
         self._merged: list[Any] = []
         self._turn: Turn | None = None
