@@ -1,4 +1,4 @@
-"""The CPU and memory usage at a snapshot's time, for views. Only a simulated cluster's snapshots have any."""
+"""The CPU and memory usage at a snapshot's time, for views. A mirror has no kubelets, and so no usage."""
 
 from __future__ import annotations
 

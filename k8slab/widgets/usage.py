@@ -24,7 +24,7 @@ def usage_between(cluster: Any, start: int, end: int) -> dict[str, Any]:
     Its size follows the number of visible changes. The caller holds the lab's lock.
     """
     series: dict[Key, list[list[int]]] = {}
-    history = getattr(cluster, "usage", None)  # the mirror of a real cluster has none
+    history = getattr(cluster, "usage", None)  # the feed needs only a store, so this is optional
     for change in history.changes(start, end) if history else ():
         rows, shown = series.setdefault(change.key, []), _shown(change)
         if shown != (rows[-1][1:] if rows else []):
