@@ -8,6 +8,7 @@ from typing import Any
 from k8slab.api.scheme import NoMatch
 from k8slab.views.frame import columns, details, frame, table
 from k8slab.views.state import STATES, node_state, node_status, pod_state, ready_count, restarts, roles
+from k8slab.views.usage import node_usage, pod_usage
 
 #: The number of an object's newest Events that are shown.
 MAX_EVENTS = 8
@@ -49,10 +50,11 @@ def find_object(snapshot: Any, target: str) -> Any:
 def object_card(obj: Any, snapshot: Any = None, about: Callable[[str], str] | None = None) -> Card:
     """Return a summary of a Kubernetes object: its key fields, conditions and Events.
 
-    Events come from the snapshot, and `about` returns the description of an image.
+    Events and usage come from the snapshot, and `about` returns the description of an image.
     """
     kind = getattr(obj, "kind", "") or type(obj).__name__
     rows = list(_ROWS.get(kind, _plain_rows)(obj))
+    rows[1:1] = usage_rows(obj, snapshot)
     if about is not None and kind == "Pod":
         rows += [(f"About {container.name}", about(container.image or "")) for container in obj.spec.containers or ()]
     status = getattr(obj, "status", None)
@@ -67,6 +69,20 @@ def object_card(obj: Any, snapshot: Any = None, about: Callable[[str], str] | No
         "conditions": [_condition(c) for c in getattr(status, "conditions", None) or ()],
         "events": _events(obj, snapshot) if snapshot is not None else [],
     }
+
+
+def usage_rows(obj: Any, snapshot: Any) -> list[tuple[str, object]]:
+    """Return the rows about a node's or Pod's usage at a snapshot's time. There are none if it is unknown."""
+    kind = getattr(obj, "kind", "") or type(obj).__name__
+    if kind not in ("Node", "Pod"):
+        return []
+    usage, is_overloaded = pod_usage(snapshot, obj) if kind == "Pod" else (node_usage(snapshot, obj), False)
+    rows: list[tuple[str, object]] = []
+    if is_overloaded:
+        rows.append(("Overloaded", "requests queue or are dropped"))
+    if usage is not None:
+        rows.append(("Usage", f"cpu {usage.cpu}m, memory {usage.memory >> 20}Mi"))
+    return rows
 
 
 def object_text(card: Card) -> str:
@@ -114,7 +130,7 @@ def _pod_rows(pod: Any) -> Iterable[tuple[str, object]]:
 def _container(container: Any) -> str:
     requests = (container.resources.requests or {}) if container.resources else {}
     wants = ", ".join(f"{name} {amount}" for name, amount in requests.items())
-    return f"{container.image} ({wants})" if wants else container.image or ""
+    return f"{container.image} (requests: {wants})" if wants else container.image or ""
 
 
 def _node_rows(node: Any) -> Iterable[tuple[str, object]]:
