@@ -11,7 +11,8 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.api.scheme import NoMatch
 from k8slab.apiserver.registry.endpoint import storage_prefix
-from k8slab.views.object import _RESOURCES, Card, object_card
+from k8slab.cluster.metrics.usage_history import NODE, OVERLOAD, POD
+from k8slab.views.object import SELECTABLE, Card, object_card, usage_rows
 from k8slab.widgets.feed import EVENTS
 
 if TYPE_CHECKING:
@@ -45,9 +46,10 @@ class ObjectHistory:
         self.keys: dict[str, str] = {}
         self._cluster, self._namespace, self._mask, self._about = cluster, namespace, mask, about
         self._objects: dict[str, Any] = {}
+        self._latest: dict[str, Any] = {}  # also the last version of each deleted object
         self._events: dict[str, _Events] = defaultdict(_Events)
         self._kinds: dict[str, str] = {}  # by the prefix of their keys
-        for kind, (resource, _) in _RESOURCES.items():
+        for kind, (resource, _) in SELECTABLE.items():
             with suppress(NoMatch):  # The Gateway API may not be installed.
                 self._kinds[storage_prefix(cluster.client.scheme.resource(resource))] = kind
 
@@ -72,6 +74,20 @@ class ObjectHistory:
             targets = [self._take(one.kv.key, one.kv.value, one.prev and one.prev.value) for one in events]
             self._record(targets, time, events[-1].kv.mod_revision)
 
+    def usage(self, start: int, end: int) -> dict[str, list[tuple[int, list[tuple[str, object]]]]]:
+        """Return the rows about each node's and Pod's usage, with the lab time from which they hold."""
+        changed = self._cluster.usage.change_times(start, end)
+        found: dict[str, list[tuple[int, list[tuple[str, object]]]]] = defaultdict(list)
+        for target, obj in self._latest.items():
+            kind, _, name = target.partition("/")
+            series = {"node": [NODE], "pod": [POD, OVERLOAD]}.get(kind, [])
+            times = {start, end, *(time for each in series for time in changed.get((each, name), ()))}
+            for time in sorted(times) if series else ():
+                rows = usage_rows(obj, self._cluster.snapshot(time))
+                if rows != (found[target][-1][1] if target in found else []):
+                    found[target].append((time, rows))
+        return found
+
     def _is_recorded(self, obj: Any) -> bool:
         about = getattr(obj, "involvedObject", None) or getattr(obj, "metadata", None)
         return about is not None and self.includes(about.namespace)
@@ -92,6 +108,7 @@ class ObjectHistory:
             return ""
         target = f"{self._kinds[prefix]}/{key.removeprefix(prefix)}"
         self._objects[target], self.keys[target] = value, key
+        self._latest[target] = value or before
         return target
 
     def _record(self, targets: Iterable[str], time: int, revision: int) -> None:

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from base64 import b64encode
 from collections.abc import Iterable, Mapping, Sequence
+from itertools import chain
 from typing import TYPE_CHECKING, Any
 
 from k8slab.export.causes import recorded_causes
@@ -49,7 +50,8 @@ class Recorder:
     def check_size(self, end: Moment, limit: int = MAX_CHANGES) -> None:
         """Raise ExportError if a recording up to a moment would be too large."""
         objects = len(self._objects.versions_at(self._start))
-        changes = changes_between(self._cluster, self._start, end)
+        changes = [time for time, _ in changes_between(self._cluster, self._start, end)]
+        changes += chain(*self._cluster.usage.change_times(self._start.time, end.time).values())
         if objects > limit:
             raise ExportError(
                 f"a replay holds at most {limit:,} objects and changes, and this one starts with {objects:,} objects: "
@@ -57,7 +59,7 @@ class Recorder:
             )
         if objects + len(changes) > limit:
             total = objects + len(changes)
-            fits = max(self._start.time, changes[limit - objects][0] - MILLISECOND) / SECOND
+            fits = max(self._start.time, sorted(changes)[limit - objects] - MILLISECOND) / SECOND
             raise ExportError(
                 f"a replay holds at most {limit:,} objects and changes, and this one has {total:,}: "
                 f'choose a later start, or an earlier end such as end="{fits:.3f}s"'
@@ -87,7 +89,8 @@ class Recorder:
     def details(self) -> dict[str, Any]:
         """Return what the inspector shows of the objects in all parts so far."""
         causes = recorded_causes(self._cluster, self._objects.keys, self._end, self.mask)
-        return {"cards": self._objects.cards, **causes}
+        usage = self._objects.usage(self._start.time, self._end.time)
+        return {"cards": self._objects.cards, "usage": usage, **causes}
 
     def _events(self, changes: Iterable[tuple[int, Event]]) -> list[tuple[int, Any]]:
         """Return the new and repeated Events with their times, and with their messages masked."""

@@ -19,7 +19,7 @@ Card = dict[str, Any]
 """
 
 #: The selectable kinds, each with its resource and whether it is namespaced.
-_RESOURCES = {
+SELECTABLE = {
     "pod": ("pods", True),
     "node": ("nodes", False),
     **{
@@ -37,9 +37,9 @@ _RESOURCES = {
 def find_object(snapshot: Any, target: str) -> Any:
     """Return the object that ``pod/<namespace>/<name>`` or ``node/<name>`` names in a snapshot, or None."""
     kind, _, rest = target.partition("/")
-    if kind not in _RESOURCES:
+    if kind not in SELECTABLE:
         return None
-    resource, namespaced = _RESOURCES[kind]
+    resource, namespaced = SELECTABLE[kind]
     namespace, _, name = rest.rpartition("/")
     try:
         return snapshot.get(resource, namespace if namespaced else None, name)

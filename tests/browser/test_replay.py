@@ -101,14 +101,17 @@ def click_text(page, frame, text, offset=(0, 0), scale=1):
 def test_a_replay_and_the_live_board_agree_at_sampled_times(chromium, open_page, tmp_path):
     lab = Lab(workers=2)
     lab.kubectl("create deployment web --image=nginx --replicas=3", echo=False)
+    lab.kubectl("expose deployment web --port=80", echo=False)
     live = LivePage(chromium, viewport={"width": 1000, "height": 700}, reduced_motion="reduce")
     view = lab.view(selected="node/worker-1")
     live.show(board=view)
     steps = {
         10: lambda: lab.kubectl("run broken --image=busybox:1.36 -- false", echo=False),
         20: lambda: lab.kubectl("taint node worker-2 disk=old:NoSchedule", echo=False),
-        30: lambda: lab.fail_node("worker-1"),
-        100: lambda: lab.kubectl("taint node worker-2 disk-", echo=False),
+        25: lambda: lab.traffic("svc/web", rps=200, duration="40s"),
+        50: lambda: None,
+        55: lambda: lab.fail_node("worker-1"),
+        120: lambda: lab.kubectl("taint node worker-2 disk-", echo=False),
         400: lambda: lab.recover_node("worker-1"),
         430: lambda: lab.kubectl("drain worker-2 --force --ignore-daemonsets", echo=False),
         500: lambda: None,
@@ -125,11 +128,11 @@ def test_a_replay_and_the_live_board_agree_at_sampled_times(chromium, open_page,
         action()
     live.page.close()
     view.close()
-    assert len({repr(state["grid"]) for state in seen.values()}) == len(steps)
+    assert len({repr(state["grid"]) for state in seen.values()}) >= len(steps) - 2
     assert all(state["details"] and state["events"] for state in seen.values())
 
     page = open_page(lab.export(tmp_path / "replay.html", selected="node/worker-1"), 1000, 700)
-    for second in (100, 10, 500, 30, 430, 20, 400):
+    for second in (120, 10, 500, 55, 430, 20, 50, 400):
         seek(page, second)
         agrees = f"wanted => JSON.stringify(({STATE})()) === JSON.stringify(wanted)"
         try:

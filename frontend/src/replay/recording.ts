@@ -6,6 +6,9 @@ import type { Page } from "../presenter/content";
 /** A message of the live view's protocol. */
 export type Message = { k: string } & Record<string, unknown>;
 
+/** A line of an object's summary. */
+type Row = [label: string, text: string];
+
 /** One write to the store. `lane` is the name of its actor's colour. */
 export type Write = [
   time: number,
@@ -47,7 +50,9 @@ export interface Recording {
   /** The drawings of a mode other than the board, each with the time from which it holds. */
   drawings: [time: number, drawing: Message][];
   /** The versions of each object's summary. It is null while the object does not exist. */
-  cards: Record<string, [revision: number, time: number, card: object | null][] | undefined>;
+  cards: Record<string, [revision: number, time: number, card: { rows: Row[] } | null][] | undefined>;
+  /** The rows about each node's and Pod's usage, which changes without a write. */
+  usage?: Record<string, [time: number, rows: Row[]][] | undefined>;
   /** The revisions that wrote each object. */
   own: Record<string, number[] | undefined>;
   writes: Record<number, Write | undefined>;

@@ -122,11 +122,19 @@ export class Source {
     if (drawing && drawing !== this.drawing) this.send({ ...drawing, past: isPast });
     this.drawing = drawing;
     const target = this.model.get<string>("selected") ?? "";
-    const versions = Object.hasOwn(this.recording.cards, target) ? this.recording.cards[target] : [];
-    const card = versions?.findLast(([revision, time]) => revision <= moment.revision && time <= moment.time)?.[2];
-    const diagnosis = { causes: (!isPast && card && this.part.problems?.[target]) || [] };
-    this.send({ k: "detail", target, card: card ? { ...card, diagnosis } : null, t: isPast ? moment.time : null });
+    this.send({ k: "detail", target, card: this.card(target), t: isPast ? moment.time : null });
     if (this.session.question) this.tell(target);
+  }
+
+  /** Return an object's summary at the time that is shown, or null if it does not exist then. */
+  private card(target: string): object | null {
+    const { moment, recording } = this;
+    const versions = recording.cards[target];
+    const card = versions?.findLast(([revision, time]) => revision <= moment.revision && time <= moment.time)?.[2];
+    if (!card) return null;
+    const usage = recording.usage?.[target]?.findLast(([time]) => time <= moment.time)?.[1] ?? [];
+    const causes = (this.session.timeline.live && this.part.problems?.[target]) || [];
+    return { ...card, rows: card.rows.toSpliced(1, 0, ...usage), diagnosis: { causes } };
   }
 
   private tell(target: string): void {

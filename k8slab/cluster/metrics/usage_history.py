@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from array import array
 from bisect import bisect_left, bisect_right
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from k8slab.api import quantity
@@ -134,6 +134,11 @@ class UsageHistory:
                     yield Change(series.times[index], key, series.value(index))
             if present is not None:
                 yield Change(now, key, present.get(key))
+
+    def change_times(self, start: int, end: int) -> dict[Key, Sequence[int]]:
+        """Return the times after ``start`` and up to ``end`` at which each series has changed."""
+        times = ((key, series.times) for key, series in self._series.items())
+        return {key: each[bisect_right(each, start) : bisect_right(each, end)] for key, each in times}
 
     def _present(self) -> dict[Key, Usage]:
         cluster = self._cluster
