@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
+from collections import deque
 from collections.abc import Iterable
 from typing import TYPE_CHECKING
 
@@ -24,41 +24,20 @@ class RecordedFeed(Feed):
             if entry.kind == "fault":
                 self._take_fault(Frame(), entry)
         snapshot = self._snapshot(moment.revision, moment.time, self._off)
-        self._sent = self._code_counts()
         return [snapshot, self.names()]
 
     def advance(self, changes: Iterable[tuple[int, Event]], inputs: Iterable[Entry], end: int) -> list[Message]:
-        """Return the messages for changes and inputs, the last of which moves the clock to ``end``."""
-        faults: dict[int, list[Entry]] = defaultdict(list)
-        writes: dict[int, list[Event]] = defaultdict(list)
-        for entry in inputs:
-            if entry.kind == "fault":
-                faults[entry.time].append(entry)
+        """Return the message for changes and inputs, which moves the clock to ``end``."""
+        known = len(self._reasons), len(self._sizes), len(self._spaces)
+        faults = deque(entry for entry in inputs if entry.kind == "fault")
+        out = Frame()
         for time, change in changes:
+            while faults and faults[0].time <= time:
+                self._take_fault(out, faults.popleft())
             if change.kv.key.startswith((PODS, NODES)):
-                writes[time].append(change)
-        messages, out = [], Frame()
-        for time in sorted({*faults, *writes}):
-            # The front end applies a node's taints and size at the end of their message, so it must hold one instant.
-            is_alone = any(change.kv.key.startswith(NODES) for change in writes[time])
-            if is_alone and not out.empty:
-                messages.append(self._finish(out, out.time))
-                out = Frame()
-            out.at(time)
-            for fault in faults[time]:
-                self._take_fault(out, fault)
-            for change in writes[time]:
+                out.at(time)
                 (self._take_pod if change.kv.key.startswith(PODS) else self._take_node)(out, change)
-            if is_alone and not out.empty:
-                messages.append(self._finish(out, time))
-                out = Frame()
-        return [*messages, self._finish(out, end)]
-
-    def _finish(self, out: Frame, time: int) -> Message:
-        out.at(time)
-        words, self._sent = self._words(self._sent), self._code_counts()
-        buffers = [out.records, out.marks(), out.nodes, out.columns(), out.strings()]
-        return self._message("d", buffers, {**words, "t": time})
-
-    def _code_counts(self) -> tuple[int, int, int]:
-        return len(self._reasons), len(self._sizes), len(self._spaces)
+        for fault in faults:
+            self._take_fault(out, fault)
+        out.at(end)
+        return [self._delta(out, known, end)]

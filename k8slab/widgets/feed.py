@@ -205,8 +205,13 @@ class Feed:
         if out.empty:
             return None
         self._time = self._cluster.clock.now
-        extra = {**self._words(known), "ev": list(out.events), "missed": out.missed}
-        return self._message("d", [out.records, out.marks(), out.nodes, out.columns(), out.strings()], extra)
+        return self._delta(out, known, self._time)
+
+    def _delta(self, out: Frame, known: tuple[int, int, int], time: int) -> Message:
+        """Return the message with the collected changes up to a lab time. ``known`` is as for `_words`."""
+        extra = {**self._words(known), "ev": list(out.events), "missed": out.missed, "node_times": out.node_times}
+        buffers = [out.records, out.marks(), out.nodes, out.columns(), out.strings()]
+        return self._message("d", buffers, {**extra, "t": time})
 
     def tick(self) -> Message:
         """Return a message that updates only the time and the usage."""
@@ -339,6 +344,7 @@ class Feed:
         most = min(value(pods), 0xFFFF)
         out.nodes += NODE.pack(slot, state, flags, _u32(milli(cpu)), _u32(value(memory) >> 20), most, 0)
         out.node_lines.append(line)
+        out.node_times.append(out.time)
 
     def _add_pods(
         self,

@@ -24,6 +24,7 @@ class Frame:
         self.records, self.nodes = bytearray(), bytearray()
         self.pods: list[list[int]] = [[] for _ in POD_COLUMNS]
         self.node_lines: list[str] = []
+        self.node_times: list[int] = []
         self.pod_lines: list[str] = []
         self.events: deque[list[Any]] = deque(maxlen=MAX_EVENTS)  # only the newest events of a burst are kept
         self.missed = 0

@@ -3,7 +3,8 @@
 All numbers are little-endian. A message is a small JSON part and buffers:
 
 ``{"k": "snap", "seq", "t", "reasons", "sizes", "spaces"}``   buffers: nodes, pods, strings
-``{"k": "d", "seq", "t", "reasons", "sizes", "spaces", "ev", "missed"}``   buffers: records, marks, nodes, pods, strings
+``{"k": "d", "seq", "t", "reasons", "sizes", "spaces", "ev", "missed", "node_times"}``
+    buffers: records, marks, nodes, pods, strings; ``node_times`` has the lab time from which each node row holds
 ``{"k": "names", "of"}``   buffers: strings; of the Pods in the snapshot with the number ``of``
 
 * node, 16 bytes: u16 slot, u8 state, u8 flags, u32 CPU (millicores), u32 memory (MiB), u16 Pod capacity, u16 0

@@ -108,7 +108,7 @@ def test_a_replay_and_the_live_board_agree_at_sampled_times(chromium, open_page,
     steps = {
         10: lambda: lab.kubectl("run broken --image=busybox:1.36 -- false", echo=False),
         20: lambda: lab.kubectl("taint node worker-2 disk=old:NoSchedule", echo=False),
-        25: lambda: lab.traffic("svc/web", rps=200, duration="40s"),
+        25: lambda: lab.traffic("svc/web", rps=200),
         50: lambda: None,
         55: lambda: lab.fail_node("worker-1"),
         120: lambda: lab.kubectl("taint node worker-2 disk-", echo=False),
@@ -126,19 +126,30 @@ def test_a_replay_and_the_live_board_agree_at_sampled_times(chromium, open_page,
         seen[second] = live.page.evaluate(STATE)
         lab.run("1s")
         action()
-    live.page.close()
     view.close()
     assert len({repr(state["grid"]) for state in seen.values()}) >= len(steps) - 2
     assert all(state["details"] and state["events"] for state in seen.values())
 
+    def compare(page, second, parts):
+        seek(page, second)
+        wanted = {part: seen[second][part] for part in parts}
+        agrees = f"""wanted => Object.entries(wanted).every(
+            ([part, value]) => JSON.stringify(({STATE})()[part]) === JSON.stringify(value))"""
+        try:
+            page.wait_for_function(agrees, arg=wanted)
+        finally:
+            assert {part: page.evaluate(STATE)[part] for part in parts} == wanted, second
+
     page = open_page(lab.export(tmp_path / "replay.html", selected="node/worker-1"), 1000, 700)
     for second in (120, 10, 500, 55, 430, 20, 50, 400):
-        seek(page, second)
-        agrees = f"wanted => JSON.stringify(({STATE})()) === JSON.stringify(wanted)"
-        try:
-            page.wait_for_function(agrees, arg=seen[second], timeout=20_000)
-        finally:
-            assert page.evaluate(STATE) == seen[second], second
+        compare(page, second, seen[second])
+    # A board that opens now gets the whole past in one message, in which a taint was added and removed.
+    view = lab.view()
+    live.show(board=view)
+    for second in (120, 20, 50):
+        compare(live.page, second, ["grid"])
+    live.page.close()
+    view.close()
 
 
 def test_a_replay_plays_and_explains_by_keyboard_and_keeps_text_as_text(files, open_page):

@@ -110,7 +110,7 @@ export class Replica {
   readNode(view, at, line, placed) {
     const node = this.nodeAt(view.getUint16(at, true));
     const [name, roles, taints] = line.split("\t");
-    const before = { roles: node.roles, taints: node.taints, cpu: node.cpu, memory: node.memory, most: node.most };
+    const before = node.newest ?? {}; // the board may show an earlier time
     const after = {
       roles, taints, cpu: view.getUint32(at + 4, true), memory: view.getUint32(at + 8, true), most: view.getUint16(at + 12, true),
     };
@@ -120,6 +120,7 @@ export class Replica {
     }
     if (placed || !node.name) this.dress(node.slot, after);
     node.name = name;
+    node.newest = after;
     return [node.slot, before, after];
   }
 

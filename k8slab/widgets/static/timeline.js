@@ -58,16 +58,19 @@ export class Timeline {
   add(message, [records, marks, nodes, pods, strings], shown) {
     const looks = this.replica.learn(message, nodes, pods, strings, false);
     let from = 0;
+    let next = this.frames.length;
     for (let at = 0; at < marks.byteLength; at += MARK_SIZE) {
       const to = marks.getUint32(at + 8, true);
       this.frames.push({ t: marks.getFloat64(at, true), view: records, from, to, looks: [] });
       this.bytes += (to - from) * RECORD_SIZE;
       from = to;
     }
-    if (looks.length) {
-      if (!from) this.frames.push({ t: message.t, view: records, from, to: from, looks: [] });
-      this.frames[this.frames.length - 1].looks = looks;
-    }
+    looks.forEach((look, index) => {
+      const t = message.node_times[index];
+      while (next < this.frames.length && this.frames[next].t < t) next += 1;
+      if (this.frames[next]?.t !== t) this.frames.splice(next, 0, { t, view: records, from: 0, to: 0, looks: [] });
+      this.frames[next].looks.push(look);
+    });
     if (this.live && this.defer?.(message)) this.behind = shown;
     else if (this.live) this.apply(this.frames.length);
     while (this.bytes > MAX_BYTES && this.cursor > 1) this.forget();
@@ -108,7 +111,7 @@ export class Timeline {
 
   run(frame, back) {
     const { view, from, to, looks } = frame;
-    for (const [slot, before, after] of looks) this.replica.dress(slot, back ? before : after);
+    for (const [slot, before, after] of back ? looks.toReversed() : looks) this.replica.dress(slot, back ? before : after);
     if (back) for (let i = to - 1; i >= from; i--) this.replica.apply(view, i * RECORD_SIZE, true);
     else for (let i = from; i < to; i++) this.replica.apply(view, i * RECORD_SIZE, false);
   }
