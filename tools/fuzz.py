@@ -50,8 +50,8 @@ def protobuf(_folder: Path) -> Target:
     from k8slab.api.decoding import contents
     from k8slab.api.scheme import SCHEME
     from k8slab.errors import ApiError
-    from k8slab.serve.protobuf import MAGIC, _numbers, decode
-    from tests.serve.test_protobuf import body, message
+    from k8slab.serve.protobuf import MAGIC, decode, layout_of
+    from tests.serve.go_encoding import body, message
 
     kinds, visited = SCHEME.all_resources(), set()
 
@@ -63,8 +63,8 @@ def protobuf(_folder: Path) -> Target:
     def samples(cls: Any) -> Iterator[bytes]:
         """A message for each field of each type that can be reached from this one."""
         visited.add(cls)
-        for number, (name, _) in _numbers(f"{cls.__module__.rpartition('.')[2]}.{cls.__name__}").items():
-            content = contents(cls).get(name)
+        for number, name in layout_of(cls).items():
+            content = contents(cls)[name] if isinstance(name, str) else None
             inner = content and (content.element or content).cls
             values = samples(inner) if inner and inner not in visited else [1, b"\x08\x01", message((1, "[" * 1500))]
             yield from (message((number, value)) for value in values)

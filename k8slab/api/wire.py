@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 from k8slab.api.base import KubeStruct
 from k8slab.api.codec import to_dict
 from k8slab.api.decoding import Content, contents
-from k8slab.api.zeros import EMPTY, NULLS, POINTERS, ZEROS
+from k8slab.api.zeros import EMPTY, NULLS, OMITTED, POINTERS, ZEROS
 
 _ZERO: dict[str, Any] = {"str": "", "byte": "", "bool": False, "int32": 0, "int64": 0, "float": 0}
 
@@ -26,14 +26,14 @@ def to_wire(obj: Any) -> dict[str, Any]:
 
 
 def listed(table: dict[str, str], cls: Any) -> tuple[str, ...]:
-    """Return the field names that a table of `zeros.py` lists for a class."""
+    """Return the field names that a generated table, such as those of `zeros.py`, lists for a class."""
     return tuple(table.get(f"{cls.__module__.rpartition('.')[2]}.{cls.__name__}", "").split())
 
 
 @cache
 def left_out(cls: Any) -> dict[str, Any]:
     """Return the fields of a class that Go omits when they are zero, each with its zero value."""
-    kept = {*listed(POINTERS, cls), *listed(ZEROS, cls), *cls.REQUIRED}
+    kept = {*listed(POINTERS, cls), *listed(ZEROS, cls), *cls.REQUIRED} - set(listed(OMITTED, cls))
     found = {name: content.kind for name, content in contents(cls).items() if name not in kept}
     return {name: _ZERO[kind] for name, kind in found.items() if kind in _ZERO}
 

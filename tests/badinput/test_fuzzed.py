@@ -13,7 +13,7 @@ from k8slab.cluster.persistence.packing import pack, unpack
 from k8slab.errors import ApiError
 from k8slab.serve.protobuf import decode
 from k8slab.shell import syntax, words
-from tests.serve.test_protobuf import body, message
+from tests.serve.go_encoding import body, message
 
 NESTED = ["( ", "$( ", '"$( ', "{ ", "${a:-", "! ", "time ", "if ", "while ", "f() ", "coproc ", "cat <( ", "${a["]
 

@@ -9,34 +9,9 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from k8slab.errors import ApiError
-from k8slab.serve import protobuf
 from k8slab.serve.protobuf import MAGIC, decode
 from k8slab.serve.wireformat import WireError, fields
-
-
-def varint(value: int) -> bytes:
-    value &= (1 << 64) - 1
-    out = bytearray()
-    while value > 0x7F:
-        out.append(value & 0x7F | 0x80)
-        value >>= 7
-    return bytes((*out, value))
-
-
-def message(*parts: tuple[int, int | str | bytes]) -> bytes:
-    """A message of (number, value) pairs."""
-    out = b""
-    for number, value in parts:
-        if isinstance(value, int):
-            out += varint(number << 3) + varint(value)
-        else:
-            data = value.encode() if isinstance(value, str) else value
-            out += varint(number << 3 | 2) + varint(len(data)) + data
-    return out
-
-
-def body(api_version: str, kind: str, raw: bytes) -> bytes:
-    return MAGIC + message((1, message((1, api_version), (2, kind))), (2, raw))
+from tests.serve.go_encoding import body, message, varint
 
 
 def test_a_deployment() -> None:
@@ -100,8 +75,39 @@ def test_secrets_times_and_lists_in_maps() -> None:
     assert spec == {"user": "jane", "extra": {"k": ["a", "b"]}}
 
 
-def test_fields_that_nobody_knows_are_skipped() -> None:
-    assert decode(body("v1", "ConfigMap", message((999, "x"), (998, 7))))["kind"] == "ConfigMap"
+@pytest.mark.parametrize("value", ["x", 7, message((1, ""), (2, message((1, 1))))])
+def test_an_unknown_field_with_a_value_is_an_error_that_names_its_place(value: int | str | bytes) -> None:
+    with pytest.raises(ApiError, match=r"spec\.containers: unknown field number 999") as caught:
+        decode(body("v1", "Pod", message((2, message((2, message((1, "c"), (999, value))))))))
+    assert caught.value.code == 400
+
+
+def test_the_zeros_that_other_versions_always_send_are_accepted() -> None:
+    """Clients up to v1.24 send `metadata.clusterName`, whose number was 15."""
+    metadata = message((1, "web"), (15, ""), (998, 0), (999, message((1, ""), (2, 0))))
+    assert decode(body("v1", "ConfigMap", message((1, metadata))))["metadata"] == {"name": "web"}
+
+
+def test_packed_numbers_and_split_messages() -> None:
+    first, second = message((4, varint(0) + varint(300)), (4, 7)), message((2, 0))
+    spec = decode(body("v1", "Pod", message((2, message((14, first), (14, second))))))["spec"]
+    assert spec == {"securityContext": {"supplementalGroups": [0, 300, 7], "runAsUser": 0}}
+
+
+def schema_body(schema: bytes) -> bytes:
+    version = message((4, message((1, schema))))
+    return body("apiextensions.k8s.io/v1", "CustomResourceDefinition", message((2, message((7, version)))))
+
+
+def test_the_second_members_of_a_schemas_unions() -> None:
+    text = message((5, "string"))
+    needs = message((1, "card"), (2, message((2, "address"), (2, "name"))))
+    schema = message((24, message((2, text), (2, text))), (30, message((1, 0))), (32, needs))
+    assert decode(schema_body(schema))["spec"]["versions"][0]["schema"]["openAPIV3Schema"] == {
+        "items": [{"type": "string"}, {"type": "string"}],
+        "additionalProperties": False,
+        "dependencies": {"card": ["address", "name"]},
+    }
 
 
 @pytest.mark.parametrize(
@@ -116,6 +122,11 @@ def test_fields_that_nobody_knows_are_skipped() -> None:
         body("v1", "Pod", message((1, message((1, b"\xff\xfe"))))),
         body("v1", "Pod", b"\x0b"),
         body("v1", "Pod", b"\x00\x00"),
+        body("v1", "Pod", b"") + message((3, "gzip")),
+        body("v1", "ConfigMap", message((4, "true"))),
+        body("v1", "Pod", message((1, message((8, message((1, 1 << 62))))))),
+        schema_body(message((9, b"short"))),
+        schema_body(message((9, b"\xff" * 8))),
     ],
 )
 def test_what_is_no_object_is_the_clients_mistake(raw: bytes) -> None:
@@ -139,16 +150,3 @@ def test_no_bytes_do_harm(raw: bytes) -> None:
 def test_the_wire_format_ends(raw: bytes) -> None:
     with contextlib.suppress(WireError):
         assert len(list(fields(raw))) <= len(raw)
-
-
-def test_every_number_is_that_of_a_known_field() -> None:
-    """The table and the generated classes are made from different sources."""
-    from k8slab.api.decoding import contents
-    from k8slab.api.scheme import SCHEME
-
-    removed = {"clusterName", "selfLink", "zZZ_DeprecatedClusterName"}
-    for resource in SCHEME.all_resources():
-        cls = resource.cls
-        numbers = protobuf._numbers(f"{cls.__module__.rpartition('.')[2]}.{cls.__name__}")
-        names = {name for name, inline in numbers.values() if not inline}
-        assert names - set(contents(cls)) - removed == set(), resource.kind
