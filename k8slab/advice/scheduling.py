@@ -16,6 +16,8 @@ _FOR_NODE = {
     "too-small": "the node is too small even when empty (the Pod requests {wanted} of {name}, the largest node has "
     "{largest}; this one has {size})",
     "full": "free up {value} of {name} (the Pod requests {wanted}, and {free} of {size} is free)",
+    "overcommitted": "free up {value} of {name} (the Pod requests {wanted}, and other Pods request {used} of {size})",
+    "nominated": "this counts the Pods that are nominated to the node after a preemption: {pods}",
     "taint": "tolerate or remove the taint {key}{value}:{effect}",
     "cordon": "kubectl uncordon {name}",
     "other-node": "change the Pod's nodeSelector, which names another node",

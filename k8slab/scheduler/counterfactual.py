@@ -13,7 +13,7 @@ from k8slab.scheduler.decisions import Attempt
 from k8slab.scheduler.explanation import Score, again
 from k8slab.scheduler.framework import PluginError
 from k8slab.scheduler.rejections import advice
-from k8slab.scheduler.runtime import run_filter
+from k8slab.scheduler.runtime import counting, run_filter
 
 if TYPE_CHECKING:
     from k8slab.scheduler.scheduler import Scheduler
@@ -80,20 +80,23 @@ def _obstacles(cycle: Cycle, slot: int) -> list[Obstacle]:
     if cycle.rejection is not None:
         status = cycle.rejection
         return [Obstacle(status.plugin, status.reasons, advice(state, info, status))]
-    found = []
+    found, nominated = [], cycle.nominated(info.name)
     if cycle.narrowed is not None and slot not in cycle.narrowed and cycle.absent is not None:
         found.append(Obstacle(", ".join(sorted(cycle.rejectors)), cycle.absent.reasons, ""))
     for plugin in cycle.framework.points["Filter"]:
         if plugin.name in state.skip_filter:
             continue
         try:
-            status = run_filter(plugin, state, state.pod, info)
+            with counting(state, info, nominated) as trial:
+                status = run_filter(plugin, state, state.pod, trial)
+            if nominated and (status is None or status.is_success):
+                status = run_filter(plugin, state, state.pod, info)
         except Exception as error:
             found.append(Obstacle(plugin.name, (str(error),), ""))
             continue
         if status is not None and not status.is_success:
             status = status.by(plugin.name)
-            found.append(Obstacle(plugin.name, status.reasons, advice(state, info, status)))
+            found.append(Obstacle(plugin.name, status.reasons, advice(state, info, status, nominated)))
     return found
 
 

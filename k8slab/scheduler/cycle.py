@@ -214,10 +214,13 @@ class Cycle:
     def _check_slot(self, slot: int) -> None:
         self._checked.add(slot)
         node = self.state.cache.nodes[slot]
-        nominated = self._nominator.rivals(node.name, self.state.pod_info) if self._nominator is not None else ()
-        status = self.framework.filter_with(self.state, node, nominated)
+        status = self.framework.filter_with(self.state, node, self.nominated(node.name))
         if status is not None:
             self.rejected[slot] = status
+
+    def nominated(self, node_name: str) -> list[Any]:
+        """Return the Pods nominated to a node for which this Pod must leave room."""
+        return self._nominator.rivals(node_name, self.state.pod_info) if self._nominator is not None else []
 
     # --- why not
 

@@ -175,7 +175,7 @@ def _verdict(cycle: Cycle, node: NodeInfo, status: Status | None, feasible: bool
     if status is not None and not feasible:
         verdict.rejected_by = status.plugin
         verdict.reasons = status.reasons
-        verdict.advice = advice(cycle.state, node, status)
+        verdict.advice = advice(cycle.state, node, status, cycle.nominated(node.name))
     if not verdict.examined:
         return verdict
     whole = cycle.rejection is not None or (status is not None and status is cycle.absent)

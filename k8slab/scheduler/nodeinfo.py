@@ -5,7 +5,7 @@ Follows pkg/scheduler/framework/types.go (NodeInfo).
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import Any
 
 from k8slab.api.core_v1 import Node
@@ -108,6 +108,15 @@ class NodeInfo:
         copy.volume_pods, copy.claims = self.volume_pods.copy(), self.claims.copy()
         copy.requested_scalars = self.requested_scalars.copy()
         return copy
+
+    def with_pods(self, pods: Sequence[PodInfo]) -> NodeInfo:
+        """Return a copy that also has these Pods, or the node itself if there are none."""
+        if not pods:
+            return self
+        trial = self.clone()
+        for info in pods:
+            trial.add_pod(info)
+        return trial
 
     def port_conflict(self, ports: tuple[Port, ...]) -> bool:
         """Return whether any of these host ports is in use; 0.0.0.0 conflicts with every address."""

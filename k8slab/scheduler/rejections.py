@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from functools import partial
 
 from k8slab.advice import Cause
@@ -11,14 +11,25 @@ from k8slab.api.taints import untolerated
 from k8slab.scheduler.framework import CycleState, Status
 from k8slab.scheduler.nodeinfo import NodeInfo
 from k8slab.scheduler.plugins.node_declared_features import required_features
+from k8slab.scheduler.podinfo import PodInfo
 
 #: The kubelet sets this label to the node's own name, so it must not be changed to make a Pod fit.
 HOSTNAME = "kubernetes.io/hostname"
+#: The causes to which another Pod on the node can contribute.
+DEPEND_ON_PODS = frozenset(
+    {"too-many-pods", "full", "overcommitted", "host-port", "skew", "anti-affinity", "others-anti-affinity"}
+)
 
 
-def advice(state: CycleState, node: NodeInfo, status: Status) -> str:
-    """Return the remedy for a rejection by a built-in plugin, or "" if there is none."""
-    return remedy(causes(state, node, status))
+def advice(state: CycleState, node: NodeInfo, status: Status, nominated: Sequence[PodInfo] = ()) -> str:
+    """Return the remedy for a rejection by a built-in plugin, or "" if there is none.
+
+    `nominated` are the Pods for which the node must leave room. Filters count them as if they were already there.
+    """
+    found = list(causes(state, node.with_pods(nominated), status))
+    if nominated and any(one.name in DEPEND_ON_PODS for one in found):
+        found.append(Cause.of("nominated", pods=", ".join("/".join(info.key) for info in nominated)))
+    return remedy(found)
 
 
 def causes(state: CycleState, node: NodeInfo, status: Status) -> Iterator[Cause]:
@@ -69,6 +80,8 @@ def _shortage(state: CycleState, node: NodeInfo, name: str, wanted: int) -> Caus
         return cause(kind, largest=amount(largest))
     used = {"cpu": node.requested_cpu, "memory": node.requested_memory, "ephemeral-storage": node.requested_ephemeral}
     free = size - used.get(name, node.requested_scalars.get(name, 0))
+    if free < 0:
+        return cause("overcommitted", value=amount(wanted - free), used=amount(size - free))
     return cause("full", value=amount(wanted - free), free=amount(free))
 
 

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 from typing import Any
 
 from k8slab.api.core_v1 import Pod
@@ -128,16 +129,8 @@ class Framework:
     def filter_with(self, state: CycleState, node: NodeInfo, nominated: Sequence[Any]) -> Status | None:
         """Filter a node like `filter_node`, requiring the Pod to fit both with and without its nominated Pods."""
         if nominated:
-            trial = node.clone()
-            for info in nominated:
-                trial.add_pod(info)
-            for tally in state.tallies:
-                tally.refresh(node.slot, trial)
-            try:
+            with counting(state, node, nominated) as trial:
                 status = self.filter_node(state, trial)
-            finally:
-                for tally in state.tallies:
-                    tally.refresh(node.slot, node)
             if status is not None:
                 return status
         return self.filter_node(state, node)
@@ -211,6 +204,19 @@ class Framework:
         for plugin in self.points["PostBind"]:
             with blame("PostBind", plugin.name):
                 plugin.post_bind(state, state.pod, node_name)
+
+
+@contextmanager
+def counting(state: CycleState, node: NodeInfo, nominated: Sequence[Any]) -> Iterator[NodeInfo]:
+    """Yield the node with its nominated Pods, which the cycle's tallies count during the `with` block."""
+    trial = node.with_pods(nominated)
+    for tally in state.tallies:
+        tally.refresh(node.slot, trial)
+    try:
+        yield trial
+    finally:
+        for tally in state.tallies:
+            tally.refresh(node.slot, node)
 
 
 def run_filter(plugin: Plugin, state: CycleState, pod: Pod, node: NodeInfo) -> Status | None:

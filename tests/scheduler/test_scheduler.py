@@ -8,6 +8,7 @@ import pickle
 import pytest
 
 from k8slab.scheduler import Code, Plugin, Status, unschedulable
+from k8slab.scheduler.counterfactual import counterfactual
 from k8slab.sim.clock import SECOND
 from tests.scheduler.objects import Lab, node_dict, pod_dict
 
@@ -258,6 +259,24 @@ def test_advice_says_what_would_help():
     assert "label the node disk=ssd" in selected.of("full").advice
     assert selected.of("full").filters["NodeAffinity"] == "rejected"
     assert selected.of("full").filters["NodeResourcesFit"] == "not reached"
+
+
+def test_advice_counts_the_pods_that_are_nominated_to_a_node():
+    """The victim frees its CPU only when it has exited, and the rest is reserved for the preemptor."""
+    lab = Lab(node_dict("a", cpu="4"))
+    lab.create({"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "top"}, "value": 9})
+    lab.create(pod_dict("victim", "1", nodeName="a"))
+    lab.create(pod_dict("vip", "3500m", priorityClassName="top", ports=[{"containerPort": 80, "hostPort": 80}]))
+    lab.run()
+    lab.create(pod_dict("small", "1"), pod_dict("port", ports=[{"containerPort": 80, "hostPort": 80}]))
+    lab.run()
+    counted = "; this counts the Pods that are nominated to the node after a preemption: default/vip"
+    expected = f"free up 1500m of cpu (the Pod requests 1, and other Pods request 4500m of 4){counted}"
+    assert lab.scheduler.explain("default", "small").of("a").advice == expected
+    attempt = lab.scheduler.decisions.of("default", "small")[-1]
+    assert [one.advice for one in counterfactual(lab.scheduler, attempt, "a").obstacles] == [expected]
+    expected = f"remove the Pod that uses host port 80, or use another port{counted}"
+    assert lab.scheduler.explain("default", "port").of("a").advice == expected
 
 
 def test_advice_tells_a_full_node_from_one_that_was_never_big_enough():
