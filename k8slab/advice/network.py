@@ -27,6 +27,14 @@ _REMEDIES = {
     "no-tunnel": "open UDP port {port} on {there}: the overlay network needs it on every node",
     "no-pod": "use a Service instead, because a Pod's IP address disappears with the Pod",
     "old-rules": "check that kube-proxy is running on {ruler}: kubectl -n kube-system get pods -o wide",
+    "rules-behind": "let a second of lab time pass",
+    "stale-slice": "check that kube-controller-manager, which updates EndpointSlices, is running: kubectl -n "
+    "kube-system get pods",
+    "stale-pod-status": "check the kubelet on {there}, which has not yet reported that Pod {pod} lost this address",
+    "manual-slice": "correct the address, because Kubernetes does not update this EndpointSlice: kubectl -n "
+    "{namespace} edit endpointslice {name}",
+    "manual-endpoints": "correct the address in the Endpoints that it mirrors: kubectl -n {namespace} edit endpoints "
+    "{service}",
     "denied": "check what the policy allows: kubectl -n {namespace} describe networkpolicy {name}",
     "not-listening": "set the Service's targetPort, or the port in your request, to a port that the "
     "application listens on",

@@ -64,6 +64,22 @@ NOBODY = Reason("lost", "no Pod on {there} has the IP address {address}", "no-po
 OLD_RULES = Reason(
     "lost", "no Pod on {there} has the IP address {address} anymore: the rules on {ruler} are out of date", "old-rules"
 )
+RULES_BEHIND = Reason(
+    "lost",
+    "no Pod on {there} has the IP address {address} anymore: its EndpointSlice has just changed, and the rules on "
+    "{ruler} have not followed yet",
+    "rules-behind",
+)
+STALE_SLICE = Reason(
+    "lost", "no Pod on {there} has the IP address {address}, but EndpointSlice {name} still lists it", "stale-slice"
+)
+STALE_POD = STALE_SLICE._replace(cause="stale-pod-status")
+MANUAL_SLICE = STALE_SLICE._replace(cause="manual-slice")
+MANUAL_ENDPOINTS = STALE_SLICE._replace(cause="manual-endpoints")
+WRONG_ENDPOINT = frozenset(
+    each.cause for each in (RULES_BEHIND, STALE_SLICE, STALE_POD, MANUAL_SLICE, MANUAL_ENDPOINTS)
+)
+"""The causes for which a Service leads to an unused IP address although kube-proxy works."""
 DENIED = Reason("deny", "{why}", "denied")
 NOT_LISTENING = Reason("refuse", "nothing is listening on port {port}{instead}", "not-listening")
 STARTING = Reason("refuse", "the application is not listening on port {port} yet", "starting")

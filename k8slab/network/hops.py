@@ -13,6 +13,7 @@ with lazy_imports(globals()):
 
 if TYPE_CHECKING:
     from k8slab.api.core_v1 import Pod
+    from k8slab.runtime.exchange import HTTPRequest
 
 REACHED = 1
 """The outcome of an `End` whose destination address was reached."""
@@ -67,6 +68,7 @@ class End(NamedTuple):
         address, port: the final destination, after address translation.
         client: the sender's address as the receiver sees it.
         node: the node on which the path ended, or "" for outside the cluster.
+        client_port: the connection's source port.
     """
 
     outcome: int
@@ -74,6 +76,11 @@ class End(NamedTuple):
     port: int
     client: str
     node: str
+    client_port: int = 0
+
+    def delivers(self, request: HTTPRequest) -> HTTPRequest:
+        """Return a request as its receiver sees it, after address translation."""
+        return request._replace(port=self.port, client=self.client, client_port=self.client_port)
 
 
 def ended(place: str, reason: Reason, rule: str = "", **facts: object) -> Hop:

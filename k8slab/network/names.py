@@ -112,7 +112,7 @@ class Names:
             return Answer(end.outcome)
         if not end.node:
             return self._outside(end.address, request)
-        return network.exchange(end.address, request._replace(port=end.port, client=end.client))
+        return network.exchange(end.address, end.delivers(request))
 
     def _answer(self, request: HTTPRequest) -> Answer:
         """Answer a query with the built-in DNS server, for clusters without CoreDNS."""

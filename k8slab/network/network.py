@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 from k8slab.etcd.store import Store
 from k8slab.lazy import lazy_imports
 from k8slab.network.cni import CNI, POD_NETWORK
-from k8slab.network.flows import Flow
+from k8slab.network.flows import Flow, hashed_port, new_port
 from k8slab.network.hops import REACHED, End, Hop, Source
 from k8slab.network.links import Links
 from k8slab.network.names import Names
@@ -217,19 +217,22 @@ class Network(CNI):
             hops: collects the steps along the route.
         """
         end = Packet(self, source, address, port, protocol, turn, hops).travel()
-        if not turn and end.outcome == REACHED and port != PING:
-            self._remember(source, address, port, protocol, end)
-        return end
+        if end.outcome != REACHED or port == PING:
+            return end
+        own = hashed_port(source.address, turn) if turn else self._remember(source, address, port, protocol, end)
+        return end._replace(client_port=own)
 
-    def _remember(self, source: Source, address: str, port: int, protocol: str, end: End) -> None:
-        """Record a connection on the nodes at both ends."""
+    def _remember(self, source: Source, address: str, port: int, protocol: str, end: End) -> int:
+        """Record a connection on the nodes at both ends, and return its source port."""
         here, there, now = self.stacks.get(source.node), self.stacks.get(end.node), self.clock.now
+        first, sender = (here, source.address) if here is not None else (there, end.client)
+        own = new_port(first.flows if first is not None else (), sender, now)
+        far = end.address, end.port, end.client, own
         if here is not None:
-            far = end.address, end.port, end.client
             here.flows.append(Flow(now, protocol, source.address, address, port, *far))
         if there is not None and there is not here:
-            arrived = end.client, end.address, end.port
-            there.flows.append(Flow(now, protocol, *arrived, end.address, end.port, end.client))
+            there.flows.append(Flow(now, protocol, end.client, end.address, end.port, *far))
+        return own
 
     def send(
         self,
@@ -256,7 +259,8 @@ class Network(CNI):
         kept = None if request.hops else request.connection
         if kept is not None and kept.requests and self.is_open(kept.address, kept.port, kept.container):
             # conntrack repeats the first packet's translation, so neither DNS nor the Service's rules are consulted.
-            end = self.lead(source, kept.address, kept.port, turn=1, hops=hops)._replace(client=kept.client)
+            end = self.lead(source, kept.address, kept.port, turn=1, hops=hops)
+            end = end._replace(client=kept.client, client_port=kept.client_port)
         else:
             found = self.names.look_up(source, files, host, request.unheard, hops)
             if not found.addresses:
@@ -267,7 +271,7 @@ class Network(CNI):
             return Answer(end.outcome)
         if sightings is not None:
             sightings.led(end.address)
-        answer = self.reply(end.address, request._replace(port=end.port, client=end.client))
+        answer = self.reply(end.address, end.delivers(request))
         if tracer is not None:
             tracer.delivered(end.address, end.port, answer)
         return answer

@@ -18,6 +18,7 @@ from k8slab.network.proxy import iptables, ipvs, nftables
 from k8slab.network.proxy.health import HEALTH_PORT, is_balanced, takes_requests
 from k8slab.network.proxy.rules import Endpoint, ServicePort, choice
 from k8slab.network.routes import BRIDGE, VXLAN_PORT
+from k8slab.network.stale_endpoints import why_stale
 from k8slab.runtime.exchange import NO_ANSWER, REFUSED
 
 if TYPE_CHECKING:
@@ -52,6 +53,7 @@ class Packet:
         "protocol",
         "ruler",
         "source",
+        "traced_client",
         "turn",
         "unmasked",
     )
@@ -71,7 +73,7 @@ class Packet:
         self.turn, self.hops = turn, hops
         self.client = source.address
         self.unmasked = "", ""
-        self.ruler = ""  # the node whose rules chose the endpoint
+        self.ruler: tuple[Stack, ServicePort] | None = None  # the node and the rules that chose the endpoint
         self.here: Stack | None = network.stacks.get(source.node)
         self.crossed = self.here is None
         if self.here is not None and source.pod is None and address.startswith("127."):
@@ -79,6 +81,7 @@ class Packet:
             if network.desktop and (service := localhost.balanced_address(network, port, protocol)):
                 self._note(self.here.place, "balance", f"the load balancer on localhost forwards it to {service}")
                 self.address, self.client = service, source.address
+        self.traced_client = self.client  # the source address after the last hop
 
     def travel(self) -> End:
         """Route the packet, and return where and how its route ends."""
@@ -163,7 +166,7 @@ class Packet:
             self._ends(here, reason, rule, asked=asked, **names)
             return NO_ANSWER if dropped else REFUSED
         chosen = self._chosen(here, found, among)
-        self.address, self.port, self.ruler = chosen.address, chosen.port, here.name
+        self.address, self.port, self.ruler = chosen.address, chosen.port, (here, found)
         if self.hops is not None:
             among_whom = f"1 of {len(among)} endpoints" if len(among) > 1 else "its only endpoint"
             text = f"{asked} is Service {found.full_name}: sent to {chosen.address}:{chosen.port}, {among_whom}"
@@ -229,6 +232,8 @@ class Packet:
         links, here, to_pod = self.network.links, self.here, self.address != there.address
         if here is not None and not self._leaves(here, there, to_pod):
             return NO_ANSWER
+        if here is not None:
+            self._note_source_nat(here)
         if not there.powered or (here is not None and not links.joined(here.name, there.name)):
             where = here.name if here is not None else "the Internet"
             self._ends(
@@ -278,16 +283,33 @@ class Packet:
             self._ends(there, failure_reasons.NO_PLUGIN)
             return NO_ANSWER
         if not self.network.at(self.address) and self.address != there.address:
-            reason = failure_reasons.OLD_RULES if self.ruler else failure_reasons.NOBODY
-            self._ends(there, reason, there=there.name, address=self.address, ruler=self.ruler)
+            if self.hops is not None:
+                self._note_unused_address(there)
             return NO_ANSWER
         if not self._passes(there, INGRESS):
             return NO_ANSWER
+        self._note_source_nat(there)
         if self.hops is not None and self.address != there.address:
             self._note(
                 there.place, "bridge", f"over the bridge {BRIDGE} to {self.address}", f"{there.pods} dev {BRIDGE}"
             )
         return REACHED
+
+    def _note_unused_address(self, there: Stack) -> None:
+        reason, facts = failure_reasons.NOBODY, {}
+        if self.ruler is not None:
+            node, port = self.ruler
+            reason, facts = why_stale(self.network.view, node.proxy, port, self.address)
+            facts["ruler"] = node.name
+        self._ends(there, reason, there=there.name, address=self.address, **facts)
+
+    def _note_source_nat(self, here: Stack) -> None:
+        """Add a hop if the node has replaced the source address. Like Linux, it does so after routing and policies."""
+        if self.hops is not None and self.client != self.traced_client:
+            text = f"source NAT replaces the source address {self.traced_client} with {self.client}"
+            rule = WORDS[here.proxy.mode].MASQUERADE if self.unmasked[0] == here.name else ""
+            self._note(here.place, "masquerade", text, rule)
+            self.traced_client = self.client
 
     # -- NetworkPolicies ----------------------------------------------------------------------------------------------
 
@@ -321,7 +343,9 @@ class Packet:
         return found.allowed
 
     def _outside(self) -> End:
-        if self.hops is not None and self.here is not None:
+        if self.here is not None:
+            self.client = self.here.address  # Pod IPs are not routed outside the cluster
+            self._note_source_nat(self.here)
             self._note(
                 self.here.place, "forward", f"{self.address} is outside the cluster: sent to the default gateway"
             )

@@ -23,7 +23,7 @@ class Passed(NamedTuple):
     Attributes:
         number: the sequence number, starting at 1.
         at: the send time, in Unix microseconds.
-        client, address, port: the source IP address, and the destination address and port.
+        client, client_port, address, port: the source and the destination, each with its port.
         protocol: as `HTTPRequest.protocol`.
         asked, said: the start of the request and response, or the whole DNS query and answer.
         sent, got: the request and response sizes in bytes.
@@ -33,6 +33,7 @@ class Passed(NamedTuple):
     number: int
     at: int
     client: str
+    client_port: int
     address: str
     port: int
     protocol: str
@@ -86,7 +87,7 @@ class Tap:
             asked, said = _written(request, answer)
             sizes = encoded_length(asked), encoded_length(said)
         said = said if answer.status > 0 else ""
-        where = request.client, address, request.port, request.protocol
+        where = request.client, request.client_port, address, request.port, request.protocol
         self._newest.append(Passed(self._count, wall, *where, asked, said, *sizes, answer.took))
 
     def since(self, last: int, seen: Collection[str]) -> tuple[int, list[tuple[Any, ...]]]:

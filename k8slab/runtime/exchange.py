@@ -42,6 +42,7 @@ class Connection(NamedTuple):
         client: the source address that the server sees.
         container: the ID of the server's container run.
         requests: the number of requests that it has carried.
+        client_port: its source port.
     """
 
     address: str = ""
@@ -49,6 +50,7 @@ class Connection(NamedTuple):
     client: str = ""
     container: str = ""
     requests: int = 0
+    client_port: int = 0
 
 
 class HTTPRequest(NamedTuple):
@@ -74,6 +76,7 @@ class HTTPRequest(NamedTuple):
         upstreams: on an `unheard` request that a proxy forwards, the host, port and weight of each server to which it
             sends such requests. A server with the weight 0 gets them only if all others are down.
         connection: the connection to reuse, if the client keeps its connections. It ends at the first proxy.
+        client_port: the source port. The network chooses it; a probe or a request within a Pod keeps the default.
     """
 
     path: str = "/"
@@ -94,10 +97,16 @@ class HTTPRequest(NamedTuple):
     version: str = "1.1"
     upstreams: tuple[tuple[str, int, float], ...] = ()
     connection: Connection | None = None
+    client_port: int = 41234
 
     def header(self, name: str, default: str = "") -> str:
         """Return the value of a header, matching its name case-insensitively."""
         return next((value for key, value in self.headers if key.lower() == name.lower()), default)
+
+    @property
+    def peer(self) -> str:
+        """The source address and port, as `10.244.1.2:41234`."""
+        return f"{self.client}:{self.client_port}"
 
     @property
     def closes_connection(self) -> bool:

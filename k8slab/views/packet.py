@@ -18,6 +18,7 @@ _HEAD = (N_("WHERE"), N_("WHAT"), N_("DETAIL"))
 _ACTIONS = (
     *(N_("resolve"), N_("rewrite"), N_("balance"), N_("forward"), N_("tunnel"), N_("bridge"), N_("accept")),
     *(N_("answer"), N_("allow"), N_("ignore"), N_("deny"), N_("refuse"), N_("drop"), N_("lost"), N_("unknown")),
+    N_("masquerade"),
 )
 _KINDS = {"pod": "Pod", "service": "Service"}
 _CSS = """

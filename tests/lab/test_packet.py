@@ -14,6 +14,19 @@ kind: NetworkPolicy
 metadata: {name: no-questions}
 spec: {podSelector: {matchLabels: {run: client}}, policyTypes: [Egress]}
 """
+MANUAL = """
+apiVersion: v1
+kind: Service
+metadata: {name: manual}
+spec: {ports: [{port: 80}]}
+---
+apiVersion: discovery.k8s.io/v1
+kind: EndpointSlice
+metadata: {name: by-hand, labels: {kubernetes.io/service-name: manual}}
+addressType: IPv4
+ports: [{port: 80}]
+endpoints: [{addresses: [10.244.1.200]}]
+"""
 
 
 @pytest.fixture(scope="module")
@@ -107,3 +120,50 @@ def test_wrong_input(lab):
     for target in ("", "http://", "web:99999", "ftp://web"):
         with pytest.raises(AddressError, match="is not a valid address: use a form such as http://web:80"):
             lab.packet("pod/client", target)
+
+
+def last_lines(way):
+    return " ".join(str(way).splitlines()[-2:])
+
+
+def test_a_slice_that_its_controller_does_not_update_is_not_kube_proxys_fault(lab):
+    fork = lab.fork()
+    fork.node("control-plane-1").sh("mv /etc/kubernetes/manifests/kube-controller-manager.yaml /root", echo=False)
+    fork.run("30s")
+    fork.kubectl("delete pods -l app=web", echo=False)
+    fork.run("5s")
+    (name,) = fork.kubectl("get endpointslices -l kubernetes.io/service-name=web -o name", echo=False).stdout.split()
+    said = last_lines(fork.packet("client", "web"))
+    assert f"EndpointSlice {name.partition('/')[2]} still lists it" in said and "kube-controller-manager" in said
+    assert "kube-proxy" not in said + str(fork.diagnose("service/web"))
+
+
+def test_a_wrong_address_in_a_manual_slice_is_not_kube_proxys_fault(lab):
+    fork = lab.fork()
+    fork.apply(MANUAL, echo=False)
+    fork.run("1m")
+    said = last_lines(fork.packet("client", "manual"))
+    assert "kubectl -n default edit endpointslice by-hand" in said
+    assert "kube-proxy" not in said + str(fork.diagnose("service/manual"))
+
+
+def masqueraded(lab, source, target):
+    return [hop for hop in lab.packet(source, target).graph.graph["journey"].hops if hop.action == "masquerade"]
+
+
+def test_source_nat_is_a_hop_wherever_the_source_address_changes(lab):
+    port = lab.get("service/web").spec.ports[0].nodePort
+    (hop,) = masqueraded(lab, "internet", f"192.168.0.12:{port}")
+    assert "198.51.100.99" in hop.detail and "192.168.0.12" in hop.detail
+    assert hop.rule in lab.node(hop.place.removeprefix("node/")).sh("iptables-save -t nat", echo=False).stdout
+    assert "MASQUERADE" in hop.rule
+    client = lab.get("pod/client").status
+    (hop,) = masqueraded(lab, "client", "8.8.8.8")
+    assert client.podIP in hop.detail and client.hostIP in hop.detail
+    assert not masqueraded(lab, "client", "web") and not masqueraded(lab, "node/worker-1", "8.8.8.8")
+    fork = lab.fork()
+    fork.kubectl("""patch service web -p '{"spec": {"externalTrafficPolicy": "Local"}}'""", echo=False)
+    fork.run("5s")
+    host = fork.kubectl("get pods -l app=web -o jsonpath={.items[0].status.hostIP}", echo=False).stdout
+    assert fork.packet("internet", f"{host}:{port}").graph.graph["arrived"]
+    assert not masqueraded(fork, "internet", f"{host}:{port}")

@@ -150,9 +150,9 @@ def _logged(request: HTTPRequest, reply: Reply, turn: Turn) -> str:
     flags = "qr,aa,rd" if reply.authoritative else "qr,rd,ra"
     identity = (turn.number * 7919 + 4711) % 65536
     asked = f'"{kind} IN {question.name} {request.transport.lower()} {dns.size(question)} false 512"'
-    client = f"{request.client}:{32768 + identity % 28232}"
     seconds = (134_000 + turn.took * 1000) / 1e9
-    return f"[INFO] {client} - {identity} {asked} {reply.status} {flags} {dns.size(question, reply)} {seconds:.9f}s"
+    answered = f"{reply.status} {flags} {dns.size(question, reply)} {seconds:.9f}s"
+    return f"[INFO] {request.peer} - {identity} {asked} {answered}"
 
 
 def circle(running: Configuration, files: Mapping[str, str], own: Sequence[str]) -> str:

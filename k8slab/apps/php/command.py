@@ -104,7 +104,7 @@ def _noted(said: str, request: HTTPRequest, site: Site, name: str) -> str:
         return f"NOTICE: PHP message: {said}"
     level = "error" if "error:" in said[:20] else "warn" if said.startswith("PHP Warning") else "notice"
     at = datetime.fromtimestamp(site.wall / SECOND, UTC).strftime("%a %b %d %H:%M:%S.%f %Y")
-    return f"[{at}] [php:{level}] [pid 17:tid 17] [client {request.client}:{40000 + site.served}] {said}"
+    return f"[{at}] [php:{level}] [pid 17:tid 17] [client {request.peer}] {said}"
 
 
 def page(path: str, text: str, request: HTTPRequest, site: Site, root: str, name: str) -> Answer:

@@ -44,7 +44,7 @@ class Development:
         else:
             found = Apache(self.root, "PHP").answer(request, site)
             found = found._replace(headers=found.headers[1:], log=found.log[:-1])
-        stamp = f"[{moment(site.wall)}] {request.client}:{40000 + site.served}"
+        stamp = f"[{moment(site.wall)}] {request.peer}"
         lines = (f"{stamp} Accepted", *found.log, f"{stamp} [{found.status}]: {request.method} {request.path}",
                  f"{stamp} Closing")  # fmt: skip
         return found._replace(log=lines, headers=(("Host", request.host), ("Connection", "close"), *found.headers))

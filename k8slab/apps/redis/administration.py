@@ -7,7 +7,6 @@ import json
 import re
 from typing import Any
 
-from k8slab.apps.redis.monitor import port_of
 from k8slab.apps.redis.values import OK, Failure, Reply, Status
 from k8slab.runtime.exchange import HTTPRequest, Site
 from k8slab.sim.clock import SECOND
@@ -45,7 +44,7 @@ class Administration:
         """Handle the CLIENT command."""
         number_, what = self.site.served + 3, what.lower()
         line = (
-            f"id={number_} addr={self.request.client}:{port_of(self.site.wall)} "
+            f"id={number_} addr={self.request.peer} "
             f"laddr=127.0.0.1:{self.settings['port']} fd=8 "
             f"name= age=0 idle=0 flags=N db={self.db} sub=0 psub=0 ssub=0 multi=-1 watch=0 qbuf=26 qbuf-free=20448 "
             "argv-mem=10 multi-mem=0 rbs=1024 rbp=0 obl=0 oll=0 omem=0 tot-mem=22298 events=r "

@@ -36,13 +36,8 @@ def since(memory: dict[Any, Any], last: int) -> list[Any]:
     for number, at, db, client, argv in newest if newest[0][0] and last >= 0 else ():
         if number > last:
             words = " ".join(json.dumps(word, ensure_ascii=False) for word in argv)
-            lines.append(f"{at // SECOND}.{at % SECOND:06d} [{db} {client}:{port_of(at)}] {words}\n")
+            lines.append(f"{at // SECOND}.{at % SECOND:06d} [{db} {client}] {words}\n")
     return [newest[-1][0], "".join(lines)]
-
-
-def port_of(wall: int) -> int:
-    """Derive a client's ephemeral port from the time of its request."""
-    return 32_768 + wall // 997 % 28_000
 
 
 class Unreached(str):

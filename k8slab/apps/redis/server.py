@@ -105,7 +105,7 @@ class Conversation(Administration, Persistence):
         try:
             name = self.argv[0].lower()
             if name != "monitor" and not self.request.unheard:
-                note(self.site.memory, self.site.wall, self.db, self.request.client, self.argv)
+                note(self.site.memory, self.site.wall, self.db, self.request.peer, self.argv)
             gossip.announce(self)
             reply = self._reply(name, self.argv[1:])
             text = encoded(reply)

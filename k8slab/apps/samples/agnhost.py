@@ -89,7 +89,7 @@ class Agnhost:
         if action == "liveness":
             return _liveness(request, site)
         if action == "serve-hostname":
-            line = klog(site.wall, f"HTTP request from {request.client}:41234")
+            line = klog(site.wall, f"HTTP request from {request.peer}")
             return Answer(200, site.hostname, TEXT, (line,))
         if action == "porter":
             text = site.env.get(f"SERVE_PORT_{request.port}") or site.env.get(f"SERVE_TLS_PORT_{request.port}", "")
@@ -118,7 +118,7 @@ def _netexec(request: HTTPRequest, site: Site, origin: Origin) -> Answer:
     elif route == "/serverport":
         text = str(request.port)
     elif route == "/clientip":
-        text = f"{request.client}:41234"
+        text = request.peer
     elif route == "/echo":
         text, status = query.get("msg", ""), _number(query.get("code", ""), 200)
     elif route == "/header":

@@ -33,7 +33,7 @@ def request_back(request: HTTPRequest, site: Site, origin: Origin) -> Answer:
     own = _headers(request)
     lines = "".join(f"{name.title()}: {value}\n" for name, value in sorted(own.items()))
     text = f"Request served by {site.hostname}\n\nHTTP/1.1 {request.method} {request.path}\n\n{lines}"
-    line = f"{request.client}:41234 | {request.method} {request.path}"
+    line = f"{request.peer} | {request.method} {request.path}"
     return Answer(200, text + (f"\n{request.body}" if request.body else ""), TEXT, (line,))
 
 
@@ -70,9 +70,7 @@ def circle(request: HTTPRequest, site: Site, origin: Origin) -> Answer:
     """Answer like jpetazzo/color, with a circle in the colour that the Pod's name starts with."""
     name = re.split(r"[-.]", site.hostname)[0]
     place = f"{str(site.files.get(NAMESPACE, '')).strip() or 'default'}/{site.hostname}"
-    text = (
-        f"{CIRCLES.get(name, '')}This is pod {place} on linux/amd64, serving {request.path} for {request.client}:41234."
-    )
+    text = f"{CIRCLES.get(name, '')}This is pod {place} on linux/amd64, serving {request.path} for {request.peer}."
     return Answer(200, text + "\n", TEXT)
 
 

@@ -89,13 +89,13 @@ def whoami(request: HTTPRequest, site: Site, origin: Origin) -> Answer:
         found |= {
             "host": request.header("Host") or request.host,
             "method": request.method,
-            "remoteAddr": f"{request.client}:41234",
+            "remoteAddr": request.peer,
         }
         return Answer(
             200, json.dumps({**found, **({"name": name} if name else {})}, separators=(",", ":")) + "\n", JSON
         )
     text = f"Name: {name}\n" if name else ""
-    text += f"Hostname: {site.hostname}\nIP: 127.0.0.1\nIP: ::1\nIP: {own}\nRemoteAddr: {request.client}:41234\n"
+    text += f"Hostname: {site.hostname}\nIP: 127.0.0.1\nIP: ::1\nIP: {own}\nRemoteAddr: {request.peer}\n"
     wait = re.search(r"[?&]wait=(\d{1,4}(?:ms|s))\b", request.path)
     return Answer(200, text + _as_sent(request) + request.body, TEXT, took=duration(wait[1]) if wait else 0)
 
@@ -148,7 +148,7 @@ def http_echo(request: HTTPRequest, site: Site, origin: Origin) -> Answer:
         return Answer(200, '{"status":"ok"}\n', JSON)
     size = len(text.encode()) + 1
     asked = f'"{request.method} {request.path} HTTP/1.1"'
-    said = f"{request.host}:{request.port} {request.client}:41234 {asked} {status} {size}"
+    said = f"{request.host}:{request.port} {request.peer} {asked} {status} {size}"
     line = go_log(site.wall, f'{said} "{request.header("User-Agent")}" 12.3µs')
     version = origin.tag if origin.tag.startswith("0.") else "1.0.0"
     return Answer(status, text + "\n", (("X-App-Name", "http-echo"), ("X-App-Version", version), *TEXT), (line,))

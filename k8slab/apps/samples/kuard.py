@@ -53,7 +53,7 @@ PAGE = """\
 
 def kuard(request: HTTPRequest, site: Site, origin: Origin) -> Answer:
     """Answer a request for kuard's probe endpoints, environment or file browser."""
-    log = (go_log(site.wall, f"{request.client}:41234 {request.method} {request.path}"),)
+    log = (go_log(site.wall, f"{request.peer} {request.method} {request.path}"),)
     if request.route in ("/healthy", "/ready"):
         return Answer(200, "ok", TEXT, log)
     if request.route == "/env/api":

@@ -32,7 +32,8 @@ class Home:
         if request.tls or request.protocol != "http":
             return Answer(OTHER)
         answer = self._page(request, site)
-        return answer._replace(log=(f"[::ffff:{request.client}]:41234: response:{answer.status}",) * self.verbose)
+        line = f"[::ffff:{request.client}]:{request.client_port}: response:{answer.status}"
+        return answer._replace(log=(line,) * self.verbose)
 
     def _page(self, request: HTTPRequest, site: Site) -> Answer:
         path = self.root.rstrip("/") + posixpath.normpath("/" + request.route.lstrip("/"))

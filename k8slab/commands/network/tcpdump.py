@@ -115,8 +115,7 @@ def _primitive(kind: str, side: str, value: str) -> Test:
 
 def packets(passed: tuple[Any, ...]) -> Iterator[Packet]:
     """Yield the packets of a request and its response, from a `network.tap.Passed` record."""
-    number, at, client, address, port, protocol, asked, said, sent, got, took = passed
-    own = 32_768 + (at // 997 + number) % 28_000
+    number, at, client, own, address, port, protocol, asked, said, sent, got, took = passed
     there, back = (client, own, address, port), (address, port, client, own)
     if protocol.startswith("dns"):
         name = f"{number * 7919 % 65_536}"

@@ -15,6 +15,7 @@ from k8slab.analysis.graph import Key
 from k8slab.analysis.near_misses import changed_lines, names
 from k8slab.analysis.observer import Observer
 from k8slab.i18n import _, translate_engine
+from k8slab.network.failure_reasons import WRONG_ENDPOINT
 
 if TYPE_CHECKING:
     from k8slab.api.core_v1 import Node
@@ -175,6 +176,8 @@ def way_to(view: Observer, service: Any, endpoints: int) -> list[Finding]:
             continue
         cause, remedy = translate_engine(hop.detail), fix(as_sentence(translate_engine(hop.remedy)))
         reason, facts = (hop.cause.name, dict(hop.cause.facts)) if hop.cause else ("", {})
+        if reason in WRONG_ENDPOINT:
+            return [problem(service, "endpoints", cause, "services", describe(service, "Endpoints"), remedy)]
         if reason == "no-local-endpoint":
             everywhere = kubectl("patch", service, "-p", '{"spec":{"internalTrafficPolicy":"Cluster"}}')
             parts = describe(service, "Traffic Policy"), fix(remedy.description, everywhere)

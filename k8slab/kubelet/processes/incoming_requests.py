@@ -72,7 +72,7 @@ class Callers:
         if request.connection is not None and not request.hops and answer.status > 0:
             carried = request.connection.requests + 1
             connection = Connection(self.worker.ip, request.port, request.client, container.id, carried)
-            answer = _on_connection(answer, connection, container)
+            answer = _on_connection(answer, connection._replace(client_port=request.client_port), container)
         if request.unheard:
             return answer
         # nginx forwards a load's sample as an ordinary request, whose CPU time the backend's queue already counts.

@@ -12,6 +12,9 @@ from k8slab.network.proxy.rules import Choice, Endpoint, Rules, ServicePort, cho
 HASH = 16
 KERNEL = 1 << 31
 """The denominator with which the kernel stores a probability."""
+MASQUERADE = (
+    '-A KUBE-POSTROUTING -m comment --comment "kubernetes service traffic requiring SNAT" -j MASQUERADE --random-fully'
+)
 HEAD = (
     '-A PREROUTING -m comment --comment "kubernetes service portals" -j KUBE-SERVICES',
     '-A OUTPUT -m comment --comment "kubernetes service portals" -j KUBE-SERVICES',
@@ -19,7 +22,7 @@ HEAD = (
     "-A KUBE-MARK-MASQ -j MARK --set-xmark 0x4000/0x4000",
     "-A KUBE-POSTROUTING -m mark ! --mark 0x4000/0x4000 -j RETURN",
     "-A KUBE-POSTROUTING -j MARK --set-xmark 0x4000/0x0",
-    '-A KUBE-POSTROUTING -m comment --comment "kubernetes service traffic requiring SNAT" -j MASQUERADE --random-fully',
+    MASQUERADE,
 )
 LAST = (
     '-A KUBE-SERVICES -m comment --comment "kubernetes service nodeports; NOTE: this must be the last rule in this '

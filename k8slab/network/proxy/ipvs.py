@@ -4,8 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
+from k8slab.network.proxy import iptables
 from k8slab.network.proxy.rules import Endpoint, Rules, ServicePort, choice
 
+MASQUERADE = iptables.MASQUERADE
+"""The rule for source NAT, which IPVS leaves to iptables."""
 HEAD = (
     "IP Virtual Server version 1.2.1 (size=4096)",
     "Prot LocalAddress:Port Scheduler Flags",

@@ -12,6 +12,7 @@ from k8slab.network.proxy.rules import Endpoint, Rules, ServicePort, choice
 HASH = 8
 VERDICTS = "type ipv4_addr . inet_proto . inet_service : verdict"
 NODE_VERDICTS = "type inet_proto . inet_service : verdict"
+MASQUERADE = "masquerade fully-random"
 HOOKS = {
     "filter-prerouting": ("filter hook prerouting priority dstnat - 10", ["ct state new jump firewall-check"]),
     "filter-forward": (
@@ -117,7 +118,7 @@ def _usual(services: str) -> Iterator[str]:
         yield _block(f"chain {name}", [f"type {hook}; policy accept;", *rules])
     yield _block("chain mark-for-masquerade", ["meta mark set meta mark | 0x00004000"])
     masked = ["meta mark & 0x00004000 == 0x00000000 return", "meta mark set meta mark ^ 0x00004000"]
-    yield _block("chain masquerading", [*masked, "masquerade fully-random"])
+    yield _block("chain masquerading", [*masked, MASQUERADE])
     yield _block("chain reject-chain", ["reject"])
     yield _block("chain firewall-check", ["ip daddr . meta l4proto . th dport vmap @firewall-ips"])
     yield _block("chain service-endpoints-check", ["ip daddr . meta l4proto . th dport vmap @no-endpoint-services"])

@@ -118,7 +118,7 @@ class Request:
         self.method, self.query_params = request.method, dict(parse_qsl(query))
         self.headers = {name.lower(): value for name, value in request.headers}
         self.url = Module("url", path=path, query=query, hostname=request.host, port=request.port)
-        self.client = Module("client", host=request.client, port=40000)
+        self.client = Module("client", host=request.client, port=request.client_port)
         self._body, self.path_params = request.body, {}  # type: str, dict[str, str]
 
     def json(self) -> Any:
@@ -206,7 +206,7 @@ class FastAPI:
             self.session.stderr.write("ERROR:    Exception in ASGI application\n" + told(self.session, error, above=""))
             reply = Reply("Internal Server Error", 500)
         status = f"{reply.status_code} {responses.get(reply.status_code, '')}"
-        line = f'INFO:     {request.client}:40000 - "{request.method} {request.path} HTTP/1.1" {status}'
+        line = f'INFO:     {request.peer} - "{request.method} {request.path} HTTP/1.1" {status}'
         self.session.stdout.write(line + "\n")
         body = reply.body.decode() if isinstance(reply.body, bytes) else str(reply.body)
         return Answer(reply.status_code, body, tuple((name, str(value)) for name, value in reply.headers.items()))

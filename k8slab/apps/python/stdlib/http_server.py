@@ -73,7 +73,7 @@ class Handler(Walked):
         self.headers = Message()
         for name, value in request.headers:
             self.headers[name] = value
-        self.client_address, self.server = (request.client, 40000), server
+        self.client_address, self.server = (request.client, request.client_port), server
         self.rfile, self.wfile = io.BytesIO(request.body.encode("utf-8", "surrogateescape")), Stream()
         self._request, self._session = request, session
         self._status, self._fields = 0, []  # type: int, list[tuple[str, str]]

@@ -151,7 +151,7 @@ def _constraints(talk: Talk) -> Rows:
 def processes(talk: Talk, text: str) -> list[list[Any]]:
     """Return the rows of the process list."""
     local = talk.asked.get("local", True)
-    host = "localhost" if local else f"{talk.request.client}:{40000 + talk.site.served % 20000}"
+    host = "localhost" if local else talk.request.peer
     uptime = max(talk.site.wall - talk.site.started, 0) // 10**6
     own = [talk.site.served + 8, talk.asked.get("user", "root"), host, talk.db or None, "Query", 0]
     if talk.server.maria:

@@ -43,7 +43,7 @@ def _activity(talk: Talk, engine: Engine) -> Rows:
         yield None, None, 61 + at, None, None, "", *none[:3], begun, None, None, None, "Activity", wait, None, "", name
     now, oid = _stamp(talk.site.wall), FIRST_OID + talk.databases.index(talk.db)
     client = None if talk.asked.get("local") else talk.request.client or None
-    port = -1 if client is None else 40000 + talk.site.served % 20000
+    port = -1 if client is None else talk.request.client_port
     yield (oid, talk.db, 80 + talk.site.served, 10, talk.user, "psql", client, None, port, now, now, now, now, None,
            None, "active", talk.asked.get("sql", ""), "client backend")  # fmt: skip
 

@@ -104,9 +104,9 @@ class HAProxy:
         if not {"stdout", "stderr"} & {*targets}:
             return ()
         if not front.has("httplog") and not front.has("tcplog"):
-            return (f"Connect from {request.client}:41234 to port {request.port} ({front.name}/{front.mode.upper()})",)
+            return (f"Connect from {request.peer} to port {request.port} ({front.name}/{front.mode.upper()})",)
         stamp, took = f"{time_local(site.wall)[:20]}.{site.wall // 1000 % 1000:03}", answer.took // 1000
-        begin = f"{request.client}:41234 [{stamp}] {front.name} {way}"
+        begin = f"{request.peer} [{stamp}] {front.name} {way}"
         end = "SC" if answer.status <= 0 or answer[:2] == rules.page(503)[:2] else "LR" if "<" in way else "--"
         if front.mode == "tcp" or not front.has("httplog"):
             return (f"{begin} 1/0/{took} {len(answer.body)} {end} 1/1/0/0/0 0/0",)

@@ -54,7 +54,7 @@ def values(request: HTTPRequest, site: Site, uri: str, version: str) -> dict[str
         "host": (request.header("Host").partition(":")[0] or request.host).lower(), "hostname": site.hostname,
         "https": "on" if request.tls else "",
         "msec": f"{site.wall / SECOND:.3f}",
-        "nginx_version": version, "pid": "29", "remote_addr": request.client, "remote_port": "40322",
+        "nginx_version": version, "pid": "29", "remote_addr": request.client, "remote_port": str(request.client_port),
         "remote_user": request.login.partition(":")[0],
         "proxy_add_x_forwarded_for": f"{forwarded}, {request.client}" if forwarded else request.client,
         "request": f"{request.method} {request.path} {protocol}", "request_body": request.body,
