@@ -24,7 +24,7 @@ STRATEGIC_MERGE_PATCH = "application/strategic-merge-patch+json"
 APPLY_PATCH = "application/apply-patch+yaml"
 
 KNOCK = "knock"
-"""A request verb that only checks whether a server is reachable."""
+"""A request verb that only checks whether a server is reachable. The response is the server's version."""
 
 ADDED = "ADDED"
 MODIFIED = "MODIFIED"
@@ -112,6 +112,8 @@ class Request(Struct, frozen=True, kw_only=True):
     """A typed object (trusted as decoded), Unstructured, a plain dict or list, or JSON/YAML text per content_type."""
     content_type: str = JSON
     user: UserInfo = ADMIN
+    token: Any = None
+    """The token of a program in a Pod, if it has one. The API server authenticates it, which replaces `user`."""
     impersonate: UserInfo | None = None
     """The user to impersonate for this request, if any."""
     user_agent: str = ""

@@ -23,6 +23,7 @@ with lazy_imports(globals()):
 
 if TYPE_CHECKING:
     from k8slab.apiserver.interfaces import Surroundings
+    from k8slab.apiserver.tokens.lazy_token import LaterToken
 
 AUDIENCES = (AUDIENCE,)
 CREDENTIAL_ID = "authentication.kubernetes.io/credential-id"
@@ -69,6 +70,12 @@ class BearerTokens:
             return authenticated(self.server, token, AUDIENCES, audiences)
         except TokenError as error:
             raise TokenError(f"[{INVALID}, {error}]" if str(error) else INVALID) from None
+
+    def holder(self, token: str | LaterToken) -> UserInfo:
+        """Return the user of the token in a Pod's file. Raises TokenError."""
+        if isinstance(token, str):
+            return self.authenticate(token.strip()).user
+        return authenticated(self.server, token, AUDIENCES).user
 
 
 def listed(text: str) -> list[list[str]]:

@@ -37,7 +37,17 @@ ONLY = (
 PAGE_NOT_FOUND = "404 page not found\n"
 
 
-def discover(scheme: Scheme, path: str, accept: str = "", address: str = "127.0.0.1:6443") -> Response | None:
+def version_info(version: str) -> dict[str, str]:
+    """Return the `/version` document of a server with a version such as `v1.36.5`."""
+    major, minor = version.removeprefix("v").split(".")[:2]
+    emulated = {"emulationMajor": major, "emulationMinor": minor}
+    compatible = {"minCompatibilityMajor": major, "minCompatibilityMinor": str(int(minor) - 1)}
+    return {**VERSION, "major": major, "minor": minor, **emulated, **compatible, "gitVersion": version}
+
+
+def discover(
+    scheme: Scheme, path: str, accept: str = "", address: str = "127.0.0.1:6443", version: str = VERSION["gitVersion"]
+) -> Response | None:
     """Return the response to a GET of a non-resource path, or None if the path may be a resource path.
 
     Args:
@@ -45,10 +55,11 @@ def discover(scheme: Scheme, path: str, accept: str = "", address: str = "127.0.
         path: the request's path.
         accept: the Accept header.
         address: host and port under which clients reach the server.
+        version: the server's version.
     """
     parts = [part for part in path.split("/") if part]
     if parts == ["version"]:
-        return Response(200, dict(VERSION))
+        return Response(200, version_info(version))
     if parts and parts[0] in HEALTH:
         is_known = len(parts) == 1 or (len(parts) == 2 and parts[1] in CHECKS)
         return Response(200, "ok") if is_known else Response(404, PAGE_NOT_FOUND)

@@ -27,6 +27,7 @@ class Surroundings(Protocol):
 
     running: bool
     profiling: bool
+    version: str
     trouble: ApiError | None
     entrance: str
     clock: Clock

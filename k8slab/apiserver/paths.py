@@ -87,7 +87,7 @@ def document(
     if root == "apis" and version and server.aggregator.has_nothing(group, version):
         head = {"kind": "APIResourceList", "apiVersion": "v1", "groupVersion": f"{group}/{version}"}
         return Response(200, {**head, "resources": []}), negotiation.JSON
-    response = discover(server.scheme, path, accept, address)
+    response = discover(server.scheme, path, accept, address, server.version)
     return response, _discovery_type(response, accept)
 
 

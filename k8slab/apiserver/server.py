@@ -1,8 +1,8 @@
 """The API server: a function from requests to responses.
 
 The pipeline finds the resource, authorizes the request, and runs the verb (decode and default, admit, validate,
-commit). Errors become Status objects. Authentication happens earlier: in-process requests are trusted, and the HTTP
-front end authenticates its clients.
+commit). Errors become Status objects. Authentication happens earlier: the HTTP front end authenticates its clients,
+and in-process requests are trusted unless they carry a Pod's token.
 """
 
 from __future__ import annotations
@@ -21,6 +21,7 @@ from k8slab.apiserver.authorization import ALWAYS_ALLOW, AlwaysAllow, attributes
 from k8slab.apiserver.bootstrap import ADVERTISE_ADDRESSES, bootstrap, restore
 from k8slab.apiserver.call import Call
 from k8slab.apiserver.crd.registration import CustomResources
+from k8slab.apiserver.discovery import VERSION
 from k8slab.apiserver.impersonation import acting_as
 from k8slab.apiserver.localservices import LocalServices
 from k8slab.apiserver.rbac import RBAC
@@ -31,7 +32,7 @@ from k8slab.apiserver.renewals import Renewals
 from k8slab.apiserver.storage import Storage
 from k8slab.apiserver.subresources import RESOURCES, SUBRESOURCES
 from k8slab.apiserver.system_objects import Upkeep
-from k8slab.apiserver.tokens import Issuer
+from k8slab.apiserver.tokens import Issuer, TokenError
 from k8slab.apiserver.verbs.create import create
 from k8slab.apiserver.verbs.delete import delete
 from k8slab.apiserver.verbs.patch import patch
@@ -40,7 +41,7 @@ from k8slab.apiserver.verbs.update import update
 from k8slab.apiserver.verbs.watch import watch
 from k8slab.apiserver.versions import inward, outward
 from k8slab.apiserver.watchcache import Broadcaster
-from k8slab.errors import ApiError, method_not_allowed, no_such_resource, not_found
+from k8slab.errors import ApiError, method_not_allowed, no_such_resource, not_found, unauthorized
 from k8slab.lazy import lazy_imports
 from k8slab.sim.clock import MILLISECOND
 
@@ -111,6 +112,7 @@ class APIServer:
         entrance: the address that clients connect to.
         trouble: the error that requests get while the process runs but etcd does not respond.
         profiling: whether the profiling endpoints are enabled.
+        version: the version that it reports, which is the tag of its image.
         is_passing: whether `trouble` is transient, so that clients wait for it to end.
     """
 
@@ -130,6 +132,7 @@ class APIServer:
         hostnames: Sequence[str] = ("control-plane-1",),
     ) -> None:
         self.running = self.profiling = True
+        self.version = VERSION["gitVersion"]
         self.trouble: ApiError | None = None
         self.is_passing = False
         self.store = store
@@ -224,7 +227,12 @@ class APIServer:
         if not self.running and (self.trouble is None or request.verb in READ_VERBS):
             return refused(self)  # Otherwise a write continues until it fails at etcd.
         if request.verb == KNOCK:
-            return Response(200, None)
+            return Response(200, self.version)
+        if request.token is not None:
+            try:
+                request = request.replace(user=self.bearer_tokens.holder(request.token), token=None)
+            except TokenError:
+                return Response(401, unauthorized().status())
         return self.process(request) if self.auditor is None else self.auditor.handle(request)
 
     def process(self, request: Request, note: Note | None = None) -> Response:

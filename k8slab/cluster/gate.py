@@ -42,7 +42,7 @@ MAX_REFUSALS = 20
 #: Read-only verbs, which are not journalled.
 READ_VERBS = frozenset({"get", "list", "watch", KNOCK})
 #: Request fields that are not journalled, because a replay recomputes them.
-UNWRITTEN = frozenset({"sink", "note", "outside"})
+UNWRITTEN = frozenset({"sink", "note", "outside", "token"})
 #: Subresources that have side effects with any verb, because a WebSocket is opened with GET.
 SESSIONS = frozenset({"exec", "attach"})
 
@@ -302,7 +302,7 @@ def dump_request(request: Request) -> dict[str, Any]:
 
 def load_request(plain: dict[str, Any]) -> Request:
     """Rebuild a request from ``dump_request`` data. Raises msgspec.ValidationError if it is invalid."""
-    return msgspec.convert({**plain, "options": plain.get("options", {})}, Request)
+    return msgspec.convert({**plain, "options": plain.get("options", {}), "token": None}, Request)
 
 
 def _plain_body(body: Any) -> Any:

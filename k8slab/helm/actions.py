@@ -12,7 +12,6 @@ from typing import Any
 from k8slab.api import documents
 from k8slab.api.durations import parse as parse_duration
 from k8slab.api.scheme import NoMatch
-from k8slab.apiserver.discovery import VERSION
 from k8slab.errors import ApiError, K8sLabError
 from k8slab.helm import dependencies, readiness, values
 from k8slab.helm.charts import Chart
@@ -183,7 +182,7 @@ class Actions:
             return context
         resources = self._inv.access.scheme.all_resources()
         names = (name for each in resources for name in (each.api_version, f"{each.api_version}/{each.kind}"))
-        context = context._replace(kube_version=VERSION["gitVersion"], api_versions=tuple(sorted(set(names))))
+        context = context._replace(kube_version=self._inv.access.knock(), api_versions=tuple(sorted(set(names))))
         return context if self._dry_run == "client" else context._replace(lookup=self._lookup)
 
     def _lookup(self, api_version: str, kind: str, namespace: str, name: str) -> values.Values:

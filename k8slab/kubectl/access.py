@@ -8,6 +8,7 @@ from typing import Any
 from k8slab.api.request import KNOCK, STRATEGIC_MERGE_PATCH, Options, Preconditions, Request, UserInfo
 from k8slab.api.scheme import Resource
 from k8slab.api.wire import to_wire
+from k8slab.apiserver.discovery import VERSION
 from k8slab.errors import ApiError, ConnectionRefused
 from k8slab.kubectl.failure import CommandError, is_lost
 from k8slab.lazy import lazy_imports
@@ -89,8 +90,8 @@ class Access:
             raise error
         return response.body
 
-    def knock(self) -> None:
-        """Raise CommandError or ApiError if no server responds at the address."""
+    def knock(self) -> str:
+        """Return the server's version. Raise CommandError or ApiError if no server responds at the address."""
         if self.obstacle:
             raise CommandError(self.obstacle, plain=True)
         response = self.client.request(Request(verb=KNOCK, resource="", user=self.user, server=self.server))
@@ -98,6 +99,7 @@ class Access:
             error = ApiError.from_answer(response.code, response.body)
             if is_lost(error):
                 raise error
+        return response.body if isinstance(response.body, str) else VERSION["gitVersion"]
 
     def get(self, resource: Resource, name: str, namespace: str | None, subresource: str = "") -> dict[str, Any]:
         """Get one object."""

@@ -29,9 +29,9 @@ _OPTIONS = {
 
 def raw_get(inv: Any, path: str) -> str:
     """Return the response body for a GET request. Raises ApiError (NotFound) for an unknown path."""
-    inv.access.knock()
+    version = inv.access.knock()
     path, _, query = path.partition("?")
-    page = _page(inv, path, query)
+    page = _page(inv, path, query, version)
     if page is not None:
         return _text(page)
     told = _metrics(inv, path)
@@ -52,7 +52,7 @@ def _metrics(inv: Any, path: str) -> str | None:
     return _text(found) if found.is_success else None
 
 
-def _page(inv: Any, path: str, query: str) -> Response | None:
+def _page(inv: Any, path: str, query: str, version: str) -> Response | None:
     """Return the response for a non-resource path, or None if the path may be a resource."""
     pages = getattr(inv.session, "page", None)
     if pages is not None and locate(path) is None:
@@ -60,7 +60,7 @@ def _page(inv: Any, path: str, query: str) -> Response | None:
         return found
     if is_profile(path) and getattr(inv.session, "profiling", True):
         return profile(path)[0]
-    return Health({}).answer(path, query.encode()) or discover(inv.access.scheme, path)
+    return Health({}).answer(path, query.encode()) or discover(inv.access.scheme, path, version=version)
 
 
 def _text(response: Response) -> str:
@@ -87,10 +87,10 @@ def raw_send(inv: Any, method: str, path: str) -> str:
     if len(files) != 1 and (files or method != "DELETE"):
         raise inv.usage_error("--raw can only use a single local file or stdin")
     _check(inv, path)
-    inv.access.knock()
+    version = inv.access.knock()
     text = "" if not files else inv.stdin if files[0] == "-" else inv.read_file(files[0])
     path, _, query = path.partition("?")
-    page = _page(inv, path, query)
+    page = _page(inv, path, query, version)
     if page is not None:
         check_method(method, path, page)
         return _text(page)

@@ -83,5 +83,5 @@ def list_refusal(client: Client, resource: str, namespace: str) -> str:
     try:
         client.list(resource, namespace or None, limit=1)
     except ApiError as error:
-        return error.message if error.code == 403 else ""
+        return error.message if error.code in (401, 403) else ""
     return ""

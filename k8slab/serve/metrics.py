@@ -13,7 +13,7 @@ from collections.abc import Iterable
 from typing import TYPE_CHECKING
 
 from k8slab.api.request import APPLY_PATCH
-from k8slab.apiserver.discovery import VERSION
+from k8slab.apiserver.discovery import version_info
 from k8slab.apiserver.exposition import Family, Histogram, text
 from k8slab.apiserver.routes import CONNECT, Place, locate
 from k8slab.apiserver.storage_metrics import stored
@@ -153,7 +153,7 @@ class Metrics:
             virtual, resident = _memory()
             yield gauge("process_virtual_memory_bytes", "Bytes of address space.", virtual)
             yield gauge("process_resident_memory_bytes", "Bytes in memory.", resident)
-        yield _build()
+        yield _build(self._cluster.server.version)
 
 
 class Meter:
@@ -208,12 +208,13 @@ def _verb(exchange: Exchange, place: Place) -> str:
     return VERBS.get(verb_of(exchange, place), "other")
 
 
-def _build() -> Family:
+def _build(version: str) -> Family:
+    info = version_info(version)
     fields = {
-        "build_date": VERSION["buildDate"], "compiler": VERSION["compiler"], "git_commit": VERSION["gitCommit"],
-        "git_tree_state": VERSION["gitTreeState"], "git_version": VERSION["gitVersion"],
-        "go_version": VERSION["goVersion"], "major": VERSION["major"], "minor": VERSION["minor"],
-        "platform": VERSION["platform"],
+        "build_date": info["buildDate"], "compiler": info["compiler"], "git_commit": info["gitCommit"],
+        "git_tree_state": info["gitTreeState"], "git_version": info["gitVersion"],
+        "go_version": info["goVersion"], "major": info["major"], "minor": info["minor"],
+        "platform": info["platform"],
     }  # fmt: skip
     made = Family("kubernetes_build_info", "Always 1; the labels give the Kubernetes version.", "gauge", tuple(fields))
     made.set(1, *fields.values())

@@ -21,7 +21,6 @@ from k8slab.serve.exchange import JSON, TEXT
 if TYPE_CHECKING:
     from k8slab.apiserver import APIServer
 
-INFO = {"title": "Kubernetes", "version": "v1.36.2"}
 OTHERS = (".well-known/openid-configuration", "openid/v1/jwks", "version")
 PATCHES = (
     "application/apply-patch+yaml",
@@ -62,7 +61,7 @@ class OpenAPI:
 
     def __init__(self, server: APIServer) -> None:
         self._server = server
-        self._made: dict[str, tuple[tuple[int, ...], bytes]] = {}
+        self._made: dict[str, tuple[tuple[object, ...], bytes]] = {}
 
     def document(self, path: str, accept: str = "") -> tuple[Response, str]:
         """Return the response and content type for a path below `/openapi/`."""
@@ -95,7 +94,7 @@ class OpenAPI:
         return {"serverRelativeURL": f"/openapi/v3/{name}?hash={digest}"}
 
     def _cached(self, name: str) -> bytes:
-        version = self._version(name)
+        version = (self._server.version, *self._version(name))
         found = self._made.get(name)
         if found is None or found[0] != version:
             found = self._made[name] = (version, self._document(name))
@@ -121,7 +120,7 @@ class OpenAPI:
                 paths |= Paths(self._server, definitions, resource).made()
         return {
             "openapi": "3.0.0",
-            "info": INFO,
+            "info": {"title": "Kubernetes", "version": self._server.version},
             "paths": paths,
             "components": {"schemas": dict(sorted(definitions.schemas.items()))},
         }
@@ -133,7 +132,7 @@ class OpenAPI:
             paths |= Paths(self._server, definitions, resource).made()
         return {
             "swagger": "2.0",
-            "info": INFO,
+            "info": {"title": "Kubernetes", "version": self._server.version},
             "paths": paths,
             "definitions": dict(sorted(definitions.schemas.items())),
         }

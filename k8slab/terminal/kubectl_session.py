@@ -12,6 +12,7 @@ from k8slab.api.request import Response, UserInfo
 from k8slab.apiserver.tokens.issuer import TokenError
 from k8slab.cluster.controlplane.expiry import server_expiry_error
 from k8slab.pki.x509 import Authority
+from k8slab.runtime.filesystem import INSTALLED
 from k8slab.sim.clock import MILLISECOND
 from k8slab.terminal.caller import host_disk, host_network
 from k8slab.terminal.host_disk import HostDisk
@@ -105,6 +106,16 @@ class Session:
             Held(" ".join(["kubectl port-forward", *words]), ports)
         )
         return name
+
+    @property
+    def kubectl_version(self) -> str:
+        """The version of the kubectl package if it was upgraded, or "". A notebook uses the first node's package."""
+        installed = self._written(f"{INSTALLED}/kubectl")
+        return f"v{installed}" if installed else ""
+
+    def _written(self, path: str) -> str | None:
+        first = next(iter(self._cluster.kubelets.values()), None)
+        return first.files.written(path) if first is not None else None
 
     @property
     def authority(self) -> Authority:

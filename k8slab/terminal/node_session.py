@@ -64,6 +64,10 @@ class NodeSession(Session):
         A script on the node, not the user, may have written the arguments.
         """
 
+    def _written(self, path: str) -> str | None:
+        found: str | None = self.shell.files.get(path)
+        return found
+
     def for_reading(self) -> Self:
         """Return a read-only copy of the session for hints and completion, in the node's current namespace."""
         reading = super().for_reading()

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from k8slab.api.timestamps import parse
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
@@ -35,13 +36,18 @@ class LaterToken:
         self.first = self._issued = claims["iat"]
         self.lifetime = lifetime
 
-    def __str__(self) -> str:
+    def claims(self) -> dict[str, Any]:
+        """Return the claims of the token that its holder has now, without signing it."""
         issued = self._due()
-        if issued != self._issued and self._is_account_there():
-            self._claims = self._renewed(issued)
+        if issued != self._issued and (uid := self._account_at(issued)):
+            self._claims = self._renewed(issued, uid)
             self._issued, self._text = issued, ""
+        return self._claims
+
+    def __str__(self) -> str:
+        claims = self.claims()
         if not self._text:
-            self._text = self._server.tokens.sign(self._claims)
+            self._text = self._server.tokens.sign(claims)
         return self._text
 
     def __len__(self) -> int:
@@ -57,15 +63,18 @@ class LaterToken:
         now = self._server.clock.unix_us // SECOND
         return self.first + max(0, now - self.first) // period * period
 
-    def _is_account_there(self) -> bool:
+    def _account_at(self, issued: int) -> str:
+        """Return the UID of the token's ServiceAccount, which may be a re-created one, or "" if it had none then."""
         about = self._claims["kubernetes.io"]
         account = self._server.peek("serviceaccounts", about["serviceaccount"]["name"], about["namespace"])
-        return account is not None and account.metadata.uid == about["serviceaccount"]["uid"]
+        existed = account is not None and parse(account.metadata.creationTimestamp) <= issued * SECOND
+        return str(account.metadata.uid) if existed else ""
 
-    def _renewed(self, issued: int) -> dict[str, Any]:
+    def _renewed(self, issued: int, uid: str) -> dict[str, Any]:
         """Return the claims of the token reissued at time ``issued``."""
         claims, shift = self._claims, issued - self._issued
         about = dict(claims["kubernetes.io"])
+        about["serviceaccount"] = {**about["serviceaccount"], "uid": uid}
         if "warnafter" in about:
             about["warnafter"] += shift
         times = {name: claims[name] + shift for name in ("exp", "iat", "nbf")}

@@ -20,6 +20,7 @@ from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
     from k8slab.apiserver.interfaces import Surroundings
+    from k8slab.apiserver.tokens.lazy_token import LaterToken
 
 LEEWAY = 60
 """Seconds for which an expired token is still accepted, to allow for clock skew."""
@@ -42,19 +43,19 @@ class Authenticated(Struct, frozen=True, kw_only=True):
 
 
 def authenticated(
-    server: Surroundings, token: str, implicit: tuple[str, ...], wanted: tuple[str, ...] = ()
+    server: Surroundings, token: str | LaterToken, implicit: tuple[str, ...], wanted: tuple[str, ...] = ()
 ) -> Authenticated:
     """Validate a service account token, and return its user and matching audiences.
 
     Args:
         server: provides the accounts, Pods, Nodes, Secrets and the time.
-        token: the token.
+        token: the token. A lazy one comes from this server, so it needs no signature.
         implicit: the server's own audiences.
         wanted: the accepted audiences (empty: the server's own).
 
     Raises TokenError if the token is invalid.
     """
-    claims = server.tokens.claims(token)
+    claims = server.tokens.claims(token) if isinstance(token, str) else token.claims()
     given = tuple(_list(claims.get("aud"))) or implicit
     asked = wanted or implicit
     audiences = tuple(each for each in given if each in asked)
@@ -63,7 +64,7 @@ def authenticated(
     secret = None
     try:
         if claims["iss"] == LEGACY_ISSUER:
-            user, secret = _legacy(server, token, claims)
+            user, secret = _legacy(server, str(token), claims)
         else:
             user = _bound(server, claims)
     except (KeyError, TypeError, AttributeError):
@@ -125,6 +126,8 @@ def _check_account(server: Surroundings, namespace: str, reference: dict[str, st
         raise TokenError(f'serviceaccounts "{name}" not found')
     if account.metadata.uid != uid:
         raise TokenError(f"service account UID ({account.metadata.uid}) does not match claim ({uid})")
+    if _ended_before(server, account):
+        raise TokenError(f"service account {namespace}/{name} has been deleted")
 
 
 def _check_bound(server: Surroundings, kind: str, reference: dict[str, str], namespace: str | None) -> None:
@@ -154,6 +157,8 @@ def _legacy(server: Surroundings, token: str, claims: dict[str, Any]) -> tuple[U
     account = server.peek("serviceaccounts", name, namespace)
     if account is None:
         raise TokenError(f'serviceaccounts "{name}" not found')
+    if account.metadata.deletionTimestamp:
+        raise TokenError(f"ServiceAccount {namespace}/{name} has been deleted")
     if account.metadata.uid != uid:
         raise TokenError(f"ServiceAccount UID ({account.metadata.uid}) does not match claim ({uid})")
     if (secret.metadata.labels or {}).get(INVALID_SINCE):

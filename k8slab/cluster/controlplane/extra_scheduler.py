@@ -27,7 +27,7 @@ from k8slab.scheduler.eventhandlers import QUALIFIED
 from k8slab.sim.clock import MILLISECOND, SECOND
 
 with lazy_imports(globals()):
-    from k8slab.kubelet.processes.api_clients import account_of
+    from k8slab.kubelet.processes.api_clients import WithToken, account_of, token_of
 
 if TYPE_CHECKING:
     from k8slab.client.candidate import Candidate
@@ -120,6 +120,8 @@ class FurtherScheduler:
         has_own = self._flags.get("kubeconfig") or documents.map_at(document, "clientConnection").get("kubeconfig")
         user = None if has_own else account_of(self._worker.pod)
         client: Client = self._cluster.component_client(SCHEDULER, host=host, user=user)
+        if user is not None:
+            client.handle = WithToken(client.handle, user, token_of(self._worker)).handle
         return client
 
     def _make(self, client: Client, document: dict[str, Any], source: Any) -> Scheduler:

@@ -72,6 +72,7 @@ if TYPE_CHECKING:
 
 STORE = "https://127.0.0.1:2379"
 """The default etcd URL of an API server."""
+VERSION_TAG = re.compile(r":(v\d{1,4}\.\d{1,4}\.\d{1,4})\b")
 STORE_PATIENCE = 20 * SECOND
 """How long a starting API server tries to reach etcd."""
 IN_USE = (
@@ -328,6 +329,8 @@ class ControlPlane:
             self._guard()
             cluster.server.allocators.offer_ports(*node_ports(self.containers[place].argv))
             self._take_files(place)
+            if tag := VERSION_TAG.search(self.containers[place].container.spec.image or ""):
+                cluster.server.version = tag[1]
         if name in (API_SERVER, ETCD) and cluster.masters is None:
             self._serve()
         elif name == API_SERVER and not hears_others(self.containers[place].argv):

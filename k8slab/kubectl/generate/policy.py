@@ -119,7 +119,7 @@ def _token(inv: Any) -> None:
         "apiVersion": "authentication.k8s.io/v1",
         "kind": "TokenRequest",
         "metadata": {"name": name},
-        "spec": spec,
+        "spec": spec | _bound_object(inv),
     }
     accounts = inv.access.scheme.resource("serviceaccounts")
     try:
@@ -132,6 +132,21 @@ def _token(inv: Any) -> None:
     if not token:
         raise CommandError("failed to create token: no token in server response")
     inv.print(token)
+
+
+def _bound_object(inv: Any) -> Object:
+    """Return the part of a TokenRequest's spec that binds the token to an object. Raises CommandError."""
+    kind, name, uid = (inv.flags[f"bound-object-{part}"] for part in ("kind", "name", "uid"))
+    if not kind:
+        if name or uid:
+            flag = "--bound-object-name" if name else "--bound-object-uid"
+            raise CommandError(f"{flag} can only be set if --bound-object-kind is provided")
+        return {}
+    if kind not in ("Node", "Pod", "Secret"):
+        raise CommandError("supported --bound-object-kind values are Node, Pod, Secret")
+    if not name:
+        raise CommandError("--bound-object-name is required if --bound-object-kind is provided")
+    return {"boundObjectRef": {"kind": kind, "apiVersion": "v1", "name": name} | ({"uid": uid} if uid else {})}
 
 
 _TOKEN = Command(

@@ -17,7 +17,6 @@ from k8slab.kubectl.verbs.clusterdump import dump
 
 CLIENT_VERSION = "v1.36.2"
 KUSTOMIZE_VERSION = "v5.8.1"
-SERVER_VERSION = "v1.36.2"
 
 
 _CLUSTER_SERVICES = "kubernetes.io/cluster-service=true"
@@ -119,7 +118,8 @@ def _version(inv: Any) -> None:
     output = inv.flags["output"]
     if output not in ("", "json", "yaml"):
         raise CommandError("--output must be 'yaml' or 'json'")
-    versions = {"clientVersion": _details(CLIENT_VERSION), "kustomizeVersion": KUSTOMIZE_VERSION}
+    client = getattr(inv.session, "kubectl_version", "") or CLIENT_VERSION
+    versions: dict[str, Any] = {"clientVersion": _details(client), "kustomizeVersion": KUSTOMIZE_VERSION}
     lost: Exception | None = None
     if not inv.flags["client"]:
         try:
@@ -131,15 +131,15 @@ def _version(inv: Any) -> None:
     elif output == "yaml":
         inv.write(goyaml.dump(versions) + "\n")
     else:
-        inv.print(f"Client Version: {CLIENT_VERSION}\nKustomize Version: {KUSTOMIZE_VERSION}")
+        inv.print(f"Client Version: {client}\nKustomize Version: {KUSTOMIZE_VERSION}")
         if "serverVersion" in versions:
-            inv.print(f"Server Version: {SERVER_VERSION}")
+            inv.print(f"Server Version: {versions['serverVersion']['gitVersion']}")
     if lost is not None:
         raise lost
 
 
 def _details(version: str) -> dict[str, str]:
-    major, minor, _ = version.lstrip("v").split(".")
+    major, minor, *_ = *version.lstrip("v").split("."), ""
     return {"major": major, "minor": minor, "gitVersion": version, "platform": "linux/amd64"}
 
 

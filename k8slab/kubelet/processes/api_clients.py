@@ -3,17 +3,36 @@
 from __future__ import annotations
 
 import hashlib
+from collections.abc import Callable
+from typing import TYPE_CHECKING, Any
 
 from k8slab.api import core_v1 as core
-from k8slab.api.request import UserInfo
+from k8slab.api.request import Request, Response, UserInfo
 from k8slab.apiserver.tokens.validator import account_groups
 from k8slab.client import Client
 from k8slab.kubelet.pod.container import Container
+from k8slab.kubelet.volumes.setup import mounted
 from k8slab.runtime.program import Program
 from k8slab.runtime.registry import plugins
 from k8slab.sim.clock import MILLISECOND
 
+if TYPE_CHECKING:
+    from k8slab.kubelet.pod.worker import PodWorker
+
+ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount"
+TOKEN = f"{ACCOUNT}/token"
 SAID_AFTER, ENDS_AFTER = 100 * MILLISECOND, 200 * MILLISECOND
+
+
+class WithToken:
+    """A request handler that adds a Pod's token to the requests of its ServiceAccount, for the server to validate."""
+
+    def __init__(self, handle: Callable[[Request], Response], user: UserInfo, token: Any) -> None:
+        self._handle, self._user, self._token = handle, user, token
+
+    def handle(self, request: Request) -> Response:
+        """Send a request. One with other credentials, such as those of a kubeconfig, gets no token."""
+        return self._handle(request.replace(token=self._token) if request.user == self._user else request)
 
 
 class _Log:
@@ -49,7 +68,7 @@ def worked(
     """
     from k8slab.runtime.api_client import Task
 
-    own = client_of(client, pod, program.client)
+    own = client_of(client, pod, program.client, (files or {}).get(TOKEN))
     seed = int.from_bytes(hashlib.sha256(pod.metadata.uid.encode()).digest()[:8], "big")
     log = _Log(container)
     work = plugins().clients[program.client](Task(own, pod.metadata.namespace, argv, env, seed, log, files or {}))
@@ -64,16 +83,24 @@ def worked(
     return program.but(logs=logs, exit_code=work.code, runs_for=ends)
 
 
-def client_of(client: Client, pod: core.Pod, agent: str) -> Client:
+def client_of(client: Client, pod: core.Pod, agent: str, token: Any = None) -> Client:
     """Return an API client that is authenticated as a Pod's ServiceAccount.
 
     Args:
         client: a client connected to the API server.
         pod: the Pod in which the program runs.
         agent: the program's user agent.
+        token: the content of the program's token file, if it has one.
     """
     user = account_of(pod)
-    return Client(client.handle, client.clock, client.trace, user=user, user_agent=agent, scheme=client.scheme)
+    handle = WithToken(client.handle, user, token).handle
+    return Client(handle, client.clock, client.trace, user=user, user_agent=agent, scheme=client.scheme)
+
+
+def token_of(worker: PodWorker) -> Any:
+    """Return the ServiceAccount token that a Pod's containers have mounted, or None."""
+    found = (mounted(each, worker.sandbox.volumes).get(TOKEN) for each in worker.pod.spec.containers)
+    return next((token for token in found if token is not None), None)
 
 
 def account_of(pod: core.Pod) -> UserInfo:

@@ -16,13 +16,11 @@ from k8slab.client import Client
 from k8slab.errors import connection_refused
 from k8slab.kubectl.disk import InShell
 from k8slab.kubectl.flags import FILES
-from k8slab.kubelet.processes.api_clients import client_of
+from k8slab.kubelet.processes.api_clients import ACCOUNT, TOKEN, client_of
 from k8slab.runtime.exchange import LOOPBACK
 from k8slab.runtime.host_barrier import confined, unconfined
 from k8slab.sim.clock import SECOND
 
-ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount"
-TOKEN = f"{ACCOUNT}/token"
 READS = ("get", "list", "watch")
 
 
@@ -141,7 +139,7 @@ def kubectl(client: Client, pod: core.Pod, words: list[str], shell: Any, stdin: 
     if left_out and not files_left:
         return Said(0, "", told)
     namespace = pod.metadata.namespace or "default"
-    session = Session(client_of(client, pod, "kubectl"), namespace, shell, elapsed, client)
+    session = Session(client_of(client, pod, "kubectl", shell.files.get(TOKEN)), namespace, shell, elapsed, client)
     session.in_cluster, session.on_host = TOKEN in shell.files, bool(pod.spec.hostNetwork)
     try:
         result = confined(run)(words, session, stdin)

@@ -18,7 +18,7 @@ from k8slab.runtime.resolver import HOSTS, in_hosts, is_address
 with lazy_imports(globals()):
     from k8slab.kubelet.host.node_answers import Host
     from k8slab.kubelet.pod.sysctls import setting
-    from k8slab.kubelet.processes.api_clients import client_of
+    from k8slab.kubelet.processes.api_clients import client_of, token_of
     from k8slab.kubelet.processes.in_cluster_kubectl import kubectl
     from k8slab.kubelet.processes.load_generators import press
     from k8slab.kubelet.processes.process_list import environment_of, owned, root_of, seen, tasks
@@ -105,6 +105,8 @@ _OF_POD: dict[type, Callable[..., Any]] = {
     queries.Sysctl: setting,
     queries.SendLoad: press,
     queries.Helm: lambda *_: (1, "", "k8slab: helm does not run in Pods. Run it in a cell or in the terminal.\n"),
-    queries.ListRefusal: lambda worker, *asked: list_refusal(client_of(worker.kubelet.client, worker.pod, ""), *asked),
+    queries.ListRefusal: lambda worker, *asked: list_refusal(
+        client_of(worker.kubelet.client, worker.pod, "", token_of(worker)), *asked
+    ),
     queries.Kubectl: lambda worker, *command: tuple(kubectl(worker.kubelet.client, worker.pod, *command)),
 }

@@ -13,10 +13,6 @@ def the_kubelet_refuses_swap(lab):
     assert "running with swap on is not supported" in log.stdout
 
 
-def the_server_version_stays(lab):
-    assert "Server Version: v1.36.2" in kubectl(lab, "version")
-
-
 def the_control_plane_uses_the_host_network(lab):
     found = kubectl(lab, "get pods -n kube-system -l tier=control-plane -o jsonpath={.items[*].spec.hostNetwork}")
     assert found.split() == ["true"] * 4

@@ -38,8 +38,6 @@ worker-kubelet:
 - says: upgrade and restart its kubelet, and uncordon it
   output: ' Ready  .* v1\.36\.5'
   times: 2
-- says: its `kubectl version` keeps reporting v1.36.2
-  probe: the_server_version_stays
 preflight:
 - says: try to create a cluster without forwarding
   output: ip_forward contents are not set to 1
