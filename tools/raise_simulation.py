@@ -117,6 +117,16 @@ def network() -> Lab:
     return lab
 
 
+def revoked_token() -> Lab:
+    """Delete the ServiceAccount of a Pod that uses kubectl."""
+    lab = Lab(workers=1, seed=8)
+    grant = "create rolebinding edit --clusterrole=edit --serviceaccount=default:default"
+    script = "sh -c 'kubectl create configmap early; sleep 45; kubectl create configmap late'"
+    _kubectl(lab, grant, f"run client --image=alpine/k8s:1.36.2 --restart=Never --command -- {script}")
+    _kubectl(lab, "delete serviceaccount default")
+    return lab
+
+
 def _object(version: str, kind: str, name: str, **fields: object) -> dict:
     return {"apiVersion": version, "kind": kind, "metadata": {"name": name}, **fields}
 
@@ -130,7 +140,7 @@ def _kubectl(lab: Lab, *commands: str) -> None:
 
 def labs() -> list[Lab]:
     """Run the labs whose histories are compared."""
-    return [workloads(), credentials(), cloud(), overload(), desktop(), network()]
+    return [workloads(), credentials(), cloud(), overload(), desktop(), network(), revoked_token()]
 
 
 def digest(finished: list[Lab]) -> str:
