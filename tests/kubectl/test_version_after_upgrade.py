@@ -42,5 +42,6 @@ def test_a_saved_lab_keeps_its_versions(tmp_path):
     lab.node("control-plane-1").sh(f"{install}; kubeadm upgrade apply v1.36.5 -y", echo=False)
     lab.run("1m")
     lab.save(tmp_path / "upgraded.k8slab")
-    opened = Lab.load(tmp_path / "upgraded.k8slab")
-    assert versions(opened.kubectl("version -o json", echo=False)) == ("v1.36.6", "v1.36.5")
+    lab.serve(data_dir=tmp_path / "data", kubeconfig=tmp_path / "kubeconfig", port=0).stop()
+    for opened in (Lab.load(tmp_path / "upgraded.k8slab"), Lab.restore(tmp_path / "data")):
+        assert versions(opened.kubectl("version -o json", echo=False)) == ("v1.36.6", "v1.36.5")

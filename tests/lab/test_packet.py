@@ -147,6 +147,15 @@ def test_a_wrong_address_in_a_manual_slice_is_not_kube_proxys_fault(lab):
     assert "kube-proxy" not in said + str(fork.diagnose("service/manual"))
 
 
+def test_a_silent_kubelet_is_not_kube_proxys_fault(lab):
+    fork = lab.fork()
+    node = fork.kubectl("get pods -l app=web -o jsonpath={.items[0].spec.nodeName}", echo=False).stdout
+    fork.node(node).sh("systemctl disable --now kubelet; reboot", echo=False)
+    fork.run("10s")
+    said = last_lines(fork.packet("node/control-plane-1", fork.get("service/web").spec.clusterIP))
+    assert f"check the kubelet on {node}" in said and "kube-proxy" not in said
+
+
 def masqueraded(lab, source, target):
     return [hop for hop in lab.packet(source, target).graph.graph["journey"].hops if hop.action == "masquerade"]
 

@@ -59,6 +59,7 @@ from k8slab.controllers.controller import Options
 from k8slab.errors import quote
 from k8slab.kubelet.config.configuration import STATIC_PODS
 from k8slab.kubelet.config.startup import dialled, misdirected
+from k8slab.kubelet.host.addon_manifests import VERSION
 from k8slab.runtime.program import Program
 from k8slab.scheduler import Scheduler
 from k8slab.scheduler.configuration import ConfigurationError, load_configuration
@@ -329,8 +330,7 @@ class ControlPlane:
             self._guard()
             cluster.server.allocators.offer_ports(*node_ports(self.containers[place].argv))
             self._take_files(place)
-            if tag := VERSION_TAG.search(self.containers[place].container.spec.image or ""):
-                cluster.server.version = tag[1]
+            self._take_version(self.containers[place].container.spec.image or "")
         if name in (API_SERVER, ETCD) and cluster.masters is None:
             self._serve()
         elif name == API_SERVER and not hears_others(self.containers[place].argv):
@@ -365,6 +365,11 @@ class ControlPlane:
         self._cluster.server.bearer_tokens.file = tokens or ""
         self.follow_files()
 
+    def _take_version(self, image: str) -> None:
+        """Make the API server report the version in its image's tag, if the tag is one."""
+        if tag := VERSION_TAG.search(image):
+            self._cluster.server.version = tag[1]
+
     def follow_files(self) -> None:
         """Configure the API server's auditing and encryption from `audited` and `vault`."""
         server = self._cluster.server
@@ -374,14 +379,16 @@ class ControlPlane:
             audit_log.begin(server, self._cluster.kubelets[machine], asked)
 
     def dump(self) -> dict[str, Any]:
-        """Return the settings that API servers read from files at startup, as plain data. Empty if there are none."""
+        """Return the API server's version and its settings from files, as plain data. Empty if all are the defaults."""
         eras, images = self.vault.dump(), self._cluster.server.image_policy
         tokens = self._cluster.server.bearer_tokens.file
-        if not (eras or images or tokens) and (self.audited is None or not self.audited[1].policy_path):
+        version = self._cluster.server.version
+        if not (eras or images or tokens or version != VERSION) and (self.audited is None or not self.audited[1].policy_path):
             return {}
         ready = [place for place in self.containers if place in self._resumed or place not in self._starting]
         servers = [machine for machine, name in ready if name == API_SERVER]
-        return {"servers": servers, "audit": self.audited, "encryption": eras, "images": images, "tokens": tokens}
+        settings = {"audit": self.audited, "encryption": eras, "images": images, "tokens": tokens}
+        return {"servers": servers, "version": version, **settings}
 
     def resume(self, record: dict[str, Any]) -> None:
         """Restore the state from `dump` before the containers start. Call `follow_files` afterwards."""
@@ -390,6 +397,7 @@ class ControlPlane:
         self.vault.resume(record["encryption"])
         self._cluster.server.image_policy = msgspec.convert(record.get("images"), ImagePolicy | None)
         self._cluster.server.bearer_tokens.file = record.get("tokens", "")
+        self._take_version(f":{record.get('version', VERSION)}")
 
     def _misconfigured(self, name: str, kubelet: Kubelet, running: Running) -> tuple[str, ...]:
         """Return the fatal log lines of a scheduler or API server with an invalid configuration file."""

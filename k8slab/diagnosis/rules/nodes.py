@@ -177,7 +177,9 @@ def way_to(view: Observer, service: Any, endpoints: int) -> list[Finding]:
         cause, remedy = translate_engine(hop.detail), fix(as_sentence(translate_engine(hop.remedy)))
         reason, facts = (hop.cause.name, dict(hop.cause.facts)) if hop.cause else ("", {})
         if reason in WRONG_ENDPOINT:
-            return [problem(service, "endpoints", cause, "services", describe(service, "Endpoints"), remedy)]
+            silent = view.graph.get("Node", "", facts["there"]) if "pod" in facts else None
+            listed = problem(service, "endpoints", cause, "services", describe(service, "Endpoints"), remedy)
+            return (problems(view.examine(silent)) if silent else []) or [listed]
         if reason == "no-local-endpoint":
             everywhere = kubectl("patch", service, "-p", '{"spec":{"internalTrafficPolicy":"Cluster"}}')
             parts = describe(service, "Traffic Policy"), fix(remedy.description, everywhere)
