@@ -383,7 +383,8 @@ class ControlPlane:
         eras, images = self.vault.dump(), self._cluster.server.image_policy
         tokens = self._cluster.server.bearer_tokens.file
         version = self._cluster.server.version
-        if not (eras or images or tokens or version != VERSION) and (self.audited is None or not self.audited[1].policy_path):
+        is_audited = self.audited is not None and self.audited[1].policy_path
+        if not (eras or images or tokens or is_audited or version != VERSION):
             return {}
         ready = [place for place in self.containers if place in self._resumed or place not in self._starting]
         servers = [machine for machine, name in ready if name == API_SERVER]
