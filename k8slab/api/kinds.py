@@ -226,6 +226,9 @@ EXTRA_KINDS: tuple[tuple[str, str], ...] = (
 )
 """Kinds that can be sent or received but have no resource of their own."""
 
+SERVER_VERSION = "v1.36.2"
+"""The version of the API server that serves these kinds, until a lab upgrades it."""
+
 META_KINDS = frozenset({"Status", "APIGroup", "APIGroupList", "APIResourceList", "APIVersions"})
 
 STORAGE: dict[tuple[str, str], tuple[str, str]] = {

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from k8slab.api.kinds import SERVER_VERSION
 from k8slab.api.request import Response
 from k8slab.api.scheme import Resource, Scheme, Subresource
 from k8slab.errors import no_such_resource, not_acceptable
@@ -19,7 +20,7 @@ VERSION = {
     "emulationMinor": "36",
     "minCompatibilityMajor": "1",
     "minCompatibilityMinor": "35",
-    "gitVersion": "v1.36.2",
+    "gitVersion": SERVER_VERSION,
     "gitCommit": "$Format:%H$",
     "gitTreeState": "",
     "buildDate": "1970-01-01T00:00:00Z",
@@ -46,7 +47,7 @@ def version_info(version: str) -> dict[str, str]:
 
 
 def discover(
-    scheme: Scheme, path: str, accept: str = "", address: str = "127.0.0.1:6443", version: str = VERSION["gitVersion"]
+    scheme: Scheme, path: str, accept: str = "", address: str = "127.0.0.1:6443", version: str = SERVER_VERSION
 ) -> Response | None:
     """Return the response to a GET of a non-resource path, or None if the path may be a resource path.
 

@@ -10,6 +10,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING, Any
 
+from k8slab.api.kinds import SERVER_VERSION
 from k8slab.api.request import KNOCK, LOOPBACK, Request, Response
 from k8slab.api.scheme import SCHEME, Resource, Scheme
 from k8slab.apiserver.admission import Chain
@@ -21,7 +22,6 @@ from k8slab.apiserver.authorization import ALWAYS_ALLOW, AlwaysAllow, attributes
 from k8slab.apiserver.bootstrap import ADVERTISE_ADDRESSES, bootstrap, restore
 from k8slab.apiserver.call import Call
 from k8slab.apiserver.crd.registration import CustomResources
-from k8slab.apiserver.discovery import VERSION
 from k8slab.apiserver.impersonation import acting_as
 from k8slab.apiserver.localservices import LocalServices
 from k8slab.apiserver.rbac import RBAC
@@ -132,7 +132,7 @@ class APIServer:
         hostnames: Sequence[str] = ("control-plane-1",),
     ) -> None:
         self.running = self.profiling = True
-        self.version = VERSION["gitVersion"]
+        self.version = SERVER_VERSION
         self.trouble: ApiError | None = None
         self.is_passing = False
         self.store = store

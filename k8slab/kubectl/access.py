@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
+from k8slab.api.kinds import SERVER_VERSION
 from k8slab.api.request import KNOCK, STRATEGIC_MERGE_PATCH, Options, Preconditions, Request, UserInfo
 from k8slab.api.scheme import Resource
 from k8slab.api.wire import to_wire
-from k8slab.apiserver.discovery import VERSION
 from k8slab.errors import ApiError, ConnectionRefused
 from k8slab.kubectl.failure import CommandError, is_lost
 from k8slab.lazy import lazy_imports
@@ -99,7 +99,7 @@ class Access:
             error = ApiError.from_answer(response.code, response.body)
             if is_lost(error):
                 raise error
-        return response.body if isinstance(response.body, str) else VERSION["gitVersion"]
+        return response.body if isinstance(response.body, str) else SERVER_VERSION
 
     def get(self, resource: Resource, name: str, namespace: str | None, subresource: str = "") -> dict[str, Any]:
         """Get one object."""

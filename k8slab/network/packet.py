@@ -296,7 +296,7 @@ class Packet:
         return REACHED
 
     def _note_unused_address(self, there: Stack) -> None:
-        reason, facts = failure_reasons.NOBODY, {}
+        reason, facts = failure_reasons.NOBODY, dict[str, str]()
         if self.ruler is not None:
             node, port = self.ruler
             reason, facts = why_stale(self.network.view, node.proxy, port, self.address)

@@ -25,7 +25,7 @@ def why_stale(view: StoreView, proxy: Proxy, port: ServicePort, address: str) ->
     found = next((each for each in view.slices(port.namespace, port.service) if _serves(each, address)), None)
     if found is None:
         return failure_reasons.RULES_BEHIND if proxy.running and proxy.hears else failure_reasons.OLD_RULES, {}
-    facts = {"namespace": port.namespace, "name": found.metadata.name, "service": port.service}
+    facts = {"namespace": port.namespace, "name": str(found.metadata.name), "service": port.service}
     manager = (found.metadata.labels or {}).get(MANAGED_BY)
     if manager != CONTROLLER:
         return failure_reasons.MANUAL_ENDPOINTS if manager == MIRRORING else failure_reasons.MANUAL_SLICE, facts
