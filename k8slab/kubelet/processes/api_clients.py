@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from k8slab.api import core_v1 as core
 from k8slab.api.request import Request, Response, UserInfo
@@ -15,9 +15,6 @@ from k8slab.kubelet.volumes.setup import mounted
 from k8slab.runtime.program import Program
 from k8slab.runtime.registry import plugins
 from k8slab.sim.clock import MILLISECOND
-
-if TYPE_CHECKING:
-    from k8slab.kubelet.pod.worker import PodWorker
 
 ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount"
 TOKEN = f"{ACCOUNT}/token"
@@ -97,7 +94,7 @@ def client_of(client: Client, pod: core.Pod, agent: str, token: Any = None) -> C
     return Client(handle, client.clock, client.trace, user=user, user_agent=agent, scheme=client.scheme)
 
 
-def token_of(worker: PodWorker) -> Any:
+def token_of(worker: Any) -> Any:
     """Return the ServiceAccount token that a Pod's containers have mounted, or None."""
     found = (mounted(each, worker.sandbox.volumes).get(TOKEN) for each in worker.pod.spec.containers)
     return next((token for token in found if token is not None), None)
