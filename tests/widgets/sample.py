@@ -73,6 +73,7 @@ class Lab:
         self.images = ImageRegistry()
         self._help = HelpPolicy()
         self._player: Any = None
+        self._has_cells = False
         self.asked: list[tuple[str, str, dict[str, Any]]] = []
 
     def _acting(self, description: str) -> Any:
