@@ -16,8 +16,10 @@ from weakref import WeakKeyDictionary
 
 from k8slab import textfile
 from k8slab.course.checks.answers import (
+    VARIABLE,
     Answer,
     Answerable,
+    YamlCells,
     answer_in,
     field,
     is_blank,
@@ -31,6 +33,7 @@ from k8slab.course.checks.desired_state import Start
 from k8slab.course.checks.prepared import prepare, scenario_of
 from k8slab.course.lessons import help_log, rehearsal
 from k8slab.course.lessons.assessment import KEY, assessment_of
+from k8slab.course.lessons.caller_variables import caller_variables, require_found
 from k8slab.course.lessons.cell_history import CellHistory, history_of
 from k8slab.course.lessons.errors import ExerciseError as ExerciseError
 from k8slab.course.lessons.experiment_methods import ExperimentMethods
@@ -127,6 +130,7 @@ class Exercise(Answerable):
         self.prepared_inputs = 0
         self._starts: WeakKeyDictionary[Lab, Start] = WeakKeyDictionary()
         self._history: CellHistory | None = None
+        self._yaml_cells = YamlCells()  # outside IPython, where no namespace keeps them
         if self.is_graded and (shell := running_shell()) is not None:
             self._watch_setup(shell)
             self._history = history_of(shell)
@@ -178,7 +182,8 @@ class Exercise(Answerable):
     def check(self, lab: Any = None, task: int | None = None, yaml: str = "", **answers: Any) -> Feedback:
         """Check your answers: your YAML, your variables and what you did on ``lab``.
 
-        By default the answers come from the notebook. If you pass ``lab`` or answers by name, only those are checked.
+        By default the answers come from the notebook's variables, or in marimo and in a script from the caller's. If
+        you pass ``lab`` or answers by name, only those are checked.
 
         Args:
             lab: The lab that you worked on.
@@ -190,9 +195,10 @@ class Exercise(Answerable):
             The results, with a hint for each failed check, and the manifest that will be graded.
 
         Raises:
-            ExerciseError: No check uses the given answers or belongs to the task.
+            ExerciseError: No check uses the given answers or belongs to the task. Outside Jupyter, also if an answer
+                is not found.
         """
-        namespace = _namespace()
+        namespace = self._variables()
         if yaml:
             passed = [one.name in self._passed for one in self._loaded or () if yaml in one.answers]
             pin(namespace, yaml, has_passed=bool(passed) and all(passed))
@@ -214,6 +220,9 @@ class Exercise(Answerable):
         blank = [name for name, value in answers.items() if is_manifest_name(name) and is_blank(value)]
         built = {name: answer_in(namespace, name, self._names()) for name in blank}
         written = {name: one.text for name, one in built.items()}
+        if not asked and running_shell() is None:
+            found = {*namespace, *(name for name, text in written.items() if text), *(["journal"] if lab else [])}
+            require_found(dict.fromkeys(name for one in chosen for name in one.answers if name not in found))
         journal = Journal.loads(lab.cluster.dump_journal()) if lab is not None else None
         verdicts = self._run(chosen, answers | written, journal, lab)
         notes = [] if all(one.passed for one in verdicts) else _checked_objects(written.values())
@@ -222,6 +231,15 @@ class Exercise(Answerable):
         if feedback.passed and (lab is not None or written):
             feedback.warning = self._removed_commands(with_yaml=lab is not None)
         return feedback
+
+    def _variables(self) -> dict[str, Any]:
+        """Return the variables of the notebook, or outside IPython those of the calling code."""
+        if running_shell() is not None:
+            return _namespace()
+        # The exercise comes last, because `opened` takes the last one in a namespace.
+        variables = caller_variables(list(self._starts))
+        variables.pop("journal", None)
+        return {**variables, VARIABLE: self._yaml_cells, "<exercise>": self}
 
     def _removed_commands(self, with_yaml: bool) -> str:
         """Return a warning if the lab has changes that a run of the notebook from the top would not make."""

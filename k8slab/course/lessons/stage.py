@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab import textfile
 from k8slab.course.checks.check import Case, Check, Failed, Verdict
-from k8slab.course.lessons.exercise import CHECK_SEED, ExerciseError, Lesson, running_shell
+from k8slab.course.lessons.exercise import CHECK_SEED, ExerciseError, Lesson
 from k8slab.course.lessons.feedback import Feedback
 from k8slab.course.records.progress import course_root
 from k8slab.course.structure.content import CourseError, find
@@ -53,10 +53,10 @@ class Stage(Lesson):
         """
         from k8slab.lab import Lab
 
-        folder, shell = find(name, self.folder), running_shell()
+        folder = find(name, self.folder)
         if folder is None or not (folder / SOLUTION).is_file():
             raise ExerciseError(f"there is no stage {name!r}: give the name of a lesson, such as 'build-scheduler'")
-        if shell is None or not isinstance(lab := shell.user_ns.get("lab"), Lab):
+        if not isinstance(lab := self._variables().get("lab"), Lab):
             raise ExerciseError("there is no `lab` to start it on: run the first code cell of this notebook")
         own = "" if reference else self._passed_cell(name)
         source, file = own or textfile.read(folder / SOLUTION), f"<{name}>"
