@@ -26,7 +26,7 @@ UNLOCKED = frozenset(("gate", "clock", "client", "reader", "history", "advance",
 #: The mirror's own state, which is no part of the simulation.
 MIRROR = frozenset(
     ("connection", "stopped", "errors", "stop", "_seen", "_follow", "_list", "_store", "_keep_time", "forbidden")
-)
+) | {"_notify"}
 CLOCK_CHANGES = ("call_at", "call_after", "call_soon", "cancel", "next_time", "step", "run_until")
 
 violations: dict[str, str] = {}

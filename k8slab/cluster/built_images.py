@@ -60,6 +60,7 @@ class Change(msgspec.Struct, frozen=True, omit_defaults=True):
 def apply(cluster: Cluster, data: dict[str, Any], time: int) -> None:
     """Apply and journal a change that was made at a lab time. Raises JournalError and ImageLimitError."""
     with cluster.gate.lock:
+        cluster.gate.require_writable()
         cluster.gate.account()
         try:
             _apply(cluster, msgspec.convert(data, Change), time)

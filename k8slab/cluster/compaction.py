@@ -48,5 +48,7 @@ class Compactor:
         store = cluster.store
         if horizon <= 0 or revision <= max(store.compacted, 1):
             return
+        if cluster.gate.observers is not None:
+            cluster.gate.observers.collect()
         store.compact(revision)
         cluster.trace.forget(revision, {kv.mod_revision for kv in store.range("/", revision)})

@@ -31,6 +31,7 @@ with lazy_imports(globals()):
 
 if TYPE_CHECKING:
     from k8slab.apiserver import APIServer
+    from k8slab.cluster.observation import Observers
 
 Method = TypeVar("Method", bound=Callable[..., Any])
 Moments = Callable[[int, int], Iterable[int]]
@@ -45,6 +46,7 @@ READ_VERBS = frozenset({"get", "list", "watch", KNOCK})
 UNWRITTEN = frozenset({"sink", "note", "outside"})
 #: Subresources that have side effects with any verb, because a WebSocket is opened with GET.
 SESSIONS = frozenset({"exec", "attach"})
+_UNOBSERVED = contextlib.nullcontext()
 
 
 def _is_proxied_to_pod(request: Request) -> bool:
@@ -104,6 +106,8 @@ class Gate:
 
     #: The latest refused writes and forbidden reads, which `api_trace` repeats.
     refusals: tuple[Refusal, ...] = ()
+    #: The lab's callbacks and widgets, which are notified after each input.
+    observers: Observers | None = None
 
     def __init__(self, clock: Clock, server: APIServer, journal: Journal, trace: Trace) -> None:
         self.clock, self.server, self.journal, self.trace = clock, server, journal, trace
@@ -113,8 +117,9 @@ class Gate:
         self._get_lock()
 
     def __getstate__(self) -> dict[str, Any]:
-        # A lock cannot be copied, so each copy gets its own.
-        return {name: value for name, value in self.__dict__.items() if name != "lock"}
+        # A lock cannot be copied, so each copy gets its own. A callback may make a copy during an advance.
+        state = {name: value for name, value in self.__dict__.items() if name not in ("lock", "observers")}
+        return state | {"_is_advancing": False}
 
     def __setstate__(self, state: dict[str, Any]) -> None:
         self.__dict__.update(state)
@@ -126,7 +131,7 @@ class Gate:
 
     def handle(self, request: Request, waited: bool = False) -> Response:
         """Pass an external request to the API server. A replayed request has already ``waited`` for the disk."""
-        with self.lock, Patience(self.clock):
+        with self.lock, self.observers or _UNOBSERVED, Patience(self.clock):
             if self.server.is_passing:
                 self._await_store()
             if request.verb in READ_VERBS and request.subresource not in SESSIONS and not _is_proxied_to_pod(request):
@@ -160,7 +165,7 @@ class Gate:
 
     def _await_store(self) -> None:
         """Advance time until etcd has a leader again, for at most `STORE_PATIENCE`."""
-        if not self._is_advancing:
+        if not self._is_advancing and not (self.observers and self.observers.is_calling):
             self.advance_until(self._has_store, self.clock.now + STORE_PATIENCE)
 
     def _await_disk(self) -> None:
@@ -220,13 +225,19 @@ class Gate:
 
     def fault(self, act: Callable[..., object], verb: str, *targets: str) -> None:
         """Apply ``act(*targets)`` directly to the cluster, bypassing the API, and journal it as ``verb``."""
-        with self.lock, Patience(self.clock):
+        with self.lock, self.observers or _UNOBSERVED, Patience(self.clock):
             self.record("fault", {"verb": verb, "targets": list(targets)})
             with self.trace.acting("fault", note=" ".join((verb, *targets))):
                 act(*targets)
 
+    def require_writable(self) -> None:
+        """Raise RuntimeError inside a callback of ``lab.observe``, which may only read. Call it with the lock."""
+        if self.observers is not None:
+            self.observers.require_writable()
+
     def record(self, kind: str, data: dict[str, Any]) -> None:
         """Journal an input, preceded by the time that has passed since the last entry."""
+        self.require_writable()
         self.account()
         self.journal.append(self.clock.now, kind, data)
 
@@ -250,12 +261,13 @@ class Gate:
 
         ``moments(now, until)`` yields the intermediate times at which the caller wants to pause. The last is ``until``.
         """
-        with self.lock:
+        with self.lock, self.observers or _UNOBSERVED:
+            self.require_writable()
             was_advancing, self._is_advancing = self._is_advancing, True
             try:
                 with Patience(self.clock), seldom():
                     for moment in (until,) if moments is None else moments(self.clock.now, until):
-                        self.clock.run_until(moment)
+                        self._run_until(moment)
             finally:
                 self._is_advancing = was_advancing
                 self.account()
@@ -265,7 +277,8 @@ class Gate:
 
         The predicate is checked only between instants, so that a replay stops at the same point.
         """
-        with self.lock:
+        with self.lock, self.observers or _UNOBSERVED:
+            self.require_writable()
             was_advancing, self._is_advancing = self._is_advancing, True
             try:
                 return self._search(predicate, deadline)
@@ -279,10 +292,14 @@ class Gate:
             while not predicate():
                 following = clock.next_time()
                 if following is None or following > deadline:
-                    clock.run_until(deadline)
+                    self._run_until(deadline)
                     return bool(predicate())
-                clock.run_until(following)
+                self._run_until(following)
         return True
+
+    def _run_until(self, time: int) -> None:
+        observers = self.observers
+        self.clock.run_until(time, observers.between_instants if observers and observers.has_callbacks else None)
 
 
 def dump_request(request: Request) -> dict[str, Any]:

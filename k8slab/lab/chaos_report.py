@@ -163,11 +163,15 @@ class ChaosReport(Sweep):
         diagnosis = self.diagnosis and self.diagnosis.to_dict()
         return {name: getattr(self, name) for name in names} | {"weaknesses": found, "diagnosis": diagnosis}
 
-    def widget(self) -> Any:
-        """Return the scorecard as an ipywidget, for a dashboard. This needs the ``widgets`` extra."""
+    def widget(self, **traits: Any) -> Any:
+        """Return the scorecard as an ipywidget, for a dashboard. This needs the ``widgets`` extra.
+
+        Args:
+            **traits: The widget's traits, such as ``layout``.
+        """
         from k8slab.widgets.sweep import SweepView
 
-        return SweepView(self.html, self._labels, self.lab, self._times)
+        return SweepView(self.html, self._labels, self.lab, self._times, **traits)
 
     def __bool__(self) -> bool:
         return self.passed

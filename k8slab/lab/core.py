@@ -31,6 +31,7 @@ if TYPE_CHECKING:
     from k8slab.cluster.faults.cloud_console import Console
     from k8slab.cluster.faults.injection import Faults
     from k8slab.cluster.metrics.adapter import Adapter
+    from k8slab.cluster.observation import Observers
     from k8slab.cluster.registry import Registry
     from k8slab.diagnosis.help_policy import HelpPolicy
     from k8slab.lab.etcd import Etcd
@@ -59,6 +60,7 @@ class Core(LearnersCode):
     _has_cells = True
     """Whether the user can run Python. In the sandbox they cannot, so messages and views name no Python calls."""
     _recorder: Recorder | None = None
+    _observers: Observers | None = None
     _commands: Any = None
     """The log of commands that an incident keeps for its post-mortem (`course.incidents.commands.CommandLog`)."""
     _actions: Any = None
@@ -109,7 +111,7 @@ class Core(LearnersCode):
     def __getstate__(self) -> dict[str, Any]:
         # A copy has no running clock, server or logins, because threads and ports belong to this lab.
         own = {"playing": False, "keyboard": None, "_player": None, "_server": None, "background": {}, "_terminals": {}}
-        return {**self.__dict__, **own, "_recorder": None, "_commands": None, "_actions": None}
+        return {**self.__dict__, **own, "_recorder": None, "_commands": None, "_actions": None, "_observers": None}
 
     def __repr__(self) -> str:
         nodes = len(self.cluster.kubelets)
@@ -134,6 +136,25 @@ class Core(LearnersCode):
         if not isinstance(is_enabled, bool):
             raise CommandError(f"downloads must be True or False, not {is_enabled!r}")
         self._downloads = is_enabled
+
+    def _observed(self) -> Observers:
+        """Return the lab's callbacks and following widgets, which are created on first use."""
+        from k8slab.cluster.observation import Observers
+
+        with self.lock:
+            if self._observers is None:
+                self._observers = Observers(self.cluster)
+            return self._observers
+
+    def _replace_cluster(self, cluster: Cluster, **attributes: Any) -> None:
+        """Continue with another cluster and other attributes. Widgets and callbacks stay with the lab."""
+        with self.lock:
+            self.cluster.gate.require_writable()
+            # A thread that is waiting for this lab's lock must hold the new cluster's lock when it continues.
+            cluster.gate.lock = self.lock
+            vars(self).update(attributes, cluster=cluster)
+            if self._observers is not None:
+                self._observers.move_to(cluster)
 
     def _acting(self, description: str = "") -> AbstractContextManager[object]:
         """Return a context manager for a widget's action that locks the cluster and records the action."""

@@ -94,15 +94,18 @@ class Etcd:
         """
         return Ring(size or max(3, len(self.members)), self._cluster.seed)
 
-    def view(self) -> MembersView:
+    def view(self, **traits: Any) -> MembersView:
         """Show the members live (needs ipywidgets): their terms and logs, and the messages in flight.
 
         You can drop messages, cut and restore links, and make members time out or crash. Each action is a fault of the
         lab, which `lab.faults.heal()` undoes.
+
+        Args:
+            **traits: The widget's traits, such as ``layout``.
         """
         from k8slab.widgets.members import MembersView
 
-        return MembersView(self._lab, MemberRing(self._cluster))
+        return MembersView(self._lab, MemberRing(self._cluster), **traits)
 
     @locked
     def keys(self, prefix: str = "/registry/") -> list[str]:

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from functools import partial
 from textwrap import shorten
 from typing import TYPE_CHECKING, Any, Self
 
@@ -23,7 +24,7 @@ from k8slab.views.display import Display
 with lazy_imports(globals()):
     from k8slab.cluster.convergence import desired_actual
     from k8slab.i18n import _
-    from k8slab.lab.composable import composable
+    from k8slab.lab.composable import check_traits, with_traits
     from k8slab.lab.lookup import meant
     from k8slab.widgets.decision import Decision
     from k8slab.widgets.decision import Source as DecisionSource
@@ -86,7 +87,7 @@ class Explanation(Networked, Travel):
             return Stress(self, scenario, check, names).report(max_runs)
 
     def diagnose(
-        self, target: str | None = None, namespace: str | None = None, *, verify: bool = True
+        self, target: str | None = None, namespace: str | None = None, *, verify: bool = True, **traits: Any
     ) -> DiagnosisDisplay:
         """Find out why something does not work, and how to fix it. The lab does not change.
 
@@ -96,6 +97,7 @@ class Explanation(Networked, Travel):
             target: ``kind/name``. The default is every object of the namespace, or of the cluster.
             namespace: The target's namespace, by default ``lab.namespace``. Without a target, the default is all.
             verify: Whether to try the fixes of the first findings on forks of the lab.
+            **traits: The widget's traits, such as ``layout``.
 
         Returns:
             The diagnosis. Its ``findings`` begin with the root cause, and are empty if nothing is broken.
@@ -111,8 +113,10 @@ class Explanation(Networked, Travel):
             >>> finding.object, finding.fix.description, finding.fix.verified
             ('Deployment/web', 'Use the image `nginx:1.29`.', True)
         """
-        shown = self._diagnose(target, namespace, verify)
-        return composable("DiagnosisView", self, shown, selected=target or "", namespace=namespace or "", verify=verify)
+        arguments = {"selected": target or "", "namespace": namespace or "", "verify": verify}
+        return with_traits(
+            "DiagnosisView", self, lambda: self._diagnose(target, namespace, verify), traits, **arguments
+        )
 
     @locked
     def _diagnose(
@@ -146,7 +150,7 @@ class Explanation(Networked, Travel):
         causes = [one for one in found.findings if found.target and (key == one.key or key in one.affected)]
         return causes or [one for one in found.notes if one.level == EXPECTED and key in one.affected]
 
-    def why(self, target: str, namespace: str | None = None, at: Duration | None = None) -> Display:
+    def why(self, target: str = "", namespace: str | None = None, at: Duration | None = None, **traits: Any) -> Display:
         """Show the chain of writes that led to an object's state. If it is broken now, the cause comes first.
 
         Args:
@@ -154,6 +158,7 @@ class Explanation(Networked, Travel):
                 ``web``, or else the newest Pod whose name starts with ``web``.
             namespace: The object's namespace. The default is ``lab.namespace``.
             at: An earlier lab time, as a string or in seconds. The default is now.
+            **traits: The widget's traits, such as ``layout``.
 
         Returns:
             The explanation. Its ``graph`` is a ``networkx.DiGraph``.
@@ -168,8 +173,8 @@ class Explanation(Networked, Travel):
             True
         """
         time = None if at is None else self._past(at) / SECOND
-        shown = self._why(target, namespace, at)
-        return composable("WhyView", self, shown, selected=target, namespace=namespace or "", time=time)
+        draw = partial(self._why, target, namespace, at)
+        return with_traits("WhyView", self, draw, traits, selected=target, namespace=namespace or "", time=time)
 
     @locked
     def _why(self, target: str, namespace: str | None, at: Duration | None) -> Display:
@@ -217,7 +222,13 @@ class Explanation(Networked, Travel):
         ]
 
     def explain(
-        self, target: Any, namespace: str | None = None, attempt: int = -1, node: str = "", uid: str = ""
+        self,
+        target: Any = "",
+        namespace: str | None = None,
+        attempt: int = -1,
+        node: str = "",
+        uid: str = "",
+        **traits: Any,
     ) -> Decision:
         """Show how the scheduler placed a Pod: the filter results and scores of every node.
 
@@ -227,6 +238,7 @@ class Explanation(Networked, Travel):
             attempt: The scheduling attempt. 1 is the first, and -1 is the last.
             node: A node's name. The result then says what would have to change for the Pod to be placed there.
             uid: The Pod's UID, to choose among Pods with the same name.
+            **traits: The widget's traits, such as ``layout``.
 
         Returns:
             The decision. Its ``live()`` method adds controls for attempts and nodes.
@@ -242,9 +254,9 @@ class Explanation(Networked, Travel):
         if not isinstance(target, str):
             namespace, uid = target.metadata.namespace, target.metadata.uid
             target = target.metadata.name
-        shown = self._explain(target, namespace, attempt, node, uid)
-        traits = {"selected": target, "namespace": namespace or "", "attempt": attempt, "node": node or ""}
-        return composable("ExplainView", self, shown, **traits)
+        draw = partial(self._explain, target, namespace, attempt, node, uid)
+        arguments = {"selected": target, "namespace": namespace or "", "attempt": attempt, "node": node or ""}
+        return with_traits("ExplainView", self, draw, traits, **arguments)
 
     @locked
     def _explain(self, target: str, namespace: str | None, attempt: int, node: str, uid: str) -> Decision:
@@ -273,6 +285,7 @@ class Explanation(Networked, Travel):
         seed: int | None = None,
         names: tuple[str, str] | None = None,
         timeout: Duration = "10m",
+        **traits: Any,
     ) -> Display:
         """Run a workload under two scheduler configurations, each in a new lab, and show the differences.
 
@@ -287,6 +300,7 @@ class Explanation(Networked, Travel):
             seed: The seed of the new labs.
             names: Labels for the two profiles.
             timeout: The maximum lab time to wait for each lab to settle, as a string or in seconds.
+            **traits: The widget's traits, such as ``layout``.
 
         Examples:
             >>> lab = Lab()
@@ -295,6 +309,7 @@ class Explanation(Networked, Travel):
         """
         from k8slab.views.comparison import compare, comparison_html, comparison_svg, comparison_text, side
 
+        check_traits("PictureView", traits)
         setup = {**self.cluster.setup, "components": None}
         setup |= {"workers": workers} if workers is not None else {}
         setup |= {"seed": seed} if seed is not None else {}
@@ -309,14 +324,15 @@ class Explanation(Networked, Travel):
             sides.append(side(label, lab.at(), before))
         found = compare(*sides)
         shown = Display(comparison_text(found), comparison_html(found), found, comparison_svg)
-        return composable("PictureView", self, shown)
+        return with_traits("PictureView", self, lambda: shown, traits)
 
-    def recovery(self, target: str, namespace: str | None = None) -> Display:
+    def recovery(self, target: str = "", namespace: str | None = None, **traits: Any) -> Display:
         """Show a workload's desired and ready replicas over time, and how long each shortfall lasted.
 
         Args:
             target: A Deployment, ReplicaSet or StatefulSet, such as ``"deployment/web"``.
             namespace: Its namespace. The default is ``lab.namespace``.
+            **traits: The widget's traits, such as ``layout``.
 
         Raises:
             CommandError: The object has no replicas.
@@ -324,8 +340,8 @@ class Explanation(Networked, Travel):
         Examples:
             >>> chart = Lab().recovery("deployment/coredns", namespace="kube-system")
         """
-        shown = self._recovery(target, namespace)
-        return composable("RecoveryView", self, shown, selected=target, namespace=namespace or "")
+        draw = partial(self._recovery, target, namespace)
+        return with_traits("RecoveryView", self, draw, traits, selected=target, namespace=namespace or "")
 
     @locked
     def _recovery(self, target: str, namespace: str | None) -> Display:
@@ -341,11 +357,12 @@ class Explanation(Networked, Travel):
         html = desired_actual_html(points, now, name=target, marks=marks_of(self.cluster))
         return Display(desired_actual_text(points, now), html, points)
 
-    def layers(self, *images: str) -> Display:
+    def layers(self, *images: str, **traits: Any) -> Display:
         """Show the layers and the configuration of images from ``docker build``, and which layers they share.
 
         Args:
             *images: The images' names, such as ``"site:1"``. The default is all built images.
+            **traits: The widget's traits, such as ``layout``.
 
         Returns:
             The picture. Its ``graph`` has a dict for each name, with the image's ``"base"`` and its ``"layers"``. A
@@ -361,7 +378,7 @@ class Explanation(Networked, Travel):
             >>> lab.layers("app:1").graph["app:1"]["layers"][0]
             {'/hi': 'hi\\n'}
         """
-        return composable("PictureView", self, self._layers(images))
+        return with_traits("PictureView", self, partial(self._layers, images), traits)
 
     @locked
     def _layers(self, names: Sequence[str]) -> Display:

@@ -63,12 +63,13 @@ class Travel(Core):
             raise CommandError(f"{time} is in the future: the lab time is {format_duration(now)}")
         return moment
 
-    def diff(self, before: Duration, after: Duration | None = None) -> Display:
+    def diff(self, before: Duration, after: Duration | None = None, **traits: Any) -> Display:
         """Show what changed between two lab times.
 
         Args:
             before: The earlier time, as a string or in seconds.
             after: The later time. The default is now.
+            **traits: The widget's traits, such as ``layout``.
 
         Returns:
             A summary of the changes. Its ``graph`` lists every changed field, in the format of ``History.diff``.
@@ -83,13 +84,14 @@ class Travel(Core):
             >>> "settings" in lab.diff("5s").text
             True
         """
-        from k8slab.lab.composable import composable
+        from k8slab.lab.composable import with_traits
         from k8slab.views.changes import changes_html, changes_text, differences
 
         old, new = self.at(before), self.at(after)
         rows = self.history.diff(old, new)
         found = differences((one, other) for _, one, other in self.history.differing(old, new))
-        return composable("PictureView", self, Display(changes_text(found), changes_html(found, rows), rows))
+        shown = Display(changes_text(found), changes_html(found, rows), rows)
+        return with_traits("PictureView", self, lambda: shown, traits)
 
     def fork(self, at: Duration | None = None) -> Self:
         """Return an independent copy of the lab.
@@ -236,12 +238,8 @@ class Travel(Core):
         """
         if self._server is not None and self._server.running:
             raise CommandError("this lab is being served: first call stop() on the server that lab.serve() returned")
-        with self.lock:
-            # A thread that is waiting for this lab's lock must hold the new cluster's lock when it continues.
-            other.cluster.gate.lock = self.lock
-            self.cluster, self.namespace = other.cluster, other.namespace
-            self._help = self._help.stricter(other._help)
-            self._is_exam |= other._is_exam
+        rules = {"_help": self._help.stricter(other._help), "_is_exam": self._is_exam or other._is_exam}
+        self._replace_cluster(other.cluster, namespace=other.namespace, **rules)
 
     def save(self, path: str | Path) -> None:
         """Save the lab and its history to a file, which ``Lab.load`` opens in this and every later release.

@@ -318,7 +318,8 @@ class Lab(Stage):
             system: Whether to show Kubernetes' own Pods.
             theme: ``"auto"``, ``"light"`` or ``"dark"``.
             height: The height in pixels above which the view scrolls. By default, it grows with its content.
-            **options: Other traits of ``ClusterView``, such as ``selected="pod/web"``.
+            **options: Other traits of ``ClusterView``, such as ``selected="pod/web"``, ``speed=10``, ``paused=False``,
+                ``time=30`` or ``layout``.
 
         Returns:
             The widget, or a static picture if the ``widgets`` extra is not installed.
@@ -330,16 +331,18 @@ class Lab(Stage):
             >>> view = Lab().view(mode="traffic", system=False)
             >>> view.close()
         """
-        from k8slab.widgets.options import checked
+        from k8slab.lab.composable import check_traits
+        from k8slab.widgets.options import split
 
-        options = checked(
+        options, traits = split(
             {"mode": mode, "namespace": namespace, "system": system, "theme": theme, "height": height, **options}
         )
+        check_traits("ClusterView", traits)
         try:
             from k8slab.widgets import ClusterView
         except ImportError:
             return self._still(**options)
-        return ClusterView(self, **options)
+        return ClusterView(self, **options, **traits)
 
     def _still(self, mode: str, height: int | None, **options: Any) -> Display:
         from k8slab.views.interactive import INTERACTIVE, ViewInput, draw_mode
@@ -422,17 +425,19 @@ class Lab(Stage):
             >>> dock = Lab().dock(mode="traffic")
         """
         from k8slab.widgets.dock import show_docked
-        from k8slab.widgets.options import checked
+        from k8slab.widgets.options import split
 
-        return show_docked(self, checked(options))
+        options, traits = split(options)
+        return show_docked(self, options | traits)
 
-    def shell(self, node: str | None = None) -> ShellView:
+    def shell(self, node: str | None = None, **traits: Any) -> ShellView:
         """Open a terminal on a node.
 
         Lab time passes while you use the terminal, and stops when the next cell runs.
 
         Args:
             node: The node's name. The default is the control plane node.
+            **traits: The widget's traits, such as ``layout`` or ``screen_reader``.
 
         Returns:
             The terminal widget.
@@ -450,7 +455,7 @@ class Lab(Stage):
         except ImportError:
             raise missing_extra("the terminal", "widgets") from None
 
-        return ShellView(self, node)
+        return ShellView(self, node, **traits)
 
     def _shell_session(self, node: str | None) -> ShellSession:
         """Start the shell of a terminal tab. Widgets are in a lower layer and cannot import it."""

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from k8slab.lab.core import Duration
@@ -27,7 +28,7 @@ MOST_RETRIES = 10
 class Networked(Objects):
     """The network methods of `Lab`."""
 
-    def browser(self, url: str | None = None, auto_reload: bool = False) -> BrowserView | Browser:
+    def browser(self, url: str | None = None, auto_reload: bool = False, **traits: Any) -> BrowserView | Browser:
         """Open a web browser outside the cluster.
 
         It reaches node ports, load balancers, Ingresses, Gateways and forwarded ports. A page's scripts do not run, and
@@ -36,6 +37,7 @@ class Networked(Objects):
         Args:
             url: A URL, or a Service such as ``"svc/web"``. The default is a list of the cluster's entry points.
             auto_reload: Whether to reload the page as lab time passes. These requests do not change the lab.
+            **traits: The widget's traits, such as ``layout``.
 
         Returns:
             The widget. Without the ``widgets`` extra, an object with the same methods that shows a still picture.
@@ -53,11 +55,13 @@ class Networked(Objects):
             (200, 'shop', True)
         """
         from k8slab.lab.browser.session import Browser
+        from k8slab.lab.composable import check_traits
 
+        check_traits("BrowserView", traits)
         browser = Browser(self)
         browser.open(url or "")
         browser.auto_reload = bool(auto_reload)
-        return _as_widget(browser)
+        return _as_widget(browser, **traits)
 
     def _open_view(self, url: str, is_cell: bool) -> str:
         """Show a command's URL in the browser, or the board for "". Return the text that the command prints."""
@@ -76,7 +80,7 @@ class Networked(Objects):
             return f"{page!r}\n" + f'k8slab: to use this page, run lab.browser("{url}") in a cell\n'
         return "k8slab: to see the board, run lab.view() in a cell\n"
 
-    def packet(self, source: str, target: str, namespace: str | None = None) -> Display:
+    def packet(self, source: str, target: str, namespace: str | None = None, **traits: Any) -> Display:
         """Show the path of a request, hop by hop.
 
         DNS, kube-proxy's rules and NetworkPolicies apply as for a real request, but the cluster does not change. If one
@@ -88,6 +92,7 @@ class Networked(Objects):
                 (``"node/worker-1"``) or ``"internet"``.
             target: A URL, such as ``"http://web:80"``.
             namespace: The source's namespace. The default is ``lab.namespace``.
+            **traits: The widget's traits, such as ``layout``.
 
         Returns:
             The path. Its ``graph`` is a ``networkx.DiGraph`` of the hops, and ``graph.graph["journey"]`` is the path as
@@ -100,10 +105,10 @@ class Networked(Objects):
         Examples:
             >>> path = Lab().packet("node/worker-1", "https://10.96.0.1:443")
         """
-        from k8slab.lab.composable import composable
+        from k8slab.lab.composable import with_traits
 
-        shown = self._packet(source, target, namespace)
-        return composable("PacketView", self, shown, source=source, target=target, namespace=namespace or "")
+        draw = partial(self._packet, source, target, namespace)
+        return with_traits("PacketView", self, draw, traits, source=source, target=target, namespace=namespace or "")
 
     def _packet(self, source: str, target: str, namespace: str | None) -> Display:
         from k8slab.network.request_trace import follow
@@ -125,6 +130,7 @@ class Networked(Objects):
         namespace: str | None = None,
         retries: int = 0,
         connections: int = 0,
+        **traits: Any,
     ) -> Traffic:
         """Send requests continuously while lab time passes, until you call ``stop()`` on the result.
 
@@ -142,6 +148,7 @@ class Networked(Objects):
             retries: How many times a client sends a failed request again, at most 10. It retries immediately.
             connections: The number of kept-alive connections that share the requests, at most 10,000. Each stays with
                 its Pod until either side closes it. With 0, each request opens a new connection.
+            **traits: The widget's traits, such as ``layout``.
 
         Returns:
             The load, with its results so far.
@@ -157,9 +164,11 @@ class Networked(Objects):
             >>> lab.traffic("svc/web", rps=100, duration="10s").success
             1.0
         """
+        from k8slab.lab.composable import check_traits
         from k8slab.network.connection_pool import MOST_CONNECTIONS
         from k8slab.network.load_schedule import ScheduleError, parse_schedule
 
+        check_traits("LoadView", traits)
         try:
             points = parse_schedule(rps)
         except ScheduleError as error:
@@ -186,7 +195,7 @@ class Networked(Objects):
                 retries=retries,
                 connections=connections,
             )
-        made = self._load(load)
+        made = self._load(load, **traits)
         if duration is not None:
             self.run(duration)
             made.stop()
@@ -197,11 +206,11 @@ class Networked(Objects):
         """The running load generators started by ``traffic``, including those in a copied or loaded lab."""
         return [self._load(load) for load in self.cluster.senders.running]
 
-    def _load(self, load: Any) -> Traffic:
+    def _load(self, load: Any, **traits: Any) -> Traffic:
         from k8slab.lab.composable import composable
         from k8slab.widgets.load import Traffic
 
-        return composable("LoadView", self, Traffic(self.cluster, load))
+        return composable("LoadView", self, Traffic(self.cluster, load), **traits)
 
     def _url(self, target: str, namespace: str) -> str:
         """Return the URL for a target. A Service without a port uses its first port."""
@@ -236,9 +245,9 @@ class Networked(Objects):
         return alike[-1].kubelet.node.name, alike[-1]
 
 
-def _as_widget(browser: Browser) -> BrowserView | Browser:
+def _as_widget(browser: Browser, **traits: Any) -> BrowserView | Browser:
     try:
         from k8slab.widgets.browser import BrowserView
     except ImportError:
         return browser
-    return BrowserView(browser)
+    return BrowserView(browser, **traits)

@@ -1,9 +1,12 @@
 """The methods of `Lab` that read and change API objects."""
 
+# i18n: engine-errors
+
 from __future__ import annotations
 
 import builtins
 import sys
+from collections.abc import Callable
 from contextlib import suppress
 from functools import lru_cache
 from typing import TYPE_CHECKING, Any
@@ -21,6 +24,7 @@ with lazy_imports(globals()):
 
 if TYPE_CHECKING:
     from k8slab.api.object_types import APIObject, Manifest
+    from k8slab.cluster.observation import ObjectChange, Observation
 
 
 class Objects(Core):
@@ -141,6 +145,60 @@ class Objects(Core):
         """
         body = self.cluster.reader.list(resource, namespace, label_selector=selector, field_selector=fields)
         return Listing(body.items, self.cluster)
+
+    def observe(
+        self,
+        callback: Callable[[ObjectChange], object],
+        resource: str,
+        namespace: str | None = None,
+        selector: str = "",
+        fields: str = "",
+    ) -> Observation:
+        """Call a function with each change of the objects that ``list`` would return, in order and from now on.
+
+        The callback may read the lab, but a write or an advance of time raises ``RuntimeError``. If it raises an
+        error, the traceback is shown and the lab continues. Forks and saved labs have no callbacks.
+
+        Args:
+            callback: A function that takes an ``ObjectChange``, with its ``time``, ``type``, ``old`` and ``new``.
+            resource: Any name that kubectl accepts, such as ``"pods"`` or ``"deploy"``.
+            namespace: The namespace. The default is all namespaces.
+            selector: A label selector, such as ``"app=web"``.
+            fields: A field selector, such as ``"metadata.name=web"``.
+
+        Returns:
+            The observation, which lasts until you call its ``cancel()``.
+
+        Raises:
+            CommandError: ``callback`` is not a function, or the resource type cannot be watched.
+            NoMatch: The resource type does not exist.
+            ApiError: A selector is invalid.
+
+        Examples:
+            >>> lab, changes = Lab(), []
+            >>> observation = lab.observe(changes.append, "configmaps", "default")
+            >>> lab.run("10s")
+            >>> _ = lab.kubectl("create configmap settings", echo=False)
+            >>> [(change.time, change.type, change.new) for change in changes]
+            [(10.0, 'ADDED', <ConfigMap default/settings>)]
+            >>> observation.cancel()
+        """
+        from k8slab.apiserver.selection import selection_for
+        from k8slab.cluster.observation import Observation
+        from k8slab.widgets.callback_errors import CellErrorOutput
+
+        if not callable(callback) or not isinstance(resource, str):
+            raise CommandError("observe needs a function and a resource type, as in lab.observe(print, 'pods')")
+        with self.lock:
+            self.list(resource, namespace, selector, fields)  # This reports an unknown type or an invalid selector.
+            found = self.client.scheme.resource(resource)
+            if "watch" not in found.verbs:
+                raise CommandError(f"{resource} are not stored, so they cannot be observed: read them with lab.list")
+            endpoint = self.cluster.server.endpoint(found.plural, found.group, found.version)
+            selection = selection_for(found, selector, fields)
+            observation = Observation(callback, CellErrorOutput().show, endpoint, namespace, selection)
+            self._observed().add(observation)
+        return observation
 
     def patch(self, target: str, patch: dict[str, Any], namespace: str | None = None) -> APIObject:
         """Change fields of an object with a JSON merge patch.

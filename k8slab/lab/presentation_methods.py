@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -26,7 +27,7 @@ if TYPE_CHECKING:
 class Stage(Explanation):
     """The presentation methods of `Lab`."""
 
-    def charts(self, *names: str, theme: Theme = "auto") -> Charts:
+    def charts(self, *names: str, theme: Theme = "auto", **traits: Any) -> Charts:
         """Chart the lab's history, with commands and faults marked on the time axis.
 
         Args:
@@ -34,6 +35,7 @@ class Stage(Explanation):
                 Pods), ``"nodes"`` (CPU requests), ``"pending"`` (how long Pods were pending) or ``"scores"`` (the
                 scheduler's latest scores).
             theme: ``"auto"``, ``"light"`` or ``"dark"``.
+            **traits: Other traits of ``ChartsView``, such as ``namespace``, ``time`` or ``layout``.
 
         Returns:
             The charts. Their ``figure`` is a Plotly figure.
@@ -44,9 +46,9 @@ class Stage(Explanation):
         Examples:
             >>> charts = Lab().charts("replicas", "nodes")
         """
-        from k8slab.lab.composable import composable
+        from k8slab.lab.composable import with_traits
 
-        return composable("ChartsView", self, self._charts(names, theme), names=names, theme=theme)
+        return with_traits("ChartsView", self, partial(self._charts, names, theme), traits, names=names, theme=theme)
 
     def _charts(self, names: tuple[str, ...], theme: Theme, namespace: str = "", cursor: float | None = None) -> Charts:
         from k8slab.views.charts.series import ALIASES, CHARTS, charts_of
@@ -68,6 +70,7 @@ class Stage(Explanation):
         namespace: str = "",
         system: bool = False,
         theme: Theme = "auto",
+        **traits: Any,
     ) -> ForkComparison | Display:
         """Show this lab and a fork as two boards on one timeline, with their histories up to now.
 
@@ -77,6 +80,7 @@ class Stage(Explanation):
             namespace: Show only the Pods of this namespace.
             system: Whether to show Kubernetes' own Pods.
             theme: ``"auto"``, ``"light"`` or ``"dark"``.
+            **traits: The widget's traits, such as ``layout``.
 
         Returns:
             The widget, or a static picture if the ``widgets`` extra is not installed.
@@ -94,6 +98,7 @@ class Stage(Explanation):
             True
         """
         from k8slab.i18n import _
+        from k8slab.lab.composable import check_traits
         from k8slab.lab.fork_comparison import still_comparison
         from k8slab.widgets.options import checked
 
@@ -102,15 +107,19 @@ class Stage(Explanation):
         if names is not None and not (isinstance(names, tuple | list) and len(names) == 2):
             raise CommandError(f"names must be two titles, such as ('Before', 'After'), not {names!r}")
         checked({"namespace": namespace, "theme": theme})
+        check_traits("ForkComparison", traits)
         labs, titles = (self, fork), [str(name) for name in names or (_("Original"), _("Fork"))]
         still, time = still_comparison(labs, titles, namespace, system, theme)
         try:
             from k8slab.widgets.fork_comparison import ForkComparison
         except ImportError:
             return still
-        return ForkComparison(labs, still, time, names=titles, namespace=namespace, system=bool(system), theme=theme)
+        options = {"names": titles, "namespace": namespace, "system": bool(system), "theme": theme}
+        return ForkComparison(labs, still, time, **options, **traits)
 
-    def present(self, scenario: str | Path, theme: str = "auto", notes: bool = True) -> Presentation | Performance:
+    def present(
+        self, scenario: str | Path, theme: str = "auto", notes: bool = True, **traits: Any
+    ) -> Presentation | Performance:
         """Present a scenario in this lab, as slides above a live view of the cluster.
 
         The arrow keys change the slide, and the cluster follows in both directions. F enters full screen, R restarts,
@@ -121,6 +130,7 @@ class Stage(Explanation):
                 file. ``k8slab.lab.scenario.script`` describes the format.
             theme: ``"auto"``, ``"light"`` or ``"dark"``.
             notes: Whether the presenter's notes are available.
+            **traits: The widget's traits, such as ``layout``.
 
         Returns:
             The presentation widget. Without the ``widgets`` extra, a ``Performance`` with ``next()`` and ``back()``.
@@ -132,20 +142,23 @@ class Stage(Explanation):
             >>> slides = Lab().present("self-healing")
             >>> slides.close()
         """
+        from k8slab.lab.composable import check_traits
         from k8slab.lab.scenario import Performance, find
 
+        check_traits("Presentation", traits)
         performance = Performance(self, find(scenario))
         try:
             from k8slab.widgets.present import Presentation
         except ImportError:
             return performance
-        return Presentation(performance, theme, notes)
+        return Presentation(performance, theme, notes, **traits)
 
-    def form(self, kind: str = "deployment") -> Form:
+    def form(self, kind: str = "deployment", **traits: Any) -> Form:
         """Show a form that creates an object, with the matching YAML and kubectl command.
 
         Args:
             kind: ``"deployment"``, ``"service"`` or ``"job"``.
+            **traits: The widget's traits, such as ``layout``.
 
         Raises:
             CommandError: There is no form for the kind, or the ``widgets`` extra is not installed.
@@ -157,14 +170,15 @@ class Stage(Explanation):
         known = {name.lower(): name for name in forms.FIELDS}
         if kind.lower() not in known:
             raise CommandError(f"there is no form for {kind!r}: choose from {', '.join(known)}")
-        return forms.Form(self, known[kind.lower()])
+        return forms.Form(self, known[kind.lower()], **traits)
 
-    def sliders(self, target: str, namespace: str | None = None) -> Sliders:
+    def sliders(self, target: str, namespace: str | None = None, **traits: Any) -> Sliders:
         """Show sliders for a Deployment's replicas and for the load on its Service.
 
         Args:
             target: The Deployment, such as ``"deployment/web"``.
             namespace: Its namespace. The default is ``lab.namespace``.
+            **traits: The widget's traits, such as ``layout``. ``replicas`` and ``rate`` act as if you moved a slider.
 
         Raises:
             NotFound: The object does not exist.
@@ -176,10 +190,13 @@ class Stage(Explanation):
         found = self.get(target, namespace=namespace)
         if found.kind != "Deployment":
             raise CommandError(f"sliders need a Deployment, not {target!r}")
-        return _forms().Sliders(self, found.metadata.name, found.spec.replicas, found.metadata.namespace)
+        return _forms().Sliders(self, found.metadata.name, found.spec.replicas, found.metadata.namespace, **traits)
 
-    def palette(self) -> Palette:
+    def palette(self, **traits: Any) -> Palette:
         """Show a menu of faults to inject, each with its Python call.
+
+        Args:
+            **traits: The widget's traits, such as ``layout``.
 
         Raises:
             CommandError: The ``widgets`` extra is not installed.
@@ -187,7 +204,7 @@ class Stage(Explanation):
         Examples:
             >>> palette = Lab().palette()
         """
-        return _forms().Palette(self)
+        return _forms().Palette(self, **traits)
 
 
 def _forms() -> Any:

@@ -155,11 +155,15 @@ class Ring:
     def _repr_mimebundle_(self, **_: Any) -> dict[str, str]:
         return {"text/plain": repr(self), "text/html": ring_html(self.members, self.messages, self.links)}
 
-    def controls(self) -> Any:
-        """Show the Raft group with buttons for messages, links and election timeouts (needs ipywidgets)."""
+    def controls(self, **traits: Any) -> Any:
+        """Show the Raft group with buttons for messages, links and election timeouts (needs ipywidgets).
+
+        Args:
+            **traits: The widget's traits, such as ``layout``.
+        """
         from k8slab.widgets.ring import RingPanel
 
-        return RingPanel(self)
+        return RingPanel(self, **traits)
 
     # -- inside -----------------------------------------------------------------------------------------------------
 

@@ -65,11 +65,15 @@ class Sweep(Display):
         lab.namespace = self._start.namespace
         return lab
 
-    def widget(self) -> Any:
-        """Return the results as an ipywidget, for a dashboard. This needs the ``widgets`` extra."""
+    def widget(self, **traits: Any) -> Any:
+        """Return the results as an ipywidget, for a dashboard. This needs the ``widgets`` extra.
+
+        Args:
+            **traits: The widget's traits, such as ``layout``.
+        """
         from k8slab.widgets.sweep import SweepView
 
-        return SweepView(self.html, [run.label for run in self._runs], self.lab)
+        return SweepView(self.html, [run.label for run in self._runs], self.lab, **traits)
 
     def _ipython_display_(self) -> None:
         """Display static HTML, which a saved notebook keeps, and then the widget that replaces it."""

@@ -117,8 +117,10 @@ class Clock:
         callback(*args)
         return True
 
-    def run_until(self, when: int) -> None:
+    def run_until(self, when: int, between: Callable[[], None] | None = None) -> None:
         """Fire all timers that are due up to and including ``when``, then set the clock to ``when``.
+
+        ``between()`` is called whenever an instant has ended, before time moves on.
 
         Raises ClockStalled if callbacks loop without time advancing.
         """
@@ -127,6 +129,10 @@ class Clock:
         heap = self._heap
         at, limit = self.now, self.fired + STALL_LIMIT
         while heap and heap[0][0] <= when:
+            if between is not None and heap[0][0] != self.now:
+                between()
+                if not heap or heap[0][0] > when:
+                    break
             timer = heappop(heap)
             callback = timer[2]
             if callback is None:
@@ -143,6 +149,8 @@ class Clock:
             timer[2] = None
             self.fired += 1
             callback(*timer[3])
+        if between is not None:
+            between()
         if when > self.now:
             self.now = when
 

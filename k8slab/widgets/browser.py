@@ -15,6 +15,7 @@ from k8slab.views.packet import journey_html
 from k8slab.widgets.frontend_bundles import loader_text, module_message
 from k8slab.widgets.player import player_of
 from k8slab.widgets.static_fallback import Kept, KeptWidget
+from k8slab.widgets.traits import checked_traits
 
 #: The least real seconds between automatic reloads, and the largest share of the time that they may take.
 RELOAD_SECONDS, RELOAD_SHARE = 1.0, 0.1
@@ -30,13 +31,14 @@ class BrowserView(PageAttributes, KeptWidget):
 
     intent = traitlets.Dict().tag(sync=True)
 
-    def __init__(self, browser: Any) -> None:
+    def __init__(self, browser: Any, **traits: Any) -> None:
+        checked_traits(type(self), traits)
         self._browser, self._player = browser, player_of(browser.lab)
         self._kept = _StillPage(self)
         self._views: dict[str, bool] = {}  # whether each front end is on screen, by its ID
         self._sent: object = None
         self._due = 0.0
-        super().__init__()
+        super().__init__(**traits)
         self.on_msg(self._on_message)
         self.observe(self._on_intent, "intent")
 

@@ -30,13 +30,17 @@ class Decision(Display):
         super().__init__(text, html, explanation, explanation_svg)
         self.source, self.asked = source, asked
 
-    def live(self) -> Any:
-        """Return a widget for browsing scheduling attempts and nodes, or this static view without widgets."""
+    def live(self, **traits: Any) -> Any:
+        """Return a widget for browsing scheduling attempts and nodes, or this static view without widgets.
+
+        Args:
+            **traits: The widget's traits, such as ``layout``.
+        """
         try:
             from k8slab.widgets.stepper import Stepper
         except ImportError:
             return self
-        return Stepper(self.source, self.graph, self.asked.node if self.asked else ALL_NODES)
+        return Stepper(self.source, self.graph, self.asked.node if self.asked else ALL_NODES, **traits)
 
 
 class Source:

@@ -15,6 +15,7 @@ from k8slab.errors import K8sLabError
 from k8slab.i18n import _
 from k8slab.sim.clock import SECOND
 from k8slab.widgets.cell_versions import Cell, CellVersions
+from k8slab.widgets.options import CLOCK
 from k8slab.widgets.view_requests import HOSTS
 
 if TYPE_CHECKING:
@@ -51,6 +52,7 @@ class Dock:
         self._stored: dict[str, dict[str, Any]] = {}
         self._stored_versions: set[int] = set()
         self._options: Mapping[str, Any] = {}
+        self._opens_at: float | None = None  # the lab time that the board shows when it is next announced
         self._labs = 0
         # The name and the lab of the branch to which the terminal and the browser have moved, until the next cell.
         self._branch: tuple[str, Any] | None = None
@@ -67,10 +69,13 @@ class Dock:
         ``options`` are those of ``lab.view``.
         """
         self._variable = self._shell.user_ns.get("lab")
-        self._options = options
+        # `speed` and `paused` belong to the lab, and the board below the cell has set them.
+        traits = {name: value for name, value in options.items() if name not in CLOCK}
+        earlier, self._options = self._options, traits
         if self.view is not None:
-            for name, value in options.items():
+            for name, value in ({"layout": {}} | traits if "layout" in earlier else traits).items():
                 setattr(self.view, name, value)
+        self._opens_at = options.get("time")
         self._follow(lab, options.get("selected", ""))
         if options and (self.browser or self.chaos):
             self._show_tab("board")
@@ -189,7 +194,7 @@ class Dock:
     def _after_cell(self, _result: Any = None) -> None:
         value = self._shell.user_ns.get("lab")
         if value is not self._variable and hasattr(type(value), "dock"):
-            self._variable = value
+            self._variable, self._opens_at = value, None
             if self.practice is not None and value is not self.practice.panel.lab:
                 self._end_practice()
             if self.view is not None:
@@ -312,6 +317,9 @@ class Dock:
         if self.view is None:
             self.view = self.lab.view(**self._options)
             self.view._rewinds = self._rewind_lesson
+        if self._opens_at is not None:
+            self.view.rewind(self._opens_at)
+            self._opens_at = None
         if self._records and self._feed is None and not (self.practice and self.practice.panel.stores_actions):
             from k8slab.widgets.recording import RecordingFeed
 

@@ -14,6 +14,7 @@ from k8slab.widgets.marks import Marks
 from k8slab.widgets.message import Message
 from k8slab.widgets.protocol import SCHEMA
 from k8slab.widgets.static_fallback import Kept, KeptWidget
+from k8slab.widgets.traits import checked_traits
 
 
 class ForkComparison(KeptWidget):
@@ -33,10 +34,11 @@ class ForkComparison(KeptWidget):
     initial_time = traitlets.Int(0).tag(sync=True)
 
     def __init__(self, labs: Sequence[Any], still: Display, time: int, **traits: Any) -> None:
+        checked_traits(type(self), traits)
         self._still, self._kept = still, Kept(self)
         self.text, self.html, self.graph = still.text, still.html, still.graph
         self._replies = [_replies(lab) for lab in labs]
-        super().__init__(initial_time=time, **traits)
+        super().__init__(**{"initial_time": time, **traits})
         self.on_msg(self._on_message)
 
     def still(self) -> Display:

@@ -16,9 +16,10 @@ from k8slab.views.frame import esc
 from k8slab.views.panel import line, panel
 from k8slab.views.state import roles
 from k8slab.views.theme import theme_css
+from k8slab.widgets.callback_errors import update_trait
 from k8slab.widgets.frontend_bundles import bundle, styles
 from k8slab.widgets.panel import Panel
-from k8slab.widgets.player import player_of
+from k8slab.widgets.traits import checked_traits
 
 DEPLOYMENT, SERVICE, JOB = "Deployment", "Service", "Job"
 FIELDS = {
@@ -29,6 +30,8 @@ FIELDS = {
 TYPES = ("ClusterIP", "NodePort", "LoadBalancer")
 #: Requests that one Pod of a load generator sends in a second.
 RATE = 10
+#: The suffix of a load generator's name.
+LOAD = "-load"
 
 _ROW = {"width": "auto"}
 
@@ -43,13 +46,13 @@ class Styling(anywidget.AnyWidget):
 class Commands(Panel):
     """Base class of panels that show controls next to the equivalent command and its output."""
 
-    def __init__(self, lab: Any, title: str, controls: list[Any], *extra: Any) -> None:
+    def __init__(self, lab: Any, title: str, controls: list[Any], *extra: Any, **traits: Any) -> None:
         self._lab, self._title = lab, title
         self.line = ipywidgets.HTML()
         self.answer = ipywidgets.HTML()
         inputs = ipywidgets.VBox([ipywidgets.HTML(f"<b>{esc(title)}</b>"), *controls]).add_class("k8slab-inputs")
         outputs = ipywidgets.VBox([self.line, self.answer, *extra]).add_class("k8slab-outputs")
-        super().__init__([inputs, outputs, Styling(layout={"display": "none"})])
+        super().__init__([inputs, outputs, Styling(layout={"display": "none"})], **traits)
         self.add_class("k8slab-controls")
 
     def still(self) -> dict[str, Any]:
@@ -76,7 +79,7 @@ class Form(Commands):
         fields: the input widgets by name. Observe or link their ``value``.
     """
 
-    def __init__(self, lab: Any, kind: str = DEPLOYMENT) -> None:
+    def __init__(self, lab: Any, kind: str = DEPLOYMENT, **traits: Any) -> None:
         self.kind = ipywidgets.ToggleButtons(options=list(FIELDS), value=kind, style={"button_width": "auto"})
         self.fields: dict[str, Any] = {
             "name": ipywidgets.Text("web", description=_("Name"), layout=_ROW),
@@ -91,7 +94,7 @@ class Form(Commands):
         self.create = ipywidgets.Button(description=_("Create")).add_class("k8slab-primary")
         self.yaml = ipywidgets.HTML()
         self._rows = ipywidgets.VBox()
-        super().__init__(lab, _("Create an object"), [self.kind, self._rows, self.create], self.yaml)
+        super().__init__(lab, _("Create an object"), [self.kind, self._rows, self.create], self.yaml, **traits)
         for control in {self.kind, *self.fields.values()}:
             control.observe(self._changed, "value")
         self.create.on_click(self._created)
@@ -147,12 +150,14 @@ class Sliders(Commands):
     replicas = traitlets.Int(min=0)
     rate = traitlets.Int(min=0)
 
-    def __init__(self, lab: Any, name: str, copies: int, namespace: str) -> None:
+    def __init__(self, lab: Any, name: str, copies: int, namespace: str, **traits: Any) -> None:
+        checked_traits(type(self), traits)
+        wanted = {trait: traits.pop(trait) for trait in ("replicas", "rate") if trait in traits}
         self._name, self._space = name, "" if namespace == lab.namespace else f" --namespace={namespace}"
         options = {"continuous_update": False, "layout": _ROW}
         self.copies = ipywidgets.IntSlider(copies, 0, max(20, copies), description=_("Replicas"), **options)
         self.load = ipywidgets.IntSlider(0, 0, 200, RATE, description=_("Requests/s"), **options)
-        super().__init__(lab, f"Deployment {name}", [self.copies, self.load])
+        super().__init__(lab, f"Deployment {name}", [self.copies, self.load], **traits)
         self.line.value = _code(self.command)
         self.observe(self._widen, ["replicas", "rate"])
         traitlets.link((self.copies, "value"), (self, "replicas"))
@@ -160,32 +165,49 @@ class Sliders(Commands):
         self.copies.observe(self._scaled, "value")
         self.load.observe(self._loaded, "value")
         self._namespace = namespace
-        self._seen = self._desired()
-        self._view_count = 0
-        self.observe(self._on_views, "_view_count")
+        # The replicas of both Deployments at the last update, so that it does not undo a move of a slider.
+        self._seen: tuple[int | None, int] | None = None
+        self._is_scaling = False
+        with lab.lock:
+            lab._observed().follow(self)
+            self._follow_lab()
+        for trait, value in wanted.items():
+            setattr(self, trait, value)
 
-    def _on_views(self, change: Any) -> None:
-        player = player_of(self._lab)
-        (player.attach if change["new"] else player.detach)(self)
+    def _desired(self, suffix: str = "") -> int | None:
+        """Return the desired replicas of the Deployment, or of that whose name has a suffix; None if there is none."""
+        with self._lab.lock:
+            found = self._lab.cluster.store.get(f"/registry/deployments/{self._namespace}/{self._name}{suffix}")
+        return int(found.value.spec.replicas) if found and hasattr(found.value, "spec") else None
 
-    def _desired(self) -> int | None:
-        """Return the Deployment's desired replicas; None if it was deleted."""
-        try:
-            return int(self._lab.cluster.reader.get("deployments", self._name, self._namespace).spec.replicas)
-        except K8sLabError:
-            return None
+    def _follow_lab(self) -> None:
+        if self.comm is None:
+            self._lab._observed().unfollow(self)
+        elif not self._is_scaling:
+            self.refresh()
 
     def refresh(self) -> None:
-        """Move the replicas slider if a command or an autoscaler has scaled the Deployment.
-
-        The lab's update loop (`Player`) calls this.
-        """
-        seen, self._seen = self._seen, self._desired()
-        if self._seen not in (seen, None):
-            self.replicas = self._seen
+        """Move the sliders if a command or an autoscaler has scaled the Deployment or its load generator."""
+        replicas, clients = now = self._desired(), self._desired(LOAD) or 0
+        if now != self._seen:
+            self._seen = now
+            if replicas is not None:
+                update_trait(self, "replicas", replicas)
+            if clients != self.rate // RATE:
+                update_trait(self, "rate", clients * RATE)
 
     def report(self, error: BaseException) -> None:
-        """Ignore an error from the lab's update loop, because the live cluster view already shows it."""
+        """Show the error of a function that observes a trait, in place of the command's output."""
+        self.answer.value = _code(translate_engine(str(error)) or type(error).__name__)
+
+    def _run(self, command: str) -> None:
+        # A link does not allow a trait to change while it is being set, so the sliders follow after the next input.
+        with self._lab.lock:
+            self._is_scaling = True
+            try:
+                super()._run(command)
+            finally:
+                self._is_scaling, self._seen = False, None
 
     def _widen(self, change: Any) -> None:
         # A slider would silently clamp a value beyond its range.
@@ -205,7 +227,9 @@ class Sliders(Commands):
 
     def _loaded(self, _change: Any) -> None:
         """Scale the load generator, whose Pods each send `RATE` requests per second."""
-        name, pods = f"{self._name}-load", self.load.value // RATE
+        name, pods = self._name + LOAD, self.load.value // RATE
+        if pods == (self._desired(LOAD) or 0):
+            return
         self._run(f"kubectl scale deployment {name} --replicas={pods}{self._space}")
         if "not found" in self.answer.value:
             loop = f"while sleep {1 / RATE}; do wget -q -O- http://{self._name}; done"
@@ -227,13 +251,13 @@ class Palette(Commands):
         N_("Undo all faults"): "heal",
     }
 
-    def __init__(self, lab: Any) -> None:
+    def __init__(self, lab: Any, **traits: Any) -> None:
         self.fault = ipywidgets.Dropdown(
             options={_(text): verb for text, verb in self.WORDS.items()}, description=_("Fault"), layout=_ROW
         )
         self.target = ipywidgets.Dropdown(description=_("Target"), layout=_ROW)
         self.do = ipywidgets.Button(description=_("Apply")).add_class("k8slab-primary")
-        super().__init__(lab, _("Inject a fault"), [self.fault, self.target, self.do])
+        super().__init__(lab, _("Inject a fault"), [self.fault, self.target, self.do], **traits)
         self.fault.observe(self._chosen, "value")
         self.target.observe(self._show, "value")
         self.do.on_click(self._done)

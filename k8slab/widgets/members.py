@@ -14,6 +14,7 @@ from k8slab.widgets.frontend_bundles import bundle, styles
 from k8slab.widgets.panel import FLEXIBLE
 from k8slab.widgets.player import player_of
 from k8slab.widgets.static_fallback import Kept, KeptWidget
+from k8slab.widgets.traits import checked_traits
 
 #: The minimum number of seconds between redraws while the lab plays.
 PAUSE = 0.1
@@ -37,6 +38,7 @@ class MembersView(KeptWidget):
     Args:
         lab: the lab.
         ring: the lab's etcd members (`lab.memberring.MemberRing`).
+        traits: initial values of traits, such as ``layout``.
     """
 
     _esm = bundle("members")
@@ -46,8 +48,8 @@ class MembersView(KeptWidget):
     said = traitlets.Unicode("").tag(sync=True)
     intent = traitlets.Dict().tag(sync=True)
 
-    def __init__(self, lab: Any, ring: Any) -> None:
-        super().__init__(layout=FLEXIBLE)
+    def __init__(self, lab: Any, ring: Any, **traits: Any) -> None:
+        super().__init__(**{"layout": FLEXIBLE, **checked_traits(type(self), traits)})
         self.ring = ring
         self._player = player_of(lab)
         self._kept = KeptMembers(self)

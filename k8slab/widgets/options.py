@@ -13,6 +13,8 @@ from k8slab.views.interactive import CHOICES, INTERACTIVE
 #: The options of a view, each with its default.
 OPTIONS: dict[str, Any] = {"mode": "board", "namespace": "", "system": True, "theme": "auto", "height": None}
 OPTIONS |= dict.fromkeys(CHOICES, "")
+#: The traits of a view that control its lab's clock, and the time that it shows.
+CLOCK = ("speed", "paused", "time")
 BOARD, TRAFFIC, OWNERS, CONTROL_PLANE = "board", "traffic", "owners", "control-plane"
 DIAGRAMS = (TRAFFIC, OWNERS, CONTROL_PLANE)
 MODES = (BOARD, *DIAGRAMS, *INTERACTIVE)
@@ -21,6 +23,17 @@ THEMES = ("auto", "light", "dark")
 
 class OptionError(K8sLabError, TypeError):
     """An error for an unknown view option or an invalid value."""
+
+
+def split(arguments: Mapping[str, Any]) -> tuple[dict[str, Any], dict[str, Any]]:
+    """Return a view's validated options with their defaults, and its other traits. Raises OptionError."""
+    speed, time = arguments.get("speed", 1), arguments.get("time", 0)
+    if not isinstance(speed, int | float) or not speed > 0:
+        raise OptionError(f"speed must be a positive number (lab seconds per real second), not {speed!r}")
+    if not isinstance(time, int | float) or not time >= 0:
+        raise OptionError(f"time must be a lab time in seconds, such as 30, not {time!r}")
+    options = {name: value for name, value in arguments.items() if name in OPTIONS}
+    return checked(options), {name: value for name, value in arguments.items() if name not in OPTIONS}
 
 
 def checked(options: Mapping[str, Any]) -> dict[str, Any]:

@@ -19,10 +19,12 @@ from k8slab.views.charts.static import Charts
 from k8slab.views.diagnosis import DiagnosisDisplay
 from k8slab.views.display import Display
 from k8slab.views.panel import line, panel
+from k8slab.widgets.callback_errors import update_trait
 from k8slab.widgets.decision import Decision
 from k8slab.widgets.load import Traffic
 from k8slab.widgets.panel import FLEXIBLE
 from k8slab.widgets.player import player_of
+from k8slab.widgets.traits import checked_traits
 
 #: The minimum number of seconds between redraws, and the maximum share of time spent on drawing.
 INTERVAL, SHARE = 0.5, 0.05
@@ -41,7 +43,8 @@ class LiveHTML(ipywidgets.HTML):
     _ipython_display_ = None
 
     def __init__(self, lab: Any, shown: Any = None, **traits: Any) -> None:
-        self._lab, self._wanted = lab, False
+        self._lab, self._wanted, self._is_linked = lab, False, False
+        checked_traits(type(self), traits)
         self._drawn: Any = None
         self._due = 0.0
         # marimo connects a widget, and reads `model_id`, while the base class is being initialized.
@@ -68,8 +71,24 @@ class LiveHTML(ipywidgets.HTML):
         """Show a rendered display in this widget, and copy its attributes (``text``, ``html``, ...)."""
         self._plain, self._drawn = shown, self._state()
         self.__dict__.update(vars(shown))
-        if self._wanted:
-            self.value = shown.html
+        if self._wanted or self._is_linked:
+            update_trait(self, "value", shown.html)
+
+    def observe(self, handler: Any, names: Any = traitlets.All, type: str = "change") -> None:
+        """Observe traits, as on any widget. An observed or linked ``value`` follows the lab even if it is not shown."""
+        super().observe(handler, names, type)
+        if "value" in traitlets.traitlets.parse_notifier_name(names) and not self._is_linked:
+            with self._lab.lock:
+                self._is_linked = True
+                self._lab._observed().follow(self)
+                self.value = self._plain.html
+                self._follow_lab()
+
+    def _follow_lab(self) -> None:
+        # While the lab plays, drawing takes only its share of the time. A pause draws the final state.
+        is_due = not self._lab.playing or time.monotonic() >= self._due
+        if not self._view_count and is_due and self._drawn != self._state():
+            self._timed_update()
 
     def _state(self) -> tuple[int, ...]:
         cluster = self._lab.cluster
@@ -119,6 +138,8 @@ class LiveHTML(ipywidgets.HTML):
 
     def close(self) -> None:
         """Remove the widget from the front end and stop following the lab."""
+        if getattr(self, "_is_linked", False):
+            self._lab._observed().unfollow(self)
         if getattr(self, "_wanted", False):
             player_of(self._lab).detach(self)
             super().close()

@@ -79,18 +79,31 @@ class Player:
         self._wake.set()
         if self._alone:
             self._start()
+        self.update_traits()
 
     def pause(self) -> None:
         """Stop the clock until `play` is called."""
         self._lab.playing = self._alone = False
         self.held, self._used = True, None
         self._wake.set()
+        self.update_traits()
 
     def stop(self) -> None:
         """Stop the clock, whoever has started it. Unlike after `pause`, terminal input starts it again."""
         with self._lab.lock:
             self._lab.playing = self._alone = False
             self._used = None
+        self.update_traits()
+
+    def update_traits(self) -> None:
+        """Update the widgets' traits after a change of ``playing`` or ``speed``, also of widgets that are not shown."""
+        observers = getattr(self._lab, "_observers", None)
+        # A thread that holds the lock for longer is sending inputs, and the traits are updated after each.
+        if observers is not None and self._lab.lock.acquire(timeout=LOCK_TIMEOUT):
+            try:
+                observers.notify()
+            finally:
+                self._lab.lock.release()
 
     def use(self) -> None:
         """Start the clock on terminal input, unless the user has paused it.
@@ -207,6 +220,7 @@ class Player:
             except Exception as error:
                 self._lab.playing = self._alone = False
                 self._tell(error)
+                self.update_traits()
 
     def _do(self, listener: Listener, job: Callable[..., object], args: tuple[Any, ...]) -> None:
         # A failure here must not end the thread that all widgets share, so it goes to the listener that asked.

@@ -23,11 +23,12 @@ class RingPanel(Panel):
         ring: a `k8slab.lab.ring.Ring`.
     """
 
-    def __init__(self, ring: Any) -> None:
+    def __init__(self, ring: Any, **traits: Any) -> None:
         self.ring = ring
         self.picture, self.said = ipywidgets.HTML(), ipywidgets.HTML()
         self.time, self.messages, self.members, self.links = (ipywidgets.HBox(layout=WRAPPED) for _ in range(4))
-        super().__init__([self.picture, self.said, self.time, self.messages, self.members, self.links], layout=FLEXIBLE)
+        rows = [self.picture, self.said, self.time, self.messages, self.members, self.links]
+        super().__init__(rows, **{"layout": FLEXIBLE, **traits})
         self.time.children = [
             self._button(_("1 tick"), ring.tick),
             self._button(_("10 ticks"), ring.tick, 10),

@@ -20,6 +20,7 @@ from k8slab.widgets.frontend_bundles import loader_text, module_message
 from k8slab.widgets.player import player_of
 from k8slab.widgets.shell_tab import ShellTab
 from k8slab.widgets.static_fallback import Kept, KeptWidget
+from k8slab.widgets.traits import checked_traits
 
 MAX_TABS = 8
 MAX_HISTORY = 500
@@ -48,7 +49,8 @@ class ShellView(KeptWidget):
     screen_reader = traitlets.Bool(False).tag(sync=True)
     command = traitlets.Unicode("").tag(sync=True)
 
-    def __init__(self, lab: Any, node: str | None = None, command: str = "") -> None:
+    def __init__(self, lab: Any, node: str | None = None, command: str = "", **traits: Any) -> None:
+        checked_traits(type(self), {"command": command, **traits})
         if node is not None:
             lab.node(node)
         self._lab, self._node = lab, node
@@ -61,7 +63,7 @@ class ShellView(KeptWidget):
         self._clock: tuple[int, bool, bool] | None = None  # the clock state last sent to them
         #: A function that the player calls once, when ``command`` has ended.
         self.on_exit: Callable[[], None] | None = None
-        super().__init__(command=command)
+        super().__init__(command=command, **traits)
         self.on_msg(self._on_message)
         self.observe(self._on_intent, "intent")
 

@@ -18,7 +18,7 @@ class Stepper(Panel):
     Without a front end, only the static explanation is shown.
     """
 
-    def __init__(self, source: Source, explanation: Any, node: str = ALL_NODES) -> None:
+    def __init__(self, source: Source, explanation: Any, node: str = ALL_NODES, **traits: Any) -> None:
         self._source = source
         self._busy = False
         self._static = source.decision(explanation.attempt, node)
@@ -33,7 +33,7 @@ class Stepper(Panel):
         self.back.on_click(self._step_back)
         self.forward.on_click(self._step_forward)
         row = ipywidgets.HBox([self.attempt, self.back, self.forward, self.node], layout={"flex_flow": "row wrap"})
-        super().__init__([row, self.picture], layout=FLEXIBLE)
+        super().__init__([row, self.picture], **{"layout": FLEXIBLE, **traits})
 
     def _fill(self, attempt: int, node: str) -> None:
         """Update the dropdowns and the picture, because there may be new attempts."""

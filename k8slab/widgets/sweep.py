@@ -14,6 +14,7 @@ from k8slab.errors import K8sLabError
 from k8slab.i18n import _
 from k8slab.widgets.frontend_bundles import bundle
 from k8slab.widgets.static_fallback import saved_picture
+from k8slab.widgets.traits import checked_traits
 
 
 class SweepChart(anywidget.AnyWidget):
@@ -34,14 +35,15 @@ class SweepView(ipywidgets.VBox):
     """
 
     def __init__(
-        self, html: str, labels: Sequence[str], lab_of: Callable[[int], Any], times: Sequence[float] = ()
+        self, html: str, labels: Sequence[str], lab_of: Callable[[int], Any], times: Sequence[float] = (), **traits: Any
     ) -> None:
+        checked_traits(type(self), traits)
         self._labels, self._lab_of, self._times = labels, lab_of, times
         self.board: Any = None
         self.view: Any = None  # a board to use instead of the docked one
         self.chart = SweepChart(html=html, status=_("Click a run to open it on the board.") if labels else "")
         self.chart.on_msg(self._on_message)
-        super().__init__([self.chart])
+        super().__init__([self.chart], **traits)
 
     def display(self, static: dict[str, str]) -> None:
         """Display a static MIME bundle, and then this widget, which hides it."""

@@ -12,22 +12,24 @@ import traitlets
 from k8slab.errors import K8sLabError
 from k8slab.i18n import _, translate_engine
 from k8slab.sim.clock import SECOND
-from k8slab.views.board import board_html, board_text
+from k8slab.views.board import board_html, board_model, board_text
 from k8slab.views.board.pod_index import Roster
 from k8slab.views.display import Display
 from k8slab.views.interactive import CHOICES, INTERACTIVE
 from k8slab.widgets.actions import perform
 from k8slab.widgets.branches import Branches
+from k8slab.widgets.callback_errors import update_trait
 from k8slab.widgets.diagram_sender import Projector
 from k8slab.widgets.feed import Feed
 from k8slab.widgets.frontend_bundles import VIEW, loader_text, module_message
 from k8slab.widgets.interactive_sender import InteractiveSender
 from k8slab.widgets.marks import Marks
 from k8slab.widgets.message import Message
-from k8slab.widgets.options import BOARD, CONTROL_PLANE, MODES, THEMES, TRAFFIC, checked
+from k8slab.widgets.options import BOARD, CLOCK, CONTROL_PLANE, MODES, THEMES, TRAFFIC, split
 from k8slab.widgets.player import MAX_SPEED, MIN_SPEED, player_of
 from k8slab.widgets.protocol import SCHEMA
 from k8slab.widgets.static_fallback import Kept, KeptWidget
+from k8slab.widgets.traits import checked_traits
 
 if TYPE_CHECKING:
     from k8slab.widgets.inspection import Inspection
@@ -47,7 +49,7 @@ class ClusterView(KeptWidget):
     """A live widget of a lab, with a clock, a timeline and actions. Its mode decides what it shows.
 
     Show it as the last value of a cell, or put it into an ipywidgets container. Without a front end it shows a still
-    picture with a table. These traits can be set, observed and linked:
+    picture with a table. These traits, and ``layout``, can be passed as arguments, set, observed and linked:
 
     - ``selected``: the object in the inspector, such as ``"node/worker-1"`` or ``"pod/default/web"``; or empty.
     - ``time``: the lab time that is shown, in seconds. An earlier value looks back; a later one returns to the present.
@@ -99,7 +101,11 @@ class ClusterView(KeptWidget):
     mirror = traitlets.Dict().tag(sync=True)
 
     def __init__(self, lab: Any, **options: Any) -> None:
-        options = checked(options)
+        options, traits = split(options)
+        options |= checked_traits(type(self), traits)
+        clock = {name: options.pop(name) for name in CLOCK if name in options}
+        if clock.get("time", lab.now) < lab.now:
+            lab.at(clock["time"])  # This raises an error if that time has been compacted.
         self.branches = Branches(lab)
         self._take(lab)
         self._sent = 0.0
@@ -116,6 +122,15 @@ class ClusterView(KeptWidget):
         self.observe(self._on_picture, ["mode", "namespace"])
         self.observe(self._on_choice, [*CHOICES, "picture_width", "picture_height"])
         self._show_mirror()
+        with lab.lock:
+            lab._observed().follow(self)
+            self._copy_clock()
+        for name, value in clock.items():
+            setattr(self, name, value)
+
+    @traitlets.validate("speed")
+    def _limit_speed(self, proposal: Any) -> float:
+        return _speed(proposal["value"])
 
     def _take(self, lab: Any, seq: int = 0) -> None:
         """Attach the view to a lab. Message sequence numbers continue from ``seq``."""
@@ -151,8 +166,12 @@ class ClusterView(KeptWidget):
         with self._lab.lock:
             if self.mode in INTERACTIVE:
                 return self._interactive.draw(self._past)
-            board = self._kept.board()
+            board = self._kept.board() if self._past is None else self._past_board(self._past)
             return Display(board_text(board), board_html(board, self.theme), board)
+
+    def _past_board(self, time: int) -> Any:
+        namespaces = [self.namespace] if self.namespace else None
+        return board_model(self._lab.cluster.snapshot(time), namespaces, show_system=self.system)
 
     @property
     def text(self) -> str:
@@ -233,7 +252,8 @@ class ClusterView(KeptWidget):
 
     def _on_speed(self, change: Any) -> None:
         # Set the speed immediately, or the player would send the old speed back to the front end.
-        self._lab.speed = _speed(change["new"])
+        self._lab.speed = change["new"]
+        self._player.update_traits()
 
     def _on_paused(self, change: Any) -> None:
         if self._reported.pop("paused", None) == change["new"]:
@@ -246,10 +266,13 @@ class ClusterView(KeptWidget):
     def _on_time(self, change: Any) -> None:
         if self._reported.get("time") == change["new"]:
             return
+        self._reported.pop("time", None)
         # A linked view may report the present a frame late, which must not count as a look into the past.
         is_present = change["new"] >= self._reported.get("now", self._lab.cluster.clock.now / SECOND)
         self._past = None if is_present else round(max(change["new"], 0.0) * SECOND)
-        self._player.ask(self, self._seek, self._past)
+        self._opens_at = self._past
+        if self._live:
+            self._player.ask(self, self._rewind, self._past)
 
     def _on_picture(self, change: Any) -> None:
         if change["name"] == "mode":
@@ -278,7 +301,7 @@ class ClusterView(KeptWidget):
         if self._opens_at is not None:
             self._rewind(self._opens_at)
 
-    def _rewind(self, time: int) -> None:
+    def _rewind(self, time: int | None) -> None:
         # A front end that has not connected yet would miss the message, so it gets it when it connects.
         self._opens_at = None if self._live else time
         self._seek(time)
@@ -357,11 +380,18 @@ class ClusterView(KeptWidget):
     def _replace(self, lab: Any) -> None:
         self._projector.leave()
         self._player.detach(self)
+        self._lab._observed().unfollow(self)
         self._take(lab, self._feed.seq)
+        self._opens_at = None
         self.branch = self.branches.data()
         self._show_mirror()
+        self._player.ask(self, self._follow_new_lab)
         if self._live:
             self._player.ask(self, self._welcome)
+
+    def _follow_new_lab(self) -> None:
+        self._lab._observed().follow(self)
+        self._follow_lab()
 
     def _act(self, intent: dict[str, Any]) -> None:
         verb, target = str(intent["verb"]), str(intent.get("target") or "")
@@ -386,12 +416,7 @@ class ClusterView(KeptWidget):
         if not self._live:
             return
         self._show_mirror()
-        if self.paused == self._lab.playing:
-            self._reported["paused"] = self.paused = not self._lab.playing
-        self._reported |= {"time": self.time, "now": self._lab.cluster.clock.now / SECOND}
-        self.time = self._reported["time"]
-        if self.speed != self._lab.speed:
-            self.speed = self._lab.speed
+        self._copy_clock()
         if not self._feed.follows(self._lab.cluster):
             return self._restart()
         if len(self._lab.cluster.journal) != self._marked:
@@ -414,6 +439,25 @@ class ClusterView(KeptWidget):
             self._pass_on(message)
             self._kept.outdate()
             self._show_details(changed_only=True)
+
+    def _follow_lab(self) -> None:
+        """Update the traits of a view that no page shows. The player updates the others, once per frame."""
+        if self.comm is None:
+            self._lab._observed().unfollow(self)
+        elif not self._live:
+            if self._past is not None and self._past >= self._lab.cluster.clock.now:
+                self._past = self._opens_at = None  # `lab.become` has taken the lab back to an earlier time
+            self._show_mirror()
+            self._copy_clock()
+
+    def _copy_clock(self) -> None:
+        if self.paused == self._lab.playing:
+            self._reported["paused"] = not self._lab.playing
+            update_trait(self, "paused", not self._lab.playing)
+        self._reported |= {"time": self.time, "now": self._lab.cluster.clock.now / SECOND}
+        update_trait(self, "time", self._reported["time"])
+        if self.speed != self._lab.speed:
+            update_trait(self, "speed", self._lab.speed)
 
     def _show_mirror(self) -> None:
         """Send a watched real cluster's connection status, and exit modes that need a simulation."""

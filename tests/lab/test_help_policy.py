@@ -201,7 +201,7 @@ INDIRECT = "become dock fork loads present stress sweep"
 #: The members that explain nothing: they act, give raw data, or create an unrelated lab.
 OTHERS = """
 apply audit client clock cloud controller controllers delete downloads etcd fail_node faults form from_cluster get
-hints_enabled history images install keyboard list load lock metrics node now palette patch pause play plugin
+hints_enabled history images install keyboard list load lock metrics node now observe palette patch pause play plugin
 recover_node restore run run_until run_until_ready save scheduler serve session settle shutdown_node sliders submit
 terminal watch webhook
 """

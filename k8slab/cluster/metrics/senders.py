@@ -93,6 +93,7 @@ class Senders:
         """
         cluster, place = self._cluster, parse(target)
         with cluster.gate.lock:
+            cluster.gate.require_writable()
             data = {"target": target, "node": node, "pod": pod, "namespace": namespace, "rate": rate}
             options = {
                 "sparse": sparse,

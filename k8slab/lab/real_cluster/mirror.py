@@ -48,7 +48,7 @@ TICK, FIRST_RETRY, LAST_RETRY = 0.2, 0.5, 8.0
 ALLOWED = frozenset(
     """
     at charts client clock diagnose diff dock hints_enabled history keyboard lock now picture recovery run_until session
-    shell view watch access map reachability request_path
+    shell view watch observe access map reachability request_path
     """.split()
 )
 #: The members that return no mirrored data, or that show the state of the connection themselves.
@@ -152,9 +152,16 @@ class MirroredCluster(Cluster):
         """Advance the clock until the mirror stops. Close the connection when its watches have ended."""
         while not self.stopped.wait(TICK):
             self.advance()
+            self._notify()
+        self._notify()
         for thread in watches:
             thread.join()
         self.connection.close()
+
+    def _notify(self) -> None:
+        with self.gate.lock:
+            if self.gate.observers is not None:
+                self.gate.observers.notify()
 
     def _follow(self, resource: Resource, version: str | None) -> None:
         """Watch a resource until the mirror stops. List it again if its resource version has expired."""

@@ -53,10 +53,7 @@ class Checkpoint:
         """Give the labs and the variables their saved state."""
         states, parts = self._mould.cast()
         for lab, state in zip(self.labs, states, strict=True):
-            with lab.lock:
-                # A thread that is waiting for this lab's lock must hold the new cluster's lock when it continues.
-                state["cluster"].gate.lock = lab.lock
-                vars(lab).update(state)
+            lab._replace_cluster(**state)
         for name, part in parts.items():
             if type(part) is list:
                 # A watch may hold the list's `append`, so the list stays the same object.
