@@ -7,6 +7,7 @@ LEARNER := $(VENV)/.learner
 DOCS := $(VENV)/.docs
 WHEELS := dist/wheels/.grading
 ALL_WHEELS := dist/wheels/.all
+HOSTS := .venv-hosts/.installed
 PIP := $(BIN)/python -m pip install --disable-pip-version-check --constraint constraints.txt
 WORKERS ?= 2
 # By default xdist starts files with few tests last, and those are the slow ones.
@@ -68,12 +69,12 @@ tiers: test-tools $(WHEELS)  ## measure all tests, or those in FILES, and update
 	status=$$?; $(BIN)/python -m tools.assign_tiers dist/costs.jsonl && exit $$status
 
 # `oldest` uses one core, so it runs beside the rest. A failed run leaves its record, from which the next one resumes.
-thorough: test-tools $(ALL_WHEELS)  ## everything
+thorough: test-tools $(ALL_WHEELS) $(HOSTS)  ## everything
 	$(MAKE) --jobs 2 --keep-going thorough-tests oldest RESUME=dist/thorough
 	rm -rf dist/thorough
 
 # A worker that has finished takes tests from the others, so that no long file ends on one core.
-thorough-tests: test-tools $(ALL_WHEELS)
+thorough-tests: test-tools $(ALL_WHEELS) $(HOSTS)
 	$(PYTEST_WAITING) --dist worksteal $(RESUME_OPTION) $(TEST_OPTIONS)
 
 thorough-tests thorough-solutions thorough-lessons thorough-browser: export K8SLAB_THOROUGH = 1
@@ -84,7 +85,7 @@ thorough-solutions: test-tools  ## every sample solution and kind of incident
 thorough-lessons: test-tools  ## every lesson with wrong answers and in the terminal, and some in Chinese
 	$(PYTEST) --dist load -m thorough tests/notebooks tests/locales
 
-thorough-browser: test-tools  ## the site's long journeys, every slide, and everything offline
+thorough-browser: test-tools $(HOSTS)  ## the site's long journeys, every slide, other hosts, and everything offline
 	$(PYTEST) -m thorough tests/lite tests/browser
 	$(PYTEST) -m 'not thorough' tests/browser/test_present.py
 
@@ -136,7 +137,7 @@ format: $(STAMP)
 	$(FRONTEND) --format
 
 clean:
-	rm -rf $(VENV) .venv-oldest .venv-lite dist/lite dist/docs dist/doctrees dist/wheels dist/thorough frontend/node_modules .mypy_cache .ruff_cache .pytest_cache .import_linter_cache
+	rm -rf $(VENV) .venv-oldest .venv-hosts .venv-lite dist/lite dist/docs dist/doctrees dist/wheels dist/thorough frontend/node_modules .mypy_cache .ruff_cache .pytest_cache .import_linter_cache
 
 $(BIN)/python:
 	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11) and "k8slab needs Python 3.11 or later; say which with: make PYTHON=python3.12 ...")'
@@ -154,6 +155,12 @@ $(DOCS): $(SOURCES) | $(BIN)/python
 
 $(STAMP): $(SOURCES) | $(BIN)/python
 	$(PIP) --quiet --editable '.[dev]'
+	touch $@
+
+# Notebook 7 and Voilà add extensions to JupyterLab, so they get their own environment. Only one install may build the front end at a time.
+$(HOSTS): $(SOURCES) | $(STAMP)
+	$(PYTHON) -m venv $(@D)
+	$(@D)/bin/python -m pip install --quiet --disable-pip-version-check --constraint constraints.txt --editable '.[lab]' notebook voila
 	touch $@
 
 $(WHEELS) $(ALL_WHEELS): pyproject.toml constraints.txt tests/installation/download.py | $(BIN)/python

@@ -80,13 +80,17 @@ class Studio:
         _close(notebook)
 
     def dashboard(self) -> None:
-        """Save the dashboard of widgets.md after its slider has moved."""
+        """Save the dashboard of widgets.md after its slider has moved, and that with the author's own figures."""
         scale = "sliders = _.children[1].children[0]; lab.run('20s'); sliders.replicas = 5; lab.run('20s')"
-        notebook = self._open("dashboard", [_examples("widgets.md")[0][0]], 1300, 1100)
+        notebook = self._open("dashboard", [code for code, _ in _examples("widgets.md")], 1300, 1100)
         output = _run(notebook, 0)
         notebook.run(scale)
         notebook.page.wait_for_timeout(4000)
         _save(output.screenshot(), "dashboard")
+        notebook.run("sliders.replicas = 2; lab.run('20s')")
+        output = _run(notebook, 1)
+        output.locator(".js-plotly-plot .textpoint").first.wait_for()
+        _save(output.screenshot(), "own-dashboard")
         _close(notebook)
 
     def workbench(self) -> None:

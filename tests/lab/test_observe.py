@@ -5,6 +5,7 @@ import gc
 import pickle
 import time
 import weakref
+from itertools import pairwise
 
 import pytest
 
@@ -174,14 +175,14 @@ def test_a_callback_may_write_files_during_a_command_in_a_nodes_shell(lab, tmp_p
 
 def test_copies_have_no_callbacks(lab, tmp_path):
     changes = []
-    lab.observe(lambda change: changes.append(change), "pods")
+    lab.observe(lambda change: changes.append(change.type), "pods")
     lab.save(tmp_path / "observed.k8slab")
     copies = lab.fork(), lab.fork(at="5s"), copy.deepcopy(lab), pickle.loads(pickle.dumps(lab))
     for other in (*copies, Lab.load(tmp_path / "observed.k8slab")):
         kubectl(other, "scale deployment web --replicas=3")
     assert changes == []
     kubectl(lab, "scale deployment web --replicas=3")
-    assert changes[0].type == "ADDED"
+    assert changes[0] == "ADDED"
 
 
 @pytest.mark.parametrize("way", ["become", "checkpoint"])
@@ -208,7 +209,7 @@ def test_compaction_loses_no_change():
     changes = observed(lab, "leases", "kube-node-lease", fields="metadata.name=worker-1")
     lab.run("2h")
     assert lab.cluster.store.compacted > 100 and len(changes) >= 7200 / 11
-    assert all(one.new == following.old for one, following in zip(changes, changes[1:], strict=False))
+    assert all(one.new == following.old for one, following in pairwise(changes))
 
 
 def test_changes_arrive_while_the_lab_plays(lab):

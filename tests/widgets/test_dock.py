@@ -14,7 +14,7 @@ from k8slab.course.exams.panel import ExamPanel
 from k8slab.course.incidents.panel import IncidentPanel
 from k8slab.lab.recorder import recorder_of
 from k8slab.widgets.dock import Dock
-from k8slab.widgets.player import Player
+from k8slab.widgets.player import Player, player_of
 
 Cells = dict[str, str]
 
@@ -135,3 +135,24 @@ def test_a_page_that_connects_later_gets_the_stored_files_unless_it_has_newer_on
     for saved in ({}, {"files": "from yesterday"}, {"files": "%%recorded files\nfirst"}):
         assert Page(dock, {}, **saved).cells == {"files": "%%recorded files\nsecond"}
     assert Page(dock, {}, files="from another kernel").cells == {"files": "from another kernel"}
+
+
+@pytest.mark.parametrize("is_connected", [True, False])
+def test_the_docked_board_takes_the_traits_of_a_view(dock: Dock, monkeypatch: Any, is_connected: bool) -> None:
+    monkeypatch.setattr("IPython.get_ipython", lambda: SimpleNamespace(kernel=Mock(), k8slab_dock=dock))
+    monkeypatch.setattr("IPython.display.display", Mock())
+    earlier, lab = Lab(workers=1), Lab(workers=1)
+    lab.run("10s")
+    if is_connected:
+        earlier.dock()
+        Page(dock, {})
+    lab.dock(speed=5, paused=False, time=3, layout={"max_width": "400px"})
+    if not is_connected:
+        Page(dock, {})
+    for each in (earlier, lab):
+        player_of(each).frame(0)
+    view = dock.view
+    assert (view.lab, view.speed, view.paused, view.time, view.layout.max_width) == (lab, 5, False, 3, "400px")
+    assert (earlier.speed, earlier.playing) == (1, False)
+    lab.dock()
+    assert view.layout.max_width is None

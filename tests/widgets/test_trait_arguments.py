@@ -48,6 +48,7 @@ VIEWS = {
     "sweep.widget": lambda lab, **traits: lab.sweep(lambda fork, n: {"n": n}, n=[1]).widget(**traits),
     "report.widget": lambda lab, **traits: lab.chaos(experiments=["delete-pod"], fixes=False, rps=1).widget(**traits),
 }
+SLOW = {"report.widget": pytest.mark.thorough}
 
 
 @pytest.fixture(scope="module")
@@ -75,7 +76,7 @@ def test_the_table_has_every_method_that_returns_a_widget():
     assert found - {"picture", "dock"} == {name for name in VIEWS if "." not in name}
 
 
-@pytest.mark.parametrize("name", VIEWS)
+@pytest.mark.parametrize("name", [pytest.param(name, marks=SLOW.get(name, ())) for name in VIEWS])
 def test_a_view_takes_a_layout_and_refuses_an_unknown_trait(lab, name):
     before = lab.cluster.dump_journal()
     with pytest.raises(K8sLabError, match=r"has no trait 'layuot': choose from .*layout"):

@@ -33,7 +33,7 @@ def run(script):
     [
         "other, lab = exercise.lab(), solve(exercise.lab())\nresult = exercise.check(task=2)",
         "mine = solve(exercise.lab())\nresult = exercise.check(task=2)",
-        "def main():\n  lab = solve(exercise.lab())\n  return exercise.check(task=2)\nlab = exercise.lab()\nresult = main()",
+        "lab = exercise.lab()\nresult = (lambda lab: exercise.check(task=2))(solve(exercise.lab()))",
     ],
     ids=["global", "another name", "local"],
 )
