@@ -246,3 +246,12 @@ class Observers:
                     break
         finally:
             self._is_following = False
+
+
+def observers_of(lab: Any) -> Observers:
+    """Return a lab's observers, which are created on first use."""
+    with lab.lock:
+        if getattr(lab, "_observers", None) is None:
+            lab._observers = Observers(lab.cluster)
+        found: Observers = lab._observers
+        return found

@@ -137,15 +137,6 @@ class Core(LearnersCode):
             raise CommandError(f"downloads must be True or False, not {is_enabled!r}")
         self._downloads = is_enabled
 
-    def _observed(self) -> Observers:
-        """Return the lab's callbacks and following widgets, which are created on first use."""
-        from k8slab.cluster.observation import Observers
-
-        with self.lock:
-            if self._observers is None:
-                self._observers = Observers(self.cluster)
-            return self._observers
-
     def _replace_cluster(self, cluster: Cluster, **attributes: Any) -> None:
         """Continue with another cluster and other attributes. Widgets and callbacks stay with the lab."""
         with self.lock:

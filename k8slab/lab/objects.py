@@ -184,7 +184,7 @@ class Objects(Core):
             >>> observation.cancel()
         """
         from k8slab.apiserver.selection import selection_for
-        from k8slab.cluster.observation import Observation
+        from k8slab.cluster.observation import Observation, observers_of
         from k8slab.widgets.callback_errors import CellErrorOutput
 
         if not callable(callback) or not isinstance(resource, str):
@@ -197,7 +197,7 @@ class Objects(Core):
             endpoint = self.cluster.server.endpoint(found.plural, found.group, found.version)
             selection = selection_for(found, selector, fields)
             observation = Observation(callback, CellErrorOutput().show, endpoint, namespace, selection)
-            self._observed().add(observation)
+            observers_of(self).add(observation)
         return observation
 
     def patch(self, target: str, patch: dict[str, Any], namespace: str | None = None) -> APIObject:

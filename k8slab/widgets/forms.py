@@ -10,6 +10,7 @@ import anywidget
 import ipywidgets
 import traitlets
 
+from k8slab.cluster.observation import observers_of
 from k8slab.errors import K8sLabError
 from k8slab.i18n import N_, _, pgettext, translate_engine
 from k8slab.views.frame import esc
@@ -169,7 +170,7 @@ class Sliders(Commands):
         self._seen: tuple[int | None, int] | None = None
         self._is_scaling = False
         with lab.lock:
-            lab._observed().follow(self)
+            observers_of(lab).follow(self)
             self._follow_lab()
         for trait, value in wanted.items():
             setattr(self, trait, value)
@@ -182,7 +183,7 @@ class Sliders(Commands):
 
     def _follow_lab(self) -> None:
         if self.comm is None:
-            self._lab._observed().unfollow(self)
+            observers_of(self._lab).unfollow(self)
         elif not self._is_scaling:
             self.refresh()
 

@@ -27,6 +27,10 @@ class OptionError(K8sLabError, TypeError):
 
 def split(arguments: Mapping[str, Any]) -> tuple[dict[str, Any], dict[str, Any]]:
     """Return a view's validated options with their defaults, and its other traits. Raises OptionError."""
+    names = [*OPTIONS, *CLOCK, "layout", "tooltip", "tabbable"]
+    for name in arguments:
+        if name not in names:
+            raise OptionError(f"view() has no option {name!r}: choose from {', '.join(names)}")
     speed, time = arguments.get("speed", 1), arguments.get("time", 0)
     if not isinstance(speed, int | float) or not speed > 0:
         raise OptionError(f"speed must be a positive number (lab seconds per real second), not {speed!r}")

@@ -12,6 +12,7 @@ from typing import Any
 import ipywidgets
 import traitlets
 
+from k8slab.cluster.observation import observers_of
 from k8slab.errors import K8sLabError
 from k8slab.i18n import _
 from k8slab.sim.clock import SECOND
@@ -80,7 +81,7 @@ class LiveHTML(ipywidgets.HTML):
         if "value" in traitlets.traitlets.parse_notifier_name(names) and not self._is_linked:
             with self._lab.lock:
                 self._is_linked = True
-                self._lab._observed().follow(self)
+                observers_of(self._lab).follow(self)
                 self.value = self._plain.html
                 self._follow_lab()
 
@@ -139,7 +140,7 @@ class LiveHTML(ipywidgets.HTML):
     def close(self) -> None:
         """Remove the widget from the front end and stop following the lab."""
         if getattr(self, "_is_linked", False):
-            self._lab._observed().unfollow(self)
+            observers_of(self._lab).unfollow(self)
         if getattr(self, "_wanted", False):
             player_of(self._lab).detach(self)
             super().close()

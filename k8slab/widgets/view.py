@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 import traitlets
 
+from k8slab.cluster.observation import observers_of
 from k8slab.errors import K8sLabError
 from k8slab.i18n import _, translate_engine
 from k8slab.sim.clock import SECOND
@@ -104,7 +105,7 @@ class ClusterView(KeptWidget):
         options, traits = split(options)
         options |= checked_traits(type(self), traits)
         clock = {name: options.pop(name) for name in CLOCK if name in options}
-        if clock.get("time", lab.now) < lab.now:
+        if "time" in clock and clock["time"] < lab.now:
             lab.at(clock["time"])  # This raises an error if that time has been compacted.
         self.branches = Branches(lab)
         self._take(lab)
@@ -123,7 +124,7 @@ class ClusterView(KeptWidget):
         self.observe(self._on_choice, [*CHOICES, "picture_width", "picture_height"])
         self._show_mirror()
         with lab.lock:
-            lab._observed().follow(self)
+            observers_of(lab).follow(self)
             self._copy_clock()
         for name, value in clock.items():
             setattr(self, name, value)
@@ -380,7 +381,7 @@ class ClusterView(KeptWidget):
     def _replace(self, lab: Any) -> None:
         self._projector.leave()
         self._player.detach(self)
-        self._lab._observed().unfollow(self)
+        observers_of(self._lab).unfollow(self)
         self._take(lab, self._feed.seq)
         self._opens_at = None
         self.branch = self.branches.data()
@@ -390,7 +391,7 @@ class ClusterView(KeptWidget):
             self._player.ask(self, self._welcome)
 
     def _follow_new_lab(self) -> None:
-        self._lab._observed().follow(self)
+        observers_of(self._lab).follow(self)
         self._follow_lab()
 
     def _act(self, intent: dict[str, Any]) -> None:
@@ -443,7 +444,7 @@ class ClusterView(KeptWidget):
     def _follow_lab(self) -> None:
         """Update the traits of a view that no page shows. The player updates the others, once per frame."""
         if self.comm is None:
-            self._lab._observed().unfollow(self)
+            observers_of(self._lab).unfollow(self)
         elif not self._live:
             if self._past is not None and self._past >= self._lab.cluster.clock.now:
                 self._past = self._opens_at = None  # `lab.become` has taken the lab back to an earlier time

@@ -92,11 +92,14 @@ def test_the_dashboards_of_the_manual_follow_the_lab_in_voila(chromium, tmp_path
         page = context.new_page()
         page.goto(f"{server.url}/voila/render/dashboard.ipynb", wait_until="commit")
         board, labels = page.locator(".k8slab-view").last, page.locator(".js-plotly-plot .textpoint")
+        # Voilà starts a kernel and runs all cells before it shows a widget.
+        labels.first.wait_for(timeout=3 * PATIENCE)
         expect(board).to_contain_text("3 Running")
-        # The graph has the Deployment, its ReplicaSet, three Pods, and the one on the failed node.
-        expect(labels).to_have_count(6)
+        # The graph has the Deployment, its ReplicaSet, three Pods and the one on the failed node, the Service and its
+        # EndpointSlice.
+        expect(labels).to_have_count(8)
         page.get_by_role("slider", name="Replicas").press("ArrowRight")
-        expect(labels).to_have_count(7)
+        expect(labels).to_have_count(9)
         board.get_by_role("button", name="Play", exact=True).click()
         expect(board).to_contain_text("4 Running")
         page.wait_for_function("document.querySelector('.js-plotly-plot').data[0].y.at(-1) === 4")

@@ -79,7 +79,7 @@ def test_the_table_has_every_method_that_returns_a_widget():
 @pytest.mark.parametrize("name", [pytest.param(name, marks=SLOW.get(name, ())) for name in VIEWS])
 def test_a_view_takes_a_layout_and_refuses_an_unknown_trait(lab, name):
     before = lab.cluster.dump_journal()
-    with pytest.raises(K8sLabError, match=r"has no trait 'layuot': choose from .*layout"):
+    with pytest.raises(K8sLabError, match=r"has no (trait|option) 'layuot': choose from .*layout"):
         VIEWS[name](lab, layuot={})
     assert lab.cluster.dump_journal() == before
     layout = ipywidgets.Layout(width="400px")
