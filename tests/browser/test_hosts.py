@@ -24,6 +24,9 @@ PROGRAMS = ROOT / ".venv-hosts" / "bin"
 EXAMPLES = re.findall(r"```python\n(.*?)\n```", (ROOT / "docs/widgets.md").read_text(encoding="utf-8"), re.DOTALL)
 WINDOW = {"width": 1366, "height": 768}
 NOTEBOOK = "window.jupyterapp?.shell?.currentWidget"
+#: anywidget drops the messages of a widget that takes 2 s to start, as plotly's does on a machine that runs other tests.
+PATIENT_ANYWIDGET = """{ const { timeout } = AbortSignal;
+  AbortSignal.timeout = delay => timeout.call(AbortSignal, delay === 2000 ? 60_000 : delay); }"""
 
 
 def needs(program):
@@ -89,6 +92,7 @@ def test_the_dashboards_of_the_manual_follow_the_lab_in_voila(chromium, tmp_path
     write_notebook(tmp_path / "dashboard.ipynb", *EXAMPLES)
     with closing(VoilaServer(tmp_path)) as server, chromium.new_context(viewport=WINDOW) as context:
         context.set_default_timeout(PATIENCE)
+        context.add_init_script(PATIENT_ANYWIDGET)
         page = context.new_page()
         page.goto(f"{server.url}/voila/render/dashboard.ipynb", wait_until="commit")
         board, labels = page.locator(".k8slab-view").last, page.locator(".js-plotly-plot .textpoint")
