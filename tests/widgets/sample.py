@@ -17,6 +17,7 @@ class Cluster:
     """What a feed needs of a cluster."""
 
     def __init__(self, *objects: Any) -> None:
+        self.gate = SimpleNamespace(observers=None)
         self.clock = Clock()
         self.store = Store()
         self.trace = Trace(self.clock)
