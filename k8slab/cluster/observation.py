@@ -14,7 +14,7 @@ from weakref import WeakKeyDictionary
 from k8slab.api.request import ADDED, DELETED, MODIFIED
 from k8slab.apiserver.registry.endpoint import Endpoint
 from k8slab.apiserver.selection import Selection
-from k8slab.etcd.renewal import event_of, is_renewal, key_of
+from k8slab.etcd.renewal import Renewal, event_of, key_of
 from k8slab.etcd.store import Event, KeyValue
 from k8slab.runtime.host_barrier import unconfined
 from k8slab.sim.clock import SECOND
@@ -202,7 +202,7 @@ class Observers:
             key = key_of(entry)
             for observation in self._observations:
                 if key.startswith(observation._prefix):
-                    event = event_of(entry, revision, Event) if is_renewal(entry) else entry
+                    event = event_of(entry, revision, Event) if isinstance(entry, Renewal) else entry
                     write = cluster.trace.write(revision)
                     time, actor = (write.time, write.actor) if write else (cluster.clock.now, "")
                     old, new = observation._selected(event.prev), observation._selected(event.kv)

@@ -188,6 +188,18 @@ def test_a_plugin_gets_the_cluster_and_returns_a_certificate(served, tmp_path):
     assert given["spec"] == {"interactive": False, "cluster": cluster | {"config": {"audience": "a"}}}
 
 
+def test_a_callback_observes_a_mirror(served):
+    mirror, changes = Lab.watch(served.kubeconfig), []
+    try:
+        mirror.observe(changes.append, "namespaces")
+        with served.cluster.gate.lock:
+            served.cluster.client.patch("namespaces", "shop", {"metadata": {"labels": {"team": "a"}}})
+        eventually(lambda: changes)
+        assert (changes[0].type, changes[0].new.metadata.labels["team"]) == ("MODIFIED", "a")
+    finally:
+        mirror.stop()
+
+
 def test_a_twin_starts_in_its_namespace_and_a_disconnected_mirror_warns(served, capsys):
     assert Lab.from_cluster(served.kubeconfig, namespace="shop").namespace == "shop"
     mirror = Lab.watch(served.kubeconfig, namespace="shop")
