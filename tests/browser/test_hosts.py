@@ -24,7 +24,7 @@ PROGRAMS = ROOT / ".venv-hosts" / "bin"
 EXAMPLES = re.findall(r"```python\n(.*?)\n```", (ROOT / "docs/widgets.md").read_text(encoding="utf-8"), re.DOTALL)
 WINDOW = {"width": 1366, "height": 768}
 NOTEBOOK = "window.jupyterapp?.shell?.currentWidget"
-#: anywidget drops the messages of a widget that takes 2 s to start, as plotly's does on a machine that runs other tests.
+#: anywidget drops the messages of a widget that takes 2 s to start, as plotly's does on a busy machine.
 PATIENT_ANYWIDGET = """{ const { timeout } = AbortSignal;
   AbortSignal.timeout = delay => timeout.call(AbortSignal, delay === 2000 ? 60_000 : delay); }"""
 
