@@ -12,6 +12,7 @@ from tornado.http1connection import HTTP1Connection
 
 from k8slab.gradebook import rendering, routes
 from k8slab.gradebook.web import Site, Visit
+from k8slab.grader.reports import replays
 
 MAX_UPLOAD_BYTES, MAX_FORM_BYTES, UPLOAD_SECONDS = 2**30, 2**23, 1800
 
@@ -62,7 +63,9 @@ class GradebookHandler(web.RequestHandler):
         self.set_header("X-Content-Type-Options", "nosniff")
         self.set_header("Referrer-Policy", "same-origin")
         if response.is_document:
-            self.set_header("Content-Security-Policy", rendering.DOCUMENT_POLICY)
+            self.set_header(
+                "Content-Security-Policy", replays.POLICY if response.is_replay else rendering.DOCUMENT_POLICY
+            )
             # Browsers refuse to show a sandboxed page that has an opener policy.
             self.clear_header("Cross-Origin-Opener-Policy")
         else:

@@ -24,6 +24,7 @@ PAGES: dict[str, View] = {
     "marking": marking.show,
     "preview": marking.preview,
     "lab": marking.saved_lab,
+    "replay": marking.replay,
     "failures": failures.show,
     "publish": publishing.show,
     "history": history.show,

@@ -53,13 +53,17 @@ class Visit(NamedTuple):
 
 
 class Response(NamedTuple):
-    """A page, a download with a ``filename``, or a redirect to a ``location``. A document gets a sandbox."""
+    """A page, a download with a ``filename``, or a redirect to a ``location``. A document gets a sandbox.
+
+    The sandbox of a replay allows scripts.
+    """
 
     body: str | bytes = ""
     status: int = 200
     location: str = ""
     filename: str = ""
     is_document: bool = False
+    is_replay: bool = False
 
 
 def url(page: str, **arguments: object) -> str:

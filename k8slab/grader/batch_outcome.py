@@ -66,11 +66,14 @@ def outcome_of(
 def _details(
     result: Result, one: Submission, hand_in: HandIn, handout: dict[str, Any] | None, settings: Settings, files: Files
 ) -> Details:
-    """Move the pictures and labs out of a result, and return them with its work."""
+    """Move the pictures, labs and replays out of a result, and return them with its work."""
     details = Details(work_of(one, hand_in.files, result.files, handout))
     for test in result.tests:
+        replay = test.pop("replay", "")
         if picture := test.pop("picture", ""):
             details.pictures[test["name"]] = files.add(picture.encode())
+            if replay:
+                details.replays[test["name"]] = files.add(replay.encode())
         if lab := test.pop("lab", ""):
             details.labs[test["name"]] = files.add(base64.b64decode(lab))
     details.language = ENGLISH if one.missing else language_of(one.path)

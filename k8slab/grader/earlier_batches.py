@@ -16,6 +16,7 @@ from k8slab.errors import K8sLabError
 from k8slab.grader import batch_options, identities
 from k8slab.grader.reports import overview
 from k8slab.grader.reports.manual_points import ByHand, Entry
+from k8slab.grader.reports.replays import page_name
 from k8slab.grader.reports.result import NOT_SUBMITTED, TABLE, Result, lab_file, read_all
 from k8slab.grader.submission import safe_name, same_id
 
@@ -60,8 +61,10 @@ def _exercises(results: Iterable[Result]) -> set[str]:
 
 
 def _pages(results: Iterable[Result]) -> set[str]:
-    """Return the paths of the results' feedback pages, and of the labs that those link to."""
-    names = (name for one in results for name in (one.feedback, *(lab_file(one, test) for test in one.tests)))
+    """Return the paths of the results' feedback pages, and of the labs and replays that those link to."""
+    names: list[str] = []
+    for one in results:
+        names += [one.feedback, *(name_of(one, test) for test in one.tests for name_of in (lab_file, page_name))]
     return {f"feedback/{Path(name).name}" for name in names if name}
 
 

@@ -34,7 +34,7 @@ from k8slab.grader.jail import isolation
 from k8slab.grader.jail.session import Session, Template
 from k8slab.grader.owner import candidates, owner
 from k8slab.grader.record.instructions import Instructions
-from k8slab.grader.reports import activity, feedback
+from k8slab.grader.reports import activity, feedback, replays
 from k8slab.grader.reports.final_grade import complete
 from k8slab.grader.reports.late_penalty import Rule
 from k8slab.grader.reports.manual_points import ByHand
@@ -166,6 +166,7 @@ def _cleaned(result: Result) -> Result:
 def write_feedback(result: Result, title: str, one: Submission, settings: Settings) -> Result:
     """Write a result's feedback page in the language of the submission, and return the result."""
     _write_labs(result, settings.pages / "feedback")
+    replays.write_pages(result, settings.pages / "feedback")
     result.feedback = f"feedback/{result.learner}.html"
     with using(language := ENGLISH if one.missing or not one.path.is_file() else language_of(one.path)):
         folders = catalogues(result, settings) if language != ENGLISH else ()

@@ -19,8 +19,8 @@ from k8slab.hub_client.protocol import Refused
 
 ZIP_NAME = "feedback-nbgrader.zip"
 MAX_ZIP_BYTES, MAX_FILE_BYTES, MAX_UNPACKED_BYTES = 256 * 2**20, 64 * 2**20, 2**30
-#: The files for learners are pages, and the saved labs that those link to.
-_FILE = r"[\w@+-][\w.@+-]{0,200}\.(?:html|k8slab)"
+#: The files for learners are pages, and the saved labs and the recordings of replays that those link to.
+_FILE = r"[\w@+-][\w.@+-]{0,200}\.(?:html|k8slab|replay)"
 _MEMBER = re.compile(rf"feedback/([^/]+)/([^/]+)/({_FILE}|{re.escape(TIMESTAMP)})")
 
 
@@ -69,7 +69,7 @@ class FeedbackStore:
     def contents(self, login: str, exercise: str) -> tuple[dict[str, bytes], str]:
         """Return the files of a recipient with the page first, and the timestamp of the graded version."""
         folder = self._folder / folder_name(login) / exercise
-        paths = [*sorted(folder.glob("*.html")), *sorted(folder.glob("*.k8slab"))]
+        paths = [*sorted(folder.glob("*.html")), *sorted(folder.glob("*.k8slab")), *sorted(folder.glob("*.replay"))]
         return {path.name: path.read_bytes() for path in paths}, (folder / TIMESTAMP).read_text("utf-8", "replace")
 
     def add(

@@ -15,6 +15,7 @@ from k8slab.grader.record.definitions import read_definitions
 from k8slab.grader.record.instructions import read_instructions
 from k8slab.grader.record.standings import counted_version
 from k8slab.grader.record.values import Definition, Version
+from k8slab.grader.reports import replays
 from k8slab.grader.reports.late_penalty import Rule
 from k8slab.hub.catalogue import Catalogue
 from k8slab.hub.class_gradebook import as_stored
@@ -61,11 +62,17 @@ class LearnerView:
         return Deadline(late.moment, late.days_late(now) > 0, _percent(late.penalty(now)), kept)
 
     def feedback(self, subject: str, name: str) -> bytes:
-        """Return a published page or saved lab. Raises Refused."""
+        """Return a published page, saved lab or recording. Raises Refused."""
         published = self._published.get(self._subject(subject))
         if published is None or name not in published.files:
             raise Refused(404, "there is no such feedback")
         return self._book.file(published.files[name])
+
+    def replay(self, subject: str, name: str) -> bytes:
+        """Return the page of a published replay, which is built from its recording. Raises Refused."""
+        if not (page := replays.page(self.feedback(subject, replays.recording_name(name)))):
+            raise Refused(404, "this release of k8slab cannot play this replay: ask your instructor to grade again")
+        return page.encode()
 
     def _subject(self, name: str) -> str:
         """Return the name under which the mark for an exercise or assignment is published, or ""."""

@@ -13,8 +13,10 @@ from k8slab.course.lessons.predict import marked
 from k8slab.gradebook import routes
 from k8slab.gradebook.handler import GradebookHandler
 from k8slab.gradebook.web import Visit
+from k8slab.grader.reports import replays
 from k8slab.hub.feedback import MAX_ZIP_BYTES, ZIP_NAME
 from k8slab.hub.handler import Handler, Upload
+from k8slab.hub.learner_view import LearnerView
 from k8slab.hub.live import page_script, sections
 from k8slab.hub.submissions import zipped
 from k8slab.hub_client.protocol import Refused
@@ -60,17 +62,19 @@ class PageHandler(Handler):
 
 
 class FeedbackHandler(PageHandler):
-    """Serves a feedback page and its saved labs to their learner, and to instructors."""
+    """Serves a feedback page, its saved labs and its replays to their learner, and to instructors."""
 
     async def get(self, login: str, exercise: str, name: str) -> None:
         """Answer with a file in a sandbox."""
         if login != self.login and not self.is_instructor:
             raise Refused(403, "this feedback is for another learner")
-        content = await self.classroom.for_learner(login, lambda view: view.feedback(exercise, name))
-        self.set_header("Content-Security-Policy", FEEDBACK_POLICY)
+        is_replay = name.endswith(replays.PAGE)
+        read = LearnerView.replay if is_replay else LearnerView.feedback
+        content = await self.classroom.for_learner(login, lambda view: read(view, exercise, name))
+        self.set_header("Content-Security-Policy", replays.POLICY if is_replay else FEEDBACK_POLICY)
         # Browsers refuse to show a sandboxed page that has an opener policy.
         self.clear_header("Cross-Origin-Opener-Policy")
-        if not name.endswith(".html"):
+        if not (is_replay or name.endswith(".html")):
             self.set_header("Content-Type", "application/octet-stream")
             self.set_header("Content-Disposition", "attachment")
         self.finish(content)

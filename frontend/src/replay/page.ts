@@ -17,6 +17,7 @@ export function showReplay(recording: Recording): void {
   main.className = hasSlides ? "k8slab-replay k8slab-stage" : "k8slab-replay";
   main.classList.toggle("has-one-namespace", Boolean(options.namespace));
   main.classList.toggle("has-no-full-screen", !document.fullscreenEnabled);
+  main.classList.toggle("has-no-details", options.details === false);
   main.dataset.theme = options.theme;
   if (options.height) main.style.maxHeight = `${options.height}px`;
   main.append(hasSlides ? slides : "", el("div", { class: "k8slab-docked" }, board));

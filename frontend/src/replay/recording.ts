@@ -42,6 +42,8 @@ export interface Recording {
     time: number | null;
     speed: number | null;
     paused: boolean;
+    /** False for a recording that has only the board and its marks: no Events, summaries or causes. */
+    details?: boolean;
   };
   parts: Part[];
   /** The drawings of a mode other than the board, each with the time from which it holds. */

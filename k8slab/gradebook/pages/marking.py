@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 from k8slab.errors import K8sLabError
 from k8slab.gradebook import rendering
 from k8slab.gradebook.rendering import points
-from k8slab.gradebook.web import Request, Response
+from k8slab.gradebook.web import Request, Response, url
 from k8slab.grader.record import standings as states
 from k8slab.grader.record import values
 from k8slab.grader.record.database import Key
@@ -17,7 +17,8 @@ from k8slab.grader.record.publication import details_of, feedback_of
 from k8slab.grader.record.standings import Part, Standing, Standings, submission_of
 from k8slab.grader.record.term_table import cell_of
 from k8slab.grader.record.values import Mark
-from k8slab.grader.reports.feedback import HEADINGS, safe_picture
+from k8slab.grader.reports import replays
+from k8slab.grader.reports.feedback import HEADINGS, safe_picture, with_replay_links
 from k8slab.grader.reports.manual_points import read_points
 from k8slab.grader.repository.report import PLUS
 
@@ -184,12 +185,25 @@ def preview(request: Request) -> Response:
     """Show the feedback that the learner would get now, or else what they were given."""
     one = request.standings.of(request.known_learner(request.text("learner")))
     if one.result:
-        page = feedback_of(request.book, request.standings, one)[0]
+        page, files = feedback_of(request.book, request.standings, one)
     elif one.published:
-        page = request.book.file(next(iter(one.published.files.values()))).decode(errors="replace")
+        files = one.published.files
+        page = request.book.file(next(iter(files.values()))).decode(errors="replace")
     else:
         raise K8sLabError("this learner has no mark yet")
-    return Response(re.sub(r'<a href="[^"]*\.k8slab">', "<a>", page), is_document=True)
+
+    def link(name: str) -> str:
+        digest = files.get(replays.recording_name(name))
+        return f'href="{url("replay", recording=digest)}"' if digest else ""
+
+    return Response(re.sub(r'<a href="[^"]*\.k8slab">', "<a>", with_replay_links(page, link)), is_document=True)
+
+
+def replay(request: Request) -> Response:
+    """Play the stored recording of a failed check."""
+    if not (page := replays.page(request.book.file(request.text("recording")))):
+        raise K8sLabError("this release of k8slab cannot play this replay: grade again")
+    return Response(page, is_document=True, is_replay=True)
 
 
 def saved_lab(request: Request) -> Response:

@@ -32,6 +32,7 @@ from k8slab.grader.checks import submitted_files
 from k8slab.grader.checks.case import PastCase, Together
 from k8slab.grader.checks.messages import PATIENCE, Answer, Question
 from k8slab.grader.jail import frames, isolation, seccomp, warm
+from k8slab.grader.reports import replays
 from k8slab.grader.repository.applying import needs_all_objects
 from k8slab.i18n import ENGLISH, using
 from k8slab.sim.gc_tuning import seldom
@@ -42,8 +43,15 @@ if sys.platform != "win32":
 MEMORY, FILE_SIZE = 4 * 2**30, 2**28
 #: The maximum size in bytes of the saved lab that is attached to a failed check.
 MAX_LAB = 2 * 2**20
-#: The modules needed only to draw and save a failed check's lab. The reference solution does not import them.
-FOR_FAILURES = ("k8slab.cluster.persistence.savedlab", "k8slab.views.charts", "k8slab.views.charts.static")
+#: The CPU time for recording a failed check's replay. The largest lab that is recorded needs a small part of it.
+REPLAY_SECONDS = 30
+#: The modules needed only to draw, save and record a failed check's lab. The reference solution does not import them.
+FOR_FAILURES = (
+    "k8slab.cluster.persistence.savedlab",
+    "k8slab.views.charts",
+    "k8slab.views.charts.static",
+    "k8slab.export.reduced",
+)
 
 
 def serve(control: socket.socket) -> None:
@@ -261,7 +269,10 @@ def _run(check: Check, case: Case, question: Question) -> Answer | None:
             if question.diagnoses and (diagnosed := case._hint(error)) != hint:
                 hint = diagnosed if hint else f"{diagnosed}\n{check.hint}".strip()
         share = error.share if isinstance(error, Failed) else 0
-        return Answer(False, str(error), picture, lab, trouble, cacheable=not trouble, hint=hint, share=share)
+        answer = Answer(False, str(error), picture, lab, trouble, cacheable=not trouble, hint=hint, share=share)
+        with using(question.evidence.language):
+            answer.replay = _recorded(case, answer)
+        return answer
     except Exception as error:
         name = type(error).__name__
         reason = f"the check could not be completed on this answer ({name})"
@@ -281,6 +292,20 @@ def _saved(case: Case) -> bytes:
         case.labs[-1].save(path)
         data = path.read_bytes()
     return data if len(data) <= MAX_LAB else b""
+
+
+def _recorded(case: Case, answer: Answer) -> str:
+    """Return the recording for a failed check's replay, or "" if the learner gets none."""
+    if not answer.picture:
+        return ""
+    # A replay must never change the verdict, so it does not use the check's time, and an error only loses the replay.
+    _set_time_limit(REPLAY_SECONDS)
+    with contextlib.suppress(Exception):
+        recording = replays.record(case.labs[-1], answer.picture)
+        # A replay shows the past, which the learner otherwise gets only from the saved lab or the picture's charts.
+        if answer.lab or replays.has_marks(recording):
+            return recording
+    return ""
 
 
 def _described(check: Check) -> dict[str, Any]:

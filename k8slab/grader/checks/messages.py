@@ -39,7 +39,7 @@ class Question(msgspec.Struct):
     """A request to run the named checks in order (all if the list is empty), with the seed of their clusters.
 
     ``seconds`` is the CPU time limit per check, and ``known`` holds earlier measurements. With ``pictures``, a failed
-    check comes with a picture and a saved lab, and with ``diagnoses`` its hint can include a diagnosis.
+    check comes with a picture, a saved lab and a replay, and with ``diagnoses`` its hint can include a diagnosis.
     """
 
     evidence: Evidence
@@ -56,7 +56,7 @@ class Answer(msgspec.Struct):
 
     ``trouble`` is an unexpected error: a rejection by the cluster or, if ``stumbled`` is set, a Python exception.
     ``cacheable`` is False if a limit or an error decided the verdict. ``measured`` (by name) and ``labs`` (by cache
-    key) are used only for the reference solution.
+    key) are used only for the reference solution. ``replay`` is a recording (``reports/replays.py``).
     """
 
     passed: bool
@@ -71,3 +71,4 @@ class Answer(msgspec.Struct):
     hint: str = ""
     share: Annotated[float, msgspec.Meta(ge=0, le=1)] = 0
     applied: Applied | None = None
+    replay: str = ""

@@ -52,7 +52,7 @@ class Rubric(NamedTuple):
     """The grading rules of one exercise. ``folder`` has the hidden checks, and ``public`` the exercise's own files.
 
     ``private`` are the paths of submissions and grades, which checks must not read even inside these folders.
-    Without ``pictures``, a failed check gets no picture and no saved lab, which is faster. With ``stops_early``,
+    Without ``pictures``, a failed check gets no picture, saved lab or replay, which is faster. With ``stops_early``,
     it gets no diagnosis either, and the remaining checks get no verdict. ``path`` has the files or folders to grade in
     a repository, and ``supply`` what the grader may create for it (``repository/supply.py``). A person marks the
     ``criteria``.

@@ -17,6 +17,7 @@ from k8slab.errors import K8sLabError
 from k8slab.grader import identities
 from k8slab.grader.gradebook.fill_export import give_back
 from k8slab.grader.gradebook.formats import FORMATS
+from k8slab.grader.gradebook.return_replays import with_replays
 from k8slab.grader.intake.systems import SYSTEMS, nbgrader
 from k8slab.grader.reports.plaintext import clean
 from k8slab.grader.reports.result import UNDECIDED, Result, lab_file, read_all, who
@@ -109,6 +110,8 @@ def _feedback(results: Sequence[Result], grades: Path, out: Path, sakai: Path | 
             name, file = way(one.origin.place, theirs), grades / "feedback" / ours
             if name and file.is_file():
                 pages[one.origin.system][name] = file
+        if page := pages[one.origin.system].get(way(one.origin.place, f"{title}.html")):
+            pages[one.origin.system] |= with_replays(Path(page), title, one, parts, is_hub)
     if sakai and pages["Sakai"]:
         # Sakai expects grades and feedback in one zip, with the same folder structure as its download.
         top = next(iter(pages["Sakai"])).partition("/")[0]

@@ -225,9 +225,11 @@ class Gradebook:
         self._sql.executemany("INSERT OR IGNORE INTO files VALUES (?, ?)", files.items())
 
     def file(self, digest: str) -> bytes:
-        """Return the content of a stored file."""
-        (compressed,) = self._sql.execute("SELECT compressed FROM files WHERE digest = ?", [digest]).fetchone()
-        return zlib.decompress(compressed)
+        """Return the content of a stored file. Raises K8sLabError."""
+        row = self._sql.execute("SELECT compressed FROM files WHERE digest = ?", [digest]).fetchone()
+        if row is None:
+            raise K8sLabError("the gradebook has no such file")
+        return zlib.decompress(row[0])
 
     def note(self, name: str) -> str:
         """Return a note, or "". Notes are the program's own state, such as what it has imported, without history."""

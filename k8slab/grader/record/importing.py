@@ -10,6 +10,7 @@ import hashlib
 import re
 from contextlib import suppress
 from pathlib import Path
+from urllib.parse import quote
 
 import msgspec
 
@@ -26,7 +27,7 @@ from k8slab.grader.record.outcome import Outcome, store
 from k8slab.grader.record.shown_work import cells_of
 from k8slab.grader.record.standings import Standings
 from k8slab.grader.record.values import Automatic, Details
-from k8slab.grader.reports import overview
+from k8slab.grader.reports import overview, replays
 from k8slab.grader.reports.result import NOT_SUBMITTED, UNDECIDED, Result, lab_file, who
 from k8slab.grader.sources import open_sources
 from k8slab.grader.submission import as_id
@@ -101,6 +102,9 @@ def _details(batch: Path, result: Result, files: Files) -> Details:
     for test, article in zip(result.tests, _CHECK.split(page)[1:], strict=False):
         if picture := _PICTURE.search(article):
             details.pictures[test["name"]] = files.add(picture[1].encode())
+            path = batch / "feedback" / Path(replays.page_name(result, test)).name
+            if quote(path.name) in article and (replay := replays.recording_in(_content(path))):
+                details.replays[test["name"]] = files.add(replay.encode())
         if lab := _content(batch / "feedback" / Path(lab_file(result, test)).name):
             details.labs[test["name"]] = files.add(lab)
     return details

@@ -15,7 +15,7 @@ from k8slab.grader.record import values
 from k8slab.grader.record.database import Files, Gradebook, Key
 from k8slab.grader.record.standings import Part, Standing, Standings
 from k8slab.grader.record.values import Details, Published
-from k8slab.grader.reports import feedback
+from k8slab.grader.reports import feedback, replays
 from k8slab.grader.reports.assignment_total import joined_pages
 from k8slab.grader.reports.result import UNDECIDED, Result, lab_file, write_all
 from k8slab.grader.submission import file_stem
@@ -56,8 +56,8 @@ def publish(book: Gradebook, standings: Standings, plan: Plan, author: str) -> N
     made: dict[str, Published | None] = {one.learner: None for one in plan.withdrawn}
     for one in plan.changed:
         assert one.result is not None
-        page, labs = feedback_of(book, standings, one)
-        pages = {PAGE: files.add(page.encode()), **labs}
+        page, linked = feedback_of(book, standings, one)
+        pages = {PAGE: files.add(page.encode()), **linked}
         made[one.learner] = Published(one.result.score, one.result.max_score, pages, one.versions, one.digest)
     whom = next(iter(made)) if len(made) == 1 else f"{len(made)} learners"
     with book.change(author, f"Published {standings.assignment.title} for {whom}"):
@@ -69,15 +69,15 @@ def publish(book: Gradebook, standings: Standings, plan: Plan, author: str) -> N
 
 
 def details_of(book: Gradebook, part: Part) -> Details:
-    """Return the work, pictures and labs of an exercise."""
+    """Return the work, pictures, labs and replays of an exercise."""
     digest = part.automatic.details if part.automatic else ""
     return msgspec.json.decode(book.file(digest), type=Details) if digest else Details()
 
 
 def feedback_of(book: Gradebook, standings: Standings, one: Standing) -> tuple[str, dict[str, str]]:
-    """Return the feedback page of a learner who has a result, and the stored file for each lab that it links to."""
+    """Return the feedback page of a learner who has a result, and the stored labs and recordings for its links."""
     assert one.result is not None
-    pages, labs, languages = [], {}, []
+    pages, linked, languages = [], {}, []
     translations: dict[str, str] = {}
     for part in one.parts:
         if part.result is None:
@@ -88,16 +88,20 @@ def feedback_of(book: Gradebook, standings: Standings, one: Standing) -> tuple[s
                 test["picture"] = book.file(picture).decode()
             if test["status"] != "passed" and test["name"] in details.labs:
                 test["lab"] = lab_file(result, test)
-                labs[test["lab"]] = details.labs[test["name"]]
+                linked[test["lab"]] = details.labs[test["name"]]
+            if recording := details.replays.get(test["name"]):
+                test["replay"] = replays.validated(book.file(recording))
+                if replays.is_shown(test):
+                    linked[replays.recording_name(replays.page_name(result, test))] = recording
         translations |= details.translations
         languages.append(details.language)
         with using(details.language):
             pages.append(feedback.page(result, standings.outlines[part.exercise].title, translations=translations))
     if not standings.assignment.has_total:
-        return pages[0], labs
+        return pages[0], linked
     with using(languages[0]):
         total = feedback.page(one.result, standings.assignment.title, translations=translations)
-    return joined_pages(total, pages), labs
+    return joined_pages(total, pages), linked
 
 
 def _with_file_name(result: Result) -> Result:
@@ -125,10 +129,13 @@ def export(book: Gradebook, chosen: Sequence[tuple[Standings, Sequence[Standing]
     results: list[Result] = []
     for standings, everyone in chosen:
         for one in (one for one in everyone if one.result):
-            page, labs = feedback_of(book, standings, one)
+            page, linked = feedback_of(book, standings, one)
             results += results_of(one)
             results[-1].feedback = f"feedback/{results[-1].learner}.html"
             storage.write(folder / results[-1].feedback, page, sync=False)
-            for name, digest in labs.items():
-                storage.write(folder / "feedback" / Path(name).name, book.file(digest), sync=False)
+            for name, digest in linked.items():
+                path, content = folder / "feedback" / Path(name).name, book.file(digest)
+                if path.suffix == replays.RECORDING:
+                    path, content = path.with_suffix(replays.PAGE), replays.page(content).encode()
+                storage.write(path, content, sync=False)
     write_all(results, folder)

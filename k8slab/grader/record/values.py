@@ -82,6 +82,7 @@ class Details(Struct):
     """The large parts of a result: the work, and the files with the picture and the saved lab of each failed check.
 
     ``translations`` has the result's texts in the learner's language, so that feedback does not need the course.
+    ``replays`` has the files with the recordings, without the front end that plays them.
     """
 
     work: list[Text] = []
@@ -89,6 +90,7 @@ class Details(Struct):
     labs: dict[str, str] = {}
     language: str = "en"
     translations: dict[str, str] = {}
+    replays: dict[str, str] = {}
 
 
 class Run(Struct):

@@ -4,13 +4,15 @@ from __future__ import annotations
 
 import functools
 import re
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from pathlib import Path
+from urllib.parse import unquote
 
 from jinja2 import Environment, Template
 from markupsafe import Markup
 
 from k8slab.course.lessons.predict import marked
+from k8slab.grader.reports.replays import page_name
 from k8slab.grader.reports.result import NOT_SUBMITTED, UNDECIDED, WRONG_EXERCISE, Result
 from k8slab.i18n import N_, _, language, translate
 from k8slab.views.theme import report_css
@@ -33,6 +35,7 @@ article header span + span { white-space: nowrap; }
 article p { margin: .5rem 0 0; } figure { margin: .9rem 0 0; overflow-x: auto; background: var(--paper); }
 .note { border: 1px solid var(--bad); border-radius: 6px; padding: .7rem 1rem; margin: 1.2rem 0;
         white-space: pre-wrap; }
+.replay a { font-weight: 600; margin-right: .4rem; }
 .refused { white-space: normal; } .refused ul, ul.places { margin: .4rem 0 0; overflow-wrap: anywhere; }
 footer { margin-top: 2.5rem; font-size: .82rem; color: var(--soft); overflow-wrap: anywhere; }
 @media (max-width: 34rem) { body { margin: 1.2rem auto; padding: 0 .8rem; } article { padding: .6rem .7rem; }
@@ -79,6 +82,10 @@ _PAGE = """<!doctype html>
 <ul class="places">{% for place in test.places %}<li>{{ place | marked }}</li>{% endfor %}</ul>{% endif %}
 {% if test.hint %}<p><b>{{ labels.hint }}</b> {{ shown(test.hint) | marked }}</p>{% endif %}
 {% if test.picture %}
+{% if test.replay %}
+<p class="replay"><a href="{{ replay_name(result, test) | urlencode }}">{{ labels.replay }}</a>
+<span class="soft">{{ labels.replay_scope }}</span></p>
+{% endif %}
 <details open><summary>{{ labels.picture }}</summary>
 <figure>{{ picture(test.picture) }}</figure></details>
 {% endif %}
@@ -108,6 +115,8 @@ _LABELS = {
     "hint": N_("Hint:"),
     "picture": N_("The cluster when the check failed, and how it got there"),
     "lab": N_('To explore this cluster, save <a href="{file}">its file</a> next to a notebook and run'),
+    "replay": N_("Replay this check"),
+    "replay_scope": N_("The replay has only the nodes and workloads that the picture shows."),
     "lesson": N_("Lesson to review:"),
     "disagree": N_("If you disagree with this grade, show this page to your instructor."),
 }
@@ -125,6 +134,8 @@ HEADINGS = {
     NOT_SUBMITTED: N_("No notebook was submitted; these points were given by hand."),
 }
 
+#: The paragraph that links to a replay: its start, the link's target, and its rest.
+_REPLAY_LINK = re.compile(r'(<p class="replay"><a) href="([^"]*)"(>.*?</p>)', re.DOTALL)
 #: Active HTML elements. A picture that contains one is dropped.
 _ACTIVE = re.compile(r"<(script|meta|link|base|i?frame|object|embed|form)\b", re.IGNORECASE)
 
@@ -194,7 +205,20 @@ def page(result: Result, title: str, *folders: Path, translations: Mapping[str, 
         "percent": percent_of(result),
         "heading": heading and _(heading),
     }
-    return template_of(_PAGE).render(values, picture=safe_picture, shown=shown, style=STYLE)
+    return template_of(_PAGE).render(values, picture=safe_picture, replay_name=page_name, shown=shown, style=STYLE)
+
+
+def with_replay_links(html: str, attributes: Callable[[str], str]) -> str:
+    """Return a feedback page with other links to its replays.
+
+    ``attributes`` gets a replay's file name, and returns the link's HTML attributes, or "" to remove the link.
+    """
+
+    def replace(link: re.Match[str]) -> str:
+        found = attributes(unquote(link[2]))
+        return found and f"{link[1]} {found}{link[3]}"
+
+    return _REPLAY_LINK.sub(replace, html)
 
 
 def safe_picture(html: str) -> Markup:

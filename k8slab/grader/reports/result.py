@@ -20,6 +20,8 @@ from k8slab.grader.repository.report import described
 
 SCHEMA = "k8slab-result/1"
 TABLE = "grades.csv"
+#: The large parts of a failed check, which go into its feedback and not into `grades.json`.
+_ATTACHMENTS = ("picture", "lab", "replay")
 
 WRONG_EXERCISE, NOT_SUBMITTED, UNDECIDED = "wrong-exercise", "not-submitted", "needs-decision"
 #: The possible verdicts of a result: "graded", or the reason why it was not graded completely.
@@ -164,7 +166,7 @@ def write_all(results: Sequence[Result], out: Path) -> None:
     """Write ``grades.json`` and ``grades.csv``; the same grades give the same files, byte for byte."""
     plain = [msgspec.to_builtins(result) for result in results]
     for record in plain:
-        record["tests"] = [{k: v for k, v in test.items() if k not in ("picture", "lab")} for test in record["tests"]]
+        record["tests"] = [{k: v for k, v in test.items() if k not in _ATTACHMENTS} for test in record["tests"]]
     text = json.dumps({"schema": SCHEMA, "results": plain}, indent=1, ensure_ascii=False)
     storage.write(out / "grades.json", text + "\n")
     storage.write(out / TABLE, _table(results))
