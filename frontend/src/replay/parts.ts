@@ -38,6 +38,11 @@ class RecordedInspector extends Inspector {
     return super.shown(kind).filter(([tab]) => tab === "" || tab === "why");
   }
 
+  override tabs(kind: string): HTMLElement {
+    const hasDetails = !this.element.closest(".has-no-details");
+    return hasDetails ? super.tabs(kind) : el("p", { class: "k8slab-hint" }, _("This replay has no further details."));
+  }
+
   override causes(card: { diagnosis: unknown }): HTMLElement[] {
     const parts: HTMLElement[] = super.causes(card);
     for (const part of parts) part.querySelector("button")?.remove();

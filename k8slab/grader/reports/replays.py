@@ -105,8 +105,9 @@ def page(data: str | bytes) -> str:
     played = msgspec.to_builtins(recording)
     played["parts"] = [part | {"revision": 0, "events": []} for part in played["parts"]]
     played |= {"drawings": [], "cards": {}, "own": {}, "writes": {}}
+    played["options"] = board_options({"paused": False}) | {"details": False}
     with using(recording.language):
-        return page_html(_("Replay of a failed check"), played | {"options": board_options({}) | {"details": False}})
+        return page_html(_("Replay of a failed check"), played)
 
 
 def write_pages(result: Result, folder: Path) -> None:
