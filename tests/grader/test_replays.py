@@ -157,9 +157,22 @@ def test_a_replay_that_is_too_large_or_fails_changes_nothing_else(monkeypatch, m
     assert answer_of(short) == expected
 
 
-def verdict_with(replay):
+def verdict_with(replay, picture="<svg/>"):
     check = {"name": "a", "title": "A", "max_score": 2, "hint": "", "status": "failed"}
-    return server._verdict(check, Answer(False, "no", "<svg/>", share=0.5, replay=replay), "process")
+    return server._verdict(check, Answer(False, "no", picture, share=0.5, replay=replay), "process")
+
+
+def test_a_picture_that_is_dropped_has_no_replay(recording):
+    assert "replay" not in verdict_with(recording, "<form>")
+
+
+@pytest.mark.thorough
+def test_recording_does_not_use_the_checks_time(template, rubric):
+    slow = "lambda *_: any(time.process_time() > 3 for _ in itertools.count()) and ''"
+    lines = "import itertools, time", "from k8slab.grader.reports import replays", f"replays.record = {slow}"
+    one = rubric("; ".join((*lines, "case.lab(workers=1).run('5s')", "case.expect(False, 'no')")))
+    (verdict,) = template.bench.judge(one.rubrics["self-healing"], Evidence({}, {}, None), 2)
+    assert verdict["output"] == "no"
 
 
 def test_fields_that_the_front_end_inserts_as_html_are_dropped(recording):

@@ -34,6 +34,7 @@ from k8slab.grader.checks.rubric import Rubric
 from k8slab.grader.checks.verdict_cache import Verdicts
 from k8slab.grader.jail import frames, isolation
 from k8slab.grader.reports import replays
+from k8slab.grader.reports.feedback import safe_picture
 
 #: Maximum number of check servers running at once. The least recently used one is stopped first.
 MAX_BENCHES = 4
@@ -221,6 +222,6 @@ def _verdict(check: dict[str, Any], answer: Answer, tier: str) -> dict[str, Any]
     told["hint"] = answer.hint or check["hint"]
     credit = {"score": round(answer.share * check["max_score"], 2)}
     lab = {"lab": base64.b64encode(answer.lab).decode()} if answer.lab else {}
-    if replay := replays.validated(answer.replay):
+    if safe_picture(answer.picture) and (replay := replays.validated(answer.replay)):
         told["replay"] = replay
     return check | told | credit | lab | {"stumbled": answer.stumbled and bool(answer.trouble), "isolation": tier}
