@@ -74,11 +74,11 @@ class _Pictured:
 
     def has(self, change: Event) -> bool:
         """Return whether a change belongs to a node or Pod that may be shown."""
-        obj = change.kv.value or (change.prev and change.prev.value)
-        if change.kv.key.startswith(PODS):
+        key, value = change.kv.key, change.kv.value
+        if key.startswith(PODS):
             # The feed ignores the deletion of a Pod that it does not know.
-            return change.kv.value is None or self.has_pod(obj)
-        return change.kv.key.startswith(NODES) and obj is not None and obj.metadata.name in self.nodes
+            return value is None or self.has_pod(value)
+        return key.startswith(NODES) and key.removeprefix(NODES) in self.nodes
 
     def has_pod(self, pod: Any) -> bool:
         """Return whether the picture shows a Pod, or the workload of which it was a replica."""
