@@ -41,7 +41,10 @@ _Number = Annotated[int, msgspec.Meta(ge=0, le=2**53)]
 
 
 class _Message(msgspec.Struct, omit_defaults=True):
-    """A snapshot or a change of the board (`widgets/protocol.py`). No other kind of message is accepted."""
+    """A snapshot or a change of the board (`widgets/protocol.py`). No other kind of message is accepted.
+
+    ``usage`` is not declared, because it covers Pods and times that the picture does not show.
+    """
 
     k: Literal["snap", "d", "names"]
     seq: _Number | None = None
@@ -50,6 +53,7 @@ class _Message(msgspec.Struct, omit_defaults=True):
     reasons: list[str] = []
     sizes: list[tuple[_Number, _Number]] = []
     spaces: list[str] = []
+    node_times: list[_Number] = []
 
 
 class _Part(msgspec.Struct):
