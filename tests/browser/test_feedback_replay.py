@@ -7,12 +7,14 @@ import zipfile
 
 import pytest
 
+from k8slab.course.checks.check import Case
 from k8slab.grader.gradebook.return_replays import with_replays
 from k8slab.grader.origin import Origin
 from k8slab.grader.reports import replays
 from tests.browser.test_hub import log_in
 from tests.gradebook.serving import served
 from tests.grader.replaying import NAME, grade_class
+from tests.grader.submitting import GOOD
 from tests.hub import real_hub
 from tests.hub.real_hub import INSTRUCTOR, RealHub
 
@@ -40,6 +42,7 @@ def expect_replay(page):
     expect(page.locator(".k8slab-view")).to_contain_text("2 of 3 nodes Ready")
 
 
+@pytest.mark.thorough
 def test_a_learner_replays_a_failed_check_from_a_folder(tab, graded):
     tab.goto((graded[0] / "feedback/ada.html").as_uri())
     tab.get_by_role("link", name="Replay this check").click()
@@ -49,8 +52,13 @@ def test_a_learner_replays_a_failed_check_from_a_folder(tab, graded):
     expect(tab.locator(".k8slab-inspector")).to_contain_text("This replay has no further details.")
 
 
-def test_the_texts_of_a_recording_stay_text(tab, graded, tmp_path):
-    recording = json.loads(replays.recording_in((graded[0] / "feedback" / NAME).read_bytes()))
+def test_the_texts_of_a_recording_stay_text(tab, tmp_path):
+    case = Case({"manifest": GOOD})
+    lab = case.applied(workers=2)
+    lab.run("15s")
+    lab.fail_node("worker-1")
+    lab.run("1m")
+    recording = json.loads(replays.record(lab, case.picture()))
     for part in recording["parts"]:
         part["marks"] = [[time, kind, MARKUP, MARKUP] for time, kind, *_ in part["marks"]]
         for message, _ in part["messages"]:
@@ -59,6 +67,7 @@ def test_the_texts_of_a_recording_stay_text(tab, graded, tmp_path):
     tab.goto((tmp_path / NAME).as_uri())
     expect(tab.locator(".k8slab-marks .is-fault")).to_contain_text(MARKUP)
     tab.locator(".k8slab-view").press("l")
+    expect(tab.locator(".k8slab-view")).to_contain_text("2 of 3 nodes Ready")
     expect(tab.locator("option", has_text=MARKUP + "default")).to_have_count(1)
     assert tab.locator("#injected").count() == 0
 
