@@ -20,6 +20,7 @@ from k8slab.widgets.panel import Panel
 from k8slab.widgets.player import FRAME, player_of
 from k8slab.widgets.static_fallback import Kept
 from k8slab.widgets.view import ClusterView
+from k8slab.widgets.what_if import WhatIf
 
 #: Longer waits are played faster, so that an audience waits no longer than this (seconds).
 LONGEST = 4.0
@@ -39,6 +40,9 @@ class Slides(anywidget.AnyWidget):
     notes = traitlets.Bool(True).tag(sync=True)
     busy = traitlets.Bool(False).tag(sync=True)
     problem = traitlets.Unicode("").tag(sync=True)
+    #: Whether the presenter can open the "What if?" prompt, and the prompt's state, which is empty while it is closed.
+    experiments = traitlets.Bool(True).tag(sync=True)
+    experiment = traitlets.Dict().tag(sync=True)
 
 
 class _SavedSlide(Kept):
@@ -57,18 +61,21 @@ class Presentation(Panel):
     """A widget that shows a scenario's slides above the live cluster view.
 
     It takes a ``lab.scenario.Performance``. With ``notes=False``, no speaker notes are sent to the page.
+    Other arguments, such as ``layout``, are traits of the container.
 
     Front ends ask for ``next``, ``back`` and ``reset``. The lab's player runs them, so the notebook stays usable.
+    During a "What if?" experiment, each of them undoes it first, and ``back`` stays on the slide.
     Without a front end, a still picture of the current slide is shown.
     """
 
-    def __init__(self, performance: Any, theme: str = "auto", notes: bool = True) -> None:
+    def __init__(self, performance: Any, theme: str = "auto", notes: bool = True, **traits: Any) -> None:
         self.performance = performance
         self.slides = Slides(theme=theme, notes=notes)
         self.board = ClusterView(performance.lab, theme=theme, height=HEIGHT)
         self._view_options: dict[str, Any] = {}
         self._player = player_of(performance.lab)
-        super().__init__([self.slides, self.board])
+        self._what_if = WhatIf(self.slides, self.board, LONGEST)
+        super().__init__([self.slides, self.board], **traits)
         self.add_class("k8slab-stage")
         self.slides.on_msg(self._on_message)
         self._show()
@@ -86,6 +93,9 @@ class Presentation(Panel):
     def _prepare(self, turn: str) -> None:
         """Open the next slide's view, and queue the turn after that view's jobs, so that it shows the whole step."""
         try:
+            if turn == "back" and self._what_if.is_open:
+                turn = "stay"
+            self._what_if.end()
             if turn == "next":
                 self._set_view(self.performance.page.number + 1)
         finally:
@@ -95,9 +105,11 @@ class Presentation(Panel):
         self.slides.problem = ""
         self.performance.wait = self._pass
         try:
+            # An experiment may have started since the turn was queued.
+            self._what_if.end()
             if turn == "next":
                 self.performance.next(self._show)
-            else:
+            elif turn != "stay":
                 getattr(self.performance, turn)()
         finally:
             self.performance.wait = self.performance.lab.run
@@ -163,17 +175,20 @@ class Presentation(Panel):
 def plain(page: Any) -> dict[str, Any]:
     """Convert a slide to JSON data for the front end.
 
-    Each expected result is grouped with the command that shows it.
+    Each command of ``expect`` comes with the spans of its output that are highlighted.
     """
     checks = {check.command: check.output for check in page.checks}
-    texts = {command: [one.text for one in page.checks if one.command == command and one.holds] for command in checks}
+    spans = {
+        command: sorted([*span] for one in page.checks if one.command == command for span in one.highlights)
+        for command in checks
+    }
     return {
         "number": page.number,
         "last": page.last,
         "say": translate(page.say),
         "notes": translate(page.notes),
         "lines": [[line.command, line.output, []] for line in page.lines]
-        + [[command, output, texts[command]] for command, output in checks.items()],
+        + [[command, output, spans[command]] for command, output in checks.items()],
         "missed": [f"{check.command}: {check.text}" for check in page.checks if not check.holds],
         "question": page.question and _question(page),
     }

@@ -2,6 +2,8 @@
 
 import { _ } from "../i18n";
 
+type Span = [start: number, end: number];
+
 /** A slide, as `plain` in k8slab/widgets/present.py sends it. */
 export interface Page {
   number: number;
@@ -9,7 +11,7 @@ export interface Page {
   say: string;
   notes: string;
   /** Each command, its output, and the parts of the output to highlight. */
-  lines: [command: string, output: string, highlights: string[]][];
+  lines: [command: string, output: string, highlights: Span[]][];
   missed: string[];
   question: Question | null;
 }
@@ -46,30 +48,29 @@ export function paragraphs(text: string): HTMLElement[] {
   return parts.filter(Boolean).map((part) => element("p", "", ...formatted(part)));
 }
 
-/** Mark the expected texts. In a table, a mark extends to the end of its cell. */
-function highlighted(output: string, texts: string[], isTable: boolean): (Node | string)[] {
+/** Mark parts of an output. The spans are sorted, and count code points, as Python does. */
+function highlighted(output: string, spans: Span[]): (Node | string)[] {
+  const characters = [...output];
+  const slice = (start: number, end?: number) => characters.slice(start, end).join("");
   const parts: (Node | string)[] = [];
-  let end = 0;
-  for (const text of texts.toSorted((a, b) => output.indexOf(a) - output.indexOf(b))) {
-    const at = output.indexOf(text);
-    if (at < end) continue;
-    const stop = at + text.length + (isTable ? output.slice(at + text.length).search(/ {2}|$/m) : 0);
-    parts.push(output.slice(end, at), element("mark", "", output.slice(at, stop)));
-    end = stop;
+  let done = 0;
+  for (const [start, end] of spans) {
+    if (end <= done) continue;
+    parts.push(slice(done, start), element("mark", "", slice(Math.max(start, done), end)));
+    done = end;
   }
-  return [...parts, output.slice(end)];
+  return [...parts, slice(done)];
 }
+
+/** Return whether an output is a table, whose columns would break if its lines wrapped. */
+export const isTable = (output: string) => /^[A-Z][A-Z -]+ {2,}[A-Z]/.test(output);
 
 /** Return the commands of a slide with their output. */
 export function commandLog(page: Page): HTMLElement {
-  const entries = page.lines.flatMap(([command, output, texts]) => {
-    // Wrapping would break the columns of a table.
-    const kind = /^[A-Z][A-Z -]+ {2,}[A-Z]/.test(output) ? "table" : "";
-    return [
-      element("pre", "command", command),
-      output ? element("pre", kind, ...highlighted(output, texts, kind === "table")) : "",
-    ];
-  });
+  const entries = page.lines.flatMap(([command, output, spans]) => [
+    element("pre", "command", command),
+    output ? element("pre", isTable(output) ? "table" : "", ...highlighted(output, spans)) : "",
+  ]);
   const log = element("div", "log", ...entries);
   log.tabIndex = 0;
   return log;

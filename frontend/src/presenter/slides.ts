@@ -7,6 +7,7 @@ import { shareStyles } from "../shadow-dom";
 import { choices, commandLog, element, type Page, paragraphs, verdict } from "./content";
 import viewCss from "./slide-views.css";
 import css from "./slides.css";
+import { WhatIf } from "./what-if";
 
 const KEYS: Record<string, string> = {
   ArrowRight: "next",
@@ -19,6 +20,7 @@ const KEYS: Record<string, string> = {
   r: "reset",
   n: "notes",
   f: "full",
+  w: "what-if",
 };
 /** Text shrinks to this share of its size to fit. Anything longer scrolls. */
 const SMALLEST = 0.5;
@@ -40,6 +42,7 @@ class Slides {
   private stage: HTMLElement | null = null;
   /** Notes belong to this view only, so that the presenter can open a second view on another screen. */
   private showsNotes = false;
+  private readonly whatIf: WhatIf;
 
   constructor(
     private model: AnyModel,
@@ -50,6 +53,7 @@ class Slides {
     root.classList.add("k8slab-present");
     root.tabIndex = 0;
     const draw = () => this.draw();
+    this.whatIf = new WhatIf(model, root, draw);
     model.on("change", draw);
     document.addEventListener("fullscreenchange", draw, { signal });
     // The host attaches the element after rendering it, which the observer sees as a change of size.
@@ -88,6 +92,7 @@ class Slides {
 
   private press(event: KeyboardEvent): void {
     const target = event.target as HTMLElement;
+    if (this.whatIf.takes(event)) return;
     if (event.ctrlKey || event.metaKey || event.altKey || event.shiftKey) return;
     // The board has keys of its own. Page Up and Page Down always turn slides, because remote controls send them.
     if (target.closest(".k8slab-view") && !event.key.startsWith("Page")) return;
@@ -96,7 +101,7 @@ class Slides {
     const { question } = this.model.get("page") as Page;
     const choice = key.length === 1 && question && !question.right ? "abcde".indexOf(key) + 1 : 0;
     if (choice && choice <= (question?.choices.length ?? 0)) this.choose(choice);
-    else if (KEYS[key]) this.act(KEYS[key]);
+    else if (KEYS[key] && (key !== "w" || this.whatIf.isAvailable)) this.act(KEYS[key]);
     else return;
     event.preventDefault();
     event.stopPropagation();
@@ -106,7 +111,8 @@ class Slides {
     if (action === "notes") {
       this.showsNotes = this.model.get("notes") && !this.showsNotes;
       this.draw();
-    } else if (action !== "full") this.model.send({ k: action });
+    } else if (action === "what-if") this.whatIf.open();
+    else if (action !== "full") this.model.send({ k: action });
     else if (this.isFull) document.exitFullscreen();
     else this.stage?.requestFullscreen?.();
   }
@@ -118,6 +124,7 @@ class Slides {
 
   private bar(page: Page): HTMLElement {
     const busy: boolean = this.model.get("busy");
+    const { isOpen } = this.whatIf;
     const button = (label: string, action: string, title: string, disabled = false) => {
       const made = Object.assign(element("button", `to-${action}`, label), { type: "button", title, disabled });
       if (label.length === 1) made.setAttribute("aria-label", title);
@@ -127,14 +134,15 @@ class Slides {
     const extras = element(
       "span",
       "extras",
-      this.model.get("notes") ? button(_("Notes"), "notes", _("Show or hide your notes (N)")) : "",
+      this.whatIf.isAvailable && !isOpen ? button(_("What if?"), "what-if", _("Try a command of your own (W)")) : "",
+      this.model.get("notes") && !isOpen ? button(_("Notes"), "notes", _("Show or hide your notes (N)")) : "",
       button(_("Restart"), "reset", _("Go back to the first slide (R)"), busy || !page.number),
       button(this.isFull ? _("Exit full screen") : _("Full screen"), "full", _("Enter or leave full screen (F)")),
     );
     return element(
       "div",
       "bar",
-      button("←", "back", _("Previous slide"), busy || !page.number),
+      button("←", "back", isOpen ? _("Return to the slide") : _("Previous slide"), busy || !(page.number || isOpen)),
       element("span", "place", busy ? pgettext("slide", "Running") : `${page.number} / ${page.last}`),
       button(this.isFull ? "→" : _("Next →"), "next", _("Next slide"), busy || page.number === page.last),
       extras,
@@ -143,6 +151,10 @@ class Slides {
 
   private draw(): void {
     const page: Page = this.model.get("page");
+    if (this.whatIf.isOpen) {
+      this.whatIf.draw(this.bar(page));
+      return;
+    }
     const { question } = page;
     const chosen: number = this.model.get("chosen");
     const asks = question !== null && !question.right;
@@ -153,7 +165,8 @@ class Slides {
     const keys = this.model.get("notes")
       ? _("→ next · ← back · F full screen · N notes · R restart")
       : _("→ next · ← back · F full screen · R restart");
-    if (!page.number) text.append(element("p", "hint", keys));
+    const whatIfKey = _("W what if?");
+    if (!page.number) text.append(element("p", "hint", keys, this.whatIf.isAvailable ? ` · ${whatIfKey}` : ""));
     const problems: string[] = [
       this.model.get("problem"),
       ...page.missed.map((each) => _("Unexpected result: {result}", { result: each })),
@@ -171,7 +184,7 @@ class Slides {
   }
 
   private fit(): void {
-    for (const box of this.root.querySelectorAll<HTMLElement>(".slide > *")) fitText(box);
+    for (const box of this.root.querySelectorAll<HTMLElement>(".slide:not(.what-if) > *")) fitText(box);
     const log = this.root.querySelector<HTMLElement>(".log");
     const last = [...this.root.querySelectorAll("mark")].pop();
     if (log && last) log.scrollTop = last.offsetTop - log.clientHeight / 2;

@@ -2,7 +2,7 @@
 
     kubectl scale deployment web --replicas=3
     traffic svc/web rps=50 timeout=2s     # the arguments of lab.traffic
-    traffic                               # the running loads' results in the last 10 seconds
+    traffic                               # the loads' results in the last 10 seconds
     fail_node worker-1                    # any fault of lab.faults
     wait 30s
 
@@ -26,6 +26,8 @@ from k8slab.sim.clock import SECOND
 from k8slab.terminal.typed_paths import Composed
 
 KUBECTL, TRAFFIC, WAIT = "kubectl", "traffic", "wait"
+#: The words that a line can start with.
+FIRST_WORDS = (KUBECTL, *sorted((*VERBS, TRAFFIC, WAIT)))
 _INNER = re.compile(r"\$\((kubectl [^()]*)\)")
 
 
@@ -39,9 +41,8 @@ class Line(NamedTuple):
 
 def check_line(line: str) -> None:
     """Raise CommandError if a line does not start with a known word."""
-    known = sorted((*VERBS, TRAFFIC, WAIT))
-    if line.partition(" ")[0] not in (KUBECTL, *known):
-        raise CommandError(f"{line!r} is neither a kubectl command nor one of {', '.join(known)}")
+    if line.partition(" ")[0] not in FIRST_WORDS:
+        raise CommandError(f"{line!r} is neither a kubectl command nor one of {', '.join(FIRST_WORDS[1:])}")
 
 
 def run_line(lab: Any, line: str, wait: Callable[[str], object] | None = None, typed: str = "") -> Line:
@@ -78,11 +79,14 @@ def printed(output: Output) -> str:
 
 
 def _recent_requests(lab: Any) -> str:
-    """Summarize the last 10 seconds of all running loads."""
-    seconds = [second for load in lab.loads for second in load.seconds[-10:]]
-    # A load whose schedule has dropped to zero has only older results.
-    newest = max((one.time for one in seconds), default=0)
-    seconds = [one for one in seconds if one.time > newest - 10 * SECOND]
+    """Summarize the requests that all loads sent in their last 10 whole seconds."""
+    # A request in flight has no result yet. Stopping a load completes such requests, so a copy's loads are stopped.
+    cluster = lab.fork().cluster
+    last = cluster.clock.now - SECOND
+    for load in cluster.senders.loads:
+        load.stop()
+    every = (second for load in cluster.senders.loads for second in load.result().seconds)
+    seconds = [second for second in every if last - 10 * SECOND < second.time <= last]
     lost, total = sum(one.lost for one in seconds), sum(one.lost + one.answered for one in seconds)
     return f"Requests in the last 10 seconds: {total:,}. Lost: {lost / max(total, 1):.0%}"
 

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.i18n import translate
 from k8slab.lab.naming import stream
+from k8slab.lab.scenario.highlights import Span, highlights, in_column
 from k8slab.lab.scenario.lines import Line, printed, run_line
 from k8slab.lab.scenario.script import Question, Scenario, ScenarioError, Step
 
@@ -16,12 +17,13 @@ if TYPE_CHECKING:
 
 
 class Check(NamedTuple):
-    """The result of a scenario's check: the command, the expected text, and whether it was found."""
+    """The result of a scenario's check: the command, the expected text, and whether and where it was found."""
 
     command: str
     text: str
     holds: bool
     output: str
+    highlights: tuple[Span, ...] = ()
 
 
 class Page(NamedTuple):
@@ -135,8 +137,13 @@ class Performance:
         found = []
         for command, expected in step.expect.items():
             output = run_line(self.lab, command).output
-            for text in (expected,) if isinstance(expected, str) else expected:
-                found.append(Check(command, text, _flat(text) in _flat(output), output))
+            if isinstance(expected, dict):
+                for column, text in expected.items():
+                    spans = in_column(output, column, text)
+                    found.append(Check(command, f"{column}: {text}", bool(spans), output, spans))
+            else:
+                for text in (expected,) if isinstance(expected, str) else expected:
+                    found.append(Check(command, text, _flat(text) in _flat(output), output, highlights(output, text)))
         return found
 
 

@@ -13,6 +13,7 @@
       view: map                           # or options of lab.view: {mode: pod, selected: deployment/web}
       expect:
         kubectl get deployment web: 3/3   # a command, and what its output has to contain
+        kubectl get pods: {STATUS: Running}   # or a column of its table, and a value in that column
     - predict:
         question: What does `kubectl get nodes` say 30 seconds later?
         choices:
@@ -78,7 +79,7 @@ class Step(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     apply: str = ""
     do: str | tuple[str, ...] = ()
     wait: str = ""
-    expect: dict[str, str | tuple[str, ...]] = {}
+    expect: dict[str, str | tuple[str, ...] | dict[str, str]] = {}
     view: str | dict[str, Any] = ""
     images: dict[str, dict[str, Any]] = {}
 

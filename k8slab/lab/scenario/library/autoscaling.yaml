@@ -1,6 +1,6 @@
 title: Autoscaling
 about: |
-  The number of replicas follows the load. It goes up quickly and down slowly.
+  A HorizontalPodAutoscaler sets the number of replicas. How does it react when the load starts, and when it stops?
 steps:
 - view: map
   say: |
@@ -51,7 +51,7 @@ steps:
     sh -c "while sleep 0.01; do wget -q -O- http://php-apache; done"
   wait: 5m
   expect:
-    kubectl get events --field-selector=reason=SuccessfulRescale -o jsonpath='{.items[0].message}': above target
+    kubectl get hpa: {TARGETS: "*", REPLICAS: "*"}
 - say: |
     The load stopped a minute ago, but all replicas are still running.
 

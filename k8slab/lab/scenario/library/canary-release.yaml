@@ -1,6 +1,6 @@
 title: A canary release
 about: |
-  A new version gets a small share of the requests first. If it fails, few users notice.
+  A new version runs beside the stable one before it replaces it. How is the traffic divided?
 steps:
 - view: map
   say: |

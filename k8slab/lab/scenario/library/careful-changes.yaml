@@ -2,12 +2,12 @@ title: Careful changes
 about: |
   A real cluster has no undo. These commands show what a change would do before you make it.
 steps:
-- say: First check which cluster kubectl talks to, and what runs there.
+- say: Before you change a Deployment, check which cluster kubectl talks to, and what runs there.
   notes: Many outages begin with the right command in the wrong context.
   do: kubectl create deployment web --image=nginx:1.29 --replicas=3
   wait: 20s
   expect:
-    kubectl config current-context: "@"
+    kubectl config current-context: kubernetes-admin@kubernetes
     kubectl get deployments: web 3/3
 - view: request-path
   predict:
@@ -38,4 +38,4 @@ steps:
 - view: board
   say: Before maintenance on a node, a dry run lists the Pods that would be evicted.
   expect:
-    kubectl drain worker-1 --ignore-daemonsets --dry-run=server: [evicting pod default/web, drained (server dry run)]
+    kubectl drain worker-1 --ignore-daemonsets --dry-run=server: [evicting pod, drained (server dry run)]

@@ -1,6 +1,6 @@
 title: A full disk
 about: |
-  An application fills a node's disk. Which Pod is evicted, and what does the node report?
+  An application fills a node's disk. What happens to the Pods, and what does the node report?
 steps:
 - say: |
     A web server runs on every worker.
@@ -51,7 +51,7 @@ steps:
     kubectl get pod writer -o jsonpath='{.status.reason}': Evicted
     kubectl get deployment web: 3/3
 - say: |
-    The node reports `DiskPressure` for five more minutes.
+    The node reports `DiskPressure` for five minutes after the eviction.
 
     During that time, a taint keeps new Pods away from it.
   notes: The delay stops the condition from flapping. `kubectl describe node worker-1` shows the condition and the taint.

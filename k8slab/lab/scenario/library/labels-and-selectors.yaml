@@ -38,9 +38,11 @@ steps:
     - text: It adopts the Pod, and then deletes one
       right: true
       why: Three Pods now match, and the desired state is two.
-  say: The ReplicaSet has two Pods again.
-  do: kubectl label pods -l app=debug app=web --overwrite
-  wait: 10s
+  say: The ReplicaSet has two Pods again. It deleted the newest one.
+  do:
+  - kubectl label pods -l app=debug app=web --overwrite
+  - wait 10s
+  - kubectl get pods -L app
   expect:
     kubectl get pods --no-headers | wc -l: "2"
 - view: map

@@ -1,6 +1,6 @@
 title: Least privilege
 about: |
-  RBAC decides who may send a request. Admission decides whether the object in it is acceptable.
+  A ServiceAccount should get only the permissions that it needs. Which requests does the API server accept?
 steps:
 - view: request-path
   say: |
@@ -24,7 +24,7 @@ steps:
   - kubectl run web -n shop --image=nginx:1.29 --as=system:serviceaccount:shop:ci
   wait: 10s
   expect:
-    kubectl get pods -n shop --as=system:serviceaccount:shop:ci: Running
+    kubectl get pods -n shop --as=system:serviceaccount:shop:ci: {NAME: web}
 - predict:
     question: May the ServiceAccount also list the Pods in the namespace `default`?
     choices:
@@ -39,9 +39,9 @@ steps:
     kubectl auth can-i list pods -n default --as=system:serviceaccount:shop:ci: "no"
 - view: {mode: access, subject: serviceaccount/shop/ci, namespace: default, detail: list pods}
   say: In the namespace `default`, the RoleBinding grants nothing.
-- view: {mode: request-path, request: pod 403}
+- view: {mode: request-path, request: create pod}
   predict:
-    question: The namespace now enforces the `baseline` Pod Security level. Can an administrator create a privileged Pod in it?
+    question: The namespace `shop` now enforces the `baseline` Pod Security level. Can an administrator create a privileged Pod in it?
     choices:
     - text: Yes, an administrator may do everything
       why: RBAC allows the request, but admission runs after authorization and examines the Pod.

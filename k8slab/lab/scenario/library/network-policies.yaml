@@ -1,6 +1,6 @@
 title: NetworkPolicies
 about: |
-  Only the web server should reach the database. Which connections does each policy block?
+  A web server, a database and a guest share a namespace. Which connections does each policy block?
 steps:
 - view: {mode: reachability, namespace: default, port: "6379", detail: guest -> db}
   say: |

@@ -1,6 +1,6 @@
-title: "Outage: the autoscaler is too late"
+title: "Case study: a traffic spike"
 about: |
-  The autoscaler works exactly as configured, and the shop is still down for two minutes.
+  A shop has an autoscaler. What happens when its traffic suddenly grows fivefold?
 steps:
 - view: traffic
   say: |

@@ -1,6 +1,6 @@
-title: "Outage: scaling up does not help"
+title: "Case study: long-lived connections"
 about: |
-  Clients keep their connections, so new replicas stay idle while the old ones are overloaded.
+  Two replicas are overloaded. What does it take to end the outage?
 steps:
 - say: |
     Two replicas can each serve 50 requests per second.

@@ -1,6 +1,6 @@
-title: "Outage: a CPU limit and a retry storm"
+title: "Case study: a CPU limit and a burst of traffic"
 about: |
-  A burst of ten seconds starts an outage that does not end, on nodes that are almost idle.
+  An API has a CPU limit, and its clients retry failed requests. How does it cope with a short burst?
 steps:
 - view: traffic
   say: |

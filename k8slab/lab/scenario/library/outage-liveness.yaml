@@ -1,6 +1,6 @@
-title: "Outage: liveness probes restart a busy service"
+title: "Case study: liveness probes on a busy service"
 about: |
-  One deleted Pod starts a cascade of restarts that does not end by itself.
+  A shop runs at 80% of its capacity. What happens when it loses one Pod?
 steps:
 - view: traffic
   say: |
@@ -51,7 +51,7 @@ steps:
   notes: The application never crashed. The first Pod that comes back gets all the traffic, and fails its probe again.
   do: [&delete kubectl delete $(kubectl get pods -o name | head -n 1), wait 90s, traffic]
   expect:
-    kubectl get pods: " 2 ("  # a second restart
+    kubectl get pods: {RESTARTS: "2"}
 - say: We change one setting. The probe now waits 10 seconds, and the shop recovers.
   do: >-
     kubectl patch deployment shop -p

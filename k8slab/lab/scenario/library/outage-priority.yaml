@@ -1,6 +1,6 @@
-title: "Outage: a new PriorityClass evicts production"
+title: "Case study: a default PriorityClass"
 about: |
-  A default priority changes nothing at first. Then the nightly report starts.
+  A shop and a nightly report share a cluster. The platform team introduces priorities.
 steps:
 - say: |
     The cluster has room for six large Pods, and the shop runs four.

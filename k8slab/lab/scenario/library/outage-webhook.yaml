@@ -1,6 +1,6 @@
-title: "Outage: a webhook blocks its own Pods"
+title: "Case study: an admission webhook during maintenance"
 about: |
-  Routine maintenance evicts the one component that must approve every new Pod.
+  A policy server checks the cluster's Pods. Then the workers are drained for routine maintenance.
 steps:
 - say: A shop has three replicas. A policy server has one.
   apply: |

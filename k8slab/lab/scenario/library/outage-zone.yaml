@@ -1,6 +1,6 @@
-title: "Outage: a zone fails, and a budget blocks the repair"
+title: "Case study: a zone fails"
 about: |
-  Six replicas share a zone. When it fails, their PodDisruptionBudget protects Pods that no longer work.
+  A shop has six replicas and a PodDisruptionBudget. How quickly can you restore it after a zone fails?
 steps:
 - say: The shop is deployed while only zone `a` is available. It consists of `worker-1` and `worker-2`.
   do:

@@ -1,6 +1,6 @@
 title: Rolling update and rollback
 about: |
-  A new version rolls out while the old one keeps serving. Then a broken version follows.
+  A Deployment gets a new version, and then a broken one. What happens to the running Pods?
 steps:
 - say: Four replicas run nginx 1.28.
   do: kubectl create deployment web --image=nginx:1.28 --replicas=4
@@ -16,7 +16,7 @@ steps:
   wait: 40s
   expect:
     kubectl rollout status deployment/web: successfully rolled out
-    kubectl get pods -l app=web -o jsonpath='{.items[*].spec.containers[0].image}': nginx:1.29 nginx:1.29 nginx:1.29
+    kubectl get pods -l app=web -o jsonpath='{.items[*].spec.containers[0].image}': nginx:1.29 nginx:1.29 nginx:1.29 nginx:1.29
 - view: owners
   predict:
     question: The next update has a typo, `nginx:1.999`. How many replicas are available a minute later?
@@ -36,8 +36,8 @@ steps:
   do: kubectl set image deployment/web nginx=nginx:1.999
   wait: 1m
   expect:
-    kubectl get deployment web: 3/4
-    kubectl get pods -l app=web: ImagePull
+    kubectl get deployment web: {AVAILABLE: "3"}
+    kubectl get pods -l app=web: {STATUS: ImagePullBackOff}
 - say: |
     A rollback takes only seconds.
 
@@ -46,3 +46,4 @@ steps:
   wait: 20s
   expect:
     kubectl get deployment web: 4/4
+    kubectl get replicasets: {DESIRED: "0"}

@@ -1,6 +1,6 @@
 title: Scheduling under pressure
 about: |
-  Three workers have 8 CPUs each, and the Pods request more than that. Which Pods get to run?
+  Three workers have 8 CPUs each, and large Pods compete for them. Which Pods get to run?
 steps:
 - say: |
     Six Pods request 3 CPUs each, so two fit on each worker.
@@ -72,7 +72,7 @@ steps:
     kubectl get pod urgent: Running
     kubectl get deployment crunch: 5/7
 - say: |
-    With a request of 1 CPU each, all the Pods fit.
+    With a request of 1 CPU each, all seven replicas fit.
   do: kubectl set resources deployment crunch --requests=cpu=1
   wait: 2m
   expect:

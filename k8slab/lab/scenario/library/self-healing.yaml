@@ -1,6 +1,6 @@
 title: Self-healing
 about: |
-  You declare how many replicas you want. A controller keeps comparing this desired state with the actual state.
+  You declare how many replicas you want. What does Kubernetes do when the actual state differs from this desired state?
 steps:
 - say: |
     The desired state is three replicas of a web server.
@@ -48,7 +48,7 @@ steps:
   do: kubectl exec $(kubectl get pods --sort-by=.metadata.creationTimestamp -o name | tail -n 1) -- sh -c "kill 1"
   wait: 10s
   expect:
-    kubectl get pods -l app=web: 1 (
+    kubectl get pods -l app=web: {RESTARTS: "1"}
 - view: board
   say: |
     The same control loop removes extra Pods.

@@ -17,9 +17,9 @@ steps:
   - kubectl expose deployment web --port=80
   wait: 5s
   expect:
-    kubectl get service web: ClusterIP
+    kubectl get service web: {CLUSTER-IP: "*"}
     kubectl exec client -- sh -c 'wget -qO- http://web | grep title': Welcome to nginx!
-- view: traffic
+- view: board
   predict:
     question: All web server Pods are replaced. What must the client change?
     choices:
@@ -35,7 +35,7 @@ steps:
   - kubectl delete pods -l app=web
   wait: 20s
   expect:
-    kubectl get endpointslices -l kubernetes.io/service-name=web: IPv4
+    kubectl get endpointslices -l kubernetes.io/service-name=web: {ENDPOINTS: "*"}
     kubectl exec client -- sh -c 'wget -qO- http://web | grep title': Welcome to nginx!
 - view: map
   predict:
@@ -66,5 +66,5 @@ steps:
     kubectl set selector service web app=wbe
   wait: 5s
   expect:
-    kubectl get endpointslices -l kubernetes.io/service-name=web: <unset>
+    kubectl get endpointslices -l kubernetes.io/service-name=web: {ENDPOINTS: <unset>}
     kubectl exec client -- wget -q -T 2 -O- http://web: refused
