@@ -63,7 +63,8 @@ def test_pages_go_forth_and_back_with_their_questions(shown):
     first = turn(shown, "next")
     assert (first["number"], first["last"], first["say"], first["notes"]) == (1, 4, "One", "Slowly.")
     assert first["lines"][0] == ["kubectl create deployment web --image=nginx:1.29", "deployment.apps/web created", []]
-    assert "1/1" in first["lines"][-1][1] and first["lines"][-1][2] == ["1/1"]
+    _command, output, spans = first["lines"][-1]
+    assert [output[start:end] for start, end in spans] == ["1/1"]
     assert lab.now == pytest.approx(10.1)
     question = turn(shown, "next")["question"]
     assert question == {"text": "And then?", "choices": ["there", "gone"], "right": 0, "reasons": []}
@@ -94,6 +95,11 @@ def test_the_saved_output_is_a_picture_of_the_slide_without_notes_or_answers(sho
         assert text in html and "worker-1" in html and f'data-k8slab-kept="{shown.board.kept}"' in html
         assert "Slowly" not in html and "It was deleted" not in html
         assert list(outputs[-1]) == ["application/vnd.jupyter.widget-view+json"]
+
+
+def test_other_arguments_are_traits_of_the_container():
+    shown = present.Presentation(Performance(Lab(workers=1), read(SCENARIO)), layout={"width": "600px"})
+    assert shown.layout.width == "600px"
 
 
 def test_notes_can_be_kept_from_the_page():

@@ -9,7 +9,11 @@ from typing import Any
 
 from k8slab.errors import CommandError
 from k8slab.i18n import _
-from k8slab.lab.scenario.lines import FIRST_WORDS, KUBECTL, Line, run_line
+from k8slab.lab.scenario.lines import FIRST_WORDS, Line, run_line
+from k8slab.terminal.host_disk import NOT_TYPED
+
+#: A script that names no path, and so grants no access to files.
+_NO_PATHS = "true"
 
 
 class Experiment:
@@ -32,7 +36,9 @@ class Experiment:
         first = line.partition(" ")[0]
         if first not in FIRST_WORDS:
             raise CommandError(_unknown(first))
-        return run_line(self._lab, line, wait, typed=KUBECTL)._replace(command=line)
+        done = run_line(self._lab, line, wait, typed=_NO_PATHS)
+        output = done.output.replace(NOT_TYPED, _("this prompt cannot use your files"))
+        return Line(line, output, done.exit_code)
 
     def undo(self) -> None:
         """Restore the lab to its state before the experiment."""

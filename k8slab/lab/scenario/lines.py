@@ -52,7 +52,7 @@ def run_line(lab: Any, line: str, wait: Callable[[str], object] | None = None, t
     the real disk.
     """
     typed, line = typed or line, _INNER.sub(lambda match: _kubectl(lab, match[1], typed or line).stdout.strip(), line)
-    if line.startswith(f"{KUBECTL} "):
+    if line.partition(" ")[0] == KUBECTL:
         output = _kubectl(lab, line, typed)
         return Line(line, printed(output), output.exit_code)
     if line == TRAFFIC:

@@ -29,13 +29,12 @@ steps:
       containers:
       - name: client
         image: busybox:1.36
-        command: [sh, -c, "while sleep 10; do wget -q -O /dev/null http://web && echo request succeeded || echo request failed; done"]
+        command: [sh, -c, "while sleep 10; do wget -q -O /dev/null http://$WEB_SERVICE_HOST && echo request succeeded || echo request failed; done"]
   wait: 40s
   expect:
     kubectl get deployment web: 3/3
     kubectl logs client --tail=1: request succeeded
-- view: board
-  predict:
+- predict:
     question: The control plane node loses power. What happens to the web server?
     choices:
     - text: It keeps running
@@ -44,16 +43,20 @@ steps:
     - text: It stops, because nothing manages it
       why: The control plane makes decisions. It does not run your containers or carry their traffic.
   say: |
-    `kubectl` cannot connect, but the containers keep running.
+    `kubectl` cannot connect, but the web server still answers.
 
     No controller is running, so a lost Pod would not be replaced.
-  notes: The board still works because it looks at the lab from outside. A real user would see only the error.
+  notes: |
+    The picture still works because it looks at the lab from outside. A real user would see only the error.
+
+    The client uses the Service's cluster IP. Names no longer resolve, because both CoreDNS Pods run on the failed node.
   do:
   - fail_node control-plane-1
   wait: 2m
   expect:
     kubectl get pods: Unable to connect
-- say: |
+- view: board
+  say: |
     Now a worker fails too, and the cluster does not react.
 
     The node is not marked `NotReady`, and its Pods are not replaced.
