@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from k8slab import Lab
+from k8slab import Lab, Program
 from k8slab.demo.scenario_player import perform
 from k8slab.lab.scenario import Performance, ScenarioError, find, names, read, rehearse
 from k8slab.lab.scenario.lines import run_line
@@ -25,6 +25,20 @@ steps:
 """
 
 
+#: The requests per second that the captions state, for each slide that counts them.
+RATES = {
+    "outage-autoscaler": [8, 42, 42, 42],
+    "outage-connections": [150, 150, 150],
+    "outage-cpu-limit": [15, 15, 15, 15 + 25],
+    "outage-liveness": [32, 32, 32, 32],
+}
+
+
+def outputs(pages):
+    """Return the output of each command in `expect`."""
+    return [output for page in pages for output in {check.command: check.output for check in page.checks}.values()]
+
+
 @pytest.fixture(scope="module")
 def fresh():
     return Lab()
@@ -35,6 +49,9 @@ def test_each_goes_as_it_says(name, fresh):
     pages = rehearse(fresh.fork(), find(name))
     assert sum(len(page.checks) for page in pages) >= len(pages) // 2
     assert all(page.say or page.question for page in pages)
+    assert [check.text for page in pages for check in page.checks if not check.highlights] == []
+    counts = re.findall(r"last 10 seconds: ([\d,]+)", "\n".join(outputs(pages)))
+    assert [int(count.replace(",", "")) / 10 for count in counts] == RATES.get(name, [])
 
 
 def test_no_slide_shows_a_result_twice():
@@ -44,10 +61,10 @@ def test_no_slide_shows_a_result_twice():
 
 def test_kept_connections_lose_a_third_before_and_after_scaling(fresh):
     pages = rehearse(fresh.fork(), find("outage-connections"))
-    lost = [int(pages[number].lines[-1].output.split()[-1].rstrip("%")) for number in (1, 3)]
+    lost = [int(pages[number].checks[-1].output.split()[-1].rstrip("%")) for number in (1, 3)]
     # Two replicas serve 100 of the 150 requests per second.
-    assert lost == pytest.approx([33, 33], abs=5)
-    _header, *pods = pages[-1].lines[-1].output.splitlines()
+    assert lost == pytest.approx([33, 33], abs=1)
+    _header, *pods = pages[-1].checks[-1].output.splitlines()
     millicores = [int(pod.split()[1].rstrip("m")) for pod in pods]
     assert len(millicores) == 7 and min(millicores) > 20
 
@@ -154,4 +171,22 @@ def test_traffic_alone_reports_only_the_recent_requests(fresh):
     lab.traffic("svc/web", rps="0s=50,5s=50,6s=0")
     lab.traffic("svc/web", rps=2)
     lab.run("30s")
-    assert re.fullmatch(r"Requests in the last 10 seconds: (19|20)\. Lost: 100%", run_line(lab, "traffic").output)
+    assert run_line(lab, "traffic").output == "Requests in the last 10 seconds: 20. Lost: 100%"
+
+
+def test_traffic_counts_whole_seconds_with_the_requests_in_flight(fresh):
+    lab = fresh.fork()
+    lab.images["slow:1"] = Program(cpu_per_request="10ms", capacity=10, ports=[80])
+    for line in ("kubectl run slow --image=slow:1 --port=80 --expose", "wait 10s", "traffic svc/slow rps=20"):
+        run_line(lab, line)
+    lab.run("20.3s")
+    summary = run_line(lab, "traffic").output
+    assert summary.startswith("Requests in the last 10 seconds: 200. ") and len(lab.loads) == 1
+    assert int(summary.split()[-1].rstrip("%")) == pytest.approx(50, abs=2)
+
+
+def test_an_expectation_can_name_a_column(fresh):
+    text = "title: t\nsteps: [{expect: {kubectl get nodes: {%s: Ready}}}]"
+    assert len(rehearse(fresh.fork(), read(text % "STATUS"))[1].checks[0].highlights) == 4
+    with pytest.raises(ScenarioError, match="'ROLES: Ready' was expected"):
+        rehearse(fresh.fork(), read(text % "ROLES"))

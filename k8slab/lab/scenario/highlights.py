@@ -8,8 +8,9 @@ from bisect import bisect_right
 #: The start and the end of a part of the output, in characters.
 Span = tuple[int, int]
 
-_TABLE = re.compile(r"[A-Z][A-Z0-9 ()%_-]*(\([a-z]+\))? {2,}[A-Z]")
-_CELL = re.compile(r"\S+( \S+)*")
+ANY = "*"
+_TABLE = re.compile(r"[A-Z][A-Z0-9 ()%_-]* {2,}[A-Z]")
+_CELL = r"\S+( \S+)*"
 #: These characters join the parts of one value, as in `worker-1`, `3/3`, `1,500` and `nginx:1.29`.
 _JOINER = r"[-/,.:@]"
 
@@ -20,25 +21,31 @@ def highlights(output: str, text: str) -> tuple[Span, ...]:
     >>> highlights("3 of 13, 3/3 on worker-3", "3")
     ((0, 1),)
     """
-    spans = _whole_words(output, text)
+    spans = _spans(_whole_words(text), output)
     return spans if len({_column_at(output, start) for start, _end in spans}) == 1 else ()
 
 
-def in_column(output: str, column: str, text: str) -> tuple[Span, ...]:
-    r"""Return where a text occurs as whole words below a table's heading. The text ``*`` matches every cell.
+def named_values(output: str, name: str, value: str) -> tuple[Span, ...]:
+    r"""Return where a value occurs in a table's column, or after ``name:`` in other output. ``*`` is any value.
 
-    >>> in_column("A   B\n1   1", "B", "1")
-    ((10, 11),)
+    >>> named_values("NAME   AGE\n1      1", "AGE", "1"), named_values("Sent: 5. Lost: 5", "Lost", "*")
+    (((18, 19),), ((9, 16),))
     """
-    spans = tuple(cell.span() for cell in _CELL.finditer(output)) if text == "*" else _whole_words(output, text)
-    return tuple(span for span in spans if "\n" in output[: span[0]] and _column_at(output, span[0]) == column)
+    if not _TABLE.match(output):
+        field = rf"(?<!\S){re.escape(name)}: +\S+" if value == ANY else _whole_words(f"{name}: {value}")
+        return _spans(field, output)
+    spans = _spans(_CELL if value == ANY else _whole_words(value), output)
+    return tuple(span for span in spans if "\n" in output[: span[0]] and _column_at(output, span[0]) == name)
 
 
-def _whole_words(output: str, text: str) -> tuple[Span, ...]:
-    # Any whitespace matches, because the widths of columns vary.
+def _whole_words(text: str) -> str:
+    """Return a pattern for a text as whole words. Any whitespace matches, because the widths of columns vary."""
     words = r"\s+".join(map(re.escape, text.split()))
-    pattern = rf"(?<!\w)(?<!\w{_JOINER}){words}(?![\w%]|{_JOINER}\w)"
-    return tuple(match.span() for match in re.finditer(pattern, output)) if words else ()
+    return rf"(?<!\w)(?<!\w{_JOINER}){words}(?![\w%]|{_JOINER}\w)"
+
+
+def _spans(pattern: str, output: str) -> tuple[Span, ...]:
+    return tuple(match.span() for match in re.finditer(pattern, output) if match[0])
 
 
 def _column_at(output: str, position: int) -> str:
@@ -46,6 +53,6 @@ def _column_at(output: str, position: int) -> str:
     header = output.partition("\n")[0]
     if not _TABLE.match(header):
         return ""
-    headings = list(_CELL.finditer(header))
+    headings = list(re.finditer(_CELL, header))
     offset = position - output.rfind("\n", 0, position) - 1
     return headings[bisect_right([heading.start() for heading in headings], offset) - 1][0]

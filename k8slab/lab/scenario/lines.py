@@ -88,7 +88,11 @@ def _recent_requests(lab: Any) -> str:
     every = (second for load in cluster.senders.loads for second in load.result().seconds)
     seconds = [second for second in every if last - 10 * SECOND < second.time <= last]
     lost, total = sum(one.lost for one in seconds), sum(one.lost + one.answered for one in seconds)
-    return f"Requests in the last 10 seconds: {total:,}. Lost: {lost / max(total, 1):.0%}"
+    summary = f"Requests in the last 10 seconds: {total:,}. Lost: {lost / max(total, 1):.0%}"
+    running = lab.cluster.senders.running
+    if any(load.retries for load in running):
+        summary += f"\nAttempts per second, with retries: {sum(load.offered for load in running):,.0f}"
+    return summary
 
 
 def _kubectl(lab: Any, line: str, typed: str) -> Output:

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.i18n import translate
 from k8slab.lab.naming import stream
-from k8slab.lab.scenario.highlights import Span, highlights, in_column
+from k8slab.lab.scenario.highlights import Span, highlights, named_values
 from k8slab.lab.scenario.lines import Line, printed, run_line
 from k8slab.lab.scenario.script import Question, Scenario, ScenarioError, Step
 
@@ -138,9 +138,9 @@ class Performance:
         for command, expected in step.expect.items():
             output = run_line(self.lab, command).output
             if isinstance(expected, dict):
-                for column, text in expected.items():
-                    spans = in_column(output, column, text)
-                    found.append(Check(command, f"{column}: {text}", bool(spans), output, spans))
+                for name, value in expected.items():
+                    spans = named_values(output, name, value)
+                    found.append(Check(command, f"{name}: {value}", bool(spans), output, spans))
             else:
                 for text in (expected,) if isinstance(expected, str) else expected:
                     found.append(Check(command, text, _flat(text) in _flat(output), output, highlights(output, text)))

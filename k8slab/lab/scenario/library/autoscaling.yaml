@@ -43,7 +43,7 @@ steps:
     - text: "10"
       why: Scaling stops when the average reaches the target. The maximum is only a limit.
   say: |
-    The autoscaler adds replicas until each uses about half of its request.
+    The autoscaler adds replicas until each uses about half of its 200m request.
   notes: |
     `kubectl get hpa` shows the current and the target usage. Metrics arrive every 15 seconds, so scaling is never instant.
   do: >-
@@ -51,7 +51,7 @@ steps:
     sh -c "while sleep 0.01; do wget -q -O- http://php-apache; done"
   wait: 5m
   expect:
-    kubectl get hpa: {TARGETS: "*", REPLICAS: "*"}
+    kubectl top pods -l run=php-apache: {CPU(cores): "*"}
 - say: |
     The load stopped a minute ago, but all replicas are still running.
 

@@ -37,7 +37,7 @@ steps:
   expect:
     traffic: "Lost: 0%"
 - predict:
-    question: Traffic jumps to 42 requests per second. How many replicas are ready 90 seconds later?
+    question: A spike adds 34 requests per second, for 42 in total. How many replicas are ready 90 seconds later?
     choices:
     - text: Four, and requests are still being lost
       right: true
@@ -54,9 +54,9 @@ steps:
   do:
   - traffic svc/shop rps=0s=34,3m=34,181s=0 timeout=4s
   - wait 90s
-  - traffic
   expect:
     kubectl get deployment shop: 4/7
+    traffic: {Lost: "*"}
 - say: The shop recovers after more than two minutes.
   wait: 80s
   expect:
@@ -73,6 +73,6 @@ steps:
 
     Only replicas that are already running can serve the start of a spike. Raise `minReplicas` before you expect one.
   do: traffic svc/shop rps=34 timeout=4s
-  wait: 20s
+  wait: 10s
   expect:
     traffic: "Lost: 0%"

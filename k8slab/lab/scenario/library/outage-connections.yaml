@@ -14,9 +14,9 @@ steps:
   - wait 20s
   - traffic svc/shop rps=150 connections=50
   - wait 20s
-  - traffic
   expect:
     kubectl get deployment shop: 2/2
+    traffic: {Lost: "*"}
 - predict:
     question: Two overloaded replicas lose a third of the requests, which arrive on 50 long-lived connections. You scale to six replicas. How many requests are still being lost a minute later?
     choices:
@@ -31,12 +31,13 @@ steps:
   do:
   - kubectl scale deployment shop --replicas=6
   - wait 1m
-  - traffic
   expect:
     kubectl get deployment shop: 6/6
+    traffic: {Lost: "*"}
 - say: Two Pods do all the work. A Service chooses a Pod once for each connection.
   notes: Another Pod does not have the connection's TCP state, so the connection cannot be moved.
-  do: kubectl top pods
+  expect:
+    kubectl top pods: {CPU(cores): 502m}
 - say: The shop now closes each connection after 30 requests. The clients reconnect, and reach all replicas.
   notes: The rollout alone closes the connections once. The next step shows what the limit adds.
   do:
@@ -48,4 +49,5 @@ steps:
   do:
   - kubectl scale deployment shop --replicas=7
   - wait 1m
-  - kubectl top pods
+  expect:
+    kubectl top pods: {CPU(cores): "*"}

@@ -1,4 +1,4 @@
-title: "Case study: a CPU limit and a burst of traffic"
+title: "Case study: a CPU limit and retries"
 about: |
   An API has a CPU limit, and its clients retry failed requests. How does it cope with a short burst?
 steps:
@@ -48,7 +48,7 @@ steps:
   do: [&burst traffic svc/api rps=25 timeout=2s retries=2 duration=10s, wait 1m, kubectl top node worker-1]
   expect:
     kubectl top pods: 200m
-    traffic: "Lost: 100%"
+    traffic: ["Lost: 100%", "with retries: 45"]
 - say: We raise the limit to 500m. The new Pods can serve all the attempts, so the storm ends.
   notes: The CPU request stays at 100m, so the Pods reserve no more of the nodes than before.
   do: kubectl set resources deployment api --limits=cpu=500m

@@ -1,4 +1,4 @@
-title: "Case study: liveness probes on a busy service"
+title: "Case study: liveness probes under load"
 about: |
   A shop runs at 80% of its capacity. What happens when it loses one Pod?
 steps:
@@ -49,9 +49,10 @@ steps:
 
     Each restart sends more requests to the remaining Pods.
   notes: The application never crashed. The first Pod that comes back gets all the traffic, and fails its probe again.
-  do: [&delete kubectl delete $(kubectl get pods -o name | head -n 1), wait 90s, traffic]
+  do: [&delete kubectl delete $(kubectl get pods -o name | head -n 1), wait 90s]
   expect:
     kubectl get pods: {RESTARTS: "2"}
+    traffic: {Lost: "*"}
 - say: We change one setting. The probe now waits 10 seconds, and the shop recovers.
   do: >-
     kubectl patch deployment shop -p
@@ -63,7 +64,7 @@ steps:
     We delete a Pod again. Responses are slow for a while, but no container restarts.
 
     A liveness probe should fail only if a restart would help.
-  do: [*delete, wait 30s]
+  do: [*delete, wait 1m]
   expect:
-    kubectl get deployment shop: 4/4
+    kubectl get pods: {RESTARTS: "0"}
     traffic: "Lost: 0%"

@@ -56,7 +56,7 @@ steps:
     The report preempts the whole shop.
 
     The replacements have priority 100 too, so they cannot take the room back.
-  do: kubectl create job tonight --from=cronjob/report
+  do: kubectl create job report-tonight --from=cronjob/report
   wait: 20s
   expect:
     kubectl get deployment shop: 0/4
@@ -68,6 +68,6 @@ steps:
   - kubectl create priorityclass production --value=1000
   - >-
     kubectl patch deployment shop -p '{"spec": {"template": {"spec": {"priorityClassName": "production"}}}}'
-  wait: 40s
+  wait: 2m
   expect:
     kubectl get deployment shop: 4/4

@@ -1,4 +1,4 @@
-title: "Case study: an admission webhook during maintenance"
+title: "Case study: an admission webhook"
 about: |
   A policy server checks the cluster's Pods. Then the workers are drained for routine maintenance.
 steps:
@@ -74,7 +74,8 @@ steps:
   wait: 10s
   expect:
     kubectl get events -n policy --field-selector reason=FailedCreate -o jsonpath='{.items[-1].message}': failed calling webhook
-- say: Exempt the policy server's namespace from the webhook.
+- view: request-path
+  say: Exempt the policy server's namespace from the webhook.
   do:
   - >-
     kubectl patch validatingwebhookconfiguration policy -p '{"webhooks": [{"name": "pods.policy.example.com", "namespaceSelector":

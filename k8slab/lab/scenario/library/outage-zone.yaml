@@ -11,7 +11,7 @@ steps:
   expect:
     kubectl get deployment shop: 6/6
 - say: |
-    Zone `b` is added, but the scheduler never moves a running Pod.
+    Zone `b` is added with `worker-3`, but the scheduler never moves a running Pod.
 
     A PodDisruptionBudget requires five ready replicas.
   do:
@@ -25,7 +25,7 @@ steps:
   expect:
     kubectl get deployment shop: 0/6
 - predict:
-    question: None of the six Pods is ready, and their budget requires five. How many of them does the drain evict?
+    question: You drain both failed nodes. None of the six Pods is ready, and their budget requires five. How many are evicted?
     choices:
     - text: All six, because they serve no requests anyway
       why: That needs another eviction policy. By default, the budget protects Pods that are not ready too.
@@ -35,8 +35,8 @@ steps:
       right: true
       why: While fewer than five Pods are ready, the budget refuses every eviction of a running Pod.
   say: The budget blocks the repair.
-  do: kubectl drain worker-1 worker-2 --ignore-daemonsets --timeout=5s 2>&1 | grep -m 1 budget
   expect:
+    kubectl drain worker-1 worker-2 --ignore-daemonsets --timeout=5s 2>&1 | grep -m 1 budget: Cannot evict pod
     kubectl get deployment shop: 0/6
 - say: With `AlwaysAllow`, the drain evicts the failed Pods, and their replacements start in zone `b`.
   notes: A failed node never confirms that its Pods have stopped, so the old Pods stay Terminating.
@@ -53,7 +53,10 @@ steps:
   - recover_node worker-2
   - kubectl uncordon worker-1 worker-2
   wait: 40s
-- say: A topology spread constraint keeps three replicas in each zone.
+- say: |
+    A topology spread constraint keeps three replicas in each zone.
+
+    `worker-1` and `worker-2` share those of zone `a`.
   do:
   - >-
     kubectl patch deployment shop -p '{"spec": {"template": {"spec": {"topologySpreadConstraints": [{"maxSkew": 1,
