@@ -165,6 +165,10 @@ def test_keys_turn_the_pages_and_never_reach_the_notebook(chromium, server, fold
     page.keyboard.press("f")
     page.locator('.k8slab-view[data-place="screen"]').wait_for()
     assert geometry.faults(page.locator(".k8slab-stage"), scrolling=False) == []
+    page.keyboard.type("wkubectl scale deployment web --replicas=0\nwait 1s\nkubectl get deployment web\n")
+    assert "0/0" in shown.locator(".what-if .table").inner_text()
+    page.keyboard.press("PageUp")
+    shown.locator(".verdict.right").wait_for()
     press("ArrowLeft", "2 / 6")
     press("r", "0 / 6")
     page.wait_for_function("document.querySelector('.k8slab-clock').textContent === '0.0s'")

@@ -34,6 +34,13 @@ def test_a_scenario_is_played_in_a_page(chromium, address, shot):
     assert page.locator(".k8slab-scroll").evaluate("e => e.scrollHeight <= e.clientHeight")
     assert page.locator(".k8slab-view").get_attribute("data-theme") == "dark"
     shot(page.locator(".k8slab-embed"), "embedded")
+    page.get_by_role("button", name="What if?").click()
+    page.keyboard.type("kubectl run extra --image=nginx:1.29\nwait 3s\nkubectl get pod extra\n")
+    page.locator(".what-if .table").wait_for(timeout=60_000)
+    page.wait_for_function("document.querySelector('.k8slab-mirror').innerText.includes('extra')", timeout=20_000)
+    shot(page.locator(".k8slab-embed"), "embedded-what-if")
+    page.keyboard.press("Escape")
+    page.wait_for_function("!document.querySelector('.k8slab-mirror').innerText.includes('extra')", timeout=20_000)
     assert [url for url in elsewhere if "favicon" not in url] == []
     page.close()
 

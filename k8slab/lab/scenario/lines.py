@@ -91,7 +91,7 @@ def _recent_requests(lab: Any) -> str:
     summary = f"Requests in the last 10 seconds: {total:,}. Lost: {lost / max(total, 1):.0%}"
     running = lab.cluster.senders.running
     if any(load.retries for load in running):
-        summary += f"\nAttempts per second, with retries: {sum(load.offered for load in running):,.0f}"
+        summary += f"\nCurrent attempts per second, with retries: {sum(load.offered for load in running):,.0f}"
     return summary
 
 

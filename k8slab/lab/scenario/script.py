@@ -13,7 +13,7 @@
       view: map                           # or options of lab.view: {mode: pod, selected: deployment/web}
       expect:
         kubectl get deployment web: 3/3   # a command, and what its output has to contain
-        kubectl get pods: {STATUS: Running}   # or a column of its table, and a value in that column
+        kubectl get pods: {STATUS: Running}   # or a column or a field, and its value; "*" is any value
     - predict:
         question: What does `kubectl get nodes` say 30 seconds later?
         choices:

@@ -36,7 +36,8 @@ steps:
   wait: 40s
   expect:
     traffic: "Lost: 0%"
-- predict:
+- view: board
+  predict:
     question: A spike adds 34 requests per second, for 42 in total. How many replicas are ready 90 seconds later?
     choices:
     - text: Four, and requests are still being lost

@@ -32,7 +32,8 @@ steps:
   wait: 20s
   expect:
     traffic: "Lost: 0%"
-- predict:
+- view: board
+  predict:
     question: A burst adds 25 requests per second for ten seconds. What happens a minute after it has ended?
     choices:
     - text: All requests succeed again

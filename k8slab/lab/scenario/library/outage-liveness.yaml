@@ -36,7 +36,8 @@ steps:
   expect:
     kubectl get deployment shop: 4/4
     traffic: "Lost: 0%"
-- predict:
+- view: board
+  predict:
     question: We delete one Pod. Its replacement needs 20 seconds to start. What do we see 90 seconds later?
     choices:
     - text: Four healthy Pods, and a few slow responses in between
