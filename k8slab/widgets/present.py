@@ -74,7 +74,7 @@ class Presentation(Panel):
         self.board = ClusterView(performance.lab, theme=theme, height=HEIGHT)
         self._view_options: dict[str, Any] = {}
         self._player = player_of(performance.lab)
-        self._what_if = WhatIf(self.slides, self.board, LONGEST)
+        self._what_if = WhatIf(performance, self.slides, self.board, LONGEST)
         super().__init__([self.slides, self.board], **traits)
         self.add_class("k8slab-stage")
         self.slides.on_msg(self._on_message)

@@ -6,7 +6,6 @@ from collections import deque
 from typing import Any
 
 from k8slab.i18n import translate_engine
-from k8slab.lab.scenario.experiment import Experiment
 from k8slab.sim.clock import SECOND
 from k8slab.sim.duration import parse_duration
 from k8slab.widgets.options import BOARD, OPTIONS
@@ -26,11 +25,11 @@ class WhatIf:
     ``longest`` is the real time that a wait should take at most, in seconds.
     """
 
-    def __init__(self, slides: Any, board: ClusterView, longest: float) -> None:
+    def __init__(self, performance: Any, slides: Any, board: ClusterView, longest: float) -> None:
         self._slides, self._board, self._longest = slides, board, longest
-        self._lab = board.lab
+        self._performance, self._lab = performance, performance.lab
         self._player = player_of(board.lab)
-        self._experiment: Experiment | None = None
+        self._experiment: Any = None
         self._options: dict[str, Any] = {}  # the slide's view
         self._log: deque[dict[str, Any]] = deque(maxlen=MAX_COMMANDS)
         self._queue: deque[str] = deque()  # the commands that were typed during a wait
@@ -88,9 +87,9 @@ class WhatIf:
         self._add_error("", error)
         self._run_queue()
 
-    def _open(self) -> Experiment:
+    def _open(self) -> Any:
         if self._experiment is None:
-            self._experiment = Experiment(self._lab)
+            self._experiment = self._performance.experiment()
             self._options = {name: getattr(self._board, name) for name in OPTIONS}
         self._show()
         return self._experiment

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.i18n import translate
 from k8slab.lab.naming import stream
+from k8slab.lab.scenario.experiment import Experiment
 from k8slab.lab.scenario.highlights import Span, highlights, named_values
 from k8slab.lab.scenario.lines import Line, printed, run_line
 from k8slab.lab.scenario.script import Question, Scenario, ScenarioError, Step
@@ -115,6 +116,10 @@ class Performance:
         """Restore the cluster to its state before the first slide."""
         del self._before[1:], self._shown[2:]
         return self.back()
+
+    def experiment(self) -> Experiment:
+        """Start an experiment on the current slide's cluster. Undo it before you change the slide."""
+        return Experiment(self.lab)
 
     def _play(self, step: Step) -> Iterator[Line]:
         for name, program in step.programs.items():
