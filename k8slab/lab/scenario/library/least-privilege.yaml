@@ -41,7 +41,7 @@ steps:
   say: In the namespace `default`, the RoleBinding grants nothing.
 - view: {mode: request-path, request: create pod}
   predict:
-    question: The namespace `shop` now enforces the `baseline` Pod Security level. Can an administrator create a privileged Pod in it?
+    question: Now `shop` enforces the `baseline` Pod Security level. Can an administrator run a privileged Pod?
     choices:
     - text: Yes, an administrator may do everything
       why: RBAC allows the request, but admission runs after authorization and examines the Pod.

@@ -56,7 +56,7 @@ steps:
     The report preempts the whole shop.
 
     The replacements have priority 100 too, so they cannot take the room back.
-  do: kubectl create job report-tonight --from=cronjob/report
+  do: kubectl create job report --from=cronjob/report
   wait: 20s
   expect:
     kubectl get deployment shop: 0/4
