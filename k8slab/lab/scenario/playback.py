@@ -8,6 +8,8 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.i18n import translate
 from k8slab.lab.naming import stream
+from k8slab.lab.scenario.experiment import Experiment
+from k8slab.lab.scenario.highlights import Span, highlights, named_values
 from k8slab.lab.scenario.lines import Line, printed, run_line
 from k8slab.lab.scenario.script import Question, Scenario, ScenarioError, Step
 
@@ -16,12 +18,13 @@ if TYPE_CHECKING:
 
 
 class Check(NamedTuple):
-    """The result of a scenario's check: the command, the expected text, and whether it was found."""
+    """The result of a scenario's check: the command, the expected text, and whether and where it was found."""
 
     command: str
     text: str
     holds: bool
     output: str
+    highlights: tuple[Span, ...] = ()
 
 
 class Page(NamedTuple):
@@ -114,6 +117,10 @@ class Performance:
         del self._before[1:], self._shown[2:]
         return self.back()
 
+    def experiment(self) -> Experiment:
+        """Start an experiment on the current slide's cluster. Undo it before you change the slide."""
+        return Experiment(self.lab)
+
     def _play(self, step: Step) -> Iterator[Line]:
         for name, program in step.programs.items():
             self.lab.images[name] = program
@@ -135,8 +142,13 @@ class Performance:
         found = []
         for command, expected in step.expect.items():
             output = run_line(self.lab, command).output
-            for text in (expected,) if isinstance(expected, str) else expected:
-                found.append(Check(command, text, _flat(text) in _flat(output), output))
+            if isinstance(expected, dict):
+                for name, value in expected.items():
+                    spans = named_values(output, name, value)
+                    found.append(Check(command, f"{name}: {value}", bool(spans), output, spans))
+            else:
+                for text in (expected,) if isinstance(expected, str) else expected:
+                    found.append(Check(command, text, _flat(text) in _flat(output), output, highlights(output, text)))
         return found
 
 

@@ -1,6 +1,6 @@
-title: "Outage: a CPU limit and a retry storm"
+title: "Case study: a CPU limit and retries"
 about: |
-  A burst of ten seconds starts an outage that does not end, on nodes that are almost idle.
+  An API has a CPU limit, and its clients retry failed requests. How does it cope with a short burst?
 steps:
 - view: traffic
   say: |
@@ -32,7 +32,8 @@ steps:
   wait: 20s
   expect:
     traffic: "Lost: 0%"
-- predict:
+- view: board
+  predict:
     question: A burst adds 25 requests per second for ten seconds. What happens a minute after it has ended?
     choices:
     - text: All requests succeed again
@@ -48,7 +49,7 @@ steps:
   do: [&burst traffic svc/api rps=25 timeout=2s retries=2 duration=10s, wait 1m, kubectl top node worker-1]
   expect:
     kubectl top pods: 200m
-    traffic: "Lost: 100%"
+    traffic: ["Lost: 100%", "with retries: 45"]
 - say: We raise the limit to 500m. The new Pods can serve all the attempts, so the storm ends.
   notes: The CPU request stays at 100m, so the Pods reserve no more of the nodes than before.
   do: kubectl set resources deployment api --limits=cpu=500m

@@ -1,6 +1,6 @@
-title: "Outage: a new PriorityClass evicts production"
+title: "Case study: a default PriorityClass"
 about: |
-  A default priority changes nothing at first. Then the nightly report starts.
+  A shop and a nightly report share a cluster. The platform team introduces priorities.
 steps:
 - say: |
     The cluster has room for six large Pods, and the shop runs four.
@@ -56,7 +56,7 @@ steps:
     The report preempts the whole shop.
 
     The replacements have priority 100 too, so they cannot take the room back.
-  do: kubectl create job tonight --from=cronjob/report
+  do: kubectl create job report --from=cronjob/report
   wait: 20s
   expect:
     kubectl get deployment shop: 0/4
@@ -68,6 +68,6 @@ steps:
   - kubectl create priorityclass production --value=1000
   - >-
     kubectl patch deployment shop -p '{"spec": {"template": {"spec": {"priorityClassName": "production"}}}}'
-  wait: 40s
+  wait: 2m
   expect:
     kubectl get deployment shop: 4/4

@@ -1,6 +1,6 @@
-title: "Outage: a webhook blocks its own Pods"
+title: "Case study: an admission webhook"
 about: |
-  Routine maintenance evicts the one component that must approve every new Pod.
+  A policy server checks the cluster's Pods. Then the workers are drained for routine maintenance.
 steps:
 - say: A shop has three replicas. A policy server has one.
   apply: |
@@ -74,7 +74,8 @@ steps:
   wait: 10s
   expect:
     kubectl get events -n policy --field-selector reason=FailedCreate -o jsonpath='{.items[-1].message}': failed calling webhook
-- say: Exempt the policy server's namespace from the webhook.
+- view: request-path
+  say: Exempt the policy server's namespace from the webhook.
   do:
   - >-
     kubectl patch validatingwebhookconfiguration policy -p '{"webhooks": [{"name": "pods.policy.example.com", "namespaceSelector":
