@@ -12,6 +12,7 @@ from k8slab.export.objects import target_of
 from k8slab.views.causes import step_of
 from k8slab.views.diagnosis import cause_lines, prose
 from k8slab.views.object import find_object
+from k8slab.views.state import RUNNING, SUCCEEDED, pod_state
 from k8slab.views.steps import LANES, actor_label, lane_of
 
 if TYPE_CHECKING:
@@ -22,7 +23,7 @@ if TYPE_CHECKING:
 
 #: So many broken objects get their own diagnosis, as in the live inspector. Each reads the whole cluster, so the others
 #: get the cluster's findings that name them.
-MAX_DIAGNOSED = 20
+MAX_DIAGNOSED = 30
 
 
 def recorded_causes(cluster: Cluster, keys: Mapping[str, str], end: Moment, mask: ReplayMask) -> dict[str, Any]:
@@ -47,11 +48,18 @@ def recorded_causes(cluster: Cluster, keys: Mapping[str, str], end: Moment, mask
 def present_problems(lab: Lab) -> dict[str, list[str]]:
     """Return the causes of each broken object as HTML, if the help policy shows them. The rules have no past."""
     diagnosis = lab._help.find(lab) if lab.hints_enabled else None
+    if diagnosis is None or not diagnosis.findings:
+        return {}
     found: dict[str, list[Finding]] = defaultdict(list)
-    for finding in diagnosis.findings if diagnosis else ():
+    for finding in diagnosis.findings:
         for key in dict.fromkeys((finding.key, *finding.affected)):
             found[target_of(key.kind, key.namespace, key.name)].append(finding)
     snapshot = lab.cluster.snapshot()
-    for target in sorted(found, key=lambda one: not one.startswith("node/"))[:MAX_DIAGNOSED]:
+    # A finding names a workload, but a reader clicks its Pods.
+    pods = (pod.metadata for pod in snapshot.list("pods") if pod_state(pod)[0] not in (RUNNING, SUCCEEDED))
+    targets = dict.fromkeys((*found, *(target_of("Pod", one.namespace, one.name) for one in pods)))
+    for target in sorted(targets, key=lambda one: (not one.startswith("node/"), "/kube-system/" in one))[
+        :MAX_DIAGNOSED
+    ]:
         found[target] = lab._present_causes(find_object(snapshot, target))
-    return {target: [prose(text) for text in cause_lines(findings)] for target, findings in found.items()}
+    return {target: [prose(text) for text in cause_lines(findings)] for target, findings in found.items() if findings}

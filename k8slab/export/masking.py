@@ -58,7 +58,7 @@ class ReplayMask(SecretMask):
             masked = {key: self.data(each) for key, each in value.items()}
         elif isinstance(value, list | tuple):
             masked = [self.data(each) for each in value]
-        return masked  # type: ignore[no-any-return]
+        return masked
 
     @cached_property
     def _objects(self) -> list[tuple[str, Any]]:

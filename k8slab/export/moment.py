@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, NamedTuple
 
-from k8slab.etcd.renewal import is_renewal
+from k8slab.etcd.renewal import Renewal
 
 if TYPE_CHECKING:
     from k8slab.cluster.cluster import Cluster
@@ -39,7 +39,7 @@ def changes_between(cluster: Cluster, first: Moment, last: Moment) -> list[tuple
     """Return the store's changes after one moment and up to another, each with its lab time, without heartbeats."""
     changes, time = [], first.time
     for entry in cluster.store.entries(first.revision + 1)[: last.revision - first.revision]:
-        if is_renewal(entry) or entry.kv.key.startswith(_LEASES):
+        if isinstance(entry, Renewal) or entry.kv.key.startswith(_LEASES):
             continue
         if write := cluster.trace.writes.get(entry.kv.mod_revision):
             time = max(time, write.time)

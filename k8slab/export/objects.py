@@ -51,7 +51,7 @@ class ObjectHistory:
         self._kinds: dict[str, str] = {}  # by the prefix of their keys
         for kind, (resource, _) in SELECTABLE.items():
             with suppress(NoMatch):  # The Gateway API may not be installed.
-                self._kinds[storage_prefix(cluster.client.scheme.resource(resource))] = kind
+                self._kinds[storage_prefix(cluster.server.scheme.resource(resource))] = kind
 
     def includes(self, namespace: str | None) -> bool:
         """Return whether a namespace's objects are recorded. Those without a namespace always are."""
@@ -131,4 +131,4 @@ def target_of(kind: str, namespace: str | None, name: str | None) -> str:
     >>> target_of("Pod", "default", "web"), target_of("Node", None, "worker-1")
     ('pod/default/web', 'node/worker-1')
     """
-    return "/".join(filter(None, (kind.lower(), kind != "Node" and namespace, name)))
+    return "/".join(filter(None, (kind.lower(), None if kind == "Node" else namespace, name)))

@@ -69,7 +69,7 @@ def check_time(time: int | None, first: int, last: int) -> None:
 def check_namespace(cluster: Cluster, namespace: str) -> None:
     """Raise ExportError if the lab has never had a namespace, whose export would be empty."""
     if namespace and not cluster.store.versions(f"/registry/namespaces/{namespace}", cluster.store.revision):
-        known = ", ".join(one.metadata.name for one in cluster.snapshot().list("namespaces"))
+        known = ", ".join(str(one.metadata.name) for one in cluster.snapshot().list("namespaces"))
         raise ExportError(f'this lab has no namespace "{namespace}": choose from {known}')
 
 

@@ -29,6 +29,8 @@ def picture_svg(lab: Lab, start: str | float | None = None, end: str | float | N
     mode, namespace = options["mode"], options["namespace"]
     if mode not in (BOARD, "map"):
         raise ExportError(f"a picture cannot show the mode {mode}: choose board or map")
+    if mode == BOARD and options["selected"]:
+        raise ExportError("a picture of the board has no selection: leave that out, or export a replay (.html)")
     with lab.lock:
         first, last = time_range(lab.cluster, start, end)
         check_namespace(lab.cluster, options["namespace"])

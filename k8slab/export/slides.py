@@ -17,6 +17,7 @@ from k8slab.export.recording import Recorder
 from k8slab.i18n import translate
 
 if TYPE_CHECKING:
+    from k8slab.export.masking import ReplayMask
     from k8slab.lab import Lab
     from k8slab.lab.scenario import Page, Performance, Scenario
 
@@ -60,9 +61,9 @@ def slides_page(lab: Lab, scenario: Scenario, title: str = "", **options: Any) -
     from k8slab.lab.scenario import Performance
     from k8slab.widgets.present import plain
 
-    for name in options:
-        if name not in _OPTIONS:
-            raise ExportError(f"the steps of a scenario decide its {name}: leave that out, or export a saved lab")
+    if options.keys() - set(_OPTIONS):
+        known = ", ".join(("title", *_OPTIONS))
+        raise ExportError(f"a scenario's replay takes only the options {known}: its steps decide the rest")
     opening = board_options(options)
     with lab.lock:
         slides = list(_play(Performance(lab, scenario), options))
@@ -70,12 +71,20 @@ def slides_page(lab: Lab, scenario: Scenario, title: str = "", **options: Any) -
         recorder.check_size(slides[-1].end)
         parts = [recorder.begin(), *(recorder.advance(slide.end) for slide in slides[1:])]
         for part, slide in zip(parts, slides, strict=True):
-            part["page"] = recorder.mask.data(plain(slide.page._replace(notes="")))
+            part["page"] = _masked_page(plain(slide.page._replace(notes="")), recorder.mask)
             part["view"] = {name: slide.view[name] for name in ("mode", "namespace", "system", "selected")}
             part["drawings"] = [masked(drawing, recorder.mask) for drawing in slide.drawings]
             part["problems"] = recorder.problems(slide.problems)
         recording = {"parts": parts, "drawings": [], "options": opening, **recorder.details()}
     return page_html(str(title) or translate(scenario.title), recording)
+
+
+def _masked_page(page: dict[str, Any], mask: ReplayMask) -> dict[str, Any]:
+    """Return a slide without Secrets' values. A masked output loses its highlights, whose positions no longer fit."""
+    lines = [
+        (command, output, spans if mask.text(output) == output else []) for command, output, spans in page["lines"]
+    ]
+    return mask.data({**page, "lines": lines})
 
 
 def _play(performance: Performance, options: Mapping[str, Any]) -> Iterator[_Slide]:

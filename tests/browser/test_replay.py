@@ -169,6 +169,7 @@ def test_a_replay_plays_and_explains_by_keyboard_and_keeps_text_as_text(files, o
     assert inspector.get_by_role("button").all_inner_texts() == ["×"]
     inspector.get_by_role("tab", name="Why").press("Enter")
     expect(inspector).to_contain_text("power cut")
+    expect(inspector).to_contain_text("The node worker-2 is not ready")
     seek(page, 5)
     expect(inspector).not_to_contain_text("power cut")
     page.locator(".k8slab-mirror [tabindex='0']").press("f")
@@ -211,14 +212,28 @@ def test_a_prediction_hides_its_outcome_also_after_going_back(files, open_page):
     for _ in range(3):
         page.keyboard.press("PageDown")
     expect(page.locator(".k8slab-diagram")).to_contain_text("ReplicaSet")
-    seek(page, 5)
+    page.locator(".k8slab-bar").click(position={"x": 200, "y": 5})
     expect(page.locator("canvas")).to_be_visible()
+    # After a click on the board, the keys still belong to the slides.
+    expect(page.locator(".k8slab-present")).to_be_focused()
+    page.emulate_media(reduced_motion="no-preference")
+    page.keyboard.press("r")
+    expect(page.locator(".place")).to_have_text("0 / 4")
+    assert Drawing(page.locator("canvas")).chips() == []
+
+
+def test_in_an_ordinary_page_the_board_keeps_its_keys(files, open_page):
+    (files / "page.html").write_text('<iframe src="late.html" width="780" height="480"></iframe>')
+    frame = open_page(files / "page.html").frame_locator("iframe")
+    timeline = frame.locator(".k8slab-bar")
+    timeline.click()
+    timeline.press("PageUp")
+    expect(timeline).to_have_attribute("aria-valuetext", re.compile("Pod evicted"))
+    expect(timeline).to_be_focused()
 
 
 def test_in_a_scaled_deck_clicks_hit_and_the_keys_leave_after_the_last_step(files, open_page):
-    frames = (
-        f'<iframe data-src="{name}.html" width="800" height="500" data-autoplay></iframe>' for name in ("mine", "late")
-    )
+    frames = (f'<iframe data-src="{name}.html" width="800" height="500"></iframe>' for name in ("mine", "late"))
     sections = "".join(f"<section>{each}</section>" for each in ("First", *frames, "Last"))
     (files / "deck.html").write_text(
         f'<!doctype html><link rel="stylesheet" href="{escape((REVEAL / "reveal.css").as_uri())}">'
@@ -246,6 +261,12 @@ def test_in_a_scaled_deck_clicks_hit_and_the_keys_leave_after_the_last_step(file
         page.keyboard.press("ArrowRight")
         expect(steps.locator(".place")).to_have_text(f"{number} / 4")
     reaches(1)
+    page.keyboard.press("ArrowRight")
+    reaches(2)
+    page.keyboard.press("ArrowLeft")
+    reaches(1)
+    expect(steps.locator(".place")).to_have_text("4 / 4")
+    expect(steps.locator(".k8slab-present")).to_be_focused()
     page.keyboard.press("ArrowRight")
     reaches(2)
     expect(steps.get_by_role("button", name="Replay")).to_be_visible()

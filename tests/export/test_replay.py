@@ -11,6 +11,11 @@ from k8slab.export import drawings, recording, replay_page
 from tests.export.unpacking import all_text, recording_of
 
 SECOND = 1_000_000
+MISSING_SECRET = {
+    "spec": {
+        "template": {"spec": {"containers": [{"name": "nginx", "envFrom": [{"secretRef": {"name": "db-login"}}]}]}}
+    }
+}
 
 
 @pytest.fixture(scope="module")
@@ -190,3 +195,21 @@ def test_a_picture_shows_the_board_at_a_time_without_css_variables(outage, tmp_p
     assert "4 of 4 nodes Ready" in text(time="30s")
     assert text(end="30s") == text(time="30s")
     assert "Deployment" in text(mode="map")
+
+
+def test_each_failing_pod_of_a_workload_has_its_cause():
+    lab = Lab(workers=1)
+    lab.kubectl("create deployment shop --image=nginx --replicas=2", echo=False)
+    lab.kubectl("patch deployment shop -p " + repr(json.dumps(MISSING_SECRET)), echo=False)
+    lab.run("1m")
+    problems = recording_of(replay_page(lab))["parts"][-1]["problems"]
+    failing = [pod.metadata.name for pod in lab.list("pods", "default") if pod.status.phase == "Pending"]
+    assert failing
+    assert all("db-login" in problems[f"pod/default/{name}"][0] for name in failing)
+
+
+def test_a_picture_counts_the_pods_that_it_hides(outage, tmp_path):
+    text = outage.export(tmp_path / "board.svg", system=False).read_text(encoding="utf-8")
+    system = len(outage.list("pods", "kube-system", fields="spec.nodeName=control-plane-1"))
+    assert f">{system} of 110<" in text
+    assert "No Pods" not in text

@@ -77,7 +77,7 @@ def test_a_scenarios_picture_shows_its_end(folder):
     [
         (["nothing"], "neither a file nor one of the scenarios autoscaling,"),
         (["nothing.k8slab"], "does not exist"),
-        (["mine.yaml", "--start=5s"], "the steps of a scenario decide its start"),
+        (["mine.yaml", "--start=5s"], "its steps decide the rest"),
         (["wrong.yaml"], "'Gone' was expected"),
         (["setting.yaml"], "wrokers"),
     ],

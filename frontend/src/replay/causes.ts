@@ -3,7 +3,7 @@
 import { el } from "../../../k8slab/widgets/static/elements.js";
 import { clockText } from "../../../k8slab/widgets/static/timeline.js";
 import { _, ngettext } from "../i18n";
-import type { Moment, Recording, Write } from "./recording";
+import type { Card, Moment, Recording, Write } from "./recording";
 
 /** As in `lab.why`, a longer chain is no longer a useful explanation. */
 const MAX_WRITES = 400;
@@ -34,8 +34,16 @@ function row([time, lane, actor, title, detail, reason]: Write, isOwn: boolean):
   return item;
 }
 
-/** Return the tab's content as HTML. All of the cluster's text is inserted as text. */
-export function causesHtml(recording: Recording, target: string, moment: Moment): string {
+/** Return, as HTML, the newest warning about an object that is not ready. The past has no diagnosis, but has this. */
+export function latestWarning({ conditions, events }: Card): string[] {
+  const isBroken = conditions.some(([type, status]) => /^(Ready|PodScheduled)$/.test(type) && status !== "True");
+  const [, reason, , message] = events.findLast(([type]) => type === "Warning") ?? [];
+  if (!isBroken || !reason) return [];
+  return [el("span", {}, _("Latest warning ({reason}): {message}", { reason, message })).outerHTML];
+}
+
+/** Return the tab's content as HTML. `problems` are HTML, and all other text of the cluster is inserted as text. */
+export function causesHtml(recording: Recording, target: string, moment: Moment, problems: string[]): string {
   const hasHappened = (revision: number) =>
     revision <= moment.revision && (recording.writes[revision]?.[0] ?? Infinity) <= moment.time;
   const own = (recording.own[target] ?? []).filter(hasHappened);
@@ -50,6 +58,7 @@ export function causesHtml(recording: Recording, target: string, moment: Moment)
   return el(
     "div",
     { class: "k8slab-chain" },
+    ...problems.map((html) => Object.assign(el("p", { class: "k8slab-causes" }), { innerHTML: html })),
     el("p", { class: "k8slab-hint" }, hint),
     el("ul", {}, ...rows),
     folded.length ? el("details", {}, el("summary", {}, summary), el("ul", {}, ...folded)) : null,

@@ -4,7 +4,7 @@ import { el } from "../../../k8slab/widgets/static/elements.js";
 import { addStyle } from "../bundles";
 import type { Recording } from "./recording";
 import css from "./replay.css";
-import { followDeck, followPresenter } from "./slide-deck";
+import { SlideDeck } from "./slide-deck";
 import { Source } from "./source";
 import { Steps } from "./steps";
 
@@ -31,6 +31,5 @@ export function showReplay(recording: Recording): void {
   }
   // A frame must not take the keyboard from the page around it.
   if (steps && parent === window) slides.focus({ preventScroll: true });
-  followPresenter(steps);
-  followDeck(source, steps);
+  new SlideDeck(source, steps);
 }

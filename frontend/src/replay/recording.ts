@@ -9,6 +9,13 @@ export type Message = { k: string } & Record<string, unknown>;
 /** A line of an object's summary. */
 type Row = [label: string, text: string];
 
+/** An object's summary, as `object_card` in `k8slab/views/object.py` makes it. */
+export interface Card {
+  rows: Row[];
+  conditions: [type: string, status: string][];
+  events: [type: string, reason: string, count: string, message: string][];
+}
+
 /** One write to the store. `lane` is the name of its actor's colour. */
 export type Write = [
   time: number,
@@ -52,7 +59,7 @@ export interface Recording {
   /** The drawings of a mode other than the board, each with the time from which it holds. */
   drawings: [time: number, drawing: Message][];
   /** The versions of each object's summary. It is null while the object does not exist. */
-  cards: Record<string, [revision: number, time: number, card: { rows: Row[] } | null][] | undefined>;
+  cards: Record<string, [revision: number, time: number, card: Card | null][] | undefined>;
   /** The rows about each node's and Pod's usage, which changes without a write. */
   usage?: Record<string, [time: number, rows: Row[]][] | undefined>;
   /** The revisions that wrote each object. */

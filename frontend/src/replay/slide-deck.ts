@@ -5,50 +5,67 @@ import type { Steps } from "./steps";
 
 const DIRECTIONS: Record<string, number> = { ArrowRight: 1, PageDown: 1, " ": 1, ArrowLeft: -1, PageUp: -1 };
 
-const isFramed = () => parent !== window;
+/** Turns the steps with the presenter's keys, and the deck's slides beyond the first and the last step. */
+export class SlideDeck {
+  /** Whether the page around the frame has shown itself to be a deck. */
+  private isDeck = false;
+  /** Whether the reader has last moved the focus by a click, and not with Tab. */
+  private usesPointer = false;
 
-/** Hand the keyboard to the page around the frame, and let it turn its slide if it is a reveal.js deck. */
-function leaveFrame(direction: number): void {
-  parent.postMessage(JSON.stringify({ method: direction > 0 ? "next" : "prev", args: [] }), "*");
-  parent.focus();
-}
+  constructor(
+    private readonly source: Source,
+    private readonly steps: Steps | null,
+  ) {
+    addEventListener("keydown", (event) => this.press(event), { capture: true });
+    addEventListener("pointerdown", () => (this.usesPointer = true), { capture: true });
+    addEventListener("click", () => setTimeout(() => this.focusSteps()));
+    addEventListener("message", (event) => event.source === parent && this.receive(event.data));
+    this.receive(document.body.dataset.deckMessage);
+  }
 
-/** Tell whether a key belongs to the control that has the focus. After a click, only fields and menus keep theirs. */
-function isForControl({ key, target }: KeyboardEvent, usesPointer: boolean): boolean {
-  const element = target as HTMLElement;
-  // Remote controls send Page Up and Page Down, with which the timeline also jumps between marks.
-  if (key.startsWith("Page")) return !usesPointer && element.matches(".k8slab-bar");
-  if (element.matches("input, select")) return true;
-  return !usesPointer && Boolean(element.closest(key === " " ? ".k8slab-view, button" : ".k8slab-view, .log"));
-}
+  /** Handle what reveal.js tells a frame when its slide appears or disappears. */
+  private receive(message: unknown): void {
+    if (message === "slide:stop") {
+      this.source.pause();
+      if (document.hasFocus()) parent.focus();
+    } else if (message === "slide:start") {
+      this.isDeck = true;
+      if (!this.steps) this.source.play();
+      else window.focus();
+      this.steps?.element.focus({ preventScroll: true });
+    }
+  }
 
-/** Turn the steps with the presenter's keys. Beyond the first and the last step, the keys leave the frame. */
-export function followPresenter(steps: Steps | null): void {
-  let usesPointer = false;
-  const press = (event: KeyboardEvent) => {
-    if (event.key === "Tab") usesPointer = false;
+  /** Give the keyboard back to the slides after a click on the board, whose own keys would hide theirs. */
+  private focusSteps(): void {
+    if (!this.usesPointer || document.activeElement?.matches("select")) return;
+    this.steps?.element.focus({ preventScroll: true });
+  }
+
+  private press(event: KeyboardEvent): void {
+    if (event.key === "Tab") this.usesPointer = false;
+    if (event.key === "Escape" && this.steps?.element.contains(event.target as Node)) this.source.view.escape();
     const direction = DIRECTIONS[event.key];
     const hasModifier = event.ctrlKey || event.metaKey || event.altKey || event.shiftKey;
-    if (!direction || hasModifier || isForControl(event, usesPointer) || !(steps || isFramed())) return;
-    event.preventDefault();
-    event.stopPropagation();
-    if (!steps?.turn(direction) && isFramed() && !document.fullscreenElement) leaveFrame(direction);
-  };
-  addEventListener("keydown", press, { capture: true });
-  addEventListener("pointerdown", () => (usesPointer = true), { capture: true });
-}
+    if (!direction || hasModifier || this.isForControl(event)) return;
+    // In an ordinary page the board keeps its keys. The page may still be a deck that loaded before this frame did.
+    const isForSlides = this.steps !== null || this.isDeck;
+    if (isForSlides) {
+      event.preventDefault();
+      event.stopPropagation();
+    }
+    if (this.steps?.turn(direction) || parent === window) return;
+    parent.postMessage(JSON.stringify({ method: direction > 0 ? "next" : "prev", args: [] }), "*");
+    if (this.isDeck && document.fullscreenElement) document.exitFullscreen();
+    if (isForSlides && (this.isDeck || !document.fullscreenElement)) parent.focus();
+  }
 
-/** Start a replay when its slide appears. reveal.js tells that to a frame with the attribute data-autoplay. */
-export function followDeck(source: Source, steps: Steps | null): void {
-  const receive = (message: unknown) => {
-    if (message === "slide:stop") {
-      source.pause();
-      if (document.hasFocus()) parent.focus();
-    } else if (message === "slide:start" && steps) {
-      focus();
-      steps.element.focus({ preventScroll: true });
-    } else if (message === "slide:start") source.play();
-  };
-  addEventListener("message", (event) => event.source === parent && receive(event.data));
-  receive(document.body.dataset.deckMessage);
+  /** Tell whether a key belongs to the control that has the focus. After a click, only fields and menus keep theirs. */
+  private isForControl({ key, target }: KeyboardEvent): boolean {
+    const element = target as HTMLElement;
+    // Remote controls send Page Up and Page Down, with which the timeline also jumps between marks.
+    if (key.startsWith("Page")) return !this.usesPointer && element.matches(".k8slab-bar");
+    if (element.matches("input:not(.k8slab-bar), select")) return true;
+    return !this.usesPointer && Boolean(element.closest(key === " " ? ".k8slab-view, button" : ".k8slab-view, .log"));
+  }
 }

@@ -5,9 +5,9 @@ import type { Session } from "../../../k8slab/widgets/static/session.js";
 import { connect, View } from "../board/view";
 import { _ } from "../i18n";
 import { type CommMessage, Model } from "../site/widgets";
-import { causesHtml } from "./causes";
+import { causesHtml, latestWarning } from "./causes";
 import { RECORDED } from "./parts";
-import type { Message, Moment, Part, Recording } from "./recording";
+import type { Card, Message, Moment, Part, Recording } from "./recording";
 import { bytesOf } from "./unpack";
 
 /** The constants of the board's look. `k8slab/widgets/frontend_bundles.py` declares them. */
@@ -31,6 +31,8 @@ export class Source {
   private readonly session: Session;
   /** The number of parts that the view has. Later ones are held back, because they would give away a prediction. */
   private count = 0;
+  /** The number of the last message. Going back sends messages again, which the view must take as new ones. */
+  private seq = 0;
   private drawing: Message | undefined;
 
   constructor(
@@ -58,7 +60,10 @@ export class Source {
     const { view, drawings = [] } = parts[index];
     if (view) this.model.receive({ method: "update", state: { ...view, recorded_modes: [BOARD, view.mode] } }, []);
     for (const part of isNext ? [parts[index]] : parts) {
-      for (const [content, buffers] of part.messages) this.send({ ...content, history: !isNext }, buffers);
+      for (const [content, buffers] of part.messages) {
+        const numbered = content.k === "names" ? { of: this.seq } : { seq: ++this.seq };
+        this.send({ ...content, ...numbered, history: !isNext }, buffers);
+      }
     }
     this.count = index + 1;
     session.events = parts.flatMap((part) => part.events);
@@ -127,17 +132,18 @@ export class Source {
   }
 
   /** Return an object's summary at the time that is shown, or null if it does not exist then. */
-  private card(target: string): object | null {
+  private card(target: string): (Card & { diagnosis: { causes: string[] } }) | null {
     const { moment, recording } = this;
     const versions = recording.cards[target];
     const card = versions?.findLast(([revision, time]) => revision <= moment.revision && time <= moment.time)?.[2];
     if (!card) return null;
     const usage = recording.usage?.[target]?.findLast(([time]) => time <= moment.time)?.[1] ?? [];
-    const causes = (this.session.timeline.live && this.part.problems?.[target]) || [];
+    const causes = (this.session.timeline.live && this.part.problems?.[target]) || latestWarning(card);
     return { ...card, rows: card.rows.toSpliced(1, 0, ...usage), diagnosis: { causes } };
   }
 
   private tell(target: string): void {
-    this.send({ k: "told", target, what: "why", html: causesHtml(this.recording, target, this.moment) });
+    const html = causesHtml(this.recording, target, this.moment, this.card(target)?.diagnosis.causes ?? []);
+    this.send({ k: "told", target, what: "why", html });
   }
 }

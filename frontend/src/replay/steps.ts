@@ -20,7 +20,7 @@ export class Steps {
       if (content?.k === "reset") this.show(0);
       else if (content) this.turn(content.k === "next" ? 1 : -1);
     });
-    source.showPart(0);
+    this.show(this.rememberedNumber());
     slides.render({ model: this.model as unknown as AnyModel, el: element });
   }
 
@@ -31,11 +31,19 @@ export class Steps {
     return exists;
   }
 
+  /** Return the slide at which this frame was left. reveal.js unloads a frame, which keeps only its name. */
+  private rememberedNumber(): number {
+    const number = Number(/^k8slab-slide-(\d+)$/.exec(window.name)?.[1]);
+    return number in this.recording.parts ? number : 0;
+  }
+
   private show(number: number): void {
     const { page } = this.recording.parts[number];
     // The reader's choice is kept only from a question to its answer.
     const chosen = page?.question?.right && number === this.number + 1 ? this.model.get("chosen") : 0;
     this.number = number;
+    // A name that the page's author has given to the frame stays.
+    if (parent !== window && /^(k8slab-slide-|$)/.test(window.name)) window.name = `k8slab-slide-${number}`;
     this.model.receive({ method: "update", state: { page, chosen } }, []);
     this.source.showPart(number);
   }

@@ -119,7 +119,8 @@ def _draw_card(svg: Svg, node: NodeBox, layout: Layout, x: float, y: float, heig
     else:
         _draw_tiles(svg, own, x + PAD, top, layout.tiles_in_row(layout.inner))
     if not own:
-        svg.text(x + PAD, top + 15, _("Only system Pods") if node.pods else _("No Pods"), 12, "muted")
+        empty = _("Its Pods are hidden") if node.hidden else _("Only system Pods") if node.pods else _("No Pods")
+        svg.text(x + PAD, top + 15, empty, 12, "muted")
     theirs = node.pods.clusters
     if theirs and system:
         bottom = y + height - PAD - system

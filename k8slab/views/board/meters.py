@@ -40,7 +40,7 @@ def draw_meters(svg: Svg, node: NodeBox, x: float, y: float, width: float) -> No
             y += _LINE
         y += 4
     svg.text(x, y + 4, _("Pods"), _SIZE, "muted")
-    pods = len(node.pods)
+    pods = len(node.pods) + node.hidden
     bar(y, pods / node.capacity if node.capacity else 0, "accent", str(pods), str(node.capacity))
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable, Iterable
 from typing import Any, NamedTuple
 
@@ -18,7 +19,8 @@ class NodeBox(NamedTuple):
     """One node with its Pods.
 
     ``cpu`` (millicores) and ``memory`` (bytes) are allocatable amounts. ``*_requested`` are the sums of its Pods'
-    requests. ``usage`` is what `kubectl top` shows for the node, or None if that is unknown.
+    requests. ``usage`` is what `kubectl top` shows for the node, or None if that is unknown. ``hidden`` counts its
+    Pods that a filter leaves out.
     """
 
     name: str
@@ -34,6 +36,7 @@ class NodeBox(NamedTuple):
     memory_requested: int
     version: str
     usage: Usage | None = None
+    hidden: int = 0
 
 
 class Board(NamedTuple):
@@ -104,6 +107,8 @@ def board_model(
     places = roster.places({node.metadata.name: node for node in nodes}, _choice(namespaces, selector, show_system))
     requests, sample = Requests(), usage_at(snapshot)
     boxes = tuple(_box(node, places[node.metadata.name], requests, sample) for node in nodes)
+    totals = Counter(roster.nodes)
+    boxes = tuple(box._replace(hidden=totals[box.name] - len(box.pods)) for box in boxes)
     return Board(snapshot.time, snapshot.revision, boxes, _cells(places[""], requests), show_system)
 
 
