@@ -15,6 +15,7 @@ from k8slab.kernel.launch import SETTINGS
 from k8slab.kernel.locales import language_pack
 from k8slab.widgets.frontend_bundles import BUNDLES
 from lite import branding, course, dot_files, https_notice, offline, packages, preview, runtime, stamp, start
+from lite.inline import add_script
 
 HERE = Path(__file__).parent
 KERNEL = "@jupyterlite/pyodide-kernel-extension:kernel"
@@ -28,6 +29,8 @@ THERE = ["micropip", "piplite", "ipykernel", "comm", "pyodide-kernel", "jedi", "
 PREFERENCES = {"@jupyterlab/apputils-extension:themes": {"adaptive-theme": True}}
 #: The site has no language server, but this plugin would still track each cell's editor for one.
 UNUSED_PLUGINS = ["@jupyterlab/notebook-extension:language-server"]
+#: localForage's names for IndexedDB, and for the page's memory, which is used if the browser blocks IndexedDB.
+STORAGE_DRIVERS = ["asyncStorage", "memoryStorageDriver"]
 EXTENSIONS = (SETTINGS / "labextensions", HERE / "extensions")
 
 
@@ -64,6 +67,8 @@ def build(out: Path, cache: Path, source: Path | None = None, url: str = "") -> 
     shutil.copy(BUNDLES / "site-embed.js", out / "static/embed/stage.js")
     shutil.move(out / "static/embed/k8slab.js", out)
     shutil.copytree(python, out / PYTHON)
+    for side in ("page", "worker"):
+        shutil.copy(BUNDLES / f"site-drive-{side}.js", out / PYTHON / f"drive-{side}.js")
     add_scripts(out, list(editions(work / "course")))
     branding.write(out, PAGES)
     runtime.finish(out / PYTHON, worker(out))
@@ -124,6 +129,7 @@ def add_scripts(out: Path, languages: list[str]) -> None:
         # The first script element of the page holds its settings.
         text = page.read_text("utf-8").replace("</script>", f"</script>\n<script>\n{language}</script>", 1)
         page.write_text(text.replace("<head>", f"<head>\n<script>\n{scripts}</script>", 1), "utf-8")
+        add_script(page, "site-storage-fallback")
 
 
 def settings() -> dict[str, object]:
@@ -139,6 +145,8 @@ def settings() -> dict[str, object]:
         "defaultKernelName": "k8slab",
         "exposeAppInBrowser": "true",
         "litePluginSettings": {KERNEL: kernel},
+        "enableMemoryStorage": True,
+        **{f"{kind}StorageDrivers": STORAGE_DRIVERS for kind in ("contents", "settings", "workspaces")},
     }
     return {"jupyter-lite-schema-version": 0, "jupyter-config-data": page}
 

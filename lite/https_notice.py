@@ -27,7 +27,7 @@ def _texts(code: str) -> dict[str, str]:
     with using(code):
         return {
             "title": _("This site needs HTTPS."),
-            "reason": _("Lessons cannot run over plain HTTP. If the link fails, ask the site's owner to enable HTTPS."),
+            "reason": _("Export and offline use need it. If the link fails, ask the site's owner to enable HTTPS."),
             "link": _("Open with HTTPS"),
             "dismiss": _("Dismiss"),
         }

@@ -1,5 +1,5 @@
 {
-  const hasCopy = (site) => caches.has(`k8slab-offline ${site}`);
+  const hasCopy = async (site) => caches.has(`k8slab-offline ${site}`);
   if (navigator.serviceWorker) {
     // JupyterLite unregisters all workers when its version changes, and cannot register one again while offline.
     const { unregister } = ServiceWorkerRegistration.prototype;

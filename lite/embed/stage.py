@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Callable
 from inspect import isawaitable
 from typing import Any
 
@@ -37,15 +38,35 @@ _PLAYING: list[Any] = []
 
 def play(scenario: str, theme: str) -> str:
     """Begin a scenario; returns the identity of its widget. Raises K8sLabError where there is no such scenario."""
-    shown = Lab().present(scenario, theme=theme, notes=False)
-    _PLAYING.append(shown)
-    identity: str = shown.comm.comm_id
+    return _keep(Lab().present(scenario, theme=theme, notes=False))
+
+
+def _keep(widget: Any) -> str:
+    """Keep a widget alive, and return its model ID."""
+    _PLAYING.append(widget)
+    identity: str = widget.comm.comm_id
     return identity
+
+
+def _embedding() -> Any:
+    """Import the module for authors' own files on first use, so that other pages start without it."""
+    from k8slab.sandbox import embedding
+
+    return embedding
+
+
+_CALLS: dict[str, Callable[..., Any]] = {
+    **CALLS,
+    "play": play,
+    "scenario_files": lambda *arguments: _embedding().scenario_files(*arguments),
+    "play_file": lambda *arguments: _keep(_embedding().present(*arguments)),
+    "show_saved_lab": lambda *arguments: _keep(_embedding().show_saved_lab(*arguments)),
+}
 
 
 async def call(name: str, arguments: str) -> str:
     """Call a function, or a method of the sandbox, for the page. Its list of arguments and its result are JSON."""
-    result = ({"play": play, **CALLS}.get(name) or getattr(sandbox(), name))(*json.loads(arguments))
+    result = (_CALLS.get(name) or getattr(sandbox(), name))(*json.loads(arguments))
     return json.dumps(await result if isawaitable(result) else result)
 
 

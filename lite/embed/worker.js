@@ -7,8 +7,12 @@ const READY = 0;
 
 const answer = (id, data, error) => postMessage({ kind: "answer", id, data, error });
 
-/** What Python says last of an error: the line that is meant for people. */
-const last = (error) => String(error.message || error).trim().split("\n").pop().replace(/^[\w.]+(?:Error|Exception): /, "");
+/** Return an error's message without Python's traceback. The message may have several lines. */
+function last(error) {
+  const text = String(error.message || error).trim();
+  const traceback = text.slice(Math.max(0, text.lastIndexOf("Traceback (most recent call last):")));
+  return traceback.replace(/^Traceback.*\n( .*\n)*/, "").replace(/^[\w.]+(?:Error|Exception): /, "");
+}
 
 async function start() {
   const read = async (name) => (await fetch(new URL(`${name}?v=@version@`, import.meta.url))).text();

@@ -120,5 +120,10 @@ async function store(memory, metadata) {
 }
 
 /** Wait until another kernel has stored its snapshot. That kernel may be stuck in a cell, so the wait is limited. */
-export const waitForSave = () =>
-  navigator.locks?.request(CACHE, { signal: AbortSignal.timeout(3 * STORE_DELAY) }, () => {}).catch(() => {});
+export async function waitForSave() {
+  try {
+    await navigator.locks.request(CACHE, { signal: AbortSignal.timeout(3 * STORE_DELAY) }, () => {});
+  } catch {
+    // The time is up, or the browser has no locks for this site.
+  }
+}

@@ -1,3 +1,6 @@
 // The worker that early.js starts: Python first, then what JupyterLite runs in a kernel's worker.
 import "./pyodide.js?v=@version@";
-import "@worker@";
+import { PyodideComlinkKernel } from "@worker@";
+import { acceptFileCopy } from "./drive-worker.js?v=@version@";
+
+acceptFileCopy(PyodideComlinkKernel);

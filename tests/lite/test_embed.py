@@ -1,5 +1,13 @@
 """One line in a page of somebody's own."""
 
+import threading
+from functools import partial
+from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
+
+import pytest
+
+from k8slab import Lab
+
 PAGE = """<!doctype html><meta charset=utf-8><style>body {{ background: #111; color: #ddd }}</style>
 <p>Before</p><script src="{site}k8slab.js" data-scenario="{scenario}"></script><p>After</p>"""
 
@@ -38,9 +46,49 @@ def test_a_scenario_is_played_in_a_page(chromium, address, shot):
     page.close()
 
 
-def test_a_scenario_that_is_none_is_told(chromium, address):
-    page = open_page(chromium, address, "nonsense", [])
-    alert = page.get_by_role("alert")
-    alert.wait_for(timeout=120_000)
-    assert "there is no scenario 'nonsense': choose one of autoscaling" in alert.inner_text()
+@pytest.fixture
+def blog(tmp_path):
+    """The address of `tmp_path`, on a host that sends no header for other origins."""
+    with ThreadingHTTPServer(("127.0.0.1", 0), partial(SimpleHTTPRequestHandler, directory=tmp_path)) as server:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        yield f"http://127.0.0.1:{server.server_port}/"
+        server.shutdown()
+
+
+def test_an_authors_own_files_are_shown_or_explained(chromium, address, blog, tmp_path, shot):
+    (tmp_path / "talk").mkdir()
+    Lab(workers=1).save(tmp_path / "mine.k8slab")
+    files = {
+        "talk/mine.yaml": "title: My <b>story</b>\nlab: {workers: 2}\nsteps:\n- apply: ../a b.yaml\n",
+        "a b.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: mine}\n",
+        "talk/incomplete.yaml": "title: Incomplete\nsteps:\n- apply: absent.yaml\n",
+        "large.yaml": "#" * 1_000_001,
+        "damaged.yaml": "title: a\nsteps: [\n",
+        "page.yaml": "<!DOCTYPE html><title>Not found</title>",
+        "cut.k8slab": (tmp_path / "mine.k8slab").read_text("utf-8")[:-200],
+    }
+    expected = {
+        'data-scenario="talk/mine.yaml"': "My <b>story</b>",
+        'data-lab="mine.k8slab"': "2 of 2 nodes Ready",
+        'data-scenario="nonsense"': "there is no scenario 'nonsense': choose one of autoscaling",
+        'data-scenario="talk/incomplete.yaml"': "talk/absent.yaml could not be loaded (HTTP 404). Check its name",
+        'data-scenario="large.yaml"': "larger than 1 MB",
+        'data-scenario="damaged.yaml"': "could not start: damaged.yaml: ",
+        'data-scenario="page.yaml"': "is a web page",
+        'data-scenario="cut.k8slab"': "cut.k8slab: The file is damaged or incomplete. Use another copy",
+        f'data-scenario="{blog.replace("127.0.0.1", "localhost")}talk/mine.yaml"': "Access-Control-Allow-Origin",
+    }
+    files["index.html"] = "".join(f'<body><script src="{address}k8slab.js" {one}></script>' for one in expected)
+    for name, text in files.items():
+        (tmp_path / name).write_text(text, "utf-8")
+    page = chromium.new_page()
+    page.set_default_timeout(120_000)
+    page.goto(blog)
+    for embed, text in zip(page.locator(".k8slab-embed").all(), expected.values(), strict=True):
+        embed.scroll_into_view_if_needed()
+        embed.get_by_text(text).first.wait_for(state="attached")
+    page.get_by_role("button", name="Next").click()
+    page.get_by_text("configmap/mine created").wait_for()
+    page.get_by_text("3 of 3 nodes Ready").first.wait_for()
+    shot(page.locator("body"), "embedded-own")
     page.close()

@@ -62,6 +62,12 @@ def test_work_survives_a_link_a_reload_and_a_reset(sandbox, shot):
     sandbox.sees("4 Running")
     sandbox.sees("The sender asks: Why is <b>this</b> slow?")
     shot(sandbox.page, "sandbox-question")
+    for width, height in ((800, 500), (375, 667), (1000, 500)):
+        sandbox.page.set_viewport_size({"width": width, "height": height})
+        board = sandbox.root.locator("[data-pane=board]").bounding_box()
+        assert board["y"] < 80 and board["width"] > width - 20 and board["height"] > 400, (width, board)
+        shot(sandbox.page, f"sandbox-shared-{width}")
+    sandbox.page.set_viewport_size({"width": 1366, "height": 768})
     assert "history differs" not in sandbox.root.inner_text()
     sandbox.run("kubectl delete deploy/shop", "deleted")
     sandbox.press("Go to my sandbox", "Discard changes")

@@ -2,6 +2,7 @@
 
 import { addStyle } from "../bundles";
 import { Kernel } from "../site/kernel";
+import { openSavedLab, openScenario } from "../site/own-content";
 
 /** Pages often style all their buttons and fields, which would distort the board's. */
 const RESET =
@@ -12,8 +13,14 @@ export function open(base: string, language?: string) {
   addStyle(RESET);
   const kernel = new Kernel(base, language);
   return {
-    async play(host: HTMLElement, scenario: string, theme: string): Promise<void> {
-      await kernel.show(await kernel.call<string>("play", scenario, theme), host);
+    /** Show a bundled scenario, or the scenario or saved lab at a URL. */
+    async play(host: HTMLElement, name: string, theme: string, isLab = /\.k8slab($|[?#])/.test(name)): Promise<void> {
+      const openFile = isLab ? openSavedLab : openScenario;
+      const isFile = isLab || /[./]/.test(name);
+      await kernel.show(
+        await (isFile ? openFile(kernel, name, theme) : kernel.call<string>("play", name, theme)),
+        host,
+      );
     },
   };
 }

@@ -1,4 +1,4 @@
-// Says that the site needs HTTPS. Without a secure context there is no service worker, so kernels cannot read files.
+// Says that the site needs HTTPS. Without a secure context browsers offer no service worker, digests or locks.
 
 import { button, element } from "../terminal/dom";
 

@@ -8,6 +8,7 @@ import { describe, part } from "../site/page";
 import { showPicture } from "../site/picture";
 import { showProgress } from "../site/progress";
 import { wantsSandbox } from "../site/sandbox-address";
+import { canStore, newTabLinks, storageNotice } from "../site/storage-notice";
 
 async function startKernel(): Promise<Kernel> {
   // Python's download would compete with the picture's. Without a picture, the live board still comes.
@@ -35,10 +36,18 @@ function followFragment(): void {
   else document.getElementById(location.hash.slice(1))?.scrollIntoView();
 }
 
+/** Replace the promises that work is kept, and the controls for kept work, if the browser blocks the site's storage. */
+async function warnWithoutStorage(): Promise<void> {
+  if (await canStore()) return;
+  document.documentElement.classList.add("has-no-storage");
+  part("#storage-notice").replaceChildren(storageNotice(), " ", ...newTabLinks());
+}
+
 const kernel = startKernel();
 let hasSandbox = false;
 followFragment();
 addEventListener("hashchange", followFragment);
 void new Demo(kernel).start();
 void showProgress();
+void warnWithoutStorage();
 void new OfflinePanel().start();

@@ -31,6 +31,7 @@ import { offlineLinkPlugin } from "./site/offline-link";
 import { sitePicturesPlugin } from "./site/pictures";
 import { sitePreviewPlugin } from "./site/preview";
 import { siteSettingsPlugin } from "./site/settings";
+import { temporaryStoragePlugin } from "./site/temporary-storage";
 import css from "./style.css";
 import { practiceLinkPlugin } from "./workbench/practice-link";
 import { workbenchPlugin } from "./workbench/workbench";
@@ -67,6 +68,8 @@ const plugins: JupyterFrontEndPlugin<unknown>[] = [
   hubPlugin,
   guidePlugin,
 ];
+
+if (sitePage()) plugins.push(temporaryStoragePlugin);
 
 const sitePlugins = sitePage()
   ? [siteSettingsPlugin, siteMathPlugin, sitePicturesPlugin, sitePreviewPlugin, ...siteKernelPlugins]

@@ -34,9 +34,26 @@ export function browserStorage(site: URL) {
   };
 }
 
-/** Return the sandbox's files in the site at this address. Only the tab with the Web Lock writes them. */
-export function browserFiles(site: URL, call: Call): Files {
-  const { id, read, write } = browserStorage(site);
+interface FileStorage {
+  id: string;
+  read(name: string): Promise<string | undefined>;
+  write(files: Record<string, string | undefined>): Promise<unknown>;
+}
+
+/** Return a storage that lasts as long as the page, for a browser that blocks IndexedDB. No other tab shares it. */
+export function memoryStorage(): FileStorage {
+  const texts = new Map<string, string>();
+  return {
+    id: `k8slab sandbox - ${Math.random()}`,
+    read: async (name) => texts.get(name),
+    async write(files) {
+      for (const [name, text] of Object.entries(files)) if (text !== undefined) texts.set(name, text);
+    },
+  };
+}
+
+/** Return the sandbox's files in a storage. Only the tab with the Web Lock writes them. */
+export function browserFiles({ id, read, write }: FileStorage, call: Call): Files {
   return {
     id,
     has: async (name) => (await read(name)) !== undefined,

@@ -46,14 +46,17 @@ export const confirm = (parent: HTMLElement, action: string, text: string) =>
   show(parent, action, [paragraph(text)], action);
 
 /** Ask for a cluster and a sample application. Returns their names, or undefined. */
-export async function choosePreset(parent: HTMLElement, choices: Choices, isFirst: boolean) {
+export async function choosePreset(parent: HTMLElement, choices: Choices, isFirst: boolean, isSaved: boolean) {
   const fields = [
     field(_("Cluster"), Object.entries(choices.clusters)),
     field(_("Sample application"), Object.entries(choices.applications)),
   ];
   const [title, accept] = isFirst ? [_("Set up your sandbox"), _("Start")] : [_("Reset the sandbox"), _("Reset")];
-  const about = isFirst
+  const welcome = isSaved
     ? _("Try anything here. Your work is saved, and Reset lets you choose again.")
+    : _("Try anything here. Reset lets you choose again. This page cannot save your work.");
+  const about = isFirst
+    ? welcome
     : _("A new cluster replaces this one and its files. Previous sandbox brings them back, until the next reset.");
   const isAccepted = await show(parent, title, [paragraph(about), ...fields.map(({ row }) => row)], accept);
   return isAccepted ? fields.map(({ select }) => select.value) : undefined;

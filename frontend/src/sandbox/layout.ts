@@ -41,6 +41,7 @@ export class Layout {
   cover(text: string, ...actions: HTMLElement[]): void {
     fill(this.message, text, actions);
     this.panes.node.hidden = this.tools.inert = Boolean(text);
+    this.node.classList.remove("is-shared");
     for (const part of [this.banner, this.question, this.notice, this.status]) part.replaceChildren();
   }
 

@@ -20,6 +20,8 @@ const MAX_FILE_MEGABYTES = 50;
 
 export interface Host {
   files(call: Call): Files;
+  /** What to tell the learner if the files last only as long as the page. */
+  temporary?: { notice: string; actions: HTMLElement[] };
   /** Return a kernel. This is called again after the kernel has ended. */
   connect(): KernelClient;
   /** Whether the learner has come to paste a manifest. */
@@ -152,7 +154,8 @@ export class Sandbox {
     const noteInput = () => Object.assign(this.times, { input: performance.now() });
     this.panes.node.addEventListener("keydown", ({ key }) => key === "Enter" && noteInput(), true);
     for (const name of ["click", "input", "paste", "drop"]) this.panes.node.addEventListener(name, noteInput, true);
-    const hasUnsavedWork = () => this.autosave && (this.autosave.isDirty || this.times.input > this.times.check);
+    const savedUntil = () => (this.host.temporary && !this.isNew ? 0 : this.times.check);
+    const hasUnsavedWork = () => this.autosave && (this.autosave.isDirty || this.times.input > savedUntil());
     addEventListener("beforeunload", (event) => hasUnsavedWork() && event.preventDefault(), {
       signal: this.disposed.signal,
     });
@@ -194,6 +197,14 @@ export class Sandbox {
     this.layout.warn(text, openOther, this.keepButton());
   }
 
+  private showSaveState(): void {
+    const [{ layout }, { temporary }] = [this, this.host];
+    if (temporary) layout.warn(temporary.notice, this.downloadButton(), ...temporary.actions);
+    else if (this.conflictFile) this.warnOfConflict();
+    else layout.warn("");
+    layout.status.textContent = temporary ? _("Not saved") : this.isNew ? "" : _("Saved");
+  }
+
   /** Show new widgets, and save the changes. */
   private async sync(isLeaving = false): Promise<void> {
     const [{ autosave, layout }, began] = [this, performance.now()];
@@ -201,9 +212,8 @@ export class Sandbox {
     try {
       await autosave.update(await this.status(), isLeaving);
       this.times.check = began;
-      if (autosave.write && this.conflictFile) this.warnOfConflict();
-      else if (autosave.write) layout.warn("");
-      layout.status.textContent = autosave.write && !this.isNew ? _("Saved") : "";
+      if (autosave.write) this.showSaveState();
+      else layout.status.textContent = "";
     } catch (error) {
       if (this.kernel.ended)
         return this.cover(
@@ -278,6 +288,7 @@ export class Sandbox {
       this.resetButton.hidden = !isOwn;
       this.previousButton.hidden = !isOwn || !(await this.files.has(PREVIOUS_FILE).catch(() => false));
       this.layout.cover("");
+      this.node.classList.toggle("is-shared", !isOwn);
       this.layout.ask(question);
       this.layout.tell(notice);
       this.autosave = new Autosave(await this.status(), isOwn ? () => this.save(FILE) : undefined);
@@ -381,6 +392,7 @@ export class Sandbox {
       this.node,
       await this.kernel.call("choices"),
       this.isNew && !this.autosave?.isDirty,
+      !this.host.temporary,
     );
     if (!preset) return;
     if (!this.isNew || this.autosave?.isDirty) await this.save(PREVIOUS_FILE);

@@ -1,22 +1,25 @@
 // The site's sandbox, which takes the place of the first page.
 
 import { _ } from "../i18n";
-import { browserFiles } from "../sandbox/browser-storage";
+import { browserFiles, browserStorage, memoryStorage } from "../sandbox/browser-storage";
 import { Sandbox } from "../sandbox/sandbox";
 import { element } from "../terminal/dom";
 import { Kernel } from "./kernel";
 import { ManifestEditor } from "./manifest-editor";
 import { part } from "./page";
 import { EXPERIMENT, SHARE, sharedLink, wantsEditor, wantsSandbox } from "./sandbox-address";
+import { canStore, newTabLinks, storageNotice } from "./storage-notice";
 
 export async function startSandbox(kernel: Kernel): Promise<void> {
   const site = new URL(".", location.href);
   part("#workspace").append(part<HTMLTemplateElement>("#manifest").content);
   const editor = new ManifestEditor((manifest) => kernel.call("apply", manifest));
   await editor.offerSamples().catch(console.warn);
+  const isStored = await canStore();
   let openedLink = sharedLink();
   const sandbox = new Sandbox({
-    files: (call) => browserFiles(site, call),
+    files: (call) => browserFiles(isStored ? browserStorage(site) : memoryStorage(), call),
+    temporary: isStored ? undefined : { notice: storageNotice(), actions: newTabLinks() },
     connect: () => {
       if (kernel.ended) kernel = new Kernel();
       return kernel;

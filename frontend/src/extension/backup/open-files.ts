@@ -10,6 +10,15 @@ type Context = DocumentRegistry.Context;
 
 const SAVE_MILLISECONDS = 15_000;
 
+/** Use the Web Locks API. Returns undefined if the browser blocks it, as it does with a site's storage. */
+async function withLocks<Result>(use: (locks: LockManager) => Promise<Result>): Promise<Result | undefined> {
+  try {
+    return await use(navigator.locks);
+  } catch {
+    return undefined;
+  }
+}
+
 /** Return a function that sets the name of a shared Web Lock to hold; "" releases the lock. */
 function sharedLock(): (name: string) => void {
   let [held, release] = ["", () => {}];
@@ -20,7 +29,7 @@ function sharedLock(): (name: string) => void {
     const released = new Promise<void>((resolve) => {
       release = resolve;
     });
-    if (name) void navigator.locks.request(name, { mode: "shared" }, () => released);
+    if (name) void withLocks((locks) => locks.request(name, { mode: "shared" }, () => released));
   };
 }
 
@@ -52,21 +61,29 @@ export class OpenFiles {
     update();
   }
 
-  private saveHere(): void {
-    for (const context of this.contexts) if (context.model.dirty) context.save().catch(console.warn);
+  private unsavedHere(): Context[] {
+    return [...this.contexts].filter(({ model }) => model.dirty);
+  }
+
+  private saveHere(): Promise<unknown> {
+    return Promise.all(this.unsavedHere().map((context) => context.save().catch(console.warn)));
   }
 
   /** Save the open files of all tabs. Returns false if some still have unsaved changes after a while. */
-  saveAll(): Promise<boolean> {
-    this.saveHere();
+  async saveAll(): Promise<boolean> {
+    const saving = this.saveHere();
     this.channel.postMessage("save");
     const signal = AbortSignal.timeout(SAVE_MILLISECONDS);
-    return navigator.locks.request(this.unsavedLock, { signal }, () => true).catch(() => false);
+    if (await withLocks((locks) => locks.request(this.unsavedLock, { signal }, () => true))) return true;
+    if (signal.aborted) return false;
+    await saving;
+    return !this.unsavedHere().length;
   }
 
   /** Return those of the paths that are open in any tab. */
   async among(paths: string[]): Promise<string[]> {
-    const { held = [] } = await navigator.locks.query();
+    const here = [...this.contexts].map(({ path }) => ({ name: this.openLock + path }));
+    const held = (await withLocks((locks) => locks.query()))?.held ?? here;
     return paths.filter((path) => held.some(({ name }) => name === this.openLock + path));
   }
 }

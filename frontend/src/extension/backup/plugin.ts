@@ -8,6 +8,7 @@ import { addStyle } from "../../bundles";
 import { _, language } from "../../i18n";
 import { list } from "../home/outline";
 import { sitePage } from "../notebook/notebooks";
+import { isTemporary } from "../site/temporary-storage";
 import css from "./backup.css";
 import { OpenFiles } from "./open-files";
 
@@ -27,7 +28,8 @@ async function findCourse(app: JupyterFrontEnd): Promise<string | undefined> {
 function protectStorage({ commands, serviceManager: { contents } }: JupyterFrontEnd): void {
   const onSave = () => {
     contents.fileChanged.disconnect(onSave);
-    void navigator.storage?.persist?.();
+    if (isTemporary()) return;
+    navigator.storage?.persist?.().catch(console.warn);
     // Every browser on an iPhone or iPad has Safari's engine, and reports this vendor.
     if (!navigator.vendor.startsWith("Apple") || localStorage.getItem(WARNED)) return;
     localStorage.setItem(WARNED, "shown");

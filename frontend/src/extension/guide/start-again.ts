@@ -7,7 +7,10 @@ import type { NotebookPanel } from "@jupyterlab/notebook";
 import type { Contents } from "@jupyterlab/services";
 import { ToolbarButton } from "@jupyterlab/ui-components";
 import { _ } from "../../i18n";
+import { sitePage } from "../notebook/notebooks";
 import { reopen, save } from "../notebook/saving";
+import { replace } from "../site/navigation";
+import { isTemporary } from "../site/temporary-storage";
 import { ORIGINAL } from "./steps";
 
 export function offerStartAgain(app: JupyterFrontEnd, panel: NotebookPanel, forgetStep: () => void): void {
@@ -45,5 +48,7 @@ async function startAgain(app: JupyterFrontEnd, panel: NotebookPanel, forgetStep
   sharedModel.insertCells(0, context.model.getMetadata(ORIGINAL));
   forgetStep();
   await sessionContext.shutdown();
-  if (await save(panel)) await reopen(app, panel);
+  if (!(await save(panel))) return;
+  // Reopening loads this page again, which would discard the files that are only in memory.
+  await (isTemporary() && sitePage() === "notebooks" ? replace(app, panel, context.path) : reopen(app, panel));
 }

@@ -11,9 +11,9 @@ export class TabLock {
     private readonly onLost: () => void,
   ) {}
 
-  /** Take the lock if it is free. A page that is served without HTTPS has no locks, and always succeeds. */
+  /** Take the lock if it is free. In a page without Web Locks, this always succeeds. */
   async tryAcquire(): Promise<boolean> {
-    return !navigator.locks || this.request({ ifAvailable: true });
+    return this.request({ ifAvailable: true });
   }
 
   /** Wait for the lock. A hidden tab does not queue, so that the tab in use gets its lock back after a reload. */
@@ -31,7 +31,7 @@ export class TabLock {
   /** Take the lock from the tab that holds it. */
   steal(): void {
     this.stopWaiting();
-    if (navigator.locks) void this.request({ steal: true });
+    void this.request({ steal: true });
   }
 
   /** Release the lock, or stop waiting for it. */
@@ -55,8 +55,9 @@ export class TabLock {
         this.onAcquired();
         await ended;
       };
-      navigator.locks.request(this.name(), options ?? { signal }, hold).catch((error: DOMException) => {
-        // A browser that blocks a site's storage refuses its locks too.
+      const ask = async () => navigator.locks.request(this.name(), options ?? { signal }, hold);
+      ask().catch((error: DOMException) => {
+        // A browser has no locks for a site without HTTPS, and refuses them if it blocks the site's storage.
         if (error.name !== "AbortError") resolve(true);
         else if (!signal.aborted) this.onLost();
       });

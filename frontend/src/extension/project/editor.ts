@@ -8,6 +8,7 @@ import { PathExt } from "@jupyterlab/coreutils";
 import type { Contents } from "@jupyterlab/services";
 import { _ } from "../../i18n";
 import { element } from "../../terminal/dom";
+import { isTemporary } from "../site/temporary-storage";
 
 /** The last read or write. Each waits for the one before it, so that a read never returns an older text. */
 let queue: Promise<unknown> = Promise.resolve();
@@ -63,7 +64,9 @@ export class FileEditor {
                 "This file was also changed elsewhere. That version is kept as {file}. Delete the one that you do not need.",
                 { file: this.copy },
               )
-            : _("Saved as you type. Escape, then Tab leaves the editor."),
+            : isTemporary()
+              ? _("Not saved. Escape, then Tab leaves the editor.")
+              : _("Saved as you type. Escape, then Tab leaves the editor."),
         ),
       (error) => show(String(error)),
     );

@@ -7,6 +7,7 @@ import { INotebookTracker, type NotebookPanel } from "@jupyterlab/notebook";
 import { ITableOfContentsRegistry, type TableOfContentsPanel } from "@jupyterlab/toc";
 import { sitePage } from "../notebook/notebooks";
 import { save } from "../notebook/saving";
+import { isTemporary } from "./temporary-storage";
 
 const FULL_WIDTH = "jp-mod-fullwidth";
 /** On a slow network, the learner does not wait longer than this to learn of a new release. */
@@ -40,7 +41,7 @@ function releaseTitle({ commands }: JupyterFrontEnd): void {
 }
 
 /** Close the open notebook with its kernel, and open the one that the page's address names. */
-async function replace(app: JupyterFrontEnd, from: NotebookPanel, path: string): Promise<void> {
+export async function replace(app: JupyterFrontEnd, from: NotebookPanel, path: string): Promise<void> {
   const isFullWidth = from.hasClass(FULL_WIDTH);
   const id = from.sessionContext.session?.id;
   from.dispose();
@@ -60,7 +61,8 @@ export function navigate(app: JupyterFrontEnd, path: string, isNewEntry = true):
     if (!from.sessionContext.hasNoKernel && !from.sessionContext.session) await from.sessionContext.ready;
     if (!(await save(from))) return false;
     if (isNewEntry) history.pushState(null, "", pageOf(path));
-    if (outdated || ++replacements > MAX_REPLACEMENTS) location.reload();
+    // A reload would discard the files that are only in memory.
+    if (!isTemporary() && (outdated || ++replacements > MAX_REPLACEMENTS)) location.reload();
     else await replace(app, from, path).catch(() => location.reload());
     return true;
   };

@@ -14,6 +14,7 @@ import { clearRecorded } from "../dock/recorded";
 import { handInButton } from "../hub/hand-in";
 import { hasVariable } from "../notebook/kernel-variables";
 import { courseMetadata } from "../notebook/notebooks";
+import { isTemporary } from "../site/temporary-storage";
 import { cellsToReplay, hiddenCells, type Part, partsOf, setSkipped } from "./cells";
 import { confirmed, type Exits, PracticeView } from "./practice-view";
 import { TaskPane } from "./task";
@@ -77,7 +78,7 @@ export class Workbench extends BoxPanel {
       this.toggle(_("Board"), board),
       this.restart,
       ...(practice ? [practice.toolbar] : []),
-      button(_("Save"), () => panel.context.save()),
+      ...(isTemporary() ? [] : [button(_("Save"), () => panel.context.save())]),
       button(_("Download notebook"), () => this.download(), { title: _("Download the notebook to hand in") }),
       ...handInButton(panel),
     );
@@ -222,7 +223,8 @@ export class Workbench extends BoxPanel {
   private onSaveState(_sender: unknown, state: string): void {
     if (!this.isSetUp || state === "started") return;
     const time = new Date().toLocaleTimeString([], { timeStyle: "short" });
-    this.status.textContent = state === "completed" ? _("Saved at {time}", { time }) : _("Not saved");
+    const isSaved = state === "completed" && !isTemporary();
+    this.status.textContent = isSaved ? _("Saved at {time}", { time }) : _("Not saved");
   }
 
   private async download(): Promise<void> {

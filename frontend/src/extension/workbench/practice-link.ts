@@ -10,6 +10,7 @@ import { createNotebook } from "../dock/launcher";
 import { list } from "../home/outline";
 import { rootOf, sitePage } from "../notebook/notebooks";
 import { navigate, pageOf } from "../site/navigation";
+import { isTemporary } from "../site/temporary-storage";
 import { isDraw } from "./share-link";
 
 export interface Practice {
@@ -118,7 +119,18 @@ export const practiceLinkPlugin: JupyterFrontEndPlugin<void> = {
     };
     document.addEventListener("click", onClick, true);
     const { search } = location;
-    if (new URLSearchParams(search).has("practice"))
-      void app.restored.then(() => follow(search, sitePage() && language() !== "en" ? language() : ""));
+    if (!new URLSearchParams(search).has("practice")) return;
+    const firstNotebook = new Promise((resolve) => tracker.currentChanged.connect(resolve));
+    void app.restored.then(async () => {
+      const root = sitePage() && language() !== "en" ? language() : "";
+      // A notebook that is only in memory must be created in the page that shows it, where it replaces the home page.
+      if (isTemporary() && sitePage() === "tree")
+        return location.replace([pageOf(PathExt.join(root, "start.ipynb")), search.slice(1)].join("&"));
+      if (isTemporary() && sitePage() === "notebooks") {
+        if (!tracker.currentWidget) await firstNotebook;
+        await tracker.currentWidget?.revealed;
+      }
+      await follow(search, root);
+    });
   },
 };

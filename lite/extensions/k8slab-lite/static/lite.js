@@ -20,14 +20,20 @@ async function load(name) {
   async get() {
     const [{ IKernelSpecs }, { INotebookTracker }, { Notification }, { PageConfig }] = await Promise.all(
       ["@jupyterlite/services", "@jupyterlab/notebook", "@jupyterlab/apputils", "@jupyterlab/coreutils"].map(load));
-    const { IServiceWorkerManager } = await load("@jupyterlite/apputils");
+    const [{ IServiceWorkerManager }, { IDefaultDrive }] = await Promise.all(
+      ["@jupyterlite/apputils", "@jupyterlab/services"].map(load));
     const site = PageConfig.getBaseUrl();
     const kernel = {
       id: "k8slab-lite:kernel",
       autoStart: true,
-      requires: [IKernelSpecs],
+      requires: [IKernelSpecs, IDefaultDrive],
       optional: [IServiceWorkerManager],
-      activate: (app, specs, worker) => offerKernel(specs, `${site}icon.svg`, worker),
+      activate: (app, specs, drive, worker) => {
+        let copying;
+        const copyFiles = () => (copying ??= import(`${site}static/pyodide/drive-page.js?v=@version@`)
+          .then(found => found.copyFilesToKernels(app.serviceManager.contents, drive, site)));
+        offerKernel(specs, `${site}icon.svg`, () => connectFiles(worker, copyFiles));
+      },
     };
     const newer = {
       id: "k8slab-lite:newer",
@@ -49,24 +55,34 @@ async function load(name) {
 };
 
 // Notebooks name the kernel "k8slab", here as on a machine: so one that is downloaded opens there as it was.
-function offerKernel(specs, logo, worker) {
+function offerKernel(specs, logo, prepare) {
   const offer = () => {
     const create = specs.factories.get("python");
     if (!create || specs.factories.has("k8slab")) return;
     const resources = { "logo-svg": logo, "logo-64x64": logo, "logo-32x32": logo };
     specs.register({
       spec: { name: "k8slab", display_name: "K8s Lab", language: "python", argv: [], resources },
-      // A kernel that starts before the service worker is ready never sees the course's files.
       create: async options => {
-        // One that controls the page already works, although JupyterLite first spends seconds looking for an update.
-        if (worker && navigator.serviceWorker?.controller) Object.defineProperty(worker, "enabled", { value: true });
-        else await Promise.race([worker?.ready.catch(() => {}), new Promise(resolve => setTimeout(resolve, 10_000))]);
+        await prepare();
         return create(options);
       },
     });
   };
   specs.changed.connect(offer);
   offer();
+}
+
+// A kernel reads the course's files through the service worker, so it waits for that. Without one, it gets a copy of them.
+async function connectFiles(worker, copyFiles) {
+  if (!worker) return;
+  // One that controls the page already works, although JupyterLite first spends seconds looking for an update.
+  if (!navigator.serviceWorker?.controller) {
+    const limit = new Promise(resolve => setTimeout(resolve, navigator.serviceWorker ? 10_000 : 0));
+    await Promise.race([worker.ready.catch(() => {}), limit]);
+    if (!worker.enabled) await copyFiles();
+  }
+  // JupyterLite gives a kernel no files at all unless this is true.
+  Object.defineProperty(worker, "enabled", { value: true });
 }
 
 // Python runs in one thread here, which hears of nothing while a cell runs.

@@ -1,0 +1,1 @@
+export { copyFilesToKernels } from "../site/drive/page";

@@ -1,0 +1,1 @@
+export { acceptFileCopy } from "../site/drive/worker";
