@@ -10,8 +10,8 @@ from typing import Any
 from benchmarks.measure import Figure
 from benchmarks.site_start import KERNEL, LESSON, ROOT, SITE, visit
 
-#: The board sets `data-time` when it has painted. The time counts from the start of the navigation.
-_WATCH_PICTURE = """new MutationObserver(() => (window.paintedAt ??= performance.now()))
+#: The board sets `data-time` when it has painted. The time counts from the start of the top page's navigation.
+_WATCH_REPLAY = """new MutationObserver(() => (top.paintedAt ??= top.performance.now()))
   .observe(document, { subtree: true, attributeFilter: ["data-time"] })"""
 _EXECUTE = """async code => {
   const { content } = await jupyterapp.shell.currentWidget.sessionContext.session.kernel.requestExecute({ code }).done;
@@ -52,16 +52,18 @@ def _practice(page: Any, address: str) -> list[Figure]:
 
 
 def _first_page(page: Any, address: str) -> list[Figure]:
-    """Measure the first page's picture, its live board, and the node failure."""
-    page.add_init_script(_WATCH_PICTURE)
+    """Measure the first page's replay, its live board, and the node failure."""
+    page.add_init_script(_WATCH_REPLAY)
     began = time.monotonic()
     page.goto(address)
-    page.wait_for_function("document.querySelector('#demo').dataset.state === 'live'")
+    page.wait_for_function("document.querySelector('#demo').dataset.python === 'ready'")
     live = time.monotonic()
     page.click("#demo-button")
-    page.wait_for_function("document.querySelector('#demo-title').textContent.includes('ready again')")
+    page.wait_for_function(
+        "document.querySelector('[data-state=live] #demo-title')?.textContent.includes('ready again')"
+    )
     return [
-        Figure("first page: picture, cold", page.evaluate("window.paintedAt") / 1000, "s"),
+        Figure("first page: replay, cold", page.evaluate("window.paintedAt") / 1000, "s"),
         Figure("first page: live board, cold", live - began, "s"),
         Figure("first page: from the click to the healed cluster", time.monotonic() - live, "s"),
     ]

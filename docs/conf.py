@@ -9,7 +9,9 @@ sys.path.insert(0, str(Path(__file__).parent.parent / "tools"))
 
 project = "k8slab"
 release = __version__
-extensions = ["myst_parser", "sphinx_manual"]
+extensions = ["myst_parser", "sphinx_manual", "sphinx_replays"]
+#: The pictures of the gallery that become replays.
+gallery_replays = ["board", "owners", "map", "present"]
 myst_heading_anchors = 3
 
 templates_path = ["_templates"]

@@ -30,7 +30,7 @@ def main(site: Path) -> None:
         page = browser.new_page(viewport={"width": 1200, "height": 630})
         page.goto(f"http://127.0.0.1:{serving.server_port}/")
         page.click("#demo-button")
-        page.get_by_text("are ready again").wait_for(timeout=180_000)
+        page.locator("#demo[data-state=live]").get_by_text("are ready again").wait_for(timeout=180_000)
         page.add_style_tag(content=STYLE)
         page.wait_for_timeout(1500)
         page.screenshot(path=ROOT / "lite/start/preview.png")

@@ -185,6 +185,14 @@ class Sandbox:
             link, secrets = share_link.create_link(lab, question), included_secrets(lab.cluster)
         return {"link": link, "file": file, "secrets": secrets, "isTooLarge": len(file) > MAX_FILE}
 
+    def export(self, title: str = "", start: str = "", end: str = "") -> str:
+        """Return the page of a replay of the board's lab. Empty times mean its whole history."""
+        from k8slab.export import replay_page
+
+        board = self._widgets["board"]
+        times = start.strip() or None, end.strip() or None
+        return replay_page(board.lab, *times, title.strip(), namespace=board.namespace, system=board.system)
+
     def fault_menu(self) -> list[dict[str, Any]]:
         """Return the things that can be broken now."""
         return faults.menu(self.lab)

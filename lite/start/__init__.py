@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import shutil
+from collections.abc import Sequence
 from html import escape
 from itertools import groupby
 from pathlib import Path
@@ -18,8 +19,8 @@ from k8slab.i18n import ENGLISH, _, language, ngettext, using
 from k8slab.i18n.catalogues import Catalogue, frontend
 from k8slab.i18n.editions import editions, english_root
 from k8slab.widgets.frontend_bundles import BUNDLES
-from lite.embed.start import NODE, REPLICAS
-from lite.start import picture
+from lite.embed.start import NODE, REPLICAS, Step
+from lite.start import replay
 
 HERE = Path(__file__).parent
 #: The manual, if `make docs` has built it. A wheel has none.
@@ -48,10 +49,10 @@ def write(course: Path, site: Path, url: str = "") -> None:
     for code in (ENGLISH, *editions(course)):
         with using(code):
             (folder / code).mkdir(exist_ok=True)
-            picture.write(folder / code)
+            captions = replay.write(folder / code)
             (folder / code / "samples.json").write_text(json.dumps(samples()), "utf-8")
             edition = read_course(course if code == ENGLISH else course / code)
-            (site / _file(code)).write_text(page(edition, url, has_manual), "utf-8")
+            (site / _file(code)).write_text(page(edition, url, has_manual, captions), "utf-8")
 
 
 def copy_manual(manual: Path, site: Path, languages: dict[str, str]) -> None:
@@ -83,8 +84,8 @@ def samples() -> dict[str, str]:
     return {_catalogue().gettext(title.removeprefix("# ")): manifest for title, _newline, manifest in texts}
 
 
-def page(course: Course, url: str, has_manual: bool) -> str:
-    """Return the page's HTML in the current language."""
+def page(course: Course, url: str, has_manual: bool, captions: Sequence[tuple[float, Step]] = ()) -> str:
+    """Return the page's HTML in the current language. `captions` are those of the replay."""
     parts = [(title, list(lessons)) for title, lessons in groupby(course.lessons, lambda lesson: lesson.part)]
     base = escape(url.rstrip("/") + "/") if url else ""
     code, names = language(), {ENGLISH: "English", **editions(english_root(course.root))}
@@ -114,6 +115,7 @@ def page(course: Course, url: str, has_manual: bool) -> str:
         parts="\n".join(_part(title, lessons, course) for title, lessons in parts),
         node=NODE,
         replicas=REPLICAS,
+        captions=json.dumps(captions, ensure_ascii=False).replace("<", "\\u003c"),
     )
 
 

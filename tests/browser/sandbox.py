@@ -36,6 +36,23 @@ class SandboxPage:
             self.press(button)
         download.value.save_as(path)
 
+    def export(self, path, legend):
+        """Export a replay after one mistake, and check that it has its title and ends with this text in its legend."""
+        self.press("Export…")
+        self.root.get_by_label("Title (optional)").fill("My <outage>")
+        self.root.get_by_label("End at").fill("99h")
+        self.press("Download replay")
+        self.sees("this lab has no time")
+        self.root.get_by_label("End at").fill("")
+        self.download("Download replay", path)
+        self.press("Close")
+        replay = self.page.context.browser.new_page()
+        replay.goto(path.as_uri())
+        replay.locator(".k8slab-bar").press("End")
+        expect(replay.locator(".k8slab-legend")).to_contain_text(re.compile(legend.replace(" ", r"\s*")))
+        assert replay.title() == "My <outage>"
+        replay.close()
+
     def upload(self, path):
         with self.page.expect_file_chooser() as chooser:
             self.press("Open file…")

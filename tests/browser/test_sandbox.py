@@ -34,7 +34,7 @@ def open_sandbox(chromium, server, folder, request):
     assert errors == []
 
 
-def test_the_sandbox_is_saved_in_its_folder(open_sandbox, folder, request, shot):
+def test_the_sandbox_is_saved_in_its_folder(open_sandbox, folder, request, shot, tmp_path):
     sandbox = open_sandbox()
     sandbox.press("Start")
     sandbox.run("kubectl scale deploy/shop --replicas=5", "6 Running")
@@ -43,6 +43,7 @@ def test_the_sandbox_is_saved_in_its_folder(open_sandbox, folder, request, shot)
     sandbox.wait_until_saved()
     shot(sandbox.page, "sandbox-jupyterlab")
     assert Lab.load(folder / request.node.name / "sandbox.k8slab").get("deployment/shop").spec.replicas == 5
+    sandbox.export(tmp_path / "replay.html", "4 of 4 nodes Ready")
 
     sandbox.root.get_by_role("slider", name="Timeline").press("Home")
     marks = sandbox.root.get_by_text("This pane still shows the present.")

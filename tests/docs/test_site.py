@@ -24,7 +24,7 @@ def manual(tmp_path_factory):
 
 @pytest.fixture(scope="module")
 def pages(manual):
-    return {page: page.read_text("utf-8") for page in manual.rglob("*.html")}
+    return {page: page.read_text("utf-8") for page in manual.rglob("*.html") if page.parent.name != "replays"}
 
 
 def test_links_and_anchors_exist(pages):
@@ -43,6 +43,12 @@ def test_every_page_links_back_to_a_site_that_publishes_it(manual, pages, tmp_pa
         (links,) = re.findall('class="site-links".*?</nav>', page.read_text("utf-8"))
         targets = [(page.parent / link).resolve() for link in re.findall('href="(.*?)"', links)]
         assert targets == [tmp_path / "index.html", tmp_path / "index.zh.html"]
+
+
+def test_the_gallery_shows_replays(manual, pages):
+    sources = re.findall(r'<iframe class="replay" src="([^"]+)"', pages[manual / "gallery.html"])
+    assert {"replays/board.html", "replays/present.html"} <= set(sources)
+    assert all('id="recording"' in (manual / source).read_text("utf-8") for source in sources)
 
 
 def test_nothing_is_loaded_from_another_host(pages):

@@ -65,7 +65,7 @@ def download_on_a_bad_network(browser, host):
     host.before = lambda path: path == "static/embed/worker.js"
     browser.open(host.url)
     browser.wait_for_text(STATUS, "It takes")
-    browser.wait_for_text("#demo-text", "not running")
+    browser.wait_for_text("#demo-status", "not running")
     assert host.requests == []
     assert "k8slab-offline" not in browser.evaluate("caches.keys().then(String)")
 
@@ -145,7 +145,7 @@ def delete_old_releases(browser, host):
 
 def run_a_lesson(browser, host):
     browser.open(host.url)
-    browser.wait_for_text("#demo[data-state=live]")
+    browser.wait_for_text("#demo[data-python=ready]")
     browser.click(".lesson a", "Your first cluster")
     browser.wait_for(IDLE)
     browser.evaluate("void jupyterapp.commands.execute('notebook:run-all-cells')")

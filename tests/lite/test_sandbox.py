@@ -47,13 +47,14 @@ def share(sandbox, question=""):
     return sandbox.root.get_by_label("Link", exact=True).input_value()
 
 
-def test_work_survives_a_link_a_reload_and_a_reset(sandbox, shot):
+def test_work_survives_a_link_a_reload_and_a_reset(sandbox, shot, tmp_path):
     sandbox.run("kubectl create secret generic key --from-literal=a=b", "secret/key created")
     shot(sandbox.page, "sandbox-site")
     link = share(sandbox, "Why is <b>this</b> slow?")
     sandbox.sees("default/key")
     shot(sandbox.page, "sandbox-share")
     sandbox.press("Close")
+    sandbox.export(tmp_path / "replay.html", "4 Running")
     sandbox.run("echo $((6*7))mine > note; kubectl scale deploy/shop --replicas=5", "6 Running")
 
     sandbox.page.goto(link[:-9])

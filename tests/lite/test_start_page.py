@@ -11,6 +11,9 @@ from tests.browser.geometry import WIDTHS, accessibility, faults
 from tests.lite.learner import Learner
 
 POD = "apiVersion: v1\nkind: Pod\nmetadata: {name: mine}\nspec:\n  containers: [{name: a, image: 'nginx:1.29'}]\n"
+NOTE_TITLES = """const titles = (window.titles = new Set());
+new MutationObserver(() => titles.add(document.querySelector("#demo-title")?.textContent))
+  .observe(document, { subtree: true, childList: true })"""
 
 
 @pytest.fixture(scope="module")
@@ -28,12 +31,13 @@ def wait_for_text(page, selector, text):
     expect(page.locator(selector)).to_contain_text(pattern, timeout=60_000)
 
 
-def test_the_picture_needs_no_python_and_an_early_click_fails_the_node(page, address, shot):
+def test_the_replay_needs_no_python_and_an_early_click_fails_the_node(page, address, shot):
     held = []
     page.context.route("**/static/embed/worker.js*", lambda route: held.append(route))  # noqa: PLW0108
     page.goto(address)
-    wait_for_text(page, "#picture .k8slab-legend", "6 Running")
-    shot(page, "start-picture")
+    wait_for_text(page, "#demo-title", "NotReady")
+    wait_for_text(page.frame_locator("#replay"), ".k8slab-legend", "3 of 4 nodes Ready")
+    shot(page, "start-replay")
     page.get_by_role("button", name="Fail worker-1").click()
     wait_for_text(page, "#demo-title", "Starting the cluster")
     while not held:
@@ -41,7 +45,7 @@ def test_the_picture_needs_no_python_and_an_early_click_fails_the_node(page, add
     held[0].continue_()
 
     wait_for_text(page, "#demo-title", "NotReady")
-    assert page.locator("#picture").count() == 0
+    assert page.locator("#replay").count() == 0
     wait_for_text(page, "#demo-title", "6 of 6 replicas are ready again")
     for text in ("3 of 4 nodes Ready", "6 Running", "2 Terminating"):
         wait_for_text(page, "#board .k8slab-legend", text)
@@ -52,6 +56,28 @@ def test_the_picture_needs_no_python_and_an_early_click_fails_the_node(page, add
     page.get_by_role("button", name="Reset the cluster").click()
     wait_for_text(page, "#board .k8slab-legend", "4 of 4 nodes Ready")
     wait_for_text(page, "#demo-title", "6 replicas run on 3 workers")
+
+
+@pytest.mark.thorough
+@pytest.mark.parametrize("visitor", ["watches", "clicks", "prefers no motion"])
+def test_the_live_cluster_takes_over_unless_the_replay_is_in_use(chromium, address, visitor):
+    learner = Learner(chromium, address)
+    page, replay = learner.page, learner.page.frame_locator("#replay")
+    page.emulate_media(reduced_motion="reduce" if visitor == "prefers no motion" else "no-preference")
+    page.add_init_script(NOTE_TITLES)
+    page.goto(address)
+    if visitor == "clicks":
+        replay.get_by_role("button", name="nodes Ready").click()
+        page.mouse.move(0, 0)
+        page.locator("#demo[data-python=ready]").get_by_text("are ready again").wait_for()
+        page.wait_for_timeout(6000)
+        assert page.locator("#replay").count() == 1
+        page.get_by_role("button", name="Fail worker-1").click()
+    page.locator("#demo[data-state=live]").wait_for()
+    titles = page.evaluate("[...titles].join()")
+    assert ("ready again" in titles, "NotReady" in titles) == (visitor != "prefers no motion",) * 2
+    learner.close()
+    assert learner.errors + learner.strangers == []
 
 
 def test_the_playgrounds_address_opens_the_sandbox_at_its_yaml_editor(page, address, shot):

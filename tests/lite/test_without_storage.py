@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import json
 import re
+import shutil
 
 import pytest
 from playwright.sync_api import expect
 
 from tests.browser.backup import export, unzipped
+from tests.browser.jupyter import FLAGS
 from tests.browser.practice import Practice
 from tests.browser.sandbox import SandboxPage
 from tests.browser.terminal import PATIENCE, Workbench, grade, solve_quota
@@ -19,7 +21,8 @@ LESSON = "lessons/01-first-cluster.ipynb"
 #: Firefox without cookies throws as soon as a page reads one of these names.
 BLOCK = """names => {
     const get = () => { throw new DOMException("The operation is insecure.", "SecurityError"); };
-    for (const name of names) Object.defineProperty(name in navigator ? navigator : window, name, {get, configurable: true});
+    for (const name of names)
+        Object.defineProperty(name in navigator ? navigator : window, name, {get, configurable: true});
 }"""
 EVERYTHING = ("localStorage", "sessionStorage", "indexedDB", "caches", "locks", "serviceWorker", "storage")
 CONTENTS = "window.jupyterapp.serviceManager.contents"
@@ -38,7 +41,7 @@ def block(learner, names=EVERYTHING):
     learner.context.add_init_script(f"({BLOCK})({json.dumps(names)})")
 
 
-def test_a_lesson_runs_and_its_work_is_exported(learner, shot):
+def test_a_lesson_runs_and_shares_its_files_with_the_page(learner, shot):
     block(learner)
     page = learner.page
     learner.open(LESSON)
@@ -51,18 +54,23 @@ def test_a_lesson_runs_and_its_work_is_exported(learner, shot):
     page.evaluate(f"{CONTENTS}.save('lessons/page.txt', {{type: 'file', format: 'text', content: '副本'}})")
     assert learner.run("print(open('page.txt').read())") == "副本\n"
     learner.run("import os; os.mkdir('a'); os.rename('page.txt', 'a/moved.txt'); os.rename('a', 'b')")
-    learner.run("from k8slab.course import path; path().progress.note('pods', ['a'])")
+    assert page.evaluate(f"{CONTENTS}.get('lessons/b/moved.txt', {{content: true}})")["content"] == "副本"
+    assert page.evaluate(f"{CONTENTS}.get('lessons/page.txt').catch(() => null)") is None
     assert not page.evaluate("dispatchEvent(new Event('beforeunload', {cancelable: true}))")
-    files = unzipped(export(page, page.get_by_role("button", name="Export your work").click))
-    assert {name: data.decode() for name, data in files.items() if name.endswith(".txt")} == {
-        "lessons/b/moved.txt": "副本"
-    }
-    assert json.loads(files[".k8slab/progress.json"])["pods"] == ["a"]
+
+
+@pytest.fixture
+def full_chromium(playwright):
+    """Under Playwright, Chromium denies storage to a frame of another site. Its headless shell does not."""
+    browser = playwright.chromium.launch(executable_path=shutil.which("chromium"), args=FLAGS)
+    yield browser
+    browser.close()
 
 
 @pytest.mark.thorough
-def test_a_whole_lesson_runs_in_a_frame_of_another_site(learner, address, shot):
-    """Playwright's Chromium denies such a frame all storage."""
+@pytest.mark.skipif(not shutil.which("chromium"), reason="only the headless shell of Chromium is installed")
+def test_a_whole_lesson_runs_in_a_frame_of_another_site(full_chromium, address, shot):
+    learner = Learner(full_chromium, address)
     page, blog = learner.page, address.replace("127.0.0.1", "localhost") + "blog.html"
     frame = f'<iframe src="{address}notebooks/index.html?path={LESSON}" width=1200 height=700></iframe>'
     page.goto(blog)
@@ -80,7 +88,6 @@ def test_a_whole_lesson_runs_in_a_frame_of_another_site(learner, address, shot):
         learner.run("input()")
 
     learner.write("mine = 1")
-    learner.page.evaluate("window.isSamePage = true")
     for _ in range(2):
         learner.page.get_by_role("button", name="Start again").last.click()
     learner.page.get_by_role("button", name="Start", exact=True).wait_for()
@@ -101,6 +108,8 @@ def test_an_exercise_and_an_incident_run_without_a_claim_to_save(learner, addres
     expect(page.locator(".k8slab-workbench-bar")).to_contain_text("Not saved")
     shot(page, "no-storage-exercise")
     assert grade(tmp_path / "in", tmp_path / "out") == [1]
+    files = unzipped(export(page, page.get_by_role("button", name="Export your work").click))
+    assert json.loads(files[".k8slab/progress.json"])["quota"]
 
     page.goto(f"{address}tree/index.html?practice=incident&seed=7&level=1")
     Practice(page).terminal.wait_for_prompt()

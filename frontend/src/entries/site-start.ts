@@ -3,16 +3,16 @@
 import { _ } from "../i18n";
 import { OfflinePanel } from "../offline/panel";
 import { Demo } from "../site/demo";
+import { DemoReplay } from "../site/demo-replay";
 import { Kernel, siteUrl } from "../site/kernel";
 import { describe, part } from "../site/page";
-import { showPicture } from "../site/picture";
 import { showProgress } from "../site/progress";
 import { wantsSandbox } from "../site/sandbox-address";
 import { canStore, newTabLinks, storageNotice } from "../site/storage-notice";
 
 async function startKernel(): Promise<Kernel> {
-  // Python's download would compete with the picture's. Without a picture, the live board still comes.
-  await showPicture(part("#picture")).catch(console.warn);
+  // Python's download would compete with the replay's, which the sandbox does not show.
+  if (!wantsSandbox()) await replay.loaded;
   if (typeof WebAssembly !== "object") throw new Error(_("this browser has no WebAssembly"));
   return new Kernel();
 }
@@ -43,11 +43,12 @@ async function warnWithoutStorage(): Promise<void> {
   part("#storage-notice").replaceChildren(storageNotice(), " ", ...newTabLinks());
 }
 
+const replay = new DemoReplay();
 const kernel = startKernel();
 let hasSandbox = false;
 followFragment();
 addEventListener("hashchange", followFragment);
-void new Demo(kernel).start();
+void new Demo(kernel, replay).start();
 void showProgress();
 void warnWithoutStorage();
 void new OfflinePanel().start();

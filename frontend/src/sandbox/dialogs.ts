@@ -9,6 +9,7 @@ export type Shared = { link: string; file: string; secrets: string[]; isTooLarge
 
 /** The kernel has the same limit (`k8slab/sandbox/limits.py`). */
 const MAX_QUESTION = 500;
+const REPLAY_FILE = "replay.html";
 
 const paragraph = (text: string) => element("p", {}, text);
 const options = (titles: string[][]) => titles.map(([name, title = name]) => new Option(title, name));
@@ -142,6 +143,33 @@ export async function offerShare(parent: HTMLElement, share: (question: string) 
   ];
   actions.at(-1)?.classList.add("is-primary");
   return show(parent, _("Share this cluster"), body, actions);
+}
+
+/** Offer a replay of the cluster as a file. `replay` returns its page for a title and a range of lab time. */
+export function offerExport(parent: HTMLElement, replay: (...fields: string[]) => Promise<string>) {
+  const labels = [_("Title (optional)"), _("Start at lab time (optional)"), _("End at lab time (optional)")];
+  const inputs = ["", "30s", "5m"].map((placeholder) => element("input", { placeholder }));
+  const result = element("p", { role: "status" });
+  const save = async () => {
+    if (action.ariaBusy) return;
+    action.ariaBusy = "true";
+    result.className = "";
+    result.textContent = _("Recording the replay…");
+    try {
+      download(REPLAY_FILE, await replay(...inputs.map(({ value }) => value)));
+      result.textContent = _("Your browser is downloading {file}.", { file: REPLAY_FILE });
+    } catch (error) {
+      result.className = "is-warning";
+      result.textContent = _("The action failed: {reason}", { reason: (error as Error).message });
+    }
+    action.ariaBusy = null;
+  };
+  const action = button(_("Download replay"), save, { class: "is-primary" });
+  const about = _(
+    "A replay is one HTML file with the board and its timeline, for a slide or a web page. It needs no Python, and holds no Secret's value.",
+  );
+  const fields = inputs.map((input, index) => element("label", {}, labels[index], input));
+  return show(parent, _("Export a replay"), [paragraph(about), ...fields, result], [action]);
 }
 
 function shareAdvice({ link, isTooLarge }: Shared, prefix?: string): string {

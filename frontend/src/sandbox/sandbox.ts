@@ -7,7 +7,7 @@ import { _ } from "../i18n";
 import type { KernelClient } from "../site/kernel-client";
 import { button, element } from "../terminal/dom";
 import { Autosave, type Status } from "./autosave";
-import { chooseFault, choosePreset, confirm, download, offerShare } from "./dialogs";
+import { chooseFault, choosePreset, confirm, download, offerExport, offerShare } from "./dialogs";
 import { type Call, FILE, type Files, type Opened, PREVIOUS_FILE } from "./files";
 import { Layout } from "./layout";
 import { Panes } from "./panes";
@@ -76,6 +76,7 @@ export class Sandbox {
       this.action(_("Share…"), () =>
         offerShare(this.node, (question) => this.kernel.call("share", question), host.linkPrefix),
       ),
+      this.action(_("Export…"), () => offerExport(this.node, (...fields) => this.kernel.call("export", ...fields))),
     ];
     this.previousButton.hidden = true;
     this.panes = new Panes(host.editor?.node);
