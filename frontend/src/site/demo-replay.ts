@@ -12,6 +12,8 @@ export interface Step {
 /** The last caption stays for this long, and the board stays for this long after the pointer has moved over it. */
 const READING_MILLISECONDS = 4000;
 const POLL_MILLISECONDS = 100;
+/** The replay plays while this share of it is in the window. */
+const VISIBLE_SHARE = 0.4;
 
 const pause = () => new Promise((resume) => setTimeout(resume, POLL_MILLISECONDS));
 
@@ -30,7 +32,10 @@ export class DemoReplay {
 
   /** Report each new caption until the replay is removed. There is none before the failure. */
   async follow(onStep: (step?: Step) => void): Promise<void> {
-    for (await this.loaded; this.frame.isConnected; await pause()) {
+    await this.loaded;
+    while (this.frame.isConnected && !this.board()) await pause();
+    this.playOnlyInView();
+    for (; this.frame.isConnected; await pause()) {
       const seconds = Number(this.board()?.dataset.time) / 1e6;
       const step = this.captions.findLast(([time]) => time <= seconds)?.[1];
       if (step === this.step) continue;
@@ -42,9 +47,8 @@ export class DemoReplay {
 
   /** Resolve when the replay can go without interrupting the visitor. That is never once they have used it. */
   async finished(): Promise<void> {
-    // With reduced motion, a replay does not play by itself.
-    const isWatched = () => this.board() && !this.step?.last && !matchMedia("(prefers-reduced-motion: reduce)").matches;
-    while (this.frame.isConnected && (this.isInUse || isWatched() || performance.now() < this.busyUntil)) await pause();
+    const isBusy = () => this.isInUse || this.playsByItself() || performance.now() < this.busyUntil;
+    while (this.frame.isConnected && isBusy()) await pause();
   }
 
   remove(): void {
@@ -53,6 +57,20 @@ export class DemoReplay {
 
   private board(): HTMLElement | null | undefined {
     return this.page?.querySelector<HTMLElement>(".k8slab-view");
+  }
+
+  private playsByItself(): boolean {
+    const isStill = matchMedia("(prefers-reduced-motion: reduce)").matches;
+    return Boolean(this.board()) && !this.isInUse && !this.step?.last && !isStill;
+  }
+
+  /** Pause the replay while it is out of view, as it is at first on a phone. It takes the messages of a slide deck. */
+  private playOnlyInView(): void {
+    const follow = (entries: IntersectionObserverEntry[]) => {
+      const isInView = entries[entries.length - 1].intersectionRatio >= VISIBLE_SHARE;
+      if (this.playsByItself()) this.frame.contentWindow?.postMessage(isInView ? "slide:start" : "slide:stop");
+    };
+    new IntersectionObserver(follow, { threshold: VISIBLE_SHARE }).observe(this.frame);
   }
 
   private stayBusy(): void {
