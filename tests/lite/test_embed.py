@@ -7,6 +7,7 @@ from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 import pytest
 
 from k8slab import Lab
+from tests.lite.conftest import SITE
 
 PAGE = """<!doctype html><meta charset=utf-8><style>body {{ background: #111; color: #ddd }}</style>
 <p>Before</p><script src="{site}k8slab.js" data-scenario="{scenario}"></script><p>After</p>"""
@@ -47,15 +48,16 @@ def test_a_scenario_is_played_in_a_page(chromium, address, shot):
 
 
 @pytest.fixture
-def blog(tmp_path):
-    """The address of `tmp_path`, on a host that sends no header for other origins."""
+def blog(address, tmp_path):
+    """The address of `tmp_path`, on a host that sends no header for other origins. It has the site too."""
+    (tmp_path / "site").symlink_to(SITE)
     with ThreadingHTTPServer(("127.0.0.1", 0), partial(SimpleHTTPRequestHandler, directory=tmp_path)) as server:
         threading.Thread(target=server.serve_forever, daemon=True).start()
         yield f"http://127.0.0.1:{server.server_port}/"
         server.shutdown()
 
 
-def test_an_authors_own_files_are_shown_or_explained(chromium, address, blog, tmp_path, shot):
+def test_an_authors_own_files_are_shown_or_explained(chromium, blog, tmp_path, shot):
     (tmp_path / "talk").mkdir()
     Lab(workers=1).save(tmp_path / "mine.k8slab")
     files = {
@@ -78,7 +80,7 @@ def test_an_authors_own_files_are_shown_or_explained(chromium, address, blog, tm
         'data-scenario="cut.k8slab"': "cut.k8slab: The file is damaged or incomplete. Use another copy",
         f'data-scenario="{blog.replace("127.0.0.1", "localhost")}talk/mine.yaml"': "Access-Control-Allow-Origin",
     }
-    files["index.html"] = "".join(f'<body><script src="{address}k8slab.js" {one}></script>' for one in expected)
+    files["index.html"] = "".join(f'<body><script src="site/k8slab.js" {one}></script>' for one in expected)
     for name, text in files.items():
         (tmp_path / name).write_text(text, "utf-8")
     page = chromium.new_page()

@@ -87,11 +87,18 @@ def test_a_whole_lesson_runs_in_a_frame_of_another_site(full_chromium, address, 
     with pytest.raises(AssertionError, match="needs a service worker"):
         learner.run("input()")
 
+
+@pytest.mark.thorough
+def test_starting_a_lesson_again_keeps_the_earlier_notebook_in_memory(learner):
+    block(learner)
+    learner.open(LESSON)
     learner.write("mine = 1")
-    for _ in range(2):
-        learner.page.get_by_role("button", name="Start again").last.click()
-    learner.page.get_by_role("button", name="Start", exact=True).wait_for()
+    learner.page.get_by_role("button", name="Start again").click()
+    learner.page.evaluate("void (window.first = jupyterapp.shell.currentWidget)")
+    learner.page.locator(".jp-Dialog").get_by_role("button", name="Start again").click()
+    learner.page.wait_for_function("window.first.isDisposed")
     learner.wait_for_kernel()
+    assert "mine = 1" not in learner.sources()
     assert "mine = 1" in learner.run("print(open('01-first-cluster.earlier1.ipynb').read())")
 
 
@@ -105,7 +112,7 @@ def test_an_exercise_and_an_incident_run_without_a_claim_to_save(learner, addres
     solve_quota(workbench)
     (tmp_path / "in").mkdir()
     workbench.download(tmp_path / "in/quota.ipynb")
-    expect(page.locator(".k8slab-workbench-bar")).to_contain_text("Not saved")
+    expect(workbench.root).to_contain_text("Not saved")
     shot(page, "no-storage-exercise")
     assert grade(tmp_path / "in", tmp_path / "out") == [1]
     files = unzipped(export(page, page.get_by_role("button", name="Export your work").click))
