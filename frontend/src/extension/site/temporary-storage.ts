@@ -2,6 +2,7 @@
 
 import type { JupyterFrontEnd, JupyterFrontEndPlugin } from "@jupyterlab/application";
 import { type Contents, IDefaultDrive } from "@jupyterlab/services";
+import { PromiseDelegate } from "@lumino/coreutils";
 import { addStyle } from "../../bundles";
 import { _ } from "../../i18n";
 import type { StoredDrive } from "../../site/drive/page";
@@ -12,6 +13,10 @@ import css from "./temporary-storage.css";
 const EXPORT = "k8slab:export-work";
 
 let isInMemory = false;
+const checked = new PromiseDelegate<void>();
+
+/** Resolves in the site when `isTemporary` has its answer, which can be after JupyterLab has started. */
+export const storageChecked = checked.promise;
 
 /** Tell whether saved files last only as long as this page. */
 export const isTemporary = () => isInMemory;
@@ -42,8 +47,9 @@ export const temporaryStoragePlugin: JupyterFrontEndPlugin<void> = {
   requires: [IDefaultDrive],
   async activate(app, drive: Contents.IDrive & StoredDrive) {
     const storage = await drive.storage;
-    await storage.getItem("");
+    await storage.getItem("").catch(console.warn);
     isInMemory = storage.driver() === "memoryStorageDriver";
+    checked.resolve();
     if (!isInMemory) return;
     showNotice(app);
     guardUnload(app);

@@ -10,7 +10,7 @@ import { createNotebook } from "../dock/launcher";
 import { list } from "../home/outline";
 import { rootOf, sitePage } from "../notebook/notebooks";
 import { navigate, pageOf } from "../site/navigation";
-import { isTemporary } from "../site/temporary-storage";
+import { isTemporary, storageChecked } from "../site/temporary-storage";
 import { isDraw } from "./share-link";
 
 export interface Practice {
@@ -122,6 +122,7 @@ export const practiceLinkPlugin: JupyterFrontEndPlugin<void> = {
     if (!new URLSearchParams(search).has("practice")) return;
     const firstNotebook = new Promise((resolve) => tracker.currentChanged.connect(resolve));
     void app.restored.then(async () => {
+      if (sitePage()) await storageChecked;
       const root = sitePage() && language() !== "en" ? language() : "";
       // A notebook that is only in memory must be created in the page that shows it, where it replaces the home page.
       if (isTemporary() && sitePage() === "tree")
