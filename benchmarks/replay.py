@@ -16,10 +16,12 @@ ROUNDS = 3
 MAX_KILOBYTES, MAX_SHARE = 500, 0.1
 EMBED = '<!doctype html><meta charset="utf-8"><body><script src="site/k8slab.js" data-scenario="worker-dies"></script>'
 #: Notes the time after the first frame that shows a drawn board with its nodes. It counts from the navigation's start.
-_WATCH_BOARD = """requestAnimationFrame(function look() {
-  const board = document.querySelector(".k8slab-view[data-time] .k8slab-legend");
-  if (!board?.textContent.includes("nodes Ready")) requestAnimationFrame(look);
-  else setTimeout(() => { window.boardShownAt = performance.now(); }); })"""
+_WATCH_BOARD = """window.boardShownAt = new Promise((resolve, reject) => {
+  setTimeout(() => reject(new Error("no board was shown within two minutes")), 120_000);
+  requestAnimationFrame(function look() {
+    const board = document.querySelector(".k8slab-view[data-time] .k8slab-legend");
+    if (!board?.textContent.includes("nodes Ready")) requestAnimationFrame(look);
+    else setTimeout(() => resolve(performance.now())); }); })"""
 
 
 def node_failure() -> Lab:
@@ -56,5 +58,6 @@ def _seconds(folder: Path, name: str) -> float:
         page = context.new_page()
         page.add_init_script(_WATCH_BOARD)
         page.goto(address + name)
-        milliseconds: float = page.wait_for_function("window.boardShownAt", polling=200).json_value()
+        # A replay's content security policy refuses the script of `wait_for_function`.
+        milliseconds: float = page.evaluate("window.boardShownAt")
     return milliseconds / 1000
