@@ -119,7 +119,7 @@ def test_an_exercise_and_an_incident_run_without_a_claim_to_save(learner, addres
     assert json.loads(files[".k8slab/progress.json"])["quota"]
 
     page.goto(f"{address}tree/index.html?practice=incident&seed=7&level=1")
-    Practice(page).terminal.wait_for_prompt()
+    Practice(page).shows("of requests succeed")
     assert "incident-7-level-1" in page.url
     shot(page, "no-storage-incident")
 
