@@ -7,7 +7,7 @@ import { _ } from "../i18n";
 import type { KernelClient } from "../site/kernel-client";
 import { button, element } from "../terminal/dom";
 import { Autosave, type Status } from "./autosave";
-import { chooseFault, choosePreset, confirm, download, offerShare } from "./dialogs";
+import { chooseFault, choosePreset, confirm, download, offerExport, offerShare } from "./dialogs";
 import { type Call, FILE, type Files, type Opened, PREVIOUS_FILE } from "./files";
 import { Layout } from "./layout";
 import { Panes } from "./panes";
@@ -20,6 +20,8 @@ const MAX_FILE_MEGABYTES = 50;
 
 export interface Host {
   files(call: Call): Files;
+  /** What to tell the learner if the files last only as long as the page. */
+  temporary?: { notice: string; actions: HTMLElement[] };
   /** Return a kernel. This is called again after the kernel has ended. */
   connect(): KernelClient;
   /** Whether the learner has come to paste a manifest. */
@@ -74,6 +76,7 @@ export class Sandbox {
       this.action(_("Share…"), () =>
         offerShare(this.node, (question) => this.kernel.call("share", question), host.linkPrefix),
       ),
+      this.action(_("Export…"), () => offerExport(this.node, (...fields) => this.kernel.call("export", ...fields))),
     ];
     this.previousButton.hidden = true;
     this.panes = new Panes(host.editor?.node);
@@ -152,7 +155,8 @@ export class Sandbox {
     const noteInput = () => Object.assign(this.times, { input: performance.now() });
     this.panes.node.addEventListener("keydown", ({ key }) => key === "Enter" && noteInput(), true);
     for (const name of ["click", "input", "paste", "drop"]) this.panes.node.addEventListener(name, noteInput, true);
-    const hasUnsavedWork = () => this.autosave && (this.autosave.isDirty || this.times.input > this.times.check);
+    const savedUntil = () => (this.host.temporary && !this.isNew ? 0 : this.times.check);
+    const hasUnsavedWork = () => this.autosave && (this.autosave.isDirty || this.times.input > savedUntil());
     addEventListener("beforeunload", (event) => hasUnsavedWork() && event.preventDefault(), {
       signal: this.disposed.signal,
     });
@@ -194,6 +198,14 @@ export class Sandbox {
     this.layout.warn(text, openOther, this.keepButton());
   }
 
+  private showSaveState(): void {
+    const [{ layout }, { temporary }] = [this, this.host];
+    if (temporary) layout.warn(temporary.notice, this.downloadButton(), ...temporary.actions);
+    else if (this.conflictFile) this.warnOfConflict();
+    else layout.warn("");
+    layout.status.textContent = temporary ? _("Not saved") : this.isNew ? "" : _("Saved");
+  }
+
   /** Show new widgets, and save the changes. */
   private async sync(isLeaving = false): Promise<void> {
     const [{ autosave, layout }, began] = [this, performance.now()];
@@ -201,9 +213,8 @@ export class Sandbox {
     try {
       await autosave.update(await this.status(), isLeaving);
       this.times.check = began;
-      if (autosave.write && this.conflictFile) this.warnOfConflict();
-      else if (autosave.write) layout.warn("");
-      layout.status.textContent = autosave.write && !this.isNew ? _("Saved") : "";
+      if (autosave.write) this.showSaveState();
+      else layout.status.textContent = "";
     } catch (error) {
       if (this.kernel.ended)
         return this.cover(
@@ -278,6 +289,7 @@ export class Sandbox {
       this.resetButton.hidden = !isOwn;
       this.previousButton.hidden = !isOwn || !(await this.files.has(PREVIOUS_FILE).catch(() => false));
       this.layout.cover("");
+      this.node.classList.toggle("is-shared", !isOwn);
       this.layout.ask(question);
       this.layout.tell(notice);
       this.autosave = new Autosave(await this.status(), isOwn ? () => this.save(FILE) : undefined);
@@ -381,6 +393,7 @@ export class Sandbox {
       this.node,
       await this.kernel.call("choices"),
       this.isNew && !this.autosave?.isDirty,
+      !this.host.temporary,
     );
     if (!preset) return;
     if (!this.isNew || this.autosave?.isDirty) await this.save(PREVIOUS_FILE);
