@@ -12,7 +12,7 @@ from k8slab.views.theme import theme_css
 from k8slab.widgets.frontend_bundles import bundle, styles
 
 ASKED = N_("Choose an answer, then continue.")
-CHOSEN = N_("Saved. You can change your choice until the answer is revealed.")
+CHOSEN = N_("You can change your choice until the answer is revealed.")
 
 
 class QuestionCard(anywidget.AnyWidget):

@@ -18,7 +18,7 @@ IMPORT = re.compile(r"^(?:>>> | *)(?:from (k8slab[\w.]*) import (\([^)]*\)|.*)|i
 #: The reference documents these classes, because a lab returns their instances. Programs do not import them.
 RETURNED = {
     "Adapter", "AuditLog", "Change", "ChaosReport", "Console", "Display", "Etcd", "Faults", "History", "Machine",
-    "Output", "Registry", "Snapshot", "StressReport", "Sweep", "Traffic",
+    "ObjectChange", "Observation", "Output", "Registry", "Snapshot", "StressReport", "Sweep", "Traffic",
 }  # fmt: skip
 
 
