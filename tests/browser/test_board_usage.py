@@ -9,7 +9,9 @@ from tests.browser.live import LivePage
 from tests.widgets.test_usage import run_to, shop
 
 
-def test_the_board_shows_the_usage_and_overload_of_its_time(chromium):
+def test_the_board_shows_the_usage_and_overload_of_its_time(chromium, monkeypatch):
+    # A view delays a message that has only time and usage, and this test runs one frame after each change.
+    monkeypatch.setattr("k8slab.widgets.view.TICK", 0)
     live, lab = LivePage(chromium, reduced_motion="reduce"), shop()
     live.resize(1366, 768)
     live.show(board=ClusterView(lab))
