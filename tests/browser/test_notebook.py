@@ -115,9 +115,9 @@ def test_a_restarted_kernel_is_told_and_the_picture_stays_in_the_notebook(own_no
     assert "run the cell again" in page.locator(".k8slab-loss").inner_text()
     page.evaluate("() => window.jupyterapp.commands.execute('docmanager:save')")
     notebook.open("restarted.ipynb")
-    picture = page.locator("[data-k8slab-kept] svg").first
-    picture.wait_for()
+    replay = page.frame_locator("[data-k8slab-kept] iframe").locator(".k8slab-legend", has_text="3Running")
+    replay.wait_for()
     page.wait_for_timeout(3000)
-    assert picture.is_visible()
+    assert replay.is_visible()
     assert page.get_by_text("Error displaying widget").filter(visible=True).count() == 0
     shot(page.locator(".jp-Notebook"), "reopened")

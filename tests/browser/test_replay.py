@@ -205,6 +205,7 @@ def test_a_prediction_hides_its_outcome_also_after_going_back(files, open_page):
         page.keyboard.press("ArrowRight")
         expect(main).to_contain_text("You chose: Nothing")
         expect(main).to_contain_text("2 of 3 nodes Ready")
+        assert "new" not in Drawing(page.locator("canvas")).words()
         page.keyboard.press("ArrowLeft")
         expect(main).to_contain_text("3 of 3 nodes Ready")
         expect(main).not_to_contain_text(re.compile("fail worker|NotReady|powered off"), use_inner_text=True)

@@ -46,6 +46,11 @@ export class CatchUp {
     });
   }
 
+  /** Stop marking the Pods of earlier changes, however recent those are. */
+  clearMarks(): void {
+    this.before = null;
+  }
+
   /** Return the Pods to mark as new or deleted. */
   changes(): Changes {
     const replica = this.session.replica as unknown as Cluster;

@@ -2,6 +2,7 @@
 
 import type { AnyModel } from "@anywidget/types";
 import type { Session } from "../../../k8slab/widgets/static/session.js";
+import type { CatchUp } from "../board/catch-up";
 import { connect, View } from "../board/view";
 import { _ } from "../i18n";
 import { type CommMessage, Model } from "../site/widgets";
@@ -29,6 +30,7 @@ export class Source {
   readonly view: View;
   private readonly model: Model;
   private readonly session: Session;
+  private readonly catchUp: CatchUp;
   /** The number of parts that the view has. Later ones are held back, because they would give away a prediction. */
   private count = 0;
   /** The number of the last message. Going back sends messages again, which the view must take as new ones. */
@@ -48,6 +50,7 @@ export class Source {
     this.model = new RecordedModel(state, (message) => queueMicrotask(() => this.answer(message)));
     const { session, catchUp } = connect(this.model as unknown as AnyModel);
     this.session = session;
+    this.catchUp = catchUp;
     this.view = new View(session, catchUp, element, RECORDED);
   }
 
@@ -57,6 +60,7 @@ export class Source {
     const parts = recording.parts.slice(0, index + 1);
     const isNext = index > 0 && index === this.count;
     this.view.replay.scrub(Infinity);
+    this.catchUp.clearMarks();
     const { view, drawings = [] } = parts[index];
     if (view) this.model.receive({ method: "update", state: { ...view, recorded_modes: [BOARD, view.mode] } }, []);
     for (const part of isNext ? [parts[index]] : parts) {
