@@ -3,7 +3,11 @@
 from __future__ import annotations
 
 import re
-from html import escape
+import shutil
+import threading
+from contextlib import closing
+from functools import partial
+from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
 import nbformat
@@ -16,7 +20,9 @@ from k8slab import Lab
 from k8slab.export import scenario_page
 from tests.browser import geometry
 from tests.browser.canvas import RECORDER, Drawing
+from tests.browser.firefox import FIREFOX, Firefox
 from tests.browser.live import LivePage
+from tests.browser.webkit import MISSING, WebKit
 
 REVEAL = Path(__file__).parents[2] / "frontend/node_modules/reveal.js/dist"
 MARKUP = """</script><img src=x onerror="window.injected=1">"""
@@ -233,16 +239,22 @@ def test_in_an_ordinary_page_the_board_keeps_its_keys(files, open_page):
     expect(timeline).to_be_focused()
 
 
-def test_in_a_scaled_deck_clicks_hit_and_the_keys_leave_after_the_last_step(files, open_page):
+def write_deck(folder):
+    """Write a reveal.js deck with a scenario and a lab's replay between two ordinary slides."""
+    for name in ("reveal.css", "reveal.js"):
+        shutil.copy(REVEAL / name, folder)
     frames = (f'<iframe data-src="{name}.html" width="800" height="500"></iframe>' for name in ("mine", "late"))
     sections = "".join(f"<section>{each}</section>" for each in ("First", *frames, "Last"))
-    (files / "deck.html").write_text(
-        f'<!doctype html><link rel="stylesheet" href="{escape((REVEAL / "reveal.css").as_uri())}">'
+    (folder / "deck.html").write_text(
+        '<!doctype html><link rel="stylesheet" href="reveal.css">'
         f'<div class="reveal"><div class="slides">{sections}</div></div>'
-        f'<script src="{escape((REVEAL / "reveal.js").as_uri())}"></script>'
-        '<script>Reveal.initialize({transition: "none"})</script>'
+        '<script src="reveal.js"></script><script>Reveal.initialize({transition: "none"})</script>'
     )
-    page = open_page(files / "deck.html", 1920, 1080)
+    return folder / "deck.html"
+
+
+def test_in_a_scaled_deck_clicks_hit_and_the_keys_leave_after_the_last_step(files, open_page):
+    page = open_page(write_deck(files), 1920, 1080)
 
     def reaches(slide):
         page.wait_for_function(f"Reveal.isReady() && Reveal.getIndices().h === {slide}")
@@ -327,3 +339,30 @@ def test_an_exported_notebook_has_replays_also_in_a_layout(chromium):
             for number, time in enumerate(("5.0s", "1m05s", "1m05s")):
                 expect(page.locator("iframe").nth(number).content_frame.locator(".k8slab-clock")).to_have_text(time)
         page.close()
+
+
+@pytest.mark.thorough
+@pytest.mark.parametrize(
+    "engine",
+    [
+        pytest.param(Firefox, marks=pytest.mark.skipif(not FIREFOX, reason="Firefox is not installed")),
+        pytest.param(WebKit, marks=pytest.mark.skipif(bool(MISSING), reason=MISSING)),
+    ],
+)
+def test_the_presenters_keys_pass_through_a_scenario_in_other_browsers(files, engine, tmp_path, shot):
+    right, step = "\ue014", "document.querySelector('section.present iframe')?.contentDocument?.querySelector('.place')"
+    handler = partial(SimpleHTTPRequestHandler, directory=write_deck(files).parent)
+    with ThreadingHTTPServer(("127.0.0.1", 0), handler) as server, closing(engine(tmp_path)) as browser:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        browser.open(f"http://127.0.0.1:{server.server_port}/deck.html")
+        browser.wait_for("window.Reveal?.isReady()")
+        browser.click_at(5, 5)
+        for number in range(5):
+            browser.type(right)
+            browser.wait_for(f"{step}?.textContent === '{number} / 4'")
+        shot(browser, f"deck-{engine.__name__}")
+        browser.type(right)
+        browser.wait_for("Reveal.getIndices().h === 2")
+        browser.type(right)
+        browser.wait_for("Reveal.getIndices().h === 3")
+        server.shutdown()
