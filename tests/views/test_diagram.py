@@ -172,3 +172,7 @@ def test_the_still_board_has_image_tags_during_a_rollout(lab):
     lab.kubectl("set image deployment/web nginx=nginx:1.999", echo=False)
     lab.run("10s")
     assert ">latest<" in lab.picture().html and ">1.999<" in lab.picture().html
+
+
+def test_a_route_to_a_missing_service_can_be_diagnosed():
+    assert "wbe" in routed_lab().diagnose("httproute/typo", verify=False).text

@@ -137,7 +137,7 @@ def _fits(route: Route, path: str, patterns: bool) -> bool:
 
 def upstreams(known: Known, route: Route, weight: float = 1) -> tuple[tuple[str, int, float], ...]:
     """Return the IP address and port of each endpoint of a route, with its share of the route's weight."""
-    there = endpoints(known, route.namespace, route.service)
+    there = endpoints(known, route.namespace, route.service) or ()
     return tuple((address, port, weight / len(there)) for address, port in there)
 
 

@@ -7,7 +7,7 @@ import functools
 import os
 import sys
 import textwrap
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
 from types import ModuleType
@@ -17,21 +17,18 @@ from weakref import WeakKeyDictionary
 from k8slab import textfile
 from k8slab.course.checks.answers import (
     VARIABLE,
-    Answer,
     Answerable,
     YamlCells,
     answer_in,
-    field,
     is_blank,
     is_manifest_name,
-    objects_in,
     opened,
     pin,
 )
 from k8slab.course.checks.check import Check, Verdict, checks_of, run_checks
 from k8slab.course.checks.desired_state import Start
 from k8slab.course.checks.prepared import prepare, scenario_of
-from k8slab.course.lessons import help_log, rehearsal
+from k8slab.course.lessons import answer_notes, help_log, rehearsal
 from k8slab.course.lessons.assessment import KEY, assessment_of
 from k8slab.course.lessons.caller_variables import caller_variables, require_found
 from k8slab.course.lessons.cell_history import CellHistory, history_of
@@ -43,7 +40,6 @@ from k8slab.course.lessons.file_tracker import tracker_of
 from k8slab.course.lessons.learner_values import Task, learner_here, own_values
 from k8slab.course.lessons.predict import Prediction, Reveal
 from k8slab.course.lessons.questions import Question, load_questions
-from k8slab.course.lessons.shell import plain_answers
 from k8slab.course.lessons.short_tasks import load_tasks
 from k8slab.course.lessons.steps import lesson_link, step_after
 from k8slab.course.lessons.track_choice import chosen_track
@@ -225,8 +221,8 @@ class Exercise(Answerable):
             require_found(dict.fromkeys(name for one in chosen for name in one.answers if name not in found))
         journal = Journal.loads(lab.cluster.dump_journal()) if lab is not None else None
         verdicts = self._run(chosen, answers | written, journal, lab)
-        notes = [] if all(one.passed for one in verdicts) else _checked_objects(written.values())
-        feedback = self._feedback(verdicts, self.footer, [*notes, *_left_out(built.values())])
+        notes = [] if all(one.passed for one in verdicts) else answer_notes.checked_objects(written.values())
+        feedback = self._feedback(verdicts, self.footer, [*notes, *answer_notes.left_out(built.values())])
         feedback.manifests = {name: text for name, text in written.items() if text and self.is_graded}
         if feedback.passed and (lab is not None or written):
             feedback.warning = self._removed_commands(with_yaml=lab is not None)
@@ -404,7 +400,7 @@ class Exercise(Answerable):
             return [edited], set()
         failed = {one.name for one in verdicts if not one.passed}
         unsaved = {one.name for one in self.check().verdicts if one.passed} & failed if failed else set()
-        return _differences(answers, _namespace()), unsaved
+        return answer_notes.differences(answers, _namespace()), unsaved
 
     def _rehearse_session(self) -> Feedback:
         """Check the current session, where the grader cannot run."""
@@ -647,43 +643,6 @@ def _namespace() -> dict[str, Any]:
     """Return the variables of the running notebook; none outside IPython."""
     shell = running_shell()
     return shell.user_ns if shell else {}
-
-
-def _checked_objects(manifests: Iterable[str]) -> list[str]:
-    """Return a note that names the checked objects, so that a learner notices an unexecuted cell."""
-    objects = (one for text in manifests for one in objects_in(text))
-    names = ", ".join(dict.fromkeys(f"{one.get('kind')} `{field(one, 'metadata', 'name')}`" for one in objects))
-    note = _("Checked: {objects}. After you edit a YAML cell, run it before you check again.")
-    return [note.format(objects=names)] if names else []
-
-
-def _left_out(answers: Iterable[Answer]) -> list[str]:
-    """Return a note that names the learner's objects that are not graded."""
-    names = ", ".join(dict.fromkeys(f"{key.kind} `{key.name}`" for one in answers for key in one.left_out))
-    note = _("Left out as earlier attempts or tests: {objects}. To include one, add it to the YAML of your answer.")
-    return [note.format(objects=names)] if names else []
-
-
-def _differences(answers: dict[str, Any], namespace: dict[str, Any]) -> list[str]:
-    """Return a note for each answer that differs between this session and a run from the top."""
-    here = plain_answers(namespace, answers)[0]
-    note = _(
-        "{answer} is different in this session. Save the notebook and run this cell again. If this note remains, a "
-        "cell was changed, deleted or run out of order."
-    )
-    return [
-        note.format(answer=f"`{name}`" if name in namespace else _("Your YAML"))
-        for name, value in here.items()
-        if value != answers[name] and not (is_manifest_name(name) and _same_objects(value, answers[name]))
-    ]
-
-
-def _same_objects(one: Any, other: Any) -> bool:
-    return isinstance(one, str) and isinstance(other, str) and _sorted_objects(one) == _sorted_objects(other) != []
-
-
-def _sorted_objects(text: str) -> list[dict[str, Any]]:
-    return sorted(objects_in(text), key=lambda one: (str(one.get("kind")), str(field(one, "metadata", "name"))))
 
 
 def _find(name: str, start: Path) -> Path:
