@@ -35,10 +35,11 @@ def _shell() -> Any:
 
 def _save(_result: object) -> None:
     for widget, saved in list(_WIDGETS.items()):
-        lab = getattr(widget, "lab", None)
-        state = widget.kept, lab is not None and (id(lab.cluster), lab.cluster.clock.now, len(lab.cluster.journal))
-        if widget.comm is not None and state != saved:
-            _WIDGETS[widget] = state
-            widget._kept.save()
         if widget.comm is None or not widget._kept.follows_later_cells:
             del _WIDGETS[widget]
+            continue
+        lab = getattr(widget, "lab", None)
+        state = () if lab is None else (id(lab.cluster), lab.cluster.clock.now, len(lab.cluster.journal))
+        if state != saved:
+            _WIDGETS[widget] = state
+            widget._kept.save()

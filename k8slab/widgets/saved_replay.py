@@ -8,16 +8,20 @@ from typing import Any
 
 from k8slab.errors import K8sLabError
 from k8slab.i18n import _
+from k8slab.views.board import board_html
 from k8slab.views.interactive import INTERACTIVE
+from k8slab.views.theme import colour
 from k8slab.widgets.static_fallback import Kept
 
 #: A lab with more writes keeps only its still picture, because its replay would slow the kernel and bloat the notebook.
 MAX_WRITES = 5000
-HEIGHT = 500
+#: Pixels: the height of a replay, and the width of a still picture in a layout.
+HEIGHT, WIDTH = 500, 640
 
 #: The still picture remains for print, for pages without scripts, and for viewers that remove frames and styles.
 _CSS = (
-    ".k8slab-saved-replay{display:none;box-sizing:border-box;width:100%;border:1px solid #8885;border-radius:10px}"
+    ".k8slab-saved-replay{display:none;box-sizing:border-box;width:100%;border-radius:10px;"
+    f"border:1px solid {colour('line', 'light')}}}"
     '[data-jp-theme-light="true"] .k8slab-saved-replay,.quarto-light .k8slab-saved-replay{color-scheme:light}'
     '[data-jp-theme-light="false"] .k8slab-saved-replay,.quarto-dark .k8slab-saved-replay{color-scheme:dark}'
     "@media screen and (scripting:enabled){.k8slab-saved-replay{display:block}.k8slab-saved-replay+div{display:none}}"
@@ -42,6 +46,16 @@ class KeptBoard(Kept):
         super().__init__(view)
         # The browser site's only thread would stall, and the sandbox has no notebook.
         self.is_in_layout = sys.platform != "emscripten" and view.lab._has_cells
+
+    @property
+    def follows_later_cells(self) -> bool:
+        """Whether an export shows the notebook's end. A dock without a replay keeps the picture of its own cell."""
+        return super().follows_later_cells and not (self.extra and self._view.mode in INTERACTIVE)
+
+    def layout_picture(self) -> str:
+        """Return the board in one width, because the usual picture holds two, and a layout's state must stay small."""
+        still = self._view.still()
+        return str(still.html) if self._view.mode in INTERACTIVE else board_html(still.graph, self._view.theme, WIDTH)
 
     def enrich(self, still: str) -> str:
         """Return the still picture together with a replay, unless the mode has none or the history is long."""

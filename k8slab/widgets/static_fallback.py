@@ -10,7 +10,7 @@ import traitlets
 
 from k8slab.sim.gc_tuning import undisturbed
 from k8slab.views.board import Board, board_model
-from k8slab.widgets.headless_runs import save_after_cells
+from k8slab.widgets.headless_runs import is_headless, save_after_cells
 
 #: The saved picture is updated after this many seconds without changes.
 QUIET = 2.0
@@ -50,6 +50,10 @@ class Kept:
         with undisturbed():  # garbage collection in a large cluster would noticeably slow the drawing
             return self._view.still()._repr_mimebundle_()
 
+    def layout_picture(self) -> str:
+        """Return the static image as HTML for a place in a layout."""
+        return self.bundle()["text/html"]
+
     def enrich(self, still: str) -> str:
         """Return the HTML to save for a still picture. A subclass adds what takes too long for the first display."""
         return still
@@ -70,6 +74,8 @@ class Kept:
         """Display the static image in the notebook, above the live view that replaces it."""
         from IPython.display import display
 
+        if is_headless():
+            bundle = self._enriched(bundle)
         self._shown = display(self._marked(bundle), raw=True, display_id=True)
         self._changed = 0.0
 
@@ -89,12 +95,13 @@ class Kept:
     def save(self) -> None:
         """Redraw the static image in its output, or in the widget's state if it has no output."""
         self._changed = 0.0
-        bundle = self.bundle()
-        html = self.enrich(bundle["text/html"])
         if self._shown is None:
-            self._view.fallback = html
+            self._view.fallback = self.enrich(self.layout_picture())
         else:
-            self._shown.update(self._marked({**bundle, "text/html": html}), raw=True)
+            self._shown.update(self._marked(self._enriched(self.bundle())), raw=True)
+
+    def _enriched(self, bundle: dict[str, str]) -> dict[str, str]:
+        return {**bundle, "text/html": self.enrich(bundle["text/html"])}
 
 
 class KeptWidget(anywidget.AnyWidget):
@@ -124,9 +131,9 @@ class KeptWidget(anywidget.AnyWidget):
         self._is_unconnected = False
 
     def get_state(self, key: Any = None, drop_defaults: bool = False) -> dict[str, Any]:
-        """Return the widget's state. ``ipywidgets.embed`` asks for all of it, and gets a current ``fallback``."""
+        """Return the widget's state. ``ipywidgets.embed`` asks for all of it, and gets a current still picture."""
         if key is None and self._is_unconnected and not self.kept:
-            self._kept.save()
+            self.fallback = self._kept.layout_picture()
         state: dict[str, Any] = super().get_state(key, drop_defaults)
         return state
 

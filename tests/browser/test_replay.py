@@ -309,7 +309,8 @@ def test_the_live_board_exports_and_takes_clicks_when_it_is_scaled(chromium, ope
 
 
 NOTEBOOK = [
-    "from k8slab import Lab\nimport ipywidgets\nlab = Lab(workers=1)\nlab.run('5s')\nlab.view()",
+    "from k8slab import Lab\nimport ipywidgets\nlab = Lab(workers=1)",
+    "lab.run('5s')\ndisplay(lab.view())\nlab.run('1s')",
     "ipywidgets.HBox([lab.view()])",
     "lab.dock()",
     "lab.fail_node('worker-1')\nlab.run('1m')",
@@ -335,8 +336,8 @@ def test_an_exported_notebook_has_replays_also_in_a_layout(chromium):
         expect(page.get_by_text("As a table").locator("visible=true")).to_have_count(0 if has_scripts else 2)
         if has_scripts:
             page.evaluate(RENDER, in_layout)
-            # A board below a cell stays at that cell. The dock and the layout follow the notebook to its end.
-            for number, time in enumerate(("5.0s", "1m05s", "1m05s")):
+            # A board below a cell stays at its time. The dock and the layout follow the notebook to its end.
+            for number, time in enumerate(("5.0s", "1m06s", "1m06s")):
                 expect(page.locator("iframe").nth(number).content_frame.locator(".k8slab-clock")).to_have_text(time)
         page.close()
 

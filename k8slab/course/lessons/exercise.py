@@ -399,7 +399,10 @@ class Exercise(Answerable):
         if self._files and (edited := self._files.edited()):
             return [edited], set()
         failed = {one.name for one in verdicts if not one.passed}
-        unsaved = {one.name for one in self.check().verdicts if one.passed} & failed if failed else set()
+        unsaved: set[str] = set()
+        # Outside Jupyter, the caller may not have the notebook's answers.
+        with suppress(ExerciseError):
+            unsaved = {one.name for one in self.check().verdicts if one.passed} & failed if failed else set()
         return answer_notes.differences(answers, _namespace()), unsaved
 
     def _rehearse_session(self) -> Feedback:
