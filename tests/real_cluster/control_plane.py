@@ -34,6 +34,8 @@ AUDIT = {
     "kind": "Policy",
     "rules": [{"level": "Metadata", "users": ["viewer", "tenant"]}],
 }
+#: The flags of both kube-controller-manager and kube-scheduler.
+COMMON = "--bind-address=127.0.0.1 --secure-port=0 --leader-elect=false --kube-api-qps=500 --kube-api-burst=500"
 
 
 def free_ports(count):
@@ -56,15 +58,21 @@ def eventually(condition, seconds=120):
 
 
 class ControlPlane(contextlib.ExitStack):
-    """etcd, kube-apiserver, kube-controller-manager and, if wanted, kube-scheduler. Use it in a `with` statement.
+    """etcd, kube-apiserver and, if wanted, kube-controller-manager and kube-scheduler. Use it in a `with` statement.
 
-    The node lifecycle controller is off, so Nodes stay Ready without heartbeats.
+    The node lifecycle controller is off, so Nodes stay Ready without heartbeats. `programs` is the folder of the
+    programs. `flags` has further flags by program, which replace those of the same name.
     """
 
-    def __init__(self, folder, scheduler=True):
+    users = USERS
+    uids = {}
+
+    def __init__(self, folder, scheduler=True, controllers=True, programs=PROGRAMS, flags=None):
         super().__init__()
-        self.folder, self._scheduler = Path(folder), scheduler
-        self.tokens = {user: secrets.token_hex(16) for user in USERS}
+        self.folder, self._scheduler, self._controllers = Path(folder), scheduler, controllers
+        self.programs, self._flags = programs, flags or {}
+        self.tokens = {user: secrets.token_hex(16) for user in self.users}
+        self.controller_managers = []
         self.port, self._etcd, self._peer = free_ports(3)
         self._processes = []
 
@@ -81,7 +89,7 @@ class ControlPlane(contextlib.ExitStack):
         authority = self._certificate("ca", "kubernetes")
         self._certificate("api", "kube-apiserver", authority)
         self._certificate("viewer", "viewer", authority, "system:masters")
-        rows = (f"{self.tokens[user]},{user},,{group}\n" for user, group in USERS.items())
+        rows = (f"{self.tokens[user]},{user},{self.uids.get(user, '')},{group}\n" for user, group in self.users.items())
         (self.folder / "tokens.csv").write_text("".join(rows))
         (self.folder / "audit.yaml").write_text(yaml.safe_dump(AUDIT))
 
@@ -102,17 +110,25 @@ class ControlPlane(contextlib.ExitStack):
 
     def _start(self, command):
         program, *flags = command.split()
-        log = self.enter_context((self.folder / f"{program}.log").open("w"))
-        process = subprocess.Popen([PROGRAMS / program, *flags], cwd=self.folder, env={}, stdout=log, stderr=log)
+        by_name = {flag.partition("=")[0]: flag for flag in (*flags, *self._flags.get(program, "").split())}
+        log = self.enter_context((self.folder / f"{program}.log").open("a"))
+        words = [self.programs / program, *by_name.values()]
+        process = subprocess.Popen(words, cwd=self.folder, env={}, stdout=log, stderr=log)
         self._processes.append(process)
         self.callback(process.wait)
         self.callback(process.kill)
+        return process
 
-    def _start_all(self):
+    def _start_etcd(self):
+        """Start etcd, and return its address."""
         etcd, peer = (f"http://127.0.0.1:{port}" for port in (self._etcd, self._peer))
         self._start(f"""etcd --data-dir=etcd --unsafe-no-fsync
             --listen-client-urls={etcd} --advertise-client-urls={etcd}
             --listen-peer-urls={peer} --initial-advertise-peer-urls={peer} --initial-cluster=default={peer}""")
+        return etcd
+
+    def _start_all(self):
+        etcd = self._start_etcd()
         self._start(f"""kube-apiserver --etcd-servers={etcd} --bind-address=127.0.0.1 --advertise-address=127.0.0.1
             --endpoint-reconciler-type=none --secure-port={self.port} --tls-cert-file=api.crt
             --tls-private-key-file=api.key --client-ca-file=ca.crt --token-auth-file=tokens.csv
@@ -120,28 +136,41 @@ class ControlPlane(contextlib.ExitStack):
             --service-cluster-ip-range=10.96.0.0/12 --service-account-key-file=api.key
             --service-account-signing-key-file=api.key --audit-policy-file=audit.yaml --audit-log-path=audit.log
             --service-account-issuer=https://kubernetes.default.svc.cluster.local""")
-        trust = ssl.create_default_context(cafile=self.folder / "ca.crt")
-        trust.verify_flags &= ~ssl.VERIFY_X509_STRICT
+        self.tls = ssl.create_default_context(cafile=self.folder / "ca.crt")
+        self.tls.verify_flags &= ~ssl.VERIFY_X509_STRICT
         headers = {"Authorization": f"Bearer {self.tokens['kubernetes-admin']}"}
         url = f"https://127.0.0.1:{self.port}"
         self.http = self.enter_context(
-            httpx.Client(base_url=url, verify=trust, headers=headers, trust_env=False, timeout=60)
+            httpx.Client(base_url=url, verify=self.tls, headers=headers, trust_env=False, timeout=60)
         )
         self.admin = self.kubeconfig("kubernetes-admin")
         eventually(lambda: self._answers("/readyz"))
-        common = "--bind-address=127.0.0.1 --secure-port=0 --leader-elect=false --kube-api-qps=500 --kube-api-burst=500"
-        self._start(f"""kube-controller-manager {common} --use-service-account-credentials
+        if self._scheduler:
+            self._start(f"kube-scheduler {COMMON} --kubeconfig={self.kubeconfig('system:kube-scheduler').name}")
+        if self._controllers:
+            self.start_controller_manager()
+            eventually(lambda: self._answers("/api/v1/namespaces/default/serviceaccounts/default"))
+
+    def start_controller_manager(self):
+        process = self._start(f"""kube-controller-manager {COMMON} --use-service-account-credentials
             --kubeconfig={self.kubeconfig("system:kube-controller-manager").name} --root-ca-file=ca.crt
             --service-account-private-key-file=api.key --cluster-signing-cert-file=ca.crt
             --cluster-signing-key-file=ca.key --flex-volume-plugin-dir=flex
             --controllers=*,-node-lifecycle-controller""")
-        if self._scheduler:
-            self._start(f"kube-scheduler {common} --kubeconfig={self.kubeconfig('system:kube-scheduler').name}")
-        eventually(lambda: self._answers("/api/v1/namespaces/default/serviceaccounts/default"))
+        self.controller_managers.append(process)
 
-    def _answers(self, path):
+    def stop_controller_manager(self, process, signal):
+        self.controller_managers.remove(process)
+        self._processes.remove(process)
+        process.send_signal(signal)
+
+    def check_running(self):
+        """Fail with the end of a program's log if that program has exited."""
         for process in self._processes:
             assert process.poll() is None, (self.folder / f"{process.args[0].name}.log").read_text()[-2000:]
+
+    def _answers(self, path):
+        self.check_running()
         with contextlib.suppress(httpx.TransportError):
             return self.http.get(path).is_success
 
@@ -161,11 +190,11 @@ class ControlPlane(contextlib.ExitStack):
         path.write_text(yaml.safe_dump(content))
         return path
 
-    def run(self, words, stdin="", cwd=None):
-        """Run the real kubectl as the administrator, and return the finished process."""
-        environment = {"HOME": str(self.folder), "KUBECONFIG": str(self.admin), "PATH": os.defpath}
+    def run(self, words, stdin="", cwd=None, kubeconfig=None):
+        """Run the real kubectl, by default as the administrator, and return the finished process."""
+        environment = {"HOME": str(self.folder), "KUBECONFIG": str(kubeconfig or self.admin), "PATH": os.defpath}
         options = {"input": stdin, "capture_output": True, "text": True, "timeout": 120}
-        return subprocess.run([PROGRAMS / "kubectl", *words], env=environment, cwd=cwd, check=False, **options)
+        return subprocess.run([self.programs / "kubectl", *words], env=environment, cwd=cwd, check=False, **options)
 
     def kubectl(self, command, stdin=""):
         """Return the output of a command that must succeed."""
