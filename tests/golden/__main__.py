@@ -1,7 +1,7 @@
 """`python -m tests.golden AREA FOLDER`: compare with a folder of recordings of the real components.
 
 Prints `AREA: equal/total` and names each difference with both sides. AREA is a module of this package with a function
-`main(folder) -> exit code`.
+`main(folder) -> exit code`. With `--record OUT`, it records the cases again instead (`tests.golden.record`).
 """
 
 from __future__ import annotations
@@ -12,8 +12,10 @@ from pathlib import Path
 
 
 def main(arguments: list[str]) -> int:
+    if any(word.partition("=")[0] == "--record" for word in arguments):
+        return import_module("tests.golden.record.command").main(arguments)
     if len(arguments) < 2:
-        print("usage: python -m tests.golden AREA FOLDER [ID ...]", file=sys.stderr)
+        print("usage: python -m tests.golden AREA FOLDER [ID ...] [--record OUT]", file=sys.stderr)
         return 2
     area, folder, *rest = arguments
     try:

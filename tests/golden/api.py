@@ -61,9 +61,12 @@ class Recorder:
         streams = Streams(seed)
         return APIServer(self.store, self.clock, streams, self.trace, service_cidr=cidr, authorization_mode=mode)
 
-    def begin(self, namespace: str | None, case: str) -> None:
-        # A case took less than a second, and managers are sorted by the second of their last write.
+    def align(self, case: str) -> None:
+        """Wait for a whole second: a case took less, and managers are sorted by the second of their last write."""
         self.clock.run_until(-(-self.clock.now // SECOND) * SECOND)
+
+    def begin(self, namespace: str | None, case: str) -> None:
+        self.align(case)
         if not namespace:
             return
         self.server.create(Namespace(metadata=ObjectMeta(name=namespace)))
@@ -345,20 +348,29 @@ def _wish(sample: dict[str, Any], name: str) -> dict[str, Any]:
     return {"apiVersion": sample["apiVersion"], "kind": sample["kind"], "metadata": metadata, "spec": spec}
 
 
-def replay(recorder: Recorder, case: str, entries: list[dict[str, Any]]) -> Iterator[tuple[str, list[str]]]:
-    """Each request's id with its differences."""
-    bindings = Bindings()
+def filled(request: dict[str, Any], bindings: Bindings) -> dict[str, Any]:
+    """Return a recorded request with this run's values."""
+    request = request | {"query": bindings.fill(request.get("query") or {}), "path": bindings.fill(request["path"])}
+    if request.get("body") is not None:
+        request["body"] = stripped(bindings.fill(request["body"]), keep_managed=True)
+    return request
+
+
+def prepare(recorder: Recorder, case: str, entries: list[dict[str, Any]]) -> None:
+    """Create what a case needs before its first request."""
     recorder.begin(entries[0].get("namespace"), case)
     for path, body in unrecorded(entries):
         recorder.server.handle(request_for("POST", path, body=body))
+
+
+def replay(recorder: Recorder, case: str, entries: list[dict[str, Any]]) -> Iterator[tuple[str, list[str]]]:
+    """Each request's id with its differences."""
+    bindings = Bindings()
+    prepare(recorder, case, entries)
     for entry in entries:
         recorder.clock.run_for(20 * MILLISECOND)
         recorder.meanwhile = meanwhile(entry)
-        recorded = dict(entry["request"])
-        recorded["query"] = bindings.fill(recorded.get("query") or {})
-        recorded["path"] = bindings.fill(recorded["path"])
-        if recorded.get("body") is not None:
-            recorded["body"] = stripped(bindings.fill(recorded["body"]), keep_managed=True)
+        recorded = filled(entry["request"], bindings)
         try:
             response, _ = recorder.send(recorded)
             found = compare(entry, response, bindings)

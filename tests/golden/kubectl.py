@@ -126,8 +126,15 @@ CLIENT_CHANGES = {
 EMPTY = re.compile(r'^\s*"?creationTimestamp"?: null,?\n', re.MULTILINE)
 
 
+def is_from_old_client(recorded: dict[str, Any]) -> bool:
+    """Return whether kubectl v1.32 made a recording. The output of any other client is compared as it is."""
+    return recorded.get("client", "v1.32.").startswith("v1.32.")
+
+
 def client_changes(recorded: dict[str, Any], got: Any) -> list[str]:
     """In what a newer client's output differs from the recorded one's for the client's sake."""
+    if not is_from_old_client(recorded):
+        return []
     mine, old = got.stdout + got.stderr, recorded["stdout"] + recorded["stderr"]
     found = [what for what, (pattern, _) in CLIENT_CHANGES.items() if pattern.search(mine) and not pattern.search(old)]
     return found + (["empty creationTimestamps are left out"] if EMPTY.search(old) else [])
@@ -149,9 +156,11 @@ def differences(recorded: dict[str, Any], got: Any) -> list[str]:
     """What is not the same, each with both sides; the client's own changes since the recording do not count."""
     found = [] if recorded["exit"] == got.exit_code else [f"  exit: recorded {recorded['exit']} got {got.exit_code}"]
     for stream, mine in (("stdout", got.stdout), ("stderr", got.stderr)):
-        wanted, have = masked(EMPTY.sub("", recorded[stream])), masked(as_recorded(mine))
-        if EMPTY.search(recorded[stream]):
-            have = have.replace("metadata: {}", "metadata:")
+        wanted, have = masked(recorded[stream]), masked(mine)
+        if is_from_old_client(recorded):
+            wanted, have = masked(EMPTY.sub("", recorded[stream])), masked(as_recorded(mine))
+            if EMPTY.search(recorded[stream]):
+                have = have.replace("metadata: {}", "metadata:")
         missing = quantities(recorded[stream]) - quantities(mine)
         if "Events: <left out>" in wanted:
             have = EVENTS.sub("Events: <left out>", have)

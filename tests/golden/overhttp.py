@@ -29,51 +29,33 @@ TOKENS = {"alice": "alices-token", "<invalid token>": "invalid"}
 PAUSE = 0.05
 
 
-class HttpRecorder(Recorder):
-    """A recorder whose requests go through a server on a loopback port."""
+class OverHttps(Recorder):
+    """A recorder whose requests go to a loopback port. A subclass provides the server."""
 
-    def __init__(self) -> None:
-        super().__init__()
-        inner, clock = self.server, self.clock
-        self.gate = Gate(clock, inner, Journal(), inner.trace)
-        cluster: Any = SimpleNamespace(
-            gate=self.gate,
-            server=inner,
-            clock=clock,
-            store=self.store,
-            trace=inner.trace,
-            kubelets={},
-            authority=cluster_authority(7, clock.epoch // SECOND),
-            trust=str,  # there is no controller that would publish it
-        )
-        self.served = Server(cluster, port=0, anonymous=True).start()
-        self.served.add_token(TOKENS["alice"], ALICE)
-        self.tls = ssl.create_default_context(cadata=self.served.authority.certificate.decode())
-        self.clock = _Paced(self.gate, clock)  # type: ignore[assignment]
-        self.server = _Locked(self.gate, inner)  # type: ignore[assignment]
-        self.notes: list[str] = []
-
-    def close(self) -> None:
-        """Stop the server."""
-        self.served.stop()
+    port: int
+    tls: ssl.SSLContext
+    tokens: dict[str, str]
+    headers: http.client.HTTPMessage
+    """The headers of the last answer."""
+    stepping: threading.Thread | None = None
+    """The thread that does the steps during a watch."""
+    content: bytes
+    """The body of the last answer."""
 
     def send(self, recorded: dict[str, Any]) -> tuple[Response, Request | None]:
         """Send a recorded request, and read the answer as the client would."""
         is_watch = (recorded.get("query") or {}).get("watch") == "true"
         if is_watch and self.meanwhile:
-            threading.Thread(target=self._steps, args=(self.meanwhile,), daemon=True).start()
+            self.stepping = threading.Thread(target=self._steps, args=(self.meanwhile,), daemon=True)
+            self.stepping.start()
             self.meanwhile = []
-        # Only a watch waits for time to pass. On a busy machine others would leave the second in which they began.
-        self.served.pace.speed = float("watch" in (recorded.get("query") or {}) or "/watch/" in recorded["path"])
         code, headers, body = self._exchange(recorded)
         # Discovery names the server's address, which is another one here.
-        body = body.replace(f"127.0.0.1:{self.served.port}".encode(), RECORDED_ADDRESS.encode())
+        body = body.replace(f"127.0.0.1:{self.port}".encode(), RECORDED_ADDRESS.encode())
         response = Response(code, _parsed(headers, body, is_watch and code == 200), _warnings(headers))
-        self.headers = headers
+        self.headers, self.content = headers, body
         self._remember(recorded, response)
         return response, None
-
-    headers: http.client.HTTPMessage
 
     def _steps(self, steps: list[tuple[str, str, dict[str, str], Any, str]]) -> None:
         time.sleep(4 * PAUSE)
@@ -89,10 +71,10 @@ class HttpRecorder(Recorder):
             body = (body if isinstance(body, str) else json.dumps(body)).encode()
         user = recorded.get("user", "admin")
         if user != "<none>":
-            headers["Authorization"] = f"Bearer {self.served.token if user == 'admin' else TOKENS[user]}"
+            headers["Authorization"] = f"Bearer {self.tokens[user]}"
         query = urlencode(recorded.get("query") or {})
         path = quote(recorded["path"], safe="/:@%") + (f"?{query}" if query else "")
-        connection = http.client.HTTPSConnection("127.0.0.1", self.served.port, context=self.tls, timeout=30)
+        connection = http.client.HTTPSConnection("127.0.0.1", self.port, context=self.tls, timeout=30)
         try:
             connection.putrequest(recorded["method"], path)
             for name, value in headers.items():
@@ -123,6 +105,41 @@ class HttpRecorder(Recorder):
             if name in wanted and self.headers.get(name) != wanted[name]:
                 found.append(f"header {name}: recorded {wanted[name]!r} got {self.headers.get(name)!r}")
         return found
+
+
+class HttpRecorder(OverHttps):
+    """A recorder whose requests go through the lab's HTTPS server."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        inner, clock = self.server, self.clock
+        self.gate = Gate(clock, inner, Journal(), inner.trace)
+        cluster: Any = SimpleNamespace(
+            gate=self.gate,
+            server=inner,
+            clock=clock,
+            store=self.store,
+            trace=inner.trace,
+            kubelets={},
+            authority=cluster_authority(7, clock.epoch // SECOND),
+            trust=str,  # there is no controller that would publish it
+        )
+        self.served = Server(cluster, port=0, anonymous=True).start()
+        self.served.add_token(TOKENS["alice"], ALICE)
+        self.port, self.tokens = self.served.port, TOKENS | {"admin": self.served.token}
+        self.tls = ssl.create_default_context(cadata=self.served.authority.certificate.decode())
+        self.clock = _Paced(self.gate, clock)  # type: ignore[assignment]
+        self.server = _Locked(self.gate, inner)  # type: ignore[assignment]
+        self.notes: list[str] = []
+
+    def close(self) -> None:
+        """Stop the server."""
+        self.served.stop()
+
+    def send(self, recorded: dict[str, Any]) -> tuple[Response, Request | None]:
+        # Only a watch waits for time to pass. On a busy machine others would leave the second in which they began.
+        self.served.pace.speed = float("watch" in (recorded.get("query") or {}) or "/watch/" in recorded["path"])
+        return super().send(recorded)
 
 
 class _Paced:

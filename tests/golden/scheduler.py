@@ -57,40 +57,12 @@ class Steered(Scheduler):
         return super().pick(slots)
 
 
-class Replay:
-    """One scenario, played again."""
+class Player:
+    """The steps of a scenario that are the same for the lab's scheduler and a real one."""
 
-    def __init__(self, scenario: dict[str, Any]) -> None:
-        self.scenario = scenario
-        self.differences: list[str] = []
-        self.clock = Clock()
-        trace = Trace(self.clock)
-        streams = Streams(scenario.get("seed", 1))
-        self.server = APIServer(Store(), self.clock, streams, trace, admission=admission_plugins())
-        self.server.bootstrap()
-        self.client = Client(self.server.handle, self.clock, trace)
-        user = UserInfo(name="system:kube-scheduler", groups=("system:authenticated",))
-        component = Client(self.server.handle, self.clock, trace, user=user, user_agent="kube-scheduler")
-        self.scheduler = Steered(component, self.clock, streams, trace)
+    def __init__(self, scenario: dict[str, Any], client: Client) -> None:
+        self.scenario, self.client, self.clock = scenario, client, client.clock
         self.conditions: dict[str, Any] = {}
-
-    def play(self) -> list[str]:
-        given = {one["metadata"]["name"] for one in self.scenario["objects"] if one["kind"] == "Namespace"}
-        for name in NAMESPACES:
-            if name in given:
-                continue
-            self.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}})
-        self.client.watch("pods", self.see)
-        self.scheduler.start()
-        for obj in self.scenario["objects"]:
-            self.create(obj)
-        self.clock.run_for(SECOND)
-        for manifest, expected in zip(self.scenario["pods"], self.scenario["results"], strict=True):
-            self.pod(manifest, expected)
-        self.finish()
-        return self.differences
-
-    # --- playing
 
     def create(self, manifest: dict[str, Any]) -> None:
         obj = json.loads(json.dumps(manifest))
@@ -109,6 +81,91 @@ class Replay:
         if status:
             resource = PLURALS[obj["kind"]]
             self.client.patch(resource, metadata["name"], {"status": status}, created.metadata.namespace, "status")
+
+    def preempted(self, uid: str = "") -> list[str]:
+        """The victims deleted (for a Pod); those that were on their way out already are not."""
+        found = self.client.list("events").items
+        mine = [one for one in found if one.reason == "Preempted" and f"by pod {uid}" in one.message]
+        return [f"{one.involvedObject.namespace}/{one.involvedObject.name}" for one in mine]
+
+    def see(self, event: Any) -> None:
+        """Keep the first reason why each Pod was not scheduled."""
+        pod = event.object
+        condition = unscheduled(pod) if event.type in ("ADDED", "MODIFIED") else None
+        if condition is not None:
+            self.conditions.setdefault(f"{pod.metadata.namespace}/{pod.metadata.name}", condition)
+
+    def remove(self, victims: list[str]) -> None:
+        for victim in victims:
+            namespace, name = victim.split("/")
+            try:
+                self.client.delete("pods", name, namespace, grace_period_seconds=0)
+            except ApiError as error:
+                if error.code != 404:
+                    raise
+
+    def act(self, action: dict[str, Any]) -> None:
+        kind, name, namespace = action.get("kind"), action.get("name"), action.get("namespace", "default")
+        if action["op"] == "wait":
+            self.clock.run_for(int(action["seconds"] * SECOND))
+        elif action["op"] == "create":
+            self.create(action["object"])
+        elif action["op"] == "patch":
+            subresource = (action.get("subresource") or "").strip("/")
+            self.client.patch(PLURALS[kind], name, action["patch"], namespace, subresource)
+        else:
+            self.client.delete(PLURALS[kind], name, namespace, grace_period_seconds=0)
+
+    def placements(self) -> dict[str, Any]:
+        keys = [key_of(manifest) for manifest in self.scenario["pods"]]
+        conditions = {}
+        for key in keys:
+            namespace, name = key.split("/")
+            pod = self.client.get("pods", name, namespace)
+            found = next((one for one in pod.status.conditions or () if one.type == "PodScheduled"), None)
+            conditions[key] = shown(found)
+        return {"placements": {key: self.node_of(key) for key in keys}, "conditions": conditions}
+
+    def node_of(self, key: str) -> str | None:
+        namespace, name = key.split("/")
+        try:
+            return self.client.get("pods", name, namespace).spec.nodeName or None
+        except ApiError:
+            return None
+
+
+class Replay(Player):
+    """One scenario, played again."""
+
+    def __init__(self, scenario: dict[str, Any]) -> None:
+        self.differences: list[str] = []
+        clock = Clock()
+        trace = Trace(clock)
+        streams = Streams(scenario.get("seed", 1))
+        self.server = APIServer(Store(), clock, streams, trace, admission=admission_plugins())
+        self.server.bootstrap()
+        super().__init__(scenario, Client(self.server.handle, clock, trace))
+        user = UserInfo(name="system:kube-scheduler", groups=("system:authenticated",))
+        component = Client(self.server.handle, self.clock, trace, user=user, user_agent="kube-scheduler")
+        self.scheduler = Steered(component, self.clock, streams, trace)
+
+    def play(self) -> list[str]:
+        given = {one["metadata"]["name"] for one in self.scenario["objects"] if one["kind"] == "Namespace"}
+        for name in NAMESPACES:
+            if name in given:
+                continue
+            self.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}})
+        self.client.watch("pods", self.see)
+        self.scheduler.start()
+        for obj in self.scenario["objects"]:
+            self.create(obj)
+        self.clock.run_for(SECOND)
+        for manifest, expected in zip(self.scenario["pods"], self.scenario["results"], strict=True):
+            self.pod(manifest, expected)
+        self.finish()
+        return self.differences
+
+    # --- playing
 
     def pod(self, manifest: dict[str, Any], expected: dict[str, Any]) -> None:
         namespace, name = expected["pod"].split("/")
@@ -129,31 +186,9 @@ class Replay:
             self.wait_bound(name, namespace)
         self.compare(expected, preempting, victims)
 
-    def preempted(self, uid: str = "") -> list[str]:
-        """The victims deleted (for a Pod); those that were on their way out already are not."""
-        found = self.client.list("events").items
-        mine = [one for one in found if one.reason == "Preempted" and f"by pod {uid}" in one.message]
-        return [f"{one.involvedObject.namespace}/{one.involvedObject.name}" for one in mine]
-
-    def see(self, event: Any) -> None:
-        """Keep the first reason why each Pod was not scheduled."""
-        pod = event.object
-        condition = unscheduled(pod) if event.type in ("ADDED", "MODIFIED") else None
-        if condition is not None:
-            self.conditions.setdefault(f"{pod.metadata.namespace}/{pod.metadata.name}", condition)
-
     def play_kubelet(self, victims: list[str]) -> None:
         if self.scenario.get("victimTermination") != "atEnd":
             self.remove(victims)
-
-    def remove(self, victims: list[str]) -> None:
-        for victim in victims:
-            namespace, name = victim.split("/")
-            try:
-                self.client.delete("pods", name, namespace, grace_period_seconds=0)
-            except ApiError as error:
-                if error.code != 404:
-                    raise
 
     def wait_bound(self, name: str, namespace: str) -> None:
         if self.scenario.get("victimTermination") == "atEnd":
@@ -190,35 +225,6 @@ class Replay:
             for index, (expected, actual) in enumerate(zip(accepted[0], results, strict=True)):
                 if expected != actual:
                     self.differ(f"action {index}", expected, actual)
-
-    def act(self, action: dict[str, Any]) -> None:
-        kind, name, namespace = action.get("kind"), action.get("name"), action.get("namespace", "default")
-        if action["op"] == "wait":
-            self.clock.run_for(int(action["seconds"] * SECOND))
-        elif action["op"] == "create":
-            self.create(action["object"])
-        elif action["op"] == "patch":
-            subresource = (action.get("subresource") or "").strip("/")
-            self.client.patch(PLURALS[kind], name, action["patch"], namespace, subresource)
-        else:
-            self.client.delete(PLURALS[kind], name, namespace, grace_period_seconds=0)
-
-    def placements(self) -> dict[str, Any]:
-        keys = [result["pod"] for result in self.scenario["results"]]
-        conditions = {}
-        for key in keys:
-            namespace, name = key.split("/")
-            pod = self.client.get("pods", name, namespace)
-            found = next((one for one in pod.status.conditions or () if one.type == "PodScheduled"), None)
-            conditions[key] = shown(found)
-        return {"placements": {key: self.node_of(key) for key in keys}, "conditions": conditions}
-
-    def node_of(self, key: str) -> str | None:
-        namespace, name = key.split("/")
-        try:
-            return self.client.get("pods", name, namespace).spec.nodeName or None
-        except ApiError:
-            return None
 
     # --- comparing
 
@@ -309,6 +315,10 @@ class Replay:
             uid = f"<uid of {pod.metadata.namespace}/{pod.metadata.name}>"
             message = message.replace(pod.metadata.uid, uid)
         return message
+
+
+def key_of(manifest: dict[str, Any]) -> str:
+    return "{namespace}/{name}".format(**manifest["metadata"])
 
 
 def admission_plugins() -> list[str]:

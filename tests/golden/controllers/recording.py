@@ -65,14 +65,15 @@ def load(path: Path) -> Iterator[Scenario]:
     for text in read_lines(path):
         line = json.loads(text)
         if line["type"] == "SCENARIO" and lines:
-            yield _scenario(lines)
+            yield scenario_of(lines)
             lines = []
         lines.append(line)
     if lines:
-        yield _scenario(lines)
+        yield scenario_of(lines)
 
 
-def _scenario(lines: list[dict[str, Any]]) -> Scenario:
+def scenario_of(lines: list[dict[str, Any]]) -> Scenario:
+    """Return the scenario that these lines of a file describe."""
     head = lines[0]
     renamed = json.loads(rename(json.dumps(lines[1:]), aliases(lines)))
     return Scenario(head["scenario"], head["namespace"], head["seconds"], head["hashes"], renamed)
@@ -121,6 +122,22 @@ def _label(path: str, index: int, entry: Any) -> str:
         if path.rsplit(".", 1)[-1].lower().endswith(("containers", "containerstatuses")) and "name" in entry:
             return entry["name"]
     return str(index)
+
+
+def trimmed(obj: dict[str, Any]) -> dict[str, Any]:
+    """Return an object without the fields that recordings leave out."""
+    left_out = ("resourceVersion", "managedFields", "generateName")
+    metadata = {key: value for key, value in obj["metadata"].items() if key not in left_out}
+    return {key: value for key, value in obj.items() if key not in ("apiVersion", "kind")} | {"metadata": metadata}
+
+
+def changes_between(before: dict[str, Any], after: dict[str, Any]) -> list[dict[str, Any]]:
+    """Return the `changes` of a MODIFIED line for two flat states."""
+    return [
+        {"path": path} | {side: state[path] for side, state in (("from", before), ("to", after)) if path in state}
+        for path in sorted(before.keys() | after.keys())
+        if before.get(path, ABSENT) != after.get(path, ABSENT)
+    ]
 
 
 def changed(state: dict[str, Any], changes: list[dict[str, Any]]) -> dict[str, Any]:

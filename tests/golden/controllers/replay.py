@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import re
+from abc import ABC, abstractmethod
 from math import exp
 from typing import Any
 
@@ -19,7 +20,8 @@ from k8slab.sim.clock import EPOCH_US, SECOND, Clock
 from k8slab.sim.seed import Streams
 from tests.golden.controllers.actions import UnknownActionError, deleted, evicted, is_eviction, options, target
 from tests.golden.controllers.kubelets import Script, World
-from tests.golden.controllers.recording import ABSENT, Scenario, flatten
+from tests.golden.controllers.recording import Scenario, changes_between, flatten, trimmed
+from tests.golden.placeholders import ANY
 
 STRATEGIC = "application/strategic-merge-patch+json"
 JOINS = re.compile(r"^node (\S+) joins$")
@@ -70,72 +72,47 @@ def replay(recorded: Scenario, latency: int, write_cost: int, seed: int = 7, une
     return Replay(recorded, latency, write_cost, seed, uneven).run()
 
 
-class Replay:
-    """One run."""
+class Player(ABC):
+    """The actions of a scenario, on a control plane that a subclass provides."""
 
-    def __init__(self, recorded: Scenario, latency: int, write_cost: int, seed: int, uneven: bool) -> None:
-        self.recorded = recorded
-        self.write_cost = write_cost
-        self.clock = Clock(start=-BOOT, epoch=_epoch(recorded))
-        self.trace = Trace(self.clock)
-        self.streams = streams = Streams(seed)
-        self.store = Store()
-        self.names = Names(recorded)
-        self.result = Scenario(recorded.name, recorded.namespace, recorded.seconds, {}, [])
-        server = APIServer(self.store, self.clock, streams, self.trace, watch_latency=latency)
-        server.bootstrap()
-        self.client = Client(server.handle, self.clock, self.trace, user_agent="recorder")
-        self.seen: set[str] = set()
-        self.known = {f"{line.get('kind')}/{line.get('name')}" for line in recorded.lines}
-        self.known |= {line["name"] for line in recorded.events()}
-        self.managers: list[ControllerManager] = []
-        self._start_manager()
-        self.world = World(self.client, self.clock, scripts(recorded), self.names.of_pod)
-        for index in (1, 2, 3, 4):
-            self.world.join(f"n{index}", f"192.168.9.{index}", _labels(f"n{index}"), [])
-        self.clock.run_until(-1)
-        if uneven:
-            self._change_speed()
-        self.store.watch("/registry/", self._observe, self.store.revision + 1)
+    recorded: Scenario
+    result: Scenario
+    client: Client
+    clock: Clock
+    world: World
+    names: Names
+    began = 0
+    """The clock's time at the start of the scenario."""
 
+    @abstractmethod
     def _start_manager(self) -> None:
-        """Another kube-controller-manager; they compete where the recording shows the Lease."""
-        client = Client(self.client.handle, self.clock, self.trace, user_agent="kube-controller-manager")
-        identity = f"<controller-manager-{len(self.managers) + 1}>" if LEASE in self.known else ""
-        # The recorded cluster did not hand out Pod ranges, and its clients' limits were raised.
-        options = {"allocate_node_cidrs": False, "request_time": self.write_cost, "kube_api_qps": 0}
-        manager = ControllerManager(client, self.clock, self.streams, self.trace, identity=identity, **options)
-        manager.start()
-        self.managers.append(manager)
+        """Start another kube-controller-manager."""
 
-    def _change_speed(self) -> None:
-        """Other work on the machine makes each controller slower or faster for a while."""
-        rng = self.streams.stream("speed")
-        for manager in self.managers:
-            for controller in manager.controllers.values():
-                controller.loop.write_cost = int(self.write_cost * exp(rng.uniform(*UNEVENNESS)))
-        self.clock.call_after(WHILE, self._change_speed)
-
+    @abstractmethod
     def _signal(self, number: int) -> None:
-        leader = next(manager for manager in self.managers if manager.leading)
-        if number == KILL:
-            leader.crash()
-        else:
-            leader.stop()
+        """Send a signal to the leading kube-controller-manager."""
 
-    def run(self) -> Scenario:
+    @abstractmethod
+    def _run_kubectl(self, arguments: str) -> kubectl.Result:
+        """Run kubectl in the scenario's namespace."""
+
+    @property
+    def now(self) -> float:
+        return (self.clock.now - self.began) / SECOND
+
+    def play(self) -> None:
+        """Do each action at its time, and wait for the end of the scenario."""
         if not any(line["type"] == "ACTION" and line["action"].startswith("create Namespace") for line in self._head()):
             self.client.create(from_dict(self._unrecorded("Namespace", self.recorded.namespace)))
         for position, line in enumerate(self.recorded.lines):
             if line["type"] == "ACTION":
-                self.clock.run_until(max(self.clock.now, round(line["t"] * SECOND)))
+                self._wait_until(line["t"], position)
                 self._act(line, position)
-        self.clock.run_until(max(self.clock.now, round(self.recorded.seconds * SECOND)))
-        for manager in self.managers:
-            for name, controller in manager.controllers.items():
-                for failure in controller.loop.errors:
-                    self.result.problems.append(f"{failure.time / SECOND:.2f} {name} {failure.key}: {failure.message}")
-        return self.names.apply(self.result)
+        self._wait_until(self.recorded.seconds, len(self.recorded.lines))
+
+    def _wait_until(self, seconds: float, position: int) -> None:
+        """Wait for the recorded time of the line at `position`."""
+        self.clock.run_until(max(self.clock.now, self.began + round(seconds * SECOND)))
 
     def _head(self) -> list[dict[str, Any]]:
         return self.recorded.lines[:2]
@@ -181,7 +158,7 @@ class Replay:
         elif DELETES.search(action) and (gone := deleted(self._around(position)[1])):
             self._delete(*gone, {})
         else:
-            raise UnknownActionError(f"unknown action {action!r}: add it to Replay._do")
+            raise UnknownActionError(f"unknown action {action!r}: add it to Player._do")
 
     def _around(self, position: int) -> tuple[list[dict[str, Any]], list[dict[str, Any]]]:
         """What was recorded before and after an action."""
@@ -234,7 +211,7 @@ class Replay:
         return self.client.scheme.resource(kind.lower())
 
     def _kubectl(self, command: str) -> None:
-        result = kubectl.run(self.names.actual(command.removeprefix("kubectl ")), Session(self))
+        result = self._run_kubectl(self.names.actual(command.removeprefix("kubectl ")))
         text = "\n".join(part.strip() for part in (result.stdout, result.stderr) if part.strip())
         line = {"type": "RESULT", "t": self.now, "action": f"exit {result.exit_code}: {text}", "of": command}
         self.result.lines.append(line)
@@ -247,11 +224,71 @@ class Replay:
         namespace = self.recorded.namespace if resource.namespaced else None
         return self.client.get(resource.group_resource, self.names.actual(found[2]), namespace).metadata.uid
 
-    # --- what happens
 
-    @property
-    def now(self) -> float:
-        return self.clock.now / SECOND
+class Replay(Player):
+    """One run on the lab's API server and controllers."""
+
+    def __init__(self, recorded: Scenario, latency: int, write_cost: int, seed: int, uneven: bool) -> None:
+        self.recorded = recorded
+        self.write_cost = write_cost
+        self.clock = Clock(start=-BOOT, epoch=epoch_of(recorded))
+        self.trace = Trace(self.clock)
+        self.streams = streams = Streams(seed)
+        self.store = Store()
+        self.names = Names(recorded)
+        self.result = Scenario(recorded.name, recorded.namespace, recorded.seconds, {}, [])
+        server = APIServer(self.store, self.clock, streams, self.trace, watch_latency=latency)
+        server.bootstrap()
+        self.client = Client(server.handle, self.clock, self.trace, user_agent="recorder")
+        self.seen: set[str] = set()
+        self.known = {f"{line.get('kind')}/{line.get('name')}" for line in recorded.lines}
+        self.known |= {line["name"] for line in recorded.events()}
+        self.managers: list[ControllerManager] = []
+        self._start_manager()
+        self.world = World(self.client, self.clock, scripts(recorded), self.names.of_pod)
+        join_ordinary_nodes(self.world)
+        self.clock.run_until(-1)
+        if uneven:
+            self._change_speed()
+        self.store.watch("/registry/", self._observe, self.store.revision + 1)
+
+    def _start_manager(self) -> None:
+        """Another kube-controller-manager; they compete where the recording shows the Lease."""
+        client = Client(self.client.handle, self.clock, self.trace, user_agent="kube-controller-manager")
+        identity = f"<controller-manager-{len(self.managers) + 1}>" if LEASE in self.known else ""
+        # The recorded cluster did not hand out Pod ranges, and its clients' limits were raised.
+        options = {"allocate_node_cidrs": False, "request_time": self.write_cost, "kube_api_qps": 0}
+        manager = ControllerManager(client, self.clock, self.streams, self.trace, identity=identity, **options)
+        manager.start()
+        self.managers.append(manager)
+
+    def _change_speed(self) -> None:
+        """Other work on the machine makes each controller slower or faster for a while."""
+        rng = self.streams.stream("speed")
+        for manager in self.managers:
+            for controller in manager.controllers.values():
+                controller.loop.write_cost = int(self.write_cost * exp(rng.uniform(*UNEVENNESS)))
+        self.clock.call_after(WHILE, self._change_speed)
+
+    def _signal(self, number: int) -> None:
+        leader = next(manager for manager in self.managers if manager.leading)
+        if number == KILL:
+            leader.crash()
+        else:
+            leader.stop()
+
+    def run(self) -> Scenario:
+        self.play()
+        for manager in self.managers:
+            for name, controller in manager.controllers.items():
+                for failure in controller.loop.errors:
+                    self.result.problems.append(f"{failure.time / SECOND:.2f} {name} {failure.key}: {failure.message}")
+        return self.names.apply(self.result)
+
+    def _run_kubectl(self, arguments: str) -> kubectl.Result:
+        return kubectl.run(arguments, Session(self))
+
+    # --- what happens
 
     def _observe(self, event: Any) -> None:
         obj = event.kv.value if event.type == "PUT" else event.prev.value
@@ -274,16 +311,7 @@ class Replay:
         if self._is_lease(obj) and obj.metadata.name not in self.seen:
             before = {path: value for path, value in after.items() if path.startswith("metadata.")}
             self.seen.add(obj.metadata.name)
-        changes = [
-            {"path": path, "from": before.get(path, ABSENT), "to": after.get(path, ABSENT)}
-            for path in sorted(before.keys() | after.keys())
-            if before.get(path, ABSENT) != after.get(path, ABSENT)
-        ]
-        for change in changes:
-            for side in ("from", "to"):
-                if change[side] == ABSENT:
-                    del change[side]
-        self.result.lines.append({**line, "type": "MODIFIED", "changes": changes})
+        self.result.lines.append({**line, "type": "MODIFIED", "changes": changes_between(before, after)})
 
     def _is_lease(self, obj: Any) -> bool:
         """One of the Leases for which components compete; the recorder saw them whole at their first change."""
@@ -329,7 +357,9 @@ class Names:
         if obj.kind == "Job" and SCHEDULED in (metadata.annotations or {}):
             minute = metadata.name.rpartition("-")[2]
             self.hashes.setdefault(minute, f"<minute:{sum('minute' in h for h in self.hashes.values()) + 1}>")
-        if not metadata.generateName or metadata.name in self.by_actual:
+        # A real StatefulSet's Pods have a generateName, although their names are not random.
+        is_random = metadata.generateName and ANY["<rand5>"].fullmatch(metadata.name[-5:])
+        if not is_random or metadata.name in self.by_actual:
             return
         base = self._hashed(metadata.generateName.removesuffix("-"))
         key = (obj.kind, base)
@@ -396,11 +426,17 @@ class Session:
         raise FileNotFoundError(path)
 
 
+def join_ordinary_nodes(world: World) -> None:
+    """Register n1 to n4, which serve the scenarios that bring no nodes."""
+    for index in (1, 2, 3, 4):
+        world.join(f"n{index}", f"192.168.9.{index}", _labels(f"n{index}"), [])
+
+
 def _labels(name: str) -> dict[str, str]:
     return {"kubernetes.io/arch": "amd64", "kubernetes.io/hostname": name, "kubernetes.io/os": "linux"}
 
 
-def _epoch(recorded: Scenario) -> int:
+def epoch_of(recorded: Scenario) -> int:
     """The time of day at which the scenario began, so that CronJobs' minutes come when they came."""
     for line in recorded.lines:
         if line["type"] == "ADDED" and line["kind"] == "Job" and "<minute:1>" in line["name"]:
@@ -409,12 +445,7 @@ def _epoch(recorded: Scenario) -> int:
 
 
 def _plain(obj: Any) -> dict[str, Any]:
-    data = to_dict(obj)
-    data.pop("apiVersion", None)
-    data.pop("kind", None)
-    for name in ("resourceVersion", "managedFields", "generateName"):
-        data["metadata"].pop(name, None)
-    return data
+    return trimmed(to_dict(obj))
 
 
 def scripts(recorded: Scenario) -> dict[str, list[Script]]:
