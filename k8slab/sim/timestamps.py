@@ -12,7 +12,7 @@ _DIGITS = tuple(f"{number:02}" for number in range(60))
 @lru_cache(maxsize=64)
 def _date(days: int) -> str:
     """Return the date ``days`` days after 1970-01-01."""
-    return (_UNIX + timedelta(days=days)).strftime("%Y-%m-%d")
+    return (_UNIX + timedelta(days=days)).date().isoformat()
 
 
 def rfc3339(unix_us: int) -> str:

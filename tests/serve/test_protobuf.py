@@ -150,3 +150,10 @@ def test_no_bytes_do_harm(raw: bytes) -> None:
 def test_the_wire_format_ends(raw: bytes) -> None:
     with contextlib.suppress(WireError):
         assert len(list(fields(raw))) <= len(raw)
+
+
+def test_a_time_in_the_year_1_has_four_digits() -> None:
+    lease = message((2, message((3, message((1, -62135596798))))))
+    assert decode(body("coordination.k8s.io/v1", "Lease", lease))["spec"] == {
+        "acquireTime": "0001-01-01T00:00:02.000000Z"
+    }

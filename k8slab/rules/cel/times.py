@@ -37,7 +37,7 @@ def read_duration(text: str) -> timedelta:
 
 def timestamp_text(value: datetime) -> str:
     """Format a timestamp in RFC 3339."""
-    text = value.strftime("%Y-%m-%dT%H:%M:%S")
+    text = value.replace(tzinfo=None).isoformat(timespec="seconds")
     fraction = f".{value.microsecond:06d}".rstrip("0") if value.microsecond else ""
     return f"{text}{fraction}Z"
 
