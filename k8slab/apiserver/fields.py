@@ -1,7 +1,7 @@
 """The fields that each resource supports in field selectors, and their accessors.
 
 Follows the field label conversion functions (`pkg/apis/core/v1/conversion.go` and its siblings) and the resources'
-`GetAttrs`. All resources support metadata.name and metadata.namespace.
+`GetAttrs`. All resources support metadata.name, and most support metadata.namespace.
 """
 
 from __future__ import annotations
@@ -70,6 +70,7 @@ _INVOLVED = ("kind", "namespace", "name", "uid", "apiVersion", "resourceVersion"
 FIELDS: dict[tuple[str, str], dict[str, Reader]] = {
     ("", "pods"): {
         "spec.nodeName": node_name,
+        "spec.host": node_name,
         **_paths("spec.restartPolicy", "spec.schedulerName", "spec.serviceAccountName", "status.podIP"),
         **_paths("status.phase", "status.nominatedNodeName"),
         "spec.hostNetwork": FieldPath("spec.hostNetwork", "false"),
@@ -82,15 +83,21 @@ FIELDS: dict[tuple[str, str], dict[str, Reader]] = {
     ("", "replicationcontrollers"): {"status.replicas": FieldPath("status.replicas", "0")},
     ("", "events"): {
         **_paths(*(f"involvedObject.{name}" for name in _INVOLVED)),
-        **_paths("reason", "type"),
-        "reportingComponent": event_source,
+        **_paths("reason", "reportingComponent", "type"),
         "source": event_source,
+    },
+    # Selectors read the stored object, which is a core Event.
+    ("events.k8s.io", "events"): {
+        **{f"regarding.{name}": FieldPath(f"involvedObject.{name}") for name in _INVOLVED},
+        **_paths("reason", "type"),
+        "reportingController": FieldPath("reportingComponent"),
     },
     ("batch", "jobs"): {"status.successful": FieldPath("status.succeeded", "0")},
     ("certificates.k8s.io", "certificatesigningrequests"): _paths("spec.signerName"),
     ("resource.k8s.io", "resourceslices"): _paths("spec.nodeName", "spec.driver"),
 }
-FIELDS["events.k8s.io", "events"] = FIELDS["", "events"]
+NO_NAMESPACE = frozenset({"certificatesigningrequests", "namespaces", "nodes", "resourceslices"})
+"""The built-in resources that reject metadata.namespace. Other cluster-scoped ones accept it."""
 
 UNSPECIFIC_REFUSAL = {
     ("", "pods"): "field label not supported: {}",
@@ -100,6 +107,7 @@ UNSPECIFIC_REFUSAL = {
     ("", "services"): "field label not supported: {}",
     ("", "replicationcontrollers"): "field label not supported: {}",
     ("", "events"): "field label not supported: {}",
+    ("events.k8s.io", "events"): "field label not supported: {}",
     ("batch", "jobs"): 'field label "{}" not supported for Job',
     ("certificates.k8s.io", "certificatesigningrequests"): "field label not supported: {}",
     ("resource.k8s.io", "resourceslices"): ("field label not supported for resource.k8s.io/v1, Kind=ResourceSlice: {}"),
@@ -127,6 +135,8 @@ class ContentPath:
 
 def reader_of(resource: Resource, path: str) -> Reader | None:
     """Return the accessor for a resource's selectable field, or None if the field is not selectable."""
+    if resource.custom and path == "metadata.namespace" and not resource.namespaced:
+        return None
     if resource.custom and path not in ("metadata.name", "metadata.namespace"):
         return ContentPath(path) if path in resource.selectable else None
     return reader(resource.group, resource.plural, path)
@@ -142,7 +152,7 @@ def reader(group: str, plural: str, path: str) -> Reader | None:
     if path == "metadata.name":
         return name_of
     if path == "metadata.namespace":
-        return namespace_of
+        return None if plural in NO_NAMESPACE and (group, plural) in FIELDS else namespace_of
     return FIELDS.get((group, plural), {}).get(path)
 
 
