@@ -11,6 +11,7 @@ from typing import Any
 from k8slab.api.ownership import controller_of
 from k8slab.client import Client, Informer
 from k8slab.client.client import STRATEGIC_PATCH
+from k8slab.controllers.podmatcher import PodMatcher
 from k8slab.errors import ApiError
 
 OWNER_INDEX = "controller-uid"
@@ -41,6 +42,21 @@ def resolve(owners: Informer, kind: str, obj: Any) -> Any:
         return None
     owner = owners.get(obj.metadata.namespace, reference.name)
     return owner if owner is not None and owner.metadata.uid == reference.uid else None
+
+
+def adopters(owners: Informer, obj: Any) -> list[Any]:
+    """Return the owners whose selector matches an object, if it has no controller."""
+    if controller_of(obj) is not None:
+        return []
+    return [owner for owner in owners.list(obj.metadata.namespace) if PodMatcher(owner.spec.selector).matches(obj)]
+
+
+def other_claimants(owners: Informer, kind: str, old: Any, new: Any) -> list[Any]:
+    """Return the owners that an update concerns besides the object's controller: the former one, and any adopters."""
+    if (old.metadata.ownerReferences, old.metadata.labels) == (new.metadata.ownerReferences, new.metadata.labels):
+        return []
+    former = resolve(owners, kind, old) if controller_of(old) != controller_of(new) else None
+    return ([] if former is None else [former]) + adopters(owners, new)
 
 
 def candidates(informer: Informer, owner: Any) -> list[Any]:

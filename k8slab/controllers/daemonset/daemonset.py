@@ -4,14 +4,22 @@ from __future__ import annotations
 
 from k8slab.api.apps_v1 import ControllerRevision, DaemonSet, DaemonSetStatus
 from k8slab.api.core_v1 import Node, Pod
-from k8slab.api.ownership import controller_of, controller_reference
+from k8slab.api.ownership import controller_reference
 from k8slab.client import Request, Result
 from k8slab.controllers import history
 from k8slab.controllers import pods as podlib
 from k8slab.controllers.controller import Controller
 from k8slab.controllers.daemonset import placement, updating
 from k8slab.controllers.expectations import Expectations
-from k8slab.controllers.ownership import OWNER_INDEX, Claims, add_owner_indexes, candidates, resolve
+from k8slab.controllers.ownership import (
+    OWNER_INDEX,
+    Claims,
+    add_owner_indexes,
+    adopters,
+    candidates,
+    other_claimants,
+    resolve,
+)
 from k8slab.controllers.podmatcher import PodMatcher
 from k8slab.controllers.templatehash import template_hash
 from k8slab.errors import ApiError
@@ -39,6 +47,7 @@ class DaemonSetController(Controller):
         self.owners.add_handler(self.enqueue, self.enqueue_new, self.enqueue)
         self.revisions = self.informer("controllerrevisions")
         add_owner_indexes(self.revisions)
+        self.revisions.add_handler(self._revision_added, self._revision_updated, self._enqueue_owner)
         self.nodes = self.informer("nodes")
         self.nodes.add_handler(self._node_added, self._node_updated)
         self.pods = self.informer("pods")
@@ -64,6 +73,19 @@ class DaemonSetController(Controller):
             if placement.should_run(owner, old) != placement.should_run(owner, new):
                 self.enqueue(owner)
 
+    def _revision_added(self, revision: ControllerRevision) -> None:
+        for candidate in adopters(self.owners, revision):
+            self.enqueue(candidate)
+
+    def _revision_updated(self, old: ControllerRevision, new: ControllerRevision) -> None:
+        for other in other_claimants(self.owners, "DaemonSet", old, new):
+            self.enqueue(other)
+        self._enqueue_owner(new)
+
+    def _enqueue_owner(self, revision: ControllerRevision) -> None:
+        if owner := resolve(self.owners, "DaemonSet", revision):
+            self.enqueue(owner)
+
     def _pod_added(self, pod: Pod) -> None:
         if pod.metadata.deletionTimestamp is not None:
             self._pod_deleted(pod)
@@ -72,19 +94,16 @@ class DaemonSetController(Controller):
         if owner is not None:
             self.expectations.created(Request(owner.metadata.namespace, owner.metadata.name))
             self.enqueue(owner)
-        elif controller_of(pod) is None:
-            for candidate in self.owners.list(pod.metadata.namespace):
-                if PodMatcher(candidate.spec.selector).matches(pod):
-                    self.enqueue(candidate)
+        else:
+            for candidate in adopters(self.owners, pod):
+                self.enqueue(candidate)
 
     def _pod_updated(self, old: Pod, new: Pod) -> None:
         if new.metadata.deletionTimestamp is not None:
             self._pod_deleted(new)
             return
-        if old.metadata.ownerReferences != new.metadata.ownerReferences:
-            former = self._resolve(old)
-            if former is not None:
-                self.enqueue(former)
+        for other in other_claimants(self.owners, "DaemonSet", old, new):
+            self.enqueue(other)
         owner = self._resolve(new)
         if owner is not None:
             self.enqueue(owner)

@@ -14,7 +14,7 @@ from k8slab.client import Request, Result
 from k8slab.controllers import pods as podlib
 from k8slab.controllers.controller import Controller
 from k8slab.controllers.expectations import Expectations
-from k8slab.controllers.ownership import Claims, add_owner_indexes, candidates, resolve
+from k8slab.controllers.ownership import Claims, add_owner_indexes, adopters, candidates, other_claimants, resolve
 from k8slab.controllers.podmatcher import PodMatcher
 from k8slab.controllers.replicaset.ranking import removal_order
 from k8slab.errors import ApiError
@@ -78,12 +78,15 @@ class JobController(Controller):
         if job is not None:
             self.expectations.created(Request(job.metadata.namespace, job.metadata.name))
             self._enqueue_batched(job)
-        elif controller_of(pod) is None:
-            for candidate in self.jobs.list(pod.metadata.namespace):
-                if PodMatcher(candidate.spec.selector).matches(pod):
-                    self._enqueue_batched(candidate)
+        elif controller_of(pod) is None or pod.metadata.deletionTimestamp is not None:
+            if sync.FINALIZER in (pod.metadata.finalizers or ()):
+                self._release_orphan(pod)
+            for candidate in adopters(self.jobs, pod):
+                self._enqueue_batched(candidate)
 
     def _pod_updated(self, old: Pod, new: Pod) -> None:
+        for other in other_claimants(self.jobs, "Job", old, new):
+            self._enqueue_batched(other)
         job = self._resolve(new)
         if job is not None:
             if new.metadata.deletionTimestamp is not None:
@@ -126,6 +129,7 @@ class JobController(Controller):
             return Result(requeue_after=sync.BATCH_PERIOD)
         matches = PodMatcher(job.spec.selector).matches
         pods = Claims(self.client, job, "pods", "jobs", matches, sync.FINALIZER).claim(candidates(self.pods, job))
+        pods = [pod if controller_of(pod) else _with_finalizer(pod) for pod in pods]
         backoff = self.backoffs.setdefault(request, Backoff())
         return sync.Sync(self, request, job, pods, backoff).run()
 
@@ -260,6 +264,12 @@ def is_finished(job: Job) -> bool:
     """Return whether a Job is Complete or Failed."""
     found = (job.status.conditions or ()) if job.status is not None else ()
     return any(c.type in ("Complete", "Failed") and c.status == "True" for c in found)
+
+
+def _with_finalizer(pod: Pod) -> Pod:
+    """Add the finalizer that adoption has just written, which the cached Pod does not have yet."""
+    finalizers = tuple(dict.fromkeys((*(pod.metadata.finalizers or ()), sync.FINALIZER)))
+    return pod.replace(metadata=pod.metadata.replace(finalizers=finalizers))
 
 
 def _with_index(template: PodTemplateSpec, name: str, index: int) -> object:

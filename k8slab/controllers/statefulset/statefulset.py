@@ -78,8 +78,14 @@ class StatefulSetController(Controller):
                 candidates(self.revisions, owner)
             )
         )
-        members = [pod for pod in candidates(self.pods, owner) if identity.is_member(owner, pod)]
-        pods = Claims(self.client, owner, "pods", "statefulsets", matcher.matches).claim(members)
+        claims = Claims(
+            self.client,
+            owner,
+            "pods",
+            "statefulsets",
+            lambda pod: identity.is_member(owner, pod) and matcher.matches(pod),
+        )
+        pods = claims.claim(candidates(self.pods, owner))
         current, update = self._revisions(owner, revisions)
         rollout = Rollout(self, owner, pods, current, update, self._template(owner, current, update))
         failure: ApiError | None = None
