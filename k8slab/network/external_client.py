@@ -126,7 +126,8 @@ def send(network: Network, address: str, request: HTTPRequest) -> Answer:
     """Send a request to a node or a load balancer. Other addresses are not routed from outside."""
     if network.desktop and address == LOOPBACK:
         node = next(iter(network.stacks.values()))
-        if node.powered and localhost.balanced_address(network, request.port):
+        has_host_ip = node.published(request.port, address=LOOPBACK) != node.published(request.port)
+        if node.powered and (has_host_ip or localhost.balanced_address(network, request.port)):
             return network.send(node.source(), {}, address, request.port, request)
         address = node.address
     is_external = any(address in each.externals for each in network.rulebook.rules.by_address.values())

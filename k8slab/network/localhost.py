@@ -32,7 +32,8 @@ def balanced_address(network: Network, port: int, protocol: str = "TCP") -> str:
 def is_published(network: Network, node: str, port: int) -> bool:
     """Return whether a port of a node's localhost leads to a Pod: as a load balancer, a node port or a `hostPort`."""
     is_node_port = any(each.nodePort == port for _service, each in _ports(network))
-    return is_node_port or bool(balanced_address(network, port) or network.stacks[node].published(port))
+    host_port = network.stacks[node].published(port, address="127.0.0.1")
+    return is_node_port or bool(balanced_address(network, port) or host_port)
 
 
 def refusal(network: Network, place: str, host: str, port: int) -> Hop | None:

@@ -48,6 +48,7 @@ class Packet:
         "crossed",
         "here",
         "hops",
+        "loopback",
         "network",
         "port",
         "protocol",
@@ -76,8 +77,9 @@ class Packet:
         self.ruler: tuple[Stack, ServicePort] | None = None  # the node and the rules that chose the endpoint
         self.here: Stack | None = network.stacks.get(source.node)
         self.crossed = self.here is None
+        self.loopback = ""  # the original destination, if it is on the node's loopback interface
         if self.here is not None and source.pod is None and address.startswith("127."):
-            self.address, self.client = self.here.address, LOOPBACK
+            self.address, self.client, self.loopback = self.here.address, LOOPBACK, address
             if network.desktop and (service := localhost.balanced_address(network, port, protocol)):
                 self._note(self.here.place, "balance", f"the load balancer on localhost forwards it to {service}")
                 self.address, self.client = service, source.address
@@ -217,7 +219,7 @@ class Packet:
 
     def _published(self, here: Stack) -> int:
         """Apply a container's `hostPort` mapping on this node (the `portmap` plugin)."""
-        found = here.published(self.port, self.protocol)
+        found = here.published(self.port, self.protocol, self.loopback)
         if found is not None:
             to = f"{found[0]}:{found[1]}"
             rule = f"-A CNI-HOSTPORT-DNAT -p {self.protocol.lower()} --dport {self.port} -j DNAT --to-destination {to}"

@@ -152,13 +152,17 @@ class Stack:
             return Source(self.name, self.address)
         return Source(self.name, sender.ip, sender.pod)
 
-    def published(self, port: int, protocol: str = "TCP") -> tuple[str, int] | None:
-        """Return the Pod IP and container port that a `hostPort` maps to, or None."""
+    def published(self, port: int, protocol: str = "TCP", address: str = "") -> tuple[str, int] | None:
+        """Return the Pod IP and container port that a `hostPort` maps to, or None.
+
+        `address` is the packet's destination, by default the node's own. A `hostIP` limits a mapping to one address.
+        """
+        host_ips = (None, "", "0.0.0.0", address or self.address)
         for worker in self._machine.workers.values():
             if worker.sandbox.ready and not worker.pod.spec.hostNetwork:
                 for container in worker.pod.spec.containers:
                     for each in container.ports or ():
-                        if each.hostPort == port and (each.protocol or "TCP") == protocol:
+                        if each.hostPort == port and (each.protocol or "TCP") == protocol and each.hostIP in host_ips:
                             return worker.ip, each.containerPort
         return None
 
