@@ -9,6 +9,9 @@ from msgspec.structs import replace
 
 from k8slab.api.request import Request, Response
 from k8slab.apiserver.encoding import encode, headers_of, plain
+from k8slab.apiserver.routes import is_true
+from k8slab.serve.response_stream import PLAIN, log_stream
+from k8slab.serve.upgrade import WEBSOCKET, upgrade_of
 
 if TYPE_CHECKING:
     from k8slab.serve.cluster_access import Door
@@ -16,38 +19,35 @@ if TYPE_CHECKING:
 
 #: Seconds between polls of a followed log.
 INTERVAL = 0.25
-PLAIN = "text/plain"
+#: The maximum number of bytes of a log in one WebSocket message.
+MESSAGE_SIZE = 2048
 #: The parameters that select a part of the log.
 PARTIAL = ("tailLines", "sinceSeconds", "sinceTime", "limitBytes", "follow")
 
 
 async def serve_log(door: Door, exchange: Exchange, request: Request) -> None:
     """Send a container's log. With `follow`, stream it until the container or the client exits."""
-    follow = request.options.parameters.get("follow") in ("true", "1") and "previous" not in exchange.query
+    follow = is_true(exchange.query.get("follow")) and not is_true(exchange.query.get("previous"))
     follower = Follower(door, request)
     response = await door.enter(follower.begin) if follow else await door.handle(request)
     if not response.is_success:
         await exchange.answer(response.code, encode(plain(response.body)), headers=headers_of(response))
-    elif not follow:
-        await exchange.answer(200, _text(response), PLAIN)
+    elif follow or upgrade_of(exchange) == WEBSOCKET:
+        await _stream(exchange, follower if follow else None, _text(response))
     else:
-        await _follow(exchange, follower, _text(response))
+        await exchange.answer(200, _text(response), PLAIN)
 
 
-async def _follow(exchange: Exchange, follower: Follower, text: bytes) -> None:
-    gone = asyncio.ensure_future(exchange.gone())
-    try:
-        await exchange.begin(PLAIN)
-        while not gone.done():
+async def _stream(exchange: Exchange, follower: Follower | None, text: bytes) -> None:
+    async with log_stream(exchange) as response:
+        await response.send([b""])  # A WebSocket client gets an empty message first.
+        while not response.gone.done():
             if text:
-                await exchange.write(text)
-            if follower.ended:
-                await exchange.end()
+                await response.send([text[start : start + MESSAGE_SIZE] for start in range(0, len(text), MESSAGE_SIZE)])
+            if follower is None or follower.ended:
                 return
-            await asyncio.wait((gone,), timeout=INTERVAL)
+            await asyncio.wait((response.gone,), timeout=INTERVAL)
             text = await follower.door.enter(follower.more)
-    finally:
-        gone.cancel()
 
 
 class Follower:
@@ -93,7 +93,8 @@ class Follower:
             return None
         wanted = request.options.parameters.get("container")
         status = pod.status
-        for each in (*(status.containerStatuses or ()), *(status.initContainerStatuses or ())):
+        groups = (status.containerStatuses, status.initContainerStatuses, status.ephemeralContainerStatuses)
+        for each in (each for group in groups for each in group or ()):
             if wanted in (None, "", each.name) and each.state is not None and each.state.running is not None:
                 return pod.metadata.uid, each.restartCount, each.state.running.startedAt
         return None

@@ -16,6 +16,7 @@ from k8slab.api.request import ERROR, Request, Response, WatchEvent
 from k8slab.apiserver.encoding import encode_event
 from k8slab.apiserver.presentation import present
 from k8slab.errors import ConnectionRefused
+from k8slab.serve.response_stream import watch_stream
 
 if TYPE_CHECKING:
     from k8slab.apiserver import APIServer
@@ -184,22 +185,19 @@ async def serve_watch(
     door: Door, exchange: Exchange, stream: Stream, request: Request, accept: str, cache: EventCache, timeout: float
 ) -> None:
     """Send events until the client disconnects, falls behind, or `timeout` seconds have passed."""
-    gone = asyncio.ensure_future(exchange.gone())
-    gone.add_done_callback(stream.close)
     loop = asyncio.get_running_loop()
     endings = [loop.call_later(timeout, stream.close), loop.call_later(timeout + PATIENCE, exchange.abort)]
     try:
-        await exchange.begin("application/json")
-        is_first = True
-        while events := await stream.take():
-            parts = []
-            for event in events:
-                parts.append(await door.convert(accept, cache.encoded, event, request, accept, is_first))
-                is_first = False
-            await exchange.write(b"".join(parts))
-            exchange.meter.told(len(events))
-        await exchange.end()
+        async with watch_stream(exchange) as response:
+            response.gone.add_done_callback(stream.close)
+            is_first = True
+            while events := await stream.take():
+                parts = []
+                for event in events:
+                    parts.append(await door.convert(accept, cache.encoded, event, request, accept, is_first))
+                    is_first = False
+                await response.send(parts)
+                exchange.meter.told(len(events))
     finally:
         for ending in endings:
             ending.cancel()
-        gone.cancel()

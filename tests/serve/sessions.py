@@ -142,7 +142,8 @@ class WebSocket:
                 self._partial += bytes(event.data)
                 if event.message_finished:
                     self.messages.append(self._partial)
-                    self.channels[self._partial[0]] = self.channels.get(self._partial[0], b"") + self._partial[1:]
+                    for channel in self._partial[:1]:
+                        self.channels[channel] = self.channels.get(channel, b"") + self._partial[1:]
                     self._partial = b""
             elif isinstance(event, CloseConnection):
                 self.code = event.code

@@ -15,7 +15,7 @@ pytest.importorskip("wsproto", reason="the extra `serve` is not installed")
 from k8slab.cluster.cluster import replay
 from k8slab.serve.server import Server
 from k8slab.sim.journal import Journal
-from tests.serve.conftest import Caller
+from tests.serve.conftest import Caller, until
 from tests.serve.sessions import Refused, Spdy, Upgraded, WebSocket, path_of, port_prefix
 
 V5, V4 = "v5.channel.k8s.io", "v4.channel.k8s.io"
@@ -349,3 +349,24 @@ def test_sessions_are_replayed(call: Caller, server: Server, namespace: str) -> 
     again = replay(Journal.loads(journal))
     assert again.store.revision == revision
     assert again.server.peek("pods", "p", namespace).status == status
+
+
+# -- logs and watches -------------------------------------------------------------------------------------------------
+
+
+@pytest.mark.parametrize("protocol", ["binary.k8s.io", "base64.binary.k8s.io"])
+def test_a_log_over_websocket(call: Caller, pod: str, protocol: str) -> None:
+    path = path_of("default", pod, "log", limitBytes=40)
+    expected = until(lambda: call("GET", path).text)
+    client = WebSocket(call, path, protocol)
+    client.to_end()
+    messages = [base64.b64decode(each) if "64" in protocol else each for each in client.messages]
+    assert (client.protocol, messages, client.code) == (protocol, [b"", expected], 1000)
+
+
+def test_a_watch_over_websocket_has_one_event_in_each_message(call: Caller) -> None:
+    client = WebSocket(call, "/api/v1/namespaces?watch=true")
+    while len(client.messages) < 2:
+        assert client.step()
+    client.wire.close()
+    assert [json.loads(each)["type"] for each in client.messages[:2]] == ["ADDED", "ADDED"]
