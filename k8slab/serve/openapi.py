@@ -7,15 +7,17 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Iterable
+from functools import lru_cache
 from typing import TYPE_CHECKING, Any
 
 from k8slab.api.codec import to_dict
-from k8slab.api.meta_v1 import ObjectMeta
+from k8slab.api.meta_v1 import ListMeta, ObjectMeta
 from k8slab.api.request import Response
 from k8slab.api.schema import Definitions, Schema, object_meta, type_meta
 from k8slab.api.scheme import NoMatch, Resource
 from k8slab.apiserver.encoding import encode
 from k8slab.serve import swagger
+from k8slab.serve.custom_schemas import PRESERVES, published
 from k8slab.serve.exchange import JSON, TEXT
 
 if TYPE_CHECKING:
@@ -62,6 +64,7 @@ class OpenAPI:
     def __init__(self, server: APIServer) -> None:
         self._server = server
         self._made: dict[str, tuple[tuple[object, ...], bytes]] = {}
+        self._builtin: dict[str, Any] = {}
 
     def document(self, path: str, accept: str = "") -> tuple[Response, str]:
         """Return the response and content type for a path below `/openapi/`."""
@@ -90,8 +93,7 @@ class OpenAPI:
         return tuple(each for each in self._server.scheme.all_resources() if not each.untyped)
 
     def _entry(self, name: str) -> dict[str, str]:
-        digest = hashlib.sha512(self._cached(name)).hexdigest().upper()
-        return {"serverRelativeURL": f"/openapi/v3/{name}?hash={digest}"}
+        return {"serverRelativeURL": f"/openapi/v3/{name}?hash={digest(self._cached(name))}"}
 
     def _cached(self, name: str) -> bytes:
         version = (self._server.version, *self._version(name))
@@ -108,9 +110,23 @@ class OpenAPI:
         return ()
 
     def _document(self, name: str) -> bytes:
-        if name == "v2.protobuf":
-            return swagger.encode(self._v2())
-        return encode(self._v2() if name == "v2" else self._v3(name))
+        if name == "builtin.protobuf":
+            return swagger.encode(self._builtin_v2())
+        if not name.startswith("v2"):
+            return encode(self._v3(name))
+        builtin, custom = self._builtin_v2(), self._v2(custom=True)
+        if name == "v2":
+            return encode(custom | {part: builtin[part] | custom[part] for part in ("paths", "definitions")})
+        added = {key: schema for key, schema in custom["definitions"].items() if key not in builtin["definitions"]}
+        # A protobuf decoder merges concatenated messages, so the large built-in part is encoded only once.
+        more = swagger.encode(custom | {"definitions": added}) if added else b""
+        return self._cached("builtin.protobuf") + more
+
+    def _builtin_v2(self) -> dict[str, Any]:
+        """Return the part of the v2 document that no CRD changes."""
+        if not self._builtin or self._builtin["info"]["version"] != self._server.version:
+            self._builtin = self._v2(custom=False)
+        return self._builtin
 
     def _v3(self, name: str) -> dict[str, Any]:
         definitions = Definitions("#/components/schemas/")
@@ -125,11 +141,12 @@ class OpenAPI:
             "components": {"schemas": dict(sorted(definitions.schemas.items()))},
         }
 
-    def _v2(self) -> dict[str, Any]:
+    def _v2(self, custom: bool) -> dict[str, Any]:
         definitions = Definitions("#/definitions/")
         paths: dict[str, Any] = {}
         for resource in self._resources():
-            paths |= Paths(self._server, definitions, resource).made()
+            if resource.custom == custom:
+                paths |= Paths(self._server, definitions, resource).made()
         return {
             "swagger": "2.0",
             "info": {"title": "Kubernetes", "version": self._server.version},
@@ -219,10 +236,8 @@ class Paths:
         resource = self._resource
         if not resource.custom:
             return self._definitions.reference(resource.cls)
-        schema = dict(self._custom() or {"type": "object", "x-kubernetes-preserve-unknown-fields": True})
-        properties = schema.get("properties", {})
-        metadata = object_meta(self._definitions.reference(ObjectMeta))
-        schema["properties"] = {**properties, **type_meta(), "metadata": metadata}
+        standard = {**type_meta(), "metadata": object_meta(self._definitions.reference(ObjectMeta))}
+        schema = published(self._custom() or {"type": "object", PRESERVES: True}, standard, self._is_v3)
         kind = {"group": resource.group, "kind": resource.kind, "version": resource.version}
         schema["x-kubernetes-group-version-kind"] = [kind]
         return self._definitions.add(self._custom_name(), schema)
@@ -241,11 +256,23 @@ class Paths:
         return (found.get("schema") or {}).get("openAPIV3Schema")
 
     def _list_schema(self) -> Schema:
-        if self._resource.custom:
-            items = {"type": "array", "items": self._schema()}
-            shape: Schema = {"type": "object", "required": ["items"], "properties": {"items": items}}
-            return self._definitions.add(f"{self._custom_name()}List", shape)
-        return self._definitions.list_of(self._resource.cls) if "list" in self._resource.verbs else {}
+        resource = self._resource
+        if not resource.custom:
+            return self._definitions.list_of(resource.cls) if "list" in resource.verbs else {}
+        items, metadata = {"type": "array", "items": self._schema()}, self._definitions.reference(ListMeta)
+        kind = {"group": resource.group, "kind": resource.list_kind, "version": resource.version}
+        schema = {
+            "description": f"{resource.list_kind} is a list of {resource.kind}",
+            "type": "object",
+            "required": ["items"],
+            "properties": {
+                **type_meta(),
+                "items": items,
+                "metadata": {"allOf": [metadata]} if self._is_v3 else metadata,
+            },
+            "x-kubernetes-group-version-kind": [kind],
+        }
+        return self._definitions.add(f"{self._custom_name()}List", schema)
 
     def _subresource_schema(self, api_version: str, kind: str, schema: Schema) -> Schema:
         if not kind or kind.endswith("Options") or kind == self._resource.kind:
@@ -255,6 +282,12 @@ class Paths:
         except NoMatch:
             return schema
         return self._definitions.reference(cls)
+
+
+@lru_cache(maxsize=4)
+def digest(document: bytes) -> str:
+    """Return the hash of a document, which is also its ETag."""
+    return hashlib.sha512(document).hexdigest().upper()
 
 
 def _root(resource: Resource) -> str:
