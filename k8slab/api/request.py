@@ -139,6 +139,10 @@ class Response(Struct):
     code: int
     body: Any
     warnings: tuple[str, ...] = ()
+    content_type: str = ""
+    """The Content-Type header of a proxied response."""
+    location: str = ""
+    """The Location header of a proxied response."""
 
     @property
     def is_success(self) -> bool:

@@ -61,9 +61,17 @@ def wants_pretty(query: dict[str, str], user_agent: str) -> bool:
     return wish in ("true", "1", "") if wish is not None else user_agent.startswith(READERS)
 
 
+def detect_content_type(text: str) -> str:
+    """Return the likely content type of a proxied response that declares none."""
+    known = {"<": "text/html", "{": "application/json", "[": "application/json"}
+    return known.get(text.lstrip()[:1], "text/plain; charset=utf-8")
+
+
 def headers_of(response: Response) -> list[tuple[bytes, bytes]]:
-    """Return a response's Warning and Retry-After headers."""
+    """Return a response's Warning, Location and Retry-After headers."""
     headers = [(b"warning", f'299 - "{_quoted(text)}"'.encode()) for text in response.warnings]
+    if response.location:
+        headers.append((b"location", _quoted(response.location).encode()))
     body = response.body
     if isinstance(body, dict) and body.get("kind") == "Status":
         retry = (body.get("details") or {}).get("retryAfterSeconds")

@@ -8,6 +8,8 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from k8slab.api.request import Request
+from k8slab.apiserver.admission.dynamic.hooks import REVIEW_GROUPS
 from k8slab.errors import ApiError, not_acceptable
 
 JSON = "application/json"
@@ -36,7 +38,15 @@ def clauses(accept: str) -> list[Clause]:
     return [clause for _, clause in sorted(found, key=lambda pair: -pair[0])]
 
 
-def choose(accept: str, verb: str) -> tuple[str, str]:
+def negotiate(accept: str, request: Request) -> tuple[str, str]:
+    """Return the result of `choose` for a request. The proxy subresource accepts any media type."""
+    if request.subresource == "proxy":
+        return JSON, ""
+    is_virtual = request.group in REVIEW_GROUPS or (request.group, request.resource) == ("", "bindings")
+    return choose(accept, request.verb, not is_virtual and request.subresource in ("", "scale", "status"))
+
+
+def choose(accept: str, verb: str, has_table: bool = True) -> tuple[str, str]:
     """Return the response's media type, and the Accept header that selects its shape (empty: plain objects).
 
     Raises ApiError (406) if the client accepts no supported type.
@@ -55,7 +65,8 @@ def choose(accept: str, verb: str) -> tuple[str, str]:
         shape = parameters.get("as", "")
         if not shape:
             return chosen, ""
-        if shape in SHAPES and parameters.get("g") == "meta.k8s.io" and parameters.get("v") in ("v1", "v1beta1"):
+        is_served = shape in SHAPES and (has_table or shape != "Table")
+        if is_served and parameters.get("g") == "meta.k8s.io" and parameters.get("v") in ("v1", "v1beta1"):
             return chosen, f"{media_type};as={shape};v={parameters['v']};g=meta.k8s.io"
         rejected = True
     if rejected:

@@ -63,7 +63,8 @@ def locate(path: str) -> Place | None:
     if len(rest) > 3 and rest[2] not in CONNECT:
         raise no_such_resource()
     padded = [*rest, "", ""]
-    return Place(group, version, rest[0], namespace, padded[1] or None, padded[2], is_watch, "/".join(rest[3:]))
+    tail = "/".join([*rest[3:], ""] if path.endswith("/") else rest[3:])
+    return Place(group, version, rest[0], namespace, padded[1] or None, padded[2], is_watch, tail)
 
 
 def request_for(
@@ -97,7 +98,7 @@ def request_for(
         verb, query = "watch", {**query, "fieldSelector": f"metadata.name={place.name}"}
         place = replace(place, name=None)
     options = options_for(verb, query, as_table, place.subresource)
-    if place.tail:
+    if place.tail or (place.subresource == "proxy" and path.endswith("/")):
         options = replace(options, parameters={**options.parameters, "path": place.tail})
     if verb == "get" and not place.subresource:
         options = replace(options, managed_fields=True)

@@ -134,7 +134,7 @@ class Gate:
         with self.lock, self.observers or _UNOBSERVED, Patience(self.clock):
             if self.server.is_passing:
                 self._await_store()
-            if request.verb in READ_VERBS and request.subresource not in SESSIONS and not _is_proxied_to_pod(request):
+            if request.verb in READ_VERBS and not self._has_side_effects(request):
                 response = self._pass(request)
                 if response.code == 403:
                     self._note_refusal(dump_request(request))
@@ -146,6 +146,12 @@ class Gate:
             request = msgspec.structs.replace(request, body=plain.get("body"))
             self.record("request", plain)
             return self._pass_journalled(request, plain)
+
+    def _has_side_effects(self, request: Request) -> bool:
+        """Return whether a GET request reaches a program: in a container, or an admission webhook."""
+        if request.subresource in SESSIONS or _is_proxied_to_pod(request):
+            return True
+        return request.subresource in ("portforward", "proxy") and not self.server.hooks.idle
 
     def handle_recorded(self, request: Request) -> Response:
         """Replay a request that succeeded in another lab, perhaps of an earlier release.

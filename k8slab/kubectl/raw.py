@@ -35,8 +35,11 @@ def raw_get(inv: Any, path: str) -> str:
     if page is not None:
         return _text(page)
     told = _metrics(inv, path)
+    # A final slash matters only to the target of a proxy request.
+    place = locate(path)
+    parts = (path.lstrip("/") if place and place.subresource == "proxy" else path.strip("/")).split("/")
     try:
-        body = _of_resource(inv, path.strip("/").split("/"), dict(parse_qsl(query)))
+        body = _of_resource(inv, parts, dict(parse_qsl(query)))
     except ApiError as error:
         if told is None or error.code != 404:
             raise

@@ -164,7 +164,7 @@ class Network(CNI):
         first = next(iter(self.stacks.values()), None)
         return first.look(None, address, port, path) if first is not None else self.answer_at(address, port, path)
 
-    def pass_on(
+    def send_proxied(
         self,
         address: str,
         port: int,
@@ -173,15 +173,19 @@ class Network(CNI):
         headers: tuple[tuple[str, str], ...],
         body: str,
         tls: bool,
-    ) -> tuple[int, str]:
-        """Send a request that the API server proxies, and return the status and body. It has its usual side effects."""
+    ) -> Answer:
+        """Send a request that the API server proxies, and return the response. It has its usual side effects."""
         request = HTTPRequest(path, method, headers, body, host=address, port=port, tls=tls)
         first = next(iter(self.stacks.values()), None)
         if first is None:
             answer = self.exchange(address, request)
         else:
             answer = first.ask(None, queries.Exchange(address, port, request))
-        return (-1 if answer.status == OTHER else answer.status), answer.body
+        return answer._replace(status=-1) if answer.status == OTHER else answer
+
+    def pass_on(self, *arguments: Any, **options: Any) -> tuple[int, str]:
+        """Return only the status and body of `send_proxied`, for programs written against earlier releases."""
+        return self.send_proxied(*arguments, **options)[:2]
 
     def answer_at(self, address: str, port: int, path: str = "/") -> tuple[int, str]:
         """Fetch a path from an address without side effects. A node refuses the connection if nothing listens."""

@@ -12,6 +12,8 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
 from k8slab.api.request import ANONYMOUS, Request, Response, UserInfo
+from k8slab.apiserver.admission.connect import admit_connection
+from k8slab.apiserver.call import Call
 from k8slab.apiserver.encoding import encode, headers_of, wants_pretty, written
 from k8slab.apiserver.health import Health
 from k8slab.apiserver.impersonation import acting_as
@@ -28,7 +30,7 @@ from k8slab.serve.componentmetrics import (
 from k8slab.serve.exchange import JSON, TEXT, Disconnected, Exchange, Message, Receive, Send
 from k8slab.serve.limits import DEFAULT_LIMITS, RETRY_AFTER, TOO_MANY, Gatekeeper, Limits, TooManyRequests
 from k8slab.serve.metrics import Metrics
-from k8slab.serve.openapi import OpenAPI
+from k8slab.serve.openapi import OpenAPI, digest
 from k8slab.serve.resources import Resources, is_resource
 
 if TYPE_CHECKING:
@@ -174,7 +176,10 @@ class App:
             self._document(exchange) if is_probe else await self.door.read(self._document, exchange)
         )
         check_method(exchange.method, exchange.path, response)
-        await _send(exchange, response, content_type)
+        if exchange.path.startswith("/openapi/") and isinstance(response.body, bytes):
+            await _send_if_changed(exchange, response.body, content_type)
+        else:
+            await _send(exchange, response, content_type)
 
     async def _lab(self, exchange: Exchange, state: Callable[..., Any], change: Callable[..., Any]) -> None:
         """Serve a lab-only endpoint: GET returns its state, and POST changes it."""
@@ -209,6 +214,7 @@ class App:
         if request.impersonate is not None:
             request = acting_as(cluster.server.authorizer, request)
         cluster.server.authorize(request)
+        admit_connection(Call(cluster.server, request, cluster.server.endpoint(request.resource)), {"path": "/metrics"})
         if cluster.server.peek(request.resource, request.name, request.namespace) is None:
             raise not_found(request.resource, request.name)
         return self.metrics.component(component, node)
@@ -229,6 +235,17 @@ class App:
 async def _send(exchange: Exchange, response: Response, content_type: str) -> None:
     body = written(response.body, content_type, wants_pretty(exchange.query, exchange.header("user-agent")))
     await exchange.answer(response.code, body, content_type, headers_of(response))
+
+
+async def _send_if_changed(exchange: Exchange, body: bytes, content_type: str) -> None:
+    """Send a document with its ETag, or 304 Not Modified if the client already has it."""
+    etag = f'"{digest(body)}"'
+    headers = [(b"etag", etag.encode()), (b"vary", b"Accept")]
+    known = [each.strip().removeprefix("W/") for each in exchange.header("if-none-match").split(",")]
+    if etag in known or "*" in known:
+        await exchange.answer(304, b"", content_type, headers)
+    else:
+        await exchange.answer(200, body, content_type, headers)
 
 
 async def _refuse(exchange: Exchange, error: ApiError) -> None:

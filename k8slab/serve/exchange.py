@@ -103,10 +103,10 @@ class Exchange:
 
     async def answer(self, code: int, body: bytes, content_type: str = JSON, headers: Iterable[Header] = ()) -> None:
         """Send a complete response. Abort the connection if the client does not read it in time."""
-        length = (b"content-length", str(len(body)).encode())
+        length = [] if code == 304 else [(b"content-length", str(len(body)).encode())]
         try:
             async with asyncio.timeout(REQUEST_TIMEOUT):
-                await self._begin(code, content_type, [length, *headers])
+                await self._begin(code, content_type, [*length, *headers])
                 await self._send({"type": "http.response.body", "body": body})
         except TimeoutError:
             self.abort()

@@ -11,8 +11,8 @@ from msgspec.structs import replace
 from k8slab.api import documents
 from k8slab.api.request import ANONYMOUS, APPLY_PATCH, ListBody, Request, Response
 from k8slab.apiserver.discovery import PAGE_NOT_FOUND
-from k8slab.apiserver.encoding import headers_of, wants_pretty, written
-from k8slab.apiserver.negotiation import JSON, YAML, choose
+from k8slab.apiserver.encoding import detect_content_type, headers_of, wants_pretty, written
+from k8slab.apiserver.negotiation import JSON, YAML, negotiate
 from k8slab.apiserver.paths import TEXT, is_unknown_group
 from k8slab.apiserver.presentation import present
 from k8slab.apiserver.routes import locate, request_for
@@ -62,7 +62,7 @@ class Resources:
         if request.subresource in SESSIONS and request.resource == "pods":
             await self._streaming.serve(exchange, request)
             return
-        media_type, accept = choose(exchange.header("accept"), request.verb)
+        media_type, accept = negotiate(exchange.header("accept"), request)
         if request.verb == "watch":
             await self._watch(exchange, request, accept)
         elif request.subresource == "log" and request.verb == "get":
@@ -103,9 +103,8 @@ class Resources:
             await exchange.answer(404, PAGE_NOT_FOUND.encode(), TEXT)
             return
         if request.subresource == "proxy" and isinstance(response.body, str):
-            kinds = {"<": "text/html", "{": JSON, "[": JSON}
-            kind = kinds.get(response.body.lstrip()[:1], "text/plain; charset=utf-8")
-            await exchange.answer(response.code, response.body.encode(errors="surrogateescape"), kind)
+            kind = response.content_type or detect_content_type(response.body)
+            await exchange.answer(response.code, written(response.body, kind, False), kind, headers_of(response))
             return
         pretty = wants_pretty(exchange.query, exchange.header("user-agent"))
         shown = await self.door.convert(accept, present, self.server, request, response, accept, media_type != YAML)

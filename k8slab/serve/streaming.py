@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.api.request import Request, Response
 from k8slab.apiserver.encoding import encode, headers_of, plain
+from k8slab.apiserver.routes import is_true
 from k8slab.errors import bad_request
 from k8slab.serve import portforward, remotecommand
 from k8slab.serve.exchange import TEXT, parameters
@@ -96,9 +97,10 @@ class Streaming:
             await portforward.SpdyForward(await to_spdy(exchange, protocol), ask).run()
         elif protocol == portforward.TUNNEL:
             await portforward.SpdyForward(await to_websocket(exchange, protocol), ask).run()
-        else:
-            ports = _ports(options)
+        elif ports := options.get("ports"):
             await portforward.WebSocketForward(await to_websocket(exchange, protocol), protocol, ports, ask).run()
+        else:
+            raise bad_request('query parameter "port" is required')
 
 
 async def _nowhere(action: str, *values: Any) -> None:
@@ -111,11 +113,11 @@ def options_of(exchange: Exchange, kind: str) -> dict[str, Any]:
     for name, value in parameters(exchange.query_string):
         query.setdefault(name, []).append(value)
     if kind == "portforward":
-        return {"ports": query["ports"]} if "ports" in query else {}
-    options: dict[str, Any] = {name: True for name in _FLAGS if query.get(name, [""])[0] in ("true", "1", "True")}
-    if kind == "attach":
-        # PodAttachOptions enables stdout and stderr by default.
-        options.update({name: True for name in ("stdout", "stderr") if name not in query})
+        return {"ports": _ports(query["ports"])} if "ports" in query else {}
+    options: dict[str, Any] = {name: True for name in _FLAGS if name in query and is_true(query[name][0])}
+    if kind == "attach" and not any(name in query for name in _FLAGS):
+        # The API reference says that both default to true, although a real server sets neither.
+        options |= {"stdout": True, "stderr": True}
     if "container" in query:
         options["container"] = query["container"][0]
     if kind == "exec":
@@ -123,10 +125,8 @@ def options_of(exchange: Exchange, kind: str) -> dict[str, Any]:
     return options
 
 
-def _ports(options: dict[str, Any]) -> list[int]:
-    given = [part for value in options.get("ports", ()) for part in value.split(",")]
-    if not given:
-        raise bad_request('query parameter "port" is required')
+def _ports(values: list[str]) -> list[int]:
+    given = [part for value in values for part in value.split(",")]
     for text in given[:MAX_PORTS]:
         if not text.isdecimal() or len(text) > 5 or int(text) > 65535:
             raise bad_request(

@@ -247,3 +247,16 @@ def test_answers_are_not_held_back(call: Caller) -> None:
     (served,) = (one for one in transports if one.get_extra_info("peername") == connection.sock.getsockname())
     assert served.get_extra_info("socket").getsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY)
     connection.close()
+
+
+@pytest.mark.parametrize(
+    ("path", "kind"),
+    [
+        ("/apis/authentication.k8s.io/v1/selfsubjectreviews", "SelfSubjectReview"),
+        ("/api/v1/namespaces/default/serviceaccounts/default/token", "TokenRequest"),
+    ],
+)
+def test_an_object_that_is_not_stored_has_no_table(call: Caller, path: str, kind: str) -> None:
+    table = "application/json;as=Table;v=v1;g=meta.k8s.io"
+    assert call("POST", path, {}, {"Accept": table}).code == 406
+    assert call("POST", path, {}, {"Accept": f"{table},application/json"}).body["kind"] == kind

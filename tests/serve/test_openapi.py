@@ -6,8 +6,9 @@ from typing import Any
 
 import pytest
 
+from k8slab.serve.custom_schemas import PRESERVES, published
 from k8slab.serve.wireformat import fields
-from tests.serve.conftest import Caller
+from tests.serve.conftest import Caller, until
 
 
 def references(value: Any) -> set[str]:
@@ -65,5 +66,34 @@ def test_the_swagger_document_in_protobuf(call: Caller) -> None:
     parts = dict(fields(answer.text))
     assert parts[1] == b"2.0"
     # Field 9 holds the definitions, each with its name and its schema.
-    names = {bytes(dict(fields(each))[1]).decode() for _, each in fields(parts[9])}
+    merged = b"".join(part for number, part in fields(answer.text) if number == 9)
+    names = {bytes(dict(fields(each))[1]).decode() for _, each in fields(merged)}
     assert names == set(call("GET", "/openapi/v2").body["definitions"])
+
+
+def test_a_document_is_sent_again_only_after_a_crd_has_changed_it(call: Caller) -> None:
+    known = {"If-None-Match": call("GET", "/openapi/v2").headers["etag"]}
+    assert call("GET", "/openapi/v2", headers=known).code == 304
+    schema = {"openAPIV3Schema": {"type": "object", PRESERVES: True}}
+    spec = {"group": "example.org", "scope": "Cluster", "names": {"plural": "bags", "kind": "Bag"}}
+    spec["versions"] = [{"name": "v1", "served": True, "storage": True, "schema": schema}]
+    path = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
+    assert call("POST", path, {"metadata": {"name": "bags.example.org"}, "spec": spec}).code == 201
+    until(lambda: call("GET", "/apis/example.org/v1/bags").code == 200)
+    definitions = call("GET", "/openapi/v2", headers=known).body["definitions"]
+    assert set(definitions["org.example.v1.Bag"]) == {"type", "x-kubernetes-group-version-kind"}
+
+
+@pytest.mark.parametrize(
+    ("field", "in_v2"),
+    [
+        ({"type": "object", "properties": {"a": {"type": "string"}}, PRESERVES: True}, {PRESERVES: True}),
+        ({"type": "array", "items": {"type": "object"}, PRESERVES: True}, {PRESERVES: True}),
+        ({"type": "string", "default": "a", "anyOf": [{"minLength": 1}]}, {"type": "string"}),
+        ({"required": ["a"], "properties": {"a": {"type": "string", "nullable": True}}}, {"properties": {"a": {}}}),
+    ],
+)
+def test_v2_omits_what_it_cannot_express(field: dict[str, Any], in_v2: dict[str, Any]) -> None:
+    schema = {"type": "object", "properties": {"spec": field}}
+    assert published(schema, {}, is_v3=False)["properties"]["spec"] == in_v2
+    assert published(schema, {}, is_v3=True) == schema

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any
 
 from k8slab.apiserver.admission.defaulttolerationseconds import DefaultTolerationSeconds
+from k8slab.apiserver.admission.dynamic.hooks import REVIEW_GROUPS
 from k8slab.apiserver.admission.limitranger import LimitRanger
 from k8slab.apiserver.admission.namespacelifecycle import NamespaceLifecycle
 from k8slab.apiserver.admission.nodedeclaredfeatures import NodeDeclaredFeatureValidator
@@ -85,7 +86,7 @@ PodGroupProtection, PodGroupWorkloadExists and JobValidation are omitted, becaus
 their resources are not served.
 """
 OFF_BY_DEFAULT = frozenset({"AlwaysPullImages", "ImagePolicyWebhook", "NamespaceAutoProvision", "NodeRestriction"})
-OWN_KINDS = frozenset({"binding", "eviction", "token"})
+OWN_KINDS = frozenset({"binding", "eviction", "scale", "token"})
 """Subresources whose objects have a different kind from the parent resource."""
 
 Key = tuple[bool, str, str, str, str]
@@ -150,6 +151,13 @@ class Chain:
         for plugin in plugins:
             plugin.validate(call, obj, old)
 
+    def run(self, call: Context, operation: str, obj: Any, old: Any = None) -> Any:
+        """Run both phases, and return the resulting object. Raises ApiError if a plugin rejects it."""
+        call.operation = operation
+        obj = self.admit(call, obj, old)
+        self.validate(call, obj, old)
+        return obj
+
     def check_delete(self, call: Context, obj: Any) -> None:
         """Run admission for a deletion. Raises ApiError if a plugin rejects it."""
         call.operation = "DELETE"
@@ -161,7 +169,8 @@ class Chain:
 
     def _interested(self, key: Key, method: str) -> tuple[Plugin, ...]:
         idle, operation, group, plural, subresource = key
-        guarded = subresource in OWN_KINDS or (subresource == "status" and method == "admit")
+        is_virtual = subresource in OWN_KINDS or group in REVIEW_GROUPS or (group, plural) == ("", "bindings")
+        guarded = is_virtual or (subresource == "status" and method == "admit")
         loaded = (plugin.load() for plugin in self.plugins if plugin.concerns(group, plural, idle))
         return tuple(
             plugin

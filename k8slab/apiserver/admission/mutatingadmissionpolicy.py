@@ -11,7 +11,7 @@ from k8slab.apiserver.admission.dynamic.attributes import Attributes
 from k8slab.apiserver.admission.dynamic.changes import changed
 from k8slab.apiserver.admission.dynamic.evaluation import Evaluation, Failure, conditions_hold
 from k8slab.apiserver.admission.dynamic.hooks import MUTATING, Bound
-from k8slab.apiserver.admission.dynamic.matching import is_exempt, matched
+from k8slab.apiserver.admission.dynamic.matching import is_exempt_from_policies, matched
 from k8slab.apiserver.admission.dynamic.mutations import mutated
 from k8slab.apiserver.admission.dynamic.params import ParamsError, UnknownKind, params_for
 from k8slab.apiserver.admission.plugin import Plugin, refuse
@@ -35,7 +35,7 @@ class MutatingAdmissionPolicy(Plugin):
     """Admission plugin that applies the bound MutatingAdmissionPolicies."""
 
     name = "MutatingAdmissionPolicy"
-    operations = frozenset({"CREATE", "UPDATE"})
+    operations = frozenset({"CREATE", "UPDATE", "CONNECT"})
     sees_subresources = is_configured = True
 
     def admit(self, call: Context, obj: Any, old: Any) -> Any:
@@ -44,7 +44,7 @@ class MutatingAdmissionPolicy(Plugin):
         if not bound:
             return obj
         attributes = Attributes(call, obj, old)
-        if is_exempt(attributes):
+        if is_exempt_from_policies(attributes):
             return obj
         call.reinvocation.begin(self.name, obj)
         problems: list[Problem] = []
@@ -126,7 +126,9 @@ def _mutate(attributes: Attributes, policy: Any, mutation: Any, resource: Resour
 def _structure(attributes: Attributes, resource: Resource) -> Structure:
     versions = attributes.call.server.custom.versions
     version = versions.get((resource.group, resource.version, resource.plural))
-    return structure_of(type(attributes.obj)) if version is None else custom_structure(version.schema)
+    if version is None or attributes.subresource == "scale":
+        return structure_of(type(attributes.obj))
+    return custom_structure(version.schema)
 
 
 def _report(problems: list[Problem], policy: Any, binding: Any, message: str, reason: str = "Forbidden") -> None:

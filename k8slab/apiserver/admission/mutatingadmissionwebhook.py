@@ -27,7 +27,7 @@ class MutatingAdmissionWebhook(Plugin):
     """Admission plugin that calls the webhooks of MutatingWebhookConfigurations."""
 
     name = "MutatingAdmissionWebhook"
-    operations = frozenset({"CREATE", "UPDATE"})
+    operations = frozenset({"CREATE", "UPDATE", "CONNECT"})
     sees_subresources = is_configured = True
 
     def admit(self, call: Context, obj: Any, old: Any) -> Any:

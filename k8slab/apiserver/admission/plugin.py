@@ -24,7 +24,7 @@ class Plugin:
     resources: frozenset[tuple[str, str]] | None = None
     operations: frozenset[str] = frozenset({"CREATE"})
     sees_subresources = False
-    """Whether the plugin also sees bindings, evictions and tokens, and whether `admit` sees writes to /status."""
+    """Whether the plugin also sees objects that are never stored, and whether `admit` sees writes to /status."""
 
     is_configured = False
     """Whether the plugin only runs user-configured webhooks or policies, and can be skipped if there are none."""
@@ -71,6 +71,5 @@ class OnDemand(Plugin):
 
 def refuse(call: Context, obj: Any, why: str, causes: Iterable[dict[str, Any]] = ()) -> ApiError:
     """Return a 403 Forbidden error for an object, which may not have a name yet (`admission.NewForbidden`)."""
-    metadata = obj.metadata
-    name = metadata.name or metadata.generateName or "Unknown"
+    name = call.name if call.operation == "CONNECT" else obj.metadata.name or obj.metadata.generateName or "Unknown"
     return forbidden(call.endpoint.group_resource, name, why, causes)

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from k8slab.apiserver.admission.dynamic.attributes import Attributes
 from k8slab.apiserver.admission.dynamic.evaluation import Evaluation, Failure, conditions_hold
 from k8slab.apiserver.admission.dynamic.hooks import VALIDATING, Bound
-from k8slab.apiserver.admission.dynamic.matching import is_exempt, matched
+from k8slab.apiserver.admission.dynamic.matching import is_exempt_from_policies, matched
 from k8slab.apiserver.admission.dynamic.params import ParamsError, UnknownKind, params_for
 from k8slab.apiserver.admission.plugin import Plugin, refuse
 from k8slab.errors import ApiError
@@ -48,7 +48,7 @@ class ValidatingAdmissionPolicy(Plugin):
     """Admission plugin that evaluates the validating policies that have bindings."""
 
     name = "ValidatingAdmissionPolicy"
-    operations = frozenset({"CREATE", "UPDATE"})
+    operations = frozenset({"CREATE", "UPDATE", "CONNECT"})
     sees_subresources = is_configured = True
 
     def validate(self, call: Context, obj: Any, old: Any) -> None:
@@ -65,7 +65,7 @@ class ValidatingAdmissionPolicy(Plugin):
 
 
 def _dispatch(attributes: Attributes, bound: tuple[Bound, ...]) -> None:
-    if is_exempt(attributes):
+    if is_exempt_from_policies(attributes):
         return
     denials: list[Denial] = []
     for policy, bindings in bound:

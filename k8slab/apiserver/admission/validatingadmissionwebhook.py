@@ -20,7 +20,7 @@ class ValidatingAdmissionWebhook(Plugin):
     """Admission plugin that calls the webhooks of ValidatingWebhookConfigurations."""
 
     name = "ValidatingAdmissionWebhook"
-    operations = frozenset({"CREATE", "UPDATE"})
+    operations = frozenset({"CREATE", "UPDATE", "CONNECT"})
     sees_subresources = is_configured = True
 
     def validate(self, call: Context, obj: Any, old: Any) -> None:

@@ -21,21 +21,19 @@ def bind(call: Call) -> Response:
     binding = read_as(call, "v1", "Binding")
     if binding.metadata.name and binding.metadata.name != call.name:
         raise bad_request("name in URL does not match name in Binding object")
-    return _bind(call, binding)
+    return _bind(call, call.server.admission.run(call, "CREATE", binding))
 
 
 def bind_by_body(call: Call) -> Response:
     """Bind the Pod that the body names (the resource `bindings`)."""
     binding = read_as(call, "v1", "Binding")
     call.name = binding.metadata.name or ""
-    call.endpoint = call.server.endpoint("pods")
+    binding = call.server.admission.run(call, "CREATE", binding)
+    call.endpoint, call.subresource = call.server.endpoint("pods"), "binding"
     return _bind(call, binding)
 
 
 def _bind(call: Call, binding: Any) -> Response:
-    call.operation, call.subresource = "CREATE", "binding"
-    binding = call.server.admission.admit(call, binding, None)
-    call.server.admission.validate(call, binding, None)
     errors = _target_errors(binding)
     if errors:
         raise unexpected(aggregate(errors))

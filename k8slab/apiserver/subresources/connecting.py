@@ -6,11 +6,10 @@ the query. The response body is the session object for the caller to use.
 
 from __future__ import annotations
 
-from typing import Any
-
 from msgspec.structs import replace
 
 from k8slab.api.request import Response
+from k8slab.apiserver.admission.connect import admit_connection
 from k8slab.apiserver.authorization import attributes_of, refusal
 from k8slab.apiserver.call import Call
 from k8slab.apiserver.subresources.log import container_of
@@ -20,8 +19,8 @@ from k8slab.errors import ApiError, bad_request
 def connect(call: Call) -> Response:
     """Open a session in a Pod. Raises ApiError with the API server's or the kubelet's message."""
     _authorize(call)
+    options = admit_connection(call, dict(call.request.body) if isinstance(call.request.body, dict) else {})
     pod = call.server.storage.read(call.endpoint, call.namespace, call.name).value
-    options: dict[str, Any] = dict(call.request.body) if isinstance(call.request.body, dict) else {}
     kind = call.subresource
     if kind != "portforward":
         options["container"] = container_of(pod, options.get("container") or "")

@@ -18,6 +18,8 @@ def finalize(call: Call) -> Response:
     kv = call.server.storage.read(call.endpoint, call.namespace, call.name)
     old = kv.value
     check_version(call, obj, old, must_match=True)
+    call.operation = "UPDATE"
+    obj = call.server.admission.admit(call, obj, old)
     finalizers = tuple((obj.spec.finalizers if obj.spec is not None else None) or ())
     errors = [
         FieldError.invalid(
@@ -29,6 +31,7 @@ def finalize(call: Call) -> Response:
     if errors:
         raise invalid("Namespace", old.metadata.name, errors)
     new = replace(carry_over(call, obj, old), spec=old.spec.replace(finalizers=finalizers or None), status=old.status)
+    call.server.admission.validate(call, new, old)
     if new.metadata.deletionTimestamp and not finalizers and not new.metadata.finalizers:
         if not call.options.dry_run:
             call.server.storage.delete(call.endpoint, kv)

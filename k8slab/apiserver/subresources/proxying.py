@@ -6,15 +6,22 @@ Follows ResourceLocation in `pkg/registry/core/pod/strategy.go` and `pkg/registr
 from __future__ import annotations
 
 import json
+import re
+from typing import Any
 from urllib.parse import urlencode
 
 from k8slab.api.codec import to_dict
 from k8slab.api.request import Response
+from k8slab.apiserver.admission.connect import admit_proxy
 from k8slab.apiserver.call import Call
+from k8slab.apiserver.encoding import detect_content_type
+from k8slab.apiserver.subresources.proxy_links import LinkRewriter
 from k8slab.errors import ApiError, bad_request, service_unavailable
 
 METHODS = {"create": "POST", "update": "PUT", "patch": "PATCH", "delete": "DELETE"}
 DEFAULT_PORTS = {"": 80, "http": 80, "https": 443}
+RELATIVE = re.compile(r"[\w.-]+(?:[/?#]|$)")
+"""Matches the start of a URL that has no scheme or host."""
 UNREACHABLE = {
     0: "connect: connection refused",
     -1: "http: server gave HTTP response to a client that expected something else",
@@ -24,16 +31,18 @@ UNREACHABLE = {
 
 def pass_to_pod(call: Call) -> Response:
     """Forward pods/[SCHEME:]NAME[:PORT]/proxy/PATH to the Pod. The default port is its first container port."""
+    path = admit_proxy(call)
     scheme, name, port = _target(call)
     pod = call.server.storage.read(call.endpoint, call.namespace, name).value
     ports = [each.containerPort for container in pod.spec.containers for each in container.ports or ()]
     if not pod.status.podIP:
         raise bad_request("address not allowed")
-    return _ask(call, pod.status.podIP, _number(port) or (ports[0] if ports else DEFAULT_PORTS[scheme]))
+    return _ask(call, path, pod.status.podIP, _number(port) or (ports[0] if ports else DEFAULT_PORTS[scheme]))
 
 
 def pass_to_service(call: Call) -> Response:
     """Forward services/[SCHEME:]NAME[:PORT]/proxy/PATH to an endpoint. The port is a Service port's number or name."""
+    path = admit_proxy(call)
     _, name, port = _target(call)
     service = call.server.storage.read(call.endpoint, call.namespace, name).value
     if port.isdecimal():
@@ -41,7 +50,7 @@ def pass_to_service(call: Call) -> Response:
         if not named:
             raise service_unavailable(f'no service port {port} found for service "{name}"')
         port = named[0]
-    return _ask(call, *_endpoint(call, name, port))
+    return _ask(call, path, *_endpoint(call, name, port))
 
 
 def _endpoint(call: Call, name: str, port: str) -> tuple[str, int]:
@@ -72,18 +81,33 @@ def _number(port: str) -> int:
     return int(port) if port.isdecimal() else 0
 
 
-def _ask(call: Call, address: str, port: int) -> Response:
+def _ask(call: Call, path: str, address: str, port: int) -> Response:
     if call.server.node_proxy is None:
         raise service_unavailable("error trying to reach service: no kubelets")
     given, asked = dict(call.options.parameters), call.request
-    path = "/" + str(given.pop("path", ""))
+    given.pop("path", None)
     if given:
         path += "?" + urlencode(given)
     sent = "" if asked.body is None else asked.body if isinstance(asked.body, str) else json.dumps(to_dict(asked.body))
     headers = (("User-Agent", asked.user_agent), *((("Content-Type", asked.content_type),) if sent else ()))
     secure = call.name.startswith("https:")
     method = METHODS.get(asked.verb, "GET")
-    status, body = call.server.node_proxy.cni.pass_on(address, port, method, path, headers, sent, secure)
-    if status <= 0:
-        raise service_unavailable(f"error trying to reach service: dial tcp {address}:{port}: {UNREACHABLE[status]}")
-    return Response(status, body)
+    answer = call.server.node_proxy.cni.send_proxied(address, port, method, path, headers, sent, secure)
+    if answer.status <= 0:
+        why = UNREACHABLE[answer.status]
+        raise service_unavailable(f"error trying to reach service: dial tcp {address}:{port}: {why}")
+    prefix = f"/api/v1/namespaces/{call.namespace}/{call.endpoint.plural}/{call.name}/proxy"
+    return _response(answer, LinkRewriter(prefix, f"{address}:{port}"))
+
+
+def _response(answer: Any, links: LinkRewriter) -> Response:
+    """Convert the target's response, with its links and its redirect rewritten."""
+    content_type = answer.header("Content-Type").strip()
+    if not content_type or not content_type.isprintable():
+        content_type = detect_content_type(answer.body)
+    is_html = content_type.partition(";")[0].strip() == "text/html"
+    body = links.html(answer.body) if is_html else answer.body
+    location = links.url(answer.header("Location"))
+    # A real client would follow a redirect to another host, and nothing in a lab may reach the real network.
+    is_local = location.startswith(links.prefix) or RELATIVE.match(location)
+    return Response(answer.status, body, content_type=content_type, location=location if is_local else "")

@@ -18,14 +18,14 @@ from k8slab.errors import FieldError, bad_request, internal_error, invalid
 
 def review_access(call: Call) -> Response:
     """Handle a SubjectAccessReview, which checks a permission of another user."""
-    review = _with_spec(decode_object(call), authorization.SubjectAccessReviewSpec)
+    review = _with_spec(_admitted(call), authorization.SubjectAccessReviewSpec)
     _refuse(call, [*spec_errors(review.spec, about_self=False), *metadata_errors(review.metadata)])
     return _answered(call, review, _subject(review.spec))
 
 
 def review_local_access(call: Call) -> Response:
     """Handle a LocalSubjectAccessReview, which checks another user's permission in a namespace."""
-    review = _with_spec(decode_object(call), authorization.SubjectAccessReviewSpec)
+    review = _with_spec(_admitted(call), authorization.SubjectAccessReviewSpec)
     if review.metadata.namespace not in (None, "", call.namespace):
         raise bad_request(f"spec.resourceAttributes.namespace must match namespace: {call.namespace}")
     review = review.replace(metadata=review.metadata.replace(namespace=call.namespace))
@@ -36,9 +36,13 @@ def review_local_access(call: Call) -> Response:
 
 def review_own_access(call: Call) -> Response:
     """Handle a SelfSubjectAccessReview, which checks a permission of the caller (`kubectl auth can-i`)."""
-    review = _with_spec(decode_object(call), authorization.SelfSubjectAccessReviewSpec)
+    review = _with_spec(_admitted(call), authorization.SelfSubjectAccessReviewSpec)
     _refuse(call, [*spec_errors(review.spec, about_self=True), *metadata_errors(review.metadata)])
     return _answered(call, review, call.user)
+
+
+def _admitted(call: Call) -> Any:
+    return call.server.admission.run(call, "CREATE", decode_object(call))
 
 
 def _with_spec(review: Any, cls: type) -> Any:
@@ -78,7 +82,7 @@ def _answered(call: Call, review: Any, user: UserInfo) -> Response:
 
 def review_own_rules(call: Call) -> Response:
     """Handle a SelfSubjectRulesReview, which lists the caller's permissions (`kubectl auth can-i --list`)."""
-    review = _with_spec(decode_object(call), authorization.SelfSubjectRulesReviewSpec)
+    review = _with_spec(_admitted(call), authorization.SelfSubjectRulesReviewSpec)
     rules = call.server.authorizer.rules(call.user, review.spec.namespace or "")
     status = authorization.SubjectRulesReviewStatus(
         resourceRules=tuple(_rule(authorization.ResourceRule, each) for each in rules.resources),
@@ -94,7 +98,7 @@ def _rule(cls: Any, data: dict[str, Any]) -> Any:
 
 def review_self(call: Call) -> Response:
     """Handle a SelfSubjectReview, which returns the caller's identity (`kubectl auth whoami`)."""
-    review, user = decode_object(call), call.user
+    review, user = _admitted(call), call.user
     status = authentication.SelfSubjectReviewStatus(userInfo=_user_info(user))
     metadata = review.metadata.replace(creationTimestamp=call.now)
     return Response(201, review.replace(metadata=metadata, status=status))
@@ -102,7 +106,7 @@ def review_self(call: Call) -> Response:
 
 def review_token(call: Call) -> Response:
     """Handle a TokenReview, which authenticates a token."""
-    review = decode_object(call)
+    review = _admitted(call)
     spec = review.spec or authentication.TokenReviewSpec()
     if not spec.token:
         raise bad_request("token is required for TokenReview in authentication")

@@ -50,12 +50,13 @@ def _read(call: Call) -> KeyValue:
     return call.server.storage.read(call.endpoint, call.namespace, call.name)
 
 
-def _scale(call: Call, obj: Any) -> Scale:
-    """Return the Scale of a built-in or custom object. Raise ApiError if a custom object has no replicas field."""
+def _scale(call: Call, obj: Any, default: int | None = None) -> Scale:
+    """Return the Scale of a built-in or custom object. Raise ApiError if it has no replicas and no default."""
     if not call.endpoint.custom:
         return scale_of(obj)
     paths = call.strategy.version.scale
     wanted, present, selector = scale_parts(obj, paths)
+    wanted = default if wanted is None else wanted
     if wanted is None:
         raise internal_error(f"the spec replicas field {quote(paths.specReplicasPath)} does not exist")
     return _scale_with(obj.metadata, wanted, ScaleStatus(replicas=present, selector=selector))
@@ -81,8 +82,21 @@ def _scale_with(metadata: Any, replicas: int | None, status: ScaleStatus) -> Sca
     return Scale(metadata=kept, spec=ScaleSpec(replicas=replicas), status=status)
 
 
+def _admitted(call: Call, scale: Any, obj: Any) -> Any:
+    """Run admission on a Scale. Policies and webhooks see neither the workload nor `replicas: 0`, which Go omits."""
+    old = _scale(call, obj, default=0)
+    metadata = scale.metadata.replace(name=call.name, namespace=call.namespace)
+    new = scale.replace(metadata=metadata, spec=ScaleSpec(replicas=_replicas(scale) or None))
+    return call.server.admission.run(call, "UPDATE", new, old.replace(spec=ScaleSpec(replicas=_replicas(old) or None)))
+
+
+def _replicas(scale: Any) -> int:
+    return (scale.spec.replicas if scale.spec is not None else None) or 0
+
+
 def _store(call: Call, scale: Any, kv: KeyValue) -> Scale:
-    replicas = (scale.spec.replicas if scale.spec is not None else None) or 0
+    scale = _admitted(call, scale, kv.value)
+    replicas = _replicas(scale)
     if replicas < 0:
         error = FieldError.invalid("spec.replicas", replicas, "must be greater than or equal to 0")
         raise invalid("Scale.autoscaling", call.name, [error])

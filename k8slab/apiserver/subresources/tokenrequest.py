@@ -35,9 +35,7 @@ def create_token(call: Call) -> Response:
     _check_uid(call, request, account)
     request = _filled(call, request)
     _validate(request.spec)
-    call.operation = "CREATE"
-    request = call.server.admission.admit(call, request, None)
-    call.server.admission.validate(call, request, None)
+    request = call.server.admission.run(call, "CREATE", request)
     bound = _bound(call, request.spec.boundObjectRef)
     return Response(201, request.replace(status=_status(call, request.spec, account, bound)))
 

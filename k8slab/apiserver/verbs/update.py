@@ -64,11 +64,14 @@ def update_object(call: Call, obj: Any, kv: KeyValue, must_match: bool = True) -
     old = kv.value if endpoint.from_storage is None else endpoint.from_storage(kv.value)
     check_version(call, obj, old, must_match)
     obj = carry_over(call, obj, old)
-    obj = call.server.admission.admit(call, obj, old)
+    is_admitted = call.subresource == "scale"  # Admission has seen the Scale instead of the workload.
+    if not is_admitted:
+        obj = call.server.admission.admit(call, obj, old)
     obj = _prepare(call, obj, old)
     if obj.metadata.managedFields is not None:
         obj = accounted(call, obj, old)
-    call.server.admission.validate(call, obj, old)
+    if not is_admitted:
+        call.server.admission.validate(call, obj, old)
     return commit_update(call, obj, old, kv)
 
 

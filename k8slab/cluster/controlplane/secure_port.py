@@ -33,7 +33,7 @@ from k8slab.runtime.host_barrier import unconfined
 with lazy_imports(globals()):
     from k8slab.api import size
     from k8slab.apiserver import discovery
-    from k8slab.apiserver.negotiation import choose
+    from k8slab.apiserver.negotiation import negotiate
     from k8slab.apiserver.presentation import present
     from k8slab.pki.certificate_checks import certificate_in, has_expired, is_signed
 
@@ -154,14 +154,14 @@ class Frontend:
             raise bad_request("Upgrade request required")
         if request.unheard and asked.verb not in ("get", "list", "watch"):
             raise too_many_requests("Too many requests, please try again later.")
-        media_type, accept = choose(request.header("Accept"), asked.verb)
+        media_type, accept = negotiate(request.header("Accept"), asked)
         if asked.verb == "watch":
             return self._watch(asked, accept), JSON
         response = self.server.handle(asked)
         if response.code == 404 and is_unknown_group(self.server.scheme, asked.group):
             return Response(404, discovery.PAGE_NOT_FOUND), TEXT
         if isinstance(response.body, str):
-            return response, TEXT
+            return response, response.content_type or TEXT
         shown = present(self.server, asked, response, accept)
         return shown, media_type if shown.code == response.code else JSON
 

@@ -19,12 +19,13 @@ OPTIONS = {"CREATE": "CreateOptions", "UPDATE": "UpdateOptions", "DELETE": "Dele
 OWN_KINDS = {
     "binding": ("", "v1", "Binding"),
     "eviction": ("policy", "v1", "Eviction"),
+    "scale": ("autoscaling", "v1", "Scale"),
     "token": ("authentication.k8s.io", "v1", "TokenRequest"),
 }
 
 
 class Attributes:
-    """A write request under admission. `obj` is None for a deletion, and `old` is None for a creation."""
+    """A request under admission. `obj` is None for a deletion, and `old` is None for a creation or connection."""
 
     __slots__ = ("_data", "call", "obj", "old", "operation", "subresource")
 
@@ -43,7 +44,9 @@ class Attributes:
 
     @property
     def name(self) -> str:
-        """The object's name; empty while it is not known."""
+        """The object's name; empty while it is not known, and for the deletion of a collection."""
+        if self.call.request.verb == "deletecollection":
+            return ""
         found = self.obj if self.obj is not None else self.old
         return self.call.name or found.metadata.name or ""
 
@@ -84,8 +87,8 @@ class Attributes:
         described = resource.subresource(self.subresource) if self.subresource else None
         if self.subresource in OWN_KINDS and described is not None:
             group, version, kind = OWN_KINDS[self.subresource]
-        elif self.subresource == "scale" and self.obj is not None and self.obj.kind == "Scale":
-            group, version, kind = "autoscaling", "v1", "Scale"
+        elif self.operation == "CONNECT":
+            group, version, kind = "", "v1", self.obj.kind
         else:
             group, version, kind = resource.group, resource.version, resource.kind
         return {"group": group, "version": version, "kind": kind}
@@ -113,21 +116,26 @@ class Attributes:
         }
         return {key: value for key, value in found.items() if value != ""}
 
-    def options(self) -> dict[str, Any]:
-        """Return the request's options as an API object, such as CreateOptions."""
-        call = self.call
-        options = call.options
-        kind = "PatchOptions" if call.request.verb == "patch" else OPTIONS.get(self.operation, "CreateOptions")
-        found: dict[str, Any] = {"kind": kind, "apiVersion": "meta.k8s.io/v1"}
-        if options.dry_run:
-            found["dryRun"] = ["All"]
+    def options(self) -> dict[str, Any] | None:
+        """Return the operation's options, such as CreateOptions. A patch has those of a creation or an update."""
+        if self.operation == "CONNECT":
+            return None
+        options = self.call.options
+        found: dict[str, Any] = {"kind": OPTIONS[self.operation], "apiVersion": "meta.k8s.io/v1"}
+        found["dryRun"] = ["All"] if options.dry_run else None
         if self.operation == "DELETE":
-            found |= {"gracePeriodSeconds": options.grace_period_seconds} if options.grace_period_seconds else {}
-            found |= {"propagationPolicy": options.propagation_policy} if options.propagation_policy else {}
-            return found
-        found |= {"force": True} if options.force else {}
-        found |= {"fieldManager": options.field_manager} if options.field_manager else {}
-        return found | ({"fieldValidation": options.field_validation} if options.field_validation else {})
+            found["gracePeriodSeconds"] = options.grace_period_seconds
+            found["preconditions"] = options.preconditions and _present(to_dict(options.preconditions))
+            found["orphanDependents"] = options.orphan_dependents
+            found["propagationPolicy"] = options.propagation_policy
+        else:
+            found["fieldManager"] = options.field_manager
+            found["fieldValidation"] = options.field_validation
+        return _present(found)
+
+
+def _present(fields: dict[str, Any]) -> dict[str, Any]:
+    return {name: value for name, value in fields.items() if value not in (None, "")}
 
 
 def _named(resource: Resource) -> dict[str, str]:

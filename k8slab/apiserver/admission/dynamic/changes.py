@@ -66,7 +66,7 @@ def changed(attributes: Attributes, resource: Resource, data: dict[str, Any]) ->
     """Decode mutated data into an object of the request's version, with defaults applied. Raises InternalError."""
     own = attributes.call.endpoint
     other = attributes.endpoint(resource)
-    is_other = resource is not own.resource
+    is_other = resource is not own.resource and attributes.obj.kind == own.kind
     try:
         if isinstance(attributes.obj, Unstructured):
             obj = from_dict(data, False, unstructured=True)

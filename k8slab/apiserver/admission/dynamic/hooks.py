@@ -13,6 +13,8 @@ BINDINGS = {VALIDATING: "validatingadmissionpolicybindings", MUTATING: "mutating
 WEBHOOKS = {"validating": "validatingwebhookconfigurations", "mutating": "mutatingwebhookconfigurations"}
 EXEMPT = frozenset({*BINDINGS, *BINDINGS.values(), *WEBHOOKS.values()})
 """Resources exempt from dynamic admission, so that a broken configuration can always be fixed."""
+REVIEW_GROUPS = frozenset({"authentication.k8s.io", "authorization.k8s.io"})
+"""The API groups of token and access reviews, which webhooks see and policies do not."""
 
 
 class Bound(NamedTuple):

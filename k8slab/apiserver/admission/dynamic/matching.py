@@ -11,13 +11,18 @@ from typing import Any
 from k8slab.api.scheme import Resource
 from k8slab.api.selector import from_label_selector
 from k8slab.apiserver.admission.dynamic.attributes import Attributes
-from k8slab.apiserver.admission.dynamic.hooks import EXEMPT, GROUP
+from k8slab.apiserver.admission.dynamic.hooks import EXEMPT, GROUP, REVIEW_GROUPS
 from k8slab.errors import not_found
 
 
 def is_exempt(attributes: Attributes) -> bool:
     """Return whether the request's resource is exempt from dynamic admission."""
     return attributes.resource.group == GROUP and attributes.resource.plural in EXEMPT
+
+
+def is_exempt_from_policies(attributes: Attributes) -> bool:
+    """Return whether admission policies skip the request's resource."""
+    return is_exempt(attributes) or attributes.resource.group in REVIEW_GROUPS
 
 
 def matched(attributes: Attributes, match: Any) -> Resource | None:
@@ -85,7 +90,7 @@ def _selected(attributes: Attributes, match: Any) -> bool:
     selector = match.objectSelector
     if not _is_empty(selector):
         wanted = from_label_selector(selector)
-        found = [each for each in (attributes.obj, attributes.old) if each is not None]
+        found = [each for each in (attributes.obj, attributes.old) if hasattr(each, "metadata")]
         if not any(wanted.matches(each.metadata.labels or {}) for each in found):
             return False
     return _is_empty(match.namespaceSelector) or _in_namespace(attributes, match.namespaceSelector)
