@@ -49,6 +49,11 @@ def has_expired(text: str, unix_us: int) -> bool:
     return end is not None and unix_us > end * 1_000_000
 
 
+def matches_host(names: list[str], host: str) -> bool:
+    """Return whether one of a certificate's names, which may be wildcards, matches a host name."""
+    return any(name in (host, "*." + host.partition(".")[2]) for name in names)
+
+
 def credential_id(certificate: bytes) -> str:
     """Return the credential ID that the API server reports for a client certificate's user."""
     return f"X509SHA256={fingerprint(certificate)}"

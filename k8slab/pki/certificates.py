@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from datetime import UTC, datetime, timedelta
 from typing import NamedTuple
 
@@ -183,3 +184,9 @@ def wrapped(data: bytes, width: int, pad: str) -> list[str]:
     """Format bytes as `ab:cd:`, with `width` bytes per line."""
     rows = [data[at : at + width].hex(":") for at in range(0, len(data), width)]
     return [pad + row + ":" * (at < len(rows) - 1) for at, row in enumerate(rows)]
+
+
+def alternative_names(certificate: Certificate) -> list[str]:
+    """Return the DNS names and IP addresses among a certificate's subject alternative names."""
+    text = "".join(extensions.shown(each, "") for each in certificate.extensions)
+    return re.findall(r"(?:DNS|IP Address):([^,\s]+)", text)

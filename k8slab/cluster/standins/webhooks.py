@@ -1,4 +1,4 @@
-"""Stand-ins called as webhooks: they allow the request, with a warning.
+"""The servers behind webhooks. A stand-in among them allows every request, with a warning.
 
 Without this, a chart that installs a webhook would block every later write, because its server is not simulated. An
 unreachable webhook still fails, as in a real cluster.
@@ -30,24 +30,50 @@ class WebhookServers:
         cluster: provides the Services and Pods.
     """
 
+    _is_posting = False
+
     def __init__(self, cluster: Networked) -> None:
         self._cluster = cluster
 
     def find(self, config: Any) -> StandInWebhook | None:
         """Return the stand-in that a webhook's `clientConfig` points to, or None."""
         service = config.service
-        if service is None:
+        servers = self._behind(service)
+        nginx = next((server for server in servers if server.program.client == "ingress"), None)
+        if nginx is not None:
+            return IngressWebhook(service.name, nginx, self._cluster.cni.view)
+        return StandInWebhook(service.name) if any(server.program.stand_in for server in servers) else None
+
+    def post(self, config: Any, review: dict[str, Any], timeout: int) -> dict[str, Any] | None:
+        """Send a review through the network and return the response, or None if no simulated HTTPS server listens."""
+        from k8slab.cluster import webhook_client
+
+        programs = [server.program for server in self._behind(config.service)]
+        # A server whose own requests need a webhook would otherwise call itself without end.
+        if self._is_posting or not any(program.tls and program.server is not None for program in programs):
             return None
-        for kubelet in self._cluster.kubelets.values():
-            world, found = kubelet.world, self._cluster.cni.view.service(service.namespace, service.name)
-            addresses = (found.spec.clusterIP,) if found is not None and found.spec.clusterIP else ()
-            targets = world.behind(addresses, service.port or 443)
-            servers = [server for target in targets if world.reaches(*target) for server in self._servers(*target)]
-            nginx = next((server for server in servers if server.program.client == "ingress"), None)
-            if nginx is not None:
-                return IngressWebhook(service.name, nginx, self._cluster.cni.view)
-            return StandInWebhook(service.name) if any(server.program.stand_in for server in servers) else None
-        return None
+        address, now = self._cluster_ip(config.service), self._cluster.clock.unix_us
+        self._is_posting = True
+        try:
+            return webhook_client.post(self._node(), address, config, review, timeout, now)
+        finally:
+            self._is_posting = False
+
+    def _node(self) -> Any:
+        """Return the network stack of the node from which the API server connects."""
+        return next(iter(self._cluster.kubelets.values())).world
+
+    def _cluster_ip(self, service: Any) -> str:
+        found = self._cluster.cni.view.service(service.namespace, service.name)
+        return (found.spec.clusterIP or "") if found is not None else ""
+
+    def _behind(self, service: Any) -> list[Process]:
+        """Return the processes that the API server can reach through a webhook's Service, if it has one."""
+        if service is None or not self._cluster.kubelets:
+            return []
+        node = self._node()
+        targets = node.behind((self._cluster_ip(service),), service.port or 443)
+        return [server for target in targets if node.reaches(*target) for server in self._servers(*target)]
 
     def _servers(self, address: str, port: int) -> list[Process]:
         """Return the processes that listen on an IP address and port."""

@@ -6,8 +6,8 @@ import re
 from typing import TYPE_CHECKING
 
 from k8slab.commands.network.openssl.issuing import is_signed
-from k8slab.pki import certificates, distinguished_names, extensions
-from k8slab.pki.certificate_checks import has_expired
+from k8slab.pki import certificates, distinguished_names
+from k8slab.pki.certificate_checks import has_expired, matches_host
 from k8slab.pki.certificates import Certificate
 from k8slab.runtime import queries
 from k8slab.runtime.exchange import UNTRUSTED, Answer, HTTPRequest
@@ -60,10 +60,9 @@ def misnamed(found: Certificate, host: str) -> str:
 
     The common name counts only if there are no subject alternative names.
     """
-    text = "".join(extensions.shown(each, "") for each in found.extensions)
-    others = re.findall(r"(?:DNS|IP Address):([^,\s]+)", text)
+    others = certificates.alternative_names(found)
     names = others or re.findall(r"CN = ([^,]+)", distinguished_names.shown(found.subject))
-    if any(name in (host, "*." + host.partition(".")[2]) for name in names):
+    if matches_host(names, host):
         return ""
     if names and not others:
         return f"certificate subject name '{names[0]}' does not match target hostname '{host}'"

@@ -21,6 +21,7 @@ if TYPE_CHECKING:
 API_VERSION, KIND = "admission.k8s.io/v1", "AdmissionReview"
 DNS = "192.168.0.1:53"
 """The DNS server of the API server's host, as shown in error messages."""
+DEADLINE = "context deadline exceeded"
 
 
 class CallFailed(Exception):
@@ -52,14 +53,25 @@ def send(server: Surroundings, name: str, config: Any, review: dict[str, Any], t
     target = f'Post "{address(config)}?timeout={timeout}s"'
     handler = find(server, name, config)
     if handler is None:
-        raise CallFailed(f"{target}: {_unreachable(server, config)}")
+        try:
+            return _post(server, config, review, timeout)
+        except CallFailed as error:
+            raise CallFailed(f"{target}: {error}") from None
     if handler.latency >= timeout * 1_000_000:
-        raise CallFailed(f"{target}: context deadline exceeded")
+        raise CallFailed(f"{target}: {DEADLINE}")
     try:
         return handler.answer(review)
     except K8sLabError as error:
         why = str(error).replace("\n", " ")
         raise CallFailed(f'an error on the server ("{why}") has prevented the request from succeeding') from None
+
+
+def _post(server: Surroundings, config: Any, review: dict[str, Any], timeout: int) -> dict[str, Any]:
+    """Send a review to a webhook's server in a Pod, and return the response."""
+    response = server.webhook_servers.post(config, review, timeout) if server.webhook_servers is not None else None
+    if response is None:
+        raise CallFailed(_unreachable(server, config))
+    return response
 
 
 def _unreachable(server: Surroundings, config: Any) -> str:
