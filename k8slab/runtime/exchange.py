@@ -77,6 +77,7 @@ class HTTPRequest(NamedTuple):
             sends such requests. A server with the weight 0 gets them only if all others are down.
         connection: the connection to reuse, if the client keeps its connections. It ends at the first proxy.
         client_port: the source port. The network chooses it; a probe or a request within a Pod keeps the default.
+        udp: whether it is sent as a UDP datagram, which a `dns` request always is.
     """
 
     path: str = "/"
@@ -98,6 +99,7 @@ class HTTPRequest(NamedTuple):
     upstreams: tuple[tuple[str, int, float], ...] = ()
     connection: Connection | None = None
     client_port: int = 41234
+    udp: bool = False
 
     def header(self, name: str, default: str = "") -> str:
         """Return the value of a header, matching its name case-insensitively."""
@@ -125,7 +127,7 @@ class HTTPRequest(NamedTuple):
     @property
     def transport(self) -> str:
         """The transport protocol, as named in Services and NetworkPolicies."""
-        return "UDP" if self.protocol == "dns" else "TCP"
+        return "UDP" if self.udp or self.protocol == "dns" else "TCP"
 
     @property
     def route(self) -> str:

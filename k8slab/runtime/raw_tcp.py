@@ -48,16 +48,19 @@ class Connection(Conversation):
         return super().following()
 
 
-def talk(shell: Context, host: str, port: int, text: str) -> str:
-    """Send text over an open connection, and return the reply."""
+def talk(shell: Context, host: str, port: int, text: str, udp: bool = False) -> str:
+    """Send text over an open connection or as a UDP datagram, and return the reply."""
+    request = HTTPRequest(protocol="text", body=text, host=host, port=port, udp=udp)
     lines = text.splitlines()
     found = re.fullmatch(r"([A-Z]+) (\S+)(?: HTTP/(1\.[01]))?", lines[0].strip()) if lines else None
     found = found if found and found[2].startswith("/") else None
-    if not found or (found[3] == "1.1" and "\nhost:" not in text.lower()):  # strict servers reject such a request
-        request = HTTPRequest(protocol="text", body=text, host=host, port=port)
+    # Strict servers reject an HTTP/1.1 request without a Host header.
+    if udp or not found or (found[3] == "1.1" and "\nhost:" not in text.lower()):
         answer = Answer(*shell.ask(queries.Exchange(host, port, request)))
         if answer.status > 0:
             return answer.body
+    if udp:
+        return ""
     if found:
         return _http(shell, host, port, HTTPRequest(found[2], found[1], version=found[3] or "1.0"), lines[1:])
     return next(filter(None, (send(shell, host, port, lines) for send in plugins().line_protocols.values())), "")

@@ -25,8 +25,15 @@ SICK_AFTER = 10 * SECOND
 TEXT = (("Content-Type", "text/plain; charset=utf-8"),)
 WHOLE = (
     "netexec", "serve-hostname", "liveness", "test-webserver", "porter", "pause", "connect", "entrypoint-tester",
-    "logs-generator", "grpc-health-checking", "nettest", "help", "guestbook",
+    "grpc-health-checking", "help",
 )  # fmt: skip
+NOT_SIMULATED = """
+    audit-proxy crd-conversion-webhook external-metrics fake-gitserver fake-registry-server guestbook h2c-server
+    inclusterclient invalid-conntrack-state-server logs-generator mounttest mtlsclient mtlsserver net nettest
+    no-snat-test no-snat-test-proxy nonewprivs podcertificatesigner port-forward-tester resource-consumer-controller
+    stress tcp-reset test-service-account-issuer-discovery webhook
+""".split()
+"""The real program's other subcommands."""
 TOLD = {"dns-suffix": "search", "dns-server-list": "nameserver", "etc-hosts": ""}
 """The subcommands that print resolver settings, each with its keyword in `/etc/resolv.conf` ("" for the hosts file)."""
 
@@ -55,6 +62,9 @@ def subcommand(origin: Origin) -> str:
 def prepare(program: Program, origin: Origin, env: dict[str, str]) -> Program | None:
     """Return the program for a command line, or None for a subcommand that runs once and exits."""
     action = subcommand(origin)
+    if action in NOT_SIMULATED:
+        program = program.but(ports=ports(origin, env), logs=((0, _notice(action)),))
+        return program if program.ports else program.but(runs_for=50_000, exit_code=1)
     if action not in WHOLE and action not in TOLD:
         said = f'Error: unknown command "{action}" for "app"\nRun \'app --help\' for usage.'
         return program.but(ports=(), runs_for=50_000, exit_code=1, logs=tuple((0, line) for line in said.split("\n")))
@@ -75,6 +85,10 @@ def prepare(program: Program, origin: Origin, env: dict[str, str]) -> Program | 
     return program.but(ports=listening, logs=logs, grpc=action == "grpc-health-checking")
 
 
+def _notice(action: str) -> str:
+    return f"k8slab: `agnhost {action}` is not simulated. `agnhost help` lists the subcommands that are."
+
+
 @dataclass(frozen=True)
 class Agnhost:
     """An agnhost subcommand that runs a server."""
@@ -84,8 +98,16 @@ class Agnhost:
     def answer(self, request: HTTPRequest, site: Site) -> Answer:
         """Answer a request."""
         action = subcommand(self.origin)
+        if action == "netexec":
+            http_port, udp_port = ports(self.origin, {})
+            if request.port != (udp_port if request.udp else http_port):
+                return Answer(REFUSED)
+        if request.udp:
+            return _datagram(request, site, self.origin)
         if request.protocol != "http":
             return Answer(OTHER)
+        if action in NOT_SIMULATED:
+            return Answer(501, _notice(action) + "\n", TEXT)
         if action == "liveness":
             return _liveness(request, site)
         if action == "serve-hostname":
@@ -97,6 +119,20 @@ class Agnhost:
         if action == "test-webserver":
             return Folder("/").answer(request, site)._replace(log=())
         return _netexec(request, site, self.origin)
+
+
+def _datagram(request: HTTPRequest, site: Site, origin: Origin) -> Answer:
+    """Answer a UDP datagram, which only `netexec` and `serve-hostname --udp` receive."""
+    action = subcommand(origin)
+    if action == "serve-hostname" and {"--udp", "--udp=true"} & set(origin.argv):
+        return Answer(200, site.hostname)
+    if action != "netexec":
+        return Answer(REFUSED)
+    text = request.body.strip().lower()
+    if text.startswith("echo "):
+        return Answer(200, text.removeprefix("echo "))
+    reply = {"hostname": site.hostname, "clientip": request.peer}.get(text)
+    return Answer(200, reply) if reply else Answer(NO_ANSWER)
 
 
 def _liveness(request: HTTPRequest, site: Site) -> Answer:
@@ -152,15 +188,18 @@ def _dial(query: dict[str, str], site: Site) -> Answer:
     """Handle `/dial`: send requests to another agnhost, and return its responses."""
     host, port = query.get("host", ""), _number(query.get("port", "")[:5], 0) or int(query.get("port") or 8080)
     path = "/" + (query.get("request") or "hostname")
+    request, attempt = HTTPRequest(path, host=host, port=port), f'Get "http://{host}:{port}{path}": dial tcp'
+    if query.get("protocol", "").lower() == "udp":
+        request, attempt = request._replace(protocol="text", body=path[1:], udp=True), f"read udp {host}:{port}"
     tries = min(_number(query.get("tries", ""), 1), 50)
     found: dict[str, list[str]] = {}
     for _ in range(tries if site.ask is not None else 0):
-        answer = site.ask(queries.Exchange(host, port, HTTPRequest(path, host=host, port=port)))
+        answer = site.ask(queries.Exchange(host, port, request))
         if answer.status > 0:
             found.setdefault("responses", []).append(answer.body)
         else:
-            why = "no such host" if answer.status == NO_NAME else "connection refused"
-            found.setdefault("errors", []).append(f'Get "http://{host}:{port}{path}": dial tcp: {why}')
+            why = {NO_NAME: "no such host", NO_ANSWER: "i/o timeout"}.get(answer.status, "connection refused")
+            found.setdefault("errors", []).append(f"{attempt}: {why}")
     return Answer(200, json.dumps(found, separators=(",", ":")), TEXT)
 
 
@@ -188,7 +227,13 @@ def agnhost(shell: Context, argv: list[str]) -> int:
         shell.write(_settings(str(shell.files.get("/etc/resolv.conf", "")), TOLD[action]) or shell.files["/etc/hosts"])
         return 0
     host, _, port = next((word for word in argv[2:] if ":" in word and not word.startswith("-")), ":0").rpartition(":")
-    status = shell.ask(queries.Connect(host, int(port) if port.isdigit() else 0))[0]
+    number = int(port) if port.isdigit() else 0
+    if origin.option("protocol") == "udp":
+        text = origin.option("udp-data") or "hostname"
+        request = HTTPRequest(protocol="text", body=text, host=host, port=number, udp=True)
+        status = shell.ask(queries.Exchange(host, number, request))[0]
+    else:
+        status = shell.ask(queries.Connect(host, number))[0]
     if status == NO_ANSWER:
         given = origin.option("timeout")
         shell.sleep(duration(given) if given else 127 * SECOND)

@@ -25,7 +25,7 @@ PLUGIN = Plugin(
     },
     image_packages={
         "whalesay": ("debian", "whalesay"),
-        "agnhost": ("alpine", "agnhost", "curl", "dnsutils", "iproute2", "openssl"),
+        "agnhost": ("alpine", "agnhost", "bash", "curl", "dnsutils", "iproute2", "netcat", "openssl"),
     },
     servers={
         **{name: SAMPLE._replace(variables=read) for name, read in VARIABLES.items()},

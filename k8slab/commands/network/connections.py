@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from k8slab.commands.network.interfaces import interfaces, shares_machine
 from k8slab.runtime import node_queries, queries
+from k8slab.runtime.exchange import NO_NAME, REFUSED, HTTPRequest
 from k8slab.runtime.identity import NET_RAW
 from k8slab.runtime.network_interfaces import address_of
 from k8slab.runtime.options import Options, is_musl, parse, usage
@@ -44,7 +45,10 @@ NCAT = {
 def connect(shell: JobContext, argv: Argv) -> int:
     """Run `nc` or `telnet`: connect to a port, or listen with -l."""
     name = argv[0].rpartition("/")[2]
-    options = parse(shell, argv, *(("", {}) if name == "telnet" else (NETCAT, NCAT)))
+    bsd = shell.commands is not None and shell.installed("ncat") is not None
+    # OpenBSD's -t answers Telnet negotiation, which no simulated server starts.
+    letters = NETCAT + "t" if bsd else NETCAT
+    options = parse(shell, argv, *(("", {}) if name == "telnet" else (letters, NCAT)))
     words = options.words
     if "l" in options:
         port = options.get("p") or next((word for word in reversed(words) if word.isdigit()), "0")
@@ -55,7 +59,6 @@ def connect(shell: JobContext, argv: Argv) -> int:
         command = ["sh", "-c", options.get("c")] if "c" in options else [*options.get("e").split(), *more]
         command = command if options.values.keys() & {"c", "e"} else []
         return listen(shell, argv, int(port), command, "k" in options)
-    bsd = shell.commands is not None and shell.installed("ncat") is not None
     if name == "telnet" and len(words) == 1:
         words = [*words, "23"]
     ranges = [re.fullmatch(r"(\d{1,5})(?:-(\d{1,5}))?", word) for word in words[1:]]
@@ -70,30 +73,33 @@ def _dial(shell: TerminalContext, name: str, options: Options, host: str, number
     """Connect to one port. `nc` reports the result only with -v."""
     from k8slab.commands.network.http_client import patience
 
-    status, said = shell.ask(queries.Connect(host, number))
+    udp = "u" in options
+    status, said = (_probe_udp(shell, host, number), "") if udp else shell.ask(queries.Connect(host, number))
     greeting = said if status == 1 else ""
     if status == -1:
         unknown = f'nc: getaddrinfo for host "{host}" port {number}: Name or service not known'
         shell.complain(unknown if bsd and name != "telnet" else f"{name}: bad address '{host}'")
         return 1
-    if status == -2 and "u" in options:
-        status = 1  # UDP has no handshake, so no reply counts as success
-    elif status == -2:
+    if status == -2:
         shell.sleep(patience(options.get("w")))
     if "v" in options or name == "telnet":
-        _tell(
-            shell, "bsd" if bsd and name != "telnet" else name, host, number, status, "udp" if "u" in options else "tcp"
-        )
+        _tell(shell, "bsd" if bsd and name != "telnet" else name, host, number, status, "udp" if udp else "tcp")
     if greeting and "z" not in options:
         # A server that sends a greeting expects its own protocol, and closes the connection on anything else.
         shell.write(greeting + "Connection closed by foreign host\n" * (name == "telnet"))
     elif status > 0 and "z" not in options and (text := shell.stdin) is not None:
-        shell.write(talk(shell, host, number, text))
+        shell.write(talk(shell, host, number, text, udp))
     elif status > 0 and "z" not in options:
         from k8slab.commands.network.netcat_server import converse
 
-        converse(shell, host, number, name == "telnet")
+        converse(shell, host, number, name == "telnet", udp)
     return int(status <= 0)
+
+
+def _probe_udp(shell: Context, host: str, port: int) -> int:
+    """Return 1 if a UDP port may be open, or else the failure. UDP has no handshake, so no reply counts as open."""
+    status = shell.ask(queries.Exchange(host, port, HTTPRequest("", host=host, port=port, udp=True)))[0]
+    return status if status in (REFUSED, NO_NAME) else 1
 
 
 def _tell(shell: Context, who: str, host: str, number: int, status: int, kind: str) -> None:

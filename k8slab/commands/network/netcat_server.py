@@ -136,7 +136,7 @@ def _wait_for_file_change(shell: JobContext) -> bool:
     return at is not None
 
 
-def converse(shell: TerminalContext, host: str, port: int, telnet: bool) -> None:
+def converse(shell: TerminalContext, host: str, port: int, telnet: bool, udp: bool = False) -> None:
     """Send lines from a terminal until the server or the user ends the connection.
 
     Unanswered input is sent again with the next line.
@@ -158,7 +158,7 @@ def converse(shell: TerminalContext, host: str, port: int, telnet: bool) -> None
         held += line if line.endswith("\n") else line + "\n"
         if re.match(r"(GET|HEAD|POST|PUT|DELETE|OPTIONS) ", held) and not held.endswith("\n\n"):
             continue
-        if said := talk(shell, host, port, held):
+        if said := talk(shell, host, port, held, udp):
             shell.write(said)
             # Only HTTP/1.1 keeps the connection open by default. A request without a version is older than 1.0.
             old = said.startswith("HTTP/") and "HTTP/1.1" not in held.partition("\n")[0]
