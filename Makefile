@@ -21,7 +21,7 @@ FRONTEND := $(BIN)/python frontend/build.py --install-node
 # Installing builds the front end and copies the JupyterLab extension, so a change to it installs again.
 SOURCES := pyproject.toml constraints.txt k8slab/views/theme.py frontend/package-lock.json $(wildcard frontend/src/*.* frontend/src/*/*.* frontend/src/*/*/*.* k8slab/widgets/static/*)
 
-.PHONY: lab demo docs reference pictures lite lite-serve frontend test-tools test integration tiers thorough thorough-tests thorough-solutions thorough-lessons thorough-browser quick oldest installations conformance windows release bench lint lint-types lint-python lint-frontend format clean
+.PHONY: lab demo docs reference pictures lite lite-serve frontend test-tools test integration tiers thorough thorough-tests thorough-solutions thorough-lessons thorough-browser quick oldest installations conformance upstream windows release bench lint lint-types lint-python lint-frontend format clean
 
 lab: $(LEARNER)  ## JupyterLab on a fresh copy of the course
 	$(BIN)/k8slab lab
@@ -106,6 +106,9 @@ installations: test-tools $(ALL_WHEELS)  ## each extra alone in a clean environm
 conformance: $(STAMP)  ## the lessons' commands on a real control plane and in the lab, compared; needs micromamba
 	tests/real_cluster/install
 	$(BIN)/python -m tests.real_cluster.conformance
+
+upstream: $(STAMP)  ## Kubernetes' own conformance tests against `k8slab serve`; needs Debian 12. TESTS="6 150" runs some
+	$(BIN)/python -m tests.upstream $(TESTS)
 
 windows: $(STAMP)  ## the course in Python for Windows under Wine, compared with Linux; NAMES="pods quota" runs some
 	$(BIN)/python -m tests.windows $(NAMES)
