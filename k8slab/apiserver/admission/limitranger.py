@@ -18,6 +18,8 @@ if TYPE_CHECKING:
     from k8slab.apiserver.interfaces import Context
 
 ANNOTATION = "kubernetes.io/limit-ranger"
+RESIZED_THROUGH = {"Pod": "resize", "PersistentVolumeClaim": ""}
+"""For each kind, the subresource whose updates can change its resources."""
 Amounts = dict[str, Any]
 
 
@@ -38,7 +40,7 @@ class LimitRanger(Plugin):
 
     def validate(self, call: Context, obj: Any, old: Any) -> None:
         """Reject an object that violates a LimitRange."""
-        if obj.kind == "Pod" and call.operation == "UPDATE":
+        if old is not None and (old.metadata.deletionTimestamp or call.subresource != RESIZED_THROUGH[obj.kind]):
             return
         for limit_range in _limit_ranges(call):
             check = _pod_problems if obj.kind == "Pod" else _claim_problems

@@ -33,10 +33,12 @@ class ResourceQuota(Plugin):
         concerned = [
             quota for quota in call.peek_all("resourcequotas", call.namespace) if _quota_applies(call, quota, obj)
         ]
-        if not concerned:
-            return
-        cost = _cost(call, obj, old)
-        for quota, used in [each for quota in concerned if (each := _charge(call, quota, obj, cost)) is not None]:
+        charges = []
+        for quota in concerned:
+            # An update that moves an object into a quota's scope is charged in full.
+            counted = old if old is not None and usage.in_scope(quota, old) else None
+            charges.append(_charge(call, quota, obj, _cost(call, obj, counted)))
+        for quota, used in filter(None, charges):
             _store(call, quota, used)
 
 

@@ -21,6 +21,7 @@ from k8slab.apiserver.registry.simple_strategies import (
     EventStrategy,
     LeaseStrategy,
     PodDisruptionBudgetStrategy,
+    PriorityClassStrategy,
     ResourceSliceStrategy,
     StrictStrategy,
 )
@@ -74,7 +75,7 @@ STRATEGIES: dict[tuple[str, str], type[Strategy]] = {
     ("rbac.authorization.k8s.io", "rolebindings"): BindingStrategy,
     ("rbac.authorization.k8s.io", "roles"): RoleStrategy,
     ("resource.k8s.io", "resourceslices"): ResourceSliceStrategy,
-    ("scheduling.k8s.io", "priorityclasses"): CountedStrategy,
+    ("scheduling.k8s.io", "priorityclasses"): PriorityClassStrategy,
     ("storage.k8s.io", "csidrivers"): CountedStrategy,
     ("storage.k8s.io", "csinodes"): ReturnedStrategy,
     ("storage.k8s.io", "storageclasses"): ReturnedStrategy,

@@ -5,10 +5,12 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from k8slab.apiserver.registry.strategy import Strategy
+from k8slab.errors import forbidden
 
 if TYPE_CHECKING:
     from k8slab.api.resource_v1 import Device
     from k8slab.apiserver.interfaces import Context
+    from k8slab.etcd.store import KeyValue
 
 
 class CountedStrategy(Strategy):
@@ -48,6 +50,16 @@ class PodDisruptionBudgetStrategy(Strategy):
 
     counts_generations = True
     unconditional_update = False
+
+
+class PriorityClassStrategy(CountedStrategy):
+    """The registry strategy for PriorityClasses."""
+
+    def begin_deletion(self, call: Context, kv: KeyValue) -> None:
+        """Refuse to delete a built-in class. Validation reserves the prefix `system-` for them."""
+        if call.name.startswith("system-"):
+            why = "this is a system priority class and cannot be deleted"
+            raise forbidden(call.endpoint.group_resource, call.name, why)
 
 
 class ResourceSliceStrategy(Strategy):
