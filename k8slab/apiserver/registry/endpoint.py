@@ -82,7 +82,8 @@ class Endpoint:
         self.list_kind = resource.list_kind
         self.api_version = resource.api_version
         self.group_resource = resource.group_resource
-        self.group_kind = resource.group_kind
+        # Errors name the internal kind, which for all Events is in the core group.
+        self.group_kind = "Event" if resource.group == "events.k8s.io" else resource.group_kind
         self.verbs = frozenset(resource.verbs)
         self.subresources = {one.name: one for one in resource.subresources}
 

@@ -23,6 +23,7 @@ from k8slab.apiserver.registry.simple_strategies import (
     PodDisruptionBudgetStrategy,
     PriorityClassStrategy,
     ResourceSliceStrategy,
+    StrictEventStrategy,
     StrictStrategy,
 )
 from k8slab.apiserver.registry.strategy import Strategy
@@ -62,7 +63,7 @@ STRATEGIES: dict[tuple[str, str], type[Strategy]] = {
     ("certificates.k8s.io", "certificatesigningrequests"): CertificateSigningRequestStrategy,
     ("coordination.k8s.io", "leases"): LeaseStrategy,
     ("discovery.k8s.io", "endpointslices"): CountedStrategy,
-    ("events.k8s.io", "events"): EventStrategy,
+    ("events.k8s.io", "events"): StrictEventStrategy,
     ("flowcontrol.apiserver.k8s.io", "flowschemas"): CountedStrategy,
     ("flowcontrol.apiserver.k8s.io", "prioritylevelconfigurations"): CountedStrategy,
     ("networking.k8s.io", "ingressclasses"): CountedStrategy,

@@ -5,7 +5,12 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from k8slab.apiserver.registry.strategy import Strategy
-from k8slab.errors import forbidden
+from k8slab.errors import FieldError, forbidden
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    from k8slab.apiserver.registry.conversion import event_to_core
+    from k8slab.rules.validation import events
 
 if TYPE_CHECKING:
     from k8slab.api.resource_v1 import Device
@@ -43,6 +48,20 @@ class EventStrategy(Strategy):
 
     create_on_update = True
     collects_garbage = False
+
+
+class StrictEventStrategy(EventStrategy):
+    """The registry strategy for events.k8s.io, which validates more than the core group does."""
+
+    def validate_create(self, obj: Any, call: Context) -> list[FieldError]:
+        """Return the validation errors of a new Event."""
+        event = event_to_core(obj)
+        return super().validate_create(event, call) + events.creation_errors(event)
+
+    def validate_update(self, obj: Any, old: Any, call: Context) -> list[FieldError]:
+        """Return the validation errors of an update."""
+        event, before = event_to_core(obj), event_to_core(old)
+        return super().validate_update(event, before, call) + events.update_errors(event, before)
 
 
 class PodDisruptionBudgetStrategy(Strategy):

@@ -265,7 +265,7 @@ def create_event(obj: Event, errors: Errors) -> None:
     namespace = obj.metadata.namespace or ""
     about = (obj.involvedObject or ObjectReference()).namespace or ""
     homeless = not about and namespace in (("default", "kube-system") if obj.eventTime else ("", "default"))
-    if about != namespace and not homeless and (about or not obj.eventTime or namespace):
+    if about != namespace and not homeless and not (about and obj.eventTime):
         text = "does not match event.namespace"
         errors.append(FieldError.invalid("involvedObject.namespace", about, text))
     if obj.eventTime:

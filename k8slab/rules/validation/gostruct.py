@@ -78,6 +78,8 @@ EnvFromSource: prefix:s configMapRef secretRef
 ConfigMapEnvSource: name:s optional
 SecretEnvSource: name:s optional
 LocalObjectReference: name:s
+ObjectReference: kind:s namespace:s name:s UID=uid:s APIVersion=apiVersion:s resourceVersion:s fieldPath:s
+EventSource: component:s host:s
 ResourceRequirements: limits requests claims
 VolumeResourceRequirements: limits requests
 VolumeMount: name:s readOnly:b recursiveReadOnly mountPath:s subPath:s mountPropagation subPathExpr:s
