@@ -17,3 +17,7 @@ gcr.io/kubernetes-e2e-test-images/nonewprivs:
   tags: ["1.0"]
   cmd: [nnp]
   packages: [alpine, nonewprivs]
+
+gcr.io/kubernetes-e2e-test-images/jessie-dnsutils:
+  like: registry.k8s.io/e2e-test-images/jessie-dnsutils
+  tags: ["1.0"]
