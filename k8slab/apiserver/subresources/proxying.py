@@ -94,7 +94,7 @@ def _ask(call: Call, path: str, address: str, port: int) -> Response:
     method = METHODS.get(asked.verb, "GET")
     answer = call.server.node_proxy.cni.send_proxied(address, port, method, path, headers, sent, secure)
     if answer.status <= 0:
-        why = UNREACHABLE[answer.status]
+        why = UNREACHABLE.get(answer.status, "EOF")
         raise service_unavailable(f"error trying to reach service: dial tcp {address}:{port}: {why}")
     prefix = f"/api/v1/namespaces/{call.namespace}/{call.endpoint.plural}/{call.name}/proxy"
     return _response(answer, LinkRewriter(prefix, f"{address}:{port}"))

@@ -115,7 +115,7 @@ class Agnhost:
             return Answer(200, site.hostname, TEXT, (line,))
         if action == "porter":
             text = site.env.get(f"SERVE_PORT_{request.port}") or site.env.get(f"SERVE_TLS_PORT_{request.port}", "")
-            return Answer(200, text, TEXT)
+            return Answer(200, text, (("Content-Type", "text/html; charset=utf-8"),) if text.startswith("<") else TEXT)
         if action == "test-webserver":
             return Folder("/").answer(request, site)._replace(log=())
         return _netexec(request, site, self.origin)
