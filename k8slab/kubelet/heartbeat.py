@@ -9,6 +9,7 @@ Node, explicit heartbeats resume on the same schedule.
 from __future__ import annotations
 
 from binascii import crc32
+from collections.abc import Mapping
 from typing import Any, Protocol
 
 from k8slab.api import coordination_v1 as coordination
@@ -245,7 +246,7 @@ class Heartbeat:
             if kubelet.eviction.needed:
                 kubelet.eviction.check()
             is_due = self.reports is None and (
-                now - self.reported_at >= REPORT_PERIOD or _has_unknown_condition(self._stored_status())
+                now - self.reported_at >= REPORT_PERIOD or _needs_report(self._stored_status())
             )
             if self._dirty or is_due:
                 self.report()
@@ -289,10 +290,9 @@ class Heartbeat:
         if not self.beating:
             return
         due = self._beat_from(clock.now + 1)
-        if not self._is_busy:
-            if self.reports is not None:
-                return
-            due = max(self._beat_from(self.reported_at + REPORT_PERIOD), due)
+        # Only delegated reports notice other clients' writes to the Node. Without them, each heartbeat reads it.
+        if not self._is_busy and self.reports is not None:
+            return
         if self.timer is None or self.timer[0] > due:
             clock.cancel(self.timer)
             self.timer = clock.call_at(due, self._beat)
@@ -310,11 +310,10 @@ class Heartbeat:
     def _reports_broken(self) -> None:
         """Resume explicit reports after another client wrote the Node.
 
-        Report soon if it was marked Unknown or given extended resources.
+        Report soon if it was marked Unknown or its extended resources changed.
         """
         self._rest_reports()
-        told = self._stored_status()
-        if _has_unknown_condition(told) or _is_extended(told):
+        if _needs_report(self._stored_status()):
             self.dirty = True
         self.wake()
 
@@ -384,7 +383,7 @@ class Heartbeat:
         try:
             node = client.get("nodes", name)
             status, old = self._status(), node.status or core.NodeStatus()
-            extended = _extended(old)
+            extended = _extended(old.capacity)
             others = tuple(c for c in old.conditions or () if c.type not in self._types())
             node = client.update_status(
                 node.replace(
@@ -408,6 +407,8 @@ class Heartbeat:
         self.dirty = False
         self.reported = node.status
         self.reported_at = kubelet.clock.now
+        if kubelet.clock.now != self.beat_at:  # A heartbeat sets the next timer itself.
+            self.wake()
 
     @staticmethod
     def _types() -> tuple[str, ...]:
@@ -466,22 +467,17 @@ class Heartbeat:
         )
 
 
-def _has_unknown_condition(status: core.NodeStatus) -> bool:
-    """Return whether any of the node's conditions is Unknown."""
-    return any(condition.status == "Unknown" for condition in status.conditions or ())
+def _needs_report(status: core.NodeStatus) -> bool:
+    """Return whether a condition is Unknown, or the allocatable extended resources differ from the capacity."""
+    is_unknown = any(condition.status == "Unknown" for condition in status.conditions or ())
+    return is_unknown or _extended(status.capacity) != _extended(status.allocatable)
 
 
-def _is_extended(status: core.NodeStatus) -> bool:
-    """Return whether the capacity has extended resources that are not allocatable yet."""
-    return any((status.allocatable or {}).get(name) != amount for name, amount in _extended(status).items())
-
-
-def _extended(status: core.NodeStatus) -> dict[str, str]:
-    """Return the extended resources in a node's capacity, such as `example.com/dongle`, which the kubelet keeps."""
-    amounts = (status.capacity or {}).items()
+def _extended(resources: Mapping[str, Any] | None) -> dict[str, str]:
+    """Return the extended resources in a list, such as `example.com/dongle`, which the kubelet keeps."""
     return {
         name: str(amount)
-        for name, amount in amounts
+        for name, amount in (resources or {}).items()
         if "/" in name and not name.partition("/")[0].endswith("kubernetes.io")
     }
 

@@ -9,7 +9,6 @@ from typing import Any, Protocol
 
 from k8slab.api import core_v1 as core
 from k8slab.api import quantity
-from k8slab.api.nodeselector import node_matches
 from k8slab.api.podphase import is_terminal
 from k8slab.client import Client, Informer, Recorder
 from k8slab.containers.images import Image, ImageRegistry, ImageStore
@@ -26,7 +25,7 @@ from k8slab.kubelet.host.journal import ERROR, INFO, KubeletLog
 from k8slab.kubelet.host.services import RESTART_DELAY, Service
 from k8slab.kubelet.host.shutdown import CONDITION, REFUSAL, Shutdown
 from k8slab.kubelet.node import NodeSpec, capacity
-from k8slab.kubelet.pod.admission import Room, admit, bytes_of
+from k8slab.kubelet.pod.admission import Refusal, Room, Shortage, admit, bytes_of
 from k8slab.kubelet.pod.backoff import Backoff
 from k8slab.kubelet.pod.container import Container
 from k8slab.kubelet.pod.etc_files import USUAL
@@ -48,6 +47,7 @@ from k8slab.sim.clock import SECOND, Clock
 from k8slab.sim.timestamps import rfc3339
 
 with lazy_imports(globals()):
+    from k8slab.kubelet.pod.preemption import preempt
     from k8slab.kubelet.pod.recovery import lose_power, reboot, resume
     from k8slab.kubelet.server.endpoints import front
     from k8slab.kubelet.server.logs import read_log
@@ -369,24 +369,24 @@ class Kubelet:
             self._finished_before(worker, pod)
             return
         self.workers[worker.uid] = worker
-        refusal = self._refusal(pod)
+        refusal = self.admit(pod)
         if refusal is None:
             worker.accept()
         else:
             worker.reject(*refusal)
 
-    def _refusal(self, pod: core.Pod) -> tuple[str, str] | None:
-        """Return the reason and message if this node rejects the Pod, otherwise None."""
+    def admit(self, pod: core.Pod) -> Refusal | None:
+        """Allocate a Pod's resources, or return the reason and message with which this node rejects it."""
         if self.shutdown.active:
             return REFUSAL
-        return admit(pod, self._node_for(pod), self.room, self.heartbeat.pressure, self._configuration)
-
-    def _node_for(self, pod: core.Pod) -> core.Node | None:
-        """Return the cached Node, refetching it if the Pod does not match, because its labels may have changed."""
-        if self.api_node is not None and not node_matches(pod.spec, self.api_node):
+        node = self.api_node
+        if node is not None:
             with contextlib.suppress(ApiError):
-                self.api_node = self.client.get("nodes", self.node.name)
-        return self.api_node
+                node = self.caches.get("nodes", self.node.name)
+        return admit(pod, node, self.room, self.heartbeat.pressure, self._configuration, self._preempt)
+
+    def _preempt(self, pod: core.Pod, shortages: list[Shortage]) -> Refusal | None:
+        return preempt(pod, shortages, self.room, self.workers)
 
     def _finished_before(self, worker: PodWorker, pod: core.Pod) -> None:
         """Track a Pod that had finished before this kubelet saw it; only its deletion needs handling."""
@@ -424,6 +424,7 @@ class Kubelet:
             self.workers.pop(worker.uid, None)
         else:
             worker.orphaned = True
+            self.room.release(worker.uid)  # The scheduler may already have given its resources to another Pod.
             worker.terminate(1 * SECOND)
             worker.stopper.shorten(1 * SECOND)
 

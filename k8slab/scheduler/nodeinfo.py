@@ -9,11 +9,12 @@ from collections.abc import Callable, Sequence
 from typing import Any
 
 from k8slab.api.core_v1 import Node
+from k8slab.api.hostports import ANY_ADDRESS as ANY_ADDRESS
+from k8slab.api.hostports import Port, has_conflict
 from k8slab.api.resources import Amounts, amounts
 from k8slab.api.volumes import claim_names
-from k8slab.scheduler.podinfo import PodInfo, Port, has_volumes
+from k8slab.scheduler.podinfo import PodInfo, has_volumes
 
-ANY_ADDRESS = "0.0.0.0"
 NO_LABELS: dict[str, str] = {}
 
 
@@ -120,17 +121,7 @@ class NodeInfo:
 
     def port_conflict(self, ports: tuple[Port, ...]) -> bool:
         """Return whether any of these host ports is in use; 0.0.0.0 conflicts with every address."""
-        used = self.ports
-        for port in ports:
-            if port in used:
-                return True
-            address, protocol, number = port
-            if address == ANY_ADDRESS:
-                if any(one[1] == protocol and one[2] == number for one in used):
-                    return True
-            elif (ANY_ADDRESS, protocol, number) in used:
-                return True
-        return False
+        return has_conflict(ports, self.ports)
 
     def __repr__(self) -> str:
         return f"<NodeInfo {self.name}, {len(self.pods)} pods>"

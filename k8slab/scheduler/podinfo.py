@@ -13,6 +13,8 @@ from typing import Any
 import msgspec
 
 from k8slab.api.core_v1 import Pod, PodSpec, Volume
+from k8slab.api.hostports import Port as Port
+from k8slab.api.hostports import host_ports
 from k8slab.api.meta_v1 import LabelSelector
 from k8slab.api.nodeselector import NodeRequirement
 from k8slab.api.resources import Amounts, amounts, container_requests, is_pod_level, pod_requests
@@ -25,9 +27,6 @@ NONZERO = {"cpu": "100m", "memory": "200Mi"}
 
 HARMLESS_VOLUMES = ("projected", "configMap", "secret", "emptyDir", "downwardAPI", "hostPath")
 """Volumes which no scheduler plugin looks at."""
-
-Port = tuple[str, str, int]
-"""(host IP, protocol, port)."""
 
 
 class Demand:
@@ -237,17 +236,6 @@ def _container_key(container: Any) -> Any:
         if port.hostPort:
             key.append((port.hostIP, port.protocol, port.hostPort))
     return key
-
-
-def host_ports(spec: PodSpec) -> tuple[Port, ...]:
-    """Return the host ports of a Pod's app and sidecar containers (schedutil.GetHostPorts)."""
-    sidecars = [one for one in spec.initContainers or () if one.restartPolicy == "Always"]
-    return tuple(
-        (port.hostIP or "0.0.0.0", port.protocol or "TCP", port.hostPort)
-        for container in [*sidecars, *(spec.containers or ())]
-        for port in container.ports or ()
-        if port.hostPort
-    )
 
 
 def images_of(spec: PodSpec) -> tuple[tuple[str, ...], int]:

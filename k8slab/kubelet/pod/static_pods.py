@@ -34,6 +34,9 @@ class Keeper(Runner, Protocol):
     def manifests(self) -> dict[str, str]:
         """The static Pod manifests, as a mapping from file name to YAML."""
 
+    def admit(self, pod: core.Pod) -> tuple[str, str] | None:
+        """Allocate a Pod's resources, or return the reason and message of its rejection."""
+
     def manifests_changed(self) -> None:
         """Handle a change in the static Pod directory."""
 
@@ -138,6 +141,7 @@ class StaticPods:
             if key not in wanted or wanted[key].metadata.uid != worker.uid:
                 with kubelet.acting("the manifest is gone or changed"):
                     worker.terminate(worker.grace())
+                kubelet.room.release(worker.uid)
         for key, pod in wanted.items():
             if key not in self.workers:
                 self._begin(key, pod)
@@ -179,10 +183,15 @@ class StaticPods:
         return set_defaults(pod.replace(metadata=metadata, spec=spec, status=core.PodStatus(phase="Pending")))
 
     def _begin(self, key: str, pod: core.Pod) -> None:
-        worker = PodWorker(self.kubelet, pod, static=True)
-        self.workers[key] = worker
-        self.kubelet.workers[worker.uid] = worker
         with self.kubelet.acting("static Pod"):
+            if refusal := self.kubelet.admit(pod):
+                # A rejected static Pod gets no mirror Pod, so only the log and an Event show the reason.
+                reason, message = refusal
+                self.kubelet.log("Pod admission denied", f'pod="{key}" reason="{reason}" message={quote(message)}')
+                self.kubelet.event(pod, "Warning", reason, message)
+                return
+            worker = self.workers[key] = PodWorker(self.kubelet, pod, static=True)
+            self.kubelet.workers[worker.uid] = worker
             worker.accept()
             self.mirror(key)
 

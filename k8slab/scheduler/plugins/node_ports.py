@@ -6,10 +6,10 @@ from collections.abc import Sequence
 from typing import Any
 
 from k8slab.api.core_v1 import Pod
+from k8slab.api.hostports import has_conflict, host_ports
 from k8slab.scheduler.events import ASSIGNED_POD, NODE, Action, EventHint
 from k8slab.scheduler.framework import SKIP, CycleState, Plugin, Status, unschedulable
 from k8slab.scheduler.nodeinfo import NodeInfo
-from k8slab.scheduler.podinfo import host_ports
 
 REJECTED = unschedulable("node(s) didn't have free ports for the requested pod ports", plugin="NodePorts")
 
@@ -38,9 +38,4 @@ class NodePorts(Plugin):
         """Return whether the deleted Pod used a host port that the pending Pod needs."""
         if not old.spec.nodeName:
             return False
-        wanted, freed = host_ports(pod.spec), host_ports(old.spec)
-        return any(_clash(one, other) for one in wanted for other in freed)
-
-
-def _clash(one: tuple[str, str, int], other: tuple[str, str, int]) -> bool:
-    return one[1:] == other[1:] and (one[0] == other[0] or "0.0.0.0" in (one[0], other[0]))
+        return has_conflict(host_ports(pod.spec), host_ports(old.spec))
