@@ -13,7 +13,7 @@ from k8slab.runtime.exchange import Answer, Talker
 from k8slab.runtime.host_barrier import as_server
 from k8slab.runtime.mounts import room
 from k8slab.runtime.origin import Origin, apache_date, javascript_date, klog, own_address, redis_date, versions
-from k8slab.runtime.outcome import FOREVER, LOST
+from k8slab.runtime.outcome import FOREVER, LOST, UNFINISHED
 from k8slab.runtime.program import Program
 from k8slab.runtime.registry import server_spec
 from k8slab.sim.clock import MILLISECOND, SECOND
@@ -64,6 +64,13 @@ class Speech(Execution):
             at, server = self.farewell
             said += [(at, self._dated(line, at)) for line in server_spec(server).shutdown_log]
         return sorted([*lines, *said], key=when) if said else lines
+
+    def ends_mid_line(self, until: int) -> bool:
+        """Return whether the script's output up to `until` lacks a final newline."""
+        for at, kind, text, detail in reversed(self._upto(until).effects if self.script is not None else ()):
+            if self.started + at <= until and kind in ("log", "out", "err"):
+                return bool(detail == UNFINISHED if kind == "log" else not text.endswith("\n"))
+        return False
 
     def complaints(self, until: int) -> set[tuple[int, str]]:
         """Return the log lines that the script wrote to standard error."""

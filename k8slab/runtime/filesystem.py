@@ -14,13 +14,13 @@ from collections.abc import Callable, Collection, Iterator, Mapping
 from typing import Any, NamedTuple
 
 from k8slab.lazy import lazy_imports
+from k8slab.runtime.mounts import MARK as MARK
 from k8slab.runtime.mounts import Mount, mount_of
 from k8slab.runtime.users import owner_of
 
 with lazy_imports(globals()):
     from k8slab.runtime.data_directories import store_of
 
-MARK = "\0"
 BINARY = "\x7fELF\x02\x01\x01" + "\0" * 9
 """The header of a program file. The program's name follows it, so that copies of the file also run."""
 COMPILED = "compiled"
@@ -51,7 +51,7 @@ LINK = 0o120000
 FIFO = 0o010000
 """The file type bits of a symbolic link and a named pipe."""
 WHITEOUT = 0o020000
-"""The mode of the whiteout entry for a removed command, as in the kernel's overlay file system."""
+"""The mode of the whiteout entry for a removed command or image directory, as in the kernel's overlay file system."""
 MAX_LINKS = 40
 
 
@@ -200,6 +200,8 @@ class FileSystem(dict[str, str]):
                 self.gone.discard(path[:-1].rpartition("/")[2])
             if text is not None:
                 self._attribute(path[:-1], Attributes.parse(str(text)))
+            if path.endswith("/" + MARK):
+                self._tree = None
             new = self.attributes.get(path[:-1])
             self.links += bool(new and new.is_link) - bool(old and old.is_link)
             return
@@ -227,7 +229,11 @@ class FileSystem(dict[str, str]):
         """The names in each directory, by its path."""
         if self._tree is None:
             self._tree = {"": {}}
-            for path in (*(each + "/" for each in self.standard), *self.virtual, *self.keys()):
+            for path in (
+                *(each + "/" for each in self.standard if self._shows_image(each)),
+                *self.virtual,
+                *self.keys(),
+            ):
                 self._grow(path)
             for mount in self.mounts:
                 self._grow(mount.path + "/" * mount.whole)
@@ -245,7 +251,18 @@ class FileSystem(dict[str, str]):
     def is_directory(self, path: str) -> bool:
         """Return whether a full path is a directory."""
         path = (self.real(path) if self.links else path).rstrip("/")
-        return path in self.standard or path in self.tree
+        return (path in self.standard and self._shows_image(path)) or path in self.tree
+
+    def _shows_image(self, folder: str) -> bool:
+        """Return whether an image's directory is visible: it was not removed, and no volume hides it."""
+        for mount in self.mounts:
+            if folder.startswith(mount.path) and mount.holds(folder):
+                return False
+        return folder + "/" not in self.attributes
+
+    def is_implied(self, folder: str) -> bool:
+        """Return whether an image is taken to have a directory without an entry. Its removal needs a whiteout."""
+        return (folder in self.standard and self._shows_image(folder)) or self._may_be_there(folder)
 
     def exists(self, path: str) -> bool:
         """Return whether a full path exists."""
@@ -283,9 +300,16 @@ class FileSystem(dict[str, str]):
                 break
         return path.rstrip("/") + tail if path != "/" else path
 
+    def entry(self, path: str) -> str:
+        """Return a path with the symbolic links resolved, except in its last component."""
+        folder = path.rstrip("/").rpartition("/")[0]
+        return self.real(folder).rstrip("/") + path[len(folder) :] if folder and self.links else path
+
     def stat(self, path: str) -> Attributes:
         """Return the mode, owner and group of a path, without following a link."""
         path = path.rstrip("/") or "/"
+        if self.links and path not in self.attributes:
+            path = self.entry(path)
         if path in self.attributes:
             return self.attributes[path]
         mount = mount_of(self.mounts, path)
@@ -342,7 +366,11 @@ class FileSystem(dict[str, str]):
         return "" if not uid or self.allows(path if there else folder, uid, groups, 2) else "Permission denied"
 
     def _may_be_there(self, folder: str) -> bool:
-        return not self._is_alpine() and "bash" in self.programs and (folder + "/").startswith(FURNISHED)
+        if self._is_alpine() or "bash" not in self.programs or not (folder + "/").startswith(FURNISHED):
+            return False
+        # A node's directories are not all listed either, but those of other volumes are.
+        mount = mount_of(self.mounts, folder)
+        return folder + "/" not in self.attributes if mount is None else (mount.source + "/").startswith(FURNISHED)
 
     def _is_alpine(self) -> bool:
         """Return whether the image is Alpine. Placeholder images have both package managers but count as Debian."""

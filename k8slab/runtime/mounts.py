@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+MARK = "\0"
+"""The suffix of the entry that holds a path's attributes."""
 SHARED = "/dev/shm/"
 """The path of a container's shared memory, which has 64 MiB unless a volume is mounted there."""
 
@@ -22,6 +24,8 @@ class Mount(NamedTuple):
         whole: true for a directory, false for a single file of a volume (subPath).
         written: the times at which the kubelet wrote its files, in Unix microseconds; empty if it never did.
         source: the host directory behind it, or "" for other mounts.
+        storage: the name of what is mounted, which is equal for mounts that can show the same files; "" if none can.
+        root: the mounted path within that storage, with a leading slash; "" for all of it.
     """
 
     path: str
@@ -34,6 +38,8 @@ class Mount(NamedTuple):
     whole: bool = True
     written: tuple[int, ...] = ()
     source: str = ""
+    storage: str = ""
+    root: str = ""
 
     def holds(self, path: str) -> bool:
         """Return whether a path is inside the mount."""
@@ -44,6 +50,25 @@ def mount_of(mounts: tuple[Mount, ...], path: str) -> Mount | None:
     """Return the innermost mount that contains a path, or None."""
     found = [mount for mount in mounts if mount.holds(path)]
     return max(found, key=_depth) if found else None
+
+
+def is_within(path: str, root: str) -> bool:
+    """Return whether an entry of a file system belongs to `root` itself, or to anything below it."""
+    return path.startswith(root) and path[len(root) : len(root) + 1] in ("", "/", MARK)
+
+
+def aliases(mounts: tuple[Mount, ...], path: str) -> list[str]:
+    """Return the other paths at which a container sees an entry, because it mounts the same storage again."""
+    own = mount_of(mounts, path.removesuffix(MARK))
+    if own is None or not own.storage:
+        return []
+    place, found = own.root + path[len(own.path) :], []
+    for other in mounts:
+        if other is not own and other.storage == own.storage and is_within(place, other.root):
+            alias = other.path + place[len(other.root) :]
+            if mount_of(mounts, alias.removesuffix(MARK)) is other:
+                found.append(alias)
+    return found
 
 
 def twin(path: str) -> str:

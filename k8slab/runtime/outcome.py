@@ -11,6 +11,8 @@ STEP = MILLISECOND
 FOREVER = 1 << 62
 MAX_STEPS = 20_000
 KILLED = 137
+UNFINISHED = "unfinished"
+"""The detail of a `log` effect whose line has no newline."""
 LOST = "k8slab: this script exceeded the lab's limit on commands. The rest of it is not simulated."
 MAX_TEXT = 1 << 25
 HOARD, CHUNK = 16 << 30, 64 << 20

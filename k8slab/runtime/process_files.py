@@ -12,9 +12,9 @@ from k8slab.runtime import queries
 from k8slab.runtime.appended_files import HOLE, LENGTH, Version
 from k8slab.runtime.budget import Budget, OutOfMemory
 from k8slab.runtime.confinement import CHANGES
-from k8slab.runtime.filesystem import FIFO, MARK, WHITEOUT, Attributes, FileSystem
+from k8slab.runtime.filesystem import FIFO, INSTALLED, MARK, WHITEOUT, Attributes, FileSystem
 from k8slab.runtime.identity import DAC_OVERRIDE, Identity
-from k8slab.runtime.mounts import SHARED, Mount, mount_of, twin
+from k8slab.runtime.mounts import SHARED, Mount, aliases, mount_of, twin
 from k8slab.runtime.outcome import MAX_TEXT, Refused
 from k8slab.runtime.queries import Ask, Query, T
 from k8slab.runtime.system_files import OWN_FILES
@@ -113,7 +113,8 @@ class Disk:
 
     def store(self, path: str, text: str | None) -> None:
         """Write a file, or remove it (None). Raise Refused if that is not allowed."""
-        path = self.files.real(path) if self.files.links and text is not None else path
+        if self.files.links:
+            path = self.files.real(path) if text is not None else self.files.entry(path)
         who = self.identity
         if path.startswith("/proc/sys/"):
             self._set_sysctl(path, text)
@@ -123,8 +124,8 @@ class Disk:
         call = "mkdir" if making and path.endswith("/") else "open"
         if text is None:
             call = "rmdir" if path.endswith("/") else "remove"
-        # Permission to remove a mount point depends on its parent directory.
-        judged = path.rstrip("/") + "~" if text is None and self.is_mounted(path) else path
+        # Permission to remove anything, even a mount point or a link, depends on its parent directory.
+        judged = path.rstrip("/") + "~" if text is None else path
         if reason := self.denial(judged, making) or who.confinement.refusal(path.rstrip("/"), *CHANGES.get(call, ())):
             raise Refused(path.rstrip("/"), reason)
         if text is None and self.is_mounted(path):
@@ -132,6 +133,8 @@ class Disk:
         if text is not None and path[-1:] != "/" and self.files.is_directory(path):
             raise Refused(path, "Is a directory")
         name = path.rstrip("/")
+        folder = name.rpartition("/")[0] or "/"
+        had_folder = text is None and self.files.is_directory(folder)
         freed = self.files.attributes[name].size if name in self.files.attributes else 0
         if freed and self.memory_at(path) is not None:
             self.effects.append((self.now, "memory", -freed, None))
@@ -143,11 +146,18 @@ class Disk:
         self.created -= text is None and self.created > 0
         if text is None and name in self.files.attributes:
             self.change(name + MARK, None)
-        if program:
+        if program or (call == "rmdir" and self._needs_whiteout(name)):
             self.change(path + MARK, str(Attributes(WHITEOUT)))
-        folder = name.rpartition("/")[0] or "/"
+        elif call == "mkdir" and path in self.files.attributes:
+            self.change(path + MARK, None)
+        # A directory that only its files implied needs an entry to outlast them. The list of packages is the lab's own.
+        if had_folder and folder != INSTALLED and not self.files.is_directory(folder):
+            self.change(folder + "/", "")
         if making and self.files.is_directory(folder):
             self.describe(folder, self.files.stat(folder)._replace(at=self.tick_of_files))
+
+    def _needs_whiteout(self, folder: str) -> bool:
+        return not self.is_machine and mount_of(self.mounts, folder) is None and self.files.is_implied(folder)
 
     def denial(self, path: str, making: bool = False) -> str:
         """Return why the user may not write a path (with `making`: create or remove it), or "" if allowed."""
@@ -258,6 +268,10 @@ class Disk:
         self.budget.spend(len(self.files) // 4 if text is None and path[-1:] != MARK else 0)
         self.files.put(path, text)
         self.effects.append((self.now, "file", self.root + path, told))
+        for alias in aliases(self.mounts, self.root + path) if len(self.mounts) > 1 else ():
+            self.effects.append((self.now, "file", alias, told))
+            if alias.startswith(self.root + "/"):
+                self.files.put(alias.removeprefix(self.root), text)
         if path.startswith("/proc/") and not self.is_machine and (there := foreign(path)):
             self.ask(queries.WriteRootFile(*there, text))
         if self.root and self.is_machine and (mount := mount_of(self.mounts, self.root)) and not mount.read_only:

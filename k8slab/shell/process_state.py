@@ -34,6 +34,7 @@ from k8slab.runtime.outcome import (
     MAX_STEPS,
     MAX_TEXT,
     STEP,
+    UNFINISHED,
     Blocked,
     EffectKind,
     Horizon,
@@ -455,7 +456,7 @@ class Surroundings(Disk):
         """Log unfinished lines."""
         for stream, text in self.partial.items():
             if text:
-                self.effects.append((self.now, "log", text, None))
+                self.effects.append((self.now, "log", text, UNFINISHED))
                 self.partial[stream] = ""
 
     # -- standard input ---------------------------------------------------------------------------------------------

@@ -138,14 +138,10 @@ def _remove_all(shell: JobContext, path: str, given: str, verb: str, tells: bool
 
 def _erase(shell: JobContext, path: str) -> None:
     """Remove a file, a link or an empty directory. Raises Refused."""
-    if dict.__contains__(shell.files, path) or not shell.files.is_directory(path):
-        if shell.files.stat(path).is_link:
-            shell.change(path + MARK, None)
+    if shell.files.stat(path).is_link or dict.__contains__(shell.files, path) or not shell.files.is_directory(path):
         shell.store(path, None)
-    if dict.__contains__(shell.files, path + "/"):
+    else:
         shell.store(path + "/", None)
-    elif path in shell.files.standard and (reason := shell.denial(path, making=True)):
-        raise Refused(path, reason)
 
 
 def remove_directory(shell: JobContext, argv: Argv) -> int:

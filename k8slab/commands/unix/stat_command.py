@@ -52,13 +52,16 @@ def permissions(shell: Context, path: str) -> str:
     """Return a file's mode as a string such as `drwxr-xr-x`."""
     attributes = shell.files.stat(path)
     mode = attributes.mode
+    is_written = path in shell.files.attributes and path not in shell.files.virtual
     kind = (
         "l"
         if attributes.is_link
         else "d"
         if shell.files.is_directory(path)
         else "c"
-        if path.startswith("/dev/") and not path.startswith(("/dev/shm/", "/dev/termination-log", "/dev/sd"))
+        if path.startswith("/dev/")
+        and not path.startswith(("/dev/shm/", "/dev/termination-log", "/dev/sd"))
+        and not is_written
         else _LETTERS.get(mode & 0o170000, "-")
     )
     text = "".join(letter if mode >> (8 - index) & 1 else "-" for index, letter in enumerate("rwxrwxrwx"))

@@ -89,7 +89,9 @@ def _of_pod(worker: Any) -> dict[str, Any]:
     own = [each for each in worker.pod.spec.volumes or () if source_of(worker, each).startswith(f"{PODS}/")]
     for container in worker.containers if any(each.emptyDir is not None for each in own) else ():
         if container.state == RUNNING and container.process is not None:
-            written_back(container.spec, volumes, container.process.files_at(worker.clock.now))
+            written_back(
+                container.spec, volumes, container.process.files_at(worker.clock.now), container.process.mounts
+            )
     found: dict[str, Any] = {}
     for volume in own:
         root = source_of(worker, volume)

@@ -21,6 +21,7 @@ from k8slab.lazy import lazy_imports
 from k8slab.runtime.exchange import Answer
 from k8slab.runtime.identity import Identity
 from k8slab.runtime.numbers_text import go_duration, quoted
+from k8slab.runtime.packages import packages_of
 from k8slab.runtime.registry import plugins
 from k8slab.runtime.servers import first_request
 from k8slab.sim.clock import MILLISECOND, SECOND
@@ -28,6 +29,7 @@ from k8slab.sim.clock import MILLISECOND, SECOND
 with lazy_imports(globals()):
     from k8slab.containers.pull_secrets import Credential, read
     from k8slab.kubelet.pod.lifecycle import HookResult, lasting, run_hook
+    from k8slab.kubelet.volumes import subpaths
 
 MOST_TOLD = 50
 """Maximum number of an image's failed pulls that appear in the kubelet's log."""
@@ -292,7 +294,9 @@ class Starter:
         worker = self.worker
         try:
             env = worker.kubelet.launcher.environment(worker, container.spec)
-            with_subpaths(container.spec, env)
+            spec = with_subpaths(container.spec, env)
+            if spec.volumeMounts and (len(spec.volumeMounts) > 1 or spec.volumeMounts[0].subPath):
+                subpaths.prepare(worker, spec, packages_of(spec.image or "", image.packages))
             container.identity = runs_as(worker, container.spec, image)
         except UnknownUser as error:
             return self._failed(container, "CreateContainerError", str(error))

@@ -15,7 +15,7 @@ from k8slab.containers.process import Ending, Process
 from k8slab.errors import ApiError
 from k8slab.kubelet.host.containerd import RETRY, Containerd
 from k8slab.kubelet.interfaces import Host
-from k8slab.kubelet.pod import status, steps
+from k8slab.kubelet.pod import status, steps, termination_message
 from k8slab.kubelet.pod.container import APP, EPHEMERAL, EXITED, INIT, LISTS, RUNNING, SIDECAR, WAITING, Container
 from k8slab.kubelet.pod.etc_files import etc_files
 from k8slab.kubelet.pod.resizing import Resizer
@@ -394,7 +394,8 @@ class PodWorker:
         if container.stopping:
             steps.record(self, container, steps.EXITED, ending.reason, ending.code)
         self.kubelet.launcher.ended(container)
-        container.finish(now, ending.code, ending.reason, self._termination_message(container, ending.code))
+        message = termination_message.read(container.spec, container.process, ending.code, now, len(self.containers))
+        container.finish(now, ending.code, ending.reason, message)
         for probe in container.probes:
             probe.stop()
         for session in list(container.sessions):
@@ -414,16 +415,6 @@ class PodWorker:
         self.clock.cancel(container.timer)
         container.ending = Ending(now, code, "Error")
         container.timer = self.at(now, self.exited, container, container.starts)
-
-    def _termination_message(self, container: Container, code: int) -> str:
-        """Return the termination message: the content of its file, or the log tail with FallbackToLogsOnError."""
-        now, spec = self.clock.now, container.spec
-        files = container.process.files_at(now)
-        text = str(files.get(spec.terminationMessagePath or "/dev/termination-log", ""))
-        if not text and code and spec.terminationMessagePolicy == "FallbackToLogsOnError":
-            lines = container.process.logs(now)[-80:]
-            text = "".join(line + "\n" for _, line in lines)[-2048:]
-        return text[:4096]
 
     def begin_probes(self, container: Container) -> None:
         """Reset and start the probes for a new run of the container."""

@@ -10,6 +10,7 @@ from k8slab.api import core_v1 as core
 from k8slab.containers.assumptions import has_fixed_answers, lists_programs
 from k8slab.containers.images import Image, parse_reference
 from k8slab.containers.process import Process
+from k8slab.kubelet.pod import termination_message
 from k8slab.kubelet.pod.environment import expand
 from k8slab.kubelet.pod.starting import StartError
 from k8slab.kubelet.processes.ports import clash
@@ -129,6 +130,9 @@ def make_process(
     if not (image.program.stand_in or image.any_command):
         _check_mounts(common["mounts"], image, pod, spec)
         _check_path(argv[0], env, common["mounts"], {**image.program.files, **files}, "busybox" in packages)
+    if (message := termination_message.path_of(spec)) != termination_message.DEFAULT_PATH:
+        files |= {message: "", message + MARK: str(Attributes(0o666))}
+        common["mounts"] += (Mount(message, whole=False),)
     name = argv[0].rsplit("/", 1)[-1] if argv else ""
     asked = version_told(name, argv, env) is not None
     if not asked and _is_program(argv, name, spec, image, files):

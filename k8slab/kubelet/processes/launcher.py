@@ -32,6 +32,7 @@ with lazy_imports(globals()):
     from k8slab.kubelet.processes.api_clients import worked
     from k8slab.kubelet.processes.placeholder_configuration import configuration
     from k8slab.kubelet.processes.sampling import Sampler
+    from k8slab.kubelet.volumes.subpaths import without_links
 
 
 class Launching(Host, Protocol):
@@ -153,6 +154,8 @@ class Launcher:
         kubelet, program = self.kubelet, image.program
         has_page = program.stand_in and not program.body and program.server is None
         container.spec, container.image = with_subpaths(container.spec, env), image
+        if any(mount.subPath for mount in container.spec.volumeMounts or ()):
+            container.spec = without_links(container.spec, worker.sandbox.volumes)
         taken = taken_ports(self._sharing(worker), container)
         is_exact = worker.static or is_described(container.spec.image or "", image, kubelet.images.registry)
         if not is_exact and not image.any_command:

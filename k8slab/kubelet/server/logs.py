@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 from k8slab.errors import ApiError
 from k8slab.kubelet.pod.container import EXITED, RUNNING, WAITING, Container
 from k8slab.kubelet.prober.access_log import probe_lines
+from k8slab.kubelet.volumes.setup import same_file
 from k8slab.runtime.appended_files import added
 from k8slab.sim.clock import SECOND
 from k8slab.sim.timestamps import rfc3339_nano
@@ -107,7 +108,7 @@ def _growth(worker: Worker, reader: Container, path: str, since: int, whole: boo
     for writer in worker.containers:
         if writer.process is None:
             continue
-        theirs = path if writer is reader else _same_file(reader, path, writer)
+        theirs = path if writer is reader else next(iter(same_file(reader.spec, path, writer.spec)), "")
         before: Any = ""
         for at, name, text in writer.process.effects("file", until):
             if name != theirs or at > until:
@@ -117,18 +118,6 @@ def _growth(worker: Worker, reader: Container, path: str, since: int, whole: boo
             if at > since or (whole and writer is not reader):
                 found.extend((max(at, since), line) for line in new.splitlines())
     return found
-
-
-def _same_file(reader: Container, path: str, writer: Container) -> str:
-    """Return the path at which `writer` sees the same file through a shared volume, or an empty string."""
-    for mount in reader.spec.volumeMounts or ():
-        root = mount.mountPath.rstrip("/") + "/"
-        if not path.startswith(root):
-            continue
-        for other in writer.spec.volumeMounts or ():
-            if other.name == mount.name and not other.subPath and not mount.subPath:
-                return other.mountPath.rstrip("/") + "/" + path[len(root) :]
-    return ""
 
 
 def _time(line: tuple[int, str]) -> int:

@@ -16,12 +16,13 @@ from k8slab.kubelet.pod.container import RUNNING, Container
 from k8slab.kubelet.volumes.backing_store import FOLDER, ROOT, Storage, updated
 from k8slab.kubelet.volumes.flushing import Flusher
 from k8slab.kubelet.volumes.hostpath import HostPaths
+from k8slab.kubelet.volumes.paths import mount_path, sub_path
 from k8slab.kubelet.volumes.setup import ITSELF, Files, inside_of, mounted, written_back
 from k8slab.kubelet.volumes.writes import deliver
 from k8slab.lazy import lazy_imports
 from k8slab.runtime.appended_files import whole
-from k8slab.runtime.filesystem import MARK, Attributes
-from k8slab.runtime.mounts import on_disks
+from k8slab.runtime.filesystem import MARK, OPEN, Attributes
+from k8slab.runtime.mounts import Mount, on_disks
 
 with lazy_imports(globals()):
     from k8slab.kubelet.host.log_files import logs
@@ -88,10 +89,15 @@ class Mounts:
         running = (each for each in self.worker.containers if each.state == RUNNING)
         return [each for each in running if each.process is not None and each.spec.volumeMounts]
 
-    def _changed(self, storage: Storage, key: str) -> dict[str, str | None]:
+    def current(self) -> dict[str, Files]:
+        """Return the files of all the Pod's volumes, with the writes of its running containers. Changes nothing."""
         volumes = dict(self.worker.sandbox.volumes)
         for container in self._running():
-            written_back(container.spec, volumes, _files_now(container.process))
+            written_back(container.spec, volumes, _files_now(container.process), container.process.mounts)
+        return volumes
+
+    def _changed(self, storage: Storage, key: str) -> dict[str, str | None]:
+        volumes = self.current()
         changed: dict[str, str | None] = {}
         for name, place in self.places.items():
             if place[0] is storage and place[1] == key and name in self.saved:
@@ -130,22 +136,24 @@ class Mounts:
     def show_disks(self, container: Container, process: Process) -> None:
         """Let a container's process see the devices and the sizes of the disks that it has mounted."""
         if self.places:
-            bare = {
-                each.mountPath.rstrip("/") for each in container.spec.volumeMounts or () if self._is_bare(each.name)
-            }
-            process.mounts = tuple(
-                each._replace(mode=0o755, gid=0) if each.path in bare else each for each in process.mounts
-            )
-            folders = {name: key for name, (_, key) in self.places.items() if key.startswith(ROOT)}
-            sources = {
-                each.mountPath.rstrip("/"): folders.get(each.name, "") for each in container.spec.volumeMounts or ()
-            }
-            process.mounts = tuple(each._replace(source=sources.get(each.path, "")) for each in process.mounts)
-        if self.disks:
-            devices = {name: f"/dev/sd{ascii_lowercase[1 + number % 25]}" for number, name in enumerate(self.disks)}
-            own = (mount for mount in container.spec.volumeMounts or () if mount.name in devices)
-            disks = {mount.mountPath.rstrip("/"): (devices[mount.name], self.disks[mount.name]) for mount in own}
-            process.mounts = on_disks(process.mounts, disks)
+            process.mounts = self.backed(container.spec, process.mounts)
+
+    def backed(self, container: core.Container, points: tuple[Mount, ...]) -> tuple[Mount, ...]:
+        """Return a container's mount points, with the properties of the storage behind them."""
+        mounts = {mount_path(each): each for each in container.volumeMounts or () if each.name in self.places}
+        points = tuple(self._backed(each, mounts[each.path]) if each.path in mounts else each for each in points)
+        devices = {name: f"/dev/sd{ascii_lowercase[1 + number % 25]}" for number, name in enumerate(self.disks)}
+        names = {path: mount.name for path, mount in mounts.items() if mount.name in devices}
+        return on_disks(points, {path: (devices[name], self.disks[name]) for path, name in names.items()})
+
+    def _backed(self, point: Mount, mount: core.VolumeMount) -> Mount:
+        key = self.places[mount.name][1]
+        if self._is_bare(mount.name):
+            point = point._replace(mode=0o755, gid=0)
+        if not key.startswith(ROOT):
+            return point._replace(storage=key)
+        mode = 0o1777 if key in OPEN - {"/dev"} else point.mode
+        return point._replace(mode=mode, source=key, storage=ROOT, root=key.rstrip("/") + sub_path(mount))
 
     def _is_bare(self, name: str) -> bool:
         """Return whether a claim has a non-provisioned hostPath, which root owns regardless of `fsGroup`."""
@@ -246,7 +254,8 @@ class Mounts:
         worker = self.worker
         for name, place in self.places.items():
             if place[0] is storage and place[1] == key and name != through:
-                self.saved[name] = worker.sandbox.volumes[name] = updated(worker.sandbox.volumes[name], changed)
+                self.saved[name] = updated(self.saved[name], changed)
+                worker.sandbox.volumes[name] = updated(worker.sandbox.volumes[name], changed)
                 for container in worker.containers:
                     for inside, text in changed.items():
                         for path in inside_of(container.spec, name, inside):
@@ -316,14 +325,14 @@ def take(worker: Worker, container: Container) -> None:
     """Copy a container's writes to the Pod's volumes."""
     files = container.process.files_at(worker.clock.now)
     if files != mounted(container.spec, worker.sandbox.volumes):
-        written_back(container.spec, worker.sandbox.volumes, files)
+        written_back(container.spec, worker.sandbox.volumes, files, container.process.mounts)
 
 
 def _files_now(process: Process) -> Files:
     """Return a process's files. A script that waits for a response must not be run again, so its shell is read."""
     if process.running is None:
         return process.files_at(process.clock.now)
-    return {path: whole(text) for path, text in dict.items(process.running.files)}
+    return {path: whole(text) for path, text in process.running.files.plain().items()}
 
 
 def _changes(before: Files, now: Files) -> dict[str, str | None]:

@@ -15,6 +15,7 @@ from k8slab.api.request import ADDED, DELETED, MODIFIED
 from k8slab.errors import ApiError
 from k8slab.kubelet.pod.environment import ConfigError, Lookup
 from k8slab.kubelet.pod.stages import ACTIVE
+from k8slab.kubelet.volumes.paths import mount_path, visible
 from k8slab.kubelet.volumes.setup import MountError, is_followed, set_up, sources
 from k8slab.kubelet.volumes.writes import deliver
 from k8slab.lazy import lazy_imports
@@ -166,8 +167,8 @@ class Refresher:
         for container in worker.containers:
             for mount in container.spec.volumeMounts or ():
                 if mount.name == volume and not mount.subPath and not mount.subPathExpr:
-                    root = mount.mountPath.rstrip("/")
+                    root = mount_path(mount)
                     if container.process is not None:
                         container.process.mounts = written_anew(container.process.mounts, root, wall)
-                    for path, text in changed.items():
-                        deliver(worker, container, f"{root}/{path}", text)
+                    for name, path in visible(container.spec, mount, changed).items():
+                        deliver(worker, container, path, changed[name])

@@ -12,8 +12,10 @@ from k8slab.api.authentication_v1 import BoundObjectReference, TokenRequest, Tok
 from k8slab.api.resources import pod_limits
 from k8slab.errors import ApiError
 from k8slab.kubelet.pod.environment import ConfigError, Lookup, expand, field_value, resource_value
+from k8slab.kubelet.volumes.paths import ITSELF as ITSELF
+from k8slab.kubelet.volumes.paths import innermost, mount_path, name_in_volume, sub_path, visible
 from k8slab.runtime.filesystem import MARK, Attributes
-from k8slab.runtime.mounts import Mount
+from k8slab.runtime.mounts import Mount, is_within
 
 READ_ONLY = ("configMap", "secret", "projected", "downwardAPI")
 """The read-only volume types, whose files come from the API server."""
@@ -25,8 +27,6 @@ class MountError(Exception):
 
 
 Files = dict[str, str]
-ITSELF = ""
-"""The path of the only file in a volume that is a single file (a hostPath of a file)."""
 
 
 def set_up(
@@ -81,9 +81,7 @@ def _files(pod: core.Pod, volume: core.Volume, lookup: Lookup, facts: dict[str, 
         items = volume.downwardAPI.items
         return with_modes(_downward(pod, items, facts), items, volume.downwardAPI.defaultMode, group)
     if volume.projected is not None:
-        parts = (part for each in volume.projected.sources or () for part in (each.configMap, each.secret) if part)
-        keys = [item for part in parts for item in part.items or ()]
-        return with_modes(_projected(pod, volume, lookup, facts, before), keys, volume.projected.defaultMode, group)
+        return _projected(pod, volume, lookup, facts, before)
     if volume.persistentVolumeClaim is not None:
         _claim(volume, lookup)
         return {}
@@ -116,7 +114,8 @@ def _keys(volume: str, resource: str, kind: str, name: str, items: Any, optional
             files[item.path] = data[item.key]
         elif not optional:
             raise MountError(
-                f'MountVolume.SetUp failed for volume "{volume}" : references non-existent {kind} key: {item.key}'
+                f'MountVolume.SetUp failed for volume "{volume}" : '
+                f"configmap references non-existent config key: {item.key}"
                 if kind == "configmap"
                 else f'MountVolume.SetUp failed for volume "{volume}" : references non-existent secret key: {item.key}'
             )
@@ -135,21 +134,35 @@ def _downward(pod: core.Pod, items: Any, facts: dict[str, str]) -> Files:
 
 def _projected(pod: core.Pod, volume: core.Volume, lookup: Lookup, facts: dict[str, str], before: Files) -> Files:
     files: Files = {}
+    mode, group = volume.projected.defaultMode, _group(pod)
     for source in volume.projected.sources or ():
-        part: Any = source.configMap
-        if part is not None:
-            files.update(_keys(volume.name, "configmaps", "configmap", part.name, part.items, part.optional, lookup))
+        part: Any = source.configMap or source.secret or source.downwardAPI
+        if source.configMap is not None:
+            found = _keys(volume.name, "configmaps", "configmap", part.name, part.items, part.optional, lookup)
         elif source.secret is not None:
-            part = source.secret
-            files.update(_keys(volume.name, "secrets", "secret", part.name, part.items, part.optional, lookup))
+            found = _keys(volume.name, "secrets", "secret", part.name, part.items, part.optional, lookup)
         elif source.downwardAPI is not None:
-            files.update(_downward(pod, source.downwardAPI.items, facts))
-        elif source.serviceAccountToken is not None:
-            wanted = source.serviceAccountToken
+            found = _downward(pod, part.items, facts)
+        elif wanted := source.serviceAccountToken:
             # Test only for the path, because inspecting a token's content would trigger its signing.
-            token = before[wanted.path] if wanted.path in before else _token(pod, volume, wanted, lookup)
-            files[wanted.path] = token
+            found = {wanted.path: before[wanted.path] if wanted.path in before else _token(pod, volume, wanted, lookup)}
+        else:
+            continue
+        for path in found:  # A later source replaces a file together with its mode.
+            files.pop(path + MARK, None)
+        files.update(with_modes(found, part and part.items, mode, group))
+        if source.serviceAccountToken is not None and ((user := _user(pod)) is not None or group):
+            private = Attributes(0o640 if group else 0o600, user or 0, group)
+            files[source.serviceAccountToken.path + MARK] = str(private)
     return files
+
+
+def _user(pod: core.Pod) -> int | None:
+    """Return the runAsUser that all of a Pod's containers have in common, or None. That user owns the Pod's tokens."""
+    default = pod.spec.securityContext.runAsUser if pod.spec.securityContext else None
+    contexts = [each.securityContext for each in (*(pod.spec.initContainers or ()), *pod.spec.containers)]
+    users = {default if each is None or each.runAsUser is None else each.runAsUser for each in contexts}
+    return users.pop() if len(users) == 1 else None
 
 
 def _token(pod: core.Pod, volume: core.Volume, wanted: core.ServiceAccountTokenProjection, lookup: Lookup) -> Any:
@@ -201,14 +214,14 @@ def mount_points(pod: core.Pod, container: core.Container, files: dict[str, File
     if not container.volumeMounts:
         return ()
     volumes = {volume.name: volume for volume in pod.spec.volumes or ()}
-    single = [mount for mount in container.volumeMounts if (mount.subPath or ITSELF) in (files.get(mount.name) or {})]
+    single = [mount for mount in container.volumeMounts if sub_path(mount)[1:] in (files.get(mount.name) or {})]
     return tuple(
         _mount_point(pod, volumes.get(mount.name), mount, mount not in single, wall) for mount in container.volumeMounts
     )
 
 
 def _mount_point(pod: core.Pod, volume: core.Volume | None, mount: core.VolumeMount, whole: bool, wall: int) -> Mount:
-    path = mount.mountPath.rstrip("/") or "/"
+    path = mount_path(mount) or "/"
     group = _group(pod)
     source = volume and (volume.persistentVolumeClaim or volume.nfs or volume.csi)
     kept = any(getattr(volume, kind, None) is not None for kind in READ_ONLY)
@@ -227,6 +240,8 @@ def _mount_point(pod: core.Pod, volume: core.Volume | None, mount: core.VolumeMo
         size,
         whole,
         (wall,) if kept and not mount.subPath and not mount.subPathExpr else (),
+        storage="" if kept else mount.name,
+        root=sub_path(mount),
     )
 
 
@@ -246,52 +261,32 @@ def mounted(container: core.Container, volumes: dict[str, Files]) -> Files:
     """Return the volume files that a container sees, by full path."""
     found: Files = {}
     for mount in container.volumeMounts or ():
-        files = volumes.get(mount.name)
-        if not files:
-            continue
-        root = mount.mountPath.rstrip("/")
-        if mount.subPath:
-            for path, text in files.items():
-                if path.removesuffix(MARK) == mount.subPath:
-                    found[root + path[len(mount.subPath) :]] = text
-                elif path.startswith(mount.subPath.rstrip("/") + "/"):
-                    found[root + path[len(mount.subPath.rstrip("/")) :]] = text
-            continue
-        for path, text in files.items():
-            found[root + path if path in (ITSELF, MARK) else f"{root}/{path}"] = text
+        if files := volumes.get(mount.name):
+            found.update({path: files[name] for name, path in visible(container, mount, files).items()})
     return found
 
 
-def written_back(container: core.Container, volumes: dict[str, Files], files: Files) -> None:
-    """Copy a container's writes into its volumes, for containers that start later."""
+def written_back(
+    container: core.Container, volumes: dict[str, Files], files: Files, points: tuple[Mount, ...] = ()
+) -> None:
+    """Copy a container's writes into its volumes, for containers that start later. `points` are its mount points."""
+    read_only = {point.path for point in points if point.read_only}
     for mount in container.volumeMounts or ():
-        if mount.readOnly or mount.name not in volumes:
+        root = mount_path(mount)
+        if mount.readOnly or root in read_only or mount.name not in volumes:
             continue
-        root, part = mount.mountPath.rstrip("/") + "/", _part(mount)
-        if ITSELF in volumes[mount.name]:
-            volumes[mount.name] = {ITSELF: files.get(root[:-1], "")}
-            continue
-        others = {path: text for path, text in volumes[mount.name].items() if part and not path.startswith(part)}
-        ours = {part + path[len(root) :]: text for path, text in files.items() if path.startswith(root)}
-        # Drop the entry of the directory itself, or the volume would be mistaken for a single file.
-        ours.pop(ITSELF, None)
-        if (own := files.get(root[:-1] + MARK)) is not None:
-            ours[part[:-1] + MARK] = own  # Keep the owner and mode of the volume's root.
-        volumes[mount.name] = {**others, **ours}
-
-
-def _part(mount: core.VolumeMount) -> str:
-    """Return a mount's subPath with a trailing slash, or "" if the whole volume is mounted."""
-    return mount.subPath.strip("/") + "/" if mount.subPath else ""
+        before = volumes[mount.name]
+        shown = visible(container, mount, before)
+        below = (name_in_volume(mount, path) for path in files if path.startswith(root) and is_within(path, root))
+        ours = visible(container, mount, (name for name in below if name is not None))
+        others = {name: text for name, text in before.items() if name not in shown or name == ITSELF}
+        volumes[mount.name] = others | {name: files[path] for name, path in ours.items() if path in files}
 
 
 def inside_of(container: core.Container, volume: str, path: str) -> list[str]:
     """Return the paths at which a container sees a file of a volume."""
-    found = []
-    for mount in container.volumeMounts or ():
-        if mount.name == volume and path.startswith(_part(mount)):
-            found.append(mount.mountPath.rstrip("/") + (f"/{path[len(_part(mount)) :]}" if path != ITSELF else ""))
-    return found
+    mounts = (mount for mount in container.volumeMounts or () if mount.name == volume)
+    return [found for mount in mounts for found in visible(container, mount, (path,)).values()]
 
 
 def shared_paths(
@@ -302,12 +297,9 @@ def shared_paths(
     The file is also stored in `volumes`, for containers that start later.
     """
     found = [(container.name, path)]
-    mount = next(
-        (m for m in container.volumeMounts or () if f"{path}/".startswith(m.mountPath.rstrip("/") + "/")), None
-    )
-    if mount is None or mount.readOnly or mount.name not in volumes:
+    mount = innermost(container, path)
+    if mount is None or mount.readOnly or mount.name not in volumes or (inside := name_in_volume(mount, path)) is None:
         return found
-    inside = _part(mount) + path[len(mount.mountPath.rstrip("/")) + 1 :]
     files = dict(volumes[mount.name])
     if text is None:
         files.pop(inside, None)
@@ -323,24 +315,12 @@ def seen_through(
     writer: core.Container, reader: core.Container, writes: list[tuple[int, str, str | None]]
 ) -> list[tuple[int, str, str | None]]:
     """Map one container's writes to another's paths through shared volumes, as (lab time, path, text)."""
-    found: list[tuple[int, str, str | None]] = []
-    for ours in reader.volumeMounts or ():
-        for theirs in writer.volumeMounts or ():
-            if ours.name != theirs.name:
-                continue
-            written, read = theirs.mountPath.rstrip("/"), ours.mountPath.rstrip("/")
-            # These paths are relative to the volume, and empty for its root.
-            inside, outside = _below(theirs), _below(ours)
-            for at, path, text in writes:
-                if path != written and not path.startswith((written + "/", written + MARK)):
-                    continue
-                place = inside + path[len(written) :]
-                if place == outside or place.startswith((outside + "/", outside + MARK)):
-                    found.append((at, read + place[len(outside) :], text))
-    return found
+    theirs = {path: same_file(writer, path, reader) for path in {write[1] for write in writes}}
+    return [(at, each, text) for at, path, text in writes for each in theirs[path]]
 
 
-def _below(mount: core.VolumeMount) -> str:
-    """Return a mount's subPath with a leading slash, or "" if the whole volume is mounted."""
-    path = (mount.subPath or "").strip("/")
-    return f"/{path}" if path else ""
+def same_file(container: core.Container, path: str, other: core.Container) -> list[str]:
+    """Return the paths at which another container of the Pod sees a container's file."""
+    mount = innermost(container, path)
+    name = None if mount is None else name_in_volume(mount, path)
+    return [] if name is None else inside_of(other, mount.name, name)

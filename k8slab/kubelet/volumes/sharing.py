@@ -10,8 +10,8 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.api import core_v1 as core
 from k8slab.kubelet.pod.container import RUNNING
+from k8slab.kubelet.volumes.paths import mount_path
 from k8slab.kubelet.volumes.setup import READ_ONLY, seen_through
-from k8slab.runtime.filesystem import MARK
 
 if TYPE_CHECKING:
     from k8slab.containers.process import Process
@@ -132,7 +132,8 @@ class Sharing:
             if seen.get(key, []) != theirs:
                 seen[key] = theirs
                 run.forget()
-            writes = [write for write in run.own_writes(until) if _is_shared(container, write[1])]
+            roots = tuple(map(mount_path, container.spec.volumeMounts))
+            writes = [write for write in run.own_writes(until) if write[1].startswith(roots)]
             if writes != self.known.get(key, []):
                 self.known[key] = writes
                 changed = True
@@ -149,11 +150,6 @@ def _not_in_volumes(writes: list[Write], run: Process, since: int) -> list[Write
         return writes
     last = {path: at for at, path, _ in writes if at <= since}
     return [write for write in writes if write[0] > since or (last[write[1]], write[1]) not in outside]
-
-
-def _is_shared(container: Container, path: str) -> bool:
-    roots = [mount.mountPath.rstrip("/") for mount in container.spec.volumeMounts]
-    return path.startswith(tuple(root + end for root in roots for end in ("/", MARK)))
 
 
 def _time(write: Write) -> int:
