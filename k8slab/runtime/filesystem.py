@@ -87,6 +87,10 @@ class Attributes(NamedTuple):
         rest = f" {self.size} {self.at}" if self.at else f" {self.size}" if self.size else ""
         return f"{self.mode:o} {self.uid} {self.gid}{rest}"
 
+    def grants(self, uid: int, groups: tuple[int, ...], bit: int) -> bool:
+        """Return whether the mode lets a user read (4), write (2) or execute (1)."""
+        return bool((self.mode >> 6 if uid == self.uid else self.mode >> 3 if self.gid in groups else self.mode) & bit)
+
     @property
     def is_link(self) -> bool:
         """Whether the file is a symbolic link."""
@@ -305,6 +309,10 @@ class FileSystem(dict[str, str]):
         folder = path.rstrip("/").rpartition("/")[0]
         return self.real(folder).rstrip("/") + path[len(folder) :] if folder and self.links else path
 
+    def target(self, link: str) -> str:
+        """Return what a symbolic link points to."""
+        return str(super().get(self.entry(link), ""))
+
     def stat(self, path: str) -> Attributes:
         """Return the mode, owner and group of a path, without following a link."""
         path = path.rstrip("/") or "/"
@@ -363,7 +371,9 @@ class FileSystem(dict[str, str]):
         if folder and not self.is_directory(folder) and not self._may_be_there(folder):
             return "Not a directory" if folder in self else "No such file or directory"
         there = path in self and not making
-        return "" if not uid or self.allows(path if there else folder, uid, groups, 2) else "Permission denied"
+        if not uid or (self.allows(path if there else folder, uid, groups, 2) and self.reaches(path, uid, groups)):
+            return ""
+        return "Permission denied"
 
     def _may_be_there(self, folder: str) -> bool:
         if self._is_alpine() or "bash" not in self.programs or not (folder + "/").startswith(FURNISHED):
@@ -378,7 +388,14 @@ class FileSystem(dict[str, str]):
 
     def allows(self, path: str, uid: int, groups: tuple[int, ...], bit: int) -> bool:
         """Return whether a user may read (4), write (2) or execute (1) a path."""
-        mode, owner, group = self.stat(self.real(path) if self.links else path)[:3]
+        path = self.real(path) if self.links else path
         if not uid:
-            return bit != 1 or bool(mode & 0o111) or self.is_directory(path)
-        return bool((mode >> 6 if uid == owner else mode >> 3 if group in groups else mode) & bit)
+            return bit != 1 or bool(self.stat(path).mode & 0o111) or self.is_directory(path)
+        return self.stat(path).grants(uid, groups, bit) and self.reaches(path, uid, groups)
+
+    def reaches(self, path: str, uid: int, groups: tuple[int, ...]) -> bool:
+        """Return whether a user may search the directories above a path. Assumed modes never prevent that."""
+        while uid and (path := path.rstrip("/").rpartition("/")[0]):
+            if path in self.attributes and not self.attributes[path].grants(uid, groups, 1):
+                return False
+        return True

@@ -124,12 +124,11 @@ class Disk:
         call = "mkdir" if making and path.endswith("/") else "open"
         if text is None:
             call = "rmdir" if path.endswith("/") else "remove"
-        # Permission to remove anything, even a mount point or a link, depends on its parent directory.
-        judged = path.rstrip("/") + "~" if text is None else path
-        if reason := self.denial(judged, making) or who.confinement.refusal(path.rstrip("/"), *CHANGES.get(call, ())):
+        reason = self.removal_denial(path) if text is None else self.denial(path, making)
+        if reason := reason or who.confinement.refusal(path.rstrip("/"), *CHANGES.get(call, ())):
             raise Refused(path.rstrip("/"), reason)
-        if text is None and self.is_mounted(path):
-            raise Refused(path.rstrip("/"), "Device or resource busy")
+        if call == "mkdir" and dict.__contains__(self.files, path[:-1]):
+            raise Refused(path[:-1], "Not a directory")
         if text is not None and path[-1:] != "/" and self.files.is_directory(path):
             raise Refused(path, "Is a directory")
         name = path.rstrip("/")
@@ -158,6 +157,18 @@ class Disk:
 
     def _needs_whiteout(self, folder: str) -> bool:
         return not self.is_machine and mount_of(self.mounts, folder) is None and self.files.is_implied(folder)
+
+    def removal_denial(self, path: str) -> str:
+        """Return why the user may not remove, rename or replace a path, or "" if allowed."""
+        path, uid = self.files.entry(path.rstrip("/")), self.identity.uid
+        # The permission depends on the parent directory, even for a mount point or a link.
+        if reason := self.denial(path + "~", True):
+            return reason
+        above = self.files.stat(path.rpartition("/")[0])
+        own = self.files.attributes.get(path)  # A server's files have no recorded owner.
+        if uid and above.mode & 0o1000 and own is not None and uid not in (above.uid, own.uid):
+            return "Operation not permitted"
+        return "Device or resource busy" if self.is_mounted(path) else ""
 
     def denial(self, path: str, making: bool = False) -> str:
         """Return why the user may not write a path (with `making`: create or remove it), or "" if allowed."""
@@ -252,6 +263,7 @@ class Disk:
 
     def describe(self, path: str, attributes: Attributes) -> None:
         """Set a file's attributes, such as its mode, owner and modification time."""
+        path = self.files.entry(path)
         if self.files.attributes.get(path) != attributes:
             self.change(path + MARK, str(attributes))
 

@@ -273,6 +273,10 @@ class Calls(Programs):
         """Return a program configured by its command line, the environment and the files."""
         return prepared(program, Origin(self.image, tuple(argv)), dict(self.vars), self.files) or program
 
+    def report_refusal(self, argv: list[str], refusal: Refused) -> None:
+        """Report a failed write of a command that continues with its other files."""
+        self.refused(argv[0].rpartition("/")[2], Refused(self._as_given(refusal.path, argv), refusal.reason))
+
     def _as_given(self, path: str, argv: list[str]) -> str:
         """Return a path in the form in which the command line gave it."""
         for word in argv[1:]:

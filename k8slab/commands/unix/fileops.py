@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import posixpath
 import re
+from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
 from k8slab.commands.unix.date import compact_date, read_date
@@ -11,8 +12,9 @@ from k8slab.commands.unix.stat_command import permissions
 from k8slab.commands.unix.stress import take
 from k8slab.runtime.confinement import CHANGES
 from k8slab.runtime.file_modes import changed_mode
-from k8slab.runtime.filesystem import LINK, MARK, Attributes
+from k8slab.runtime.filesystem import LINK, Attributes
 from k8slab.runtime.identity import CHOWN
+from k8slab.runtime.mounts import mount_of
 from k8slab.runtime.options import Options, accept_only, is_musl, parse, usage
 from k8slab.runtime.outcome import Refused
 from k8slab.runtime.users import group_names, groups, user_names, users
@@ -34,6 +36,15 @@ _COPY = {
 }
 
 
+def _attempt(shell: JobContext, argv: Argv, action: Callable[..., int | None], *args: Any) -> int:
+    """Apply an action to one file, and return its exit code. A refusal is reported, so that the command continues."""
+    try:
+        return action(*args) or 0
+    except Refused as refusal:
+        shell.report_refusal(argv, refusal)
+        return 1
+
+
 def touch(shell: JobContext, argv: Argv) -> int:
     """Run `touch`, with -c, -d, -t and -r."""
     options = parse(shell, argv, "acmhfd:t:r:", {"no-create": "c", "date": "d", "reference": "r"})
@@ -53,8 +64,8 @@ def touch(shell: JobContext, argv: Argv) -> int:
         if at is None:
             shell.complain(f"touch: invalid date{' format' * shell.gnu} '{given}'")
             return 1
-    for given in options.words:
-        path = shell.path(given)
+
+    def touch_one(path: str) -> None:
         folder, there = shell.files.is_directory(path), path in shell.files
         if not there and not folder and "c" not in options:
             shell.store(path, "")
@@ -63,7 +74,8 @@ def touch(shell: JobContext, argv: Argv) -> int:
         if there or folder or "c" not in options:
             # a time of 0 would mean the default modification time
             set_attributes(shell, shell.files.real(path), at=at or 1)
-    return 0
+
+    return max([_attempt(shell, argv, touch_one, shell.path(given)) for given in options.words])
 
 
 def _untouchable(shell: JobContext, path: str, other_time: bool) -> str:
@@ -86,7 +98,7 @@ def remove(shell: JobContext, argv: Argv) -> int:
     if not options.words and "f" not in options:
         return usage(shell, "rm", "missing operand", "[-irf] FILE...")
     for given in options.words:
-        status = _remove(shell, options, given) or status
+        status = _attempt(shell, argv, _remove, shell, options, given) or status
     return status
 
 
@@ -103,6 +115,10 @@ def _remove(shell: JobContext, options: Options, given: str) -> int:
         shell.complain(
             "rm: it is dangerous to operate recursively on '/'\nrm: use --no-preserve-root to override this failsafe"
         )
+        return 1
+    if given.rstrip("/").rpartition("/")[2] in (".", "..") and options.values.keys() & {"r", "R"}:
+        refusal = f"refusing to remove '.' or '..' directory: skipping '{given}'"
+        shell.complain(f"rm: {refusal}" if shell.gnu else "rm: can't remove '.' or '..'")
         return 1
     if link or not files.is_directory(path):
         _erase(shell, path)
@@ -122,18 +138,23 @@ def _remove(shell: JobContext, options: Options, given: str) -> int:
 
 
 def _remove_all(shell: JobContext, path: str, given: str, verb: str, tells: bool) -> int:
-    mounted = any(mount.path == path for mount in shell.mounts)
+    kept: set[str] = set()  # the directories that still have entries
     for each in sorted(shell.files.walk(path), reverse=True):
-        if each == path and mounted:
-            shell.complain(
-                f"rm: {verb} '{given}': " + ("Resource busy" if is_musl(shell) else "Device or resource busy")
-            )
-            return 1
+        shown = given.rstrip("/") + each[len(path) :]
+        if each in kept:
+            kept.add(each.rpartition("/")[0])
+            continue
+        kind = ("directory " if shell.gnu else "directory: ") * (tells and permissions(shell, each)[0] == "d")
+        try:
+            _erase(shell, each)
+        except Refused as refusal:
+            reason = refusal.reason.replace("Device or resource", "Resource") if is_musl(shell) else refusal.reason
+            shell.complain(f"rm: {verb} '{given if each == path else shown}': {reason}")
+            kept.add(each.rpartition("/")[0])
+            continue
         if tells:
-            kind = ("directory " if shell.gnu else "directory: ") * (permissions(shell, each)[0] == "d")
-            shell.write(f"removed {kind}'{given.rstrip('/')}{each[len(path) :]}'\n")
-        _erase(shell, each)
-    return 0
+            shell.write(f"removed {kind}'{shown}'\n")
+    return int(bool(kept))
 
 
 def _erase(shell: JobContext, path: str) -> None:
@@ -152,10 +173,7 @@ def remove_directory(shell: JobContext, argv: Argv) -> int:
     status = 0
     for given in options.words:
         path = shell.path(given).rstrip("/")
-        reason = (
-            MISSING if not shell.files.exists(path) else "Not a directory" if not shell.files.is_directory(path) else ""
-        )
-        reason = reason or ("Directory not empty" if shell.files.names(path) else "")
+        reason = "Invalid argument" if given.rstrip("/").rpartition("/")[2] == "." else _rmdir_denial(shell, path)
         if reason == "Directory not empty" and "i" in options:
             continue
         if reason:
@@ -171,6 +189,13 @@ def remove_directory(shell: JobContext, argv: Argv) -> int:
     return status
 
 
+def _rmdir_denial(shell: JobContext, path: str) -> str:
+    files = shell.files
+    if files.stat(path).is_link or not files.is_directory(path):
+        return "Not a directory" if files.exists(path) else MISSING
+    return shell.removal_denial(path) or ("Directory not empty" if files.names(path) else "")
+
+
 def make_directory(shell: Context, argv: Argv) -> int:
     """Run `mkdir`, with -p and -m."""
     options = parse(shell, argv, "pm:v", {"parents": "p", "mode": "m", "verbose": "v"})
@@ -179,7 +204,7 @@ def make_directory(shell: Context, argv: Argv) -> int:
         return usage(shell, "mkdir", "missing operand", "")
     for given in options.words:
         path = shell.path(given).rstrip("/")
-        if shell.files.exists(path):
+        if shell.files.exists(path) or shell.files.stat(path).is_link:
             if "p" not in options or not shell.files.is_directory(path):
                 shell.complain(f"{argv[0].rpartition('/')[2]}: {verb} directory '{given}': File exists")
                 status = 1
@@ -291,17 +316,36 @@ def _copy(shell: JobContext, options: Options, name: str, given: str, path: str,
         if (target + "/").startswith(path + "/"):
             shell.complain(f"{name}: cannot copy a directory, '{given}', into itself, '{shown}'")
             return 1
+        if dict.__contains__(files, target) and not files.is_directory(target):
+            said = f"can't rename '{given}': Not a directory" if moves else f"target '{shown}' is not a directory"
+            said = f"cannot overwrite non-directory '{shown}' with directory '{given}'" if shell.gnu else said
+            shell.complain(f"{name}: {said}")
+            return 1
         if moves and files.is_directory(target) and files.names(target):
             said = f"cannot overwrite '{shown}'" if shell.gnu else f"can't rename '{given}'"
             shell.complain(f"mv: {said}: Directory not empty")
             return 1
-    if moves and shell.is_mounted(target):
-        raise Refused(target, "Device or resource busy")
+    renames = moves and _mount_above(shell, path) is _mount_above(shell, target)
+    if renames and (reason := shell.removal_denial(path)):
+        raise Refused(path, reason)
+    if moves:
+        _make_way(shell, target)
     keeps = moves or bool(options.values.keys() & {"a", "p"})
     every = [each for each in files.walk(path) if not each.startswith(("/proc/", "/sys/"))]
     links = moves or ("L" not in options and bool(options.values.keys() & set("adPrR")))
-    for each in every:
-        _copy_one(shell, each, target + each[len(path) :], links, keeps)
+    unreadable = [
+        each for each in every if not (renames or (links and files.stat(each).is_link) or shell.readable(each))
+    ]
+    for each in unreadable:
+        said = "cannot open '{}' for reading" if shell.gnu else "can't open '{}'"
+        shell.complain(f"{name}: {said.format(given + each[len(path) :])}: Permission denied")
+    copies = {each: target + each[len(path) :] for each in every if each not in unreadable}
+    wanted = [(copy, _copy_one(shell, each, copy, links, keeps, renames)) for each, copy in copies.items()]
+    for copy, attributes in wanted:  # A directory gets its mode last, because the mode may forbid writing.
+        if attributes is not None:
+            shell.describe(files.real(copy), attributes)
+    if unreadable:
+        return 1
     if moves:
         for each in reversed(every):
             _erase(shell, each)
@@ -310,15 +354,30 @@ def _copy(shell: JobContext, options: Options, name: str, given: str, path: str,
     return 0
 
 
-def _copy_one(shell: JobContext, path: str, target: str, links: bool, keeps: bool) -> None:
+def _mount_above(shell: JobContext, path: str) -> object:
+    return mount_of(shell.mounts, shell.files.entry(path).rpartition("/")[0])
+
+
+def _make_way(shell: JobContext, path: str) -> None:
+    """Prepare to replace a file, which needs permission on its directory only. Raises Refused."""
+    is_link = shell.files.stat(path).is_link
+    if (is_link or shell.files.exists(path)) and (reason := shell.removal_denial(path)):
+        raise Refused(path, reason)
+    if is_link or (path in shell.files and shell.denial(path)):
+        _erase(shell, path)
+
+
+def _copy_one(shell: JobContext, path: str, target: str, links: bool, keeps: bool, renames: bool) -> Attributes | None:
+    """Copy one entry, and return the attributes that the copy still needs, if any."""
     files, new_time = shell.files, shell.tick_of_files
     attributes = files.stat(path)
     if attributes.is_link and (links or not files.exists(path)):
         if files.stat(target).is_link:
             _erase(shell, target)
-        shell.store(target, dict.get(files, path, ""))
+        shell.store(target, files.target(path))
         shell.describe(target, attributes._replace(at=files.modified(path) if keeps else new_time))
-        return
+        return None
+    attributes, existed = files.stat(files.real(path)), files.exists(target)
     if files.is_directory(path):
         if not files.is_directory(target):
             shell.store(target + "/", "")
@@ -327,14 +386,15 @@ def _copy_one(shell: JobContext, path: str, target: str, links: bool, keeps: boo
             raise Refused(target, "No space left on device")
     else:
         shell.store(target, files[path])
-    new, at = files.stat(target), files.modified(path)
-    wanted = (
-        attributes._replace(at=at)
-        if keeps and not shell.identity.uid
-        else new._replace(mode=files.stat(files.real(path)).mode, at=at if keeps else new_time)
-    )
-    if wanted != new and (keeps or not files.is_directory(target)):
-        shell.describe(target, wanted)
+    new, at = files.stat(files.real(target)), files.modified(path)
+    if renames or (keeps and not shell.identity.uid):
+        return attributes._replace(at=at)
+    if keeps:
+        return new._replace(mode=attributes.mode, at=at)
+    # BusyBox re-creates an existing file, and GNU writes into it.
+    if existed and (shell.gnu or files.is_directory(target)):
+        return None
+    return new._replace(mode=attributes.mode & ~shell.umask & ~0o6000 | new.mode & 0o2000)
 
 
 def link(shell: JobContext, argv: Argv) -> int:
@@ -369,8 +429,7 @@ def _link(shell: JobContext, options: Options, given: str, shown: str) -> int:
             return 1
         shell.store(target, shell.files[shell.path(given)])
         return 0
-    if shell.files.stat(target).is_link:
-        shell.change(target + MARK, None)
+    _make_way(shell, target)
     if "r" in options:
         given = posixpath.relpath(shell.path(given), posixpath.dirname(target))
     shell.store(target, given)
@@ -393,7 +452,7 @@ def _tells(argv: Argv, differs: bool) -> bool:
     return any(re.fullmatch("-R?vR?|--verbose" + "|-R?cR?|--changes" * differs, word) for word in argv[1:])
 
 
-def change_mode(shell: Context, argv: Argv) -> int:
+def change_mode(shell: JobContext, argv: Argv) -> int:
     """Run `chmod`, with -R."""
     accept_only(shell, argv, r"-[Rvcf]+|--(recursive|verbose|changes|reference=.*)|-[rwxXstugo][-+=,\w]*")
     flags = argv.index("--") if "--" in argv else len(argv)
@@ -406,9 +465,11 @@ def change_mode(shell: Context, argv: Argv) -> int:
         return usage(shell, "chmod", "missing operand" + after, "[-R] MODE[,MODE]... FILE...")
 
     def change(path: str) -> None:
+        if shell.files.stat(path).is_link:
+            return
         mode = shell.files.stat(path).mode
         before = f"{mode & 0o7777:04o} ({permissions(shell, path)[1:]})"
-        set_attributes(shell, path, mode=changed_mode(words[0], mode, shell.files.is_directory(path)))
+        set_attributes(shell, path, mode=changed_mode(words[0], mode, shell.files.is_directory(path), shell.umask))
         after = f"{shell.files.stat(path).mode & 0o7777:04o} ({permissions(shell, path)[1:]})"
         if _tells(argv, before != after):
             said = "changed to" if not shell.gnu else f"changed from {before} to" if before != after else "retained as"
@@ -423,7 +484,7 @@ def change_mode(shell: Context, argv: Argv) -> int:
         return 1
 
 
-def change_owner(shell: Context, argv: Argv) -> int:
+def change_owner(shell: JobContext, argv: Argv) -> int:
     """Run `chown` or `chgrp`, with -R."""
     name = argv[0].rpartition("/")[2]
     words = [word for word in argv[1:] if not re.fullmatch(r"-[RvchfHLP]+|--[-\w]*|--from=.*", word)]
@@ -470,10 +531,21 @@ def _ownership(shell: Context, path: str, given: str, old: Attributes, new: Attr
     return f"changed ownership of '{path}' from {user_names(shell).get(old.uid, old.uid)}{group} to {given}\n"
 
 
-def _each(shell: Context, name: str, argv: Argv, names: Argv, change: object) -> int:
+def _each(shell: JobContext, name: str, argv: Argv, names: Argv, change: Callable[[str], None]) -> int:
     """Apply a change to each file, recursively with -R."""
     recursive = any(re.fullmatch(r"-\w*R\w*|--recursive", word) for word in argv[1:])
+    follows = not {"-h", "--no-dereference"} & {*argv}
     who, status = shell.identity, 0
+
+    def change_if_allowed(path: str) -> None:
+        own = shell.files.stat(path)
+        reason = shell.files.refusal(path + "~" * own.is_link, 0, (), who.read_only)
+        if not reason and who.uid and own.uid != who.uid:
+            reason = "Operation not permitted"
+        if reason := reason or who.confinement.refusal(path, *CHANGES.get(name, ())):
+            raise Refused(path, reason)
+        change(path)
+
     for given in names:
         path = shell.path(given).rstrip("/") or "/"
         if not shell.files.exists(path):
@@ -482,12 +554,8 @@ def _each(shell: Context, name: str, argv: Argv, names: Argv, change: object) ->
             )
             status = 1
             continue
-        for each in list(shell.files.walk(path)) if recursive else [shell.files.real(path)]:
-            reason = shell.files.refusal(each, 0, (), who.read_only)
-            if not reason and who.uid and shell.files.stat(each).uid != who.uid:
-                reason = "Operation not permitted"
-            reason = reason or who.confinement.refusal(each, *CHANGES.get(name, ()))
-            if reason:
-                raise Refused(given if each == path else each, reason)
-            change(each)  # type: ignore[operator]
+        if follows and (name == "chmod" or not recursive):
+            path = shell.files.real(path)
+        for each in list(shell.files.walk(path)) if recursive else [path]:
+            status = _attempt(shell, argv, change_if_allowed, each) or status
     return status

@@ -207,7 +207,8 @@ class _Search:
         raise ValueError(f"{error}\n{unknown_notice('find', word)}" if word.startswith("-") else error)
 
     def _delete(self, path: str, name: str) -> bool:
-        done = self.shell.command(["rmdir" if self.shell.files.is_directory(path) else "rm", path]) == 0
+        is_directory = self.shell.files.is_directory(path) and not self.shell.files.stat(path).is_link
+        done = name == "." or self.shell.command(["rmdir" if is_directory else "rm", path]) == 0
         self.failed = self.failed or not done
         return done
 
@@ -253,7 +254,7 @@ class _Search:
             "g": group_names(shell).get(attributes.gid, str(attributes.gid)), "U": str(attributes.uid),
             "G": str(attributes.gid), "d": str(len(inside.split("/")) if inside else 0), "P": inside,
             "i": str(inode(path)), "%": "%",
-            "l": str(dict.get(shell.files, path, "")) if attributes.is_link else "",
+            "l": shell.files.target(path) if attributes.is_link else "",
             "t": strftime("%a %b %e %H:%M:%S.%N0 %Y", at),
         }  # fmt: skip
 

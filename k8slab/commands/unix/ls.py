@@ -231,13 +231,13 @@ def _row(shell: Context, options: Options, spelt: str, name: str) -> list[str]:
     if not follows and name not in (".", "..") and (leads := atomic_writer.target(shell.mounts, spelt, shell.wall)):
         return ["lrwxrwxrwx", "1", user, group, str(len(leads)), at, f"{name} -> {leads}"]
     folder = shell.files.is_directory(path) and not attributes.is_link
-    size = len(dict.get(shell.files, path, "")) if attributes.is_link else size_of(shell, path)
+    size = len(shell.files.target(path)) if attributes.is_link else size_of(shell, path)
     links = (
         1
         if not folder
         else 2 + sum(shell.files.is_directory(f"{path.rstrip('/')}/{each}") for each in shell.files.names(path))
     )
-    target = f"{name} -> {dict.get(shell.files, path, '')}" if attributes.is_link else name
+    target = f"{name} -> {shell.files.target(path)}" if attributes.is_link else name
     links += bool(atomic_writer.directory(shell.mounts, spelt, shell.wall))
     return [
         ("drwxr-xr-x" if folder and path != spelt else permissions(shell, path)),

@@ -47,7 +47,7 @@ def readlink(shell: Context, argv: Argv) -> int:
             real = posixpath.relpath(real, shell.path(options.get("1"))) if "1" in options else real
             shell.write(posixpath.normpath(real) + end)
         elif shell.files.stat(path).is_link:
-            shell.write(dict.get(shell.files, path, "") + end)
+            shell.write(shell.files.target(path) + end)
         else:
             status = 1
     return status

@@ -150,7 +150,7 @@ def _values(shell: Context, path: str, given: str, own: bool) -> dict[str, str]:
     files, attributes = shell.files, shell.files.stat(path)
     leads = atomic_writer.target(shell.mounts, shell.spelt(given).rstrip("/"), shell.wall) if own else ""
     attributes = attributes._replace(mode=LINK | 0o777) if leads else attributes
-    target = leads or (str(dict.get(files, path, "")) if attributes.is_link else "")
+    target = leads or (files.target(path) if attributes.is_link else "")
     folder = files.is_directory(path) and not attributes.is_link
     size = len(target) if attributes.is_link else size_of(shell, path)
     shown, at = "lrwxrwxrwx" if leads else permissions(shell, path), files.modified(path)
