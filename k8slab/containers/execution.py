@@ -318,6 +318,9 @@ class Execution:
         if self.etc is None:
             return self.files
         base = files_of(self.image, "busybox" in self.packages, "apk" in self.packages) if self.packages else {}
+        # The distribution's files are all in these directories, and most containers mount nothing there.
+        if hidden := tuple(mount.path for mount in self.mounts if mount.path.startswith(("/etc", "/root"))):
+            base = unhidden(base, hidden)
         made = {self.cwd.rstrip("/") + "/": ""} if self.cwd.strip("/") else {}
         return {**base, **self.etc(), **made, **self.files}
 

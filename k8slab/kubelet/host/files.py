@@ -15,6 +15,7 @@ from k8slab.kubelet.volumes.hostpath import HostPaths
 from k8slab.machine.cni_config import is_garbled
 from k8slab.runtime.distribution import files_of
 from k8slab.runtime.filesystem import MARK, Attributes
+from k8slab.runtime.mounts import is_within
 from k8slab.runtime.users import group, passwd
 
 MANIFESTS = configuration.STATIC_PODS + "/"
@@ -102,6 +103,7 @@ class Files(MutableMapping[str, str]):
         if _is_manifest(path):
             del self._machine.manifests[path.removeprefix(MANIFESTS)]
         elif place is not None:
+            self._changed.pop(path, None)  # A copy from before the first mount would reappear.
             self._machine.directories.write(place, path[len(place) :].lstrip("/"), None)
         else:
             self._changed[path] = None
@@ -135,7 +137,8 @@ class Files(MutableMapping[str, str]):
         for place in sorted(machine.directories.kept, key=len):
             root = place.rstrip("/") + "/"
             found = {path: text for path, text in found.items() if not path.startswith(root) or path == root}
-            found |= {root + name if name else place: text for name, text in machine.directories.present(place).items()}
+            for name, text in machine.directories.present(place).items():
+                found[place + name if name in ("", MARK) else root + name] = text
         found = {path: text for path, text in found.items() if not _is_manifest(path)}
         # A network plugin's file exists while it is valid, also in the directory that its Pod mounts. A corrupted
         # file stays until the plugin rewrites it.
@@ -193,7 +196,7 @@ class Files(MutableMapping[str, str]):
     def _place(self, path: str) -> str | None:
         """Return the most specific hostPath (directory or file) that contains this path, or None."""
         kept = self._machine.directories.kept
-        places = [place for place in kept if path == place or path.startswith(place.rstrip("/") + "/")]
+        places = [place for place in kept if is_within(path, place.rstrip("/"))]
         return max(places, key=len, default=None)
 
     def _installed(self) -> dict[str, str]:

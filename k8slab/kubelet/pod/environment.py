@@ -200,7 +200,10 @@ def field_value(pod: core.Pod, path: str, facts: dict[str, str]) -> str:
 
 
 def resource_value(pod: core.Pod, container: core.Container, reference: Any, facts: dict[str, str]) -> str:
-    """Return a downward API resource amount, rounded up to the divisor. Limits default to the node's allocatable."""
+    """Return a downward API resource amount, rounded up to the divisor.
+
+    A limit defaults to the Pod's, and then to the node's allocatable.
+    """
     if reference.containerName:
         every = (*(pod.spec.initContainers or ()), *pod.spec.containers)
         container = next((c for c in every if c.name == reference.containerName), container)
@@ -209,7 +212,8 @@ def resource_value(pod: core.Pod, container: core.Container, reference: Any, fac
     amounts = (getattr(resources, group) if resources else None) or {}
     amount = amounts.get(name)
     if amount is None and group == "limits":
-        amount = facts.get(f"allocatable.{name}")
+        of_pod = (pod.spec.resources.limits if pod.spec.resources else None) or {}
+        amount = of_pod.get(name) or facts.get(f"allocatable.{name}")
     divisor = quantity.milli(reference.divisor or "1") or 1000
     return str(-(-quantity.milli(amount or "0") // divisor))
 

@@ -59,6 +59,7 @@ def _resume_probes(worker: Recovering) -> None:
 def lose_power(worker: Recovering) -> None:
     """Kill a Pod's containers and sandbox after its node lost power."""
     worker.pause()
+    worker.sandbox.volumes = worker.sandbox.mounts.current()
     clock = worker.clock
     clock.cancel(worker.deadline)
     for container in worker.containers:

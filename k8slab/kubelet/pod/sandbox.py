@@ -84,8 +84,9 @@ class Sandbox:
             if missing:
                 worker.step = worker.later(worker.kubelet.attachments.wait(worker, missing), self.set_up)
                 return
-            self.volumes = set_up(worker.pod, lookup, self.facts())
+            self.volumes = set_up(worker.pod, lookup, self.facts()) | self._on_disk()
             self.mounts.set_up(self.volumes)
+            self.mounts.apply_fs_group()
             worker.kubelet.attachments.mounted(worker)
             worker.kubelet.refresher.mounted(worker)
         except (MountError, ConfigError) as error:
@@ -112,6 +113,11 @@ class Sandbox:
         self.ready = True
         worker.stage = ACTIVE
         worker.act()
+
+    def _on_disk(self) -> dict[str, Files]:
+        """Return the files of the emptyDirs that survive a reboot, which are those that are not in memory."""
+        volumes = (each for each in self.worker.pod.spec.volumes or () if each.name in self.volumes)
+        return {each.name: self.volumes[each.name] for each in volumes if each.emptyDir and not each.emptyDir.medium}
 
     def _again(self, reason: str, message: str, wait: int) -> None:
         self.worker.event("Warning", reason, message)

@@ -6,6 +6,7 @@ import posixpath
 from typing import Any
 
 from k8slab.api import core_v1 as core
+from k8slab.runtime.numbers_text import valid_utf8
 
 DEFAULT_PATH = "/dev/termination-log"
 FILE_BYTES, LOG_BYTES, LOG_LINES, POD_BYTES = 4096, 2048, 80, 12 * 1024
@@ -29,4 +30,4 @@ def read(spec: core.Container, process: Any, code: int, now: int, containers: in
 
 
 def _bytes(text: str) -> bytes:
-    return text.encode("utf-8", "replace")
+    return valid_utf8(text).encode()

@@ -120,6 +120,18 @@ class Mounts:
                 for _, other in storage.others(key, self):
                     other.plan_flush()
 
+    def apply_fs_group(self) -> None:
+        """Give the Pod's fsGroup access to the existing files of its disks and local volumes (SetVolumeOwnership)."""
+        spec, volumes = self.worker.pod.spec, self.worker.sandbox.volumes
+        if not self.places or not spec.securityContext or not (group := spec.securityContext.fsGroup):
+            return
+        is_lazy = spec.securityContext.fsGroupChangePolicy == "OnRootMismatch"
+        for volume in spec.volumes:
+            persistent, claim = self._persistent(volume), volume.persistentVolumeClaim
+            if persistent and (volume.name in self.disks or persistent.spec.local) and not (claim and claim.readOnly):
+                volumes[volume.name] = _with_group(volumes[volume.name], group, is_lazy)
+        self.save()
+
     def drop(self) -> None:
         """Unmount everything."""
         self.flusher.stop()
@@ -213,13 +225,15 @@ class Mounts:
         secret = self._credentials(root)
         if key in secret and key not in found:
             return {ITSELF: secret[key]}
+        own = {MARK: found[key + MARK]} if key + MARK in found else {}
         if key in found or kubelet.host.kinds.get(key) == "file":
-            return storage.kept.setdefault(key, {ITSELF: found.get(key, "")})
+            return storage.kept.setdefault(key, {ITSELF: found.get(key, ""), **own})
         if key == ROOT:
             made = {**logs(kubelet), **live_files(kubelet)}
             found = {**{path: str(text) for path, text in made.items() if not path.startswith("/proc/")}, **found}
         files = {path[len(root) :]: text for path, text in found.items() if path.startswith(root) and path != root}
         if key != ROOT:
+            files |= own
             storage.kept[key] = dict(files)
             storage.spread(key, {FOLDER: ""})
         if key != ROOT and root.startswith("/var/log/"):
@@ -304,6 +318,20 @@ class Mounts:
             return client.get("persistentvolumes", claim.spec.volumeName) if claim.spec.volumeName else None
         except ApiError:
             return None
+
+
+def _with_group(files: Files, group: int, is_lazy: bool) -> Files:
+    """Return a volume's files, writable for a group. With `is_lazy`, a root that the group owns prevents any change."""
+    recorded = {name[:-1]: Attributes.parse(text) for name, text in files.items() if name.endswith(MARK)}
+    if is_lazy:
+        root = recorded.setdefault(ITSELF, Attributes(0o755))
+        if root.gid == group and root.mode & 0o2770 == 0o2770:
+            return files
+    folders = {ITSELF, *(name.rpartition("/")[0] for name in files)}
+    return files | {
+        name + MARK: str(each._replace(gid=group, mode=each.mode | (0o2770 if name in folders else 0o660)))
+        for name, each in recorded.items()
+    }
 
 
 def _room_on(spec: core.PersistentVolumeSpec) -> int:

@@ -68,9 +68,12 @@ class Refresher:
                 self._stop(source)
 
     def pod_changed(self, worker: Worker, old: core.Pod) -> None:
-        """Refresh a Pod's volumes at once if its labels or annotations changed, for the downward API."""
+        """Refresh a Pod's volumes at once if its labels, annotations or spec changed, for the downward API."""
         new, before = worker.pod.metadata, old.metadata
-        if (new.labels, new.annotations) != (before.labels, before.annotations) and self._has_files(worker):
+        is_relabelled = (new.labels, new.annotations) != (before.labels, before.annotations)
+        if (is_relabelled or (new.generation != before.generation and not new.deletionTimestamp)) and self._has_files(
+            worker
+        ):
             self._schedule(worker, AT_ONCE)
 
     def stop(self) -> None:
