@@ -162,7 +162,7 @@ def _volumes(worker: Any) -> dict[str, Files]:
         process = container.process
         if container.state == RUNNING and process is not None and process.script is not None:
             with _skipped_on_error(worker, container):
-                _volume_setup().written_back(container.spec, found, process.files_at(worker.clock.now), process.mounts)
+                _volume_setup().written_back(container.spec, found, process.files_at(worker.clock.now))
     return found
 
 
