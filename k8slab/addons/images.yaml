@@ -170,7 +170,7 @@ docker.io/flannel/flannel:
 registry.k8s.io/kube-proxy:
   size: 27600000
   tags: []
-  versions: {1: 24-36}
+  versions: {1: 24-KUBERNETES_MINOR}
   prefix: v
   entrypoint: [kube-proxy]
   binaries: [kube-proxy, /usr/local/bin/kube-proxy]

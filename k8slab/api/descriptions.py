@@ -13,8 +13,10 @@ from typing import Any
 
 import msgspec
 
+from k8slab.kubernetes_version import RELEASE
+
 PACKAGE = "kubernetes_validate"
-FILE = "kubernetes-json-schema/v1.36.0-local/_definitions.json"
+FILE = f"kubernetes-json-schema/v{RELEASE}.0-local/_definitions.json"
 
 
 def available() -> bool:

@@ -1,8 +1,10 @@
-"""The table of resources that a v1.36 API server serves with default feature gates: stable groups only."""
+"""The table of resources that the API server serves with default feature gates: stable groups only."""
 
 from __future__ import annotations
 
 from typing import NamedTuple
+
+from k8slab.kubernetes_version import GIT_VERSION
 
 ALL_VERBS = ("create", "delete", "deletecollection", "get", "list", "patch", "update", "watch")
 _STATUS = ("get", "patch", "update")
@@ -226,7 +228,7 @@ EXTRA_KINDS: tuple[tuple[str, str], ...] = (
 )
 """Kinds that can be sent or received but have no resource of their own."""
 
-SERVER_VERSION = "v1.36.2"
+SERVER_VERSION = GIT_VERSION
 """The version of the API server that serves these kinds, until a lab upgrades it."""
 
 META_KINDS = frozenset({"Status", "APIGroup", "APIGroupList", "APIResourceList", "APIVersions"})

@@ -12,14 +12,15 @@ from k8slab.api.kinds import SERVER_VERSION
 from k8slab.api.request import Response
 from k8slab.api.scheme import Resource, Scheme, Subresource
 from k8slab.errors import no_such_resource, not_acceptable
+from k8slab.kubernetes_version import MINOR
 
 VERSION = {
     "major": "1",
-    "minor": "36",
+    "minor": str(MINOR),
     "emulationMajor": "1",
-    "emulationMinor": "36",
+    "emulationMinor": str(MINOR),
     "minCompatibilityMajor": "1",
-    "minCompatibilityMinor": "35",
+    "minCompatibilityMinor": str(MINOR - 1),
     "gitVersion": SERVER_VERSION,
     "gitCommit": "$Format:%H$",
     "gitTreeState": "",
@@ -39,7 +40,7 @@ PAGE_NOT_FOUND = "404 page not found\n"
 
 
 def version_info(version: str) -> dict[str, str]:
-    """Return the `/version` document of a server with a version such as `v1.36.5`."""
+    """Return the `/version` document of a server whose version is `vMAJOR.MINOR.PATCH`."""
     major, minor = version.removeprefix("v").split(".")[:2]
     emulated = {"emulationMajor": major, "emulationMinor": minor}
     compatible = {"minCompatibilityMajor": major, "minCompatibilityMinor": str(int(minor) - 1)}

@@ -14,6 +14,7 @@ from typing import Any
 from k8slab.containers.execution import EXEC_LIMIT, LOOK_AHEAD
 from k8slab.containers.resource_usage import SHELL_MEMORY, Consumption, grows_to
 from k8slab.containers.webserver import respond
+from k8slab.kubernetes_version import RELEASE
 from k8slab.lazy import lazy_imports
 from k8slab.runtime import queries
 from k8slab.runtime.appended_files import whole
@@ -49,7 +50,7 @@ FILED = 900 * SECOND
 """
 CLOCKS = frozenset(("date", "python", "python3", "find"))
 """Commands with which a probe can check the age of something."""
-PROBE = (("User-Agent", "kube-probe/1.36"), ("Accept", "*/*"))
+PROBE = (("User-Agent", f"kube-probe/{RELEASE}"), ("Accept", "*/*"))
 
 
 @dataclass(frozen=True)

@@ -14,6 +14,7 @@ from k8slab.helm.errors import Unsupported
 from k8slab.helm.go_types import MAX_TEXT, Bytes, Strings, Struct, WithMethods, kind_of, to_bytes, to_string, type_of
 from k8slab.kubectl.gotemplate import Templates
 from k8slab.kubectl.gotemplate_syntax import Call, ParseError
+from k8slab.kubernetes_version import RELEASE
 
 MAX_STEPS = 300_000
 #: The build of Helm that the lab follows.
@@ -22,7 +23,7 @@ BUILD = {
     "GitCommit": "0000000000000000000000000000000000000000",
     "GitTreeState": "clean",
     "GoVersion": "go1.26.3",
-    "KubeClientVersion": "v1.36",
+    "KubeClientVersion": f"v{RELEASE}",
 }
 #: The API versions that Helm assumes without a cluster, by group.
 _BUILT_IN = {

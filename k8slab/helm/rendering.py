@@ -17,6 +17,7 @@ from k8slab.helm.go_types import StringMap, to_int64
 from k8slab.helm.values import Values, with_floats
 from k8slab.kubectl.gotemplate import ExecutionError, TemplateError
 from k8slab.kubectl.gotemplate_syntax import ParseError
+from k8slab.kubernetes_version import RELEASE
 
 MAX_DOCUMENTS = 2000
 #: The order in which Helm installs kinds. Other kinds follow alphabetically.
@@ -45,7 +46,7 @@ class Context(NamedTuple):
     seed: int
     now_us: int
     revision: int = 1
-    kube_version: str = "v1.36.0"
+    kube_version: str = f"v{RELEASE}.0"
     api_versions: tuple[str, ...] = DEFAULT_API_VERSIONS
     lookup: Callable[[str, str, str, str], Values] = lambda *_: {}
     checks_schema: bool = True

@@ -11,13 +11,14 @@ from k8slab.api.scheme import Resource
 from k8slab.api.wire import to_wire
 from k8slab.errors import ApiError, ConnectionRefused
 from k8slab.kubectl.failure import CommandError, is_lost
+from k8slab.kubernetes_version import GIT_VERSION
 from k8slab.lazy import lazy_imports
 from k8slab.sim import request_log
 
 with lazy_imports(globals()):
     from k8slab.kubectl.verbose_log import Talk, method_of, path_of
 
-USER_AGENT = "kubectl/v1.36.2"
+USER_AGENT = f"kubectl/{GIT_VERSION}"
 
 
 class Access:

@@ -39,6 +39,7 @@ from k8slab.kubelet.volumes.attachments import Attachments
 from k8slab.kubelet.volumes.backing_store import Storage
 from k8slab.kubelet.volumes.hostpath import HostPaths
 from k8slab.kubelet.volumes.refresh import Refresher
+from k8slab.kubernetes_version import GIT_VERSION
 from k8slab.lazy import lazy_imports
 from k8slab.runtime.exchange import Answer, HTTPRequest
 from k8slab.runtime.numbers_text import quoted, valid_utf8
@@ -58,10 +59,10 @@ RELIST = 1 * SECOND
 BOOT_TIME = 5 * SECOND
 PAUSE_IMAGE = "registry.k8s.io/pause:3.10"
 CONTROL_PLANE_IMAGES = (
-    "registry.k8s.io/kube-apiserver:v1.36.2",
-    "registry.k8s.io/kube-controller-manager:v1.36.2",
-    "registry.k8s.io/kube-scheduler:v1.36.2",
-    "registry.k8s.io/kube-proxy:v1.36.2",
+    f"registry.k8s.io/kube-apiserver:{GIT_VERSION}",
+    f"registry.k8s.io/kube-controller-manager:{GIT_VERSION}",
+    f"registry.k8s.io/kube-scheduler:{GIT_VERSION}",
+    f"registry.k8s.io/kube-proxy:{GIT_VERSION}",
     "registry.k8s.io/etcd:3.6.6-0",
     "registry.k8s.io/coredns/coredns:v1.13.1",
 )

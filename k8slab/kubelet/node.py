@@ -11,10 +11,11 @@ from k8slab.api.base import Quantity
 from k8slab.api.labels import kubelet_may_set
 from k8slab.api.meta_v1 import ObjectMeta
 from k8slab.kubelet.eviction.thresholds import HARD, amount
+from k8slab.kubernetes_version import GIT_VERSION
 from k8slab.runtime.system_files import KERNEL
 from k8slab.sim.seed import uuid_text
 
-KUBELET_VERSION = "v1.36.2"
+KUBELET_VERSION = GIT_VERSION
 OS_IMAGE = "Debian GNU/Linux 12 (bookworm)"
 RUNTIME_VERSION = "containerd://2.1.5"
 KUBELET_PORT = 10250

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING
 
+from k8slab.kubernetes_version import RELEASE
 from k8slab.runtime.console import NULL
 from k8slab.runtime.filesystem import Attributes
 
@@ -280,7 +281,7 @@ def _published(shell: Context, verb: str, name: str) -> str:
 
     versions = [each + REVISION for each in reversed(PUBLISHED)]
     if verb == "madison":
-        return "".join(f"{name:>10} | {each} | k8s stable/v1.36 Packages\n" for each in versions)
+        return "".join(f"{name:>10} | {each} | k8s stable/v{RELEASE} Packages\n" for each in versions)
     if verb != "policy":
         return f"{name}/stable {versions[0]} amd64\n"
     now = installed(shell.files, name) + REVISION if name in _kubernetes_packages(shell) else "(none)"

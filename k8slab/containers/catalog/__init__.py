@@ -4,7 +4,8 @@ The catalogue is data: one YAML file per group of images, in the format of `k8sl
 `mirrors.yaml` lists other names under which the same images are served, and `names.yaml` lists names of which only
 their existence is known. To add an image, add an entry. Sizes are compressed bytes, rounded. Versions are ranges of
 existing minor versions (`{1: 7-29}` has 1.7, 1.7.3, ..., 1.29.x). `editions` holds overrides for tags that contain a
-given word: `{rootless: {user: nobody}}`.
+given word: `{rootless: {user: nobody}}`. The range of an image that is released with Kubernetes ends in
+`KUBERNETES_MINOR`, the lab's minor version.
 
 An image whose server or client belongs to a plug-in is in that plug-in's `images.yaml`.
 

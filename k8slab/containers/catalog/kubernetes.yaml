@@ -28,7 +28,7 @@ registry.k8s.io/pause:
 registry.k8s.io/kube-apiserver:
   size: 28500000
   tags: []
-  versions: {1: 24-36}
+  versions: {1: 24-KUBERNETES_MINOR}
   prefix: v
   entrypoint: [kube-apiserver]
   binaries: [kube-apiserver]
@@ -41,12 +41,12 @@ registry.k8s.io/kube-apiserver:
     cpu: 15
     paths: {/livez: 200, /readyz: 200, /healthz: 200}
     logs:
-    - [100ms, '"Starting kube-apiserver" version="v1.36.2"']
+    - [100ms, '"Starting kube-apiserver" version="v{version}"']
 
 registry.k8s.io/kube-controller-manager:
   size: 24200000
   tags: []
-  versions: {1: 24-36}
+  versions: {1: 24-KUBERNETES_MINOR}
   prefix: v
   entrypoint: [kube-controller-manager]
   binaries: [kube-controller-manager]
@@ -60,12 +60,12 @@ registry.k8s.io/kube-controller-manager:
     body: ok
     paths: {/livez: 200, /readyz: 200, /healthz: 200}
     logs:
-    - [100ms, '"Starting" version="v1.36.2"']
+    - [100ms, '"Starting" version="v{version}"']
 
 registry.k8s.io/cloud-controller-manager:
   size: 21700000
   tags: []
-  versions: {1: 24-36}
+  versions: {1: 24-KUBERNETES_MINOR}
   prefix: v
   entrypoint: [cloud-controller-manager]
   binaries: [cloud-controller-manager]
@@ -79,12 +79,12 @@ registry.k8s.io/cloud-controller-manager:
     body: ok
     paths: {/livez: 200, /readyz: 200, /healthz: 200}
     logs:
-    - [100ms, '"Starting" version="v1.36.2"']
+    - [100ms, '"Starting" version="v{version}"']
 
 registry.k8s.io/kube-scheduler:
   size: 19200000
   tags: []
-  versions: {1: 24-36}
+  versions: {1: 24-KUBERNETES_MINOR}
   prefix: v
   entrypoint: [kube-scheduler]
   binaries: [kube-scheduler]
@@ -98,7 +98,7 @@ registry.k8s.io/kube-scheduler:
     body: ok
     paths: {/livez: 200, /readyz: 200, /healthz: 200}
     logs:
-    - [100ms, '"Starting Kubernetes Scheduler" version="v1.36.2"']
+    - [100ms, '"Starting Kubernetes Scheduler" version="v{version}"']
 
 registry.k8s.io/etcd:
   size: 23600000

@@ -128,7 +128,7 @@ docker.io/vish/stress:
 
 docker.io/bitnami/kubectl:
   size: 100M
-  versions: {1: 10-36}
+  versions: {1: 10-KUBERNETES_MINOR}
   entrypoint: [kubectl]
   cmd: [--help]
   user: "1001"
@@ -137,7 +137,7 @@ docker.io/bitnami/kubectl:
 
 docker.io/alpine/k8s:
   size: 250M
-  versions: {1: 20-36}
+  versions: {1: 20-KUBERNETES_MINOR}
   cmd: [bash]
   packages: [alpine, bash, curl, jq, kubectl]
   program: {ready_after: 0s, ports: [], runs_for: 100ms}
@@ -355,13 +355,13 @@ docker.io/alpine/kubectl:
   user: ""
   size: 25M
   packages: [alpine, kubectl]
-  versions: {1: 24-36}
+  versions: {1: 24-KUBERNETES_MINOR}
 
 registry.k8s.io/kubectl:
   like: docker.io/bitnami/kubectl
   user: ""
   size: 20M
-  versions: {1: 28-36}
+  versions: {1: 28-KUBERNETES_MINOR}
   prefix: v
 
 quay.io/centos/centos:

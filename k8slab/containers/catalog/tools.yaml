@@ -34,7 +34,7 @@ docker.io/dtzar/helm-kubectl:
 docker.io/rancher/kubectl:
   like: docker.io/bitnami/kubectl
   size: 17M
-  versions: {1: 10-36}
+  versions: {1: 10-KUBERNETES_MINOR}
   prefix: v
   packages: [kubectl]
 

@@ -18,6 +18,7 @@ import msgspec
 
 from k8slab.containers.images.bitnami import with_libraries
 from k8slab.containers.images.repository import Image, Repository
+from k8slab.kubernetes_version import MINOR
 from k8slab.runtime.numbers_text import size
 from k8slab.runtime.program import Program
 from k8slab.runtime.program_checks import DURATIONS, ProgramError, suggestion
@@ -105,7 +106,7 @@ def _check(where: str, data: Any, cls: type) -> None:
 
 
 def _range(text: Any) -> tuple[int, int]:
-    low, _, high = str(text).partition("-")
+    low, _, high = str(text).replace("KUBERNETES_MINOR", str(MINOR)).partition("-")
     return int(low), int(high or low)
 
 

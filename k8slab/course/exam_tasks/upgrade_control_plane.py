@@ -5,6 +5,7 @@ from random import Random
 from k8slab.course.checks.check import Case, check
 from k8slab.course.exam_tasks._setup import CONTROL_PLANE, Own, Setup, values
 from k8slab.course.exam_tasks._state import State
+from k8slab.kubernetes_version import PATCH, RELEASE
 from k8slab.lab import Lab
 
 TITLE = "Upgrade the control plane"
@@ -39,7 +40,7 @@ only when you upgrade its package and restart it.
 
 
 def own(random: Random) -> Own:
-    return values(random, version=f"1.36.{random.randint(3, 5)}")
+    return values(random, version=f"{RELEASE}.{PATCH + random.randint(1, 3)}")
 
 
 def scenario(seed: int, own: Own) -> Lab:

@@ -14,8 +14,9 @@ from k8slab.kubectl.failure import CommandError
 from k8slab.kubectl.flags import ALL_NAMESPACES, PRINT, boolean, period, several, text
 from k8slab.kubectl.raw import raw_get
 from k8slab.kubectl.verbs.clusterdump import dump
+from k8slab.kubernetes_version import GIT_VERSION
 
-CLIENT_VERSION = "v1.36.2"
+CLIENT_VERSION = GIT_VERSION
 KUSTOMIZE_VERSION = "v5.8.1"
 
 

@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from k8slab.api import codec
+from k8slab.kubernetes_version import GIT_VERSION
 
-VERSION = "v1.36.2"
+VERSION = GIT_VERSION
 ETCD_VERSION = "3.6.6-0"
 COREDNS_VERSION = "v1.13.1"
 POD_CIDR = "10.244.0.0/16"

@@ -5,6 +5,7 @@ from __future__ import annotations
 from functools import lru_cache
 from typing import Any
 
+from k8slab.kubernetes_version import RELEASE
 from k8slab.machine import apparmor, units
 from k8slab.machine.cni_config import BINARIES
 from k8slab.machine.containerd_config import CONFIGURATION as RUNTIME
@@ -22,7 +23,8 @@ PLUGINS = (
     "static tap tuning vlan vrf"
 ).split()
 SOURCE = (
-    "deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] file:/var/lib/packages/core:/stable:/v1.36/deb/ /\n"
+    "deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] "
+    f"file:/var/lib/packages/core:/stable:/v{RELEASE}/deb/ /\n"
 )
 SOCKET = "unix:///run/containerd/containerd.sock"
 _SERVICE = """[Unit]

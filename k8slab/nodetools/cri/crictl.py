@@ -7,6 +7,7 @@ import re
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
+from k8slab.kubernetes_version import RELEASE
 from k8slab.machine.containerd_config import CONFIGURATION, NO_CRI, is_without_cri
 from k8slab.machine.units import RECORDS
 from k8slab.nodetools.cri import inspect_commands, list_commands
@@ -21,7 +22,7 @@ if TYPE_CHECKING:
 
 Argv = list[str]
 Options = dict[str, str]
-VERSION = "v1.36.0"
+VERSION = f"v{RELEASE}.0"
 UNREACHED = 'validate service connection: validate CRI v1 runtime API for endpoint \\"{}\\": rpc error: code = {}'
 DIALLING = 'Unavailable desc = connection error: desc = \\"transport: Error while dialing: dial unix {}: connect: {}\\"'
 SOCKETS = ("/run/containerd/containerd.sock", "/var/run/containerd/containerd.sock")

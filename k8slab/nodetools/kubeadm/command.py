@@ -7,6 +7,7 @@ from collections.abc import Callable
 from datetime import UTC, datetime
 from typing import TYPE_CHECKING
 
+from k8slab.kubernetes_version import RELEASE
 from k8slab.machine.pki_paths import PKI, RENEWALS
 from k8slab.nodetools.kubeadm import help_text, init, join, kubeconfig, tokens, upgrade
 from k8slab.nodetools.kubeadm.phases import CERTIFICATES
@@ -191,7 +192,8 @@ def _print(shell: Context, words: Argv, flags: dict[str, str]) -> int:
     if words[:1] not in (["init-defaults"], ["join-defaults"]):
         shell.complain('missing subcommand; "print" is not meant to be run on its own: init-defaults, join-defaults')
         return 1
-    shell.write((INIT_DEFAULTS if words[0] == "init-defaults" else JOIN_DEFAULTS) % {"node": NODE_DEFAULTS})
+    template = INIT_DEFAULTS if words[0] == "init-defaults" else JOIN_DEFAULTS
+    shell.write(template % {"node": NODE_DEFAULTS, "release": RELEASE})
     return 0
 
 
@@ -238,7 +240,7 @@ etcd:
     dataDir: /var/lib/etcd
 imageRepository: registry.k8s.io
 kind: ClusterConfiguration
-kubernetesVersion: 1.36.0
+kubernetesVersion: %(release)s.0
 networking:
   dnsDomain: cluster.local
   serviceSubnet: 10.96.0.0/12

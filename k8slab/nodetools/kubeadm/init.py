@@ -9,6 +9,7 @@ import json
 import re
 from typing import TYPE_CHECKING
 
+from k8slab.kubernetes_version import MINOR
 from k8slab.nodetools.kubeadm import join, tokens
 from k8slab.nodetools.kubeadm.join import CONFIGURATION, DATA, FLAGS, TRACE, in_use, taken
 from k8slab.nodetools.kubeadm.join_control_plane import upload_certs
@@ -23,7 +24,7 @@ if TYPE_CHECKING:
 
 Argv = list[str]
 PARTS = ("kube-apiserver", "kube-controller-manager", "kube-scheduler", "etcd")
-OLDEST = (1, 35)
+OLDEST = (1, MINOR - 1)
 """The oldest Kubernetes version that kubeadm installs: one minor version before its own."""
 UNHEEDED = ("--config", "--service-cidr", "--control-plane-endpoint", "--kubernetes-version")
 PATIENCE = 240

@@ -6,11 +6,12 @@ from collections.abc import Mapping
 from fnmatch import fnmatchcase
 from typing import Any
 
+from k8slab.kubernetes_version import NEWEST_PATCH, PACKAGE_VERSION, RELEASE
 from k8slab.runtime.packages import INSTALLED
 
-FIRST = "1.36.2"
+FIRST = PACKAGE_VERSION
 """The version that nodes start with."""
-PUBLISHED = tuple(f"1.36.{patch}" for patch in range(7))
+PUBLISHED = tuple(f"{RELEASE}.{patch}" for patch in range(NEWEST_PATCH + 1))
 NEWEST = PUBLISHED[-1]
 PACKAGES = {
     "kubeadm": "Command-line utility for administering a Kubernetes cluster",
@@ -57,8 +58,8 @@ SYSTEM = dict(
 def installed(files: Mapping[str, Any], name: str) -> str:
     """Return the installed version of a package, given the node's files.
 
-    >>> installed({}, "kubelet"), installed({f"{INSTALLED}/kubelet": "1.36.5"}, "kubelet")
-    ('1.36.2', '1.36.5')
+    >>> installed({}, "kubelet") == FIRST, installed({f"{INSTALLED}/kubelet": "1.30.5"}, "kubelet")
+    (True, '1.30.5')
     """
     return str(files.get(f"{INSTALLED}/{name}") or FIRST)
 
@@ -71,9 +72,10 @@ def present(files: Mapping[str, Any]) -> list[str]:
 def listed(files: Mapping[str, Any], others: list[str], patterns: list[str], flags: list[str]) -> str:
     """Return the output of `apt list` on a node: the Kubernetes packages and the other installed ones.
 
-    >>> print(listed({f"{INSTALLED}/kubelet": "1.36.6"}, ["htop"], ["k*t", "htop", "sed"], []), end="")
+    >>> text = listed({f"{INSTALLED}/kubelet": NEWEST}, ["htop"], ["k*t", "htop", "sed"], [])
+    >>> print(text.replace(NEWEST, "NEWEST"), end="")
     htop/stable,now 1 amd64 [installed]
-    kubelet/unknown,now 1.36.6-1.1 amd64 [installed]
+    kubelet/unknown,now NEWEST-1.1 amd64 [installed]
     sed/stable,now 4.9-1 amd64 [installed]
     """
     rows, upgradable = [], "--upgradable" in flags
@@ -94,10 +96,10 @@ def listed(files: Mapping[str, Any], others: list[str], patterns: list[str], fla
 
 
 def wanted(word: str) -> str | None:
-    """Return the newest published version that matches `kubeadm`, `kubeadm=1.36.5-1.1` or `kubeadm=1.36.5-*`, or None.
+    """Return the newest published version that matches `kubeadm`, `kubeadm=X.Y.Z-1.1` or `kubeadm=X.Y.Z-*`, or None.
 
-    >>> wanted("kubeadm"), wanted("kubeadm=1.36.4-*"), wanted("kubeadm=1.30.1-1.1")
-    ('1.36.6', '1.36.4', None)
+    >>> wanted("kubeadm") == NEWEST, wanted(f"kubeadm={FIRST}-*") == FIRST, wanted("kubeadm=1.30.1-1.1")
+    (True, True, None)
     """
     _, equals, pattern = word.partition("=")
     found = [each for each in PUBLISHED if not equals or fnmatchcase(each + REVISION, pattern)]

@@ -1,0 +1,67 @@
+"""Only `kubernetes_version.py` states the lab's version. Comments and docstrings may name the source of a fact."""
+
+from __future__ import annotations
+
+import ast
+import re
+from pathlib import Path
+
+import pytest
+
+from k8slab.kubernetes_version import MINOR, RELEASE
+
+PACKAGE = Path(__file__).parents[2] / "k8slab"
+#: The version as text, as a pattern, as a tuple, as the minor version alone, and as the end of a range of tags.
+VERSION = re.compile(
+    rf"""(?<![\d.])1\\*\.{MINOR}(?!\d)|\(1, {MINOR}\b|(?i:minor)["' ]*[=:]["' ]*{MINOR}\b|1: \d+-{MINOR}\b"""
+)
+#: BusyBox has similar version numbers.
+BUSYBOX = re.compile(r"busybox(:| v)[\d.]+", re.IGNORECASE)
+#: Text that stays as it is when the lab's version changes, by file.
+FIXED = {
+    "kubernetes_version.py": "1.36.2",  # The version of files that state none.
+    "scheduler/plugins/balanced_allocation.py": "v1.36",  # The name of a scoring rule.
+    "containers/catalog/systems.yaml": "{1: 29-36}",  # BusyBox's tags.
+    "nodetools/minikube.py": "v1.37.0",  # minikube's own version.
+    # Stored exams and incidents name the Pods of these images, and a Pod's name depends on its image.
+    "course/exam_tasks/forbidden_requests.py": "alpine/k8s:1.36.2",
+    "course/incidents/faults/rbac.yaml": "kubectl:v1.36.2",
+}
+
+
+def mentions(name: str, text: str) -> list[str]:
+    """Return the lines of a file's code or data that state the lab's version."""
+    if not any(VERSION.search(line) for line in text.splitlines() if str(MINOR) in line):
+        return []
+    if name.endswith(".py"):
+        tree = ast.parse(text)
+        for node in ast.walk(tree):
+            if isinstance(node, ast.Expr) and isinstance(node.value, ast.Constant):
+                node.value.value = ""
+        text = ast.unparse(tree)
+    lines = BUSYBOX.sub("", text.replace(FIXED.get(name, ""), "")).splitlines()
+    return [f"{name}: {line.strip()}" for line in lines if VERSION.search(line) and not line.lstrip().startswith("#")]
+
+
+def test_no_other_file_states_the_version():
+    found = []
+    for path in PACKAGE.rglob("*"):
+        name = path.relative_to(PACKAGE).as_posix()
+        is_generated = re.search(r"^api/\w+_v\d\.py|/(frozen|bundles)/", name)
+        if path.suffix in (".py", ".yaml", ".tpl", ".txt", ".js") and not is_generated:
+            found += mentions(name, path.read_text(encoding="utf-8"))
+    assert not found, "Derive these from k8slab.kubernetes_version, or add them to FIXED with a reason."
+
+
+@pytest.mark.parametrize(
+    ("name", "text", "count"),
+    [
+        ("a.py", f'image = f"{{name}}:v{RELEASE}.2"', 1),
+        ("a.py", f'info = {{"minor": "{MINOR}"}}', 1),
+        ("a.py", f"NEWEST = (1, {MINOR})", 1),
+        ("a.yaml", f"versions: {{1: 24-{MINOR}}}", 1),
+        ("a.py", f'"""Since v{RELEASE}."""\nimage = "busybox:{RELEASE}"  # as in v{RELEASE}', 0),
+    ],
+)
+def test_mentions_are_found(name, text, count):
+    assert len(mentions(name, text)) == count
