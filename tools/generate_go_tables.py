@@ -18,7 +18,7 @@ from textwrap import wrap
 
 from k8slab.api.base import KubeObject, KubeStruct
 from k8slab.api.decoding import contents
-from tools.generate_api import LINE_LENGTH, MODULES
+from tools.generate_api import LINE_LENGTH, generated_modules
 from tools.go_binary import Binary, Field
 
 ROOT = Path(__file__).parents[1] / "k8slab"
@@ -56,7 +56,7 @@ Described = dict[str, tuple[tuple[int, ...], Field]]
 
 def classes() -> Iterator[tuple[str, type[KubeStruct]]]:
     """Yield the classes that `generate_api.py` writes, each with a key such as `core_v1.PodSpec`."""
-    for module in sorted(MODULES):
+    for module in generated_modules():
         for name, found in sorted(vars(importlib.import_module(f"k8slab.api.{module}")).items()):
             if isinstance(found, type) and issubclass(found, KubeStruct) and found.__module__.endswith(module):
                 yield f"{module}.{name}", found

@@ -35,8 +35,35 @@ def test_committed_files_are_what_the_generator_writes():
         assert (ROOT / "k8slab" / "api" / f"{name}.py").read_text() == text, f"run tools/generate_api.py: {name}"
 
 
+def test_types_of_other_groups_are_generated_as_far_as_they_are_used():
+    def holding(name):
+        return {"properties": {"parts": {"type": "array", "items": {"$ref": f"#/$defs/io.k8s.api.{name}"}}}}
+
+    schema = {
+        "io.k8s.api.batch.v1.JobSpec": holding("queues.v1alpha1.Policy"),
+        "io.k8s.api.queues.v1alpha1.Policy": holding("rules.v1beta1.Rule"),
+        "io.k8s.api.queues.v1alpha1.Unused": {},
+        "io.k8s.api.rules.v1beta1.Rule": holding("rules.v1beta1.Rule"),
+    }
+    modules = generator().generate(schema)
+    assert list(modules) == ["batch_v1", "queues_v1alpha1", "rules_v1beta1"]
+    assert "from k8slab.api.queues_v1alpha1 import Policy\n" in modules["batch_v1"]
+    assert "class Policy(" in modules["queues_v1alpha1"] and "Unused" not in modules["queues_v1alpha1"]
+
+
+def test_a_new_stable_kind_is_reported():
+    schema = {
+        f"io.k8s.api.batch.{version}.{kind}": {
+            "properties": {"items": {}},
+            "x-kubernetes-group-version-kind": [{"group": "batch", "version": version, "kind": kind}],
+        }
+        for version, kind in [("v1", "JobList"), ("v1", "QueueList"), ("v1beta1", "PlanList")]
+    }
+    assert generator().unserved(schema) == ["io.k8s.api.batch.v1.Queue"]
+
+
 def classes():
-    for name in generator().MODULES:
+    for name in generator().generated_modules():
         module = importlib.import_module(f"k8slab.api.{name}")
         yield from (
             value

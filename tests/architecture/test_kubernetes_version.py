@@ -31,7 +31,7 @@ FIXED = {
 
 def mentions(name: str, text: str) -> list[str]:
     """Return the lines of a file's code or data that state the lab's version."""
-    if not any(VERSION.search(line) for line in text.splitlines() if str(MINOR) in line):
+    if str(MINOR) not in text or not any(VERSION.search(line) for line in text.splitlines() if str(MINOR) in line):
         return []
     if name.endswith(".py"):
         tree = ast.parse(text)
@@ -47,7 +47,7 @@ def test_no_other_file_states_the_version():
     found = []
     for path in PACKAGE.rglob("*"):
         name = path.relative_to(PACKAGE).as_posix()
-        is_generated = re.search(r"^api/\w+_v\d\.py|/(frozen|bundles)/", name)
+        is_generated = re.search(r"^api/\w+_v\d\w*\.py|/(frozen|bundles)/", name)
         if path.suffix in (".py", ".yaml", ".tpl", ".txt", ".js") and not is_generated:
             found += mentions(name, path.read_text(encoding="utf-8"))
     assert not found, "Derive these from k8slab.kubernetes_version, or add them to FIXED with a reason."
