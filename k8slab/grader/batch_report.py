@@ -20,7 +20,7 @@ from k8slab.grader.grade import Settings
 from k8slab.grader.identities import EDITED
 from k8slab.grader.intake import file_list
 from k8slab.grader.intake.file_names import is_yaml
-from k8slab.grader.reports import activity, manual_points, overview
+from k8slab.grader.reports import activity, manual_points, overview, version_skew
 from k8slab.grader.reports.assignment_total import incomplete
 from k8slab.grader.reports.late_penalty import unknown_times
 from k8slab.grader.reports.plaintext import clean_all
@@ -63,6 +63,7 @@ def write_reports(order: Order, taken: Intake, graded: list[Result], records: Re
 
     warnings += [*records.identities.warnings(results), *records.decisions.warnings(exercises, settings.rubrics)]
     warnings += [*incomplete(results), *activity.warnings(results), *by_hand.warnings()]
+    warnings += version_skew.warnings(results)
     warnings += unknown_times([one for one in results if settings.deadline(one.exercise)])
     if not settings.home:
         warnings += [*records.identities.write(), *records.decisions.write(results)]

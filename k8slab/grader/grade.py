@@ -34,7 +34,7 @@ from k8slab.grader.jail import isolation
 from k8slab.grader.jail.session import Session, Template
 from k8slab.grader.owner import candidates, owner
 from k8slab.grader.record.instructions import Instructions
-from k8slab.grader.reports import activity, feedback, replays
+from k8slab.grader.reports import activity, feedback, replays, version_skew
 from k8slab.grader.reports.final_grade import complete
 from k8slab.grader.reports.late_penalty import Rule
 from k8slab.grader.reports.manual_points import ByHand
@@ -336,6 +336,7 @@ def _run_for(learner: str, task: Task, settings: Settings, template: Template) -
         save_executed(settings.out / executed, with_files((settings.out / executed).read_bytes(), one, result.files))
     elif any(test["status"] != "passed" for test in tests):
         result.refused = activity.refused_commands(session.told, found)
+        result.flags += version_skew.notes(one, task.notebook, found.answers)
     return result, identity(found.learner) != identity(learner)
 
 

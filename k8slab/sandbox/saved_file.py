@@ -13,7 +13,7 @@ import msgspec
 
 from k8slab.cluster.cluster import Cluster, begin, play
 from k8slab.cluster.extensions.components import Library
-from k8slab.cluster.persistence import savedlab
+from k8slab.cluster.persistence import savedlab, version_skew
 from k8slab.cluster.persistence.binary_content import Contents
 from k8slab.cluster.persistence.formats import SIMULATION, FormatError, read_header
 from k8slab.errors import K8sLabError
@@ -113,8 +113,10 @@ def _open(text: str, is_own: bool, loader: Callable[[ReplayBudget, str], Cluster
         raise
     except (*savedlab.MALFORMED, EOFError, zlib.error, msgspec.MsgspecError, K8sLabError):
         raise DamagedError from None
-    notice = _("Another release of k8slab saved this cluster. It continues from its saved state.")
-    return Opened(lab, forks, extras, "" if header["simulation"] == SIMULATION else notice)
+    notice = version_skew.notice(header.get("kubernetes"))
+    if not notice and header["simulation"] != SIMULATION:
+        notice = _("Another release of k8slab saved this cluster. It continues from its saved state.")
+    return Opened(lab, forks, extras, notice)
 
 
 def _header(text: str) -> dict[str, Any]:

@@ -19,6 +19,7 @@ from k8slab.cluster.persistence.formats import SIMULATION
 from k8slab.cluster.persistence.savedlab import MALFORMED, digest
 from k8slab.errors import K8sLabError
 from k8slab.i18n import _
+from k8slab.kubernetes_version import GIT_VERSION, stored_version
 from k8slab.lab.lab import Lab
 from k8slab.sandbox import limits
 from k8slab.sandbox.limits import LimitError, ReplayBudget, SandboxError
@@ -36,6 +37,7 @@ class _Header(msgspec.Struct, omit_defaults=True):
     digest: str
     namespace: Annotated[str, msgspec.Meta(pattern=r"^[^\x00-\x1f\x7f-\x9f]{1,253}\Z")]
     question: str = ""
+    kubernetes: str = ""
 
 
 def create_link(lab: Lab, question: str = "") -> str:
@@ -45,7 +47,7 @@ def create_link(lab: Lab, question: str = "") -> str:
         # Encoding a journal that holds a large download takes seconds.
         if lab.cluster.origin or _text_length([entry.data for entry in journal]) > MAX_EXPANDED:
             return ""
-        header = _Header(SIMULATION, digest(lab.cluster)[:_DIGEST_LENGTH], lab.namespace, question)
+        header = _Header(SIMULATION, digest(lab.cluster)[:_DIGEST_LENGTH], lab.namespace, question, GIT_VERSION)
         content = msgspec.json.encode(header) + b"\n" + journal.dumps().encode()
     if len(content) > MAX_EXPANDED:
         return ""
@@ -82,6 +84,12 @@ def open_with_question(link: str) -> tuple[Lab, str, str]:
         raise SandboxError(_("This link is damaged. Copy it again, or ask the sender for the file.")) from None
     lab = Lab._of(cluster)
     lab.namespace = header.namespace
+    if (saved := stored_version(header.kubernetes)) != GIT_VERSION:
+        notice = _(
+            "This link was made with Kubernetes {saved}, and was replayed with {current}. "
+            "Names, times and results may differ. For the exact state, ask the sender for the file."
+        )
+        return lab, notice.format(saved=saved, current=GIT_VERSION), question
     if not failures and digest(cluster)[:_DIGEST_LENGTH] == header.digest:
         return lab, "", question
     notice = _(

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 from pathlib import Path
 
+from k8slab.course.structure.release import with_version
 from k8slab.grader.grade import grade_one
 from k8slab.grader.reports.result import Result
 from k8slab.grader.submission import Submission
@@ -12,6 +13,7 @@ from k8slab.grader.submission import Submission
 ROOT = Path(__file__).parents[2]
 EXERCISES, RUBRICS = ROOT / "exercises", ROOT / "grading"
 REFERENCE = json.loads((EXERCISES / "self-healing" / "exercise.ipynb").read_text(encoding="utf-8"))
+REFERENCE["metadata"] = with_version(REFERENCE["metadata"])
 
 GOOD = """
 apiVersion: apps/v1

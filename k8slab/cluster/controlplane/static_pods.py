@@ -398,7 +398,7 @@ class ControlPlane:
         self.vault.resume(record["encryption"])
         self._cluster.server.image_policy = msgspec.convert(record.get("images"), ImagePolicy | None)
         self._cluster.server.bearer_tokens.file = record.get("tokens", "")
-        self._take_version(f":{record.get('version', VERSION)}")
+        self._take_version(f":{record.get('version', '')}")
 
     def _misconfigured(self, name: str, kubelet: Kubelet, running: Running) -> tuple[str, ...]:
         """Return the fatal log lines of a scheduler or API server with an invalid configuration file."""

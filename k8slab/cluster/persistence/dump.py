@@ -12,6 +12,8 @@ from functools import partial
 from typing import Any
 
 from k8slab.cluster.persistence.machines import dump_disks, dump_machine
+from k8slab.etcd.store import Store
+from k8slab.kubernetes_version import GIT_VERSION, LEGACY_VERSION
 
 Record = dict[str, Any]
 LOG = logging.getLogger("k8slab.cluster")
@@ -58,6 +60,7 @@ def parts(cluster: Any) -> dict[str, Callable[[], Iterable[Record]]]:
     """Return a function for each part of `surroundings`, by name. An error in one part does not affect the others."""
     return {
         "the keys": lambda: [{"kind": "keys", **_keys(cluster)}],
+        "the version": partial(_version, cluster),
         "the faults": partial(_faults, cluster),
         "the control plane": partial(_control_plane, cluster),
         "the cloud": lambda: [] if cluster.provider is None else [_cloud(cluster.provider)],
@@ -65,6 +68,11 @@ def parts(cluster: Any) -> dict[str, Callable[[], Iterable[Record]]]:
         "the volumes": partial(dump_disks, cluster),
         "the traffic": partial(_traffic, cluster),
     }
+
+
+def _version(cluster: Any) -> Iterator[Record]:
+    # The frozen engine has its own `Store`, and its own version of Kubernetes.
+    yield {"kind": "kubernetes", "version": GIT_VERSION if isinstance(cluster.store, Store) else LEGACY_VERSION}
 
 
 def _faults(cluster: Any) -> Iterator[Record]:

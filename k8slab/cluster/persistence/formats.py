@@ -10,6 +10,7 @@ import json
 from typing import Any
 
 from k8slab.errors import K8sLabError
+from k8slab.kubernetes_version import GIT_VERSION
 
 #: The layout of saved labs and data directories. Format 1, from the first release, has no header.
 FORMAT = 2
@@ -28,7 +29,7 @@ class FormatError(K8sLabError):
 
 def header() -> dict[str, Any]:
     """Return the header for a saved lab's first line."""
-    return {"kind": KIND, "format": FORMAT, "simulation": SIMULATION}
+    return {"kind": KIND, "format": FORMAT, "simulation": SIMULATION, "kubernetes": GIT_VERSION}
 
 
 def read_header(text: str, name: str) -> dict[str, Any]:

@@ -18,7 +18,7 @@ from k8slab.cluster.build import version
 from k8slab.cluster.cluster import Cluster
 from k8slab.cluster.extensions.components import Library
 from k8slab.cluster.gate import SESSIONS
-from k8slab.cluster.persistence import dump
+from k8slab.cluster.persistence import dump, version_skew
 from k8slab.cluster.persistence.database import FILE, Batch, Database
 from k8slab.cluster.persistence.directory import DataDirectory
 from k8slab.cluster.persistence.encoding import encode_record
@@ -27,6 +27,7 @@ from k8slab.cluster.persistence.frozen import format1
 from k8slab.cluster.persistence.load import load
 from k8slab.cluster.persistence.private_files import DataDirectoryError, lock, reason
 from k8slab.cluster.persistence.repair import repair
+from k8slab.kubernetes_version import GIT_VERSION
 from k8slab.pki.rsa import PrivateKey
 
 LOG = logging.getLogger("k8slab.cluster")
@@ -159,6 +160,7 @@ def restore(path: str | Path, library: Library | None = None) -> Cluster:
             database = Database(Path(temporary) / FILE, named=folder / FILE)
             try:
                 if database.format == 1:
+                    version_skew.warn(folder, None)
                     if (folder / "pki").exists():
                         shutil.copytree(folder / "pki", Path(temporary) / "pki")
                     return load(format1.kept(Path(temporary), library or Library()), library)
@@ -178,6 +180,7 @@ def restore(path: str | Path, library: Library | None = None) -> Cluster:
 def _loaded(database: Database, library: Library) -> Cluster:
     if not database.meta("setup"):
         raise DataDirectoryError(f"{database.path.parent} holds no cluster")
+    version_skew.warn(database.path.parent, database.meta("kubernetes"))
     try:
         return load(database.records(), library)
     except FormatError as error:
@@ -202,7 +205,7 @@ def write_signer(directory: DataDirectory, key: PrivateKey) -> None:
 
 
 def _notes() -> dict[str, str]:
-    return {"version": version(), "simulation": str(SIMULATION)}
+    return {"version": version(), "simulation": str(SIMULATION), "kubernetes": GIT_VERSION}
 
 
 def _check_past(cluster: Cluster, directory: DataDirectory, revision: int) -> None:

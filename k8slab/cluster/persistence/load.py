@@ -23,11 +23,13 @@ from k8slab.cluster.persistence.machines import logs_of
 from k8slab.cluster.persistence.packing import pack, unpack
 from k8slab.cluster.persistence.processes import catch_up
 from k8slab.cluster.persistence.truncation import cut
+from k8slab.cluster.persistence.version_skew import with_packages
 from k8slab.controllers.cloud.provider import Balancer, Machine, Route
 from k8slab.etcd.numbering import Numbering
 from k8slab.etcd.store import Store
 from k8slab.kubelet.host.services import INACTIVE, Service
 from k8slab.kubelet.volumes.backing_store import ROOT
+from k8slab.kubernetes_version import stored_version
 from k8slab.pki import ecdsa, rsa
 from k8slab.pki.x509 import Authority
 from k8slab.sim.journal import Entry, Journal
@@ -76,6 +78,8 @@ class Past:
         if len(heads) != 1 or len(self._of("keys")) != 1:
             raise FormatError("its cluster record is missing")
         self.head, (self.keys,) = heads[0], self._of("keys")
+        self.version = stored_version(next((each["version"] for each in self._of("kubernetes")), None))
+        self._others["machine"] = [with_packages(each, self.version) for each in self._of("machine")]
 
     def _of(self, kind: str) -> list[Record]:
         return self._others.get(kind, [])
@@ -104,6 +108,7 @@ class Past:
     def resume(self, cluster: Cluster) -> None:
         """Restore the rest of the cluster's state. The components start when time advances."""
         keys, server = self.keys, cluster.server
+        server.version = self.version
         server.watch_floor = cluster.store.compacted
         if keys["tokens"]:
             server.tokens.resume(rsa.PrivateKey(*(int(prime, 16) for prime in keys["tokens"])), keys["signed"])

@@ -18,6 +18,7 @@ from k8slab.cluster.build import version
 from k8slab.cluster.cluster import Cluster, replay
 from k8slab.cluster.controlplane import audit_log
 from k8slab.cluster.extensions.components import Library
+from k8slab.cluster.persistence import version_skew
 from k8slab.cluster.persistence.binary_content import Contents, Extractor, Packed
 from k8slab.cluster.persistence.dump import dump, surroundings
 from k8slab.cluster.persistence.encoding import encode_record
@@ -27,6 +28,7 @@ from k8slab.cluster.persistence.load import load, load_packed
 from k8slab.cluster.persistence.machines import files_of, logs_of
 from k8slab.cluster.persistence.packing import attach, pack, unpack
 from k8slab.errors import K8sLabError
+from k8slab.kubernetes_version import GIT_VERSION, stored_version
 from k8slab.sim.clock import HOUR
 from k8slab.sim.journal import Entry, Journal, JournalError
 
@@ -120,6 +122,7 @@ def loads(text: str, name: str, library: Library, replayer: Callable[..., Cluste
     ``replayer`` takes the place of `replay`. If it raises K8sLabError, the saved state is restored instead.
     """
     found = read_header(text, name)
+    version_skew.warn(name, found.get("kubernetes"))
     try:
         if found["format"] == 1:
             if _is_endless(Journal.loads(text)):
@@ -147,7 +150,7 @@ def _current(
     packed = {digest: available[digest] for digest in found.get("contents", ())}
     state = json.loads(lines[-1])
     records = state["records"] and attach(state["records"], packed)
-    if found["simulation"] == SIMULATION:
+    if found["simulation"] == SIMULATION and stored_version(found.get("kubernetes")) == GIT_VERSION:
         cluster = _replayed(lines[:-1], packed, library, state["digest"], replayer)
         # Another release may reach the same objects although its programs write other files.
         is_own = found.get("version") == version() or not records

@@ -12,6 +12,7 @@ from k8slab.course.checks.task import Task
 from k8slab.course.exams.paper import ExamError
 from k8slab.course.lessons.assessment import digest
 from k8slab.i18n import _
+from k8slab.kubernetes_version import GIT_VERSION, stored_version
 from k8slab.sim.journal import Journal, JournalError
 
 #: The start of the cell's ID, and the variable that running the cell sets. Grading reads that variable.
@@ -53,6 +54,7 @@ class Attempt(msgspec.Struct, omit_defaults=True):
     """The state of an exam. Times are seconds since the epoch, and ``since`` is when the current task was opened.
 
     ``exam`` is the ID of the exam's cell, which has its kind and seed. The earliest attempts have no ID or checksum.
+    ``kubernetes`` is the version with which the attempt began.
     """
 
     work: list[Work]
@@ -61,6 +63,16 @@ class Attempt(msgspec.Struct, omit_defaults=True):
     finished: float | None = None
     current: int = 1
     since: float = 0
+    kubernetes: str = ""
+
+    def version_notice(self) -> str:
+        """Return a notice if the attempt began with another version of Kubernetes, and otherwise ""."""
+        saved = stored_version(self.kubernetes)
+        notice = _(
+            "This exam began with Kubernetes {saved}, and this release of k8slab simulates {current}. "
+            "A right answer can fail for that reason."
+        )
+        return "" if saved == GIT_VERSION else notice.format(saved=saved, current=GIT_VERSION)
 
     def dumps(self) -> str:
         """Serialize the exam attempt as the body of a notebook cell: a header, a checksum and JSON."""

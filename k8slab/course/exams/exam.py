@@ -20,6 +20,7 @@ from k8slab.course.lessons.assessment import parse
 from k8slab.course.records.practice_history import priorities, records_here
 from k8slab.course.records.results import Records
 from k8slab.i18n import N_, _
+from k8slab.kubernetes_version import GIT_VERSION
 from k8slab.runtime.crash import mistake
 from k8slab.sim.journal import Journal
 
@@ -186,7 +187,7 @@ class Exam:
         self._standard = [one.template.name for one in self.tasks]
         if self._is_adaptive:
             self.tasks = draw(self.kind, self.seed, self.domain, priorities(self._records, "task"))
-        self._attempt = Attempt([Work(one.template.name) for one in self.tasks], self.cell_id)
+        self._attempt = Attempt([Work(one.template.name) for one in self.tasks], self.cell_id, kubernetes=GIT_VERSION)
         self._labs: dict[int, Lab] = {}
         self._refusal = ""  # why the stored attempt could not be restored
 
@@ -292,6 +293,8 @@ class Exam:
         seed = task_seed(self.seed, self.assessment)
         self.tasks = [one._replace(template=template, task=template.draw(seed)) for one, template in chosen]
         self._attempt, self._labs = attempt, {}
+        if notice := attempt.version_notice():
+            print(notice)
 
     def _require_restored(self) -> None:
         if self._refusal and not self.started:

@@ -59,6 +59,12 @@ class ExamPanel:
 
     def page(self) -> Page:
         """Return the current contents of the pane."""
+        page = self._page()
+        if notice := self._exam._attempt.version_notice():
+            page.blocks.insert(0, {"note": notice})
+        return page
+
+    def _page(self) -> Page:
         exam = self._exam
         if not exam.started:
             return Page(self._start_blocks(), wide=True, toolbar=[])

@@ -13,9 +13,12 @@ from k8slab.course.lessons.predict import marked
 from k8slab.course.lessons.steps import Step as NextStep
 from k8slab.hub_client.protocol import URL_VARIABLE
 from k8slab.i18n import N_, _, translate
+from k8slab.kubernetes_version import GIT_VERSION
 from k8slab.views.result_box import block, check_mark, code_block, collapsed, result_box
 
 START_AGAIN = N_("To start again with a new cluster, run the first code cell of this notebook.")
+#: A saved result tells the grader with which version of Kubernetes the learner worked.
+VERSION_COMMENT = "<!-- Kubernetes {} -->"
 
 _ENGLISH = re.compile(r"(?:an?|another|after|it|its|no|not|nothing|the|there|these|when|while|with|two|expected) ")
 
@@ -141,6 +144,7 @@ class Feedback:
             parts.append(f"<div{hidden}>{block('row muted small', footer)}</div>")
         # A pass with a warning may not hold in grading, so it is not green.
         is_open = not self.verdicts or (self.passed and self.warning)
+        parts.append(VERSION_COMMENT.format(GIT_VERSION))
         return self.header + result_box("feedback", None if is_open else self.passed, *parts)
 
 

@@ -12,6 +12,7 @@ from typing import Any
 
 from k8slab import storage
 from k8slab.errors import K8sLabError
+from k8slab.kubernetes_version import GIT_VERSION
 
 BEGIN, END = "### BEGIN SOLUTION", "### END SOLUTION"
 PLACEHOLDER, YAML_PLACEHOLDER = "# Write your answer here.", "# Write your YAML here."
@@ -99,7 +100,12 @@ def release_notebook(notebook: dict[str, Any]) -> dict[str, Any]:
     metadata = {
         name: value for name, value in notebook.get("metadata", {}).items() if name not in ("widgets", ORIGINAL)
     }
-    return {**notebook, "metadata": metadata, "cells": cells}
+    return {**notebook, "metadata": with_version(metadata), "cells": cells}
+
+
+def with_version(metadata: dict[str, Any]) -> dict[str, Any]:
+    """Return a notebook's metadata with the lab's version of Kubernetes, which the grader compares with its own."""
+    return {**metadata, "k8slab": {**metadata.get("k8slab", {}), "kubernetes": GIT_VERSION}}
 
 
 def has_checkpoints(cells: list[dict[str, Any]]) -> bool:

@@ -23,7 +23,7 @@ from k8slab.course.checks.prepared import scenario_of
 from k8slab.course.lessons.exercise import Exercise, load_checks
 from k8slab.course.lessons.shell import journal_of, plain_answers
 from k8slab.course.publishing.handout import relinked
-from k8slab.course.structure.release import BEGIN, PLACEHOLDER, copy_extras, read_exercise
+from k8slab.course.structure.release import BEGIN, PLACEHOLDER, copy_extras, read_exercise, with_version
 from k8slab.grader.checks.case import PastCase
 from k8slab.grader.checks.messages import Evidence
 from k8slab.grader.checks.rubric import Rubric
@@ -105,7 +105,7 @@ def source_version(notebook: dict[str, Any], rubric: Rubric) -> dict[str, Any]:
     for number, check in enumerate(rubric.checks(), 1):
         cells.append(_test(number, check, opening if number == 1 else ""))
     kernel = {"display_name": "Python 3", "language": "python", "name": "python3"}
-    return {**notebook, "metadata": {**notebook["metadata"], "kernelspec": kernel}, "cells": cells}
+    return {**notebook, "metadata": {**with_version(notebook["metadata"]), "kernelspec": kernel}, "cells": cells}
 
 
 def _opening(rubric: Rubric) -> str:

@@ -9,7 +9,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
-from k8slab.course.structure.release import read_exercise, release_notebook, write_notebook
+from k8slab.course.structure.release import read_exercise, release_notebook, with_version, write_notebook
 from k8slab.errors import K8sLabError
 from k8slab.grader.authoring.wrong_solutions import FILE, RIGHT_FILE, WrongSolution, load_right, load_wrong
 from k8slab.grader.checks.broken_checks import EXCUSED
@@ -84,7 +84,7 @@ def settings_for(exercise: Path, rubric: Rubric, out: Path) -> Settings:
 def submitted(notebooks: dict[str, Any], folder: Path) -> list[Submission]:
     """Write notebooks to a folder, and return them as submissions under their names."""
     for name, content in notebooks.items():
-        write_notebook(content, folder / f"{name}.ipynb")
+        write_notebook({**content, "metadata": with_version(content.get("metadata", {}))}, folder / f"{name}.ipynb")
     return [Submission(name, folder / f"{name}.ipynb") for name in notebooks]
 
 
