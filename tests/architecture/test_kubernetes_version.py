@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from k8slab.kubernetes_version import MINOR, RELEASE
+from tools.set_kubernetes_version import rewritten
 
 PACKAGE = Path(__file__).parents[2] / "k8slab"
 #: The version as text, as a pattern, as a tuple, as the minor version alone, and as the end of a range of tags.
@@ -65,3 +66,8 @@ def test_no_other_file_states_the_version():
 )
 def test_mentions_are_found(name, text, count):
     assert len(mentions(name, text)) == count
+
+
+def test_an_upgrade_rewrites_only_patch_releases_of_kubernetes():
+    text = r"kubeadm=1.20.5-* v1\.20\.2 busybox:1.20.1 10.1.20.4 since v1.20."
+    assert rewritten(text, 20, 21) == r"kubeadm=1.21.5-* v1\.21\.2 busybox:1.20.1 10.1.20.4 since v1.20."

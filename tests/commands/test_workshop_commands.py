@@ -5,6 +5,7 @@ import json
 import pytest
 
 from k8slab import Lab
+from k8slab.kubernetes_version import RELEASE
 from tests.containers.scenes import Scene, container, mounts
 from tests.terminal.test_interactive_exec import typed
 
@@ -135,7 +136,7 @@ def probed():
 
 def codes(lab, flags=""):
     lines = lab.kubectl(f"logs p {flags}", echo=False).stdout.splitlines()
-    return [line.split()[8] for line in lines if '"kube-probe/1.36"' in line]
+    return [line.split()[8] for line in lines if f'"kube-probe/{RELEASE}"' in line]
 
 
 def test_probes_are_in_the_access_log_with_what_they_got(probed):

@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 
+from k8slab.kubernetes_version import RELEASE
 from tests.lite.learner import Learner
 
 EXERCISE = "exercises/self-healing/exercise.ipynb"
@@ -67,7 +68,7 @@ def test_the_first_lesson_from_start_to_end(learner, shot):
     assert restored == fresh
     assert other_number != number
     assert "kubectl version  # mine" in learner.sources()
-    assert "Client Version: v1.36" in learner.run("kubectl version")
+    assert f"Client Version: v{RELEASE}" in learner.run("kubectl version")
     with pytest.raises(AssertionError, match="No module named 'mine'"):
         learner.run("import mine")
     assert "mine.py" in learner.run("_ = open('mine.py', 'w').write(''); import mine; print(mine.__file__)")
@@ -159,5 +160,5 @@ def test_a_page_that_was_kept_from_an_older_release_has_a_kernel(learner, releas
     learner.context.route("**/notebooks/index.html*", page)
     learner.context.route(f"{learner.address}jupyter-lite.json", settings)
     learner.open(EXERCISE)
-    assert "Client Version: v1.36" in learner.run("%load_ext k8slab\nkubectl version")
+    assert f"Client Version: v{RELEASE}" in learner.run("%load_ext k8slab\nkubectl version")
     assert len([url for url in fetched if "/python.bin" in url]) == 1

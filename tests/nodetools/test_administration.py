@@ -3,6 +3,7 @@
 import pytest
 
 from k8slab import Lab
+from k8slab.kubernetes_version import RELEASE
 
 POLICY = "/etc/kubernetes/policy/audit.yaml"
 
@@ -155,7 +156,7 @@ def test_kubectl_in_a_pod_finds_what_its_pod_has(lab):
     bare = '{"spec": {"automountServiceAccountToken": false}}'
     sh(lab, f"kubectl run bare --image=bitnami/kubectl --overrides='{bare}' --command -- sleep 9999")
     sh(lab, "kubectl run usual --image=bitnami/kubectl --command -- sleep 9999; sleep 30")
-    assert sh(lab, "kubectl exec bare -- kubectl version --client").stdout.startswith("Client Version: v1.36")
+    assert sh(lab, "kubectl exec bare -- kubectl version --client").stdout.startswith(f"Client Version: v{RELEASE}")
     assert "localhost:8080 was refused" in sh(lab, "kubectl exec bare -- kubectl get pods").stderr
     elsewhere = sh(lab, "kubectl exec usual -- kubectl --server=https://127.0.0.1:6443 get pods").stderr
     assert "The connection to the server 127.0.0.1:6443 was refused" in elsewhere
