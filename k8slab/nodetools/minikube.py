@@ -8,6 +8,7 @@ from collections.abc import Callable
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
+from k8slab.kubernetes_version import GIT_VERSION
 from k8slab.nodetools import minikube_manifests as manifests
 from k8slab.nodetools.docker.node_loading import is_archive, load
 from k8slab.nodetools.docker.store import MINIKUBE, DockerError, reporting
@@ -274,7 +275,7 @@ def _profile(shell: Context, argv: Argv, rest: Argv) -> int:
     if rest and rest[0] != "list":
         return _stop(shell, argv, rest)
     nodes = _nodes(shell)
-    row = ["minikube", "docker", "containerd", nodes[0][1], "8443", VERSION, "OK", str(len(nodes)), "*", "*"]
+    row = ["minikube", "docker", "containerd", nodes[0][1], "8443", GIT_VERSION, "OK", str(len(nodes)), "*", "*"]
     heads = ["PROFILE", "DRIVER", "RUNTIME", "IP", "PORT", "VERSION", "STATUS", "NODES", "ACTIVE PROFILE"]
     shell.write(framed([*heads, "ACTIVE KUBECONTEXT"], [row]) if rest[:1] == ["list"] else "minikube\n")
     return 0

@@ -5,6 +5,7 @@ import re
 import pytest
 
 from k8slab import Lab
+from k8slab.kubernetes_version import GIT_VERSION
 
 LINES = (
     ("minikube start --driver=docker && kubectl config current-context", r"(?s).*Done! .*\nminikube\n"),
@@ -21,6 +22,7 @@ LINES = (
     ("kubens kube-system; kubectl config view --minify -o jsonpath={..namespace}; kubens default",
      r"(?s).*Active namespace is \"kube-system\".\nkube-system.*"),
     ("minikube stop; minikube status | grep host", "host: Running\n"),
+    ("minikube profile list", f"(?s).* {GIT_VERSION} .*"),
     ("gcloud container clusters list 2>&1", ".*gcloud: command not found\n"),
     ("export WHERE=~/x; echo $WHERE A=~/y", "/root/x A=/root/y\n"),
 )  # fmt: skip
