@@ -21,7 +21,9 @@ from k8slab.apiserver.registry.simple_strategies import (
     EventStrategy,
     LeaseStrategy,
     PodDisruptionBudgetStrategy,
+    PriorityClassStrategy,
     ResourceSliceStrategy,
+    StrictEventStrategy,
     StrictStrategy,
 )
 from k8slab.apiserver.registry.strategy import Strategy
@@ -61,7 +63,7 @@ STRATEGIES: dict[tuple[str, str], type[Strategy]] = {
     ("certificates.k8s.io", "certificatesigningrequests"): CertificateSigningRequestStrategy,
     ("coordination.k8s.io", "leases"): LeaseStrategy,
     ("discovery.k8s.io", "endpointslices"): CountedStrategy,
-    ("events.k8s.io", "events"): EventStrategy,
+    ("events.k8s.io", "events"): StrictEventStrategy,
     ("flowcontrol.apiserver.k8s.io", "flowschemas"): CountedStrategy,
     ("flowcontrol.apiserver.k8s.io", "prioritylevelconfigurations"): CountedStrategy,
     ("networking.k8s.io", "ingressclasses"): CountedStrategy,
@@ -74,7 +76,7 @@ STRATEGIES: dict[tuple[str, str], type[Strategy]] = {
     ("rbac.authorization.k8s.io", "rolebindings"): BindingStrategy,
     ("rbac.authorization.k8s.io", "roles"): RoleStrategy,
     ("resource.k8s.io", "resourceslices"): ResourceSliceStrategy,
-    ("scheduling.k8s.io", "priorityclasses"): CountedStrategy,
+    ("scheduling.k8s.io", "priorityclasses"): PriorityClassStrategy,
     ("storage.k8s.io", "csidrivers"): CountedStrategy,
     ("storage.k8s.io", "csinodes"): ReturnedStrategy,
     ("storage.k8s.io", "storageclasses"): ReturnedStrategy,

@@ -15,6 +15,7 @@ from k8slab.api.request import ADDED, DELETED, MODIFIED
 from k8slab.errors import ApiError
 from k8slab.kubelet.pod.environment import ConfigError, Lookup
 from k8slab.kubelet.pod.stages import ACTIVE
+from k8slab.kubelet.volumes.paths import mount_path, visible
 from k8slab.kubelet.volumes.setup import MountError, is_followed, set_up, sources
 from k8slab.kubelet.volumes.writes import deliver
 from k8slab.lazy import lazy_imports
@@ -67,9 +68,12 @@ class Refresher:
                 self._stop(source)
 
     def pod_changed(self, worker: Worker, old: core.Pod) -> None:
-        """Refresh a Pod's volumes at once if its labels or annotations changed, for the downward API."""
+        """Refresh a Pod's volumes at once if its labels, annotations or spec changed, for the downward API."""
         new, before = worker.pod.metadata, old.metadata
-        if (new.labels, new.annotations) != (before.labels, before.annotations) and self._has_files(worker):
+        is_relabelled = (new.labels, new.annotations) != (before.labels, before.annotations)
+        if (is_relabelled or (new.generation != before.generation and not new.deletionTimestamp)) and self._has_files(
+            worker
+        ):
             self._schedule(worker, AT_ONCE)
 
     def stop(self) -> None:
@@ -166,8 +170,8 @@ class Refresher:
         for container in worker.containers:
             for mount in container.spec.volumeMounts or ():
                 if mount.name == volume and not mount.subPath and not mount.subPathExpr:
-                    root = mount.mountPath.rstrip("/")
+                    root = mount_path(mount)
                     if container.process is not None:
                         container.process.mounts = written_anew(container.process.mounts, root, wall)
-                    for path, text in changed.items():
-                        deliver(worker, container, f"{root}/{path}", text)
+                    for name, path in visible(container.spec, mount, changed).items():
+                        deliver(worker, container, path, changed[name])
