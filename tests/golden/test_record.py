@@ -143,3 +143,14 @@ def test_a_stateful_sets_pod_keeps_its_name():
     pod = {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": {"containers": []}, "status": {}}
     timeline.observe({"type": "ADDED", "object": pod}, 0)
     assert timeline.lines([])[0]["name"] == "db-0"
+
+
+def test_a_timeline_is_behind_until_its_job_is_complete():
+    completed = {"type": "MODIFIED", "kind": "Job", "changes": [{"path": "status.conditions[Complete].status"}]}
+    old, timeline = [{"type": "ADDED", "kind": "Job"}, completed], Timeline("a", 0, elects=False)
+    job = {"kind": "Job", "metadata": {"name": "work", "namespace": "a", "resourceVersion": "2"}}
+    assert not timeline.has_reached(old[:1])
+    timeline.observe({"type": "ADDED", "object": job}, 0)
+    assert timeline.has_reached(old[:1]) and not timeline.has_reached(old)
+    timeline.observe({"type": "MODIFIED", "object": job | {"status": {"conditions": [{"type": "Complete"}]}}}, 0)
+    assert timeline.has_reached(old)

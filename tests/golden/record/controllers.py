@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import shlex
 import signal
-from collections import Counter
 from collections.abc import Iterator
 from dataclasses import replace
 from typing import Any
@@ -126,9 +125,7 @@ class Recorder(Player):
     def _wait_until(self, seconds: float, position: int) -> None:
         """Wait longer while the scenario is behind the old one, so that a slow machine does not cut it short."""
         super()._wait_until(seconds + self.delay, position)
-        before = self.recorded.lines[:position]
-        due = Counter((line["type"], line["kind"]) for line in before if line["type"] in ("ADDED", "DELETED"))
-        self.clock.becomes_true(lambda: self.timeline.counts() >= due, MAX_DELAY)
+        self.clock.becomes_true(lambda: self.timeline.has_reached(self.recorded.lines[:position]), MAX_DELAY)
         if was_at_rest(self.recorded, seconds, position):
             self.clock.becomes_true(self._is_at_rest, MAX_DELAY)
         self.delay = self.now - seconds

@@ -26,6 +26,7 @@ RESOURCES = (
 HEARTBEATS = ("lastHeartbeatTime", "lastProbeTime", "renewTime", "lastUpdateTime")
 POD_METADATA = ("labels", "annotations", "ownerReferences", "finalizers")
 POD_SPEC = ("nodeName", "nodeSelector", "affinity", "hostname", "subdomain", "tolerations", "schedulingGates")
+CONDITION = re.compile(r"status\.conditions\[(\w+)\]")
 CERTIFICATE = re.compile(r'-----BEGIN CERTIFICATE-----[^"]*')
 
 
@@ -76,9 +77,15 @@ class Timeline:
             if about.get("namespace") == self.namespace or key in elsewhere:
                 yield change
 
-    def counts(self) -> Counter[tuple[str, str]]:
-        """Return the number of changes so far, by type and kind."""
-        return Counter((change.type, change.obj["kind"]) for change in self._changes())
+    def has_reached(self, old: list[Line]) -> bool:
+        """Return whether there are as many creations and deletions as in old lines, and each type of condition."""
+        changes = list(self._changes())
+        due = Counter((line["type"], line["kind"]) for line in old if line["type"] in ("ADDED", "DELETED"))
+        paths = [(line["kind"], each["path"]) for line in old for each in line.get("changes", ())]
+        missing = {(kind, found[1]) for kind, path in paths if (found := CONDITION.match(path))}
+        for *_, obj in changes:
+            missing -= {(obj["kind"], each["type"]) for each in obj.get("status", {}).get("conditions") or ()}
+        return not missing and Counter((change.type, change.obj["kind"]) for change in changes) >= due
 
     def names(self) -> Names:
         """Return the hashes and generated names so far."""
