@@ -24,7 +24,7 @@ from k8slab.runtime.dialects import SHELLS
 from k8slab.runtime.distribution import files_of
 from k8slab.runtime.exchange import Answer
 from k8slab.runtime.identity import ROOT, Identity
-from k8slab.runtime.mounts import Mount
+from k8slab.runtime.mounts import Mount, uncovered
 from k8slab.runtime.outcome import MAX_STEPS, Outcome
 from k8slab.runtime.packages import commands_of
 from k8slab.runtime.plugin import Command
@@ -318,11 +318,8 @@ class Execution:
         if self.etc is None:
             return self.files
         base = files_of(self.image, "busybox" in self.packages, "apk" in self.packages) if self.packages else {}
-        # The distribution's files are all in these directories, and most containers mount nothing there.
-        if hidden := tuple(mount.path for mount in self.mounts if mount.path.startswith(("/etc", "/root"))):
-            base = unhidden(base, hidden)
         made = {self.cwd.rstrip("/") + "/": ""} if self.cwd.strip("/") else {}
-        return {**base, **self.etc(), **made, **self.files}
+        return {**uncovered(base, self.mounts), **self.etc(), **made, **self.files}
 
     def files_at(self, now: int) -> dict[str, str]:
         """Return the file system at lab time `now`."""

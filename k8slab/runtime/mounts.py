@@ -71,6 +71,12 @@ def aliases(mounts: tuple[Mount, ...], path: str) -> list[str]:
     return found
 
 
+def uncovered(files: dict[str, str], mounts: tuple[Mount, ...]) -> dict[str, str]:
+    """Return the files that no mounted directory hides."""
+    roots = tuple([mount.path + "/" for mount in mounts])
+    return {path: text for path, text in files.items() if not path.startswith(roots)}
+
+
 def twin(path: str) -> str:
     """Return a path's alias through the /var/run link to /run, or an empty string if it has none.
 
