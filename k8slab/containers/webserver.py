@@ -11,7 +11,7 @@ from k8slab.runtime.bitnami import settled
 from k8slab.runtime.budget import Budget
 from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Site
 from k8slab.runtime.host_barrier import as_server
-from k8slab.runtime.mounts import mount_of
+from k8slab.runtime.mounts import MARK, mount_of
 from k8slab.runtime.origin import Origin, own_address, versions
 from k8slab.runtime.servers import server_of
 
@@ -21,6 +21,8 @@ if TYPE_CHECKING:
     from k8slab.runtime.program import Program
 
 Files = dict[str, str]
+REMOVED_DIRECTORY = "/" + MARK
+"""The end of the path of a directory's whiteout."""
 PLAIN = "Client sent an HTTP request to an HTTPS server.\n"
 """The response of Go's HTTPS server to a plain HTTP request."""
 CLEAR = (
@@ -39,7 +41,7 @@ def respond(process: Process, program: Program, request: HTTPRequest, now: int, 
     server = server_of(program, Origin(process.image, process.line(now, request.port)), process.env)
     if server is not None:
         return as_server(server, server.answer, request, site_of(process, now, budget))
-    files = current_files(process, now)
+    files = _served_files(process, now)
     if request.protocol != "http":
         return Answer(OTHER)
     status = _declared(program, request.route)
@@ -64,6 +66,14 @@ def current_files(process: Execution, now: int) -> Files:
     return {path: text for path, text in {**files, **foreign}.items() if text is not None} if foreign else files
 
 
+def _served_files(process: Execution, now: int) -> Files:
+    """Return a server's files. It would mistake the whiteout of a removed directory for a file in that directory."""
+    files = current_files(process, now)
+    if REMOVED_DIRECTORY not in "\n".join(files):  # This is much faster than a loop, and runs for every request.
+        return files
+    return {path: text for path, text in files.items() if not path.endswith(REMOVED_DIRECTORY)}
+
+
 def site_of(process: Execution, now: int, budget: Budget | None = None) -> Site:
     """Return a server's environment (`Site`) for handling a request."""
 
@@ -77,7 +87,7 @@ def site_of(process: Execution, now: int, budget: Budget | None = None) -> Site:
         mount = mount_of(process.mounts, path)
         return mount.read_only if mount is not None else process.identity.read_only
 
-    wall, files = process.wall + now - process.started, current_files(process, now)
+    wall, files = process.wall + now - process.started, _served_files(process, now)
     ask = partial(process.ask_with, files) if process.ask else None
     env = settled(process.env, process.image, files)
     volumes = tuple(mount.path.rstrip("/") + "/" for mount in process.mounts if mount.whole)

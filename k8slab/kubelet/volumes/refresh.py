@@ -71,9 +71,8 @@ class Refresher:
         """Refresh a Pod's volumes at once if its labels, annotations or spec changed, for the downward API."""
         new, before = worker.pod.metadata, old.metadata
         is_relabelled = (new.labels, new.annotations) != (before.labels, before.annotations)
-        if (is_relabelled or (new.generation != before.generation and not new.deletionTimestamp)) and self._has_files(
-            worker
-        ):
+        has_new_spec = new.generation != before.generation and not new.deletionTimestamp
+        if (is_relabelled or has_new_spec) and self._has_files(worker):
             self._schedule(worker, AT_ONCE)
 
     def stop(self) -> None:
