@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.analysis.commands import compact, describe, fix, kubectl, listing, merge, patch
 from k8slab.analysis.fields import condition, field, matches
@@ -98,24 +98,58 @@ def _quota(template: Template, message: str, evidence: Evidence) -> list[Finding
     return [problem(key, f"spec.hard.{name}", cause, _LIMITS, evidence, describe(key, name), raised)]
 
 
+class _Violation(NamedTuple):
+    """The constraint of a LimitRange that a Pod violates. ``bound`` is `min`, `max` or `default`."""
+
+    bound: str
+    resource: str | None
+    kind: str = "Container"
+    amount: str = ""
+
+
 def _limit_range(template: Template, message: str, evidence: Evidence) -> list[Finding]:
-    ranges = template.view.graph.all("LimitRange", template.namespace)
+    violation = _parse_violation(message)
+    if violation is None:
+        return []
+    owner, path = _violated_range(template, violation)
+    cause = _("its resources violate the LimitRange `{name}`: {message}")
+    cause = cause.format(name=field(owner, "metadata.name", ""), message=message)
+    changes = _compliant_resources(template, violation) if violation.resource else {}
+    parts = (evidence, owner and describe(owner, violation.resource))
+    if violation.bound == "max" and changes and path and _was_added_later(template, owner):
+        path = f"{path}.max.{violation.resource}"
+        largest = max((field(template.spec, one) for one in changes), key=quantity.milli)
+        raised = fix(_("Raise the maximum to what the Pods need."), patch(owner, {path: largest}), template.restart())
+        return [problem(owner, path, cause, _LIMITS, *parts, raised)]
+    text = _("Set resources within the range, if they are enough for the application.")
+    comply = fix(text, template.change(changes) if changes else ())
+    return [template.problem(next(iter(changes), "containers[0].resources"), cause, _LIMITS, *parts, comply)]
+
+
+def _parse_violation(message: str) -> _Violation | None:
     found = re.search(
         r"(max|min)imum (\S+) usage per (\w+) is ([\w.]*\w)|less than or equal to (\S+) limit of ([\w.]*\w)", message
     )
-    if not found and "limit to request ratio" not in message:
-        return []
-    bound, resource, kind, amount = (
-        found.groups()[:4] if found and found[1] else ("default", found and found[5], "Container", "")
-    )
-    items = ((one, path, item) for one in ranges for path, item in matches(one, "spec.limits[]"))
-    places = [(one, path) for one, path, item in items if item.type == kind and field(item, f"{bound}.{resource}")]
-    owner, path = places[0] if places else (next(iter(ranges), None), "")
-    cause = _("its resources violate the LimitRange `{name}`: {message}").format(
-        name=field(owner, "metadata.name", ""), message=message
-    )
+    if found:
+        return _Violation(*found.groups()[:4]) if found[1] else _Violation("default", found[5])
+    return _Violation("default", None) if "limit to request ratio" in message else None
+
+
+def _violated_range(template: Template, violation: _Violation) -> tuple[APIObject | None, str]:
+    """Return the LimitRange and the path of the violated item, or else the namespace's first LimitRange and ""."""
+    ranges = template.view.graph.all("LimitRange", template.namespace)
+    for one in ranges:
+        for path, item in matches(one, "spec.limits[]"):
+            if item.type == violation.kind and field(item, f"{violation.bound}.{violation.resource}"):
+                return one, path
+    return next(iter(ranges), None), ""
+
+
+def _compliant_resources(template: Template, violation: _Violation) -> dict[str, str]:
+    """Return the new requests and limits that remove a violation, by their paths."""
+    bound, resource, _kind, amount = violation
     changes = {}
-    for place, container in containers(template.spec) if found else ():
+    for place, container in containers(template.spec):
         for part in ("requests", "limits"):
             value = field(container, f"resources.{part}.{resource}")
             if bound == "default" and value and part == "requests":
@@ -123,19 +157,13 @@ def _limit_range(template: Template, message: str, evidence: Evidence) -> list[F
                 changes[f"{place}.{limit}"] = field(container, limit, value)
             elif amount and value and quantity.compare(value, amount) == (1 if bound == "max" else -1):
                 changes[f"{place}.resources.{part}.{resource}"] = amount
-    parts = (evidence, owner and describe(owner, resource))
-    text = _("Set resources within the range, if they are enough for the application.")
-    comply = fix(text, template.change(changes) if changes else ())
-    # A LimitRange that is newer than Pods which once ran is the change that broke them.
-    is_newer = path and (owner.metadata.creationTimestamp or "") > template.source.metadata.creationTimestamp
-    if bound == "max" and changes and is_newer and template.view.warnings(template.source, "SuccessfulCreate"):
-        path, largest = (
-            f"{path}.max.{resource}",
-            max((field(template.spec, one) for one in changes), key=quantity.milli),
-        )
-        raised = fix(_("Raise the maximum to what the Pods need."), patch(owner, {path: largest}), template.restart())
-        return [problem(owner, path, cause, _LIMITS, *parts, raised)]
-    return [template.problem(next(iter(changes), "containers[0].resources"), cause, _LIMITS, *parts, comply)]
+    return changes
+
+
+def _was_added_later(template: Template, limit_range: APIObject) -> bool:
+    """Check whether a LimitRange is newer than a workload that once ran, and so is the change that broke it."""
+    is_newer = (limit_range.metadata.creationTimestamp or "") > template.source.metadata.creationTimestamp
+    return is_newer and bool(template.view.warnings(template.source, "SuccessfulCreate"))
 
 
 def _pod_security(template: Template, message: str, evidence: Evidence) -> list[Finding]:

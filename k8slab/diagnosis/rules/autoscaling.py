@@ -9,8 +9,8 @@ from typing import TYPE_CHECKING, Any
 from k8slab.analysis.assumptions import assuming
 from k8slab.analysis.commands import choice, describe, fix, kubectl, listing, merge, patch, setting, try_other
 from k8slab.analysis.fields import condition, field, matches
-from k8slab.analysis.findings import Finding, because, problem, problems, waiting
-from k8slab.analysis.graph import POD_SPECS, key_of, named_by
+from k8slab.analysis.findings import Finding, Fix, because, problem, problems, waiting
+from k8slab.analysis.graph import POD_SPECS, Key, key_of, named_by
 from k8slab.analysis.near_misses import absence, closest, is_misspelling, listed, not_found
 from k8slab.analysis.observer import Observer
 from k8slab.analysis.template import Template, is_ready
@@ -30,54 +30,95 @@ _LESSON = "scaling-and-updates"
 
 def autoscaler(view: Observer, obj: Any) -> list[Finding]:
     """Diagnose why a HorizontalPodAutoscaler does not scale."""
-    key, name = next(named_by(obj)).target, obj.metadata.name
-    symptom, target = _("the autoscaler `{name}` does not scale").format(name=name), view.graph.objects.get(key)
+    key = next(named_by(obj)).target
+    target = view.graph.objects.get(key)
+    symptom = _("the autoscaler `{name}` does not scale").format(name=obj.metadata.name)
+    causes = _missing_target(view, obj, key) if target is None else _unscalable_target(view, obj, target)
+    return (
+        because(symptom, causes)
+        or _blamed_by_target(view, obj, target)
+        or because(symptom, _failed_condition(view, obj, key))
+        or _at_maximum(view, obj, target)
+    )
+
+
+def _missing_target(view: Observer, obj: APIObject, key: Key) -> list[Finding]:
     message = field(condition(obj, "AbleToScale", "False"), "message", "")
-    if (is_missing := view.graph.is_missing(key)) or (target is None and "no matches for kind" in message):
-        cause = not_found(key) if is_missing else _("it reports: {message}").format(message=message)
-        kinds = ("Deployment", "StatefulSet")
-        workloads = {one.metadata.name: one for kind in kinds for one in view.graph.all(kind, key.namespace)}
-        meant = workloads.get(key.name) or workloads.get(closest(key.name, workloads, 0.5))
-        reference = meant and {"apiVersion": "apps/v1", "kind": meant.kind, "name": meant.metadata.name}
-        use = meant and try_other(meant.kind, meant.metadata.name, patch(obj, {"spec.scaleTargetRef": reference}))
-        use = use and choice(meant.metadata.name, is_misspelling(key.name, meant.metadata.name), use)
-        parts = (*absence(view.graph, key), describe(obj, "AbleToScale"), use)
-        return because(symptom, [problem(obj, "spec.scaleTargetRef", cause, _LESSON, *parts)])
-    if target is not None and (found := _without_scale(obj, target)):
-        return because(symptom, found)
-    if target is not None and target.kind in POD_SPECS:
-        broken = [one for one in problems(view.examine(target)) if not one.under_load]
-        found = _without_requests(Template(view, target), obj) or broken
-        if found:
-            return because(symptom, found)
-        if late := [one for one in view.examine(target) if one.key == key_of(obj)]:
-            return late
+    if view.graph.is_missing(key):
+        cause = not_found(key)
+    elif "no matches for kind" in message:
+        cause = _("it reports: {message}").format(message=message)
+    else:
+        return []
+    parts = *absence(view.graph, key), describe(obj, "AbleToScale"), _similar_target_fix(view, obj, key)
+    return [problem(obj, "spec.scaleTargetRef", cause, _LESSON, *parts)]
+
+
+def _similar_target_fix(view: Observer, obj: APIObject, key: Key) -> Fix | None:
+    kinds = ("Deployment", "StatefulSet")
+    workloads = {one.metadata.name: one for kind in kinds for one in view.graph.all(kind, key.namespace)}
+    name = key.name if key.name in workloads else closest(key.name, workloads, 0.5)
+    if not name:
+        return None
+    reference = {"apiVersion": "apps/v1", "kind": workloads[name].kind, "name": name}
+    use = try_other(workloads[name].kind, name, patch(obj, {"spec.scaleTargetRef": reference}))
+    return choice(name, is_misspelling(key.name, name), use)
+
+
+def _unscalable_target(view: Observer, obj: APIObject, target: APIObject) -> list[Finding]:
+    """Find a target that has no scale subresource, lacks resource requests, or is broken even without load."""
+    found = _without_scale(obj, target)
+    if found or target.kind not in POD_SPECS:
+        return found
+    broken = [one for one in problems(view.examine(target)) if not one.under_load]
+    return _without_requests(Template(view, target), obj) or broken
+
+
+def _blamed_by_target(view: Observer, obj: APIObject, target: APIObject | None) -> list[Finding]:
+    """Return the target's findings that blame the autoscaler, such as an overload."""
+    if target is None or target.kind not in POD_SPECS:
+        return []
+    return [one for one in view.examine(target) if one.key == key_of(obj)]
+
+
+def _failed_condition(view: Observer, obj: APIObject, key: Key) -> list[Finding]:
     failed = condition(obj, "AbleToScale", "False") or condition(obj, "ScalingActive", "False")
-    if failed and failed.reason == "ScalingDisabled":
-        start = fix(_("Scale it up."), merge(key, {"spec": {"replicas": obj.spec.minReplicas or 1}}))
-        cause = _("the {kind} `{name}` is scaled to zero").format(kind=key.kind, name=key.name)
-        stopped = problem(key, "spec.replicas", cause, _LESSON, describe(obj, "ScalingDisabled"), start)
-        return because(symptom, [stopped.note(view.is_asked(obj), is_failure=False)])
-    if failed:
-        cause = _("it reports: {message}").format(message=failed.message)
-        if view.is_new(obj) or (target is not None and all(view.is_new(pod, 90) for pod in view.graph.pods(target))):
-            return because(symptom, [waiting(obj, cause)])
-        servers = (one for one in view.graph.all("APIService") if "metrics" in one.metadata.name)
-        apis = [one for server in servers for one in view.examine(server)]
-        advice = fix(_("Check the metric's name, and that a server provides it, such as metrics-server."))
-        path = "spec.metrics" if failed.type == "ScalingActive" else "spec.scaleTargetRef"
-        return because(symptom, apis or [problem(obj, path, cause, _LESSON, describe(obj, failed.reason), advice)])
-    if field(condition(obj, "ScalingLimited", "True"), "reason") == "TooManyReplicas":
-        cause = _("the autoscaler `{name}` wants more than its `maxReplicas` of {count}").format(
-            name=name, count=obj.spec.maxReplicas
-        )
-        evidence, advice = describe(obj, "TooManyReplicas"), fix(_("Raise the limit."))
-        capped = problem(obj, "spec.maxReplicas", cause, _LESSON, evidence, advice)
+    if not failed:
+        return []
+    if failed.reason == "ScalingDisabled":
+        return [_scaled_to_zero(view, obj, key)]
+    cause = _("it reports: {message}").format(message=failed.message)
+    target = view.graph.objects.get(key)
+    if view.is_new(obj) or (target is not None and all(view.is_new(pod, 90) for pod in view.graph.pods(target))):
+        return [waiting(obj, cause)]
+    advice = fix(_("Check the metric's name, and that a server provides it, such as metrics-server."))
+    path = "spec.metrics" if failed.type == "ScalingActive" else "spec.scaleTargetRef"
+    return _broken_metrics_apis(view) or [problem(obj, path, cause, _LESSON, describe(obj, failed.reason), advice)]
+
+
+def _scaled_to_zero(view: Observer, obj: APIObject, key: Key) -> Finding:
+    start = fix(_("Scale it up."), merge(key, {"spec": {"replicas": obj.spec.minReplicas or 1}}))
+    cause = _("the {kind} `{name}` is scaled to zero").format(kind=key.kind, name=key.name)
+    stopped = problem(key, "spec.replicas", cause, _LESSON, describe(obj, "ScalingDisabled"), start)
+    return stopped.note(view.is_asked(obj), is_failure=False)
+
+
+def _broken_metrics_apis(view: Observer) -> list[Finding]:
+    servers = (one for one in view.graph.all("APIService") if "metrics" in one.metadata.name)
+    return [one for server in servers for one in view.examine(server)]
+
+
+def _at_maximum(view: Observer, obj: APIObject, target: APIObject | None) -> list[Finding]:
+    if field(condition(obj, "ScalingLimited", "True"), "reason") != "TooManyReplicas":
+        return []
+    cause = _("the autoscaler `{name}` wants more than its `maxReplicas` of {count}")
+    cause = cause.format(name=obj.metadata.name, count=obj.spec.maxReplicas)
+    advice = fix(_("Raise the limit."))
+    capped = problem(obj, "spec.maxReplicas", cause, _LESSON, describe(obj, "TooManyReplicas"), advice)
+    if target is not None and (pods := view.graph.pods(target)):
         fact = Fact.CPU if "cpu" in str(obj.spec.metrics) else Fact.MEMORY
-        for pod in view.graph.pods(target)[:1] if target is not None else ():
-            capped = assuming(view, pod, "", capped, fact)
-        return [capped.note(view.is_asked(obj))]
-    return []
+        capped = assuming(view, pods[0], "", capped, fact)
+    return [capped.note(view.is_asked(obj))]
 
 
 def _without_scale(obj: APIObject, target: APIObject) -> list[Finding]:

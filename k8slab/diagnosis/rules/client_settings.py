@@ -8,17 +8,20 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 from shlex import quote
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 from urllib.parse import unquote
 
 from k8slab.analysis.commands import choice, compact, describe, fix, kubectl
 from k8slab.analysis.fields import field
-from k8slab.analysis.findings import Evidence, Finding, problem
+from k8slab.analysis.findings import Evidence, Finding, Fix, problem
 from k8slab.analysis.near_misses import is_misspelling, listed
 from k8slab.analysis.settings import Value, is_literal, mounted_files, rewrite, values
 from k8slab.analysis.template import Template
 from k8slab.diagnosis.rules.configuration import LESSON
 from k8slab.i18n import _
+
+if TYPE_CHECKING:
+    from k8slab.api.core_v1 import Container
 
 USER, PASSWORD, DATABASE = "user", "password", "database"
 #: The errors with which a server refuses a login or a database.
@@ -120,60 +123,105 @@ def _written(template: Template, value: Value) -> str:
     return str(field(template.owner, value.path, "")) if value.source is template.owner else value.text
 
 
-def _parsed(template: Template, container: Any, found: list[Value]) -> Iterator[Setting]:
-    known, words = {one.name: one for one in found if one.name}, [one for one in found if not one.name]
-    for value in known.values():
-        role = next((role for role, pattern in _ROLES if pattern.search(value.name.upper())), "")
+def _parsed(template: Template, container: Container, found: list[Value]) -> Iterator[Setting]:
+    """Yield the settings in a container's variables, URLs, command line and mounted files."""
+    variables = {one.name: one for one in found if one.name}
+    files = list(mounted_files(template, container))
+    yield from _in_variables(variables)
+    yield from _in_urls([*found, *files])
+    yield from _in_options([one for one in found if not one.name], variables, container)
+    for file in files:
+        yield from _in_options([file], variables, container)
+
+
+def _in_variables(variables: dict[str, Value]) -> Iterator[Setting]:
+    for name, value in variables.items():
+        role = next((role for role, pattern in _ROLES if pattern.search(name.upper())), "")
         if role and not _URL.match(value.text):
             yield Setting(role, value.text, value)
-    for value in (*found, *mounted_files(template, container)):
+
+
+def _in_urls(found: list[Value]) -> Iterator[Setting]:
+    for value in found:
         if url := _URL.search(value.text[:20_000]):
             yield from (Setting(role, unquote(text), value) for role, text in url.groupdict().items() if text)
-    lines = [(" ".join(one.text for one in words), words)]
-    lines += [(one.text, [one]) for one in mounted_files(template, container)]
-    for (line, parts), (role, pattern) in ((one, each) for one in lines for each in _OPTIONS):
-        if option := pattern.search(line[:20_000]):
-            text = option[1].strip("'\"")
-            value = next((one for one in reversed(parts) if text in one.text), parts[0])
-            variable = re.fullmatch(r"\$[({]?(\w+)[)}]?", text) if not is_literal(value, container) else None
-            meant = variable and known.get(variable[1])
-            if meant or not variable:
-                yield Setting(role, meant.text, meant, True) if meant else Setting(role, text, value, True)
+
+
+def _in_options(parts: list[Value], variables: dict[str, Value], container: Container) -> Iterator[Setting]:
+    """Yield the settings in the words of a command line, or in one file. A shell's variables are resolved."""
+    line = " ".join(one.text for one in parts)[:20_000]
+    for role, pattern in _OPTIONS:
+        if not (option := pattern.search(line)):
+            continue
+        text = option[1].strip("'\"")
+        value = next((one for one in reversed(parts) if text in one.text), parts[0])
+        reference = re.fullmatch(r"\$[({]?(\w+)[)}]?", text)
+        if not reference or is_literal(value, container):
+            yield Setting(role, text, value, is_option=True)
+        elif variable := variables.get(reference[1]):
+            yield Setting(role, variable.text, variable, is_option=True)
 
 
 def refused(client: Template, container: Any, server: Template, errors: list[str], evidence: Evidence) -> list[Finding]:
     """Explain why a server refuses a client, by comparing their settings. Return nothing if they agree."""
     main = server.spec.containers[0]
-    own, theirs = list(_settings(client, container)), list(_settings(server, main))
-    if not any(one.role == PASSWORD for one in theirs):
-        return []
-    # A server that gets its password as an argument ignores the variables.
-    given = [one for one in theirs if one.role == PASSWORD and one.is_option]
-    theirs = [one for one in theirs if one.role != PASSWORD or not given or one in given]
+    own = _by_role(client, container)
+    theirs = _by_role(server, main)
+    users = {one.text for one in own[USER]}
     user, database = _built_in(main)
-    is_root = any(one.role == USER and one.text == "root" for one in own)
-    is_about_database = re.search('unknown database|database "', " ".join(errors), re.IGNORECASE)
-    roles = (DATABASE, USER, PASSWORD) if is_about_database else (USER, PASSWORD, DATABASE)
     # An initialization script can create further users and databases, whose passwords are not compared.
-    scripts = {word for one in mounted_files(server, main) for word in re.findall(r"[\w-]+", one.text[:20_000])}
-    if any(one.role == USER and one.text in scripts - {user} for one in own):
+    scripted = _words_in_files(server, main)
+    if not theirs[PASSWORD] or users & (scripted - {user}):
         return []
-    for role in roles:
-        mine, offered = ([one for one in each if one.role == role] for each in (own, theirs))
-        if role == PASSWORD and user == "root" and any(one.role == USER for one in own):
-            offered = [one for one in offered if ("ROOT" in one.value.name) == is_root] or offered
-        # A value that refers to another variable is the one that the program reads.
-        mine = [one for one in mine if _VARIABLE.fullmatch(one.text)] or mine
-        accepted = {one.text for one in offered} | {{USER: user, DATABASE: database}.get(role, "")} - {""}
-        accepted |= scripts if role == DATABASE else set()
-        if mine and (accepted or user) and not accepted & {one.text for one in mine}:
-            return [_difference(client, container, server, mine[-1], offered, evidence)]
-        if role == PASSWORD and not mine:
-            cause = _("the server requires the password in {theirs}, and the client has no setting for one")
-            advice = fix(_("Give the client the password, from the same Secret."))
-            path, cause = f"{client.at(container.name)}.env", cause.format(theirs=origin(offered[0].value))
-            return [client.problem(path, cause, LESSON, evidence, advice)]
+    theirs[PASSWORD] = _required_passwords(theirs[PASSWORD], users, user)
+    implicit = {USER: {user} - {""}, PASSWORD: set(), DATABASE: {database, *scripted} - {""}}
+    for role in _suspected_roles(errors):
+        used = _effective(own[role])
+        accepted = {one.text for one in theirs[role]} | implicit[role]
+        if used and (accepted or user) and accepted.isdisjoint(one.text for one in used):
+            return [_difference(client, container, server, used[-1], theirs[role], evidence)]
+        if role == PASSWORD and not used:
+            return [_missing_password(client, container.name, theirs[role][0], evidence)]
     return []
+
+
+def _by_role(template: Template, container: Container) -> dict[str, list[Setting]]:
+    found: dict[str, list[Setting]] = {USER: [], PASSWORD: [], DATABASE: []}
+    for setting in _settings(template, container):
+        found[setting.role].append(setting)
+    return found
+
+
+def _words_in_files(template: Template, container: Container) -> set[str]:
+    return {word for one in mounted_files(template, container) for word in re.findall(r"[\w-]+", one.text[:20_000])}
+
+
+def _required_passwords(passwords: list[Setting], users: set[str], built_in_user: str) -> list[Setting]:
+    """Return those of a server's passwords that apply to a client's users."""
+    # A server that gets its password as an argument ignores the variables.
+    passwords = [one for one in passwords if one.is_option] or passwords
+    if built_in_user == "root" and users:
+        return [one for one in passwords if ("ROOT" in one.value.name) == ("root" in users)] or passwords
+    return passwords
+
+
+def _suspected_roles(errors: list[str]) -> tuple[str, ...]:
+    """Return the roles in the order in which to compare them."""
+    if re.search('unknown database|database "', " ".join(errors), re.IGNORECASE):
+        return DATABASE, USER, PASSWORD
+    return USER, PASSWORD, DATABASE
+
+
+def _effective(settings: list[Setting]) -> list[Setting]:
+    """Return the settings that the program reads. A value that refers to another variable takes precedence."""
+    return [one for one in settings if _VARIABLE.fullmatch(one.text)] or settings
+
+
+def _missing_password(client: Template, container: str, required: Setting, evidence: Evidence) -> Finding:
+    cause = _("the server requires the password in {theirs}, and the client has no setting for one")
+    cause = cause.format(theirs=origin(required.value))
+    advice = fix(_("Give the client the password, from the same Secret."))
+    return client.problem(f"{client.at(container)}.env", cause, LESSON, evidence, advice)
 
 
 def unset(client: Template, container: Any, server: Template, errors: list[str], evidence: Evidence) -> list[Finding]:
@@ -195,38 +243,58 @@ def _built_in(container: Any) -> tuple[str, str]:
 
 
 def _difference(
-    client: Template, container: Any, server: Template, own: Setting, offered: list[Setting], evidence: Evidence
+    client: Template, container: Container, server: Template, own: Setting, offered: list[Setting], evidence: Evidence
 ) -> Finding:
-    role = {USER: _("user"), PASSWORD: _("password"), DATABASE: _("database")}[own.role]
-    main, theirs = server.spec.containers[0], next(iter(offered), None)
-    names = {"role": role, "own": origin(own.value), "server": server.owner.metadata.name}
-    if theirs is None:
-        cause = _("the {role} from {own} does not exist: no setting of `{server}` creates it").format(**names)
-    else:
-        cause = _("the {role} from {own} differs from the server's, which comes from {theirs}")
-        cause = cause.format(theirs=origin(theirs.value), **names)
-    details = [
-        oddity(own.text, own.value, container),
-        theirs and oddity(theirs.text, theirs.value, main),
-        not own.is_secret and _("The client uses {values}.").format(values=listed([own.text.strip()])),
-        theirs and not theirs.is_secret and _("The server has {values}.").format(values=listed([theirs.text.strip()])),
-    ]
+    """Return the finding for a client's setting that matches none of the server's."""
+    theirs = offered[0] if offered else None
+    own_flaw = oddity(own.text, own.value, container)
+    their_flaw = theirs and oddity(theirs.text, theirs.value, server.spec.containers[0])
     # The side whose value has a hidden flaw is the mistaken one; otherwise the client must follow its server.
-    is_server = theirs is not None and details[1] and not details[0]
-    template, wrong, right = (server, theirs, own) if theirs and is_server else (client, own, theirs)
-    commands = (
-        _expansion(template, wrong) or _trimming(template, wrong) or (_copy(template, wrong, right) if right else [])
-    )
-    text = _("Make the client and the server use the same {role}, and restart the Pods.").format(role=role)
+    template, wrong, right = client, own, theirs
+    if theirs and their_flaw and not own_flaw:
+        template, wrong, right = server, theirs, own
+    use = _alignment_fix(template, wrong, right)
+    quoted = list(_quoted_values(own, theirs))
     # An expanded value can contain parts of Secrets, which neither a command nor a sentence may show.
-    if any("$(" in _written(each, one.value) for each, one in ((client, own), (server, theirs)) if one):
-        commands, details = [], [*details[:2], *(client.view.mask.log(one) for one in details[2:] if one)]
-    use = fix(text, commands)
+    if "$(" in _written(client, own.value) or (theirs and "$(" in _written(server, theirs.value)):
+        use = fix(use.description)
+        quoted = [client.view.mask.log(one) for one in quoted]
+    parts = own_flaw, their_flaw, *quoted, evidence, describe(template.source, wrong.value.name), use
+    return problem(wrong.value.source, wrong.value.path, _difference_cause(server, own, theirs), LESSON, *parts)
+
+
+def _role_name(role: str) -> str:
+    return {USER: _("user"), PASSWORD: _("password"), DATABASE: _("database")}[role]
+
+
+def _difference_cause(server: Template, own: Setting, theirs: Setting | None) -> str:
+    if theirs is None:
+        cause = _("the {role} from {own} does not exist: no setting of `{server}` creates it")
+        return cause.format(role=_role_name(own.role), own=origin(own.value), server=server.owner.metadata.name)
+    cause = _("the {role} from {own} differs from the server's, which comes from {theirs}")
+    return cause.format(role=_role_name(own.role), own=origin(own.value), theirs=origin(theirs.value))
+
+
+def _quoted_values(own: Setting, theirs: Setting | None) -> Iterator[str]:
+    if not own.is_secret:
+        yield _("The client uses {values}.").format(values=listed([own.text.strip()]))
+    if theirs and not theirs.is_secret:
+        yield _("The server has {values}.").format(values=listed([theirs.text.strip()]))
+
+
+def _alignment_fix(template: Template, wrong: Setting, right: Setting | None) -> Fix:
+    """Return the fix that makes the wrong setting agree with the other side's."""
+    text = _("Make the client and the server use the same {role}, and restart the Pods.")
+    text = text.format(role=_role_name(wrong.role))
+    if commands := _expansion(template, wrong):
+        return fix(text, commands)
+    if right is None:
+        return fix(text, _trimming(template, wrong))
+    use = fix(text, _trimming(template, wrong) or _copy(template, wrong, right))
+    if not use.commands or wrong.role == PASSWORD:
+        return use
     # Another user may have more privileges, and another database holds other data.
-    if right and commands and own.role != PASSWORD and not _expansion(template, wrong):
-        use = choice(right.value.name if right.is_secret else right.text, is_misspelling(wrong.text, right.text), use)
-    parts = (*details, evidence, describe(template.source, wrong.value.name), use)
-    return problem(wrong.value.source, wrong.value.path, cause, LESSON, *parts)
+    return choice(right.value.name if right.is_secret else right.text, is_misspelling(wrong.text, right.text), use)
 
 
 def _expansion(template: Template, wrong: Setting) -> list[str]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 from dataclasses import replace
-from typing import Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.analysis.addresses import Address, addresses, proxied_paths
 from k8slab.analysis.assumptions import assuming
@@ -31,8 +31,12 @@ from k8slab.diagnosis.rules import client_settings, dns, failed_requests, networ
 from k8slab.diagnosis.rules.client_settings import REFUSAL
 from k8slab.diagnosis.rules.configuration import LESSON, outdated_values
 from k8slab.i18n import _, translate_engine
-from k8slab.network.request_trace import PORTS
+from k8slab.network.request_trace import PORTS, Journey
 from k8slab.runtime.exchange import LOOPBACK
+
+if TYPE_CHECKING:
+    from k8slab.api.core_v1 import Container, Pod
+    from k8slab.api.object_types import APIObject
 
 _UNREACHED = r"refused|timed? ?out|bad address|resolve|NXDOMAIN|not known|unreachable"
 #: The errors of a connection that was not made.
@@ -73,41 +77,95 @@ def outgoing(template: Template, pod: Any, stuck: Any = None, log: list[str] | N
     return found if stuck is None else problems(found)
 
 
+class _Client(NamedTuple):
+    """A container that is configured to call other servers, and the errors that it shows.
+
+    Attributes:
+        is_stuck: Whether the container has crashed or does not get ready.
+        logged: The errors at the end of its log, with Secrets masked.
+        answers: The server errors with which it answers test requests.
+    """
+
+    template: Template
+    pod: Pod
+    container: Any
+    is_stuck: bool
+    logged: list[str]
+    answers: list[str]
+
+    @property
+    def errors(self) -> list[str]:
+        """All errors, for searching. They can contain the values of Secrets."""
+        return [*map(self.template.view.unmasked, self.logged), *self.answers]
+
+    @property
+    def evidence(self) -> Evidence:
+        """The command that shows the logged errors."""
+        return logs(self.pod, self.container.name, *(line[-50:] for line in self.logged[-2:]))
+
+
 def _calls(
-    template: Template, pod: Any, container: Any, known: list[Address], lines: list[str], is_stuck: bool
+    template: Template, pod: Pod, container: Container, known: list[Address], lines: list[str], is_stuck: bool
 ) -> Iterator[Finding]:
-    view, name = template.view, template.owner.metadata.name
+    view = template.view
     logged = [line for line in lines[-8:] if _ERROR.search(view.unmasked(line)) or REFUSAL.search(view.unmasked(line))]
     answers = [] if is_stuck else view.server_errors(pod, proxied_paths(template, container))
-    errors = [*map(view.unmasked, logged), *answers]
-    evidence = logs(pod, container.name, *(line[-50:] for line in logged[-2:]))
-    for address in (_with_port(view, one, errors) for one in known):
-        names = {"name": name, "address": address.shown}
-        if address.host in LOOPBACK:
-            causes = _localhost(template, pod, address, errors, evidence)
-        else:
-            causes = _connection(template, pod, address, evidence)
-        if not causes and (causes := _use(template, pod, container, address, errors, evidence)):
-            is_quiet = not is_stuck and not answers and view.is_repeating(pod, container.name, logged[-1]) is False
-            if is_quiet and not problems(view.examine(view.graph.objects[address.service])):
-                symptom = _("earlier requests of `{name}` to `{address}` failed").format(**names)
-                detail = _("It no longer logs this error, so it has either recovered or given up.")
-                yield from (replace(one, details=(detail,)).note() for one in because(symptom, causes))
-                continue
-        if causes and _is_called(view, pod, address, errors, is_stuck):
-            causes = because(_("the requests of `{name}` to `{address}` fail").format(**names), causes)
-            if answers and not logged:
-                symptom = _("`{name}` answers with the status {status}").format(name=name, status=answers[0].split()[1])
-                causes = [
-                    replace(one, evidence=tuple(each for each in one.evidence if each != evidence))
-                    for one in because(symptom, causes)
-                ]
-            yield from (replace(one, client=one.client or key_of(template.owner)) for one in causes)
-        elif template.namespace != "kube-system":
-            symptom = _(
-                "`{name}` is configured with `{address}`, which it was not seen to call, and which does not work"
-            )
-            yield from (one.note() for one in because(symptom.format(**names), causes))
+    client = _Client(template, pod, container, is_stuck, logged, answers)
+    for address in known:
+        yield from _call(client, _with_port(view, address, client.errors))
+
+
+def _call(client: _Client, address: Address) -> list[Finding]:
+    """Return the findings for one address that a client is configured with."""
+    template, pod = client.template, client.pod
+    if address.host in LOOPBACK:
+        causes = _localhost(template, pod, address, client.errors, client.evidence)
+    else:
+        causes = _connection(template, pod, address, client.evidence)
+    if not causes:
+        causes = _use(template, pod, client.container, address, client.errors, client.evidence)
+        if causes and _has_stopped_failing(client, address):
+            return _earlier_failures(template, address, causes)
+    if causes and _is_called(template.view, pod, address, client.errors, client.is_stuck):
+        return _failing_requests(client, address, causes)
+    return _unused_address(template, address, causes)
+
+
+def _has_stopped_failing(client: _Client, address: Address) -> bool:
+    view = client.template.view
+    if client.is_stuck or client.answers:
+        return False
+    is_quiet = view.is_repeating(client.pod, client.container.name, client.logged[-1]) is False
+    return is_quiet and not problems(view.examine(view.graph.objects[address.service]))
+
+
+def _earlier_failures(template: Template, address: Address, causes: list[Finding]) -> list[Finding]:
+    symptom = _("earlier requests of `{name}` to `{address}` failed")
+    symptom = symptom.format(name=template.owner.metadata.name, address=address.shown)
+    detail = _("It no longer logs this error, so it has either recovered or given up.")
+    return [replace(one, details=(detail,)).note() for one in because(symptom, causes)]
+
+
+def _failing_requests(client: _Client, address: Address, causes: list[Finding]) -> list[Finding]:
+    owner = key_of(client.template.owner)
+    symptom = _("the requests of `{name}` to `{address}` fail").format(name=owner.name, address=address.shown)
+    causes = because(symptom, causes)
+    if client.answers and not client.logged:
+        status = client.answers[0].split()[1]
+        symptom = _("`{name}` answers with the status {status}").format(name=owner.name, status=status)
+        causes = [
+            replace(one, evidence=tuple(each for each in one.evidence if each != client.evidence))
+            for one in because(symptom, causes)
+        ]
+    return [replace(one, client=one.client or owner) for one in causes]
+
+
+def _unused_address(template: Template, address: Address, causes: list[Finding]) -> list[Finding]:
+    if template.namespace == "kube-system":
+        return []
+    symptom = _("`{name}` is configured with `{address}`, which it was not seen to call, and which does not work")
+    symptom = symptom.format(name=template.owner.metadata.name, address=address.shown)
+    return [one.note() for one in because(symptom, causes)]
 
 
 def _with_port(view: Observer, address: Address, errors: list[str]) -> Address:
@@ -143,40 +201,60 @@ def _is_called(view: Observer, pod: Any, address: Address, errors: list[str], is
     return (bool(errors) or not view.is_quick) and address.host.lower() in view.hosts_called(pod)
 
 
-def _connection(template: Template, pod: Any, address: Address, evidence: Evidence) -> list[Finding]:
+def _connection(template: Template, pod: Pod, address: Address, evidence: Evidence) -> list[Finding]:
+    """Explain why a Pod cannot connect to an address. Return nothing if a test packet arrives."""
     view, service = template.view, template.view.graph.objects.get(address.service)
-    ports = [one.port for one in field(service, "spec.ports", ())]
-    port = address.port or next(iter(ports), 80)
-    way = view.packet(pod, address.host, port)
-    if way is not None and way.arrived:
+    port = address.port or field(service, "spec.ports[0].port", 80)
+    trace = view.packet(pod, address.host, port)
+    if trace is not None and trace.arrived:
         return []
     if found := dns.client_settings(template, address, evidence):
         return found
     if service is None:
         return _unknown_name(template, address, evidence) if view.graph.knows("Service") else []
-    is_unresolved = way is None or way.hops[-1].action == "unknown"
-    if is_unresolved and (found := dns.lookup(view, pod)):
-        return found
-    if is_unresolved and way is not None and (found := dns.pod_name(view, address, service, evidence)):
-        return found
-    if service.spec.type != "ExternalName" and service.spec.clusterIP != "None" and port not in ports:
-        cause = _("the Service `{name}` has no port {port}, only {ports}").format(
-            name=service.metadata.name, port=port, ports=listed(ports)
-        )
-        value = address.port_value
-        right, is_evident = intended_port(service, port)
-        replaced = re.sub(rf"\b{port}\b", str(right), value.text)
-        text = replaced if str(port) in value.text else _renamed(address, f"{address.host}:{right}")
-        # A variable for only the host cannot take a port.
-        commands = [] if value.text == address.host else rewrite(template, value, text)
-        use = fix(_("Connect to the port {port}.").format(port=right), commands)
-        use = choice(f"{address.host}:{right}", is_evident, use)
-        source = listing("Service", address.service.namespace, address.service.name)
-        return [problem(value.source, value.path, cause, "services", evidence, source, use)]
-    found = network_policies.to_service(view, pod, service, port) or problems(view.examine(service))
-    if found or way is None or way.hops[-1].action == "deny":
-        return found
-    last, value = way.hops[-1], address.value
+    return (
+        _failed_lookup(view, pod, address, trace, evidence)
+        or _wrong_port(template, address, service, port, evidence)
+        or network_policies.to_service(view, pod, service, port)
+        or problems(view.examine(service))
+        or _dropped_packet(address, trace, evidence)
+    )
+
+
+def _failed_lookup(
+    view: Observer, pod: Pod, address: Address, trace: Journey | None, evidence: Evidence
+) -> list[Finding]:
+    if trace is None:
+        return dns.lookup(view, pod)
+    if trace.hops[-1].action != "unknown":
+        return []
+    return dns.lookup(view, pod) or dns.pod_name(view, address, view.graph.objects[address.service], evidence)
+
+
+def _wrong_port(
+    template: Template, address: Address, service: APIObject, port: int, evidence: Evidence
+) -> list[Finding]:
+    ports = [one.port for one in service.spec.ports or ()]
+    if service.spec.type == "ExternalName" or service.spec.clusterIP == "None" or port in ports:
+        return []
+    cause = _("the Service `{name}` has no port {port}, only {ports}")
+    cause = cause.format(name=service.metadata.name, port=port, ports=listed(ports))
+    value = address.port_value
+    right, is_evident = intended_port(service, port)
+    replaced = re.sub(rf"\b{port}\b", str(right), value.text)
+    text = replaced if str(port) in value.text else _renamed(address, f"{address.host}:{right}")
+    # A variable for only the host cannot take a port.
+    commands = [] if value.text == address.host else rewrite(template, value, text)
+    use = fix(_("Connect to the port {port}.").format(port=right), commands)
+    use = choice(f"{address.host}:{right}", is_evident, use)
+    source = listing("Service", address.service.namespace, address.service.name)
+    return [problem(value.source, value.path, cause, "services", evidence, source, use)]
+
+
+def _dropped_packet(address: Address, trace: Journey | None, evidence: Evidence) -> list[Finding]:
+    if trace is None or trace.hops[-1].action == "deny":
+        return []
+    last, value = trace.hops[-1], address.value
     cause, remedy = translate_engine(last.detail), fix(translate_engine(last.remedy))
     return [problem(value.source, value.path, cause, "services", evidence, remedy)]
 
@@ -197,8 +275,7 @@ def _correction(
 
 
 def _localhost(template: Template, pod: Any, address: Address, errors: list[str], evidence: Evidence) -> list[Finding]:
-    every = template.view.graph.all("Service", template.namespace)
-    services = [one for one in every if address.port in (port.port for port in one.spec.ports or ())]
+    services = _services_with_port(template.view, template.namespace, address.port)
     own = [*(template.view.listeners(pod) or ()), *(one.containerPort for one in declared_ports(pod.spec))]
     is_named = is_ready(pod) and any(
         re.search(rf"[: ]{address.port}\b", one) for one in errors if _NO_CONNECTION.search(one)
@@ -217,35 +294,44 @@ def _localhost(template: Template, pod: Any, address: Address, errors: list[str]
 
 
 def _unknown_name(template: Template, address: Address, evidence: Evidence) -> list[Finding]:
+    """Explain a host name for which there is no Service."""
     graph, key = template.view.graph, address.service
     cause = _("the namespace `{namespace}` has no Service `{name}`").format(namespace=key.namespace, name=key.name)
     parts = (evidence, listing("Service", key.namespace))
-    servers = [
-        one for kind in ("Deployment", "StatefulSet", "Pod") if (one := graph.get(kind, key.namespace, key.name))
-    ]
-    namespace = "" if servers else elsewhere(graph, key)
-    others = [] if servers else names(graph, "Service", key.namespace)
+    for kind in ("Deployment", "StatefulSet", "Pod"):
+        if server := graph.get(kind, key.namespace, key.name):
+            return [_unexposed_workload(Template(template.view, server), address, cause, *parts)]
+    similar, is_evident = _similar_service(template.view, address)
+    namespace = elsewhere(graph, key)
+    if not namespace and not similar:
+        return _correction(template, address, cause, "", False, *parts)
+    host = f"{key.name}.{namespace}" if namespace and not is_evident else address.host.replace(key.name, similar, 1)
+    return _correction(template, address, cause, host, is_evident, *absence(graph, key), *parts)
+
+
+def _similar_service(view: Observer, address: Address) -> tuple[str, bool]:
+    """Return the name of the Service that an address may mean or "", and whether only the spelling differs."""
+    key = address.service
+    others = names(view.graph, "Service", key.namespace)
     similar = next((one for one in others if is_misspelling(key.name, one)), "")
     is_evident = is_only_spelling(key.name, similar, others)
     # The only Service with the configured port is a good guess, but it may belong to another application.
-    serving = [
-        one for one in others if address.port in (each.port for each in graph.get(*key[:2], one).spec.ports or ())
-    ]
-    similar = similar or closest(key.name, others, 0.6) or (serving[0] if len(serving) == 1 else "")
-    if namespace or similar:
-        host = f"{key.name}.{namespace}" if namespace and not is_evident else address.host.replace(key.name, similar, 1)
-        return _correction(template, address, cause, host, is_evident, *absence(graph, key), *parts)
-    if not servers:
-        return _correction(template, address, cause, "", False, *parts)
-    server = Template(template.view, servers[0])
+    serving = [one.metadata.name for one in _services_with_port(view, key.namespace, address.port)]
+    return similar or closest(key.name, others, 0.6) or (serving[0] if len(serving) == 1 else ""), is_evident
+
+
+def _services_with_port(view: Observer, namespace: str, port: int) -> list[Any]:
+    every = view.graph.all("Service", namespace)
+    return [one for one in every if any(each.port == port for each in one.spec.ports or ())]
+
+
+def _unexposed_workload(server: Template, address: Address, cause: str, *evidence: Evidence) -> Finding:
+    key = address.service
     port = address.port or next((one.containerPort for one in declared_ports(server.spec)), 80)
-    expose = fix(
-        _("Create the Service."), create("v1", key, spec={"selector": server.labels, "ports": [{"port": port}]})
-    )
-    detail = _("The {kind} `{name}` exists, but only a Service has a DNS name.").format(
-        kind=server.owner.kind, name=key.name
-    )
-    return [problem(key, "", cause, "services", detail, *parts, expose)]
+    spec = {"selector": server.labels, "ports": [{"port": port}]}
+    expose = fix(_("Create the Service."), create("v1", key, spec=spec))
+    detail = _("The {kind} `{name}` exists, but only a Service has a DNS name.")
+    return problem(key, "", cause, "services", detail.format(kind=server.owner.kind, name=key.name), *evidence, expose)
 
 
 def _use(

@@ -138,45 +138,75 @@ def _hidden_file(crash: Crash) -> list[Finding]:
 
 
 def _command(crash: Crash) -> list[Finding]:
-    message, container = crash.ended.message or "", crash.container
-    program = re.search(r'exec:? "?([^":]+)"?: ', message)
-    path = "command" if container.command else "args" if container.args else "image"
-    if crash.ended.reason == "StartError" and not program:
-        cause = _("the container runtime cannot start it: {message}").format(message=message[-250:])
-        place = "volumeMounts" if "mount" in message else ""
-        return crash.problem(place, cause, "pods", describe(crash.pod, "Message:"))
-    line = "" if program else crash.line("not found|No such file|Permission denied")
-    if not program and not (crash.ended.exitCode in (126, 127) and line):
+    """Explain a command that the container runtime or a shell cannot run."""
+    error = crash.ended.message or ""
+    line = crash.line("not found|No such file|Permission denied")
+    if program := re.search(r'exec:? "?([^":]+)"?: ', error):
+        name = program[1]
+        evidence = describe(crash.pod, name)
+    elif crash.ended.reason == "StartError":
+        return _start_error(crash, error)
+    elif crash.ended.exitCode in (126, 127) and line:
+        name = line.split(": ")[-2] if ": " in line else line
+        evidence = crash.evidence(line)
+        error += line
+    else:
         return []
-    words = [*(field(container, path, ()) if path != "image" else ())]
-    name = program[1] if program else line.split(": ")[-2] if ": " in line else line
-    cause = _("the image has no program `{name}`").format(name=name)
-    changes: list[Any] = []
-    known = crash.template.view.knowledge(crash.pod, container.name)
-    is_assumed = known is not None and known.assumes(Fact.PROGRAMS, name) and not _is_mistyped(name)
-    is_assumed = is_assumed and " " not in name and "ermission denied" not in message + line
-    if is_assumed:
+    if "ermission denied" in error:
+        return _not_executable(crash, name, evidence)
+    if " " in name:
+        return _unsplit_command(crash, name, evidence)
+    return _missing_program(crash, name, evidence)
+
+
+def _start_error(crash: Crash, message: str) -> list[Finding]:
+    cause = _("the container runtime cannot start it: {message}").format(message=message[-250:])
+    place = "volumeMounts" if "mount" in message else ""
+    return crash.problem(place, cause, "pods", describe(crash.pod, "Message:"))
+
+
+def _not_executable(crash: Crash, name: str, evidence: Evidence) -> list[Finding]:
+    _path, words = _written_command(crash)
+    cause = _("the file `{name}` is not executable").format(name=name)
+    return _command_problem(crash, cause, evidence, ["sh", *words])
+
+
+def _unsplit_command(crash: Crash, name: str, evidence: Evidence) -> list[Finding]:
+    path, words = _written_command(crash)
+    cause = _("`{name}` is taken as the name of one program, because `{field}` is not split at spaces")
+    return _command_problem(crash, cause.format(name=name, field=path), evidence, ["sh", "-c", " ".join(words)])
+
+
+def _missing_program(crash: Crash, name: str, evidence: Evidence) -> list[Finding]:
+    _path, words = _written_command(crash)
+    similar = "sh" if name.endswith("bash") else closest(name.rpartition("/")[2], _COMMANDS)
+    corrected = [word.replace(name, similar) for word in words] if similar else []
+    known = crash.template.view.knowledge(crash.pod, crash.container.name)
+    if known is not None and known.assumes(Fact.PROGRAMS, name) and not _is_mistyped(name):
         cause = _("the program `{name}` is not found in the lab's version of the image").format(name=name)
-    if "ermission denied" in message + line:
-        cause = _("the file `{name}` is not executable").format(name=name)
-        changes.append(["sh", *words])
-    elif " " in name:
-        cause = _("`{name}` is taken as the name of one program, because `{field}` is not split at spaces").format(
-            name=name, field=path
-        )
-        changes.append(["sh", "-c", " ".join(words)])
-    elif similar := "sh" if name.endswith("bash") else closest(name.rpartition("/")[2], _COMMANDS):
-        changes.append([word.replace(name, similar) for word in words])
-    fixes = [
-        guess(_("Run `{command}`.").format(command=join(one)), crash.change(**{path: one})) for one in changes if words
-    ]
+        return crash.assuming(Fact.PROGRAMS, _command_problem(crash, cause, evidence, corrected), name)
+    return _command_problem(crash, _("the image has no program `{name}`").format(name=name), evidence, corrected)
+
+
+def _written_command(crash: Crash) -> tuple[str, list[str]]:
+    """Return the field that chooses the container's program, and the words in that field."""
+    for path in ("command", "args"):
+        if words := field(crash.container, path):
+            return path, list(words)
+    return "image", []
+
+
+def _command_problem(crash: Crash, cause: str, evidence: Evidence, corrected: list[str]) -> list[Finding]:
+    """Return the finding for a command that cannot run. Its fixes try the corrected command, then the image's own."""
+    path, words = _written_command(crash)
+    fixes = []
+    if words and corrected:
+        fixes.append(guess(_("Run `{command}`.").format(command=join(corrected)), crash.change(**{path: corrected})))
     # A task without its command would succeed without doing its work.
-    is_server = words and crash.pod.spec.restartPolicy == "Always" and not crash.path.startswith("init")
-    own = guess(_("Use the image's own command."), crash.change(command=None, args=None)) if is_server else None
-    evidence = describe(crash.pod, name) if program else crash.evidence(line)
+    if words and crash.pod.spec.restartPolicy == "Always" and not crash.path.startswith("init"):
+        fixes.append(guess(_("Use the image's own command."), crash.change(command=None, args=None)))
     advice = fix(_("Correct the command, or use an image that has it."))
-    found = crash.problem(path, cause, "pods", evidence, *fixes, own, advice)
-    return crash.assuming(Fact.PROGRAMS, found, name) if is_assumed else found
+    return crash.problem(path, cause, "pods", evidence, *fixes, advice)
 
 
 def _is_mistyped(program: str) -> bool:

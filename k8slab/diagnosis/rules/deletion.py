@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from k8slab.analysis.assumptions import assuming
 from k8slab.analysis.commands import describe, fix, kubectl, merge, shown
@@ -14,6 +14,9 @@ from k8slab.analysis.observer import Observer
 from k8slab.analysis.template import Template, has_ended
 from k8slab.containers.assumptions import Fact
 from k8slab.i18n import _
+
+if TYPE_CHECKING:
+    from k8slab.api.object_types import APIObject
 
 _LESSON = "controllers"
 #: Seconds that a controller may take to remove its finalizer.
@@ -36,36 +39,55 @@ def terminating(view: Observer, obj: Any) -> list[Finding]:
     return because(symptom, causes) or [waiting(obj, symptom)]
 
 
-def _causes(view: Observer, obj: Any) -> list[Finding]:
-    graph, key, finalizers = view.graph, key_of(obj), [*(obj.metadata.finalizers or ())]
-    node = graph.get("Node", "", field(obj, "spec.nodeName", "")) if obj.kind == "Pod" else None
+def _causes(view: Observer, obj: APIObject) -> list[Finding]:
+    node = view.graph.get("Node", "", field(obj, "spec.nodeName", "")) if obj.kind == "Pod" else None
     if node is not None and not condition(node, "Ready", "True"):
         return because(_("its kubelet cannot confirm that it has stopped"), view.examine(node))
+    found = _stuck_dependents(view, obj)
+    return problems(found) or _storage_in_use(view, obj) or found or _unhandled_finalizer(obj)
+
+
+def _dependents(view: Observer, obj: APIObject) -> list[APIObject]:
+    """Return the objects that must be deleted before this one."""
+    graph = view.graph
     if obj.kind == "Namespace":
-        contents = [one for other, one in graph.objects.items() if other.namespace == key.name]
-    elif obj.kind == "CustomResourceDefinition":
-        contents = graph.all(obj.spec.names.kind)
-    else:
-        contents = [one.target for one in graph.references(obj) if one.relation == "owns"]
-        contents = [graph.objects[one] for one in contents] if "foregroundDeletion" in finalizers else []
-    found = [one for held in contents if held.metadata.deletionTimestamp for one in view.examine(held)]
+        return [one for key, one in graph.objects.items() if key.namespace == obj.metadata.name]
+    if obj.kind == "CustomResourceDefinition":
+        return graph.all(obj.spec.names.kind)
+    return graph.owned(obj) if "foregroundDeletion" in (obj.metadata.finalizers or ()) else []
+
+
+def _stuck_dependents(view: Observer, obj: APIObject) -> list[Finding]:
+    """Examine the terminating dependents, and the APIServices if a namespace's objects cannot be listed."""
+    suspects = [one for one in _dependents(view, obj) if one.metadata.deletionTimestamp]
     if condition(obj, "NamespaceDeletionDiscoveryFailure", "True"):
-        found += [one for api in graph.all("APIService") for one in view.examine(api)]
-    if problems(found):
-        return problems(found)
-    if {"kubernetes.io/pvc-protection", "kubernetes.io/pv-protection"} & set(finalizers):
-        users = graph.all("Pod", key.namespace) if key.namespace else graph.all("PersistentVolumeClaim")
-        for user in (one for one in users if not has_ended(one) and key in (each.target for each in named_by(one))):
+        suspects += view.graph.all("APIService")
+    return [finding for one in suspects for finding in view.examine(one)]
+
+
+def _storage_in_use(view: Observer, obj: APIObject) -> list[Finding]:
+    if {"kubernetes.io/pvc-protection", "kubernetes.io/pv-protection"}.isdisjoint(obj.metadata.finalizers or ()):
+        return []
+    graph, key = view.graph, key_of(obj)
+    users = graph.all("Pod", key.namespace) if key.namespace else graph.all("PersistentVolumeClaim")
+    for user in users:
+        if not has_ended(user) and any(reference.target == key for reference in named_by(user)):
             owner = graph.workload(user)
             cause = _("the {kind} `{name}` still uses it").format(kind=user.kind, name=user.metadata.name)
             text = _("If you want to delete the data, delete what uses it first. Do not remove the finalizer.")
             evidence = describe(obj, "Finalizers", "Used By", "Claim:")
             return [problem(owner, "", cause, "storage", evidence, fix(text, kubectl("delete", owner)))]
-    if not finalizers or found:
-        return found
+    return []
+
+
+def _unhandled_finalizer(obj: APIObject) -> list[Finding]:
+    finalizers = obj.metadata.finalizers
+    if not finalizers:
+        return []
     cause = _("no controller removes its finalizer `{name}`").format(name=finalizers[0])
     text = _("Start the controller that handles it. If that is gone, remove the finalizer, which skips its cleanup.")
     remove = fix(text, merge(obj, {"metadata": {"finalizers": None}}))
-    effect = _("It removes `{field}` from `{name}`.").format(field=f"finalizers: {', '.join(finalizers)}", name=key)
+    effect = _("It removes `{field}` from `{name}`.")
+    effect = effect.format(field=f"finalizers: {', '.join(finalizers)}", name=key_of(obj))
     evidence = shown(kubectl("get", obj, "-o", "yaml"), f"- {finalizers[0]}", "deletionTimestamp")
     return [problem(obj, "metadata.finalizers", cause, _LESSON, evidence, replace(remove, effects=(effect,)))]

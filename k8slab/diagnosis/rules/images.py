@@ -4,16 +4,19 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from k8slab.analysis.commands import choice, describe, fix, guess, kubectl, listing
-from k8slab.analysis.fields import field, matches
-from k8slab.analysis.findings import Finding, Fix, problem
+from k8slab.analysis.fields import matches
+from k8slab.analysis.findings import Evidence, Finding, Fix, problem
 from k8slab.analysis.graph import Key
 from k8slab.analysis.near_misses import absence, closest, is_misspelling
 from k8slab.analysis.template import Template
 from k8slab.containers import catalog
 from k8slab.i18n import _
+
+if TYPE_CHECKING:
+    from k8slab.api.core_v1 import Pod
 
 _TAG_WORDS = ("latest", "alpine", "stable", "slim")
 _PULL_SECRETS = ("kubernetes.io/dockerconfigjson", "kubernetes.io/dockercfg")
@@ -95,43 +98,60 @@ def _is_same_image(written: str, image: str) -> bool:
     return is_same_version and (is_misspelling(old_name, name) or (old_name.isalpha() and old_name.startswith(name)))
 
 
-def _credentials(template: Template, pod: Any, image: str, evidence: Any) -> Finding | None:
+def _credentials(template: Template, pod: Pod, image: str, evidence: Evidence) -> Finding | None:
     """Explain a refused pull from a private registry. Return None if a wrong name is more likely."""
     graph, namespace = template.view.graph, template.namespace
     named = [name for _path, name in matches(pod.spec, "imagePullSecrets[].name")]
-    usable = [one.metadata.name for one in graph.all("Secret", namespace) if one.type in _PULL_SECRETS]
+    unused = _unused_pull_secrets(template, named)
     registry = image.partition("/")[0] if re.match(r"[^/]*[.:][^/]*/", image) else ""
-    if not named and not registry and not (usable and "/" in image):
+    if not named and not registry and not (unused and "/" in image):
         return None
-    refused = _("the registry refuses to send `{image}`").format(image=image)
-    unused = [name for name in usable if name not in named]
-    uses = []
+    refusal = _("the registry refuses to send `{image}`").format(image=image)
+    key = Key("Secret", namespace, named[0] if named else "registry-credentials")
+    cause, details = _wrong_pull_secret(template, key, refusal) if named else _no_pull_secret(unused, refusal)
+    fixes = *_other_pull_secrets(template, named, unused), _new_pull_secret(key, registry)
+    parts = *details, evidence, listing("Secret", namespace, "docker", *named), *fixes
+    if key in graph.objects and named and not unused and not template.has_changed("containers[0].image"):
+        return problem(key, "data", cause, "images", *parts)
+    return template.problem("imagePullSecrets", cause, "images", *parts)
+
+
+def _unused_pull_secrets(template: Template, named: list[str]) -> list[str]:
+    secrets = template.view.graph.all("Secret", template.namespace)
+    return [one.metadata.name for one in secrets if one.type in _PULL_SECRETS and one.metadata.name not in named]
+
+
+def _no_pull_secret(unused: list[str], refusal: str) -> tuple[str, list[str]]:
+    """Return the cause and the details for a Pod that names no pull Secret."""
+    cause = _("{refusal}, and the Pod has no `imagePullSecrets`").format(refusal=refusal)
+    return cause, [_("The Secret `{name}` holds registry credentials.").format(name=name) for name in unused[:1]]
+
+
+def _wrong_pull_secret(template: Template, key: Key, refusal: str) -> tuple[str, list[str]]:
+    """Return the cause and the details for a pull Secret that is missing, has the wrong type, or is rejected."""
+    secret = template.view.graph.objects.get(key)
+    if secret is None:
+        cause = _("{refusal}, and the pull Secret `{name}` cannot be found").format(refusal=refusal, name=key.name)
+        return cause, list(absence(template.view.graph, key))
+    if secret.type in _PULL_SECRETS:
+        cause = _("{refusal} with the credentials in the Secret `{name}`")
+    else:
+        cause = _("{refusal}, and the Secret `{name}` has the type `{type}`, which holds no registry credentials")
+    return cause.format(refusal=refusal, name=key.name, type=secret.type), []
+
+
+def _other_pull_secrets(template: Template, named: list[str], unused: list[str]) -> Iterator[Fix]:
     for name in unused[:2]:
         commands = template.change({"imagePullSecrets": [{"name": name}]})
         is_evident = is_misspelling(named[0], name) if named else len(unused) == 1
-        uses.append(choice(name, is_evident, guess(_("Use the Secret `{name}`.").format(name=name), commands)))
-    key = Key("Secret", namespace, named[0] if named else "registry-credentials")
+        yield choice(name, is_evident, guess(_("Use the Secret `{name}`.").format(name=name), commands))
+
+
+def _new_pull_secret(key: Key, registry: str) -> Fix:
     options = (f"--docker-server={registry or 'docker.io'}", "--docker-username=USER", "--docker-password=PASSWORD")
     command = kubectl("create", key._replace(name="docker-registry"), key.name, *options)
-    needed = fix(
-        _(
-            "Check the image's name. If it is right, store the registry's credentials in a Secret, and name it in "
-            "`imagePullSecrets`: `{command}`."
-        ).format(command=command)
+    text = _(
+        "Check the image's name. If it is right, store the registry's credentials in a Secret, and name it in "
+        "`imagePullSecrets`: `{command}`."
     )
-    secret, details = graph.objects.get(key), list[str]()
-    if not named:
-        cause = _("{refusal}, and the Pod has no `imagePullSecrets`").format(refusal=refused)
-        details = [_("The Secret `{name}` holds registry credentials.").format(name=name) for name in unused[:1]]
-    elif secret is None:
-        cause = _("{refusal}, and the pull Secret `{name}` cannot be found").format(refusal=refused, name=key.name)
-        details = [*absence(graph, key)]
-    elif key.name not in usable:
-        cause = _("{refusal}, and the Secret `{name}` has the type `{type}`, which holds no registry credentials")
-        cause = cause.format(refusal=refused, name=key.name, type=field(secret, "type"))
-    else:
-        cause = _("{refusal} with the credentials in the Secret `{name}`").format(refusal=refused, name=key.name)
-    parts = (*details, evidence, listing("Secret", namespace, "docker", *named), *uses, needed)
-    if secret is not None and named and not unused and not template.has_changed("containers[0].image"):
-        return problem(secret, "data", cause, "images", *parts)
-    return template.problem("imagePullSecrets", cause, "images", *parts)
+    return fix(text.format(command=command))

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from dataclasses import replace
-from typing import Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.analysis.addresses import addresses
 from k8slab.analysis.commands import create, describe, fix, guess, listing, patch
 from k8slab.analysis.fields import field, matches
-from k8slab.analysis.findings import Finding, problem, problems, waiting
+from k8slab.analysis.findings import Finding, Fix, problem, problems, waiting
 from k8slab.analysis.graph import Graph, Key, key_of
 from k8slab.analysis.near_misses import listed
 from k8slab.analysis.observer import Observer
@@ -17,6 +17,9 @@ from k8slab.analysis.template import Template, containers, has_ended, is_ready, 
 from k8slab.api.selector import from_label_selector, selector_text
 from k8slab.i18n import _
 from k8slab.network.policy import EGRESS, INGRESS, Party, verdict
+
+if TYPE_CHECKING:
+    from k8slab.api.object_types import APIObject
 
 _LESSON = "network-policies"
 
@@ -120,18 +123,34 @@ def closed_service(view: Observer, service: Any, server: Any) -> list[Finding]:
     return []
 
 
+class _Denied(NamedTuple):
+    """A denied connection between the workload that a policy selects and its peer, which is None for any client."""
+
+    own: Template
+    peer: Template | None
+    port: int
+    protocol: str
+    direction: str
+
+
 def _denial(
     view: Observer, policies: list[Any], client: Any, server: Any, port: int, protocol: str, direction: str
 ) -> Finding:
-    first, rules, peers = policies[0], direction.lower(), "from" if direction == INGRESS else "to"
-    own, other = (server, client) if direction == INGRESS else (client, server)
-    names = {"name": first.metadata.name, "port": f"{port}/{protocol}", "own": view.graph.workload(own).metadata.name}
-    names["other"] = other and view.graph.workload(other).metadata.name
-    if direction == EGRESS:
+    """Return the finding for a connection that some NetworkPolicies deny. It blames the first of them."""
+    first = policies[0]
+    own, peer = (server, client) if direction == INGRESS else (client, server)
+    denied = _Denied(Template(view, own), Template(view, peer) if peer else None, port, protocol, direction)
+    details = _unmatched_peers_detail(view, first, direction), _other_ports_detail(first, denied)
+    parts = *details, describe(first, "Selector", "To Port", "<none> (Selected"), *_allowing_fixes(first, denied)
+    return problem(first, f"spec.{direction.lower()}", _denial_cause(first, denied), _LESSON, *parts)
+
+
+def _denial_cause(obj: APIObject, denied: _Denied) -> str:
+    if denied.direction == EGRESS:
         cause = _(
             "the NetworkPolicy `{name}` selects `{own}`, and no rule allows egress to `{other}` on the port {port}"
         )
-    elif other:
+    elif denied.peer:
         cause = _(
             "the NetworkPolicy `{name}` selects `{own}`, and no rule allows ingress from `{other}` on the port {port}"
         )
@@ -140,37 +159,68 @@ def _denial(
             "the NetworkPolicy `{name}` selects `{own}`, and no rule allows ingress from any existing Pod on "
             "the port {port}"
         )
-    peer: dict[str, Any] = {"podSelector": {"matchLabels": Template(view, other).labels} if other else {}}
-    if other and other.metadata.namespace != own.metadata.namespace:
-        peer["namespaceSelector"] = {"matchLabels": {"kubernetes.io/metadata.name": other.metadata.namespace}}
-    ports = [{"port": port, "protocol": one} for one in (("UDP", "TCP") if port == 53 else (protocol,))]
-    rule, existing = {peers: [peer], "ports": ports}, field(first, f"spec.{rules}", ())
-    key = Key("NetworkPolicy", own.metadata.namespace, f"allow-{rules}-{names['own'].replace('*', 'all')}-{port}")
-    spec = {"podSelector": {"matchLabels": Template(view, own).labels}, "policyTypes": [direction], rules: [rule]}
-    text = _("Allow this port for the Pods that need it; here, those of the namespace.")
-    text = _("Allow just this connection.") if other else text
+    return cause.format(
+        name=obj.metadata.name,
+        own=denied.own.owner.metadata.name,
+        other=denied.peer and denied.peer.owner.metadata.name,
+        port=f"{denied.port}/{denied.protocol}",
+    )
+
+
+def _peer_selector(denied: _Denied) -> dict[str, Any]:
+    if denied.peer is None:
+        return {"podSelector": {}}
+    selector = {"podSelector": {"matchLabels": denied.peer.labels}}
+    if denied.peer.namespace != denied.own.namespace:
+        selector["namespaceSelector"] = {"matchLabels": {"kubernetes.io/metadata.name": denied.peer.namespace}}
+    return selector
+
+
+def _allowing_fixes(obj: APIObject, denied: _Denied) -> Iterator[Fix]:
+    """Yield the fixes that allow a connection which a policy denies, best first."""
+    own, peer, port, protocol, direction = denied
+    rules = direction.lower()
+    peers = "from" if direction == INGRESS else "to"
+    protocols = ("UDP", "TCP") if port == 53 else (protocol,)
+    rule = {peers: [_peer_selector(denied)], "ports": [{"port": port, "protocol": one} for one in protocols]}
+    if peer:
+        text = _("Allow just this connection.")
+    else:
+        text = _("Allow this port for the Pods that need it; here, those of the namespace.")
     # A rule in the existing policy is simplest, but it applies to all the Pods that this policy selects.
-    extend = fix(text, patch(first, {f"spec.{rules}[{len(existing)}]": rule})) if existing else None
-    narrow = fix(text, create("networking.k8s.io/v1", key, spec=spec))
-    neighbours = [{peers: [{"podSelector": {}}]}, *([rule] if port == 53 else [])]
-    inside = {"podSelector": {}, "policyTypes": [direction], rules: neighbours}
-    wider = guess(
-        _("Allow connections between the Pods of this namespace."),
-        create("networking.k8s.io/v1", key._replace(name=f"allow-{rules}-in-namespace"), spec=inside),
-    )
-    sources = matches(first, f"spec.{rules}[].{'from_' if direction == INGRESS else 'to'}[]")
-    selectors = [one.podSelector for _path, one in sources if one.podSelector and not one.namespaceSelector]
-    space = first.metadata.namespace
-    unmatched = [selector_text(one) for one in selectors if not view.graph.select(space, from_label_selector(one))]
-    detail = unmatched and _("No Pod in its namespace has the labels {labels}, which a rule allows.").format(
-        labels=listed(unmatched)
-    )
-    allowed = [one for _path, one in matches(first, f"spec.{rules}[].ports[].port")]
-    remark = _("Its rules allow the ports {ports}. They refer to the Pod's port, not the Service's.")
-    other_ports = allowed and port not in allowed and remark.format(ports=listed(allowed))
-    evidence = describe(first, "Selector", "To Port", "<none> (Selected")
-    fixes = extend, narrow, None if existing else wider
-    return problem(first, f"spec.{rules}", cause.format(**names), _LESSON, detail, other_ports, evidence, *fixes)
+    if existing := field(obj, f"spec.{rules}", ()):
+        yield fix(text, patch(obj, {f"spec.{rules}[{len(existing)}]": rule}))
+    name = f"{own.owner.metadata.name.replace('*', 'all')}-{port}"
+    yield fix(text, _create_policy(denied, name, {"matchLabels": own.labels}, [rule]))
+    if not existing:
+        neighbours = [{peers: [{"podSelector": {}}]}, *([rule] if port == 53 else [])]
+        command = _create_policy(denied, "in-namespace", {}, neighbours)
+        yield guess(_("Allow connections between the Pods of this namespace."), command)
+
+
+def _create_policy(denied: _Denied, suffix: str, selector: dict[str, Any], rules: list[Any]) -> str:
+    direction = denied.direction
+    key = Key("NetworkPolicy", denied.own.namespace, f"allow-{direction.lower()}-{suffix}")
+    spec = {"podSelector": selector, "policyTypes": [direction], direction.lower(): rules}
+    return create("networking.k8s.io/v1", key, spec=spec)
+
+
+def _unmatched_peers_detail(view: Observer, obj: APIObject, direction: str) -> str:
+    peers = matches(obj, "spec.ingress[].from_[]" if direction == INGRESS else "spec.egress[].to[]")
+    selectors = [one.podSelector for _path, one in peers if one.podSelector and not one.namespaceSelector]
+    namespace = key_of(obj).namespace
+    unmatched = [selector_text(one) for one in selectors if not view.graph.select(namespace, from_label_selector(one))]
+    if not unmatched:
+        return ""
+    return _("No Pod in its namespace has the labels {labels}, which a rule allows.").format(labels=listed(unmatched))
+
+
+def _other_ports_detail(obj: APIObject, denied: _Denied) -> str:
+    allowed = [one for _path, one in matches(obj, f"spec.{denied.direction.lower()}[].ports[].port")]
+    if not allowed or denied.port in allowed:
+        return ""
+    text = _("Its rules allow the ports {ports}. They refer to the Pod's port, not the Service's.")
+    return text.format(ports=listed(allowed))
 
 
 def policy(view: Observer, obj: Any) -> list[Finding]:

@@ -16,9 +16,10 @@ from k8slab.analysis.near_misses import changed_lines, names
 from k8slab.analysis.observer import Observer
 from k8slab.i18n import _, translate_engine
 from k8slab.network.failure_reasons import WRONG_ENDPOINT
+from k8slab.network.hops import Hop
 
 if TYPE_CHECKING:
-    from k8slab.api.core_v1 import Node
+    from k8slab.api.core_v1 import Node, Service
 
 _LESSON = "node-failure"
 _KUBELET_FILES = re.compile(
@@ -161,39 +162,56 @@ def way_to(view: Observer, service: Any, endpoints: int) -> list[Finding]:
 
     This finds faults in a node's rules or routes.
     """
-    if (
-        not view.is_live
-        or service.spec.clusterIP in (None, "None")
-        or not service.spec.ports
-        or view.is_new(service, 5)
-    ):
+    has_address = service.spec.clusterIP not in (None, "None") and service.spec.ports
+    if not view.is_live or not has_address or view.is_new(service, 5):
         return []
     port = service.spec.ports[0]
     senders = [one for one in view.graph.all("Node")[:_SAMPLES] if not problems(view.examine(one))]
-    for sender, turn in ((one, turn) for one in senders for turn in range(1, min(endpoints, _SAMPLES) + 1)):
-        hop = view.last_hop(sender.metadata.name, service.spec.clusterIP, port.port, port.protocol or "TCP", turn)
-        if hop is None or hop.action == "deny":
-            continue
-        cause, remedy = translate_engine(hop.detail), fix(as_sentence(translate_engine(hop.remedy)))
-        reason, facts = (hop.cause.name, dict(hop.cause.facts)) if hop.cause else ("", {})
-        if reason in WRONG_ENDPOINT:
-            silent = view.graph.get("Node", "", facts["there"]) if "pod" in facts else None
-            listed = problem(service, "endpoints", cause, "services", describe(service, "Endpoints"), remedy)
-            return (problems(view.examine(silent)) if silent else []) or [listed]
-        if reason == "no-local-endpoint":
-            everywhere = kubectl("patch", service, "-p", '{"spec":{"internalTrafficPolicy":"Cluster"}}')
-            parts = describe(service, "Traffic Policy"), fix(remedy.description, everywhere)
-            found = problem(service, "spec.internalTrafficPolicy", cause, "services", *parts)
-            return [found.note(unless=view.target is not None)]
-        if reason in ("unknown-service", "no-backend", "old-rules", "no-endpoint"):
-            return because(cause, _kube_proxy(view, sender, remedy))
-        firewall = facts["there"] if reason in ("firewall", "no-tunnel") else ""
-        there = view.graph.get("Node", "", firewall or hop.place.removeprefix("node/")) or sender
-        evidence = shown(ssh(there.metadata.name, "ufw status" if firewall else "ip route"))
-        allow = guess(remedy.description, ssh(firewall, f"ufw allow {facts['port']}")) if firewall else None
-        own = problem(there, "firewall" if firewall else "routes", cause, "pod-network", evidence, allow, remedy)
-        return problems(view.examine(there)) or [own]
+    for sender in senders:
+        for turn in range(1, min(endpoints, _SAMPLES) + 1):
+            hop = view.last_hop(sender.metadata.name, service.spec.clusterIP, port.port, port.protocol or "TCP", turn)
+            if hop is not None and hop.action != "deny":
+                return _dropped_packet(view, service, sender, hop)
     return []
+
+
+def _dropped_packet(view: Observer, service: Service, sender: Node, hop: Hop) -> list[Finding]:
+    cause, remedy = translate_engine(hop.detail), fix(as_sentence(translate_engine(hop.remedy)))
+    reason, facts = (hop.cause.name, dict(hop.cause.facts)) if hop.cause else ("", {})
+    if reason in WRONG_ENDPOINT:
+        host = view.graph.get("Node", "", facts["there"]) if "pod" in facts else None
+        return _wrong_endpoint(view, service, host, cause, remedy)
+    if reason == "no-local-endpoint":
+        return [_no_local_endpoint(view, service, cause, remedy)]
+    if reason in ("unknown-service", "no-backend", "old-rules", "no-endpoint"):
+        return because(cause, _kube_proxy(view, sender, remedy))
+    if reason in ("firewall", "no-tunnel") and facts["there"]:
+        allow = guess(remedy.description, ssh(facts["there"], f"ufw allow {facts['port']}"))
+        return _firewall(view, view.graph.get("Node", "", facts["there"]) or sender, cause, allow, remedy)
+    return _wrong_route(view, view.graph.get("Node", "", hop.place.removeprefix("node/")) or sender, cause, remedy)
+
+
+def _wrong_endpoint(view: Observer, service: Service, host: Node | None, cause: str, remedy: Fix) -> list[Finding]:
+    if host and (found := problems(view.examine(host))):
+        return found
+    return [problem(service, "endpoints", cause, "services", describe(service, "Endpoints"), remedy)]
+
+
+def _no_local_endpoint(view: Observer, service: Service, cause: str, remedy: Fix) -> Finding:
+    everywhere = kubectl("patch", service, "-p", '{"spec":{"internalTrafficPolicy":"Cluster"}}')
+    parts = describe(service, "Traffic Policy"), fix(remedy.description, everywhere)
+    found = problem(service, "spec.internalTrafficPolicy", cause, "services", *parts)
+    return found.note(unless=view.target is not None)
+
+
+def _firewall(view: Observer, obj: Node, cause: str, *fixes: Fix) -> list[Finding]:
+    evidence = shown(ssh(obj.metadata.name, "ufw status"))
+    return problems(view.examine(obj)) or [problem(obj, "firewall", cause, "pod-network", evidence, *fixes)]
+
+
+def _wrong_route(view: Observer, obj: Node, cause: str, remedy: Fix) -> list[Finding]:
+    evidence = shown(ssh(obj.metadata.name, "ip route"))
+    return problems(view.examine(obj)) or [problem(obj, "routes", cause, "pod-network", evidence, remedy)]
 
 
 def _kube_proxy(view: Observer, sender: Any, remedy: Fix) -> list[Finding]:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from k8slab.analysis.commands import describe, fix, guess, kubectl, listing, logs
 from k8slab.analysis.fields import field, matches
@@ -33,35 +33,56 @@ from k8slab.i18n import _
 from k8slab.kubelet.pod.static_pods import is_mirror
 from k8slab.sim.clock import SECOND
 
+if TYPE_CHECKING:
+    from k8slab.api.core_v1 import Node, Pod
+    from k8slab.api.object_types import APIObject
+
 
 def pod(view: Observer, obj: Any) -> list[Finding]:
     """Diagnose a Pod, and return findings that explain why it is not working."""
-    template, phase, name = Template(view, obj), field(obj, "status.phase"), obj.metadata.name
+    template, phase = Template(view, obj), field(obj, "status.phase")
     if phase == "Succeeded":
         return []
-    if is_mirror(obj) and (known := [one for one in outages(view) if one.key == key_of(obj)]):
-        return known
-    if stale := _outdated(template, obj):
-        return stale
+    if found := _control_plane_outage(view, obj) or _outdated(template, obj):
+        return found
     if phase == "Failed" and obj.status.reason:
         return _ended_by_kubelet(template, obj)
     if not obj.spec.nodeName:
-        return because(_("the Pod `{name}` is Pending").format(name=name), scheduling.pending(template, obj))
+        symptom = _("the Pod `{name}` is Pending").format(name=obj.metadata.name)
+        return because(symptom, scheduling.pending(template, obj))
     node = view.graph.get("Node", "", obj.spec.nodeName)
     if node is None and view.graph.knows("Node"):
-        if template.spec.nodeName:
-            return [scheduling.missing_node(template, obj.spec.nodeName)]
-        return [waiting(obj, _("the {kind} `{name}` was deleted").format(kind="Node", name=obj.spec.nodeName))]
+        return [_on_missing_node(template, obj)]
     if node is not None and not is_true(field(node, "status.conditions"), "Ready"):
-        causes = [replace(one, details=(*one.details, *_single_zone(template))) for one in view.examine(node)]
-        return because(_("the Pod `{name}` is on a failed node").format(name=name), causes)
+        return _on_failed_node(template, obj, node)
+    return _on_ready_node(template, obj)
+
+
+def _control_plane_outage(view: Observer, obj: Pod) -> list[Finding]:
+    return [one for one in outages(view) if one.key == key_of(obj)] if is_mirror(obj) else []
+
+
+def _on_missing_node(template: Template, obj: APIObject) -> Finding:
+    if template.spec.nodeName:
+        return scheduling.missing_node(template, obj.spec.nodeName)
+    return waiting(obj, _("the {kind} `{name}` was deleted").format(kind="Node", name=obj.spec.nodeName))
+
+
+def _on_failed_node(template: Template, obj: Pod, node: Node) -> list[Finding]:
+    causes = [replace(one, details=(*one.details, *_single_zone(template))) for one in template.view.examine(node)]
+    return because(_("the Pod `{name}` is on a failed node").format(name=obj.metadata.name), causes)
+
+
+def _on_ready_node(template: Template, obj: APIObject) -> list[Finding]:
     found = _containers(template, obj)
-    if found or phase == "Failed":
-        return [*built_images.rebuilt(template, obj), *found] if problems(found) else found
-    if is_ready(obj):
-        rules = () if is_mirror(obj) else (_running, storage.unsafe_data, built_images.rebuilt, built_images.other_tags)
-        return [one for rule in rules for one in rule(template, obj)]
-    return _readiness_gates(template, obj) or [_unexplained(template, obj)]
+    if problems(found):
+        return [*built_images.rebuilt(template, obj), *found]
+    if found or field(obj, "status.phase") == "Failed":
+        return found
+    if not is_ready(obj):
+        return _readiness_gates(template, obj) or [_unexplained(template, obj)]
+    rules = () if is_mirror(obj) else (_running, storage.unsafe_data, built_images.rebuilt, built_images.other_tags)
+    return [one for rule in rules for one in rule(template, obj)]
 
 
 def _running(template: Template, obj: Any) -> list[Finding]:

@@ -21,6 +21,7 @@ from k8slab.i18n import _
 
 if TYPE_CHECKING:
     from k8slab.analysis.findings import Evidence
+    from k8slab.api.object_types import APIObject
     from k8slab.api.rbac_v1 import ClusterRoleBinding, RoleBinding
 
 LESSON = "rbac-and-admission"
@@ -56,62 +57,120 @@ def refused(template: Template, pod: Any, container: Any, log: list[str]) -> lis
     return []
 
 
-def _forbidden(template: Template, account: Key, wanted: Attributes, evidence: Any) -> list[Finding]:
-    view, graph, retry = template.view, template.view.graph, template.restart()
-    bindings = [one for kind in ("RoleBinding", "ClusterRoleBinding") for one in graph.all(kind) if not is_system(one)]
-    own = [one for one in bindings if account in (each.target for each in named_by(one))]
-    in_scope = [one for one in bindings if one.metadata.namespace in (None, "", wanted.namespace)]
-    granting = [one for one in bindings if any(allows(rule, wanted) for rule in field(_role(view, one), "rules", ()))]
-    if any(one in own and one in in_scope for one in granting):
-        return []
+def _forbidden(template: Template, account: Key, wanted: Attributes, evidence: Evidence) -> list[Finding]:
+    """Explain why a ServiceAccount may not make a request. Return nothing if the request is allowed by now."""
+    view = template.view
+    own, granting, out_of_scope = [], [], []
+    for one in (*view.graph.all("RoleBinding"), *view.graph.all("ClusterRoleBinding")):
+        if is_system(one):
+            continue
+        is_own, is_granting = _binds(one, account), _grants(view, one, wanted)
+        if one.metadata.namespace not in (None, "", wanted.namespace):
+            if is_own and is_granting:
+                out_of_scope.append(one)
+        elif is_own and is_granting:
+            return []
+        elif is_own:
+            own.append(one)
+        elif is_granting:
+            granting.append(one)
     grant = _grant(template, account, wanted)
-    for binding_ in (one for one in granting if one in in_scope):
+    return (
+        _wrong_subject(template, account, granting, evidence)
+        or _insufficient_role(template, own, wanted, evidence, grant)
+        or _wrong_namespace(out_of_scope, evidence, grant)
+        or _no_binding(account, evidence, grant)
+    )
+
+
+def _binds(binding_: APIObject, account: Key) -> bool:
+    return any(reference.target == account for reference in named_by(binding_))
+
+
+def _grants(view: Observer, binding_: APIObject, wanted: Attributes) -> bool:
+    return any(allows(rule, wanted) for rule in field(_role(view, binding_), "rules", ()))
+
+
+def _wrong_subject(template: Template, account: Key, bindings: list[APIObject], evidence: Evidence) -> list[Finding]:
+    """Find a binding that grants the request and is meant for these Pods, but does not name their ServiceAccount."""
+    view = template.view
+    for binding_ in bindings:
         for path, subject in matches(binding_, "subjects[]"):
             other = Key("ServiceAccount", subject.namespace or binding_.metadata.namespace or "", subject.name)
-            is_real = subject.kind == "ServiceAccount" and other in graph.objects
-            is_forgotten = is_real and other.namespace == account.namespace and account.name == "default"
+            exists = subject.kind == "ServiceAccount" and other in view.graph.objects
+            is_forgotten = exists and other.namespace == account.namespace and account.name == "default"
             if is_forgotten and _is_meant_for(template, other, _role(view, binding_)):
-                cause = _("the Pods do not run as `{name}`, which has this permission").format(name=other.name)
-                commands = template.change({"serviceAccountName": other.name, "serviceAccount": None})
-                use = fix(_("Use the {kind} `{name}`.").format(kind=other.kind, name=other.name), commands)
-                use = choice(other.name, is_misspelling(other.name, template.owner.metadata.name), use)
-                source = describe(binding_, other.name)
-                return [template.problem("serviceAccountName", cause, LESSON, evidence, source, use)]
-            if not is_real and is_misspelling(subject.name, account.name):
-                cause, named = _("the {kind} `{name}` names the {subject} instead"), f"`{other.namespace}/{other.name}`"
-                cause = cause.format(kind=binding_.kind, name=binding_.metadata.name, subject=f"{subject.kind} {named}")
-                subjects = [account._asdict() if one is subject else one for one in binding_.subjects]
-                correct = fix(_("Correct the subject."), merge(binding_, {"subjects": subjects}), retry)
-                return [problem(binding_, path, cause, LESSON, evidence, describe(binding_, subject.name), correct)]
+                return [_forgotten_account(template, binding_, other, evidence)]
+            if not exists and is_misspelling(subject.name, account.name):
+                return [_misspelled_subject(template, binding_, path, account, evidence)]
+    return []
+
+
+def _forgotten_account(template: Template, binding_: APIObject, meant: Key, evidence: Evidence) -> Finding:
+    cause = _("the Pods do not run as `{name}`, which has this permission").format(name=meant.name)
+    commands = template.change({"serviceAccountName": meant.name, "serviceAccount": None})
+    use = fix(_("Use the {kind} `{name}`.").format(kind=meant.kind, name=meant.name), commands)
+    use = choice(meant.name, is_misspelling(meant.name, template.owner.metadata.name), use)
+    return template.problem("serviceAccountName", cause, LESSON, evidence, describe(binding_, meant.name), use)
+
+
+def _misspelled_subject(
+    template: Template, binding_: APIObject, path: str, account: Key, evidence: Evidence
+) -> Finding:
+    subject = field(binding_, path)
+    namespace = subject.namespace or binding_.metadata.namespace or ""
+    cause = _("the {kind} `{name}` names the {subject} instead").format(
+        kind=binding_.kind, name=binding_.metadata.name, subject=f"{subject.kind} `{namespace}/{subject.name}`"
+    )
+    subjects = [account._asdict() if one is subject else one for one in binding_.subjects]
+    correct = fix(_("Correct the subject."), merge(binding_, {"subjects": subjects}), template.restart())
+    return problem(binding_, path, cause, LESSON, evidence, describe(binding_, subject.name), correct)
+
+
+def _insufficient_role(
+    template: Template, bindings: list[APIObject], wanted: Attributes, evidence: Evidence, grant: Fix
+) -> list[Finding]:
+    """Find a role of the ServiceAccount that is missing or lacks a rule. Built-in roles are never blamed."""
+    for binding_ in bindings:
+        role = _role(template.view, binding_)
+        if role is None:
+            return _missing_role(template.view, binding_, evidence, template.restart())
+        if not _is_built_in(role):
+            return [_missing_rule(template, role, wanted, evidence, grant)]
+    return []
+
+
+def _is_built_in(role: APIObject) -> bool:
+    return bool((role.metadata.labels or {}).get("kubernetes.io/bootstrapping"))
+
+
+def _missing_rule(template: Template, role: APIObject, wanted: Attributes, evidence: Evidence, grant: Fix) -> Finding:
     resource = "/".join(filter(None, (wanted.resource, wanted.subresource)))
     rule = {"apiGroups": [wanted.group], "resources": [resource], "verbs": [wanted.verb]}
-    rule |= {"resourceNames": [wanted.name]} if wanted.name and wanted.verb != "create" else {}
-    for binding_ in (one for one in own if one in in_scope):
-        role = _role(view, binding_)
-        if role is None:
-            return _missing_role(view, binding_, evidence, retry)
-        if not (role.metadata.labels or {}).get("kubernetes.io/bootstrapping"):
-            cause = _("no rule of its {kind} `{name}` allows that in the API group `{group}`").format(
-                kind=role.kind, name=role.metadata.name, group=wanted.group or '""'
-            )
-            add = fix(
-                _("Add a rule for just this request."), patch(role, {f"rules[{len(role.rules or ())}]": rule}), retry
-            )
-            similar = closest(resource, [name for one in role.rules or () for name in one.resources or ()], 0.85)
-            detail = similar and _("It names `{similar}`, but the request needs `{resource}`.").format(
-                similar=similar, resource=resource
-            )
-            source = describe(role, wanted.resource)
-            return [problem(role, "rules", cause, LESSON, detail, evidence, source, add, grant)]
-    for binding_ in (one for one in own if one in granting):
-        cause = _("the RoleBinding `{name}` grants that only in the namespace `{namespace}`").format(
-            name=binding_.metadata.name, namespace=binding_.metadata.namespace
-        )
-        return [problem(binding_, "metadata.namespace", cause, LESSON, evidence, grant)]
+    if wanted.name and wanted.verb != "create":
+        rule["resourceNames"] = [wanted.name]
+    cause = _("no rule of its {kind} `{name}` allows that in the API group `{group}`")
+    cause = cause.format(kind=role.kind, name=role.metadata.name, group=wanted.group or '""')
+    rules = role.rules or ()
+    add = fix(_("Add a rule for just this request."), patch(role, {f"rules[{len(rules)}]": rule}), template.restart())
+    similar = closest(resource, [name for one in rules for name in one.resources or ()], 0.85)
+    text = _("It names `{similar}`, but the request needs `{resource}`.")
+    detail = similar and text.format(similar=similar, resource=resource)
+    return problem(role, "rules", cause, LESSON, detail, evidence, describe(role, wanted.resource), add, grant)
+
+
+def _wrong_namespace(bindings: list[APIObject], evidence: Evidence, grant: Fix) -> list[Finding]:
+    if not bindings:
+        return []
+    cause = _("the RoleBinding `{name}` grants that only in the namespace `{namespace}`")
+    cause = cause.format(name=bindings[0].metadata.name, namespace=bindings[0].metadata.namespace)
+    return [problem(bindings[0], "metadata.namespace", cause, LESSON, evidence, grant)]
+
+
+def _no_binding(account: Key, evidence: Evidence, grant: Fix) -> list[Finding]:
+    cause = _("no RoleBinding or ClusterRoleBinding grants that")
     source = listing("RoleBinding", account.namespace, option="-o wide")
-    return [
-        problem(account, "", _("no RoleBinding or ClusterRoleBinding grants that"), LESSON, evidence, source, grant)
-    ]
+    return [problem(account, "", cause, LESSON, evidence, source, grant)]
 
 
 def _is_meant_for(template: Template, account: Key, role: Any) -> bool:
@@ -207,28 +266,37 @@ def service_account(view: Observer, obj: Any) -> list[Finding]:
 
 def role_rules(view: Observer, obj: Any) -> list[Finding]:
     """Return findings for an RBAC rule with a misspelled resource or the wrong API group."""
-    if (obj.metadata.labels or {}).get("kubernetes.io/bootstrapping") or view.target is None:
+    if _is_built_in(obj) or view.target is None:
         return []
     for path, rule in matches(obj, "rules[]"):
-        for name in {one.partition("/")[0]: None for one in rule.resources or ()}:
-            meant = [one for one in view.resources if name.lower() in (one.plural, one.singular, *one.short_names)]
-            groups = {*(rule.apiGroups or ())}
-            if not meant or any(one.plural == name and groups & {one.group, "*"} for one in meant):
-                continue
-            cause = _(
-                "a rule of the {kind} `{name}` allows nothing: the resource is `{resource}` in the API group `{group}`"
-            )
-            cause = cause.format(
-                kind=obj.kind, name=obj.metadata.name, resource=meant[0].plural, group=meant[0].group or '""'
-            )
-            added = {"apiGroups": [meant[0].group], "resources": [meant[0].plural], "verbs": rule.verbs}
-            added |= {"resourceNames": rule.resourceNames} if rule.resourceNames else {}
-            rest = [one for one in rule.resources if one != name]
-            changes = {f"{path}.resources": rest, f"rules[{len(obj.rules)}]": added} if rest else {path: added}
-            correct = fix(_("Correct the rule."), patch(obj, changes))
+        for name in dict.fromkeys(one.partition("/")[0] for one in rule.resources or ()):
+            meant = _corrected_resource(view, name, set(rule.apiGroups or ()))
             # Roles for many versions of Kubernetes also list groups that were removed, such as `extensions`.
-            in_group = (one for one in obj.rules if meant[0].group in (one.apiGroups or ()))
-            is_covered = any(meant[0].plural in (one.resources or ()) for one in in_group)
-            if not is_covered:
-                return [problem(obj, path, cause, LESSON, describe(obj, name), correct)]
+            if meant and not _has_rule_for(obj, *meant):
+                return [_ineffective_rule(obj, path, name, *meant)]
     return []
+
+
+def _corrected_resource(view: Observer, name: str, groups: set[str]) -> tuple[str, str] | None:
+    """Return the API group and the resource that a rule means, or None if its name is correct or unknown."""
+    meant = [one for one in view.resources if name.lower() in (one.plural, one.singular, *one.short_names)]
+    if not meant or any(one.plural == name and groups & {one.group, "*"} for one in meant):
+        return None
+    return meant[0].group, meant[0].plural
+
+
+def _has_rule_for(role: APIObject, group: str, resource: str) -> bool:
+    return any(group in (rule.apiGroups or ()) and resource in (rule.resources or ()) for rule in role.rules)
+
+
+def _ineffective_rule(role: APIObject, path: str, written: str, group: str, resource: str) -> Finding:
+    rule = field(role, path)
+    cause = _("a rule of the {kind} `{name}` allows nothing: the resource is `{resource}` in the API group `{group}`")
+    cause = cause.format(kind=role.kind, name=role.metadata.name, resource=resource, group=group or '""')
+    added = {"apiGroups": [group], "resources": [resource], "verbs": rule.verbs}
+    if rule.resourceNames:
+        added["resourceNames"] = rule.resourceNames
+    rest = [one for one in rule.resources if one != written]
+    changes = {f"{path}.resources": rest, f"rules[{len(role.rules)}]": added} if rest else {path: added}
+    correct = fix(_("Correct the rule."), patch(role, changes))
+    return problem(role, path, cause, LESSON, describe(role, written), correct)

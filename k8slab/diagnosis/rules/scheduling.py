@@ -6,13 +6,13 @@ from collections import Counter, defaultdict
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.advice.scheduling import fix_text
 from k8slab.analysis.commands import choice, describe, fix, guess, kubectl, listing, merge
 from k8slab.analysis.fields import condition, field, matches
 from k8slab.analysis.findings import Finding, Fix, because, problem, problems, waiting
-from k8slab.analysis.graph import Key, key_of, named_by
+from k8slab.analysis.graph import Key, Reference, key_of, named_by
 from k8slab.analysis.near_misses import absence, corrected_labels, is_misspelling, label_text, listed
 from k8slab.analysis.observer import Observer
 from k8slab.analysis.template import Template, containers, declared_ports, has_ended, is_control_plane
@@ -26,7 +26,8 @@ from k8slab.i18n import _
 from k8slab.scheduler.rejections import format_amount
 
 if TYPE_CHECKING:
-    from k8slab.api.core_v1 import Container
+    from k8slab.api.core_v1 import Container, Node, Pod
+    from k8slab.api.object_types import APIObject
 
 _LESSON, _REQUIRED = "scheduler", "requiredDuringSchedulingIgnoredDuringExecution"
 #: The API server reserves higher values for the system's PriorityClasses.
@@ -37,31 +38,61 @@ Obstacle = tuple[int, Callable[[], list[Finding]]]
 
 def pending(template: Template, pod: Any) -> list[Finding]:
     """Return the reasons why a Pending Pod is not scheduled to a node."""
-    view, unschedulable = template.view, condition(pod, "PodScheduled", "False")
     if pod.spec.schedulingGates:
-        cause = _("it still has the scheduling gate `{name}`").format(name=pod.spec.schedulingGates[0].name)
-        remove = fix(fix_text("scheduling-gate"), template.change({"schedulingGates": None}))
-        return [template.problem("schedulingGates", cause, _LESSON, describe(pod, "SchedulingGated"), remove)]
+        return [_gated(template, pod)]
+    unschedulable = condition(pod, "PodScheduled", "False")
     if not unschedulable:
         return _ignored(template, pod)
-    volumes = []
-    for reference in (one for one in named_by(pod) if one.target.kind == "PersistentVolumeClaim"):
-        claim = view.graph.objects.get(reference.target)
+    message = (unschedulable.message or "").partition(" no new claims")[0].partition(" preemption:")[0]
+    return _unusable_volume_claim(template, pod) or _no_feasible_node(template, pod, message)
+
+
+def _gated(template: Template, pod: APIObject) -> Finding:
+    cause = _("it still has the scheduling gate `{name}`").format(name=pod.spec.schedulingGates[0].name)
+    remove = fix(fix_text("scheduling-gate"), template.change({"schedulingGates": None}))
+    return template.problem("schedulingGates", cause, _LESSON, describe(pod, "SchedulingGated"), remove)
+
+
+def _volume_claims(pod: Pod) -> list[Reference]:
+    return [one for one in named_by(pod) if one.target.kind == "PersistentVolumeClaim"]
+
+
+def _unusable_volume_claim(template: Template, pod: Pod) -> list[Finding]:
+    view = template.view
+    for reference in _volume_claims(pod):
         if view.graph.is_missing(reference.target):
-            in_template = reference._replace(field=template.prefix + reference.field[4:])
+            in_template = reference._replace(field=template.prefix + reference.field.removeprefix("spec"))
             return [configuration.missing(template, in_template, _report(pod))]
+        claim = view.graph.objects.get(reference.target)
         if claim is not None and (found := problems(view.examine(claim))):
             return [_from_template(template, claim, one) for one in found]
-        volumes.append(view.graph.get("PersistentVolume", "", field(claim, "spec.volumeName", "")))
-    rated = [[*_obstacles(template, pod, node, volumes)] for node in view.graph.all("Node")]
-    best = min(rated, key=lambda obstacles: sum(weight for weight, _describe in obstacles), default=[])
-    message = (unschedulable.message or "").partition(" no new claims")[0].partition(" preemption:")[0]
-    if best and not (sum(weight for weight, _describe in best) >= 9 and _between_pods(template, pod, message)):
-        return [one for _weight, described in best for one in described()]
+    return []
+
+
+def _no_feasible_node(template: Template, pod: Pod, message: str) -> list[Finding]:
+    """Return the obstacles on the best node, a conflict with other Pods, or else the scheduler's message."""
+    obstacles = _fewest_obstacles(template, pod)
+    if (not obstacles or _weight(obstacles) >= 9) and (conflicts := _between_pods(template, pod, message)):
+        return conflicts
+    if obstacles:
+        return [one for _rank, described in obstacles for one in described()]
     cause = _("the scheduler reports: {message}").format(message=message)
-    return _between_pods(template, pod, message) or [
-        waiting(pod, cause) if view.is_new(pod, 10) else template.problem("", cause, _LESSON, _report(pod))
-    ]
+    if template.view.is_new(pod, 10):
+        return [waiting(pod, cause)]
+    return [template.problem("", cause, _LESSON, _report(pod))]
+
+
+def _fewest_obstacles(template: Template, pod: Pod) -> list[Obstacle]:
+    """Return the obstacles on the node that comes closest to fitting a Pod."""
+    graph = template.view.graph
+    claims = [graph.objects.get(one.target) for one in _volume_claims(pod)]
+    volumes = [graph.get("PersistentVolume", "", field(claim, "spec.volumeName", "")) for claim in claims]
+    rated = [list(_obstacles(template, pod, node, volumes)) for node in graph.all("Node")]
+    return min(rated, key=_weight, default=[])
+
+
+def _weight(obstacles: list[Obstacle]) -> int:
+    return sum(weight for weight, _describe in obstacles)
 
 
 def _from_template(template: Template, claim: Any, finding: Finding) -> Finding:
@@ -176,31 +207,56 @@ def unmatched_nodes(template: Template, nodes: list[Any], pod: Any = None, neede
     """
     wanted = dict(template.spec.nodeSelector or {})
     nodes = [needed] if needed else sorted(nodes, key=is_control_plane)
-    if wanted and not any(
-        wanted.items() <= (node.metadata.labels or {}).items() for node in nodes if not is_control_plane(node)
-    ):
-        path, text, keys = "nodeSelector", label_text(wanted), [*wanted]
-        score, labels = max(
-            (corrected_labels(wanted, node.metadata.labels or {}) for node in nodes), key=lambda pair: pair[0]
-        )
-        similar = labels if score > 0.6 and len(labels) == len(wanted) else {}
+    if wanted and not _selects_worker(wanted, nodes):
+        path, similar = "nodeSelector", _similar_node_labels(wanted, nodes)
+        text, keys = label_text(wanted), list(wanted)
     else:
         path, similar = f"affinity.nodeAffinity.{_REQUIRED}", {}
-        terms = [one for _path, one in matches(template.spec, f"{path}.nodeSelectorTerms[].matchExpressions[]")]
-        text = ", ".join(f"{one.key} {one.operator} {' '.join(one.values or ())}".strip() for one in terms)
-        keys = [one.key for one in terms]
-    cause = _("its `{field}` requires `{labels}`, which no available node has")
+        text, keys = _affinity_expressions(template, path)
     if needed:
         cause = _("its `{field}` requires `{labels}`, but its volume can be used only on `{node}`")
+        detail = ""
+    else:
+        cause = _("its `{field}` requires `{labels}`, which no available node has")
+        detail = _node_labels_detail(nodes, keys, similar)
     cause = cause.format(field=path.removesuffix(f".{_REQUIRED}"), labels=text, node=nodes[0].metadata.name)
-    values = [f"{key}={labels[key]}" for node in nodes for key in keys if key in (labels := node.metadata.labels or {})]
-    values = [label_text(similar)] if similar else values
-    detail = _("Nodes have the labels {labels}.").format(labels=listed(values)) if values and not needed else ""
-    use = similar and guess(fix_text("similar-labels", labels=label_text(similar)), template.change({path: similar}))
-    use = use and choice(label_text(similar), all(map(is_misspelling, wanted.values(), similar.values())), use)
+    use = similar and _node_selector_fix(template, wanted, similar)
     remove = fix(fix_text("node-selector"), template.change({path: None}))
     evidence = (pod and _report(pod), listing("Node", "", option=f"-L {','.join(keys) or 'kubernetes.io/os'}"))
     return template.problem(path, cause, _LESSON, detail, *evidence, use, remove)
+
+
+def _selects_worker(selector: dict[str, str], nodes: list[Node]) -> bool:
+    workers = (node for node in nodes if not is_control_plane(node))
+    return any(selector.items() <= (node.metadata.labels or {}).items() for node in workers)
+
+
+def _similar_node_labels(selector: dict[str, str], nodes: list[Node]) -> dict[str, str]:
+    """Return the labels of a node that a selector probably means, or an empty dict."""
+    rated = (corrected_labels(selector, node.metadata.labels or {}) for node in nodes)
+    score, labels = max(rated, key=lambda pair: pair[0])
+    return labels if score > 0.6 and len(labels) == len(selector) else {}
+
+
+def _affinity_expressions(template: Template, path: str) -> tuple[str, list[str]]:
+    """Return the expressions of a node affinity as text, and their label keys."""
+    terms = [one for _path, one in matches(template.spec, f"{path}.nodeSelectorTerms[].matchExpressions[]")]
+    text = ", ".join(f"{one.key} {one.operator} {' '.join(one.values or ())}".strip() for one in terms)
+    return text, [one.key for one in terms]
+
+
+def _node_labels_detail(nodes: list[Node], keys: list[str], similar: dict[str, str]) -> str:
+    if similar:
+        values = [label_text(similar)]
+    else:
+        of_nodes = (node.metadata.labels or {} for node in nodes)
+        values = [f"{key}={labels[key]}" for labels in of_nodes for key in keys if key in labels]
+    return _("Nodes have the labels {labels}.").format(labels=listed(values)) if values else ""
+
+
+def _node_selector_fix(template: Template, wanted: dict[str, str], similar: dict[str, str]) -> Fix:
+    use = guess(fix_text("similar-labels", labels=label_text(similar)), template.change({"nodeSelector": similar}))
+    return choice(label_text(similar), all(map(is_misspelling, wanted.values(), similar.values())), use)
 
 
 def missing_node(template: Template, name: str) -> Finding:
@@ -218,38 +274,72 @@ def _volume_elsewhere(template: Template, pod: Any, volumes: list[Any]) -> list[
     return [problem(volume, "spec.nodeAffinity", cause, "storage", _report(pod), describe(volume, "Term"), advice)]
 
 
-def _too_large(template: Template, pod: Any, node: Any, resource: str) -> list[Finding]:
-    view, text = template.view, partial(format_amount, resource)
+def _too_large(template: Template, pod: Pod, node: Node, resource: str) -> list[Finding]:
+    """Explain why a node has too little of a resource left for a Pod."""
     if resource == "pods":
         cause = _("the node `{name}` has reached its maximum number of Pods").format(name=node.metadata.name)
         return [problem(template.owner, "spec.replicas", cause, _LESSON, _report(pod), fix(fix_text("too-many-pods")))]
+    nodes = [one for one in template.view.graph.all("Node") if not is_control_plane(one)] or [node]
+    capacity = _capacity(template.view, nodes, resource)
     wanted = amounts(pod_requests(pod))[resource]
-    nodes = [one for one in view.graph.all("Node") if not is_control_plane(one)] or [node]
-    sizes = {one.metadata.name: amounts(field(one, "status.allocatable")).get(resource, 0) for one in nodes}
-    largest, free = max(sizes.values()), max(size - _requested(view)[name][resource] for name, size in sizes.items())
-    if wanted <= largest and (found := _preempted(template, pod, resource)):
+    if wanted <= capacity.largest and (found := _preempted(template, pod, resource)):
         return found
-    cause = _("it requests {amount} of `{resource}`, and at most {free} is free on a node")
-    if wanted > largest:
-        cause = _("it requests {amount} of `{resource}`, and the largest node has {largest}")
-    cause = cause.format(amount=text(wanted), resource=resource, free=text(max(free, 0)), largest=text(largest))
+    return [_large_request(template, pod, resource, wanted, capacity)]
+
+
+class _Capacity(NamedTuple):
+    """The allocatable amount of a resource on all nodes and on the largest, and the most that is free on one node."""
+
+    total: int
+    largest: int
+    free: int
+
+
+def _capacity(view: Observer, nodes: list[Node], resource: str) -> _Capacity:
+    sizes = {key_of(one).name: amounts(field(one, "status.allocatable")).get(resource, 0) for one in nodes}
+    free = max(size - _requested(view)[name][resource] for name, size in sizes.items())
+    return _Capacity(sum(sizes.values()), max(sizes.values()), max(free, 0))
+
+
+def _large_request(template: Template, pod: Pod, resource: str, wanted: int, capacity: _Capacity) -> Finding:
+    text = partial(format_amount, resource)
     path, container = max(containers(template.spec), key=lambda pair: _request(pair[1], resource))
-    replicas, own = field(template.owner, "spec.replicas", 1), _request(container, resource)
-    is_unit = (resource == "cpu" and own >= 50_000) or (resource == "memory" and own >= 32 << 30)
-    meant = own // (1000 if resource == "cpu" else 1024) if is_unit and wanted > largest else 0
-    step = 50 if resource == "cpu" else 64 << 20 if resource in ("memory", "ephemeral-storage") else 1
-    share = min(own // 2, largest // 2, sum(sizes.values()) // (2 * replicas or 1))
-    fitting = meant, share // step * step, max(free, 0) // (2 * replicas or 1) // step * step
-    smaller = (
-        map(text, dict.fromkeys(filter(None, fitting))) if resource in ("cpu", "memory", "ephemeral-storage") else ()
+    own = _request(container, resource)
+    if wanted > capacity.largest:
+        cause = _("it requests {amount} of `{resource}`, and the largest node has {largest}")
+        meant = _with_smaller_unit(resource, own)
+    else:
+        cause = _("it requests {amount} of `{resource}`, and at most {free} is free on a node")
+        meant = 0
+    cause = cause.format(
+        amount=text(wanted), resource=resource, free=text(capacity.free), largest=text(capacity.largest)
     )
+    smaller = dict.fromkeys(filter(None, (meant, *_fitting_requests(template, resource, own, capacity))))
     resize = partial(template.resize, container.name, "requests", resource)
-    fixes = [guess(fix_text("large-request", amount=amount), resize(amount)) for amount in smaller]
-    detail = meant and _("The unit may be wrong: the request was probably meant to be {amount}.").format(
-        amount=text(meant)
-    )
+    fixes = [guess(fix_text("large-request", amount=amount), resize(amount)) for amount in map(text, smaller)]
+    remark = _("The unit may be wrong: the request was probably meant to be {amount}.")
+    detail = meant and remark.format(amount=text(meant))
     parts = detail, _report(pod), *fixes, *_without_surge(template), fix(fix_text("full"))
-    return [template.problem(f"{path}.resources.requests.{resource}", cause, _LESSON, *parts)]
+    return template.problem(f"{path}.resources.requests.{resource}", cause, _LESSON, *parts)
+
+
+def _with_smaller_unit(resource: str, request: int) -> int:
+    """Return an implausible request in the next smaller unit, such as `500m` for 500 CPUs; 0 if it is plausible."""
+    if resource == "cpu" and request >= 50_000:
+        return request // 1000
+    if resource == "memory" and request >= 32 << 30:
+        return request // 1024
+    return 0
+
+
+def _fitting_requests(template: Template, resource: str, request: int, capacity: _Capacity) -> list[int]:
+    """Return rounded requests that leave room for twice the replicas: in the cluster, and on its emptiest node."""
+    if resource not in ("cpu", "memory", "ephemeral-storage"):
+        return []
+    step = 50 if resource == "cpu" else 64 << 20
+    pods = 2 * field(template.owner, "spec.replicas", 1) or 1
+    share = min(request // 2, capacity.largest // 2, capacity.total // pods)
+    return [amount // step * step for amount in (share, capacity.free // pods)]
 
 
 def _request(container: Container, resource: str) -> int:
@@ -268,35 +358,50 @@ def _without_surge(template: Template) -> list[Any]:
     return [guess(fix_text("surge"), template.change({}, **_no_surge(template)))] if has_surge else []
 
 
-def _preempted(template: Template, pod: Any, resource: str) -> list[Finding]:
+def _preempted(template: Template, pod: Pod, resource: str) -> list[Finding]:
     """Return a diagnosis that names the higher-priority workload that preempted this one's Pods."""
-    view, name = template.view, template.owner.metadata.name
-    events = [one for one in view.all_events if one.reason == "Preempted" and one.involvedObject.name.startswith(name)]
-    if not events:
+    view = template.view
+    preemptors = _preemptors(template, field(pod, "spec.priority", 0))
+    if not preemptors:
         return []
-    bound = (one for one in view.graph.all("Pod") if one.spec.nodeName and not has_ended(one))
-    placed = [one for one in bound if one.metadata.namespace != "kube-system"]
-    # The Events name the preemptors. A new default priority can make the victims' replacements their equals.
-    higher = [one for one in placed if any(one.metadata.uid in (event.message or "") for event in events)]
-    higher = higher or [one for one in placed if (one.spec.priority or 0) > (pod.spec.priority or 0)]
-    rival = max(higher, key=lambda one: amounts(pod_requests(one)).get(resource, 0), default=None)
-    if rival is None:
-        return []
+    rival = max(preemptors, key=lambda one: amounts(pod_requests(one)).get(resource, 0))
     other = Template(view, rival)
     cause = _("the Pods of `{name}` have the higher priority `{priority}`, and took its `{resource}` by preemption")
     cause = cause.format(name=other.owner.metadata.name, priority=rival.spec.priorityClassName, resource=resource)
-    evidence = describe(Key("Node", "", rival.spec.nodeName), rival.metadata.name)
+    evidence = describe(Key("Node", "", rival.spec.nodeName), key_of(rival).name)
     is_default = field(view.graph.get("PriorityClass", "", rival.spec.priorityClassName or ""), "globalDefault")
     detail = _(
         "`{priority}` is the global default, but Pods that are older than this PriorityClass kept their priority."
     )
-    # Suspending a CronJob would not stop the Job that it has already created.
-    jobs = [Key("Job", other.namespace, one.name) for one in rival.metadata.ownerReferences or () if one.kind == "Job"]
-    suspend = (fix(fix_text("preempting-job"), merge(job, {"spec": {"suspend": True}})) for job in jobs)
-    fixes = *suspend, _higher_priority(template, rival.spec.priority or 0), fix(fix_text("preempted"))
+    fixes = *_suspend_job(other), _higher_priority(template, rival.spec.priority or 0), fix(fix_text("preempted"))
     parts = _report(pod), evidence, is_default and detail.format(priority=rival.spec.priorityClassName), *fixes
     lesson = "outage-priority" if is_default else _LESSON
     return [problem(other.owner, f"{other.prefix}.priorityClassName", cause, lesson, *parts)]
+
+
+def _preemptors(template: Template, priority: int) -> list[APIObject]:
+    """Return the Pods that may have preempted the Pods of a workload with some priority."""
+    messages = _preemption_messages(template)
+    if not messages:
+        return []
+    bound = (one for one in template.view.graph.all("Pod") if one.spec.nodeName and not has_ended(one))
+    placed = [one for one in bound if one.metadata.namespace != "kube-system"]
+    # The Events name the preemptors. A new default priority can make the victims' replacements their equals.
+    named = [one for one in placed if any(one.metadata.uid in message for message in messages)]
+    return named or [one for one in placed if field(one, "spec.priority", 0) > priority]
+
+
+def _preemption_messages(template: Template) -> list[str]:
+    events = (one for one in template.view.all_events if one.reason == "Preempted")
+    return [one.message or "" for one in events if one.involvedObject.name.startswith(template.owner.metadata.name)]
+
+
+def _suspend_job(template: Template) -> Iterator[Fix]:
+    """Yield the fix that suspends a Pod's Job. Suspending a CronJob would not stop a Job that it has created."""
+    for owner in template.source.metadata.ownerReferences or ():
+        if owner.kind == "Job":
+            job = Key("Job", template.namespace, owner.name)
+            yield fix(fix_text("preempting-job"), merge(job, {"spec": {"suspend": True}}))
 
 
 def _higher_priority(template: Template, rival: int) -> Fix | None:

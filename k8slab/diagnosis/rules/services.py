@@ -43,21 +43,17 @@ _RELEASE_LABEL = re.compile(r"(?:^|/)(?:track|version|canary|variant|slot|colou?
 
 def service(view: Observer, obj: Any) -> list[Finding]:
     """Return the problems of a Service, such as a wrong selector or port, or Pods that are not ready."""
-    name, graph = obj.metadata.name, view.graph
+    graph = view.graph
     if obj.spec.type == "ExternalName" or not obj.spec.selector:
         return _without_selector(view, obj)
     pods = [pod for pod in graph.pods(obj) if not has_ended(pod)]
-    ready = [pod for pod in pods if is_ready(pod)]
+    ready = list(filter(is_ready, pods))
     workloads = {key_of(graph.workload(pod)): pod for pod in sorted(pods, key=is_ready)}
-    found = [one for key in workloads for one in view.examine(graph.objects[key])]
+    of_workloads = [one for key in workloads for one in view.examine(graph.objects[key])]
     if not ready:
-        symptom = _("the Service `{name}` has no endpoints").format(name=name)
-        causes = [one for one in found if one.level != EXPECTED] if pods else _no_pods(view, obj)
-        return because(symptom, causes) or [waiting(obj, symptom)]
-    servers = [pod for pod in workloads.values() if is_ready(pod)]
-    own = _ports(view, obj, servers) or network_policies.closed_service(view, obj, servers[0])
-    own = problems(own) or _endpoints(view, obj, ready) or nodes.way_to(view, obj, len(ready)) or own
-    found = [*because(_("connections to the Service `{name}` fail").format(name=name), own), *problems(found)]
+        return _no_endpoints(view, obj, pods, of_workloads)
+    servers = list(filter(is_ready, workloads.values()))
+    found = [*_failed_connections(view, obj, servers, ready), *problems(of_workloads)]
     if view.is_asked(obj) and obj.spec.ports and not problems(found):
         found += network_policies.from_namespace(view, obj, servers[0], dns.lookup)
     if obj.spec.ports and not problems(found):
@@ -65,42 +61,76 @@ def service(view: Observer, obj: Any) -> list[Finding]:
     return found + _exposure(view, obj)
 
 
-def _without_selector(view: Observer, obj: Any) -> list[Finding]:
-    name, target = obj.metadata.name, field(obj, "spec.externalName", "")
+def _no_endpoints(view: Observer, obj: Service, pods: list[Pod], of_workloads: list[Finding]) -> list[Finding]:
+    symptom = _("the Service `{name}` has no endpoints").format(name=obj.metadata.name)
+    causes = [one for one in of_workloads if one.level != EXPECTED] if pods else _no_pods(view, obj)
+    return because(symptom, causes) or [waiting(obj, symptom)]
+
+
+def _failed_connections(view: Observer, obj: Service, servers: list[Pod], ready: list[Pod]) -> list[Finding]:
+    """Explain why connections do not reach the ready Pods. ``servers`` has one of them for each workload."""
+    found = _ports(view, obj, servers) or network_policies.closed_service(view, obj, servers[0])
+    found = problems(found) or _endpoints(view, obj, ready) or nodes.way_to(view, obj, len(ready)) or found
+    return because(_("connections to the Service `{name}` fail").format(name=obj.metadata.name), found)
+
+
+def _without_selector(view: Observer, obj: APIObject) -> list[Finding]:
+    return (
+        _wrong_external_name(view, obj)
+        or _unmatched_port_names(view, obj)
+        or _stale_endpoints(view, obj)
+        or _missing_selector(view, obj)
+    )
+
+
+def _wrong_external_name(view: Observer, obj: APIObject) -> list[Finding]:
+    target = field(obj, "spec.externalName", "")
     labels = target.rstrip(".").removesuffix(".cluster.local").split(".")
     if len(labels) == 3 and labels[2] == "svc" and view.graph.is_missing(Key("Service", labels[1], labels[0])):
         cause = _("the namespace `{namespace}` has no Service `{name}`").format(namespace=labels[1], name=labels[0])
-        return [problem(obj, "spec.externalName", cause, "dns", describe(obj, target))]
-    if len(labels) == 2 and view.graph.get("Service", labels[1], labels[0]):
-        cause = _("the `externalName` `{name}` is not a full name, and DNS adds no search domain to it").format(
-            name=target
-        )
-        complete = setting(obj, "spec.externalName", f"{labels[0]}.{labels[1]}.svc.cluster.local")
-        return [problem(obj, "spec.externalName", cause, "dns", describe(obj, target), complete)]
-    if re.fullmatch(r"[\d.]+", target):
+        remedy = None
+    elif len(labels) == 2 and view.graph.get("Service", labels[1], labels[0]):
+        cause = _("the `externalName` `{name}` is not a full name, and DNS adds no search domain to it")
+        cause = cause.format(name=target)
+        remedy = setting(obj, "spec.externalName", f"{labels[0]}.{labels[1]}.svc.cluster.local")
+    elif re.fullmatch(r"[\d.]+", target):
         cause = _("the `externalName` of the Service `{name}` is an IP address, but DNS treats it as a host name")
-        advice = fix(_("Use a host name, or a Service without a selector and an EndpointSlice with that address."))
-        return [problem(obj, "spec.externalName", cause.format(name=name), "dns", describe(obj, target), advice)]
+        cause = cause.format(name=obj.metadata.name)
+        remedy = fix(_("Use a host name, or a Service without a selector and an EndpointSlice with that address."))
+    else:
+        return []
+    return [problem(obj, "spec.externalName", cause, "dns", describe(obj, target), remedy)]
+
+
+def _unmatched_port_names(view: Observer, obj: APIObject) -> list[Finding]:
     wanted = {port.name or "" for port in obj.spec.ports or ()}
     for one in view.slices(obj):
         if one.ports and wanted and not wanted & {port.name or "" for port in one.ports}:
             cause = _("no port of the EndpointSlice `{name}` has the name of a port of its Service")
             rename = fix(_("Give the ports the same name."), patch(one, {"ports[0].name": min(wanted)}))
             return [problem(one, "ports", cause.format(name=one.metadata.name), _LESSON, describe(obj, "Port"), rename)]
+    return []
+
+
+def _stale_endpoints(view: Observer, obj: APIObject) -> list[Finding]:
     for number, replies in manual_replies(view, obj).items():
         if not all(one.works for one in replies):
             cause = _(
                 "requests to the port {port} of the Service `{name}` fail, whose endpoints no selector keeps up to date"
             )
+            cause = cause.format(port=number, name=obj.metadata.name)
             advice = fix(_("Correct the addresses and ports in its EndpointSlice, or give it a selector."))
-            return [problem(obj, "", cause.format(port=number, name=name), _LESSON, describe(obj, "Endpoints"), advice)]
-    if target or view.slices(obj) or not view.graph.knows("EndpointSlice") or name == "kubernetes":
+            return [problem(obj, "", cause, _LESSON, describe(obj, "Endpoints"), advice)]
+    return []
+
+
+def _missing_selector(view: Observer, obj: APIObject) -> list[Finding]:
+    name = obj.metadata.name
+    if obj.spec.externalName or view.slices(obj) or not view.graph.knows("EndpointSlice") or name == "kubernetes":
         return []
-    cause = _("the Service `{name}` has no endpoints, because it has no selector and no EndpointSlice").format(
-        name=name
-    )
+    cause = _("the Service `{name}` has no endpoints, because it has no selector and no EndpointSlice")
     _pod, selector, use = reselection(view, obj, {"app": name})
-    found = problem(obj, "spec.selector", cause, _LESSON, describe(obj, "Selector", "Endpoints"), use)
+    found = problem(obj, "spec.selector", cause.format(name=name), _LESSON, describe(obj, "Selector", "Endpoints"), use)
     return [found.note(unless=bool(selector) or view.target is not None)]
 
 
@@ -123,34 +153,46 @@ def _intended_pods(view: Observer, obj: Service, selector: Mapping[str, str]) ->
     Return that Pod or None, a corrected selector, and whether a name or a label shows that the guess is right.
     """
     best: tuple[tuple[bool, float], Any, dict[str, str]] = ((False, 0.55), None, {})
-    ports, name = {one.targetPort for one in field(obj, "spec.ports", ())}, obj.metadata.name
+    name = obj.metadata.name
     pods = similar_pods(view.graph, obj.metadata.namespace, [name, *selector.values()])
-    spelled: list[dict[str, str]] = []
+    respelled: list[dict[str, str]] = []
     for pod in pods:
-        own, actual = view.graph.workload(pod).metadata.name, pod.metadata.labels or {}
+        workload, actual = view.graph.workload(pod).metadata.name, pod.metadata.labels or {}
         score, labels = corrected_labels(selector, actual)
-        score += max(similarity(own, name) - 0.5, 0) + 0.2 * any(
-            one.containerPort in ports for one in declared_ports(pod.spec)
-        )
+        score += max(similarity(workload, name) - 0.5, 0) + 0.2 * _declares_target_port(pod, obj)
         score += 0.6 * (len(pods) == 1)
-        # Another value of a further label, as in `env: prod`, may mark another application with the same name.
-        is_spelled = all(any(is_misspelling(value, one) for one in actual.values()) for value in selector.values())
-        differs = any(
-            len(selector) > 1 or not key.endswith(("app", "name", "run")) or is_variant(value, actual[key])
-            for key, value in selector.items()
-            if key in actual and not is_misspelling(value, actual[key])
-        )
-        is_evident = (is_spelled and bool(selector)) or (is_misspelling(own, name) and not differs)
-        spelled += [labels] if is_spelled else []
+        is_evident = is_misspelling(workload, name) and not _is_other_application(selector, actual)
+        if selector and _misspells_labels(selector, actual):
+            is_evident = True
+            respelled.append(labels)
         if (is_evident, score) > best[0]:
             best = (is_evident, score), pod, Template(view, pod).labels or labels
     (is_evident, _score), pod, labels = best
-    if selector and len(spelled) > 1:
+    if len(respelled) > 1:
         # The corrected selector may be meant for several workloads, such as a stable and a canary Deployment.
-        if spelled[0] and all(one == spelled[0] for one in spelled):
-            return pod, spelled[0], True
+        if respelled[0] and all(one == respelled[0] for one in respelled):
+            return pod, respelled[0], True
         is_evident = is_misspelling(view.graph.workload(pod).metadata.name, name)
     return pod, labels, is_evident
+
+
+def _declares_target_port(pod: Pod, obj: Service) -> bool:
+    targets = {one.targetPort for one in field(obj, "spec.ports", ())}
+    return any(one.containerPort in targets for one in declared_ports(pod.spec))
+
+
+def _misspells_labels(selector: Mapping[str, str], labels: Mapping[str, str]) -> bool:
+    """Check whether each value of a selector is the value of some label, apart from its spelling."""
+    return all(any(is_misspelling(value, one) for one in labels.values()) for value in selector.values())
+
+
+def _is_other_application(selector: Mapping[str, str], labels: Mapping[str, str]) -> bool:
+    """Check whether a label such as `env: prod` may mark another application that has the same name."""
+    return any(
+        len(selector) > 1 or not key.endswith(("app", "name", "run")) or is_variant(value, labels[key])
+        for key, value in selector.items()
+        if key in labels and not is_misspelling(value, labels[key])
+    )
 
 
 def _no_pods(view: Observer, obj: Any) -> list[Finding]:
@@ -196,48 +238,98 @@ def _ports(view: Observer, obj: Any, servers: list[Any]) -> list[Finding]:
     return []
 
 
-def _port(view: Observer, obj: Any, path: str, pod: Any) -> Finding | None:
+class _PortMapping:
+    """One port of a Service, and the ports of a Pod behind it.
+
+    Attributes:
+        number: The target port, or None if the Pod has no port with its name.
+        declared: The numbers of the Pod's container ports.
+        listeners: The ports on which the Pod listens, with their addresses, or None if they are unknown.
+    """
+
+    def __init__(self, view: Observer, obj: APIObject, path: str, pod: Pod) -> None:
+        self.view, self.service = view, obj
+        self.path, self.pod = path, pod
+        self.port = field(obj, path)
+        self.number = target_port(self.port, pod)
+        self.declared = [one.containerPort for one in declared_ports(pod.spec)]
+        self.listeners = view.listeners(pod)
+
+    def problem(self, name: str, cause: str, values: list[Any], *details: str) -> Finding:
+        """Return a finding that blames a field of the Service's port, with fixes for the most likely values."""
+        place = f"{self.path}.{name}"
+        # Of several ports, the one that resembles the Service's own is meant. Another may be for administrators.
+        alike = [one for one in values if one == self.port.port or is_mistyped(one, self.port.targetPort)]
+        meant = alike or [one for one in values if [one] in (self.declared, values)]
+        uses = (choice(str(one), bool(meant), setting(self.service, place, one)) for one in (meant or values)[:2])
+        evidence = describe(self.service, "Port:", "Endpoints")
+        return problem(self.service, place, cause, _LESSON, *details, evidence, *uses)
+
+
+def _port(view: Observer, obj: APIObject, path: str, pod: Pod) -> Finding | None:
     """Return the mismatch between one Service port and a Pod's ports, or None.
 
     The ports on which the Pod listens count if they are known, and its declared ports otherwise.
     """
-    port, listeners, declared = field(obj, path), view.listeners(pod), declared_ports(pod.spec)
-    number, evidence = target_port(port, pod), describe(obj, "Port:", "Endpoints")
-    numbers = [one.containerPort for one in declared]
-
-    def wrong(name: str, cause: str, values: list[Any], *details: str) -> Finding:
-        place = f"{path}.{name}"
-        # Of several ports, the one that resembles the Service's own is meant. Another may be for administrators.
-        alike = [one for one in values if one == port.port or is_mistyped(one, port.targetPort)]
-        meant = alike or [one for one in values if [one] in (numbers, values)]
-        uses = (choice(str(one), bool(meant), setting(obj, place, one)) for one in (meant or values)[:2])
-        return problem(obj, place, cause, _LESSON, *details, evidence, *uses)
-
-    if number is None:
-        named = [one.name for one in declared if one.name]
-        cause = _("its `targetPort` is the name `{port}`, which no port of the Pods has").format(port=port.targetPort)
-        detail = _("The application's ports are {ports}.").format(ports=listed(named)) if named else ""
-        found = wrong("targetPort", cause, named or [*(listeners or numbers)], detail)
-        return assuming(view, pod, "", found, Fact.PORTS) if listeners and not named else found
-    # Only TCP listeners are visible, and a DNS server also listens on UDP.
-    protocols = [one.protocol or "TCP" for one in declared if one.containerPort == number]
-    protocols = protocols or (["TCP"] if number in (listeners or ()) and number != 53 else [])
-    if protocols and (port.protocol or "TCP") not in protocols:
-        cause = _("it forwards {protocol}, but the Pods use {actual} on the port {port}")
-        found = wrong("protocol", cause.format(protocol=port.protocol, actual=protocols[0], port=number), protocols)
-        known = (view.knowledge(pod, one.name) for one in pod.spec.containers)
-        # Without a declaration, a port that is only assumed says nothing about its protocol.
-        return None if number not in numbers and any(one and one.assumes(Fact.PORTS) for one in known) else found
-    if listeners is None and numbers and number not in numbers and view.is_asked(obj):
-        cause = _("its `targetPort` is {port}, but the Pods declare only {ports}")
-        return wrong("targetPort", cause.format(port=number, ports=listed(numbers)), numbers)
-    if listeners is None or port.protocol != "TCP" or (obj.spec.clusterIP == "None" and not listeners):
+    mapping = _PortMapping(view, obj, path, pod)
+    if mapping.number is None:
+        return _unknown_port_name(mapping)
+    protocols = _target_protocols(mapping)
+    if protocols and (mapping.port.protocol or "TCP") not in protocols:
+        return _wrong_protocol(mapping, protocols)
+    if mapping.listeners is None:
+        return _undeclared_port(mapping)
+    if mapping.port.protocol != "TCP" or (obj.spec.clusterIP == "None" and not mapping.listeners):
         return None
-    if listeners and number not in listeners and not view.status(pod, number):
-        cause = _("its `targetPort` is {port}, but the Pods listen on {ports}")
-        found = wrong("targetPort", cause.format(port=port.targetPort, ports=listed(listeners)), [*listeners])
-        return assuming(view, pod, "", found, Fact.PORTS, str(number))
-    return _no_server(Template(view, pod), obj, number, listeners)
+    return _closed_port(mapping) or _no_server(Template(view, pod), obj, mapping.number, mapping.listeners)
+
+
+def _unknown_port_name(mapping: _PortMapping) -> Finding:
+    cause = _("its `targetPort` is the name `{port}`, which no port of the Pods has")
+    cause = cause.format(port=mapping.port.targetPort)
+    if named := [one.name for one in declared_ports(mapping.pod.spec) if one.name]:
+        detail = _("The application's ports are {ports}.").format(ports=listed(named))
+        return mapping.problem("targetPort", cause, named, detail)
+    if mapping.listeners:
+        found = mapping.problem("targetPort", cause, list(mapping.listeners))
+        return assuming(mapping.view, mapping.pod, "", found, Fact.PORTS)
+    return mapping.problem("targetPort", cause, mapping.declared)
+
+
+def _target_protocols(mapping: _PortMapping) -> list[str]:
+    """Return the protocols that the Pod is known to use on the target port."""
+    if mapping.number in mapping.declared:
+        ports = declared_ports(mapping.pod.spec)
+        return [one.protocol or "TCP" for one in ports if one.containerPort == mapping.number]
+    # Only TCP listeners are visible, and a DNS server also listens on UDP.
+    return ["TCP"] if mapping.number in (mapping.listeners or ()) and mapping.number != 53 else []
+
+
+def _wrong_protocol(mapping: _PortMapping, protocols: list[str]) -> Finding | None:
+    known = (mapping.view.knowledge(mapping.pod, one.name) for one in mapping.pod.spec.containers)
+    # Without a declaration, a port that is only assumed says nothing about its protocol.
+    if mapping.number not in mapping.declared and any(one and one.assumes(Fact.PORTS) for one in known):
+        return None
+    cause = _("it forwards {protocol}, but the Pods use {actual} on the port {port}")
+    cause = cause.format(protocol=mapping.port.protocol, actual=protocols[0], port=mapping.number)
+    return mapping.problem("protocol", cause, protocols)
+
+
+def _undeclared_port(mapping: _PortMapping) -> Finding | None:
+    if not mapping.declared or mapping.number in mapping.declared or not mapping.view.is_asked(mapping.service):
+        return None
+    cause = _("its `targetPort` is {port}, but the Pods declare only {ports}")
+    cause = cause.format(port=mapping.number, ports=listed(mapping.declared))
+    return mapping.problem("targetPort", cause, mapping.declared)
+
+
+def _closed_port(mapping: _PortMapping) -> Finding | None:
+    if not mapping.listeners or mapping.number in mapping.listeners or mapping.view.status(mapping.pod, mapping.number):
+        return None
+    cause = _("its `targetPort` is {port}, but the Pods listen on {ports}")
+    cause = cause.format(port=mapping.port.targetPort, ports=listed(mapping.listeners))
+    found = mapping.problem("targetPort", cause, list(mapping.listeners))
+    return assuming(mapping.view, mapping.pod, "", found, Fact.PORTS, str(mapping.number))
 
 
 def _no_server(template: Template, obj: Any, number: int, listeners: dict[int, str]) -> Finding | None:

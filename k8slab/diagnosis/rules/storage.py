@@ -12,7 +12,7 @@ from k8slab.analysis.assumptions import assuming
 from k8slab.analysis.commands import choice, describe, fix, guess, kubectl, listing, merge, patch, shown, try_other
 from k8slab.analysis.databases import find_database
 from k8slab.analysis.fields import field, matches
-from k8slab.analysis.findings import Finding, because, expected, problem, problems, waiting
+from k8slab.analysis.findings import Evidence, Finding, Fix, because, expected, problem, problems, waiting
 from k8slab.analysis.graph import Key, key_of, named_by
 from k8slab.analysis.near_misses import absence, closest, is_misspelling, is_only_spelling, listed, names, not_found
 from k8slab.analysis.observer import Observer
@@ -50,52 +50,93 @@ def _users(view: Observer, obj: PersistentVolumeClaim) -> list[Any]:
     return [pod for pod in pods if key_of(obj) in (one.target for one in named_by(pod))]
 
 
-def _unbound(view: Observer, obj: Any) -> list[Finding]:
-    graph, wanted = view.graph, obj.spec.storageClassName or ""
-    storage_class, evidence = graph.get("StorageClass", "", wanted), describe(obj, "Warning", "Normal")
-    if obj.spec.volumeName and graph.is_missing(key := Key("PersistentVolume", "", obj.spec.volumeName)):
-        cause = not_found(key)
-        return [problem(obj, "spec.volumeName", cause, _LESSON, *absence(graph, key), evidence, listing(key.kind, ""))]
+def _unbound(view: Observer, obj: APIObject) -> list[Finding]:
+    """Explain why a claim has no volume."""
+    wanted = obj.spec.storageClassName or ""
+    storage_class = view.graph.get("StorageClass", "", wanted)
+    if found := _missing_volume(view, obj):
+        return found
     if field(storage_class, "volumeBindingMode") == "WaitForFirstConsumer" and not _users(view, obj):
         return [expected(obj, _("its StorageClass `{name}` binds it only when a Pod uses it").format(name=wanted))]
-    is_static = (
-        storage_class is None or storage_class.provisioner == "kubernetes.io/no-provisioner" or obj.spec.volumeName
-    )
-    offered = [one for one in graph.all("PersistentVolume") if obj.spec.volumeName in (None, "", one.metadata.name)]
-    free = (one for one in offered if obj.spec.volumeName or field(one, "status.phase") != "Bound")
-    rated = [[*_mismatches(obj, one)] for one in free]
-    if is_static and rated and len(best := min(rated, key=len)) <= (2 if storage_class or not wanted else 1):
-        return best
-    classes, default = names(graph, "StorageClass"), default_class(graph.all("StorageClass"))
-    other = closest(wanted, classes) or field(default, "metadata.name") or next(iter(classes), "")
-    use = other and other != wanted and try_other("StorageClass", other, patch(obj, {"spec.storageClassName": other}))
-    use = use and choice(other, is_only_spelling(wanted, other, classes), use)
-    parts = (evidence, listing("StorageClass", "", other), use)
     if storage_class is None:
-        key = Key("StorageClass", "", wanted)
-        cause = _("the {kind} `{name}` does not exist").format(kind=key.kind, name=wanted)
-        if not wanted:
-            cause = _("it has no StorageClass, and no PersistentVolume without one is available")
-        advice = fix(_("Name a StorageClass that exists, or create a matching PersistentVolume."))
-        return [problem(obj, "spec.storageClassName", cause, _LESSON, *absence(graph, key), *parts, advice)]
-    if is_static:
-        cause = _("its StorageClass `{name}` creates no volumes, and no matching PersistentVolume is available").format(
-            name=wanted
-        )
-        advice = fix(_("Create a matching PersistentVolume."))
-        return [problem(obj, "spec.storageClassName", cause, _LESSON, *parts, advice)]
+        mismatches = _closest_volume(view, obj, max_mismatches=1 if wanted else 2)
+        return [_missing_class(view, obj, wanted)] if mismatches is None else mismatches
+    if storage_class.provisioner == "kubernetes.io/no-provisioner" or obj.spec.volumeName:
+        mismatches = _closest_volume(view, obj, max_mismatches=2)
+        return [_no_static_volume(view, obj, wanted)] if mismatches is None else mismatches
+    return _missing_provisioner(view, obj, storage_class) or _unsupported_access_mode(view, obj)
+
+
+def _claim_events(obj: APIObject) -> Evidence:
+    return describe(obj, "Warning", "Normal")
+
+
+def _missing_volume(view: Observer, obj: APIObject) -> list[Finding]:
+    key = Key("PersistentVolume", "", obj.spec.volumeName)
+    if not key.name or not view.graph.is_missing(key):
+        return []
+    parts = *absence(view.graph, key), _claim_events(obj), listing(key.kind, "")
+    return [problem(obj, "spec.volumeName", not_found(key), _LESSON, *parts)]
+
+
+def _closest_volume(view: Observer, obj: APIObject, max_mismatches: int) -> list[Finding] | None:
+    """Return the mismatches of the available volume that fits a claim best, or None if no volume comes close."""
+    every = view.graph.all("PersistentVolume")
+    if obj.spec.volumeName:
+        candidates = [one for one in every if one.metadata.name == obj.spec.volumeName]
+    else:
+        candidates = [one for one in every if field(one, "status.phase") != "Bound"]
+    best = min((list(_mismatches(obj, one)) for one in candidates), key=len, default=None)
+    return best if best is not None and len(best) <= max_mismatches else None
+
+
+def _other_class(view: Observer, obj: APIObject) -> list[Evidence | Fix]:
+    """Return the evidence for a claim's unusable StorageClass, and the fix that uses another class if there is one."""
+    wanted = obj.spec.storageClassName or ""
+    classes = names(view.graph, "StorageClass")
+    default = default_class(view.graph.all("StorageClass"))
+    other = closest(wanted, classes) or field(default, "metadata.name") or next(iter(classes), "")
+    parts: list[Evidence | Fix] = [_claim_events(obj), listing("StorageClass", "", other)]
+    if other and other != wanted:
+        use = try_other("StorageClass", other, patch(obj, {"spec.storageClassName": other}))
+        parts.append(choice(other, is_only_spelling(wanted, other, classes), use))
+    return parts
+
+
+def _missing_class(view: Observer, obj: APIObject, name: str) -> Finding:
+    if name:
+        cause = _("the {kind} `{name}` does not exist").format(kind="StorageClass", name=name)
+    else:
+        cause = _("it has no StorageClass, and no PersistentVolume without one is available")
+    details = absence(view.graph, Key("StorageClass", "", name))
+    advice = fix(_("Name a StorageClass that exists, or create a matching PersistentVolume."))
+    return problem(obj, "spec.storageClassName", cause, _LESSON, *details, *_other_class(view, obj), advice)
+
+
+def _no_static_volume(view: Observer, obj: APIObject, name: str) -> Finding:
+    cause = _("its StorageClass `{name}` creates no volumes, and no matching PersistentVolume is available")
+    advice = fix(_("Create a matching PersistentVolume."))
+    return problem(obj, "spec.storageClassName", cause.format(name=name), _LESSON, *_other_class(view, obj), advice)
+
+
+def _missing_provisioner(view: Observer, obj: APIObject, storage_class: APIObject) -> list[Finding]:
     is_waiting = view.warnings(obj, "ExternalProvisioning") and not view.warnings(obj, "Provisioning")
-    if is_waiting and not view.is_new(obj, 30):
-        cause = _("the provisioner `{provisioner}` of the StorageClass `{name}` is not running")
-        cause = cause.format(provisioner=storage_class.provisioner, name=wanted)
-        advice = fix(_("Install that provisioner, or use another StorageClass."))
-        return [problem(storage_class, "provisioner", cause, _LESSON, *parts, advice)]
-    if "ReadWriteMany" in obj.spec.accessModes and (failures := view.warnings(obj, "ProvisioningFailed")):
-        cause = _("its controller reports: {message}").format(message=failures[0])
-        text = _("Request `ReadWriteOnce`, or use a StorageClass for shared volumes.")
-        once = fix(text, patch(obj, {"spec.accessModes": ["ReadWriteOnce"]}))
-        return [problem(obj, "spec.accessModes", cause, _LESSON, evidence, once)]
-    return []
+    if not is_waiting or view.is_new(obj, 30):
+        return []
+    cause = _("the provisioner `{provisioner}` of the StorageClass `{name}` is not running")
+    cause = cause.format(provisioner=storage_class.provisioner, name=storage_class.metadata.name)
+    advice = fix(_("Install that provisioner, or use another StorageClass."))
+    return [problem(storage_class, "provisioner", cause, _LESSON, *_other_class(view, obj), advice)]
+
+
+def _unsupported_access_mode(view: Observer, obj: APIObject) -> list[Finding]:
+    failures = view.warnings(obj, "ProvisioningFailed")
+    if "ReadWriteMany" not in obj.spec.accessModes or not failures:
+        return []
+    cause = _("its controller reports: {message}").format(message=failures[0])
+    text = _("Request `ReadWriteOnce`, or use a StorageClass for shared volumes.")
+    once = fix(text, patch(obj, {"spec.accessModes": ["ReadWriteOnce"]}))
+    return [problem(obj, "spec.accessModes", cause, _LESSON, _claim_events(obj), once)]
 
 
 def _mismatches(obj: Any, volume: Any) -> Iterator[Finding]:

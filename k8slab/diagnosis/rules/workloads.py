@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from k8slab.analysis.commands import create, describe, fix, kubectl, listing, merge, shown
 from k8slab.analysis.fields import condition, field
@@ -18,6 +18,10 @@ from k8slab.api.ownership import is_controlled_by
 from k8slab.api.taints import untolerated
 from k8slab.diagnosis.rules import admission, control_plane, overload, scheduling
 from k8slab.i18n import _
+
+if TYPE_CHECKING:
+    from k8slab.api.core_v1 import Pod
+    from k8slab.api.object_types import APIObject
 
 
 def of_pods(view: Observer, pods: list[Any]) -> list[Finding]:
@@ -47,31 +51,58 @@ def replicated(view: Observer, workload: Any) -> list[Finding]:
     return [*found, *_rollout(view, workload), *_headless_service(view, workload)]
 
 
-def _with_replicas(view: Observer, workload: Any, desired: int) -> list[Finding]:
-    everything = view.graph.pods(workload)
+def _with_replicas(view: Observer, workload: APIObject, desired: int) -> list[Finding]:
     creator = max(view.graph.owned(workload, "ReplicaSet"), key=revision, default=workload)
-    pods = [pod for pod in everything if not has_ended(pod) and not pod.metadata.deletionTimestamp]
+    pods = list(filter(_is_active, view.graph.pods(workload)))
     newest = [pod for pod in pods if is_controlled_by(pod, creator)]
     ready = sum(map(is_ready, pods))
-    evicted = [pod for pod in everything if is_controlled_by(pod, creator) and _will_fail_again(pod, ready < desired)]
     # The failures of an old revision do not count, because its Pods are being replaced.
-    found = of_pods(view, [*(newest or pods), *evicted[-1:]])
-    # A terminating Pod is not the cause if its replacement has a node, and fails because of the workload's template.
-    if not (all(pod.spec.nodeName for pod in pods) and any(one.key == key_of(workload) for one in problems(found))):
-        found += of_pods(view, [pod for pod in everything if pod.metadata.deletionTimestamp])
+    found = of_pods(view, [*(newest or pods), *_last_evicted(view, workload, creator, ready < desired)])
+    found += _terminating_pods(view, workload, pods, found)
     is_short = len(newest) < (desired if creator is workload else field(creator, "spec.replicas", 0))
     if is_short and not (workload.kind == "StatefulSet" and problems(found)):
-        refusals = admission.rejected(view, creator)
-        found = [*(replace(one, affected=(key_of(creator), *one.affected)) for one in refusals), *found]
+        found = [*_rejected_pods(view, creator), *found]
     is_updated = len(newest) == len(pods) or field(workload, "spec.paused")
     if ready >= desired and is_updated and not is_short:
         return found
-    names = {"kind": workload.kind, "name": workload.metadata.name, "ready": ready, "desired": desired}
-    symptom = _("the {kind} `{name}` has {ready} of {desired} Pods ready").format(**names)
+    symptom = _replicas_symptom(workload, ready, desired)
+    return because(symptom, _unexpected(view, creator, found)) or [waiting(workload, symptom)]
+
+
+def _is_active(pod: Pod) -> bool:
+    return not has_ended(pod) and not pod.metadata.deletionTimestamp
+
+
+def _last_evicted(view: Observer, workload: APIObject, creator: APIObject, lacks_replicas: bool) -> list[Pod]:
+    """Return at most one ended Pod of the newest revision whose replacement will fail in the same way."""
+    own = (pod for pod in view.graph.pods(workload) if is_controlled_by(pod, creator))
+    return [pod for pod in own if _will_fail_again(pod, lacks_replicas)][-1:]
+
+
+def _terminating_pods(
+    view: Observer, workload: APIObject, active: list[APIObject], found: list[Finding]
+) -> list[Finding]:
+    # A terminating Pod is not the cause if its replacement has a node, and fails because of the workload's template.
+    if all(pod.spec.nodeName for pod in active) and any(one.key == key_of(workload) for one in problems(found)):
+        return []
+    return of_pods(view, [pod for pod in view.graph.pods(workload) if pod.metadata.deletionTimestamp])
+
+
+def _rejected_pods(view: Observer, creator: APIObject) -> list[Finding]:
+    return [replace(one, affected=(key_of(creator), *one.affected)) for one in admission.rejected(view, creator)]
+
+
+def _unexpected(view: Observer, creator: APIObject, found: list[Finding]) -> list[Finding]:
+    """Return the findings that can explain missing replicas. Without any, examine the controller."""
+    return [one for one in found if one.level != EXPECTED] or control_plane.idle_controller(view, creator)
+
+
+def _replicas_symptom(workload: APIObject, ready: int, desired: int) -> str:
     if ready >= desired:
-        symptom = _("the rollout of the {kind} `{name}` is not finished").format(**names)
-    found = [one for one in found if one.level != EXPECTED] or control_plane.idle_controller(view, creator)
-    return because(symptom, found) or [waiting(workload, symptom)]
+        text = _("the rollout of the {kind} `{name}` is not finished")
+    else:
+        text = _("the {kind} `{name}` has {ready} of {desired} Pods ready")
+    return text.format(kind=workload.kind, name=workload.metadata.name, ready=ready, desired=desired)
 
 
 def _will_fail_again(pod: Any, is_short: bool) -> bool:
