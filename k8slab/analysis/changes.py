@@ -20,13 +20,39 @@ Edits = Mapping[Key, Mapping[str, Any] | None]
 
 
 class Change:
-    """The edits that have been collected for the objects of a cluster."""
+    """The edits that have been collected for the objects of a cluster.
 
-    def __init__(self, graph: Graph, edits: Iterable[Edits] = ()) -> None:
+    ``questions`` has an entry for each of the ``edits``: what the user must confirm before making it, or "".
+    """
+
+    def __init__(self, graph: Graph, edits: Iterable[Edits] = (), questions: Iterable[str] = ()) -> None:
         self._graph = graph
+        edits = list(edits)
+        self._sources = list(zip(edits, questions, strict=False))
         self.edits: dict[Key, dict[str, Any] | None] = {}
         for key, values in (pair for one in edits for pair in one.items()):
             self.edits[key] = None if values is None else {**(self.edits.get(key) or {}), **values}
+
+    def by_questions(self) -> dict[tuple[str, ...], Change]:
+        """Split the change by the questions on which its fields depend. The part without questions comes first."""
+        parts: dict[tuple[str, ...], list[Edits]] = {(): []}
+        for key, values in self.edits.items():
+            if values is None:
+                parts[()].append({key: None})
+            for path, value in (values or {}).items():
+                parts.setdefault(self._questions(key, path, value), []).append({key: {path: value}})
+        return {questions: Change(self._graph, edits) for questions, edits in parts.items()}
+
+    def _questions(self, key: Key, path: str, value: object) -> tuple[str, ...]:
+        """Return the questions of all edits of a field, or none if an edit without a question sets the same value."""
+        found = []
+        for edits, question in self._sources:
+            values = edits.get(key) or {}
+            if path in values and question:
+                found.append(question)
+            elif path in values and values[path] == value:
+                return ()
+        return tuple(dict.fromkeys(found))
 
     def commands(self) -> Iterator[str]:
         """Yield the commands that make the change."""

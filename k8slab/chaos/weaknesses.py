@@ -80,7 +80,7 @@ class Weaknesses:
         return [one for one in self._causes if one.edits and one not in self._dropped]
 
     def _change(self, causes: list[Cause]) -> Change:
-        return Change(self._app.graph, (one.edits for one in causes))
+        return Change(self._app.graph, (one.edits for one in causes), map(_question, causes))
 
     def _changed(self, causes: list[Cause]) -> Application | None:
         """Return the application with the fixes for some causes, or None if it does not work with them."""
@@ -225,6 +225,11 @@ def _about(text: str, names: Iterable[str]) -> str:
     first, *others = dict.fromkeys(names)
     text = text.replace("`{name}`", _("each of them") if others else f"`{first}`")
     return text[:1].upper() + text[1:]
+
+
+def _question(cause: Cause) -> str:
+    """Return a cause's question and the advice that depends on it, or ""."""
+    return _about(f"{cause.question} {cause.advice}", [cause.name]) if cause.question else ""
 
 
 def _advice(causes: list[Cause]) -> str:
