@@ -18,8 +18,13 @@ if TYPE_CHECKING:
 _HOST = r"(?P<host>[a-zA-Z][\w.-]*\w|127\.0\.0\.1)"
 _OPTIONS = r"(?: +-\S+(?: +\d+| +-(?= ))?)*"
 _URL = re.compile(rf"\b(?P<scheme>[a-z]+)://(?:[^/\s]*@)?{_HOST}(?::(?P<port>\d+))?(?![\w$({{-])")
-_PAIR = re.compile(rf"(?<![\w./:@$-]){_HOST}:(?P<port>\d{{2,5}})(?![\w.:])")
+#: The start of an address that socat connects to, as in `TCP:db:5432`.
+_SOCAT_TARGET = r"\b(?i:(?:tcp[46]?|openssl|ssl)(?:-connect)?):"
+#: socat's `TCP-LISTEN:80` only looks like a host and a port.
+_SOCAT_LISTENER = r"(?i:(?:tcp|udp|openssl|ssl)[46]?-l(?:isten)?):"
+_PAIR = re.compile(rf"(?:(?<![\w./:@$-])|{_SOCAT_TARGET})(?!{_SOCAT_LISTENER}){_HOST}:(?P<port>\d{{2,5}})(?![\w.:])")
 _COMMANDS = (
+    re.compile(rf"{_SOCAT_TARGET}{_HOST}:(?P<port>\d+)"),
     re.compile(rf"\bnc{_OPTIONS} +{_HOST} +(?P<port>\d+)"),
     re.compile(rf"\b(?:nslookup|getent hosts|wget|curl){_OPTIONS} +{_HOST}(?![\w:.$-])"),
     re.compile(
@@ -31,7 +36,7 @@ _COMMANDS = (
 #: The text that announces a host in a command line: a URL's start, an option's name, or a network client.
 _BEFORE_HOST = (
     r"(?://|@|(?:host|addr|server|url|uri|endpoint|upstream|backend|broker|connect|target|wait-?for)[\w.-]*[= ]"
-    rf"| -h ?|\b(?:nc|nslookup|getent hosts){_OPTIONS} +|\b(?:wget|curl) +)"
+    rf"|{_SOCAT_TARGET}| -h ?|\b(?:nc|nslookup|getent hosts){_OPTIONS} +|\b(?:wget|curl) +)"
 )
 _UNRESOLVED = re.compile(r"resolve|lookup|bad address|not known|NOTFOUND|NXDOMAIN|no such host", re.IGNORECASE)
 #: The variables whose values only look like a host and a port, such as `postgres:16` or `app:1000`.

@@ -42,6 +42,8 @@ _POD_NAMES = {
     "volumes[].projected.sources[].configMap.name": "ConfigMap",
     "volumes[].projected.sources[].secret.name": "Secret",
     "volumes[].persistentVolumeClaim.claimName": "PersistentVolumeClaim",
+    "resourceClaims[].resourceClaimName": "ResourceClaim",
+    "resourceClaims[].resourceClaimTemplateName": "ResourceClaimTemplate",
     "imagePullSecrets[].name": "Secret",
     "serviceAccountName": "ServiceAccount",
     "priorityClassName": "PriorityClass",

@@ -28,15 +28,17 @@ from k8slab.containers.command_support import programs_in
 from k8slab.errors import K8sLabError
 from k8slab.i18n import _
 from k8slab.kubelet.host.node_answers import Host
+from k8slab.kubelet.pod.container import RUNNING
 from k8slab.kubelet.pod.lifecycle import cannot_start
 from k8slab.network import request_trace
 from k8slab.network.hops import REACHED, Hop
 from k8slab.runtime import crash, node_queries, queries
+from k8slab.runtime.exchange import EMPTY, OTHER, REFUSED
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
     from k8slab.analysis.databases import Database
-    from k8slab.api.core_v1 import Pod, Service
+    from k8slab.api.core_v1 import Event, Pod, Service
 
 #: Seconds after which something that is still starting counts as stuck.
 PATIENCE = 60
@@ -45,6 +47,8 @@ RECENT = 120
 #: A chain of objects that call each other is followed this far.
 _MAX_DEPTH = 24
 _LONGEST_BACKOFF = 330 * SECOND
+#: A container is watched on a fork for at most this many seconds.
+_LONGEST_WATCH = 900
 REJECTION = re.compile(r" is invalid: |\(BadRequest\)|\(Invalid\)")
 
 
@@ -168,6 +172,10 @@ class Observer:
         """Return whether an object is less than `seconds` old."""
         return self.age(obj.metadata.creationTimestamp) < seconds
 
+    def events(self, pod: Pod) -> list[Event]:
+        """Return a Pod's Events, oldest first. Their messages are not masked, so quote `warnings` instead."""
+        return self._events.get(pod.metadata.uid or "", [])
+
     def warnings(self, obj: Any, *reasons: str) -> list[str]:
         """Return the messages of an object's Events with some reasons, or of all its warnings, newest first."""
         events = reversed(self._events.get(obj.metadata.uid, ()))
@@ -276,6 +284,36 @@ class Observer:
         cluster = self._scratch.fork().cluster
         cluster.run_until(partial(_listeners, cluster, pod), _LONGEST_BACKOFF)
         return _listeners(cluster, pod)
+
+    def keeps_running(self, pod: Pod, container: str, seconds: float) -> bool:
+        """Return whether a container is seen to run for some more seconds on a fork; False if it cannot be watched."""
+        if (
+            self.is_quick
+            or seconds > _LONGEST_WATCH
+            or self._container(pod, container) is None
+            or self._scratch is None
+        ):
+            return False
+        fork = self._scratch.fork()
+        requests.stop_loads(fork)
+        fork.cluster.advance(int(seconds * SECOND))
+        now, later = self._container(pod, container), Observer(fork)._container(pod, container)
+        return later is not None and later.state == RUNNING and later.id == now.id
+
+    def is_loopback_only(self, pod: Pod, port: int) -> bool:
+        """Return whether a port refuses a request from outside its Pod, but not one from inside."""
+        return self._status_from_node(pod, port) == REFUSED and self.status(pod, port) != REFUSED
+
+    def is_in_protected_mode(self, pod: Pod, port: int) -> bool:
+        """Return whether a Redis server accepts connections from other Pods, but rejects all their commands."""
+        may_be_redis = self._status_from_node(pod, port) in (EMPTY, OTHER)
+        return may_be_redis and '"DENIED Redis' in requests.ping_redis(self.cluster, pod, port).answer.body
+
+    def _status_from_node(self, pod: Pod, port: int) -> int:
+        key = "status from node", pod.metadata.uid, port
+        if key not in self.cache:
+            self.cache[key] = requests.ask_from_node(self.cluster, pod, port).answer.status
+        return int(self.cache[key])
 
     def status(self, pod: Any, port: int, path: str = "/") -> int:
         """Send a test request to a Pod, without side effects, and return the HTTP status.

@@ -16,6 +16,7 @@ from k8slab.analysis.trial import Trials
 from k8slab.diagnosis.coverage import coverage, failed_tests
 from k8slab.diagnosis.rules import RULES, examine, outages
 from k8slab.diagnosis.rules.connections import errors_of
+from k8slab.diagnosis.withdrawn_images import withdrawn_images
 from k8slab.errors import K8sLabError
 from k8slab.i18n import _
 
@@ -31,9 +32,10 @@ def diagnose(lab: Subject, target: str | None, namespace: str | None, verify: bo
         view = Observer(lab, examine)
         result = _examined(view, _resolve(lab, view, target, namespace or "default") if target else None, namespace)
         table, found = Table(view), [_without_rejected(view, one) for one in result.findings]
+        notes = [*result.notes, *withdrawn_images(view)]
         if not found:
-            is_explained = any(one.is_failure for one in result.notes)
-            notes = [*result.notes, *(() if is_explained else failed_tests(table, namespace))]
+            if not any(one.is_failure for one in result.notes):
+                notes += failed_tests(table, namespace)
             return replace(result, notes=notes, coverage=coverage(table, namespace))
         trials, further = Trials(lab, table, outages, errors_of), list[Finding]()
         for index, one in enumerate(found[:MAX_SHOWN]):
@@ -41,7 +43,7 @@ def diagnose(lab: Subject, target: str | None, namespace: str | None, verify: bo
             if verify and index < MAX_TRIED:
                 found[index], fork = trials.judge(found[index])
                 further += _behind(fork, view.target, namespace, one, [*found, *further]) if fork else ()
-        return replace(result, findings=_assumptions_once([*found, *further]))
+        return replace(result, findings=_assumptions_once([*found, *further]), notes=notes)
 
 
 def _without_rejected(view: Observer, finding: Finding) -> Finding:

@@ -533,3 +533,11 @@ host-path-for-logs:
   replicas: 2
   container: {volumeMounts: [{name: files, mountPath: /srv}]}
   pod: {volumes: [{name: files, hostPath: {path: /data/logs/web}}]}
+missing-resource-claim:
+  pod: {resourceClaims: [{name: gpu, resourceClaimName: card}]}
+  cause: ResourceClaim/card
+  verified: false
+missing-resource-claim-template:
+  pod: {resourceClaims: [{name: gpu, resourceClaimTemplateName: cards}]}
+  cause: ResourceClaimTemplate/cards
+  verified: false

@@ -68,6 +68,18 @@ def ask(cluster: Any, pod: Any, port: int, path: str = "/", host: str = "localho
     return Reply(cluster.cni.reply(pod.status.podIP, request), pod)
 
 
+def ask_from_node(cluster: Any, pod: Any, port: int) -> Reply:
+    """Send a GET request straight to a Pod, with its node's address as the client instead of loopback."""
+    request = HTTPRequest(port=port, tls=port in _TLS_PORTS, client=pod.status.hostIP, unheard=1)
+    return Reply(cluster.cni.reply(pod.status.podIP, request), pod)
+
+
+def ping_redis(cluster: Any, pod: Any, port: int) -> Reply:
+    """Send Redis's command `PING` straight to a Pod, with its node's address as the client."""
+    request = HTTPRequest(protocol="redis", body='{"argv": ["ping"]}', port=port, client=pod.status.hostIP, unheard=1)
+    return Reply(cluster.cni.reply(pod.status.podIP, request), pod)
+
+
 def ask_address(cluster: Any, node: str, address: str, port: int) -> list[Reply]:
     """Send a GET request from a node to each endpoint behind an address, such as a Service's or the node's own.
 

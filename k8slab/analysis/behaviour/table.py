@@ -96,7 +96,10 @@ class Table:
         for address in (one for _path, each in containers(pod.spec) for one in addresses(template, each)):
             port = address.port or field(self._graph.objects.get(address.service), "spec.ports[0].port", 80)
             if address.host not in LOOPBACK and (way := self.view.packet(pod, address.host, port)):
-                yield Row(CALL, key, address.shown), Result(way.arrived)
+                yield (
+                    Row(CALL, key, address.shown),
+                    Result(way.arrived and not refuses_other_pods(self.view, address.service, port)),
+                )
 
     def _service(self, obj: Any) -> Iterator[tuple[Row, Result]]:
         for number, replies in manual_replies(self.view, obj).items():
@@ -109,7 +112,7 @@ class Table:
                 replies = requests.ask_address(self._cluster, ready[0].spec.nodeName, obj.spec.clusterIP, port.port)
             else:
                 asked = ((pod, target_port(port, pod)) for pod in ready[: requests.MAX_ENDPOINTS])
-                replies = [requests.ask(self._cluster, pod, number) for pod, number in asked if number]
+                replies = [requests.ask_from_node(self._cluster, pod, number) for pod, number in asked if number]
             if replies or not ready:
                 yield Row(SERVICE, key_of(obj), str(port.port)), self._result(replies)
 
@@ -178,6 +181,15 @@ class Table:
         """Return the images of some workloads whose programs are not simulated."""
         pods = (pod for key in keys for pod in self.workloads.get(key, ())[:1])
         return [one.image for pod in pods for one in pod.spec.containers if self.view.is_placeholder(pod, one.name)]
+
+
+def refuses_other_pods(view: Observer, key: Key, port: int) -> bool:
+    """Check whether the server behind a Service's port serves only its own Pod, which a packet trace does not show."""
+    service = view.graph.objects.get(key)
+    if service is None or (pod := next(filter(is_ready, view.graph.pods(service)), None)) is None:
+        return False
+    numbers = (target_port(one, pod) for one in service.spec.ports or () if one.port == port)
+    return any(view.is_loopback_only(pod, one) or view.is_in_protected_mode(pod, one) for one in numbers if one)
 
 
 def route_replies(view: Observer, obj: APIObject) -> Iterator[tuple[requests.Route, requests.Reply]]:

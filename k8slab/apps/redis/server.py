@@ -57,6 +57,10 @@ def _plain(reply: Reply) -> Any:
     return [_plain(each) for each in reply] if isinstance(reply, list) else reply
 
 
+def _is_loopback_only(settings: Mapping[str, str]) -> bool:
+    return {*settings["bind"].split()} <= LOOPBACK
+
+
 @dataclass(frozen=True)
 class Redis:
     """A Redis server. `given` has its start-up settings that differ from the defaults, as (name, value) pairs."""
@@ -67,12 +71,17 @@ class Redis:
 
     def answer(self, request: HTTPRequest, site: Site) -> Answer:
         """Answer a command: `request.body` has `argv`, `db` and `auth` as JSON."""
+        if request.client not in ("", *LOOPBACK) and _is_loopback_only(self.settings(site.files)):
+            return Answer(REFUSED)
         if request.protocol == "http" and request.header("Host"):
             return Answer(EMPTY)  # Redis closes connections that send HTTP.
         if request.protocol != "redis":
             return Answer(OTHER)
-        talk = Conversation(self, request, site)
-        return Answer(REFUSED) if talk.far and {*talk.settings["bind"].split()} <= LOOPBACK else talk.run()
+        return Conversation(self, request, site).run()
+
+    def places(self, port: int) -> list[str]:
+        """Return the loopback address if the server was started with no other."""
+        return ["127.0.0.1"] if _is_loopback_only(self.settings({})) else []
 
     def settings(self, files: Mapping[str, str]) -> dict[str, str]:
         """Return the effective configuration."""

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.analysis.addresses import Address, addresses, proxied_paths
 from k8slab.analysis.assumptions import assuming
+from k8slab.analysis.behaviour.table import refuses_other_pods
 from k8slab.analysis.commands import choice, create, fix, guess, listing, logs
 from k8slab.analysis.fields import field
 from k8slab.analysis.findings import Evidence, Finding, because, problem, problems
@@ -202,12 +203,12 @@ def _is_called(view: Observer, pod: Any, address: Address, errors: list[str], is
 
 
 def _connection(template: Template, pod: Pod, address: Address, evidence: Evidence) -> list[Finding]:
-    """Explain why a Pod cannot connect to an address. Return nothing if a test packet arrives."""
+    """Explain why a Pod cannot connect to an address. Return nothing if it can."""
     view, service = template.view, template.view.graph.objects.get(address.service)
     port = address.port or field(service, "spec.ports[0].port", 80)
     trace = view.packet(pod, address.host, port)
     if trace is not None and trace.arrived:
-        return []
+        return problems(view.examine(service)) if refuses_other_pods(view, address.service, port) else []
     if found := dns.client_settings(template, address, evidence):
         return found
     if service is None:

@@ -6,7 +6,7 @@ import re
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
-from k8slab.analysis.addresses import Address
+from k8slab.analysis.addresses import Address, addresses
 from k8slab.analysis.assumptions import assuming
 from k8slab.analysis.behaviour import requests
 from k8slab.analysis.commands import choice, describe, guess, logs
@@ -22,7 +22,7 @@ from k8slab.containers.assumptions import Fact
 from k8slab.diagnosis.rules import client_settings
 from k8slab.diagnosis.rules.configuration import outdated_values
 from k8slab.i18n import _
-from k8slab.runtime.exchange import LOOPBACK
+from k8slab.runtime.exchange import LOOPBACK, NO_ANSWER, NO_NAME, REFUSED
 
 if TYPE_CHECKING:
     from k8slab.api.core_v1 import Pod
@@ -109,6 +109,25 @@ def missing_path(
     cause = _("`{name}` answers the path `{path}` from {setting} with the status 404")
     cause = cause.format(name=service.metadata.name, path=path, setting=setting)
     return [assuming(view, backend, "", problem(value.source, value.path, cause, "debugging", evidence), Fact.KIND)]
+
+
+def unanswered_ports(template: Template, pod: Any) -> list[Finding]:
+    """Return a note if a Pod listens on a port but gives no response there, as a TCP proxy without its target does."""
+    view = template.view
+    # With `hostNetwork`, the open ports include those of the node's other programs.
+    if view.is_quick or pod.spec.hostNetwork or view.is_new(pod, PATIENCE / 3):
+        return []
+    ports = [port for port in view.listeners(pod) or () if view.status(pod, port) in (REFUSED, NO_NAME, NO_ANSWER)]
+    if not ports:
+        return []
+    cause = _("`{name}` listens on {ports}, but a test request there gets no response")
+    cause = cause.format(name=template.owner.metadata.name, ports=listed(ports))
+    targets = [view.mask.log(one.shown) for each in pod.spec.containers for one in addresses(template, each)]
+    if targets:
+        detail = _("It is configured to connect to {addresses}.").format(addresses=listed(targets))
+    else:
+        detail = _("If it is a proxy, check its target. The lab cannot reach servers outside the cluster.")
+    return [template.problem("", cause, "debugging", detail).note()]
 
 
 def host_ports(template: Template, pod: Any) -> list[Finding]:

@@ -14,7 +14,6 @@ from k8slab.analysis.template import ZONE, Template, containers, is_ready, statu
 from k8slab.api import quantity
 from k8slab.api.conditions import is_true
 from k8slab.api.resources import is_sidecar
-from k8slab.api.timestamps import parse
 from k8slab.diagnosis.rules import (
     built_images,
     configuration,
@@ -25,13 +24,13 @@ from k8slab.diagnosis.rules import (
     images,
     probes,
     rbac,
+    restarts,
     scheduling,
     storage,
 )
 from k8slab.diagnosis.rules.control_plane import outages
 from k8slab.i18n import _
 from k8slab.kubelet.pod.static_pods import is_mirror
-from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
     from k8slab.api.core_v1 import Node, Pod
@@ -90,10 +89,7 @@ def _running(template: Template, obj: Any) -> list[Finding]:
     view, found = template.view, connections.outgoing(template, obj)
     is_system = template.namespace == "kube-system"
     if not is_system and not problems(found):
-        found += failed_requests.host_ports(template, obj)
-        is_tested = template.is_asked and not any(one in view.proxies for one in view.services_of(obj))
-        if is_tested and (answers := view.server_errors(obj)):
-            found.append(failed_requests.server_error(template, answers[0].split()[1]))
+        found += _incoming_requests(template, obj)
     if found or not template.is_asked:
         return found
     account = view.graph.get("ServiceAccount", template.namespace, obj.spec.serviceAccountName or "")
@@ -105,6 +101,16 @@ def _running(template: Template, obj: Any) -> list[Finding]:
         or [one.note(unless=not is_server or one.namespace != template.namespace) for one in lookups]
         or (problems(rbac.service_account(view, account)) if account else [])
     )
+
+
+def _incoming_requests(template: Template, obj: Pod) -> list[Finding]:
+    """Send test requests to a ready Pod. An Ingress controller's responses depend on routes, which have other rules."""
+    view, found = template.view, failed_requests.host_ports(template, obj)
+    if any(one in view.proxies for one in view.services_of(obj)):
+        return found
+    if template.is_asked and (answers := view.server_errors(obj)):
+        found.append(failed_requests.server_error(template, answers[0].split()[1]))
+    return found or failed_requests.unanswered_ports(template, obj)
 
 
 def _containers(template: Template, obj: Any) -> list[Finding]:
@@ -148,15 +154,13 @@ def _container(template: Template, obj: Any, container: Any, status: Any, is_ini
 def _failure(view: Observer, obj: Any, status: Any) -> Any:
     """Return a container's terminated state if it failed or is likely to exit again, else None."""
     ended, last = field(status, "state.terminated"), field(status, "lastState.terminated")
+    if not (ended or last) or restarts.was_requested(view, obj, status, ended or last):
+        return None
     if ended:
         return ended if ended.exitCode or (obj.spec.restartPolicy == "Always" and status.restartCount) else None
-    if not last or last.reason == "Unknown":
+    if last.reason == "Unknown":
         return None
-    if not field(status, "state.running"):
-        return last
-    is_repeated = status.restartCount > 1 or last.reason == "OOMKilled" or view.warnings(obj, "Killing")
-    lifetime = (parse(last.finishedAt) - parse(last.startedAt)) / SECOND if last.startedAt and last.finishedAt else 0
-    return last if is_repeated and view.age(status.state.running.startedAt) <= lifetime + 5 else None
+    return last if not field(status, "state.running") or restarts.will_repeat(view, obj, status) else None
 
 
 def _single_zone(template: Template) -> list[str]:

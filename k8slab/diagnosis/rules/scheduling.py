@@ -9,7 +9,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.advice.scheduling import fix_text
-from k8slab.analysis.commands import choice, describe, fix, guess, kubectl, listing, merge
+from k8slab.analysis.commands import choice, describe, fix, guess, kubectl, listing, merge, shown
 from k8slab.analysis.fields import condition, field, matches
 from k8slab.analysis.findings import Finding, Fix, because, problem, problems, waiting
 from k8slab.analysis.graph import Key, Reference, key_of, named_by
@@ -40,6 +40,8 @@ def pending(template: Template, pod: Any) -> list[Finding]:
     """Return the reasons why a Pending Pod is not scheduled to a node."""
     if pod.spec.schedulingGates:
         return [_gated(template, pod)]
+    if found := _missing_resource_claim(template, pod):
+        return found
     unschedulable = condition(pod, "PodScheduled", "False")
     if not unschedulable:
         return _ignored(template, pod)
@@ -53,6 +55,39 @@ def _gated(template: Template, pod: APIObject) -> Finding:
     return template.problem("schedulingGates", cause, _LESSON, describe(pod, "SchedulingGated"), remove)
 
 
+def _missing_resource_claim(template: Template, pod: APIObject) -> list[Finding]:
+    """Find a ResourceClaim that does not exist. The scheduler keeps its Pod out of the queue, without an Event."""
+    view = template.view
+    generated = {one.name for one in field(pod, "status.resourceClaimStatuses", ())}
+    for reference in named_by(pod):
+        key = reference.target
+        if key.kind not in ("ResourceClaim", "ResourceClaimTemplate"):
+            continue
+        entry = field(pod, reference.field.rpartition(".")[0])
+        if entry.name in generated:
+            continue
+        if view.graph.is_missing(key):
+            evidence = shown(kubectl("get", pod, "-o", "yaml"), f"Name: {key.name}")
+            return [configuration.missing(template, _in_template(template, reference), evidence, _LESSON)]
+        if key.kind == "ResourceClaimTemplate" and not view.is_new(pod, 5):
+            symptom = _("no ResourceClaim has been created from the template `{name}`").format(name=key.name)
+            return because(symptom, _claim_not_created(template, pod))
+    return []
+
+
+def _claim_not_created(template: Template, pod: Pod) -> list[Finding]:
+    reason = "FailedResourceClaimCreation"
+    if failures := template.view.warnings(pod, reason):
+        cause = _("its controller reports: {message}").format(message=failures[0])
+        return [template.problem("resourceClaims", cause, _LESSON, describe(pod, reason))]
+    return control_plane.silent(template.view, "kube-controller-manager", "resourceclaim")
+
+
+def _in_template(template: Template, reference: Reference) -> Reference:
+    """Return a Pod's reference with the path that it has in the Pod's workload."""
+    return reference._replace(field=template.prefix + reference.field.removeprefix("spec"))
+
+
 def _volume_claims(pod: Pod) -> list[Reference]:
     return [one for one in named_by(pod) if one.target.kind == "PersistentVolumeClaim"]
 
@@ -61,8 +96,7 @@ def _unusable_volume_claim(template: Template, pod: Pod) -> list[Finding]:
     view = template.view
     for reference in _volume_claims(pod):
         if view.graph.is_missing(reference.target):
-            in_template = reference._replace(field=template.prefix + reference.field.removeprefix("spec"))
-            return [configuration.missing(template, in_template, _report(pod))]
+            return [configuration.missing(template, _in_template(template, reference), _report(pod))]
         claim = view.graph.objects.get(reference.target)
         if claim is not None and (found := problems(view.examine(claim))):
             return [_from_template(template, claim, one) for one in found]
@@ -115,11 +149,21 @@ def _ignored(template: Template, pod: Any) -> list[Finding]:
     name, view = pod.spec.schedulerName or "default-scheduler", template.view
     if view.is_new(pod, 5):
         return [waiting(pod, _("no scheduler has tried to place it yet"))]
+    if _has_scheduled_since(view, name, pod) and not control_plane.outages(view):
+        cause = _("`{name}` has scheduled other Pods but has not tried this one, and no rule explains why")
+        return [template.problem("", cause.format(name=name), _LESSON, describe(pod, "Events:", "Node:"))]
     if name == "default-scheduler":
         return because(_("no scheduler has tried to place it"), control_plane.silent(view, "kube-scheduler"))
     cause = _("no running scheduler has its `schedulerName`, `{name}`").format(name=name)
     default = fix(fix_text("scheduler-name"), template.change({"schedulerName": "default-scheduler"}))
     return [template.problem("schedulerName", cause, _LESSON, describe(pod, "Events:", "Node:"), default)]
+
+
+def _has_scheduled_since(view: Observer, scheduler: str, pod: Pod) -> bool:
+    """Check whether a scheduler has bound a Pod that is newer than this one."""
+    age = view.age(pod.metadata.creationTimestamp)
+    newer = (one for one in view.graph.all("Pod") if view.is_new(one, age))
+    return any(one.spec.schedulerName == scheduler and view.warnings(one, "Scheduled") for one in newer)
 
 
 def _obstacles(template: Template, pod: Any, node: Any, volumes: list[Any]) -> Iterator[Obstacle]:

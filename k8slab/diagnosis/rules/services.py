@@ -12,7 +12,7 @@ from k8slab.analysis.behaviour import requests
 from k8slab.analysis.behaviour.table import manual_replies
 from k8slab.analysis.commands import choice, describe, fix, guess, kubectl, listing, logs, merge, patch, setting, shown
 from k8slab.analysis.fields import condition, field, last_applied
-from k8slab.analysis.findings import EXPECTED, Finding, Fix, because, problem, problems, waiting
+from k8slab.analysis.findings import EXPECTED, Evidence, Finding, Fix, because, problem, problems, waiting
 from k8slab.analysis.graph import POD_SPECS, Key, key_of
 from k8slab.analysis.near_misses import (
     corrected_labels,
@@ -26,6 +26,7 @@ from k8slab.analysis.near_misses import (
     similarity,
 )
 from k8slab.analysis.observer import Observer
+from k8slab.analysis.settings import mounted_files
 from k8slab.analysis.template import Template, declared_ports, has_ended, is_ready, target_port
 from k8slab.api.balancing import PORT_IN_USE
 from k8slab.containers.assumptions import Fact
@@ -333,24 +334,51 @@ def _closed_port(mapping: _PortMapping) -> Finding | None:
 
 
 def _no_server(template: Template, obj: Any, number: int, listeners: dict[int, str]) -> Finding | None:
-    """Return a diagnosis if a Pod listens on no port, or only on its loopback address; else None."""
+    """Return a diagnosis if a Pod listens on no port, or serves only its own containers; else None."""
     view, pod, name = template.view, template.source, template.source.metadata.name
-    if listeners.get(number, "").startswith("127."):
-        cause = _("the application listens only on 127.0.0.1, which other Pods cannot reach")
-        evidence = logs(pod, pod.spec.containers[0].name, "127.0.0.1")
-        advice = _("Make the application listen on 0.0.0.0.")
-    elif listeners or view.status(pod, number):
+    if listeners:
+        return _loopback_only(template, number) or _protected_mode(template, number)
+    if view.status(pod, number):
         return None
-    elif view.is_new(pod):
+    if view.is_new(pod):
         return waiting(obj, _("the Pod `{name}` is still starting").format(name=name))
-    elif hidden := storage.hidden_from_server(template, pod, pod.spec.containers[0]):
+    if hidden := storage.hidden_from_server(template, pod, pod.spec.containers[0]):
         return assuming(view, pod, "", hidden, Fact.KIND)
-    else:
-        cause = _("nothing in the Pod `{name}` listens on the `targetPort` {port}, or on any other port")
-        cause, evidence = cause.format(name=name, port=number), describe(obj, "Port:", "Endpoints")
-        advice = _("Run a server in the Pods, or select other Pods.")
-    found = template.problem("containers[0]", cause, _LESSON, evidence, fix(advice))
-    return found if listeners else assuming(view, pod, "", found, Fact.PORTS, str(number))
+    cause = _("nothing in the Pod `{name}` listens on the `targetPort` {port}, or on any other port")
+    cause = cause.format(name=name, port=number)
+    advice = fix(_("Run a server in the Pods, or select other Pods."))
+    found = template.problem("containers[0]", cause, _LESSON, describe(obj, "Port:", "Endpoints"), advice)
+    return assuming(view, pod, "", found, Fact.PORTS, str(number))
+
+
+def _loopback_only(template: Template, port: int) -> Finding | None:
+    pod = template.source
+    if not template.view.is_loopback_only(pod, port):
+        return None
+    cause = _("the application listens only on 127.0.0.1, which other Pods cannot reach")
+    configured = _configuration_line(template, r"(?:bind|listen)\s+(?:127\.|localhost)")
+    evidence = configured or logs(pod, pod.spec.containers[0].name, "127.0.0.1")
+    return template.problem(
+        "containers[0]", cause, _LESSON, evidence, fix(_("Make the application listen on 0.0.0.0."))
+    )
+
+
+def _protected_mode(template: Template, port: int) -> Finding | None:
+    if not template.view.is_in_protected_mode(template.source, port):
+        return None
+    cause = _("Redis runs in protected mode without a password, so it rejects the commands of other Pods")
+    evidence = _configuration_line(template, r"protected-mode\s+yes") or describe(template.source, "protected-mode")
+    advice = fix(_("Set a password with `requirepass`, and give it to the clients."))
+    return template.problem("containers[0]", cause, _LESSON, evidence, advice)
+
+
+def _configuration_line(template: Template, pattern: str) -> Evidence | None:
+    """Return the command that shows a matching line of a mounted ConfigMap, or None. Comments do not count."""
+    for container in template.spec.containers:
+        for file in mounted_files(template, container):
+            if found := re.search(rf"(?m)^[^#\n]*?({pattern})", file.text):
+                return describe(file.source, found[1])
+    return None
 
 
 def _stray(view: Observer, obj: Any, stray: Any, server: Any) -> Finding:
