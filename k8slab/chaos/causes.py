@@ -125,7 +125,7 @@ class _Rules:
         elif kind == measurement.DATA:
             yield self._assuming(Fact.KIND, self._volume()) if self.key in self.app.databases else self._volume()
         elif kind == measurement.TWO_SERVERS:
-            yield self._assuming(Fact.KIND, self._two_servers())
+            yield self._rolling_update_on_disk() or self._assuming(Fact.KIND, self._two_servers())
         elif kind == measurement.TWO_NODES:
             yield self._two_nodes()
         elif kind == measurement.UNREPLICATED:
@@ -296,6 +296,19 @@ class _Rules:
         text = _("`{name}` tolerates the taint of an unreachable node, so its Pod stays on a node that has failed.")
         advice = _("Remove that toleration from `{name}`.")
         return Cause(text, "node-failure", advice, self._template({"tolerations": kept or None}))
+
+    def _rolling_update_on_disk(self) -> Cause | None:
+        """Explain two overlapping Pods by the manifest alone. A database's data directory has a more specific cause."""
+        data = self.app.data_mount(self.key) if self.key in self.app.databases else None
+        mount = measurement.single_node_mount(self.app, self.key)
+        if mount is None or (data and data.keeps_data):
+            return None
+        text = _(
+            "A rolling update of `{name}` starts a second Pod while the first still uses the volume at `{value}`, "
+            "which only one node can mount. The new Pod either waits for the volume, or uses the same files."
+        )
+        advice = _("Use the strategy `Recreate` for `{name}`.")
+        return Cause(text, "storage", advice, {self.key: _RECREATE}, value=mount.path)
 
     def _two_servers(self) -> Cause:
         if self.pods[1:]:

@@ -233,12 +233,13 @@ def _hidden_damage(app: Application, run: Disruption, key: Key) -> tuple[int | N
     pods, records = app.pods[key], app.records.get(key)
     if app.shadowed_mount(key):
         return DATA, _("`{name}` would lose its data on a real node.")
+    overlaps = run.experiment in ROLLOUTS and _is_single_rolling_replica(app, key)
     if key in app.databases and (mount := app.data_mount(key)) and mount.keeps_data:
         users = [pod for pod in pods if mount in volumes.mounts_of(app.graph, pod)]
-        # Even without a surge, a rolling update creates the new Pod while the old one is terminating.
-        is_rolling = key.kind == "Deployment" and app.graph.objects[key].spec.strategy.type != "Recreate"
-        if (users[1:] and mount.kind != volumes.HOST) or (not pods[1:] and is_rolling and run.experiment in ROLLOUTS):
+        if overlaps or (users[1:] and mount.kind != volumes.HOST):
             return TWO_SERVERS, _("Two servers of `{name}` use one data directory at the same time.")
+    if overlaps and single_node_mount(app, key):
+        return TWO_SERVERS, _("The old and the new Pod of `{name}` need a volume that only one node can mount.")
     if records and min(records.values()) < len(pods):
         return UNREPLICATED, _("A record that is written to one replica of `{name}` cannot be read from the others.")
     if split_mount(app, key):
@@ -246,6 +247,22 @@ def _hidden_damage(app: Application, run: Disruption, key: Key) -> tuple[int | N
     if key in app.databases and not records and key not in app.followers and not app.options.check:
         return None, _("The lab could not write a test record to `{name}`. Test its data with your own `check`.")
     return None, ""
+
+
+def _is_single_rolling_replica(app: Application, key: Key) -> bool:
+    # Even without a surge, a rolling update creates the new Pod while the old one is terminating.
+    is_rolling = key.kind == "Deployment" and app.graph.objects[key].spec.strategy.type != "Recreate"
+    return is_rolling and len(app.pods[key]) == 1
+
+
+def single_node_mount(app: Application, key: Key) -> volumes.Mounted | None:
+    """Return a workload's writable mount of a disk, or of a claim whose access modes allow only one node."""
+    for mount in app.mounts(key):
+        claim = app.graph.get("PersistentVolumeClaim", key.namespace, mount.claim)
+        is_for_one_node = claim is not None and not any(mode.endswith("Many") for mode in claim.spec.accessModes)
+        if mount.is_writable and (mount.kind == volumes.DISK or (mount.kind == volumes.HOST and is_for_one_node)):
+            return mount
+    return None
 
 
 def split_mount(app: Application, key: Key) -> volumes.Mounted | None:

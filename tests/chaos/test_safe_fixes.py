@@ -63,3 +63,10 @@ def test_unreadable_data_does_not_count_against_the_strategy():
 
 def test_untested_data_without_a_volume_is_named():
     assert "without a persistent volume" in report(database("rabbitmq:3", volume=None), "delete-pod", fixes=False).text
+
+
+@pytest.mark.parametrize("is_read_only", [False, True])
+def test_one_replica_that_writes_to_a_disk_needs_recreate_whatever_its_image(is_read_only):
+    container = {"volumeMounts": [{"name": "data", "mountPath": "/data", "readOnly": is_read_only}]}
+    found = report([CLAIMED, *server(container=container, pod=ON_CLAIM, replicas=1)], "rollout", fixes=False)
+    assert found.passed == is_read_only == ("`Recreate`" not in found.text)
