@@ -127,16 +127,18 @@ def _trace_path(
         return hops, False
     there = network.pod_at(end.address)
     name = f"pod/{there.metadata.namespace}/{there.metadata.name}" if there is not None else f"node/{end.node}"
-    more, arrived = _asked(network, name if end.node else "internet", end.address, end.port, place, turn)
+    more, arrived = _asked(network, name if end.node else "internet", end.address, end.port, place, turn, end.client)
     return [*hops, *more], arrived
 
 
 def _asked(
-    network: Network, where: str, address: str, port: int, place: SplitResult, turn: int
+    network: Network, where: str, address: str, port: int, place: SplitResult, turn: int, client: str = "127.0.0.1"
 ) -> tuple[list[Hop], bool]:
     """Return the hop for the response of the program that a packet reaches, and whether it arrived."""
     path = (place.path or "/") + (f"?{place.query}" if place.query else "")
-    request = HTTPRequest(path, host=place.hostname or "", port=port, tls=place.scheme == "https", unheard=turn)
+    request = HTTPRequest(
+        path, client=client, host=place.hostname or "", port=port, tls=place.scheme == "https", unheard=turn
+    )
     hop = response_hop(network, where, address, port, network.reply(address, request), place.scheme.startswith("http"))
     return [hop], not hop.cause
 

@@ -99,7 +99,9 @@ def ask_address(cluster: Any, node: str, address: str, port: int) -> list[Reply]
 
 
 def ask_host_port(cluster: Any, pod: Any, port: Any) -> list[Reply]:
-    """Send a GET request to the host port of a container's port, if it has one for TCP."""
+    """Send a GET request to the host port of a container's port, if it has one for TCP on the node's address."""
+    if port.hostIP not in (None, "", "0.0.0.0", pod.status.hostIP):
+        return []
     is_tested = port.hostPort and port.protocol == "TCP" and pod.spec.nodeName in cluster.cni.stacks
     return ask_address(cluster, pod.spec.nodeName, pod.status.hostIP, port.hostPort) if is_tested else []
 

@@ -184,7 +184,7 @@ class Table:
 
 
 def refuses_other_pods(view: Observer, key: Key, port: int) -> bool:
-    """Check whether the server behind a Service's port serves only its own Pod, which a packet trace does not show."""
+    """Check whether the server behind a Service's port serves only its own Pod, even if a test packet arrives."""
     service = view.graph.objects.get(key)
     if service is None or (pod := next(filter(is_ready, view.graph.pods(service)), None)) is None:
         return False
