@@ -10,6 +10,7 @@ import pytest
 
 from k8slab import Lab
 from k8slab.cluster.persistence.formats import SIMULATION
+from k8slab.kubernetes_version import GIT_VERSION
 from k8slab.sandbox import limits
 from k8slab.sandbox.limits import SandboxError
 from k8slab.sandbox.secret_warning import included_secrets
@@ -19,7 +20,7 @@ SETUP = {"time": -60_000_000, "kind": "setup", "workers": 1}
 
 
 def link_of(*entries, simulation=SIMULATION):
-    header = {"simulation": simulation, "digest": "", "namespace": "default"}
+    header = {"simulation": simulation, "digest": "", "namespace": "default", "kubernetes": GIT_VERSION}
     lines = "\n".join(json.dumps({"time": 0} | entry) for entry in (header, *entries))
     return "1." + base64.urlsafe_b64encode(zlib.compress(lines.encode())).decode()
 
