@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from k8slab.analysis.commands import describe, fix, guess, kubectl, listing, logs
 from k8slab.analysis.fields import field, matches
@@ -14,7 +14,6 @@ from k8slab.analysis.template import ZONE, Template, containers, is_ready, statu
 from k8slab.api import quantity
 from k8slab.api.conditions import is_true
 from k8slab.api.resources import is_sidecar
-from k8slab.api.timestamps import parse
 from k8slab.diagnosis.rules import (
     built_images,
     configuration,
@@ -25,43 +24,64 @@ from k8slab.diagnosis.rules import (
     images,
     probes,
     rbac,
+    restarts,
     scheduling,
     storage,
 )
 from k8slab.diagnosis.rules.control_plane import outages
 from k8slab.i18n import _
 from k8slab.kubelet.pod.static_pods import is_mirror
-from k8slab.sim.clock import SECOND
+
+if TYPE_CHECKING:
+    from k8slab.api.core_v1 import Node, Pod
+    from k8slab.api.object_types import APIObject
 
 
 def pod(view: Observer, obj: Any) -> list[Finding]:
     """Diagnose a Pod, and return findings that explain why it is not working."""
-    template, phase, name = Template(view, obj), field(obj, "status.phase"), obj.metadata.name
+    template, phase = Template(view, obj), field(obj, "status.phase")
     if phase == "Succeeded":
         return []
-    if is_mirror(obj) and (known := [one for one in outages(view) if one.key == key_of(obj)]):
-        return known
-    if stale := _outdated(template, obj):
-        return stale
+    if found := _control_plane_outage(view, obj) or _outdated(template, obj):
+        return found
     if phase == "Failed" and obj.status.reason:
         return _ended_by_kubelet(template, obj)
     if not obj.spec.nodeName:
-        return because(_("the Pod `{name}` is Pending").format(name=name), scheduling.pending(template, obj))
+        symptom = _("the Pod `{name}` is Pending").format(name=obj.metadata.name)
+        return because(symptom, scheduling.pending(template, obj))
     node = view.graph.get("Node", "", obj.spec.nodeName)
     if node is None and view.graph.knows("Node"):
-        if template.spec.nodeName:
-            return [scheduling.missing_node(template, obj.spec.nodeName)]
-        return [waiting(obj, _("the {kind} `{name}` was deleted").format(kind="Node", name=obj.spec.nodeName))]
+        return [_on_missing_node(template, obj)]
     if node is not None and not is_true(field(node, "status.conditions"), "Ready"):
-        causes = [replace(one, details=(*one.details, *_single_zone(template))) for one in view.examine(node)]
-        return because(_("the Pod `{name}` is on a failed node").format(name=name), causes)
+        return _on_failed_node(template, obj, node)
+    return _on_ready_node(template, obj)
+
+
+def _control_plane_outage(view: Observer, obj: Pod) -> list[Finding]:
+    return [one for one in outages(view) if one.key == key_of(obj)] if is_mirror(obj) else []
+
+
+def _on_missing_node(template: Template, obj: APIObject) -> Finding:
+    if template.spec.nodeName:
+        return scheduling.missing_node(template, obj.spec.nodeName)
+    return waiting(obj, _("the {kind} `{name}` was deleted").format(kind="Node", name=obj.spec.nodeName))
+
+
+def _on_failed_node(template: Template, obj: Pod, node: Node) -> list[Finding]:
+    causes = [replace(one, details=(*one.details, *_single_zone(template))) for one in template.view.examine(node)]
+    return because(_("the Pod `{name}` is on a failed node").format(name=obj.metadata.name), causes)
+
+
+def _on_ready_node(template: Template, obj: APIObject) -> list[Finding]:
     found = _containers(template, obj)
-    if found or phase == "Failed":
-        return [*built_images.rebuilt(template, obj), *found] if problems(found) else found
-    if is_ready(obj):
-        rules = () if is_mirror(obj) else (_running, storage.unsafe_data, built_images.rebuilt, built_images.other_tags)
-        return [one for rule in rules for one in rule(template, obj)]
-    return _readiness_gates(template, obj) or [_unexplained(template, obj)]
+    if problems(found):
+        return [*built_images.rebuilt(template, obj), *found]
+    if found or field(obj, "status.phase") == "Failed":
+        return found
+    if not is_ready(obj):
+        return _readiness_gates(template, obj) or [_unexplained(template, obj)]
+    rules = () if is_mirror(obj) else (_running, storage.unsafe_data, built_images.rebuilt, built_images.other_tags)
+    return [one for rule in rules for one in rule(template, obj)]
 
 
 def _running(template: Template, obj: Any) -> list[Finding]:
@@ -69,10 +89,7 @@ def _running(template: Template, obj: Any) -> list[Finding]:
     view, found = template.view, connections.outgoing(template, obj)
     is_system = template.namespace == "kube-system"
     if not is_system and not problems(found):
-        found += failed_requests.host_ports(template, obj)
-        is_tested = template.is_asked and not any(one in view.proxies for one in view.services_of(obj))
-        if is_tested and (answers := view.server_errors(obj)):
-            found.append(failed_requests.server_error(template, answers[0].split()[1]))
+        found += _incoming_requests(template, obj)
     if found or not template.is_asked:
         return found
     account = view.graph.get("ServiceAccount", template.namespace, obj.spec.serviceAccountName or "")
@@ -84,6 +101,16 @@ def _running(template: Template, obj: Any) -> list[Finding]:
         or [one.note(unless=not is_server or one.namespace != template.namespace) for one in lookups]
         or (problems(rbac.service_account(view, account)) if account else [])
     )
+
+
+def _incoming_requests(template: Template, obj: Pod) -> list[Finding]:
+    """Send test requests to a ready Pod. An Ingress controller's responses depend on routes, which have other rules."""
+    view, found = template.view, failed_requests.host_ports(template, obj)
+    if any(one in view.proxies for one in view.services_of(obj)):
+        return found
+    if template.is_asked and (answers := view.server_errors(obj)):
+        found.append(failed_requests.server_error(template, answers[0].split()[1]))
+    return found or failed_requests.unanswered_ports(template, obj)
 
 
 def _containers(template: Template, obj: Any) -> list[Finding]:
@@ -127,15 +154,13 @@ def _container(template: Template, obj: Any, container: Any, status: Any, is_ini
 def _failure(view: Observer, obj: Any, status: Any) -> Any:
     """Return a container's terminated state if it failed or is likely to exit again, else None."""
     ended, last = field(status, "state.terminated"), field(status, "lastState.terminated")
+    if not (ended or last) or restarts.was_requested(view, obj, status, ended or last):
+        return None
     if ended:
         return ended if ended.exitCode or (obj.spec.restartPolicy == "Always" and status.restartCount) else None
-    if not last or last.reason == "Unknown":
+    if last.reason == "Unknown":
         return None
-    if not field(status, "state.running"):
-        return last
-    is_repeated = status.restartCount > 1 or last.reason == "OOMKilled" or view.warnings(obj, "Killing")
-    lifetime = (parse(last.finishedAt) - parse(last.startedAt)) / SECOND if last.startedAt and last.finishedAt else 0
-    return last if is_repeated and view.age(status.state.running.startedAt) <= lifetime + 5 else None
+    return last if not field(status, "state.running") or restarts.will_repeat(view, obj, status) else None
 
 
 def _single_zone(template: Template) -> list[str]:
