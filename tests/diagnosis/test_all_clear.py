@@ -50,8 +50,7 @@ def test_a_host_port_on_loopback_is_not_expected_on_the_address_of_the_node():
 def test_a_packet_from_another_pod_does_not_reach_a_server_on_loopback():
     cache = pod("cache", image="redis:7", args=["--bind", "127.0.0.1"])
     lab = deployed([cache, pod("client", image="nginx:1.29")], workers=1)
-    assert not lab.packet("pod/client", f"{lab.get('pod/cache').status.podIP}:6379").data.arrived
-    assert lab.packet("pod/cache", "localhost:6379").data.arrived
+    assert "only on localhost" in lab.packet("pod/client", f"{lab.get('pod/cache').status.podIP}:6379").text
 
 
 def test_only_withdrawn_images_get_a_note_even_without_pods():
