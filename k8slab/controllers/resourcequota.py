@@ -10,7 +10,7 @@ from typing import Any
 from k8slab.api.core_v1 import ResourceQuota, ResourceQuotaStatus
 from k8slab.api.podphase import is_terminal
 from k8slab.api.quantity import compare
-from k8slab.client import Request, Result
+from k8slab.client import Informer, Request, Result
 from k8slab.controllers.controller import Controller
 from k8slab.lazy import lazy_imports
 
@@ -36,20 +36,35 @@ class ResourceQuotaController(Controller):
     about = "counts what each namespace uses of its ResourceQuotas"
 
     def setup(self) -> None:
-        """Watch quotas and all resources that they can limit."""
+        """Watch quotas and all built-in resources that they can limit."""
         self.quotas = self.informer("resourcequotas")
         self.quotas.add_handler(self.enqueue, self._quota_updated)
         self.counted: dict[tuple[str, str], str] = {}
+        self.custom: dict[str, Informer] = {}
         for resource in self.client.scheme.all_resources():
             key = (resource.group, resource.plural)
-            wanted = {"create", "delete", "list", "watch"} <= set(resource.verbs)
+            wanted = not resource.custom and {"create", "delete", "list", "watch"} <= set(resource.verbs)
             if resource.namespaced and wanted and key not in self.counted and resource.plural != "events":
                 self.counted[key] = resource.group_resource
                 self.informer(resource.group_resource).add_handler(on_delete=self._gone)
         self.informer("pods").add_handler(on_update=self._pod_updated)
         self.every(self.options.resource_quota_sync_period, self._count_all, self.options.resource_quota_sync_period)
 
+    def _watch_custom(self, quota: ResourceQuota) -> dict[str, Informer]:
+        """Watch the custom resources that a quota limits, and return their informers by the name in the quota."""
+        names = [name for name in quota.spec.hard or () if name.startswith("count/")]
+        found = {}
+        for resource in self.client.scheme.all_resources() if names else ():
+            name = f"count/{resource.group_resource}"
+            if resource.custom and resource.namespaced and name in names:
+                found[name] = informer = self.informer(resource.group_resource)
+                if self.custom.get(name) is not informer:  # A definition that is created again gets a new informer.
+                    self.custom[name] = informer
+                    informer.add_handler(on_delete=self._gone)
+        return found
+
     def _quota_updated(self, old: ResourceQuota, new: ResourceQuota) -> None:
+        self._watch_custom(new)  # The API server may have charged the first object of a new definition.
         if old.spec != new.spec:
             self.enqueue(new)
 
@@ -81,7 +96,8 @@ class ResourceQuotaController(Controller):
         return None
 
     def _count(self, quota: ResourceQuota) -> Usage:
-        counted: Usage = {}
+        custom = self._watch_custom(quota)
+        counted: Usage = {name: str(len(informer.list(quota.metadata.namespace))) for name, informer in custom.items()}
         for (group, plural), name in self.counted.items():
             if not self._matters(group, plural, quota):
                 continue
