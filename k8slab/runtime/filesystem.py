@@ -328,8 +328,7 @@ class FileSystem(dict[str, str]):
             own = store.directory if folder else store.file
             return Attributes(0o755 if path == store.folder else own, uid, mount.gid if mount and mount.gid else gid)
         if mount is not None and (folder or not mount.whole):
-            # The kernel sets the sticky bit on a tmpfs root.
-            own = mount.mode | (0o1000 if mount.kind == "tmpfs" else 0)
+            own = mount.root_mode
             return Attributes(own if mount.path == path and folder else 0o755 if folder else 0o644, 0, mount.gid)
         if folder:
             return Attributes(_MODES.get(path, 0o755))

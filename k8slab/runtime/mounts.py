@@ -41,6 +41,11 @@ class Mount(NamedTuple):
     storage: str = ""
     root: str = ""
 
+    @property
+    def root_mode(self) -> int:
+        """The initial mode of its directory. The kernel sets the sticky bit on a tmpfs root."""
+        return self.mode | (0o1000 if self.kind == "tmpfs" else 0)
+
     def holds(self, path: str) -> bool:
         """Return whether a path is inside the mount."""
         return path == self.path or path.startswith(self.path + "/")

@@ -137,3 +137,9 @@ def test_any_user_can_write_a_custom_termination_message_file(bench):
 def test_the_termination_message_is_the_exact_end_of_the_output(bench, script, expected):
     start(bench, shell(f"{script}; false", terminationMessagePolicy="FallbackToLogsOnError"))
     assert state(bench).terminated.message == expected
+
+
+def test_a_new_sub_path_gets_the_sticky_bit_of_a_tmpfs(bench):
+    volumes = [{"name": "data", "emptyDir": {"medium": "Memory"}}]
+    main = shell("stat -c %a:%g /a", at("/a", subPath="new"))
+    assert words(bench, main, volumes=volumes, securityContext={"fsGroup": 123}) == ["3777:123"]

@@ -68,7 +68,7 @@ def _sub_path_entries(container: core.Container, mount: core.VolumeMount, point:
         raise ConfigError(f"failed to prepare subPath {where}")
     if target in files:  # A running container's file may not have reached the volume yet.
         return {target: files[target]}
-    root = Attributes.parse(files[MARK]) if MARK in files else Attributes(point.mode, 0, point.gid)
+    root = Attributes.parse(files[MARK]) if MARK in files else Attributes(point.root_mode, 0, point.gid)
     entries = {target + "/": ""} if target else {}
     while target and not _exists(files, target):
         entries |= {

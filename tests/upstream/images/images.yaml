@@ -21,3 +21,9 @@ gcr.io/kubernetes-e2e-test-images/nonewprivs:
 gcr.io/kubernetes-e2e-test-images/jessie-dnsutils:
   like: registry.k8s.io/e2e-test-images/jessie-dnsutils
   tags: ["1.0"]
+
+gcr.io/kubernetes-e2e-test-images/nonroot:
+  size: 20M
+  tags: ["1.0"]
+  cmd: [sh]
+  user: "1234"
