@@ -69,10 +69,10 @@ class WebhookServers:
 
     def _behind(self, service: Any) -> list[Process]:
         """Return the processes that the API server can reach through a webhook's Service, if it has one."""
-        if service is None or not self._cluster.kubelets:
+        if service is None or not self._cluster.kubelets or (address := self._cluster_ip(service)) in ("", "None"):
             return []
         node = self._node()
-        targets = node.behind((self._cluster_ip(service),), service.port or 443)
+        targets = node.behind((address,), service.port or 443)
         return [server for target in targets if node.reaches(*target) for server in self._servers(*target)]
 
     def _servers(self, address: str, port: int) -> list[Process]:
