@@ -7,7 +7,7 @@ server's watch latency, and simultaneous changes arrive together. Follows apiser
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from typing import TYPE_CHECKING, Any
 
 from k8slab.api.request import ADDED, BOOKMARK, DELETED, ERROR, MODIFIED, WatchEvent
@@ -289,6 +289,11 @@ class Broadcaster:
     def on_node(self, node: str) -> list[KeyValue]:
         """Return the Pods of a node, sorted by key."""
         return [self.store.get(key) for key in sorted(self.nodes.get(node, ()))]
+
+    def newest_on_node(self, node: str) -> Iterator[Any]:
+        """Yield the Pods of a node, newest first, for a search that can stop early."""
+        for key in reversed(self.nodes.get(node, {})):
+            yield self.store.get(key).value
 
     def deliver(self, batches: list[tuple[Watcher, list[WatchEvent]]]) -> None:
         """Deliver the batches of several watchers from a single timer."""

@@ -77,8 +77,7 @@ def _own_accounts(server: Surroundings, wanted: Attributes, node: str) -> Decisi
         return None
     if wanted.verb != "create" or not wanted.name:
         return Decision(False, "can only create tokens for individual service accounts")
-    for kv in server.broadcaster(server.endpoint("pods")).on_node(node):
-        pod = kv.value
+    for pod in server.broadcaster(server.endpoint("pods")).newest_on_node(node):
         if pod.metadata.namespace == wanted.namespace and pod.spec.serviceAccountName == wanted.name:
             return Decision(True, "used by a Pod of the node")
     return Decision(False, UNRELATED.format(node))
@@ -101,9 +100,7 @@ def _own_lease(wanted: Attributes, node: str) -> Decision:
 def _linked(server: Surroundings, wanted: Attributes, node: str) -> Decision:
     if not wanted.name:
         return Decision(False, "No Object name found")
-    pods = server.broadcaster(server.endpoint("pods")).on_node(node)
-    for kv in pods:
-        pod = kv.value
+    for pod in server.broadcaster(server.endpoint("pods")).newest_on_node(node):
         if pod.metadata.namespace == wanted.namespace and wanted.name in references(pod, wanted.resource):
             return Decision(True, "used by a Pod of the node")
     return Decision(False, UNRELATED.format(node))

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from functools import lru_cache
 from typing import TYPE_CHECKING
 
 from k8slab.containers.images.reference import parse_reference
@@ -23,8 +24,14 @@ def variables(image: Image, name: str) -> dict[str, str]:
     """
     if not image.env:
         return {"PATH": PATH}
-    known = versions(parse_reference(name).tag, image.version)
-    own = {key: _filled(value, known) for key, value in image.env.items()}
+    return dict(_for_tag(tuple(image.env.items()), image.version, name))
+
+
+@lru_cache(maxsize=128)
+def _for_tag(env: tuple[tuple[str, str], ...], newest: str, name: str) -> dict[str, str]:
+    """Fill in the version of an image's tag, with a cache because many Pods have the same image."""
+    known = versions(parse_reference(name).tag, newest)
+    own = {key: _filled(value, known) for key, value in env}
     if "alpine" in name:  # Alpine package versions have no Debian release suffix
         own = {key: value.removesuffix("~trixie") for key, value in own.items()}
     return {"PATH": own.pop("PATH", PATH), **own}

@@ -91,7 +91,9 @@ def _files(pod: core.Pod, volume: core.Volume, lookup: Lookup, facts: dict[str, 
 def with_modes(files: Files, items: Any, usual: int | None, group: int = 0) -> Files:
     """Return the files with entries for modes other than 0644. The fsGroup, `group`, may read all files."""
     own = {item.path: item.mode for item in items or () if item.mode is not None}
-    modes = {path: own.get(path, usual) for path in files} if own or usual not in (None, 0o644) else {}
+    if not own and usual in (None, 0o644):
+        return dict(files)
+    modes = {path: own.get(path, usual) for path in files}
     others = {path: mode | (0o440 if group else 0) for path, mode in modes.items() if mode not in (None, 0o644)}
     return {**files, **{path + MARK: str(Attributes(mode, 0, group)) for path, mode in others.items()}}
 
