@@ -15,7 +15,7 @@ from pathlib import Path
 
 from IPython.core.interactiveshell import InteractiveShell
 
-from k8slab.cli import _parser
+from k8slab.cli import HELP_SECTIONS, _parser
 from k8slab.cluster.controlplane.flags import FLAGS
 from k8slab.containers.catalog import REPOSITORIES
 from k8slab.course.structure.syllabus import read_course
@@ -44,17 +44,32 @@ KNOWN_SETTINGS = {
 INTERNAL_MAGICS = {"elsewhere", "misspelt", "manifest", "terminal"}
 
 
-def commands(parser: argparse.ArgumentParser | None = None) -> Iterator[str]:
-    """Yield a section with the arguments of each command of `k8slab`."""
-    for action in (parser or _parser())._actions:
-        if isinstance(action, argparse._SubParsersAction):
-            for choice in action._choices_actions:
-                child = action.choices[choice.dest]
-                if child._subparsers:
-                    yield from commands(child)
-                    continue
-                yield f"## {child.prog}\n\n{choice.help[0].upper()}{choice.help[1:]}.\n"
-                yield from _arguments(child)
+def commands() -> Iterator[str]:
+    """Yield a section with the arguments of each command of `k8slab`, grouped as in its help."""
+    found = _subcommands(_parser())
+    for title, names in HELP_SECTIONS.items():
+        yield f"## {title.capitalize()}\n"
+        for name in names:
+            yield from _command(*found[name])
+
+
+def _subcommands(parser: argparse.ArgumentParser) -> dict[str, tuple[argparse.ArgumentParser, str]]:
+    """Return the parser and the summary of each subcommand."""
+    return {
+        choice.dest: (action.choices[choice.dest], choice.help or "")
+        for action in parser._actions
+        if isinstance(action, argparse._SubParsersAction)
+        for choice in action._choices_actions
+    }
+
+
+def _command(parser: argparse.ArgumentParser, summary: str) -> Iterator[str]:
+    if children := _subcommands(parser):
+        for child in children.values():
+            yield from _command(*child)
+    else:
+        yield f"### {parser.prog}\n\n{summary[0].upper()}{summary[1:]}.\n"
+        yield from _arguments(parser)
 
 
 def _arguments(parser: argparse.ArgumentParser) -> Iterator[str]:

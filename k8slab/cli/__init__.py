@@ -13,6 +13,14 @@ from k8slab.cli import authoring, chaos, check, cluster, diagnose, export, gradi
 from k8slab.errors import K8sLabError
 from k8slab.terminal_escaping import escape, escaped_output
 
+#: The sections of `k8slab --help`, one for each kind of reader. A section starts with the command to try first.
+HELP_SECTIONS = {
+    "learn": ("lab", "demo", "check", "docs"),
+    "teach": ("course", "exercise", "site", "export", "translations", "hub", "gradebook", "grade", "regrade", "return"),
+    "test an application": ("diagnose", "chaos", "serve"),
+    "maintain": ("doctor", "kernel", "replay", "convert"),
+}
+
 
 def main(argv: Sequence[str] | None = None) -> int:
     """Run the command line; returns the exit code. A user's mistake is one line on standard error."""
@@ -62,11 +70,18 @@ class _Parser(argparse.ArgumentParser):
 
 def _parser() -> argparse.ArgumentParser:
     parser: argparse.ArgumentParser = _Parser(
-        prog="k8slab", description="Learn how Kubernetes works by running it in Jupyter."
+        prog="k8slab",
+        usage="%(prog)s [-h] [--version] COMMAND ...",
+        description="Learn how Kubernetes works by running it in Jupyter.",
+        epilog="To start the course, run `k8slab lab`. For the arguments of a command, run `k8slab COMMAND --help`.",
     )
     parser.add_argument("--version", action="version", version=f"k8slab {__version__}")
     parser.set_defaults(extra="", error_code=1)
-    commands = parser.add_subparsers(metavar="COMMAND", required=True)
+    commands = parser.add_subparsers(prog=parser.prog, metavar="COMMAND", required=True, help=argparse.SUPPRESS)
     for group in (jupyter, cluster, export, diagnose, chaos, check, authoring, translations, grading):
         group.add(commands)
+    # argparse has no public way to list subcommands in sections.
+    summaries = {summary.dest: summary for summary in commands._choices_actions}
+    for title, names in HELP_SECTIONS.items():
+        parser.add_argument_group(title)._group_actions.extend(summaries[name] for name in names)
     return parser
