@@ -162,7 +162,9 @@ class Core(LearnersCode):
         return context if log is None else log.running(command, context)
 
     def terminal(self, machine: str) -> Terminal:
-        """Return the state that a node's shell keeps between scripts. To open a terminal, use ``shell``.
+        """Return the state that a node's shell keeps between scripts: variables, functions and background jobs.
+
+        Despite its name, this opens no terminal. To open one, use ``shell``.
 
         Args:
             machine: The node's name.

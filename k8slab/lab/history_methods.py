@@ -282,6 +282,9 @@ class Travel(Core):
     ) -> Self:
         """Load a lab from a file that ``save`` wrote. A notice appears if another release wrote the file.
 
+        This class method returns a new lab, and changes no existing one. It has nothing to do with load tests:
+        ``traffic`` sends requests, and ``loads`` lists the load generators.
+
         A saved lab contains no Python code, so pass your own plugins, schedulers, controllers and webhooks again.
 
         Args:

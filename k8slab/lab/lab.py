@@ -329,6 +329,8 @@ class Lab(Stage):
     def submit(self, verb: str, target: str = "", args: dict[str, Any] | None = None) -> str:
         """Perform one of the live view's actions, such as draining a node or deleting an object.
 
+        This neither hands in work nor applies a manifest. For those, use ``Exercise.hand_in`` and ``apply``.
+
         Args:
             verb: ``"fail"``, ``"recover"``, ``"cordon"``, ``"uncordon"``, ``"drain"``, ``"delete"`` or ``"step"``.
             target: A node's name, or ``kind/name`` for ``"delete"``.
@@ -497,6 +499,9 @@ class Lab(Stage):
 
     def shell(self, node: str | None = None, **traits: Any) -> ShellView:
         """Open a terminal on a node.
+
+        This returns a widget to type into, and takes no command. To run a command from Python, use
+        ``lab.node(name).sh(command)``. The method ``terminal`` only returns a shell's state.
 
         Lab time passes while you use the terminal, and stops when the next cell runs.
 

@@ -205,7 +205,10 @@ class Networked(Objects):
 
     @property
     def loads(self) -> list[Traffic]:
-        """The running load generators started by ``traffic``, including those in a copied or loaded lab."""
+        """The running load generators started by ``traffic``, including those in a copied or loaded lab.
+
+        Unlike ``json.loads``, this is a list and parses nothing. To open a saved lab, use ``load``.
+        """
         return [self._load(load) for load in self.cluster.senders.running]
 
     def _load(self, load: Any, **traits: Any) -> Traffic:

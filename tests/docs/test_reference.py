@@ -1,9 +1,12 @@
 """The generated pages are current and complete, and docstrings become valid Markdown."""
 
+import re
 import subprocess
 import sys
+from collections import Counter
 
 from k8slab import Lab
+from tests.notebooks.lessons import COURSE, NAMES, load, source
 from tools.api_markdown import markdown, public_members
 from tools.generate_docs import DOCS, END, pages
 
@@ -31,6 +34,19 @@ def test_every_generated_part_has_an_end():
 def test_every_public_member_of_lab_is_in_one_group():
     text = (DOCS / "reference/python.md").read_text("utf-8")
     assert [name for name in public_members(Lab) if text.count(f"### `Lab.{name}`\n") != 1] == []
+
+
+def test_the_reference_opens_with_the_members_that_lessons_use_most():
+    opening = (DOCS / "reference/python.md").read_text("utf-8").partition("\n## ")[0]
+    examples = dict(re.findall(r"^\| \[`(\w+)`\]\S+ \| `(.+?)` \|", opening, re.M))
+    cells = [cell for name in NAMES for cell in load(COURSE.entry(name).path)["cells"] if cell["cell_type"] == "code"]
+    uses = Counter(name for cell in cells for name in re.findall(r"(?<![\w./-])lab\.(\w+)", source(cell)))
+    assert len(examples) == 10
+    assert round(sum(uses[name] for name in examples) / uses.total(), 1) == 0.9
+
+    lab = Lab()
+    lab.kubectl("run web --image=nginx:1.29 --port=80 --expose")
+    exec("\n".join(examples.values()), {"lab": lab})
 
 
 def test_a_docstring_becomes_markdown():
