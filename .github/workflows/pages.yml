@@ -7,6 +7,8 @@ concurrency: pages
 permissions:
   contents: read
 jobs:
+  test:
+    uses: ./.github/workflows/tests.yml
   build:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
@@ -20,7 +22,7 @@ jobs:
         with:
           path: dist/lite
   deploy:
-    needs: build
+    needs: [test, build]
     runs-on: ubuntu-24.04
     environment: github-pages
     permissions:

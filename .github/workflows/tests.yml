@@ -1,8 +1,8 @@
 name: Tests
 on:
-  push:
-    branches: [main]
   pull_request:
+  # pages.yml calls this workflow for each push to main.
+  workflow_call:
 permissions:
   contents: read
 jobs:

@@ -5,6 +5,7 @@ from datetime import date
 from pathlib import Path
 
 import pytest
+import yaml
 
 from tools.release.changelog import problem
 
@@ -35,3 +36,9 @@ def test_a_workflow_only_calls_make_targets(name):
     program, *targets = line.split()
     assert program == "make"
     assert set(targets) <= set(re.findall(r"^([\w-]+):", (ROOT / "Makefile").read_text(), re.M))
+
+
+def test_the_site_is_deployed_only_after_the_tests():
+    jobs = yaml.safe_load((ROOT / ".github/workflows/pages.yml").read_text())["jobs"]
+    assert "./.github/workflows/tests.yml" in [jobs[name].get("uses") for name in jobs["deploy"]["needs"]]
+    assert "if" not in jobs["deploy"]

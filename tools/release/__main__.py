@@ -16,7 +16,7 @@ from tools.release.changelog import problem
 from tools.release.installation import ROOT, Installation, find_python, run
 
 OUT = ROOT / "dist/release"
-#: The last commit that calls itself 0.3.0. The new wheel must install over it.
+#: Release 0.4.0, which gives its version as 0.3.0. The new wheel must install over it.
 OLD_RELEASE = "5f0df85d"
 
 
@@ -41,7 +41,8 @@ def main() -> None:
             installation.try_release(*wheels)
             installation.try_release(*wheels, old)
         shutil.move(files, OUT)
-    print(*sorted(OUT.iterdir()), f"Release {__version__} is ready. Nothing was uploaded.", sep="\n")
+    print(*sorted(path for path in OUT.rglob("*") if path.is_file()), sep="\n")
+    print(f"Release {__version__} is ready. Nothing was uploaded. The package index needs only {OUT / 'upload'}.")
 
 
 def _build_all(work: Path, files: Path) -> tuple[Path, Path]:
@@ -49,8 +50,10 @@ def _build_all(work: Path, files: Path) -> tuple[Path, Path]:
     run("make", "lite")
     for name, folder in (("manual", "docs"), ("site", "lite")):
         shutil.make_archive(str(files / f"k8slab-{__version__}-{name}"), "zip", ROOT / "dist" / folder)
-    run("tar", "-xzf", _build(ROOT, "sdist", files), cwd=work)
-    return _build(work / f"k8slab-{__version__}", "wheel", files), _build(ROOT / "solutions", "wheel", files)
+    # The solutions' wheel has a folder of its own, so that uploading a whole folder does not publish it.
+    upload, private = files / "upload", files / "instructors-only"
+    run("tar", "-xzf", _build(ROOT, "sdist", upload), cwd=work)
+    return _build(work / f"k8slab-{__version__}", "wheel", upload), _build(ROOT / "solutions", "wheel", private)
 
 
 def _build_old(work: Path) -> Path:
@@ -60,6 +63,7 @@ def _build_old(work: Path) -> Path:
 
 
 def _build(project: Path, target: str, out: Path) -> Path:
+    out.mkdir(exist_ok=True)
     before = set(out.iterdir())
     run(sys.executable, "-m", "hatchling", "build", "-t", target, "-d", out, cwd=project)
     (built,) = set(out.iterdir()) - before
