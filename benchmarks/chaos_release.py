@@ -18,7 +18,8 @@ from typing import Any
 
 from benchmarks.measure import Figure, number, with_bytecode
 
-ROOT, RELEASE = Path(__file__).parents[1], "07b70900"
+ROOT = Path(__file__).parents[1]
+VERSION, COMMIT = "1.0.0", "07b70900"
 REPEATS = 3
 _BOUTIQUE = "us-central1-docker.pkg.dev/google-samples/microservices-demo/{}:v0.10.3"
 _PORTS = {
@@ -48,7 +49,7 @@ def figures() -> Iterator[Figure]:
         # An exercise is loaded from the folder that has its name.
         (folder := Path(name, "project-survive")).mkdir()
         (old := folder / "release").mkdir()
-        archive = subprocess.run(["git", "archive", RELEASE, "k8slab"], cwd=ROOT, capture_output=True, check=True)
+        archive = subprocess.run(["git", "archive", COMMIT, "k8slab"], cwd=ROOT, capture_output=True, check=True)
         subprocess.run(["tar", "x"], cwd=old, input=archive.stdout, check=True)
         for tree in (ROOT, old):
             _python(tree, folder, "-m", "compileall", "-q", str(tree / "k8slab"))
@@ -63,7 +64,7 @@ def _compared(name: str, measure: Callable[[Path, Path], float], old: Path, fold
     """Measure both trees in turn, and compare their medians."""
     pairs = [(measure(ROOT, folder), measure(old, folder)) for _ in range(REPEATS)]
     now, then = map(median, zip(*pairs, strict=True))
-    return Figure(name, now, "s CPU", f"`{RELEASE}`: {number(then)} s CPU, a ratio of {now / then:.2f}")
+    return Figure(name, now, "s CPU", f"k8slab {VERSION}: {number(then)} s CPU, a ratio of {now / then:.2f}")
 
 
 def _python(tree: Path, folder: Path, *arguments: str) -> str:
