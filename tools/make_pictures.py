@@ -1,7 +1,7 @@
 """Take the pictures in docs/images/ by running the manual's own examples in JupyterLab and Chromium.
 
 Usage: python -m tools.make_pictures [animation] [dock] [dashboard] [workbench] [incident] [exam] [report]
-[gallery] [home]
+[marking] [gallery] [home]
 
 ``gallery:map,access`` takes only those pictures of the gallery.
 """
@@ -26,6 +26,7 @@ from k8slab.course.structure.release import read_exercise
 from k8slab.course.structure.syllabus import read_course
 from k8slab.grader.authoring.wrong_solutions import load_right, load_wrong
 from k8slab.grader.batch import grade_folder
+from tests.browser.experiments import confirm, type_command
 from tests.browser.guide import GuidedLearner, with_python_kernel
 from tests.browser.jupyter import CHROMIUM, FLAGS, Notebook, Server, write_notebook
 from tests.browser.practice import Practice
@@ -178,11 +179,11 @@ class Studio:
             page.close()
 
     def animation(self) -> None:
-        """Save the animation of the first lesson's node failure, in the guided view."""
+        """Save the animation of a learner who breaks the first lesson's cluster and carries on."""
         prepare(self.folder / "lesson")
         path = f"lesson/{read_course().entry('first-cluster').place}"
         with_python_kernel(self.folder / path)
-        notebook = Notebook(self.browser, self.server, path, viewport={"width": 1366, "height": 680})
+        notebook = Notebook(self.browser, self.server, path, viewport={"width": 1366, "height": 768})
         page, frames = notebook.page, []
 
         def film() -> None:
@@ -191,20 +192,24 @@ class Studio:
 
         learner = GuidedLearner(page, "first-cluster")
         learner.press("Start")
-        learner.play(until="predict-dead-node")
+        learner.play(until="task-nodes")
+        page.locator(".k8slab-dock-toggle").click()
+        page.locator(".xterm-rows").get_by_text("root@").wait_for()
         film()
-        learner.cell("predict-dead-node").get_by_role("radio").last.press("Space")
-        learner.press("Continue")
-        for _step in ("fail", "wait", "recovery"):
-            learner.read()
-            film()
-            learner.press("Run")
-            film()
-            count = learner.count
-            while learner.count == count:
-                learner.press("Continue")
+        type_command(page, "kubectl delete deployment hello")
+        what_happened = page.get_by_role("button", name="What happened?")
+        what_happened.wait_for()
+        film()
+        what_happened.click()
+        page.locator(".k8slab-reactions", has_text="garbage-collector").wait_for()
+        film()
+        confirm(page, "Close")
+        learner.write("# task: nodes\nkubectl get nodes")
+        film()
+        learner.press("Run")
+        film()
         first, *rest = _with_one_palette(frames)
-        first.save(IMAGES / "node-failure.gif", save_all=True, append_images=rest, duration=2500, loop=0)
+        first.save(IMAGES / "experiment.gif", save_all=True, append_images=rest, duration=3500, loop=0)
         _close(notebook)
 
     def _practice(self, name: str, code: str) -> tuple[Notebook, Practice]:
