@@ -28,7 +28,7 @@ from k8slab.grader.authoring.wrong_solutions import load_right, load_wrong
 from k8slab.grader.batch import grade_folder
 from tests.browser.experiments import confirm, type_command
 from tests.browser.guide import GuidedLearner, with_python_kernel
-from tests.browser.jupyter import CHROMIUM, FLAGS, Notebook, Server, write_notebook
+from tests.browser.jupyter import CHROMIUM, FLAGS, PATIENT_ANYWIDGET, Notebook, Server, write_notebook
 from tests.browser.practice import Practice
 from tests.gradebook.serving import served
 
@@ -84,6 +84,7 @@ class Studio:
         """Save the dashboard of widgets.md after its slider has moved, and that with the author's own figures."""
         scale = "sliders = _.children[1].children[0]; lab.run('20s'); sliders.replicas = 5; lab.run('20s')"
         notebook = self._open("dashboard", [code for code, _ in _examples("widgets.md")], 1300, 1100)
+        notebook.page.evaluate(f"() => {PATIENT_ANYWIDGET}")
         output = _run(notebook, 0)
         notebook.run(scale)
         notebook.page.wait_for_timeout(4000)

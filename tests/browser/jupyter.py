@@ -22,6 +22,9 @@ from k8slab.kernel.launch import SETTINGS
 CHROMIUM = os.environ.get("CHROMIUM") or shutil.which("chromium-headless-shell") or "/usr/bin/chromium"
 #: The milliseconds that a test waits for a condition. A busy machine needs far more than Playwright's defaults.
 PATIENCE = 90_000
+#: anywidget drops the messages of a widget that takes 2 s to start, as plotly's does on a busy machine.
+PATIENT_ANYWIDGET = """{ const { timeout } = AbortSignal;
+  AbortSignal.timeout = delay => timeout.call(AbortSignal, delay === 2000 ? 60_000 : delay); }"""
 TALL = {"width": 1240, "height": 1250}
 FLAGS = [
     "--headless",

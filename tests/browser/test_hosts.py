@@ -14,7 +14,7 @@ from playwright.sync_api import expect
 
 from k8slab.course.publishing.folder import prepare
 from k8slab.course.structure.syllabus import read_course
-from tests.browser.jupyter import PATIENCE, Notebook, Server, write_notebook
+from tests.browser.jupyter import PATIENCE, PATIENT_ANYWIDGET, Notebook, Server, write_notebook
 from tests.browser.webkit import MISSING, WebKit
 
 pytestmark = pytest.mark.thorough
@@ -24,9 +24,6 @@ PROGRAMS = ROOT / ".venv-hosts" / "bin"
 EXAMPLES = re.findall(r"```python\n(.*?)\n```", (ROOT / "docs/widgets.md").read_text(encoding="utf-8"), re.DOTALL)
 WINDOW = {"width": 1366, "height": 768}
 NOTEBOOK = "window.jupyterapp?.shell?.currentWidget"
-#: anywidget drops the messages of a widget that takes 2 s to start, as plotly's does on a busy machine.
-PATIENT_ANYWIDGET = """{ const { timeout } = AbortSignal;
-  AbortSignal.timeout = delay => timeout.call(AbortSignal, delay === 2000 ? 60_000 : delay); }"""
 
 
 def needs(program):
