@@ -8,7 +8,7 @@ permissions:
 jobs:
   thorough:
     runs-on: ubuntu-24.04
-    timeout-minutes: 180
+    timeout-minutes: 360
     env:
       # With CI set, the tests fail without the published manifests, which are not in the repository.
       CI: ""
