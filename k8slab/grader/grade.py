@@ -237,9 +237,10 @@ def look(one: Submission, settings: Settings) -> Task | Result:
         named = f"the exercise {wanted!r}, which has no rubric" if wanted else "no exercise"
         raise NeedsDecision(f"the submission names {named}: the instructor can regrade with --exercise NAME")
     rubric = settings.rubrics[wanted]
+    if not settings.many:
+        return Task(one, notebook, digest, rubric, key="")
     key = result_cache.key(one, digest, rubric, settings.exercises / wanted, (settings.timeout, settings.check_seconds))
-    known = result_cache.load(settings.home or settings.out, key) if settings.many else None
-    return known or Task(one, notebook, digest, rubric, key)
+    return result_cache.load(settings.home or settings.out, key) or Task(one, notebook, digest, rubric, key)
 
 
 def run(task: Task, settings: Settings, template: Template) -> Result:

@@ -27,11 +27,8 @@ def key(one: Submission, digest: str, rubric: Rubric, exercise: Path, limits: tu
     # A limit of 60 returns from `batch.json` as 60.0, and has to give the same key.
     limits = tuple(map(float, limits))
     who = one.learner, one.logins, one.any_login
-    found = hashlib.sha256(repr((version(), who, one.name, digest, rubric.digest(), limits)).encode())
-    public = [
-        (path.name, path.read_bytes()) for path in sorted(exercise.glob("*")) if path.is_file() and path.suffix != ".po"
-    ]
-    for name, data in (*public, *handed_in(one)):
+    found = hashlib.sha256(repr((version(), who, one.name, digest, rubric.cache_key(exercise), limits)).encode())
+    for name, data in handed_in(one):
         found.update(f"\n{name} {len(data)} ".encode(errors="replace"))
         found.update(data if isinstance(data, bytes) else data.encode())
     return found.hexdigest()

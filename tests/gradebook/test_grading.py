@@ -8,7 +8,7 @@ import zipfile
 from k8slab.cli import main
 from k8slab.gradebook import runner
 from k8slab.grader.reports.result import read_all
-from tests.gradebook.classes import NAME, Instructor, write_course
+from tests.gradebook.classes import CHECKS, NAME, Instructor, write_course
 from tests.grader.submitting import notebook
 
 
@@ -42,6 +42,22 @@ def test_a_run_resumes_after_a_restart_and_after_a_kill(tmp_path, monkeypatch):
     assert you.site.runner.errors == {} and you.site.runner.process is not killed
     assert sorted(you.marks().values()) == ["0 unpublished", "10 unpublished"]
     assert finished.stat().st_mtime_ns == written
+
+
+def test_a_changed_data_file_of_the_checks_changes_the_mark(tmp_path):
+    checks = write_course(tmp_path) / NAME
+    reading = CHECKS.replace("== 350", "== int((Path(__file__).parent / 'data/seconds').read_text())")
+    (checks / "checks.py").write_text(f"from pathlib import Path{reading}")
+    (checks / "data").mkdir()
+    you = Instructor.at(tmp_path)
+    you.assign()
+    you.do("assignment", "upload", answer(350), file="a.ipynb")
+    for expected, mark in (("300", "0 unpublished"), ("350", "10 unpublished")):
+        (checks / "data/seconds").write_text(expected)
+        you.do("assignment", "grade")
+        while you.site.runner.progress(NAME):
+            time.sleep(0.05)
+        assert you.marks() == {"a": mark}
 
 
 def test_commands_and_pages_share_one_record(tmp_path, monkeypatch, capsys):

@@ -7,7 +7,6 @@ and check files reuse it.
 from __future__ import annotations
 
 import contextlib
-import hashlib
 import threading
 from pathlib import Path
 from typing import Any
@@ -123,9 +122,4 @@ def _run_reference(rubric: Rubric, exercise: Path, template: Template) -> Refere
 
 def _key(rubric: Rubric, exercise: Path) -> str:
     """Return the cache key of a reference result: a hash of the files of the exercise and its checks."""
-    found = hashlib.sha256(rubric.digest().encode())
-    for path in (*sorted(exercise.glob("*")), *sorted(rubric.folder.glob("*"))):
-        if path.is_file():
-            content = path.read_bytes()
-            found.update(f"\n{path.name} {len(content)} ".encode(errors="replace") + content)
-    return f"reference {found.hexdigest()}"
+    return f"reference {rubric.cache_key(exercise)}"

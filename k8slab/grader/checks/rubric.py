@@ -6,6 +6,7 @@ import hashlib
 import math
 import re
 import tomllib
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -106,6 +107,24 @@ class Rubric(NamedTuple):
         # Verdicts are cached by this digest, and those without pictures must not reach a feedback page.
         mode = b"early" if self.stops_early else b"" if self.pictures else b"plain"
         return hashlib.sha256(text + repr(self[:5]).encode() + mode + " ".join(self.supply).encode()).hexdigest()
+
+    def cache_key(self, exercise: Path) -> str:
+        """Return a hash of the settings and of the files of an exercise and its checks, which may read data files."""
+        found = hashlib.sha256(self.digest().encode())
+        for folder in (exercise.resolve(), self.folder.resolve()):
+            for path in self._files_in(folder):
+                content = path.read_bytes()
+                found.update(f"\n{path.relative_to(folder)} {len(content)} ".encode(errors="replace") + content)
+        return found.hexdigest()
+
+    def _files_in(self, folder: Path) -> Iterator[Path]:
+        """Yield the files that can affect a grade. Translations cannot, and hidden folders belong to tools."""
+        for path in sorted(set(folder.glob("*")) - set(self.private)):
+            if path.is_file() and path.suffix != ".po":
+                yield path
+            elif path.is_dir() and not path.name.startswith((".", "__pycache__")):
+                is_loop = folder.resolve().is_relative_to(path.resolve())
+                yield from () if is_loop else self._files_in(path)
 
 
 def takes_files(rubric: Rubric | None) -> bool:
