@@ -154,9 +154,15 @@ class Notebook:
         # A route would send every request through this process, and would turn off the browser's cache.
         self.context.on("request", self._note)
         self.page = self.context.new_page()
-        self.page.on("console", lambda message: message.type == "error" and self.console.append(message.text))
+        self.page.on("console", self._note_message)
         self.page.on("pageerror", lambda error: self.console.append(str(error)))
         self.open(name)
+
+    def _note_message(self, message: Any) -> None:
+        # Jupyter Server 2.21 cannot list its kernels while one is starting. JupyterLab polls that list again later.
+        is_failed_poll = "status of 500" in message.text and "/api/kernels?" in message.location["url"]
+        if message.type == "error" and not is_failed_poll:
+            self.console.append(message.text)
 
     def _note(self, request: Any) -> None:
         if not request.url.startswith((self._url, "data:", "blob:", "about:")):
