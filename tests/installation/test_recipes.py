@@ -199,7 +199,7 @@ ROWS = {
     "docs": ("docs", build_the_manual),
     "binder": (None, start_on_binder),
 }
-IN_CI = ("base", "grading", "gradescope")
+IN_CI = ("base", "grading")
 
 
 @pytest.fixture(scope="session")
