@@ -1,6 +1,7 @@
 """A small released lesson with checkpoints."""
 
 import json
+import re
 
 import pytest
 
@@ -72,7 +73,8 @@ class Page:
         self._capsys.readouterr()
         self.shell.run_cell(self.cells[name], cell_id=name if self.has_ids else None)
         self.shell.k8slab_tasks.store = lambda cell, source: self.cells.update({cell.id: source})
-        output = "".join(self._capsys.readouterr()).replace("Out[0]: ", "")
+        # The number in the prompt depends on the version of IPython.
+        output = re.sub(r"Out\[\d+\]: ", "", "".join(self._capsys.readouterr()))
         assert "Error in callback" not in output, output
         return output
 
