@@ -84,7 +84,7 @@ class _Fields:
         for key in sorted(key for key, inner in value.items() if inner is not None):
             if key in schema["properties"]:
                 yield from self._of(schema["properties"][key], value[key], f"{path}.{key}", f"{name}.{key}")
-            elif not schema.get("x-kubernetes-preserve-unknown-fields"):
+            else:
                 yield f'ValidationError({path}): unknown field "{key}" in {name}'
         for key in schema.get("required", ()):
             if value.get(key) is None:

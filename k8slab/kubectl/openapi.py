@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from k8slab.api.custom_schemas import published
 from k8slab.api.meta_v1 import ObjectMeta
 from k8slab.api.schema import Definitions, Schema, object_meta, type_meta
 from k8slab.api.scheme import NoMatch, Resource
@@ -32,8 +33,7 @@ class Document:
     def _custom(self, access: Any, resource: Resource) -> Schema:
         schema = custom_schema(access, resource)
         metadata = object_meta(self._definitions.reference(ObjectMeta))
-        properties = {**schema.get("properties", {}), **type_meta(), "metadata": metadata}
-        return {**schema, "properties": properties}
+        return published(schema, {**type_meta(), "metadata": metadata}, is_v3=self._prefix == PREFIX)
 
     def resolved(self, schema: Schema) -> Schema:
         """Return the schema that a `$ref` points to, or the schema itself."""

@@ -11,13 +11,13 @@ from functools import lru_cache
 from typing import TYPE_CHECKING, Any
 
 from k8slab.api.codec import to_dict
+from k8slab.api.custom_schemas import PRESERVES, published
 from k8slab.api.meta_v1 import ListMeta, ObjectMeta
 from k8slab.api.request import Response
 from k8slab.api.schema import Definitions, Schema, object_meta, type_meta
 from k8slab.api.scheme import NoMatch, Resource
 from k8slab.apiserver.encoding import encode
 from k8slab.serve import swagger
-from k8slab.serve.custom_schemas import PRESERVES, published
 from k8slab.serve.exchange import JSON, TEXT
 
 if TYPE_CHECKING:

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from k8slab.serve.custom_schemas import PRESERVES, published
+from k8slab.api.custom_schemas import PRESERVES, published
 from k8slab.serve.wireformat import fields
 from tests.serve.conftest import Caller, until
 
