@@ -67,7 +67,10 @@ def test_the_live_cluster_takes_over_unless_the_replay_is_in_use(chromium, addre
     page.add_init_script(NOTE_TITLES)
     page.goto(address)
     if visitor == "clicks":
-        replay.get_by_role("button", name="nodes Ready").click()
+        # Playwright's retries of a click scroll the replay out of view, which pauses it. A forced click has none.
+        replay.get_by_role("button", name="3 of 4 nodes Ready").click(force=True)
+        replay.get_by_text("InternalIP").wait_for()
+        assert page.evaluate("scrollY") == 0
         page.mouse.move(0, 0)
         page.locator("#demo[data-python=ready]").get_by_text("are ready again").wait_for()
         page.wait_for_timeout(6000)
