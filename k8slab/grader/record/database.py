@@ -96,7 +96,7 @@ def open_gradebook(folder: Path) -> Iterator[Gradebook]:
     """Yield the gradebook in a folder, for one thread. It is created if needed. Raises K8sLabError."""
     path = folder / FILE
     try:
-        with closing(sqlite3.connect(path, PATIENCE, isolation_level=None)) as connection:
+        with closing(sqlite3.connect(path, timeout=PATIENCE, isolation_level=None)) as connection:
             (found,) = connection.execute("PRAGMA user_version").fetchone()
             if found > FORMAT:
                 raise K8sLabError(f"{path} was written by a newer release: upgrade k8slab to open it")
