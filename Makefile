@@ -3,12 +3,13 @@ PYTHON ?= python3
 VENV := .venv
 BIN := $(VENV)/bin
 STAMP := $(VENV)/.installed
+DEMO := $(VENV)/.demo
 LEARNER := $(VENV)/.learner
 DOCS := $(VENV)/.docs
 WHEELS := dist/wheels/.grading
 ALL_WHEELS := dist/wheels/.all
 HOSTS := .venv-hosts/.installed
-PIP := $(BIN)/python -m pip install --disable-pip-version-check --constraint constraints.txt
+PIP := tools/install $(VENV) --constraint constraints.txt
 WORKERS ?= 2
 # By default xdist starts files with few tests last, and those are the slow ones.
 PYTEST := $(BIN)/python -m pytest -n $(WORKERS) --dist loadfile --no-loadscope-reorder
@@ -26,7 +27,7 @@ SOURCES := pyproject.toml constraints.txt k8slab/views/theme.py frontend/package
 lab: $(LEARNER)  ## JupyterLab on a fresh copy of the course
 	$(BIN)/k8slab lab
 
-demo: $(LEARNER)  ## the main job, headless: apply, fail a worker, watch it heal
+demo: $(DEMO)  ## the main job, headless: apply, fail a worker, watch it heal
 	$(BIN)/k8slab demo
 
 docs: $(DOCS)  ## the manual as a site: dist/docs
@@ -146,24 +147,30 @@ $(BIN)/python:
 	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11) and "k8slab needs Python 3.11 or later; say which with: make PYTHON=python3.12 ...")'
 	$(PYTHON) -m venv $(VENV)
 
-# Users get JupyterLab, the server and the grader, without the tests' tools. pip is not quiet, to show progress.
+# The demo needs no extra and no front end, and imports few of its dependencies' modules, so none is compiled beforehand.
+$(DEMO): pyproject.toml constraints.txt | $(BIN)/python
+	@echo "Installing k8slab into $(VENV), without JupyterLab and the widgets. 'make lab' adds them."
+	@K8SLAB_SKIP_FRONTEND=1 $(PIP) --quiet --no-compile --editable .
+	@touch $@
+
+# Users get JupyterLab, the server and the grader, without the tests' tools. The installer is not quiet, to show progress.
 $(LEARNER): $(SOURCES) | $(BIN)/python
 	@echo "Installing JupyterLab and k8slab into $(VENV): a few minutes, once."
 	@$(PIP) --editable '.[lab,serve,grading,cluster]'
-	@touch $@
+	@touch $@ $(DEMO)
 
 $(DOCS): $(SOURCES) | $(BIN)/python
 	$(PIP) --quiet --editable '.[docs]'
-	touch $@
+	touch $@ $(DEMO)
 
 $(STAMP): $(SOURCES) | $(BIN)/python
 	$(PIP) --quiet --editable '.[dev]'
-	touch $@
+	touch $@ $(DEMO)
 
 # Notebook 7 and Voilà add extensions to JupyterLab, so they get their own environment. Only one install may build the front end at a time.
 $(HOSTS): $(SOURCES) | $(STAMP)
 	$(PYTHON) -m venv $(@D)
-	$(@D)/bin/python -m pip install --quiet --disable-pip-version-check --constraint constraints.txt --editable '.[lab]' notebook voila
+	tools/install $(@D) --quiet --constraint constraints.txt --editable '.[lab]' notebook voila
 	touch $@
 
 $(WHEELS) $(ALL_WHEELS): pyproject.toml constraints.txt tests/installation/download.py | $(BIN)/python

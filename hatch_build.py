@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import importlib.util
+import os
 import re
 import shutil
 import sys
@@ -18,6 +19,8 @@ _PICTURE = re.compile(r"^!\[.*\n+", re.MULTILINE)
 _LINK = re.compile(r"\[(?P<text>[^\]]+)\]\((?P<path>(?!\w+:)[^)]+)\)")
 #: What an installation has beside the package's modules.
 _PAGES = ("CHANGELOG.md", "SECURITY.md", "docs")
+#: `make demo` sets this variable. Only an editable install obeys it, so no wheel can lack the front end.
+_SKIP_FRONTEND = "K8SLAB_SKIP_FRONTEND"
 
 
 class ReadmeHook(MetadataHookInterface):
@@ -44,11 +47,12 @@ class CourseHook(BuildHookInterface):
     def dependencies(self) -> list[str]:
         """Ask for Node.js as a Python package if the front end must be built and this machine has none."""
         frontend = _module(Path(self.root), "frontend/build.py")
-        return [] if frontend.is_current() else frontend.requirements()
+        return [] if os.environ.get(_SKIP_FRONTEND) or frontend.is_current() else frontend.requirements()
 
     def initialize(self, version: str, build_data: dict[str, Any]) -> None:
         """Add the front end and the released course; an editable install reads the course from the source tree."""
-        _module(Path(self.root), "frontend/build.py").build()
+        if version != "editable" or not os.environ.get(_SKIP_FRONTEND):
+            _module(Path(self.root), "frontend/build.py").build()
         if version == "editable":
             return
         self._folder = tempfile.mkdtemp()
