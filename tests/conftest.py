@@ -12,7 +12,7 @@ from k8slab.cluster.cache import booted
 from k8slab.runtime import crash
 from k8slab.sim import gc_tuning
 from tests import lock_guard, tiers
-from tests.runner import costs, resume, retry, shuffle
+from tests.runner import costs, retry, shards, shuffle
 
 os.environ[crash.SWITCH] = "1"  # for the processes that tests start, too
 
@@ -42,7 +42,7 @@ def _language_is_reset():
 
 
 def pytest_addoption(pluginmanager):
-    for plugin in (tiers, costs, resume, retry, shuffle):
+    for plugin in (tiers, costs, retry, shards, shuffle):
         pluginmanager.register(plugin)
 
 

@@ -1,33 +1,23 @@
-"""The tiers that `make test` and `make integration` run, their time limits, and the summary at the end of a run.
+"""The tiers that `make test`, `make integration` and `make thorough` run, their time limits, and a run's summary.
 
-A test's ID alone decides its tier, so each test is in exactly one. Tests marked `thorough` are in neither.
+Each test is in one tier. The marker `thorough` puts it into the last, and the table of costs divides the others.
 """
 
 import os
 import re
 import shutil
 from collections import Counter, defaultdict
-from functools import cache
 from pathlib import Path
 
 import pytest
 
 from tests.browser.jupyter import CHROMIUM
 from tests.lite import nginx
-from tests.sampling import THOROUGH
+from tests.runner.cost_table import cost_of, function_of, table_of
 from tests.shared_data import MISSING, SHARED
 
-#: The measured list of slow test functions, relative to the repository.
-SLOW_LIST = Path("tests/slow_tests.txt")
-BROWSER_FOLDERS = ("tests/browser/", "tests/lite/")
-#: The end-to-end tests that `make test` runs whatever they cost.
-SMOKE = (
-    "tests/browser/test_dock.py::test_the_first_lesson_shows_the_deleted_pod_and_its_replacement",
-    "tests/grader/test_batch.py::test_a_folder_with_bad_ones_among_the_good",
-    "tests/notebooks/test_lessons.py::test_runs_with_papermill_and_shows_what_it_says[first-cluster]",
-)
-#: The list of the test functions whose cases get the marker `thorough`, all of them or all but a sample.
-THOROUGH_LIST = Path(__file__).with_name("thorough_tests.txt")
+TIERS = ("test", "integration", "thorough")
+TIER = pytest.StashKey[str]()
 _CASES_SEEN = pytest.StashKey[Counter]()
 #: The time limit in seconds of the tests that are not quick. It covers building the browser site.
 LONG_TIMEOUT = 900
@@ -37,57 +27,31 @@ MUCH_TOO_SLOW = 2.5
 TEST_NAME = re.compile(r"(?<=def )test\w*|(?<=class )Test\w*|(?<![\w./])(?:test_|Test[A-Z])\w*")
 
 
-def function_of(nodeid):
-    """Return a test's ID without its parameters."""
-    return nodeid.partition("[")[0]
+def thorough_except(kept, cases):
+    """Return parameters of a test, of which all but the `kept` ones have the marker `thorough`."""
+    assert set(kept) <= set(cases), f"CI should run cases that do not exist: {set(kept) - set(cases)}"
+    return [pytest.param(case, marks=() if case in kept else pytest.mark.thorough) for case in cases]
 
 
-def read_slow(path):
-    """Return the IDs of the functions in a list of slow tests, in which they are indented below their files."""
-    found, file = set(), ""
-    for line in path.read_text(encoding="utf-8").splitlines():
-        if line.startswith(" "):
-            found.add(f"{file}::{line.strip()}")
-        else:
-            file = line
-    return found
-
-
-@cache
-def slow_functions(root):
-    return read_slow(root / SLOW_LIST)
-
-
-@cache
-def thorough_functions():
-    """Return the step between the cases that CI runs of each listed function, or 0 if it runs none."""
-    rows = (line.partition(" ") for line in read_slow(THOROUGH_LIST))
-    return {function: int(step or 0) for function, _, step in rows}
-
-
-def is_thorough_only(function, position):
-    """Return whether CI leaves out the case of a test function at a position."""
-    step = thorough_functions().get(function, 1)
-    return step == 0 or position % step != 0
-
-
-def is_quick(nodeid, root):
-    """Return whether a test is quick, which a new one is unless it needs a browser."""
-    return not nodeid.startswith(BROWSER_FOLDERS) and function_of(nodeid) not in slow_functions(root)
-
-
-def tier_of(nodeid, root):
-    return "test" if nodeid in SMOKE or is_quick(nodeid, root) else "integration"
+def tier_of(item, position):
+    """Return the tier of a test, given its position among the cases of its function."""
+    if marker := item.get_closest_marker("thorough"):
+        if marker.args or set(marker.kwargs) - {"keep_every"}:
+            raise pytest.UsageError(f"{item.nodeid}: the marker `thorough` takes only keep_every=N")
+        step = marker.kwargs.get("keep_every")
+        if step is None or position % step:
+            return "thorough"
+    return "integration" if cost_of(item.nodeid, item.config.rootpath) else "test"
 
 
 def may_have_tests(tier, file, root):
     """Return whether a file must be collected for a tier. Importing the others would only take time."""
+    source = (root / file).read_text(encoding="utf-8")
+    if tier == "thorough":
+        return "thorough" in source
     if tier == "integration":
-        return file.startswith(BROWSER_FOLDERS) or any(one.startswith(f"{file}::") for one in slow_functions(root))
-    if any(one.startswith(f"{file}::") for one in SMOKE):
-        return True
-    names = TEST_NAME.findall((root / file).read_text(encoding="utf-8"))
-    return not file.startswith(BROWSER_FOLDERS) and any(is_quick(f"{file}::{name}", root) for name in names or [""])
+        return bool(cost_of(file, root)) or any(name.startswith(f"{file}::") for name in table_of(root))
+    return any(not cost_of(f"{file}::{name}", root) for name in TEST_NAME.findall(source) or [""])
 
 
 def missing_tools():
@@ -107,38 +71,31 @@ def pytest_sessionstart():
 
 
 def pytest_addoption(parser):
-    parser.addoption("--tier", choices=("test", "integration"), help="run the tests of this make target")
+    parser.addoption("--tier", choices=TIERS, action="append", help="run the tests of this make target")
 
 
 def pytest_ignore_collect(collection_path, config):
-    if (tier := config.getoption("tier")) and collection_path.match("test_*.py"):
+    if (tiers := config.getoption("tier")) and collection_path.match("test_*.py"):
         file = collection_path.relative_to(config.rootpath).as_posix()
-        return None if may_have_tests(tier, file, config.rootpath) else True
+        return None if any(may_have_tests(tier, file, config.rootpath) for tier in tiers) else True
     return None
 
 
 def pytest_itemcollected(item):
     config = item.config
     function, seen = function_of(item.nodeid), config.stash.setdefault(_CASES_SEEN, Counter())
-    if is_thorough_only(function, seen[function]):
-        item.add_marker("thorough")
+    item.stash[TIER] = tier_of(item, seen[function])
     seen[function] += 1
-    if not is_quick(item.nodeid, config.rootpath):
-        item.add_marker("slow")
-    takes_long = THOROUGH or item.nodeid in SMOKE or any(map(item.get_closest_marker, ("slow", "thorough", "browser")))
     # A test's own marker and `--timeout` have priority. Pyodide runs without pytest-timeout.
-    if takes_long and not item.get_closest_marker("timeout") and config.getoption("timeout", "absent") is None:
+    has_limit = item.get_closest_marker("timeout") or config.getoption("timeout", "absent") is not None
+    if item.stash[TIER] != "test" and not has_limit:
         item.add_marker(pytest.mark.timeout(LONG_TIMEOUT))
 
 
 def pytest_collection_modifyitems(config, items):
-    if tier := config.getoption("tier"):
-        kept, others = [], []
-        for item in items:
-            is_kept = tier_of(item.nodeid, config.rootpath) == tier and not item.get_closest_marker("thorough")
-            (kept if is_kept else others).append(item)
-        config.hook.pytest_deselected(items=others)
-        items[:] = sorted(kept, key=_start_order) if tier == "integration" else kept
+    if tiers := config.getoption("tier"):
+        config.hook.pytest_deselected(items=[item for item in items if item.stash[TIER] not in tiers])
+        items[:] = sorted((item for item in items if item.stash[TIER] in tiers), key=_start_order)
 
 
 def _start_order(item):
@@ -152,7 +109,7 @@ def much_too_slow(reports, root):
     """Return a line for each quick test function that took far too long, the slowest first."""
     seconds = defaultdict(Counter)
     for report in reports:
-        if report.nodeid not in SMOKE and is_quick(report.nodeid, root) and "thorough" not in report.keywords:
+        if not cost_of(report.nodeid, root) and "thorough" not in report.keywords:
             seconds[function_of(report.nodeid)][report.nodeid] += report.duration
     means = Counter({name: cases.total() / len(cases) for name, cases in seconds.items()})
     return [f"{mean:.1f} s {name}" for name, mean in means.most_common(20) if mean > MUCH_TOO_SLOW]

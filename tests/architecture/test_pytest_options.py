@@ -1,8 +1,7 @@
-"""The suite's own options of pytest: a second try for browser tests, resuming, a random order, and measuring costs."""
+"""The suite's own options of pytest: a second try for browser tests, a random order, and measuring costs."""
 
 import json
 import re
-import subprocess
 
 import pytest
 
@@ -27,6 +26,7 @@ def suite(tmp_path):
     return SampleSuite(tmp_path)
 
 
+@pytest.mark.thorough(keep_every=2)
 @pytest.mark.parametrize("workers", ["0", "1"])
 def test_a_browser_test_that_passes_alone_is_listed_as_flaky(suite, workers):
     suite.write("test_a.py", BROWSER + UNSTEADY + BROWSER + "def test_steady(): open('once', 'x').close()")
@@ -34,6 +34,7 @@ def test_a_browser_test_that_passes_alone_is_listed_as_flaky(suite, workers):
     assert (code, re.findall(r"^FLAKY (.*)", output, re.MULTILINE)) == (0, ["tests/test_a.py::test_two_runs"]), output
 
 
+@pytest.mark.thorough(keep_every=6)
 @pytest.mark.parametrize(
     ("source", "other", "said"),
     [
@@ -57,19 +58,6 @@ def test_there_is_no_second_try_without_the_option_or_in_a_stopped_run(suite, ar
     suite.write("test_a.py", BROWSER + UNSTEADY + "def test_later(): assert False")
     code, output = suite.run(*arguments)
     assert code == pytest.ExitCode.TESTS_FAILED and "second try" not in output, output
-
-
-def test_a_run_resumes_after_a_failure_until_the_checkout_changes(suite):
-    suite.write("test_a.py", UNSTEADY + "def test_steady(): pass")
-    (suite.root / ".gitignore").write_text("ran\npassed\n__pycache__\n")
-    for line in ("init", "add .", "-c user.name=test -c user.email=test@example.org commit -m first"):
-        subprocess.run(["git", *line.split()], cwd=suite.root, check=True, capture_output=True)
-    assert suite.run("--resume=passed")[0] == pytest.ExitCode.TESTS_FAILED
-    assert suite.passed("--resume=passed", "-n", "1") == ["tests/test_a.py::test_two_runs"]
-    assert suite.passed("--resume=passed") == []
-    for name in ("new.py", "test_a.py"):
-        suite.write(name, UNSTEADY)
-        assert "tests/test_a.py::test_two_runs" in suite.passed("--resume=passed")
 
 
 def test_a_seed_gives_one_order_which_keeps_files_together(suite):

@@ -144,6 +144,7 @@ def test_records_with_a_newer_format_are_exported_but_never_merged(page, root):
     assert unzipped(export(page))[PROGRESS].decode() == newer
 
 
+@pytest.mark.thorough
 def test_a_course_in_a_home_folder_is_exported_and_imported_alone(page, root, released):
     """JupyterHub and Binder serve the learner's home folder."""
     shutil.rmtree(root / ".k8slab")
@@ -207,6 +208,7 @@ def patched(data, offset, form, value):
     return bytes(data)
 
 
+@pytest.mark.thorough
 def test_bad_zips_are_refused_and_change_nothing(page, root):
     good = {PODS: edited(root / PODS, "mine"), "new/folder/notes.txt": "x" * 100_000}
     before = snapshot(root.parent)
@@ -233,6 +235,7 @@ def test_bad_zips_are_refused_and_change_nothing(page, root):
         assert {**after, f"course/{PODS}": ""} == {**before, f"course/{PODS}": ""}
 
 
+@pytest.mark.thorough
 def test_a_notebook_in_another_tab_is_saved_and_never_replaced(page, root):
     name = "notes.ipynb"  # unlike a lesson, it is not saved after each change
     write_notebook(root / name, "saved")

@@ -213,6 +213,7 @@ def test_summary_for_screen_readers(notebook, view):
     view.locator('[aria-live="polite"]', has_text="6 Running").wait_for(state="attached")
 
 
+@pytest.mark.thorough
 def test_a_second_view_and_a_reload_are_not_blank(notebook, view):
     notebook.page.evaluate(
         """() => { const nb = window.jupyterapp.shell.currentWidget.content;

@@ -72,6 +72,7 @@ def click_pod(live, name):
     live.drawing()
 
 
+@pytest.mark.thorough(keep_every=2)
 @pytest.mark.parametrize("scheme", ["light", "dark"])
 def test_everything_is_readable_inline_and_docked(live, troubled, scheme):
     live.page.emulate_media(color_scheme=scheme)
@@ -242,6 +243,7 @@ VBox([
 """
 
 
+@pytest.mark.thorough
 def test_the_board_works_inside_containers(chromium, server, folder):
     write_notebook(folder / "containers.ipynb", CONTAINERS)
     notebook = Notebook(chromium, server, "containers.ipynb", reduced_motion="reduce")

@@ -59,6 +59,7 @@ def width_of(locator):
     return box["width"]
 
 
+@pytest.mark.thorough
 def test_an_instructor_builds_a_dashboard_in_ten_lines(notebook, shot):
     assert len(DASHBOARD.splitlines()) <= 10
     dashboard = output(notebook, 0)
@@ -87,6 +88,7 @@ def test_an_instructor_builds_a_dashboard_in_ten_lines(notebook, shot):
     assert "scale deployments/web" not in output(notebook, 3).inner_text()
 
 
+@pytest.mark.thorough
 def test_views_share_the_width_of_boxes_tabs_and_grids(notebook):
     views = output(notebook, 1)
     panels = views.locator(".k8s-panel")
@@ -97,6 +99,7 @@ def test_views_share_the_width_of_boxes_tabs_and_grids(notebook):
     assert faults(views) == []
 
 
+@pytest.mark.thorough
 def test_plain_outputs_withstand_the_styles_of_jupyterlab(notebook):
     outputs = notebook.page.locator(".jp-CodeCell").nth(4).locator(".jp-OutputArea")
     assert outputs.locator('[data-mime-type="text/html"] .k8s-panel').count() == 4
@@ -104,6 +107,7 @@ def test_plain_outputs_withstand_the_styles_of_jupyterlab(notebook):
     assert faults(outputs) == []
 
 
+@pytest.mark.thorough
 @pytest.mark.parametrize("theme", ["Light", "Dark"])
 def test_forms_are_readable_and_accessible(notebook, theme, shot):
     page, forms = notebook.page, output(notebook, 2)

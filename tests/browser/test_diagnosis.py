@@ -30,6 +30,7 @@ def live(chromium):
     assert made.errors == []
 
 
+@pytest.mark.thorough(keep_every=2)
 @pytest.mark.parametrize("scheme", ["light", "dark"])
 def test_a_click_shows_the_cause_and_the_keyboard_opens_the_steps(live, broken, scheme):
     lab = broken.fork()

@@ -136,6 +136,7 @@ def test_the_dock_follows_the_variable_lab(notebook):
     wait_for_dock(notebook, "2 Running")
 
 
+@pytest.mark.thorough
 def test_the_dock_follows_the_active_notebook_and_a_lesson_opens_with_it(notebook, folder):
     write_notebook(folder / "lesson.ipynb", "%load_ext k8slab\nlab = Lab(workers=5)")
     lesson = json.loads((folder / "lesson.ipynb").read_text())
@@ -156,6 +157,7 @@ def test_the_dock_follows_the_active_notebook_and_a_lesson_opens_with_it(noteboo
     page.evaluate("() => [...jupyterapp.shell.widgets('main')].find(one => /lesson/.test(one.context?.path)).dispose()")
 
 
+@pytest.mark.thorough
 def test_a_restarted_kernel_fills_the_dock_again(notebook):
     notebook.page.evaluate("() => jupyterapp.shell.currentWidget.sessionContext.restartKernel()")
     notebook.page.get_by_text("The cluster will appear here").filter(visible=True).wait_for()
@@ -163,6 +165,7 @@ def test_a_restarted_kernel_fills_the_dock_again(notebook):
     wait_for_dock(notebook, "2 Running")
 
 
+@pytest.mark.thorough
 def test_a_reopened_notebook_shows_what_was_saved_and_no_error(notebook):
     page = notebook.page
     command(notebook, "docmanager:save")

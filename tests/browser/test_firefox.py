@@ -42,6 +42,7 @@ def open_notebook(course_server, tmp_path_factory, shot):
         firefox.close()
 
 
+@pytest.mark.thorough
 def test_the_first_lesson_runs_with_its_title_and_its_board(open_notebook):
     firefox = open_notebook("first-cluster")
     firefox.evaluate("void jupyterapp.commands.execute('notebook:run-all-cells')")
@@ -53,6 +54,7 @@ def test_the_first_lesson_runs_with_its_title_and_its_board(open_notebook):
     assert firefox.errors == []
 
 
+@pytest.mark.thorough
 def test_an_experiment_is_explained_and_set_aside(open_notebook):
     firefox = open_notebook("nodes")
     firefox.click(".k8slab-guide button", "Start")
@@ -68,6 +70,7 @@ def test_an_experiment_is_explained_and_set_aside(open_notebook):
     assert firefox.errors == []
 
 
+@pytest.mark.thorough
 def test_an_exercise_is_solved_in_the_workbench(open_notebook):
     firefox = open_notebook("quota")
     firefox.click("button, jp-button", "Open in workbench")

@@ -96,6 +96,7 @@ class Instructor:
         return [row[title] for row in csv.DictReader(io.StringIO(self.download(file).decode("utf-8-sig")))]
 
 
+@pytest.mark.thorough
 def test_two_assignments_with_moodles_downloads(chromium, tmp_path):
     (tmp_path / "grading").mkdir()
     (tmp_path / "grading/course.toml").write_text(CRITERION)
@@ -170,6 +171,7 @@ def hub(tmp_path):
     made.close()
 
 
+@pytest.mark.thorough
 def test_two_assignments_on_a_hub(chromium, hub):
     now, (right, wrong, *_) = datetime.now(UTC), (one.get("exercise.ipynb", "").encode() for one in work_for(FIRST))
     clients = {login: hub.client(login) for login in ("learner-1", "learner-2", "learner-3")}

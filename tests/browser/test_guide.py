@@ -49,6 +49,7 @@ def text_on_page(page):
     return page.locator(".jp-Notebook").inner_text()
 
 
+@pytest.mark.thorough
 def test_a_beginner_takes_the_first_lesson(open_lesson, course):
     notebook, learner = open_lesson(FIRST)
     page, keyboard = notebook.page, notebook.page.keyboard
@@ -167,6 +168,7 @@ def test_a_beginner_takes_the_first_lesson(open_lesson, course):
     assert [error for error in notebook.errors if "widget model not found" not in error] == []
 
 
+@pytest.mark.thorough
 @pytest.mark.parametrize("name", [name for name in NAMES if name != FIRST])
 def test_each_result_of_a_lesson_is_in_view(open_lesson, name):
     notebook, learner = open_lesson(name)
@@ -177,6 +179,7 @@ def test_each_result_of_a_lesson_is_in_view(open_lesson, name):
     assert notebook.console == []
 
 
+@pytest.mark.thorough
 def test_a_stage_has_its_task_beside_its_code(open_lesson):
     notebook, learner = open_lesson("build-scheduler")
     learner.press("Start")
@@ -187,6 +190,7 @@ def test_a_stage_has_its_task_beside_its_code(open_lesson):
         expect(part).to_be_in_viewport()
 
 
+@pytest.mark.thorough
 def test_an_exercise_opens_with_its_task(open_lesson):
     page = open_lesson("keep-three")[0].page
     page.get_by_role("button", name="Start the exercise").click()

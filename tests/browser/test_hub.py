@@ -37,6 +37,7 @@ def log_in(chromium, hub, login, url):
     return page
 
 
+@pytest.mark.thorough
 def test_a_learner_hands_in_and_gets_feedback(chromium, hub, tmp_path):
     from playwright.sync_api import expect
 
@@ -86,6 +87,7 @@ def test_a_learner_hands_in_and_gets_feedback(chromium, hub, tmp_path):
         page.context.close()
 
 
+@pytest.mark.thorough
 def test_the_instructor_chooses_a_question_by_keyboard(chromium, hub):
     from playwright.sync_api import expect
 
@@ -128,6 +130,7 @@ def assign_overdue(chromium, hub):
     page.context.close()
 
 
+@pytest.mark.thorough
 def test_deadlines_and_a_late_hand_in_while_the_kernel_is_busy(chromium, hub):
     from playwright.sync_api import expect
 

@@ -55,6 +55,7 @@ def exchange(live):
         live.page.evaluate("async () => { for (let i = 0; i < 3; i++) await new Promise(requestAnimationFrame); }")
 
 
+@pytest.mark.thorough(keep_every=6)
 @pytest.mark.parametrize("name", CASES)
 def test_a_view_is_readable_and_accessible(live, name):
     build, options, clicks = CASES[name]

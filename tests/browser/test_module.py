@@ -171,6 +171,7 @@ def test_replay_runs_to_now(page):
     assert shown.page.evaluate("model.get('intent')") == {}
 
 
+@pytest.mark.thorough(keep_every=5)
 @pytest.mark.parametrize(("nodes", "pods"), [(3, 9), (20, 400), (200, 4000), (1000, 30_000)])
 @pytest.mark.parametrize("dark", [False, True], ids=["light", "dark"])
 def test_every_level_of_detail_shows_running_and_trouble(page, shot, nodes, pods, dark):
@@ -189,6 +190,7 @@ def test_every_level_of_detail_shows_running_and_trouble(page, shot, nodes, pods
     shot(shown.page.locator(".k8slab-view"), f"detail-{nodes}-{'dark' if dark else 'light'}")
 
 
+@pytest.mark.thorough
 def test_very_many_pods_are_drawn_in_time(page):
     cluster, feed, shown = start(page, healthy(2000, 40_000))
     devtools, times = shown.page.context.new_cdp_session(shown.page), []

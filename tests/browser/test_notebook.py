@@ -100,6 +100,7 @@ def test_a_wide_table_keeps_its_lines_and_scrolls(notebook, shot):
     assert notebook.errors == []
 
 
+@pytest.mark.thorough
 def test_a_restarted_kernel_is_told_and_the_picture_stays_in_the_notebook(own_notebook, shot):
     notebook, page = own_notebook, own_notebook.page
     run_cell(notebook, 1)

@@ -13,7 +13,7 @@ from tests.browser import geometry
 from tests.browser.jupyter import SharedNotebook, write_notebook
 from tests.browser.live import LivePage
 from tests.browser.test_interactive import exchange
-from tests.sampling import THOROUGH
+from tests.tiers import thorough_except
 
 SCREENS = ((1024, 768, "light"), (1280, 720, "dark"), (1920, 1080, "light"))
 STAGE = "<div id=here class=k8slab-stage></div>"
@@ -70,7 +70,7 @@ def plain(text):
     return " ".join(text.replace("`", "").replace("**", "").split())
 
 
-@pytest.mark.parametrize("name", names() if THOROUGH else ["self-healing"])
+@pytest.mark.parametrize("name", thorough_except(["self-healing"], names()))
 def test_every_slide_fits_every_screen(live, name):
     lab = Lab(**find(name).lab)
     shown = lab.present(name)
@@ -105,6 +105,7 @@ def test_the_map_is_readable_in_full_screen(live):
     assert stage.locator(".k8s-name").bounding_box()["height"] >= 0.03 * 720
 
 
+@pytest.mark.thorough(keep_every=2)
 @pytest.mark.parametrize("scheme", ["light", "dark"])
 def test_slides_are_accessible(live, scheme):
     shown = Lab().present("self-healing")
@@ -143,6 +144,7 @@ def test_a_scenario_stays_text(live):
         assert markup in stage.inner_text() and stage.locator("img").count() == 0
 
 
+@pytest.mark.thorough
 def test_keys_turn_the_pages_and_never_reach_the_notebook(chromium, server, folder):
     write_notebook(folder / "present.ipynb", "from k8slab import Lab\nlab = Lab()\nlab.present('self-healing')")
     notebook = SharedNotebook(chromium, server, "present.ipynb")

@@ -104,6 +104,7 @@ def click_text(page, frame, text, offset=(0, 0), scale=1):
     page.mouse.click(offset[0] + scale * (shape.x + 2), offset[1] + scale * (shape.y + shape.h / 2))
 
 
+@pytest.mark.thorough
 def test_a_replay_and_the_live_board_agree_at_sampled_times(chromium, open_page, tmp_path):
     lab = Lab(workers=2)
     lab.kubectl("create deployment web --image=nginx --replicas=3", echo=False)

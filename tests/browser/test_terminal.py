@@ -289,6 +289,7 @@ def test_vim(terminal, shot):
     terminal.run("cat /tmp/a.yaml", "^kind: Pod\n    name: a # b\n")
 
 
+@pytest.mark.thorough
 def test_vim_edits_as_real_vim_does(notebook, terminal):
     recorded = json.loads(RECORDING.read_text())
     terminal.run(
@@ -335,6 +336,7 @@ def test_nano(terminal, shot):
     terminal.run("cat /tmp/n.txt", "^two\nxone\n")
 
 
+@pytest.mark.thorough
 def test_tabs_scrollback_history_and_unsaved_text_survive_a_reload(notebook, terminal):
     terminal.run("cd /etc; echo first", "^first$")
     terminal.button("New tab").click()

@@ -123,6 +123,7 @@ def show(live, pictures, scheme):
     return main
 
 
+@pytest.mark.thorough(keep_every=2)
 @pytest.mark.parametrize("scheme", ["light", "dark"])
 def test_pictures_are_readable_and_accessible(live, pictures, scheme):
     main = show(live, pictures, scheme)
@@ -163,6 +164,7 @@ def diagram_of(live, lab, mode):
     return view, live.page.locator(".k8slab-diagram")
 
 
+@pytest.mark.thorough(keep_every=3)
 @pytest.mark.parametrize("mode", ["traffic", "owners", "control-plane"])
 def test_diagrams_are_readable_and_no_line_crosses_text(live, shop, mode):
     view, diagram = diagram_of(live, shop, mode)

@@ -28,6 +28,7 @@ def opened(chromium, server, folder, name, hidden_cell=""):
     return Notebook(chromium, server, f"{name}/exercise.ipynb")
 
 
+@pytest.mark.thorough
 def test_dead_scheduler_is_solved_in_the_workbench(chromium, server, folder, submissions, tmp_path, shot):
     server.dress("Light")
     notebook = opened(chromium, server, folder, "dead-scheduler")
@@ -44,6 +45,7 @@ def test_dead_scheduler_is_solved_in_the_workbench(chromium, server, folder, sub
     assert learner.grade(submissions, tmp_path / "out") == [1]
 
 
+@pytest.mark.thorough
 def test_the_launcher_opens_a_terminal_that_is_still_there_after_a_reload(chromium, server, folder):
     write_notebook(folder / "empty.ipynb", "")
     notebook = Notebook(chromium, server, "empty.ipynb")
@@ -59,6 +61,7 @@ def test_the_launcher_opens_a_terminal_that_is_still_there_after_a_reload(chromi
     notebook.close()
 
 
+@pytest.mark.thorough
 def test_work_survives_a_restart_and_start_again_discards_it(chromium, server, folder, submissions, tmp_path, shot):
     server.dress("Dark")
     # The workbench never runs this cell, so grading must not run it either.

@@ -25,6 +25,7 @@ def test_a_chart_gets_json_html_and_an_exit_code(tmp_path, capsys):
     assert main(["diagnose", "-f", str(chart)]) == 0
 
 
+@pytest.mark.thorough(keep_every=2)
 @pytest.mark.parametrize("is_kustomization", [False, True])
 def test_the_patch_applies_to_the_users_files_and_passes(tmp_path, capsys, is_kustomization):
     source, patch = tmp_path / "app", tmp_path / "hardened"
@@ -41,6 +42,7 @@ def test_the_patch_applies_to_the_users_files_and_passes(tmp_path, capsys, is_ku
     assert main(["chaos", "-f", str(source), "--patch", str(source)]) == 2
 
 
+@pytest.mark.thorough(keep_every=2)
 @pytest.mark.parametrize("platform", ["linux", "win32"])
 def test_all_cores_give_the_result_of_one(tmp_path, capsys, monkeypatch, platform):
     (tmp_path / "app.yaml").write_text(yaml.safe_dump_all(server(replicas=1) + database(volume=None)))

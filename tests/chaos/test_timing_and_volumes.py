@@ -45,6 +45,7 @@ def test_an_autoscaler_scales_down_first():
     assert "one replica" in found["cause"] and "minReplicas" in found["cause"]
 
 
+@pytest.mark.thorough(keep_every=4)
 @pytest.mark.parametrize(
     ("objects", "objective", "cause"),
     [
@@ -70,6 +71,7 @@ def test_a_late_probe_that_checks_nothing_lets_a_hanging_version_in(delay):
     )
 
 
+@pytest.mark.thorough(keep_every=3)
 @pytest.mark.parametrize(
     ("objects", "experiment", "cause"),
     [

@@ -106,6 +106,7 @@ def test_a_written_file_must_survive():
     assert (report.rows[0]["fix"]["works"], report.rows[0]["fix"]["verified"]) == (True, False), report.text
 
 
+@pytest.mark.thorough(keep_every=2)
 @pytest.mark.parametrize("experiment", ["delete-pod", "rollout"])
 def test_a_gap_between_two_requests_is_found(experiment):
     report = deployed(server(container={"lifecycle": None})).chaos(experiments=experiment, rps=1)
@@ -161,6 +162,7 @@ def test_an_ingress_and_a_network_policy_are_no_failures(web, target):
     assert "traefik" in report.untested[0]
 
 
+@pytest.mark.thorough
 def test_errors_that_come_back_count(web):
     def twice(lab):
         for app, time in (("none", 2), ("web", 100), ("none", 2), ("web", 1)):

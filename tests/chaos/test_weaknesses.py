@@ -3,6 +3,7 @@
 import pytest
 
 from tests.chaos.applications import DOWNTIME, SERVERS, affinity, budget, database, deployed, manifest, server
+from tests.tiers import thorough_except
 
 SLOW = {"command": ["sh", "-c", "sleep 15; exec nginx -g 'daemon off;'"]}
 TARGET = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"}
@@ -60,9 +61,7 @@ WEAKNESSES = {
 IN_CI = ("one replica", "no probe", "emptyDir", "all unavailable")
 
 
-@pytest.mark.parametrize(
-    "name", [pytest.param(name, marks=[pytest.mark.thorough] * (name not in IN_CI)) for name in WEAKNESSES]
-)
+@pytest.mark.parametrize("name", thorough_except(IN_CI, WEAKNESSES))
 def test_a_weakness_fails_and_its_fix_passes(name):
     objects, experiment, cause, diff = WEAKNESSES[name]
     lab = deployed(objects, **({"cloud": True, "workers": 6} if experiment == "zone-failure" else {}))

@@ -69,6 +69,7 @@ def secrets_in(place):
     ]
 
 
+@pytest.mark.thorough
 def test_only_the_solutions_wheel_has_solutions(built):
     source, wheel, solutions = built
     assert secrets_in(source) == secrets_in(wheel) == []
@@ -99,10 +100,12 @@ def install(prefix, wheel):
     run(*pip, "--ignore-installed", wheel, cwd=prefix)
 
 
+@pytest.mark.thorough
 def test_a_term_is_graded_and_returned(prefix, tmp_path):
     term.teach(lambda line: run(prefix / "bin/k8slab", *line.split(), cwd=tmp_path), tmp_path)
 
 
+@pytest.mark.thorough
 def test_a_course_is_made_released_solved_and_graded(built, prefix, tmp_path):
     work = tmp_path
 

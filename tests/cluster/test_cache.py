@@ -52,6 +52,7 @@ def lived(folder, how, make, seed):
     return found.stdout.split("\n", 1)
 
 
+@pytest.mark.thorough(keep_every=2)
 @pytest.mark.parametrize("make", ["Lab(workers=2, seed=8)", "prepare(SCENARIO, 8)"])
 def test_a_cluster_of_an_earlier_process_lives_as_a_new_one(tmp_path, make):
     folder = tmp_path / "shelf"

@@ -87,6 +87,7 @@ def allow_scale_down(lab):
     lab.run("50s")
 
 
+@pytest.mark.thorough
 def test_a_node_comes_for_pending_pods_and_leaves_after_ten_minutes(lab):
     deploy(lab, "web", 2, "1500m")
     lab.run("15s")
@@ -144,6 +145,7 @@ def test_the_least_wasteful_group_that_passes_the_filters_grows():
     assert list(lab.cluster.node_groups.instances) == ["medium-1"]
 
 
+@pytest.mark.thorough
 def test_a_failed_scale_up_backs_off_for_five_minutes(lab):
     lab.cloud.fail("instances")
     deploy(lab, "web", 2, "1500m")
@@ -155,6 +157,7 @@ def test_a_failed_scale_up_backs_off_for_five_minutes(lab):
     assert len(members(lab)) == 2
 
 
+@pytest.mark.thorough
 def test_a_failed_node_is_removed_despite_its_terminating_pods(two_nodes):
     lab = two_nodes.fork()
     set_flags(lab, "--scale-down-unready-time=10s")
@@ -167,6 +170,7 @@ def test_a_failed_node_is_removed_despite_its_terminating_pods(two_nodes):
 CACHE = [{"name": "cache", "emptyDir": {}}]
 
 
+@pytest.mark.thorough(keep_every=2)
 @pytest.mark.parametrize(
     ("settings", "reason"),
     [
@@ -197,6 +201,7 @@ def test_an_exam_does_not_name_the_pod_that_keeps_a_node(two_nodes):
     assert "default/debug" not in lab.why("node/pool-2").text
 
 
+@pytest.mark.thorough(keep_every=2)
 @pytest.mark.parametrize("is_safe", [False, True])
 def test_a_budget_keeps_a_node_even_if_its_pod_is_safe_to_evict(two_nodes, is_safe):
     lab = two_nodes.fork()
@@ -243,6 +248,7 @@ def test_copies_of_a_lab_continue_a_scale_up(lab, tmp_path):
     assert copies[0].list("pods") == copies[1].list("pods") == lab.list("pods")
 
 
+@pytest.mark.thorough
 def test_a_saved_state_keeps_added_and_removed_nodes(lab):
     set_flags(lab, *FAST)
     before = lab.now

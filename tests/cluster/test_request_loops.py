@@ -40,6 +40,7 @@ def test_nobody_plays_the_turns_of_a_load_generator():
     assert container.process._outcome is None
 
 
+@pytest.mark.thorough
 def test_a_loop_that_asks_too_often_to_be_followed_tells_of_an_outage_that_is_over():
     lab = Lab(workers=1)
     lab.kubectl("run web --image=nginx:1.29 --port=80 --expose", echo=False)
@@ -70,6 +71,7 @@ def test_a_processor_limit_bounds_what_a_server_answers():
     assert sum(load.answered.values()) == pytest.approx(1000, rel=0.1)
 
 
+@pytest.mark.thorough
 def test_a_load_generator_that_is_attached_to_goes_on_when_it_was_seen():
     """As in the walkthrough of HorizontalPodAutoscalers, where one looks at the load from another terminal."""
     lab = Lab(workers=1)

@@ -55,11 +55,13 @@ def report(differences: list[str]) -> None:
         pytest.fail("\n\n".join((f"{len(differences)} answers differ", *differences)), pytrace=False)
 
 
+@pytest.mark.thorough
 def test_commands_that_read(twins: Twins) -> None:
     answers = twins.read([step.command for step in steps("reading")])
     report([difference(*each) for each in answers if each[1] != each[2]])
 
 
+@pytest.mark.thorough
 def test_commands_that_change_things(twins: Twins) -> None:
     found = []
     for step in steps("writing"):

@@ -99,6 +99,7 @@ def test_a_proxy_has_its_port_beside_a_stand_in():
     assert "via: proxy" in scene.sh("curl -si localhost", "old")
 
 
+@pytest.mark.thorough(keep_every=4)
 @pytest.mark.parametrize(
     ("script", "used"),
     (
@@ -202,6 +203,7 @@ def test_scripts_that_fill_their_memory_are_killed(script):
     assert "OOMKilled" in scene.kubectl("get pod p")
 
 
+@pytest.mark.thorough
 def test_a_long_script_is_followed_to_its_end():
     script = "set -e; while [ $((n += 1)) -le 8000 ]; do :; sleep 1; done; echo $n"
     scene = Scene(container("busybox", script), restartPolicy="Never")
@@ -209,6 +211,7 @@ def test_a_long_script_is_followed_to_its_end():
     assert (scene.log(), "Completed" in scene.kubectl("get pod p")) == ("8001\n", True)
 
 
+@pytest.mark.thorough
 def test_a_script_that_is_too_long_says_so():
     scene = Scene(container("busybox", "set -e; while :; do n=1; : $n; done"))
     scene.lab.run("1h")

@@ -121,6 +121,7 @@ def test_every_counts_from_the_creation_and_from_the_last_start():
     assert lab.get("cronjobs", "tick").status.lastScheduleTime == "2026-01-01T00:11:15Z"
 
 
+@pytest.mark.thorough
 def test_after_a_long_pause_one_job_makes_up_for_all():
     lab = Lab()
     cron(lab, suspend=True, schedule="*/10 * * * *")

@@ -530,6 +530,7 @@ spec: {template: {spec: {restartPolicy: Never, containers: [{name: c, image: acm
 """
 
 
+@pytest.mark.thorough(keep_every=3)
 @pytest.mark.parametrize(
     ("manifest", "said"),
     [

@@ -44,6 +44,7 @@ def broken(built, case):
     return lab, "deployment/web" if DEPLOY in line else "pod/web"
 
 
+@pytest.mark.thorough(keep_every=3)
 @pytest.mark.parametrize("case", CASES)
 def test_the_cause_is_named_and_the_fix_works(built, case):
     (lab, target), (_, dockerfile, _, cause, page) = broken(built, case), CASES[case]

@@ -38,6 +38,7 @@ def test_many_pods_with_one_cause_are_one_finding_with_a_chain_and_evidence():
     assert lab.run_until_ready("5m")
 
 
+@pytest.mark.thorough(keep_every=2)
 @pytest.mark.parametrize("name", ["other-namespace", "quota-exceeded", "empty-document-root", "no-password"])
 def test_a_diagnosis_leaves_no_trace(name):
     lab, other = build(MISTAKES[name]), build(MISTAKES[name])
@@ -96,6 +97,7 @@ def test_a_wrong_target_is_an_error(target, namespace, words):
         Lab(workers=1).diagnose(target, namespace)
 
 
+@pytest.mark.thorough(keep_every=2)
 @pytest.mark.parametrize("name", ["memory-unit", "selector", "misspelled-configmap", "healthy-service"])
 def test_a_twin_gets_the_same_findings(name):
     lab = build(MISTAKES[name])

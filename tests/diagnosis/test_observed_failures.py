@@ -36,6 +36,7 @@ def test_a_server_error_is_a_finding_without_a_target():
     assert finding.object == "Deployment/web" and "503" in finding.sentence
 
 
+@pytest.mark.thorough(keep_every=3)
 @pytest.mark.parametrize(
     ("password", "changes", "cause", "words"),
     [

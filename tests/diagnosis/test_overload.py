@@ -1,5 +1,7 @@
 """The diagnosis of overloaded workloads. Its fixes are tried while the load continues."""
 
+import pytest
+
 from k8slab.diagnosis.engine import find
 from tests.network.busy_shop import late_autoscaler, lost_replica, shop, short_spike
 
@@ -25,6 +27,7 @@ def test_a_cpu_limit_with_retries():
     assert "200m" in finding.sentence and "retry" in " ".join(finding.details)
 
 
+@pytest.mark.thorough
 def test_a_late_autoscaler():
     lab = late_autoscaler()
     assert lab.diagnose("hpa/shop", verify=False).findings[0].field == "spec.minReplicas"
@@ -40,6 +43,7 @@ def test_a_fix_that_is_too_small_for_the_load_is_not_verified():
     assert expect_fix(lab, "Deployment/shop", "spec.replicas").fix.description == "Run 4 replicas."
 
 
+@pytest.mark.thorough
 def test_an_overload_that_returns_is_not_said_to_go_away():
     lab = shop(capacity=10, backlog=20)
     lab.traffic("svc/shop", rps="0s=15,20s=15,21s=1,400s=1,401s=15,420s=15,421s=1", timeout="1s")
@@ -69,6 +73,7 @@ def test_connections_that_leave_replicas_idle():
     assert "none to 2 of its 3 ready Pods" in finding.sentence
 
 
+@pytest.mark.thorough
 def test_session_affinity_that_leaves_replicas_idle():
     expect_fix(scaled_under_load(affinity="ClientIP"), "Service/shop", "spec.sessionAffinity", verified=False)
 

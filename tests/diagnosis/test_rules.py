@@ -5,6 +5,7 @@ import pytest
 from tests.diagnosis.mistakes import DEBUGGING_PAGES, MISTAKES, build
 
 
+@pytest.mark.thorough(keep_every=3)
 @pytest.mark.parametrize("name", MISTAKES)
 def test_the_first_finding_is_the_cause(name):
     mistake = MISTAKES[name]
@@ -26,6 +27,7 @@ def test_the_first_finding_is_the_cause(name):
         assert first.fix.question == f"Did you mean `{mistake['question']}`?", text
 
 
+@pytest.mark.thorough(keep_every=3)
 @pytest.mark.parametrize("name", DEBUGGING_PAGES)
 def test_a_mistake_from_the_debugging_pages(name):
     mistake = DEBUGGING_PAGES[name]

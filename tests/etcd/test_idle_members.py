@@ -65,6 +65,7 @@ def test_an_hour_costs_no_more_messages_than_a_minute(fault):
     assert etcd.clock.fired == fired
 
 
+@pytest.mark.thorough(keep_every=3)
 @pytest.mark.parametrize("seed", range(3))
 @pytest.mark.parametrize("fault", FAULTS, ids=lambda fault: fault.__name__)
 def test_silence_leads_to_what_every_single_message_leads_to(fault, seed):

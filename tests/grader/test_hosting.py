@@ -29,6 +29,7 @@ def test_they_install_this_package_from_the_pinned_constraints(folder):
     assert set(others) <= set(pinned)
 
 
+@pytest.mark.thorough(keep_every=2)
 @pytest.mark.parametrize("is_own", [False, True])
 def test_each_learner_on_the_hub_gets_a_copy_of_the_course(tmp_path, monkeypatch, is_own):
     path = ROOT / "hub/jupyterhub_config.py"

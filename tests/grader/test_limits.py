@@ -59,6 +59,7 @@ def test_what_an_endless_cell_did_before_stays(run):
     assert session.answers(["a", "b"]).answers == {"a": 1, "b": 2}
 
 
+@pytest.mark.thorough
 def test_earlier_answers_stay_where_cells_cannot_be_repeated(run):
     once = "import os, pathlib\nif pathlib.Path('seen').exists(): os._exit(1)\npathlib.Path('seen').touch()"
     session = run("a = 1\nb = 0", once, STUBBORN, "b = 2")
@@ -66,6 +67,7 @@ def test_earlier_answers_stay_where_cells_cannot_be_repeated(run):
     assert session.answers(["a", "b"]).answers == {"a": 1, "b": 2}
 
 
+@pytest.mark.thorough
 def test_waiting_has_a_limit_of_its_own(run):
     session = run("import time; time.sleep(2.5); a = 1", "time.sleep(600)")
     assert session.guilty == [(2, "timeout")]

@@ -183,6 +183,7 @@ def test_all_links_of_a_handout_work(course, monkeypatch, name, lesson):
         assert [link for link in re.findall(r"\]\(([^):#]+)[)#]", text) if not (page.parent / link).is_file()] == []
 
 
+@pytest.mark.thorough
 def test_a_bundled_lesson_that_recalls_an_earlier_one_passes_the_check(template):
     bundled = read_course()
     earlier = [bundled.entry("first-cluster")]

@@ -42,6 +42,7 @@ def test_who_imports_a_part_of_what_comes_later_gets_it():
     assert output_of(SUBMODULE) == "no csv"
 
 
+@pytest.mark.thorough(keep_every=2)
 @pytest.mark.parametrize("first", ["papermill", "k8slab.grader.engine"])
 def test_the_engine_can_be_imported_before_or_after_papermill(first):
     program = f"""

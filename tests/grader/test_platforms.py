@@ -26,6 +26,7 @@ def spawner(monkeypatch):
 
 
 # The checks of these exercises share a lab, replay the journal, and call the learner's controller.
+@pytest.mark.thorough(keep_every=3)
 @pytest.mark.parametrize("exercise", ["keep-three", "quota", "open-doors"])
 def test_without_fork_the_reference_gets_all_points(spawner, settings, exercise):
     reference = json.loads((EXERCISES / exercise / "exercise.ipynb").read_text(encoding="utf-8"))

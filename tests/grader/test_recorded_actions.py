@@ -49,6 +49,7 @@ def scheduler_cells():
     return [*recorded("dead-scheduler", fix_the_scheduler), PROGRAM]
 
 
+@pytest.mark.thorough
 def test_ssh_and_vi_get_full_points(scheduler_cells, warm, tmp_path):
     assert "root@control-plane-1:~# vi /etc/kubernetes/manifests/kube-scheduler.yaml\n" in scheduler_cells[1]
     assert "|     - --kubeconfig=/etc/kubernetes/scheduler.conf\n" in scheduler_cells[1]

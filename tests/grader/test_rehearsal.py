@@ -8,16 +8,18 @@ from k8slab.course.lessons import stored_files
 from k8slab.course.lessons.exercise import CHECK_SEED
 from k8slab.course.structure.release import FILES_CELL, read_exercise, release, write_notebook
 from k8slab.grader.authoring.selfcheck import rubric_of, settings_for, submitted
-from k8slab.grader.authoring.wrong_solutions import load_right, load_wrong
+from k8slab.grader.authoring.wrong_solutions import RightSolution, WrongSolution, load_right, load_wrong
 from k8slab.grader.grade import grade_one
 from k8slab.grader.rehearsal import grade_public, rehearsed
 from k8slab.grader.reports import overview
 from k8slab.grader.submission import Submission
 from tests.grader.submitting import EXERCISES, RUBRICS, grade, lost, notebook
-from tests.sampling import THOROUGH, sample
 
-#: CI takes a manifest, per-learner values and recorded work on the lab.
-NAMES = sorted(path.name for path in EXERCISES.iterdir()) if THOROUGH else ["one-time-task"]
+SOLUTIONS = {
+    (path.name, one.name): one
+    for path in sorted(EXERCISES.iterdir())
+    for one in (RightSolution("reference", {}), *load_right(RUBRICS / path.name), *load_wrong(RUBRICS / path.name))
+}
 SETUP = 'from k8slab.course import Exercise\nexercise = Exercise("one-time-task")\nlab = exercise.lab()'
 JOB = """apiVersion: batch/v1
 kind: Job
@@ -41,24 +43,30 @@ def graded(template, settings):
     return lambda *cells: grade(template, settings, notebook(SETUP, *cells, base={}))
 
 
-# The last milestones run chaos experiments twice for each sample, which can exceed the usual limit.
-@pytest.mark.timeout(3600 if THOROUGH else 900)
-@pytest.mark.parametrize("name", NAMES)
-def test_the_rehearsal_and_the_grader_agree_on_the_public_checks(name, template, tmp_path):
-    exercise, reference = EXERCISES / name, read_exercise(EXERCISES / name)
-    right, wrong = (sample(load(RUBRICS / name), 4) for load in (load_right, load_wrong))
-    notebooks = {"reference": reference} | {one.name: one.notebook(reference) for one in (*right, *wrong)}
+def compare_with_the_grader(name, solution, template, folder):
+    exercise = EXERCISES / name
+    solved = solution.notebook(read_exercise(exercise))
     # The grader has the course's own list of answers and its reference, and the learner has only the handout.
-    settings = settings_for(exercise, rubric_of(exercise, RUBRICS)._replace(folder=exercise, seed=CHECK_SEED), tmp_path)
-    handout = release(exercise, tmp_path / "handout")
-    for one in submitted(notebooks, tmp_path):
-        write_notebook(notebooks[one.learner], handout)
-        found = rehearsed(handout, handout.parent, "", 60, template)
-        result = grade_one(one, settings, template)
-        assert result.tests, (one.learner, result.message)
-        expected = {test["name"]: (test["status"] == "passed", test["output"]) for test in result.tests}
-        assert found.verdicts == expected, one.learner
-        assert one.learner in [each.name for each in wrong] or not lost(result), one.learner
+    settings = settings_for(exercise, rubric_of(exercise, RUBRICS)._replace(folder=exercise, seed=CHECK_SEED), folder)
+    handout = release(exercise, folder / "handout")
+    write_notebook(solved, handout)
+    found = rehearsed(handout, handout.parent, "", 60, template)
+    (submission,) = submitted({solution.name: solved}, folder)
+    result = grade_one(submission, settings, template)
+    assert result.tests, result.message
+    assert found.verdicts == {test["name"]: (test["status"] == "passed", test["output"]) for test in result.tests}
+    assert isinstance(solution, WrongSolution) or not lost(result)
+
+
+@pytest.mark.parametrize("load", [load_right, load_wrong])
+def test_the_rehearsal_and_the_grader_agree_on_the_public_checks(load, template, tmp_path):
+    compare_with_the_grader("one-time-task", load(RUBRICS / "one-time-task")[0], template, tmp_path)
+
+
+@pytest.mark.thorough
+@pytest.mark.parametrize(("name", "solution"), SOLUTIONS)
+def test_they_agree_on_every_sample_solution(name, solution, template, tmp_path):
+    compare_with_the_grader(name, SOLUTIONS[name, solution], template, tmp_path)
 
 
 def test_a_file_beside_the_notebook_is_missing_in_both(graded, template, tmp_path):

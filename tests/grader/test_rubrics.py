@@ -7,16 +7,14 @@ import pytest
 from k8slab.course.structure.release import ReleaseError, read_exercise, release, release_notebook, strip_solution
 from k8slab.grader.authoring import selfcheck
 from k8slab.grader.authoring.selfcheck import NOTE, check_exercise
+from k8slab.grader.authoring.wrong_solutions import load_wrong
 from k8slab.grader.checks.rubric import RubricError, load_rubrics
+from k8slab.grader.grade import grade_one
 from tests.grader.submitting import EXERCISES, REFERENCE, RUBRICS, grade, lost
 from tests.notebooks.lessons import COURSE, STAGES
-from tests.sampling import THOROUGH, sample
 
 NAMES = {path.parent.name for path in EXERCISES.glob("*/exercise.ipynb")}
 WITH_STRESS = {one.name for name in STAGES for one in COURSE.entry(name).exercises}
-WITH_CHAOS = {"project-update", "project-secure", "project-survive"}
-#: CI grades only the reference of the other exercises.
-WITH_SAMPLES = NAMES if THOROUGH else set(sample(sorted(NAMES - WITH_STRESS - WITH_CHAOS), 24))
 
 
 @pytest.mark.parametrize("exercise", sorted(NAMES))
@@ -29,17 +27,26 @@ def test_the_reference_gets_all_points(exercise, template, settings):
     assert selfcheck.EXCUSED not in [test["output"] for test in result.tests]
 
 
-@pytest.mark.parametrize("exercise", sorted(WITH_SAMPLES))
-def test_right_and_wrong_solutions_get_their_points(exercise, template, monkeypatch):
-    if not THOROUGH:
-        # The last samples are the newest.
-        right, wrong = selfcheck.load_right(RUBRICS / exercise)[-1:], selfcheck.load_wrong(RUBRICS / exercise)[-1:]
-        monkeypatch.setattr(selfcheck, "load_right", lambda _folder: right)
-        monkeypatch.setattr(selfcheck, "load_wrong", lambda _folder: wrong)
+@pytest.mark.parametrize("exercise", sorted(NAMES))
+def test_a_wrong_solution_loses_its_points(exercise, template, tmp_path):
+    # The lowest score tries the most checks. A solution without points may fail before any check has looked at it.
+    wrong = min(load_wrong(RUBRICS / exercise), key=lambda one: (one.points == 0, one.points))
+    folder = EXERCISES / exercise
+    settings = selfcheck.settings_for(folder, selfcheck.rubric_of(folder, RUBRICS), tmp_path)
+    (submission,) = selfcheck.submitted({wrong.name: wrong.notebook(read_exercise(folder))}, tmp_path)
+    result = grade_one(submission, settings, template)
+    assert result.score == wrong.points < result.max_score, lost(result)
+    assert wrong.told in " ".join(f"{test['output']} {test['hint']}" for test in selfcheck.failed(result))
+    assert selfcheck.crashes({wrong.name: result}) == []
+
+
+@pytest.mark.thorough
+@pytest.mark.parametrize("exercise", sorted(NAMES))
+def test_right_and_wrong_solutions_get_their_points(exercise, template):
     lines: list[str] = []
     # Running the public checks on the right solutions too would add about a third to the time.
     assert check_exercise(EXERCISES / exercise, RUBRICS, lines.append, template, public=False) == 0, "\n".join(lines)
-    if THOROUGH and exercise not in WITH_STRESS:
+    if exercise not in WITH_STRESS:
         assert [line for line in lines if line.startswith(NOTE)] == []
 
 

@@ -25,6 +25,7 @@ from tests.grader.test_rehearsal import JOB
 from tests.hub import real_hub
 from tests.installation.computer import Computer
 from tests.installation.download import NOTEBOOK, ROOT, WHEELS
+from tests.tiers import thorough_except
 
 SOLUTION = ROOT / "exercises/one-time-task/exercise.ipynb"
 RUN_POD = "lab = Lab(workers=1); lab.kubectl('run web --image=nginx:1.29'); lab.run('30s')\n"
@@ -210,7 +211,7 @@ def wheel(tmp_path_factory):
     return Path(os.environ.get("K8SLAB_WHEEL") or autograder.wheel(tmp_path_factory.mktemp("wheel")))
 
 
-@pytest.mark.parametrize("row", [pytest.param(row, marks=[pytest.mark.thorough] * (row not in IN_CI)) for row in ROWS])
+@pytest.mark.parametrize("row", thorough_except(IN_CI, ROWS))
 def test_a_clean_installation_does_its_job(row, wheel, tmp_path):
     extra, job = ROWS[row]
     computer = Computer(tmp_path, wheel)

@@ -109,6 +109,7 @@ def with_other_line_ends(source, target):
             path.write_bytes(path.read_bytes().replace(b"\n", b"\r\n"))
 
 
+@pytest.mark.thorough
 def test_a_lesson_runs(tmp_path):
     pytest.importorskip("IPython")
     lessons = tmp_path / "my course"
@@ -127,6 +128,7 @@ def test_an_exercise_prepares_its_lab_and_is_checked(tmp_path):
     assert "after True" in said
 
 
+@pytest.mark.thorough
 def test_the_course_is_copied_and_the_installation_examined(tmp_path):
     pytest.importorskip("IPython")
     said = run(COURSE, tmp_path)

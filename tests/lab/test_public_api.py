@@ -46,6 +46,7 @@ def test_docstrings_of_lab_describe_every_argument():
     assert missing == []
 
 
+@pytest.mark.thorough(keep_every=3)
 @pytest.mark.parametrize(
     ("expression", "expected"),
     [

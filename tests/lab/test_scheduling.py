@@ -559,6 +559,7 @@ def test_its_mistakes_stay_with_it(answer, message):
 # -- bad input
 
 
+@pytest.mark.thorough
 def test_impossible_and_absurd_wishes_get_the_real_answers():
     lab = Lab(workers=3)
     constraints = [

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import json
 
+import pytest
+
 from tests.browser.backup import export, import_zip, unzipped, zipped
 from tests.lite.conftest import SITE
 from tests.lite.learner import Learner
@@ -13,6 +15,7 @@ AS_SAFARI = """Object.defineProperty(navigator, "vendor", { value: "Apple Comput
 navigator.storage.persist = async () => (window.askedToPersist = true);"""
 
 
+@pytest.mark.thorough
 def test_work_moves_to_another_browser(chromium, address, shot):
     home = Learner(chromium, address)
     home.context.add_init_script(AS_SAFARI)

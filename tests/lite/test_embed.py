@@ -64,6 +64,7 @@ def blog(address, tmp_path):
         server.shutdown()
 
 
+@pytest.mark.thorough
 def test_an_authors_own_files_are_shown_or_explained(chromium, blog, tmp_path, shot):
     (tmp_path / "talk").mkdir()
     Lab(workers=1).save(tmp_path / "mine.k8slab")

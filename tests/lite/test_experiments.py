@@ -1,5 +1,6 @@
 """Experiments and tasks in the terminal work in the site, whose kernel has no threads."""
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.experiments import confirm, solve_and_break
@@ -7,6 +8,7 @@ from tests.browser.guide import GuidedLearner
 from tests.lite.learner import Learner
 
 
+@pytest.mark.thorough
 def test_a_curious_learner_breaks_the_first_lesson(chromium, address, shot):
     visitor = Learner(chromium, address, dark=True)
     page = visitor.page

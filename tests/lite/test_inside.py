@@ -1,10 +1,11 @@
 """Tests that need neither processes nor threads, in the Python that browsers run."""
 
-import os
 import re
 import shutil
 import subprocess
 from importlib.metadata import files
+
+import pytest
 
 from tests.lite.conftest import ROOT, SITE
 
@@ -25,13 +26,16 @@ MANY = ("tests/api", "tests/sim", "tests/patterns", "tests/scheduler", "tests/vi
 TOOLS = ("pytest", "pluggy", "iniconfig", "pygments")
 
 
-def test_the_simulation_passes_its_tests_in_pyodide(address, tmp_path):
+@pytest.mark.parametrize(
+    ("chosen", "least"),
+    [pytest.param(FEW, 100, id="few"), pytest.param(MANY, 400, id="many", marks=pytest.mark.thorough)],
+)
+def test_the_simulation_passes_its_tests_in_pyodide(address, tmp_path, chosen, least):
     tools, asked = tmp_path / "tools", tmp_path / "asked"
     asked.mkdir()
     for file in (file for tool in TOOLS for file in files(tool) if ".." not in file.parts):
         (tools / file).parent.mkdir(parents=True, exist_ok=True)
         shutil.copy(file.locate(), tools / file)
-    chosen, least = (MANY, 400) if os.environ.get("K8SLAB_PYODIDE") else (FEW, 100)
     (asked / "arguments").write_text("\n".join(chosen))
     program = [ROOT / "lite/inside.mjs", CORE, ROOT / "tests/lite/inside.py"]
     mounts = [f"site={SITE / 'static/pyodide'}", f"repository={ROOT}", f"tools={tools}", f"asked={asked}"]

@@ -43,6 +43,7 @@ def arrive(learner, path):
     assert unquote(learner.page.url).endswith(path)
 
 
+@pytest.mark.thorough
 def test_the_next_notebook_opens_in_the_same_page_with_a_new_kernel(chromium, address, shot):
     learner = Learner(chromium, address)
     page = learner.page

@@ -12,6 +12,7 @@ from tests.browser.practice import Practice, share_between_tabs, sit_exam, solve
 from tests.browser.terminal import PATIENCE  # noqa: E402
 
 
+@pytest.mark.thorough
 def test_links_open_an_incident_and_an_exam(chromium, address, shot):
     learner = Learner(chromium, address)
     page = learner.page

@@ -50,6 +50,7 @@ def test_pictures_and_links_work_from_the_notebook_page():
     assert article.a["href"] == "index.html?path=zh/exercises/c/exercise.ipynb"
 
 
+@pytest.mark.thorough
 def test_the_text_needs_no_jupyter_and_the_notebook_keeps_the_place(chromium, address):
     learner = Learner(chromium, address, dark=True)
     page = learner.page

@@ -77,6 +77,7 @@ def test_the_first_lesson_from_start_to_end(learner, shot):
     assert learner.errors == []
 
 
+@pytest.mark.thorough
 def test_an_exercise_is_checked_and_its_marks_stay(learner):
     learner.open(EXERCISE)
     learner.run("from k8slab.course import Exercise; exercise = Exercise('self-healing')")
@@ -103,6 +104,7 @@ def test_an_exercise_is_checked_and_its_marks_stay(learner):
     assert learner.run(f"{imports}\n{review}") == "1"
 
 
+@pytest.mark.thorough
 def test_a_check_warns_about_a_command_that_left_its_cell(learner, shot):
     learner.open(EXERCISE)
     learner.run("from k8slab.course import Exercise; exercise = Exercise('self-healing'); lab = Lab()")
@@ -117,6 +119,7 @@ def test_a_check_warns_about_a_command_that_left_its_cell(learner, shot):
     shot(learner.page, "removed-command")
 
 
+@pytest.mark.thorough
 def test_links_show_a_definition_and_open_other_files(learner, shot):
     page = learner.page
     learner.open("lessons/01-first-cluster.ipynb")
@@ -130,6 +133,7 @@ def test_links_show_a_definition_and_open_other_files(learner, shot):
     shot(page, "text-file")
 
 
+@pytest.mark.thorough
 def test_a_newer_version_is_laid_beside_what_was_changed(learner):
     learner.open(EXERCISE)
     learner.write("my_own = 1")
@@ -140,6 +144,7 @@ def test_a_newer_version_is_laid_beside_what_was_changed(learner):
     learner.page.get_by_role("button", name="Open it").click()
 
 
+@pytest.mark.thorough
 @pytest.mark.parametrize("release", ["first", "later"])
 def test_a_page_that_was_kept_from_an_older_release_has_a_kernel(learner, release):
     def page(route):

@@ -83,6 +83,7 @@ def test_the_live_cluster_takes_over_unless_the_replay_is_in_use(chromium, addre
     assert learner.errors + learner.strangers == []
 
 
+@pytest.mark.thorough
 def test_the_playgrounds_address_opens_the_sandbox_at_its_yaml_editor(page, address, shot):
     page.goto(f"{address}#playground")
     apply, editor = page.get_by_role("button", name="Apply"), page.get_by_label("Manifest in YAML")
@@ -119,6 +120,7 @@ def test_the_playgrounds_address_opens_the_sandbox_at_its_yaml_editor(page, addr
     expect(editor).to_contain_text("name: mine")
 
 
+@pytest.mark.thorough
 @pytest.mark.parametrize("scheme", ["light", "dark"])
 def test_the_page_is_readable_at_every_width(page, address, scheme):
     page.goto(f"{address}#yaml")

@@ -11,6 +11,7 @@ pytest.importorskip("playwright")
 from tests.browser.terminal import Workbench, grade, solve_dead_scheduler, solve_quota
 
 
+@pytest.mark.thorough
 def test_two_exercises_are_solved_in_the_workbench(chromium, address, tmp_path, shot):
     learner = Learner(chromium, address)
     submissions = tmp_path / "submissions"

@@ -67,6 +67,7 @@ def test_the_choices_of_a_question_stay_different():
                     assert len(set(question.asked(lesson.support).choices)) == len(question.choices), question.text
 
 
+@pytest.mark.thorough
 def test_the_first_lesson_of_each_part_runs_under_papermill(learners_copy, tmp_path, monkeypatch):
     """The other lessons have the same code as in English, where all of them run."""
     papermill, nbformat = pytest.importorskip("papermill"), pytest.importorskip("nbformat")

@@ -9,7 +9,7 @@ from k8slab.course.lessons.short_tasks import with_answer
 from k8slab.terminal.shell_session import ShellSession
 from tests.notebooks.lessons import COURSE, NAMES, STAGES, contradicted, facts, load, source, tags, task_of
 from tests.notebooks.trial import Learner, type_lines
-from tests.sampling import THOROUGH
+from tests.tiers import thorough_except
 
 #: These lessons keep a fork, a running load and a forwarded port from one cell to the next.
 IN_CI = ("first-cluster", "scaling-and-updates", "debugging")
@@ -54,7 +54,7 @@ def wait(lab, _chance):
     lab.run("10m")
 
 
-@pytest.mark.parametrize("name", [name for name in NAMES if name not in STAGES] if THOROUGH else IN_CI)
+@pytest.mark.parametrize("name", thorough_except(IN_CI, [name for name in NAMES if name not in STAGES]))
 def test_a_disturbed_lesson_gives_the_undisturbed_output(name, shell):
     learner, chance = Learner(name, shell), random.Random(name)
     setup, *cells = steps(learner)
@@ -84,7 +84,7 @@ def in_terminal(answer):
     return re.sub(r"(?m)^(lab\.|load\b).*", "", re.sub(r'lab\.run\("(\w+)"\)', r"sleep \1", answer))
 
 
-@pytest.mark.parametrize("name", AFTERNOON if THOROUGH else ["labels-and-namespaces"])
+@pytest.mark.parametrize("name", thorough_except(["labels-and-namespaces"], AFTERNOON))
 def test_the_afternoon_needs_no_edited_task(name, shell):
     learner = Learner(name, shell)
     for cell in learner.cells:
@@ -112,7 +112,7 @@ def test_each_lesson_of_the_first_two_tracks_invites_experiments():
     assert {len(ideas(name)[0]) for name in (*AFTERNOON, *SHIP)} in ({2}, {3}, {2, 3})
 
 
-@pytest.mark.parametrize("name", SHIP if THOROUGH else SHIP[:1])
+@pytest.mark.parametrize("name", thorough_except(SHIP[:1], SHIP))
 def test_each_idea_is_an_experiment_that_works(name, shell):
     learner, (commands, above) = Learner(name, shell), ideas(name)
     for cell in above:

@@ -16,7 +16,7 @@ from k8slab.kernel.cells import is_manifest
 from tests.notebooks.forked_kernel import ForkedKernel
 from tests.notebooks.lessons import COURSE, NAMES, ROOT, STAGES, cells, contradicted, facts, load, source, tags, task_of
 from tests.notebooks.trial import Learner, actions, structure_problems
-from tests.sampling import sample
+from tests.tiers import thorough_except
 
 #: These lessons teach how to write a scheduler plugin, a controller or another component.
 ABOUT_CODE = {"scheduler", "controllers", *STAGES}
@@ -95,7 +95,7 @@ def test_runs_with_papermill_and_shows_what_it_says(name, tmp_path, monkeypatch)
     assert os.environ.get("HOME", "/nonexistent") + "/" not in outputs.replace("/root/", "")
 
 
-@pytest.mark.parametrize("name", sample(NAMES, 3))
+@pytest.mark.parametrize("name", thorough_except(["first-cluster"], NAMES))
 def test_every_cell_can_be_run_twice_after_wrong_answers(name, shell, run_cell, silent_greps):
     learner = Learner(name, shell)
     *lesson, check = learner.cells

@@ -7,7 +7,7 @@ import pytest
 from k8slab.kernel.cells import speak_kubernetes
 from k8slab.terminal.shell_session import ShellSession
 from tests.notebooks.lessons import NAMES, cells, source, tags
-from tests.sampling import sample
+from tests.tiers import thorough_except
 
 COMMAND = re.compile(r"^((?:kubectl|helm|ssh) (?:.*\\\n)*.*)$", re.MULTILINE)
 ERROR = re.compile(r"^(error(?!.*will retry)|Error|bash: |The \w+ \S+ is invalid|command terminated)", re.MULTILINE)
@@ -26,7 +26,7 @@ def paste(session, text):
     return output + update.output
 
 
-@pytest.mark.parametrize("name", sample(NAMES, 3))
+@pytest.mark.parametrize("name", thorough_except(["first-cluster"], NAMES))
 def test_a_lesson_can_be_done_in_the_terminal(name, run_cell):
     session = None
     for cell in cells(name, "code")[:-1]:

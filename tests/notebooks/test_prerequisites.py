@@ -93,6 +93,7 @@ def test_later_material_is_reported_as_missing_at_the_start(steps):
     assert {"create role", "--verb"} <= set(missing(steps["api-server"][1], taught))
 
 
+@pytest.mark.thorough(keep_every=3)
 @pytest.mark.parametrize("track", COURSE.tracks, ids=lambda track: track.name)
 def test_solutions_need_only_what_their_track_has_shown(track):
     taught, gaps = "", {}

@@ -17,6 +17,7 @@ def solution(name):
     return (COURSE.entry(name).support / "solution.py").read_text(encoding="utf-8")
 
 
+@pytest.mark.thorough(keep_every=8)
 @pytest.mark.parametrize("name", MISTAKES)
 def test_each_step_names_its_mistake(name):
     text = "\n".join(map(source, cells(name, "markdown")))

@@ -9,7 +9,6 @@ from k8slab.course.lessons.short_tasks import load_tasks, with_answer
 from k8slab.course.lessons.variants import edited
 from tests.notebooks.lessons import COURSE, contradicted, facts, tags, task_of
 from tests.notebooks.trial import Learner
-from tests.sampling import sample
 
 SAMPLES = yaml.load((Path(__file__).parent / "task_samples.yaml").read_text(encoding="utf-8"), yaml.BaseLoader)
 #: CI runs only these lessons.
@@ -37,12 +36,14 @@ def verdict_on(learner, cell, edit):
     return learner.verdict
 
 
+@pytest.mark.thorough(keep_every=3)
 @pytest.mark.parametrize("name", QUICK)
 def test_samples_get_their_verdicts_and_later_cells_work(name, shell):
     run_samples(name, 0, shell)
 
 
-@pytest.mark.parametrize(("name", "number"), sample(RUNS, 10))
+@pytest.mark.thorough
+@pytest.mark.parametrize(("name", "number"), RUNS)
 def test_the_other_samples(name, number, shell):
     run_samples(name, number, shell)
 

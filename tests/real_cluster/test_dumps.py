@@ -116,6 +116,7 @@ def two_lists(dump, write):
     return write(dump | {"items": dump["items"][:5]}) + write(dump | {"items": dump["items"][5:]})
 
 
+@pytest.mark.thorough(keep_every=4)
 @pytest.mark.parametrize(
     "save",
     [

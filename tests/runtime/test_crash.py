@@ -112,6 +112,7 @@ def line_of(chance, name, known):
     return " ".join((f"printf %b {quote(typed)} |", name, *map(quote, words)))
 
 
+@pytest.mark.thorough
 def test_odd_command_lines_find_no_mistake():
     lab = Lab(workers=3, worker={"cpu": "16", "memory": "64Gi"})
     pods = {image.rpartition("/")[2].partition(":")[0]: image for image in IMAGES}

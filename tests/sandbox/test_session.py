@@ -20,6 +20,7 @@ def with_header(text, **changes):
     return json.dumps(json.loads(header) | changes) + "\n" + body
 
 
+@pytest.mark.thorough(keep_every=4)
 @pytest.mark.parametrize("cluster", presets.CLUSTERS)
 @pytest.mark.parametrize("application", list(filter(None, presets.APPLICATIONS)))
 def test_each_application_opens_in_the_browser_on_each_cluster(sandbox, cluster, application):
@@ -54,6 +55,7 @@ def test_the_menu_recovers_a_cluster_without_an_api_server():
     assert lab.kubectl("get nodes", echo=False).exit_code == 0
 
 
+@pytest.mark.thorough(keep_every=3)
 @pytest.mark.parametrize("case", ["replay", "another simulation", "slow replay"])
 def test_the_file_keeps_all_work(sandbox, monkeypatch, tmp_path, case):
     lab, before = sandbox.lab, sandbox.status([])["version"]

@@ -217,6 +217,7 @@ def test_namespaces_end(kubectl: Kubectl, call: Caller) -> None:
     assert "NotFound" in kubectl.fails("get namespace passing")
 
 
+@pytest.mark.thorough(keep_every=4)
 @pytest.mark.parametrize("name", ["cassandra", "guestbook", "online-boutique", "voting-app"])
 def test_applications_run(kubectl: Kubectl, name: str) -> None:
     file = MANIFESTS / f"{name}.yaml"

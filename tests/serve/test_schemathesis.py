@@ -71,6 +71,7 @@ def schemathesis_request(arguments: dict[str, Any]) -> Any:
     return requests.Request(**{name: arguments[name] for name in known if name in arguments}).prepare()
 
 
+@pytest.mark.thorough
 @pytest.mark.parametrize("mode", [GenerationMode.POSITIVE, GenerationMode.NEGATIVE], ids=["fitting", "misfit"])
 def test_made_up_requests_are_answered(fuzzed: Caller, caplog: pytest.LogCaptureFixture, mode: Any) -> None:
     tried = 0

@@ -7,6 +7,7 @@ from tests.containers.scenes import Scene, container
 REASON = "get pod p -o jsonpath={.status.containerStatuses[0].state.terminated.reason}"
 
 
+@pytest.mark.thorough(keep_every=3)
 @pytest.mark.parametrize(
     ("script", "limit", "reason"),
     (

@@ -66,6 +66,7 @@ def _temporary_folders_belong_to_the_test(tmp_path_factory, monkeypatch):
 
 
 # The forked process uses no lock that another thread of the tests could hold.
+@pytest.mark.thorough(keep_every=5)
 @pytest.mark.filterwarnings("ignore:.*use of fork:DeprecationWarning")
 @pytest.mark.parametrize("fault", FAULTS)
 @pytest.mark.parametrize("kind", KINDS)

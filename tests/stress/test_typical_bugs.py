@@ -15,6 +15,7 @@ def test_every_listed_bug_has_a_controller():
     assert list(BUGS) == list(yaml.safe_load(Path(__file__).with_name("typical_bugs.yaml").read_text()))
 
 
+@pytest.mark.thorough(keep_every=4)
 @pytest.mark.parametrize("name", BUGS)
 def test_a_typical_bug_is_caught(name, monkeypatch):
     controller, kind = BUGS[name]
@@ -22,6 +23,7 @@ def test_a_typical_bug_is_caught(name, monkeypatch):
     assert stress(controller).kind == kind
 
 
+@pytest.mark.thorough(keep_every=3)
 @pytest.mark.parametrize("controller", [CachedReplicaSets, DeletedMirrors, Scheduler])
 def test_a_correct_controller_passes(controller):
     report = stress(controller, max_runs=12)

@@ -37,6 +37,7 @@ def test_servers_say_that_they_end(image, last):
     assert lab.kubectl("logs -f p", echo=False).stdout.endswith(f"{last}\n")
 
 
+@pytest.mark.thorough
 def test_a_load_generator_goes_on_after_enter():
     lab = start("nginx")
     loop = f"while true; do wget -qO /dev/null {lab.get('pod/p').status.podIP}; echo; done"

@@ -193,6 +193,7 @@ def lab():
     return lab
 
 
+@pytest.mark.thorough(keep_every=3)
 @pytest.mark.parametrize(("line", "said"), [row[:2] for row in LINES])
 def test_lines(lab, line, said):
     node = lab.fork().node("control-plane-1")

@@ -65,6 +65,7 @@ def test_requests_are_counted_without_probes(lab):
     assert points[0][0] < 15 and points[-1][0] > 179
 
 
+@pytest.mark.thorough
 def test_requests_of_long_ago_failed_where_nobody_could_answer(lab):
     twin = lab.fork()
     twin.fail_node("worker-1")

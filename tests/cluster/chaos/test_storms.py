@@ -30,6 +30,7 @@ def weather(seed: int) -> Lab:
     return lab
 
 
+@pytest.mark.thorough(keep_every=4)
 @pytest.mark.parametrize("seed", SEEDS)
 def test_all_is_well_after_a_storm(seed):
     assert problems(weather(seed)) == []
@@ -55,6 +56,7 @@ def test_problems_are_seen():
     assert "Leases of nodes" in found
 
 
+@pytest.mark.thorough(keep_every=2)
 @pytest.mark.parametrize("seed", [101, 102])
 def test_a_storm_can_be_repeated(seed, tmp_path):
     assert len(set(digests(seed, tmp_path / "middle.k8slab").values())) == 1

@@ -23,6 +23,7 @@ def file_of(lab, name="data"):
     return lab.cluster.kubelets[NODE].files[f"/root/{name}"].encode(errors="surrogateescape")
 
 
+@pytest.mark.thorough(keep_every=3)
 @pytest.mark.parametrize(
     "command",
     [

@@ -36,6 +36,7 @@ CASES = {
 }  # fmt: skip
 
 
+@pytest.mark.thorough(keep_every=3)
 @pytest.mark.parametrize("name", CASES)
 def test_it_is_there_after_each_of_two_openings(name, tmp_path, monkeypatch):
     described, writing, reading, expected = CASES[name]

@@ -17,9 +17,8 @@ from k8slab.cluster.persistence import savedlab
 from k8slab.containers.webserver import current_files
 from k8slab.kubelet.server.logs import read_log
 from k8slab.runtime.filesystem import MARK, Attributes
-from tests.sampling import THOROUGH
 
-FIRST, LAST = map(int, os.environ.get("K8SLAB_SEEDS", "0:5" if THOROUGH else "0:2").split(":"))
+FIRST, LAST = map(int, os.environ.get("K8SLAB_SEEDS", "0:5").split(":"))
 #: Scripts whose files depend on nothing but time, so that they must go on alike in a lab that was opened.
 STEADY = (
     "echo initial > /data/$HOSTNAME; sleep infinity",
@@ -217,6 +216,7 @@ def ready_nodes(lab):
     return [node.metadata.name for node in lab.list("nodes") if node.status.conditions[-1].status == "True"]
 
 
+@pytest.mark.thorough(keep_every=3)
 @pytest.mark.parametrize("seed", range(FIRST, LAST))
 def test_a_saved_lab_opens_whole_and_goes_on(seed, tmp_path, monkeypatch, caplog):
     user, path = User(seed), tmp_path / "lab.k8slab"

@@ -10,7 +10,6 @@ import yaml
 from k8slab.course.checks.task import filled, type_lines
 from k8slab.course.exam_tasks import templates
 from k8slab.grader.checks.replay import read_journal, relive
-from tests.sampling import sample
 
 TEMPLATES = templates()
 ATTEMPTS = yaml.safe_load(Path(__file__).with_name("exam_task_attempts.yaml").read_text())
@@ -79,9 +78,8 @@ def test_every_check_fails_before_the_solution_and_passes_after_it(name):
     assert "k8slab:" not in transcript
 
 
-@pytest.mark.parametrize(
-    ("name", "title"), sample(((name, title) for name in ATTEMPTS for title in ATTEMPTS[name]), 18)
-)
+@pytest.mark.thorough(keep_every=18)
+@pytest.mark.parametrize(("name", "title"), [(name, title) for name in ATTEMPTS for title in ATTEMPTS[name]])
 def test_another_attempt_fails_exactly_the_checks_that_it_should(name, title):
     attempt, task = ATTEMPTS[name][title], TEMPLATES[name].draw(2)
     lines = filled(attempt["lines"], task.own) if "lines" in attempt else task.solution

@@ -40,6 +40,7 @@ def test_hints_come_in_stages_and_looking_changes_nothing():
     assert incident.lab.cluster.dump_journal() == journal
 
 
+@pytest.mark.thorough
 def test_a_grader_with_another_seed_accepts_another_repair():
     incident = Incident(SEED, 1, ["bad-release"])
     do(incident, "kubectl rollout undo deployment {api}")
@@ -75,6 +76,7 @@ def test_two_faults_need_both_repairs():
     assert problems(Incident(SEED, 3, ["target-port", "scheduler-flag"])) == []
 
 
+@pytest.mark.thorough
 def test_a_fault_is_diagnosed_where_the_other_does_not_hide_it():
     report = Incident(88316, 3).postmortem()
     assert [one.fault for one in report.causes] == [one.fault for one in report.diagnoses]
@@ -98,6 +100,7 @@ def test_differences_show_the_changed_part_as_yaml(old, new, expected):
     assert list(differences({"key": old}, {"key": new})) == [f"key: {expected}"]
 
 
+@pytest.mark.thorough(keep_every=2)
 @pytest.mark.parametrize(
     ("kind", "deleted", "cautions"),
     [
@@ -185,6 +188,7 @@ def test_one_replica_with_the_old_configuration_is_noticed():
     assert "some requests" in reasons(incident)[0]
 
 
+@pytest.mark.thorough
 def test_a_runtime_that_is_started_but_disabled_gets_a_caution():
     incident = Incident(SEED, 1, ["containerd-stopped"])
     do(incident, "ssh {db_node} systemctl start containerd\nsleep 60")
@@ -195,6 +199,7 @@ def test_a_runtime_that_is_started_but_disabled_gets_a_caution():
     assert with_boot_cautions(incident.lab, plan(incident.task.own), unwarned) == unwarned
 
 
+@pytest.mark.thorough
 def test_only_the_fault_that_made_requests_fail_has_its_consequence():
     text = " ".join(repr(Incident(SEED, 3, ["wrong-password", "cordoned-workers"]).postmortem()).split())
     assert "The database refused the API's login" in text

@@ -9,7 +9,6 @@ from k8slab.course.incidents import Incident
 from k8slab.course.incidents.catalogue import bundled_faults
 from k8slab.course.incidents.validation import problems
 from k8slab.diagnosis.engine import diagnose, find
-from tests.sampling import sample
 
 #: The kinds of object that the diagnosis names where the reference repair changes another one: it adds a second
 #: policy, lowers the namespace's protection, or restores etcd.
@@ -24,7 +23,8 @@ def is_changed_by(repair, key):
     return bool(re.search(rf"\b{kind}[ /](clusterip |generic )?{key.name}(?![\w-])", text))
 
 
-@pytest.mark.parametrize(("seed", "kind"), sample(enumerate(kind.name for kind in bundled_faults()), 24))
+@pytest.mark.thorough(keep_every=24)
+@pytest.mark.parametrize(("seed", "kind"), list(enumerate(kind.name for kind in bundled_faults())))
 def test_it_fails_until_the_reference_repair(seed, kind):
     incident = Incident(seed, 1, [kind])
     lab = incident.lab

@@ -54,6 +54,7 @@ def test_the_mapping_is_optional_and_accepts_former_names(tmp_path):
     assert [one.competency for one in curriculum.competencies] == ["Sidecars"]
 
 
+@pytest.mark.thorough
 def test_a_learner_can_delete_a_lesson_that_the_mapping_names(tmp_path):
     prepare(tmp_path)
     read_course(tmp_path).entry("pods").path.unlink()

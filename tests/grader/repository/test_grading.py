@@ -22,6 +22,7 @@ from k8slab.grader.repository import public_checks
 from tests.grader.repository.samples import CHART, JOB, KUSTOMIZED, OTHER, POD, below, write, zipped
 from tests.grader.repository.test_applying import ON_HOST, custom, mounting
 from tests.grader.submitting import EXERCISES, RUBRICS
+from tests.tiers import thorough_except
 
 TABLES = tomllib.loads((RUBRICS / "course.toml").read_text("utf-8"))["exercises"]
 #: The exercises whose only answer is a manifest. For some, only their checks name it.
@@ -63,9 +64,7 @@ def solution(name):
     return {"k8s/manifest.yaml": text.replace(f"{BEGIN}\n", "").replace(END, "")}
 
 
-@pytest.mark.parametrize(
-    "name", [pytest.param(one, marks=[] if one in IN_CI else [pytest.mark.thorough]) for one in FROM_FILES]
-)
+@pytest.mark.parametrize("name", thorough_except(IN_CI, FROM_FILES))
 def test_the_solution_gets_all_points_and_the_starter_does_not(tmp_path, name):
     starter = release(name, tmp_path)
     assert {file for file in starter if not file.startswith(("k8s/", "shop/"))} == {

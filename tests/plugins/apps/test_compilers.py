@@ -75,6 +75,7 @@ CASES = [(name, form % body) for name, (form, bodies) in PROGRAMS.items() for bo
 COMPILE = {"java": "javac Hello.java && java -cp . Hello", "c": "gcc a.c && ./a.out", "rs": "rustc a.rs && ./a"}
 
 
+@pytest.mark.thorough(keep_every=5)
 @pytest.mark.parametrize(("name", "source"), CASES)
 def test_programs_do_what_they_do_in_reality(name, source, tmp_path):
     script = COMPILE[name.rpartition(".")[2]]

@@ -117,6 +117,7 @@ def test_python_itself_needs_memory(limit, reason):
     assert shown(lab, "state.terminated.reason") == reason
 
 
+@pytest.mark.thorough(keep_every=3)
 @pytest.mark.parametrize(
     ("turn", "reason"),
     [

@@ -123,6 +123,7 @@ def test_security_contexts(image, context, script, said):
     assert Scene(container(image, IDLE, securityContext=context)).sh(script) == said
 
 
+@pytest.mark.thorough(keep_every=3)
 @pytest.mark.parametrize(
     ("script", "evicted"),
     (
@@ -149,6 +150,7 @@ def test_what_a_visitor_writes_counts_too():
     assert status(scene, "reason") == "Evicted"
 
 
+@pytest.mark.thorough
 def test_a_leak_is_killed_when_it_reaches_the_limit():
     script = 'while true; do x="$x$(head -c 10000000 /dev/zero | tr "\\0" x)"; echo ${#x}; sleep 10; done'
     scene = Scene(container("busybox", script, **limited(memory="100Mi")), restartPolicy="Never")
@@ -159,6 +161,7 @@ def test_a_leak_is_killed_when_it_reaches_the_limit():
     )
 
 
+@pytest.mark.thorough
 def test_a_probe_that_asks_another_pod_notices_at_its_next_turn():
     probe = {"exec": {"command": ["wget", "-T1", "-O-", "web"]}, "periodSeconds": 2, "failureThreshold": 1}
     scene = Scene(container("busybox", IDLE, readinessProbe=probe))

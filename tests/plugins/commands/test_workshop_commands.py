@@ -156,6 +156,7 @@ def test_a_log_with_probes_only_grows_and_says_where_it_leaves_them_out(probed):
     assert len(codes(probed)) == 100
 
 
+@pytest.mark.thorough(keep_every=2)
 @pytest.mark.parametrize("loop", ["while true; do wget -qO- web; done", "while true; do date; sleep 1; done"])
 def test_ctrl_c_ends_a_container_that_runs_a_loop_at_a_terminal(loop):
     lab = Lab(workers=1)

@@ -67,6 +67,7 @@ def test_a_build_gives_what_buildah_gives(lab, name):
         assert observed(lab, output, () if expected == "fails" else expected["config"]) == expected, output.text
 
 
+@pytest.mark.thorough(keep_every=3)
 @pytest.mark.parametrize("name", TYPICAL)
 def test_a_typical_project_serves_its_page_or_says_why_not(lab, name):
     case = TYPICAL[name]
