@@ -5,6 +5,7 @@ from __future__ import annotations
 import sys
 import tempfile
 from collections.abc import Callable, Iterator
+from contextlib import suppress
 from importlib import import_module, metadata
 from importlib.util import find_spec
 from pathlib import Path
@@ -37,6 +38,7 @@ def examine() -> Iterator[Finding]:
     """Run all checks, the most important first."""
     yield _python()
     yield _cluster()
+    yield from _missing_frontend()
     for extra, (purpose, module) in EXTRAS.items():
         yield _extra(extra, purpose, module)
     yield _kernel()
@@ -71,6 +73,16 @@ def _cluster() -> Finding:
     except Exception as error:
         return Finding(False, f"a cluster starts and runs a Pod: {type(error).__name__}: {error}", REINSTALL)
     return Finding(good, "a cluster starts and runs a Pod", "" if good else REINSTALL)
+
+
+def _missing_frontend() -> Iterator[Finding]:
+    # If a dependency cannot be imported, the check of the cluster has reported it.
+    with suppress(ImportError):
+        from k8slab.kernel import launch
+
+        if not launch.EXTENSION.is_file():
+            text = "the front end of JupyterLab and the widgets: not built in this checkout"
+            yield Finding(False, text, launch.BUILD_FRONTEND, is_optional=True)
 
 
 def _extra(extra: str, purpose: str, module: str) -> Finding:

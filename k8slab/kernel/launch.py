@@ -13,7 +13,8 @@ from pathlib import Path
 from types import FrameType
 
 from k8slab import storage
-from k8slab.course.publishing.folder import START, prepare
+from k8slab.course.publishing.stamp import prepare_if_changed
+from k8slab.course.structure.links import START
 from k8slab.errors import K8sLabError
 from k8slab.i18n import _, using
 from k8slab.installer import install_command
@@ -21,6 +22,9 @@ from k8slab.kernel import locales, real_shells
 from k8slab.kernel.install import NAME, install, spec_text
 
 SETTINGS = Path(__file__).parent / "settings"
+#: A file of the JupyterLab extension, which is missing in a checkout after `make demo`.
+EXTENSION = SETTINGS / "labextensions/k8slab/package.json"
+BUILD_FRONTEND = "run `make lab`, or `python frontend/build.py`"
 
 
 class LaunchError(K8sLabError):
@@ -31,9 +35,11 @@ def launch(folder: Path, port: int, browser: bool = True, source: Path | None = 
     """Start JupyterLab on a copy of a course in ``folder``, and return its exit code.
 
     ``source`` is the course; by default the bundled one. ``language`` is a code such as "zh"; by default the
-    learner's. Without a browser, only the URL is printed. Raises K8sLabError if JupyterLab is not installed, or if
-    there is no translation into the language.
+    learner's. Without a browser, only the URL is printed. Raises K8sLabError if JupyterLab or the front end is not
+    installed, or if there is no translation into the language.
     """
+    if not EXTENSION.is_file():
+        raise LaunchError(f"the front end is not built in this checkout: {BUILD_FRONTEND}")
     if importlib.util.find_spec("jupyterlab") is None:
         raise LaunchError(f"JupyterLab is not installed here: {install_command('k8slab[lab]')}")
     code = locales.choose(language, source)
@@ -42,15 +48,16 @@ def launch(folder: Path, port: int, browser: bool = True, source: Path | None = 
 
 
 def _launch(folder: Path, port: int, browser: bool, source: Path | None, code: str) -> int:
-    for newer in prepare(folder, source):
+    for newer in prepare_if_changed(folder, source, _say):
         note = _("A newer version of a notebook that you changed was saved next to it: {path}")
-        print(note.format(path=newer), flush=True)
+        _say(note.format(path=newer))
+    _say(_("Starting JupyterLab."))
     _make_kernel_known()
     start = f"{code}/{START}" if (folder / code / START).is_file() else START
     command = [
         sys.executable,
         "-m",
-        "jupyterlab",
+        "k8slab.kernel.jupyterlab_main",
         f"--ServerApp.root_dir={folder.resolve()}",
         f"--ServerApp.port={port}",
         f"--LabApp.default_url=/lab/tree/{start}",
@@ -59,11 +66,15 @@ def _launch(folder: Path, port: int, browser: bool, source: Path | None, code: s
     ]
     if not browser or not _has_browser():
         command.append("--no-browser")
-        print(_("JupyterLab serves {folder}/; open the address below in a browser.").format(folder=folder), flush=True)
+        _say(_("JupyterLab serves {folder}/; open the address below in a browser.").format(folder=folder))
     if hasattr(os, "geteuid") and os.geteuid() == 0:
         command.append("--allow-root")
     with locales.configured(code, jupyter_environment()) as environment:
         return _until_it_ends(command, environment)
+
+
+def _say(text: str) -> None:
+    print(text, flush=True)
 
 
 def _make_kernel_known() -> None:

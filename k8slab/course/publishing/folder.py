@@ -6,7 +6,7 @@
     lessons/04-pods.ipynb        the lessons, numbered by the course file
     lessons/support/pods/        each lesson's checks, questions and pictures
     exercises/sidecar/
-    .k8slab/                     the course file, its outline, progress, and `released.json`
+    .k8slab/                     the course file, its outline, progress, `released.json`, and the stamp of `stamp.py`
     zh/                          the same again for each language into which the course is translated
 
 `released.json` has a fingerprint of each file as it was handed out. An unchanged file is replaced by its newer version.
@@ -27,7 +27,6 @@ from typing import Any
 from k8slab import storage
 from k8slab.course.lessons import assessment
 from k8slab.course.lessons.path import CoursePath, former_notebooks
-from k8slab.course.publishing.outline import write_outline
 from k8slab.course.records.progress import FOLDER
 from k8slab.course.structure.content import CourseError, content
 from k8slab.course.structure.links import GLOSSARY, START, linked, with_current_links
@@ -44,10 +43,11 @@ from k8slab.course.translation import edition
 from k8slab.i18n import ENGLISH, N_, _, using
 from k8slab.i18n.editions import LANGUAGE, editions
 
-__all__ = ["START", "CourseError", "fingerprint", "notebook_bytes", "prepare", "released_files"]
+__all__ = ["START", "CourseError", "fingerprint", "notebook_bytes", "prepare", "refresh", "released_files"]
 
 #: The content of each file, by its path in the copy.
 Files = dict[str, bytes]
+Warn = Callable[[str], None]
 
 HIDDEN = {".ipynb_checkpoints", "__pycache__"}
 RELEASED = "released.json"
@@ -60,7 +60,7 @@ _ABOUT_PLACEMENT = N_(
 )
 
 
-def prepare(folder: Path, source: Path | None = None) -> list[Path]:
+def prepare(folder: Path, source: Path | None = None, warn: Warn = print) -> list[Path]:
     """Create or update a learner's copy of a course in `folder`.
 
     Returns the paths of new notebook versions that were saved beside ones that the learner has edited.
@@ -68,6 +68,7 @@ def prepare(folder: Path, source: Path | None = None) -> list[Path]:
     Args:
         folder: the learner's copy.
         source: a folder with a course file; by default the bundled course, without its instructions for submitting.
+        warn: the function that tells the learner if a full disk leaves a part of the copy outdated.
 
     Raises CourseError if the course is invalid or the folder cannot be written.
     """
@@ -81,33 +82,50 @@ def prepare(folder: Path, source: Path | None = None) -> list[Path]:
                 files = select(dict(released_files(course)))
             for code in edition.languages(course):
                 # Without room to generate an edition, the learner keeps the one that they have.
-                with _skipped_on_full_disk() if (folder / code / FOLDER / RELEASED).is_file() else nullcontext():
+                with _skipped_on_full_disk(warn) if (folder / code / FOLDER / RELEASED).is_file() else nullcontext():
                     root = stack.enter_context(storage.scratch_folder()) / code
                     found[code] = root, edition.write(course, code, root)
             if not folder.exists():
                 # If another process creates the copy first, it is updated like any other.
                 with suppress(FileExistsError):
                     with storage.writing_folder(folder, sync=False) as staged:
-                        _copy_editions(staged, course, files, found, select)
+                        _copy_editions(staged, course, files, found, select, warn)
                     return []
-            return _copy_editions(folder, course, files, found, select)
+            return _copy_editions(folder, course, files, found, select, warn)
     except OSError as error:
         message = _("cannot write your copy of the course to {folder}: {reason}. Choose another folder with --dir")
         raise CourseError(message.format(folder=folder, reason=error.strerror)) from None
 
 
+def refresh(overview: CoursePath) -> None:
+    """Refresh the start page's progress and the learner's links in an edition that is up to date. Raises OSError."""
+    root = overview.root
+    file = storage.WorkFile(root / START)
+    saved = file.read()
+    # If the learner has saved the page meanwhile, it shows the progress when its cell runs.
+    with suppress(storage.ConflictError):
+        if (notebook := _notebook(root / START)) and saved != (page := _with_progress(notebook, overview)):
+            file.write(page)
+    _repair_links(root, overview.course, _known(root / FOLDER / RELEASED))
+
+
 @contextmanager
-def _skipped_on_full_disk() -> Iterator[None]:
+def _skipped_on_full_disk(warn: Warn) -> Iterator[None]:
     try:
         yield
     except OSError as error:
         if error.errno not in storage.NO_ROOM:
             raise
-        print(_("The disk is full, so a part of your course was not refreshed. Free some space to save your work."))
+        warn(_("The disk is full, so a part of your course was not refreshed. Free some space to save your work."))
 
 
 def _copy_editions(
-    folder: Path, course: Course, files: Files, found: dict[str, tuple[Path, str]], select: Callable[[Files], Files]
+    folder: Path,
+    course: Course,
+    files: Files,
+    found: dict[str, tuple[Path, str]],
+    select: Callable[[Files], Files],
+    warn: Warn,
 ) -> list[Path]:
     """Write the English files, and each edition in ``found``, which has its folder and native name by language."""
     (folder / FOLDER).mkdir(parents=True, exist_ok=True)
@@ -115,22 +133,22 @@ def _copy_editions(
     for code, (_root, name) in found.items():
         (folder / code / FOLDER).mkdir(parents=True, exist_ok=True)
         storage.update(folder / code / FOLDER / LANGUAGE, f"{name}\n")
-    newer = _copy(folder, course, files)
+    newer = _copy(folder, course, files, warn)
     for code, (root, _name) in found.items():
         with using(code):
             translated = read_course(root)
-            newer += _copy(folder / code, translated, select(dict(released_files(translated, code))))
+            newer += _copy(folder / code, translated, select(dict(released_files(translated, code))), warn)
     return newer
 
 
-def _copy(folder: Path, course: Course, files: Files) -> list[Path]:
+def _copy(folder: Path, course: Course, files: Files, warn: Warn) -> list[Path]:
     record = folder / FOLDER / RELEASED
     known = _known(record)
     _renumber(folder, course, known)
     newer = _update(folder, files, known)
     storage.update(folder / FOLDER / COURSE_FILE, course.file.read_bytes())
     # The progress on the start page and the learner's own links change without an update, and can wait for free space.
-    with _skipped_on_full_disk() if known == _known(record) else nullcontext():
+    with _skipped_on_full_disk(warn) if known == _known(record) else nullcontext():
         _write_start(folder, course, known)
         _repair_links(folder, course, known)
     storage.update(record, json.dumps(known, indent=1, sort_keys=True) + "\n")
@@ -305,8 +323,16 @@ def _notebook(path: Path) -> dict[str, Any] | None:
         return None
 
 
+def is_readable_notebook(path: Path) -> bool:
+    """Return whether a file exists and holds an undamaged notebook."""
+    return path.is_file() and _notebook(path) is not None
+
+
 def _write_start(folder: Path, course: Course, known: dict[str, str]) -> None:
     """Write the start page with the learner's progress already shown. Keep any notes that the learner added."""
+    # The outline imports the whole simulator, which `refresh` does not need.
+    from k8slab.course.publishing.outline import write_outline
+
     target, own = folder / START, course.root / START
     released = json.loads(notebook_bytes(own if own.is_file() else content() / "notebooks" / START))
     if not own.is_file():
@@ -317,22 +343,27 @@ def _write_start(folder: Path, course: Course, known: dict[str, str]) -> None:
     saved = file.read()
     is_edited = START in known and _fingerprint_of(target) not in (None, known[START])
     edited = _notebook(target) if is_edited else None
-    notebook = edited or released
     overview = CoursePath(folder, folder)
     write_outline(overview)
+    page = _with_progress(edited or released, overview)
+    # If the learner has saved the page meanwhile, it shows the progress when its cell runs.
+    with suppress(storage.ConflictError):
+        if is_edited and edited is None and target.stat().st_size:
+            file.set_aside(page)
+        elif saved != page:
+            file.write(page)
+    if not is_edited:
+        known[START] = fingerprint(json.dumps(released).encode(), target.suffix)
+
+
+def _with_progress(notebook: dict[str, Any], overview: CoursePath) -> bytes:
+    """Store the overview as the output of a start page's cell, and return the page's bytes."""
     for cell in notebook["cells"]:
         if cell.get("id") == "path":
             data = {"text/markdown": overview._repr_markdown_(), "text/plain": repr(overview)}
             cell["outputs"] = [{"output_type": "execute_result", "execution_count": 1, "data": data, "metadata": {}}]
             cell["execution_count"] = 1
-    # If the learner has saved the page meanwhile, it shows the progress when its cell runs.
-    with suppress(storage.ConflictError):
-        if is_edited and edited is None and target.stat().st_size:
-            file.set_aside(_encoded(notebook))
-        elif saved != _encoded(notebook):
-            file.write(_encoded(notebook))
-    if not is_edited:
-        known[START] = fingerprint(json.dumps(released).encode(), target.suffix)
+    return _encoded(notebook)
 
 
 def _encoded(notebook: dict[str, Any]) -> bytes:

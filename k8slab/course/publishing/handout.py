@@ -12,6 +12,7 @@ from typing import Any
 
 from k8slab import storage
 from k8slab.course.publishing.folder import RELEASED, fingerprint, prepare, released_files
+from k8slab.course.publishing.stamp import STAMP
 from k8slab.course.records.progress import FOLDER
 from k8slab.course.structure.content import CourseError, content
 from k8slab.course.structure.links import GLOSSARY
@@ -59,7 +60,7 @@ def _changed(folder: Path) -> str:
             known |= {prefix + name: digest for name, digest in record.items()}
     for path in sorted(filter(Path.is_file, folder.rglob("*"))):
         name = path.relative_to(folder).as_posix()
-        is_record = path.parent.name == FOLDER and path.name in (RELEASED, COURSE_FILE, LANGUAGE, OUTLINE)
+        is_record = path.parent.name == FOLDER and path.name in (RELEASED, COURSE_FILE, LANGUAGE, OUTLINE, STAMP)
         if (
             not is_record
             and not storage.is_temporary(Path(name))
