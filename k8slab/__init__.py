@@ -25,7 +25,7 @@ with lazy_exports(globals()):
     from k8slab.network.plugins import plugin_manifest
     from k8slab.runtime.program import Program
 
-__version__ = "1.2.0"
+__version__ = "1.3.0.dev0"
 
 __all__ = [
     "APIObject", "AlreadyExists", "ApiError", "Client", "CommandError", "Conflict", "Forbidden", "Image", "Invalid",
