@@ -15,14 +15,17 @@ WORKERS ?= 2
 PYTEST := $(BIN)/python -m pytest -n $(WORKERS) --dist loadfile --no-loadscope-reorder
 # Tests of browsers and servers often wait, so they need one more worker to use all cores.
 PYTEST_WAITING := $(PYTEST) -n $$(($(WORKERS) + 1))
-RESUME_OPTION = $(if $(RESUME),--resume=$(RESUME)/$@)
+# The tests with the marker `thorough` fill this many shards, and `make oldest` is one more.
+TEST_SHARDS := 15
+SHARDS := $(shell seq $$(($(TEST_SHARDS) + 1)))
+MEASURE = --costs=dist/costs.jsonl --timeout 900 $(TEST_OPTIONS)
 # With this setting, each pytest process would compile every test file again.
 unexport PYTHONDONTWRITEBYTECODE
 FRONTEND := $(BIN)/python frontend/build.py --install-node
 # Installing builds the front end and copies the JupyterLab extension, so a change to it installs again.
 SOURCES := pyproject.toml constraints.txt k8slab/views/theme.py frontend/package-lock.json $(wildcard frontend/src/*.* frontend/src/*/*.* frontend/src/*/*/*.* k8slab/widgets/static/*)
 
-.PHONY: lab demo docs reference pictures lite lite-serve frontend test-tools test integration tiers thorough thorough-tests thorough-solutions thorough-lessons thorough-browser quick oldest installations conformance upstream windows release bench lint lint-types lint-python lint-frontend format clean
+.PHONY: lab demo docs reference pictures lite lite-serve frontend test-tools test integration tiers thorough quick oldest newest installations conformance upstream windows release bench lint lint-types lint-python lint-frontend format clean
 
 lab: $(LEARNER)  ## JupyterLab on a fresh copy of the course
 	$(BIN)/k8slab lab
@@ -57,49 +60,42 @@ test-tools: $(STAMP)
 	$(BIN)/python -m compileall -q -j $(WORKERS) k8slab
 
 # `.ci/run` adds --retry-browser to TEST_OPTIONS.
-test: test-tools  ## the quick tests, lesson 1, one graded exercise and one journey in a browser
+test: test-tools  ## the quick tests
 	$(PYTEST) --tier test $(TEST_OPTIONS)
 
 integration: test-tools $(WHEELS)  ## the slow tests, the browser site and the other browser tests
 	$(PYTEST_WAITING) --tier integration $(TEST_OPTIONS)
 
-# A test that fails keeps its tier, so the other measurements are still used.
-tiers: test-tools $(WHEELS)  ## measure all tests, or those in FILES, and update the list of slow tests and the table of costs
+# A test that fails keeps its row, so the other measurements are still used.
+tiers: test-tools $(WHEELS)  ## measure CI's tests, or all those in FILES, or a SHARD, and update the table of costs
 	@mkdir -p dist && rm -f dist/costs.jsonl
-	$(PYTEST) --costs=dist/costs.jsonl --timeout 900 -m 'not thorough' $(TEST_OPTIONS) $(FILES); \
+	$(if $(SHARD),$(MAKE) thorough TEST_OPTIONS="$(MEASURE)",$(PYTEST) $(MEASURE) $(or $(FILES),--tier test --tier integration)); \
 	status=$$?; $(BIN)/python -m tools.assign_tiers dist/costs.jsonl && exit $$status
 
-# `oldest` uses one core, so it runs beside the rest. A failed run leaves its record, from which the next one resumes.
-thorough: test-tools $(ALL_WHEELS) $(HOSTS)  ## everything
-	$(MAKE) --jobs 2 --keep-going thorough-tests oldest RESUME=dist/thorough
-	rm -rf dist/thorough
+thorough:  ## the variations that CI leaves out: one shard with SHARD=3, or else all
+	$(if $(filter-out $(SHARDS),$(SHARD)),$(error SHARD must be a number from 1 to $(lastword $(SHARDS))))
+	$(MAKE) --keep-going $(addprefix shard-,$(or $(SHARD),$(SHARDS)))
 
 # A worker that has finished takes tests from the others, so that no long file ends on one core.
-thorough-tests: test-tools $(ALL_WHEELS) $(HOSTS)
-	$(PYTEST_WAITING) --dist worksteal $(RESUME_OPTION) $(TEST_OPTIONS)
+shard-%: test-tools $(ALL_WHEELS) $(HOSTS)
+	$(PYTEST_WAITING) --dist worksteal --tier thorough --shard $*/$(TEST_SHARDS) $(TEST_OPTIONS)
 
-thorough-tests thorough-solutions thorough-lessons thorough-browser: export K8SLAB_THOROUGH = 1
-
-thorough-solutions: test-tools  ## every sample solution and kind of incident
-	$(PYTEST) --dist load tests/grader/test_rubrics.py tests/grader/test_rehearsal.py tests/course/exam_tasks/test_exam_tasks.py tests/course/incidents/test_kinds.py
-
-thorough-lessons: test-tools  ## every lesson with wrong answers and in the terminal, and some in Chinese
-	$(PYTEST) --dist load -m thorough tests/notebooks tests/locales
-
-thorough-browser: test-tools $(HOSTS)  ## the site's long journeys, every slide, other hosts, and everything offline
-	$(PYTEST) -m thorough tests/lite tests/browser
-	$(PYTEST) -m 'not thorough' tests/browser/test_present.py
+.PHONY: shard-$(lastword $(SHARDS))
+shard-$(lastword $(SHARDS)): oldest
 
 # pytest exits with 5 if the folders hold only slow tests.
 quick: $(STAMP)  ## the quick tests in the folders of the changed files, or of FILES, and every case of a changed lesson or exercise
 	@folders=$$($(BIN)/python tools/changed_tests.py $(FILES)) && if [ -n "$$folders" ]; then echo $$folders; \
-	$(BIN)/python -m pytest -n $(WORKERS) --dist loadfile -m 'not slow and not thorough' $$folders || [ $$? = 5 ]; fi
+	$(PYTEST) --tier test $$folders || [ $$? = 5 ]; fi
 	@cases=$$($(BIN)/python tools/changed_tests.py --cases $(FILES)) && if [ -n "$$cases" ]; then echo "$$cases"; \
-	K8SLAB_THOROUGH=1 $(PYTEST) --dist load -k "$$cases" \
+	$(PYTEST) --dist load -k "$$cases" \
 	tests/notebooks tests/grader/test_rubrics.py tests/course/lessons/test_exercise_notebooks.py || [ $$? = 5 ]; fi
 
 oldest:  ## what notebooks need, with the oldest versions that it works with (those of Colab), in an environment of its own
-	tests/oldest/run $(PYTHON) $(RESUME_OPTION)
+	tests/oldest/run $(PYTHON) --tier test --tier integration
+
+newest: $(STAMP)  ## the wheel's main jobs with conda-forge's newest Python, or with NEWEST=python3.15; needs micromamba otherwise
+	$(BIN)/python -m tools.release.newest $(NEWEST)
 
 installations: test-tools $(ALL_WHEELS)  ## each extra alone in a clean environment, and each generated recipe
 	$(PYTEST) --dist load tests/installation $(TEST_OPTIONS)
@@ -141,7 +137,7 @@ format: $(STAMP)
 	$(FRONTEND) --format
 
 clean:
-	rm -rf $(VENV) .venv-oldest .venv-hosts .venv-lite dist/lite dist/docs dist/doctrees dist/wheels dist/thorough frontend/node_modules .mypy_cache .ruff_cache .pytest_cache .import_linter_cache
+	rm -rf $(VENV) .venv-oldest .venv-hosts .venv-lite dist/lite dist/docs dist/doctrees dist/wheels frontend/node_modules .mypy_cache .ruff_cache .pytest_cache .import_linter_cache
 
 $(BIN)/python:
 	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11) and "k8slab needs Python 3.11 or later; say which with: make PYTHON=python3.12 ...")'

@@ -18,3 +18,13 @@ jobs:
         with:
           python-version: "3.11"
       - run: make lint test integration
+  newest:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.x"
+          check-latest: true
+      - run: make newest NEWEST=python3

@@ -8,7 +8,11 @@ permissions:
 jobs:
   thorough:
     runs-on: ubuntu-24.04
-    timeout-minutes: 360
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16]
     env:
       # With CI set, the tests fail without the published manifests, which are not in the repository.
       CI: ""
@@ -17,4 +21,4 @@ jobs:
       - uses: actions/setup-python@v6
         with:
           python-version: "3.11"
-      - run: make thorough
+      - run: make thorough SHARD=${{ matrix.shard }}

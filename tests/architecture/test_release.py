@@ -32,10 +32,12 @@ def test_the_changelog_must_describe_the_version(version, section, message):
 
 @pytest.mark.parametrize("name", ["tests", "thorough", "pages"])
 def test_a_workflow_only_calls_make_targets(name):
-    (line,) = re.findall(r"run: (.*)", (ROOT / f".github/workflows/{name}.yml").read_text())
-    program, *targets = line.split()
-    assert program == "make"
-    assert set(targets) <= set(re.findall(r"^([\w-]+):", (ROOT / "Makefile").read_text(), re.M))
+    lines = re.findall(r"run: (.*)", (ROOT / f".github/workflows/{name}.yml").read_text())
+    assert lines
+    for line in lines:
+        program, *targets = re.sub(r" [A-Z]+=.*", "", line).split()
+        assert program == "make"
+        assert set(targets) <= set(re.findall(r"^([\w-]+):", (ROOT / "Makefile").read_text(), re.M))
 
 
 def test_the_site_is_deployed_only_after_the_tests():

@@ -13,7 +13,7 @@ from packaging.version import Version
 
 from k8slab import __version__
 from tools.release.changelog import problem
-from tools.release.installation import ROOT, Installation, find_python, run
+from tools.release.installation import ROOT, Installation, build, find_python, install_python, run
 
 OUT = ROOT / "dist/release"
 #: Release 0.4.0, which gives its version as 0.3.0. The new wheel must install over it.
@@ -35,11 +35,16 @@ def main() -> None:
         run("make", "installations", f"K8SLAB_WHEEL={wheels[0]}")
         Installation(sys.executable, work / "pages").try_pages_workflow(wheels[0])
         claimed = re.findall(r"Python :: (3\.\d+)", (ROOT / "pyproject.toml").read_text(encoding="utf-8"))
-        for version in (min(claimed, key=Version), max(claimed, key=Version)):
-            print(f"Trying a new installation and an upgrade with Python {version}.", flush=True)
-            installation = Installation(find_python(version), work / version)
+        oldest = find_python(work / "oldest-python", min(claimed, key=Version))
+        newest = install_python(work / "newest-python")
+        for python in (oldest, newest):
+            version = run(python, "--version").strip()
+            print(f"Trying a new installation and an upgrade with {version}.", flush=True)
+            installation = Installation(python, work / version.replace(" ", "-"))
             installation.try_release(*wheels)
             installation.try_release(*wheels, old)
+        print("Running the quick tests with the newest Python.", flush=True)
+        run("make", "test", f"PYTHON={newest}", f"VENV={work / 'newest-tests'}")
         shutil.move(files, OUT)
     print(*sorted(path for path in OUT.rglob("*") if path.is_file()), sep="\n")
     print(f"Release {__version__} is ready. Nothing was uploaded. The package index needs only {OUT / 'upload'}.")
@@ -52,22 +57,14 @@ def _build_all(work: Path, files: Path) -> tuple[Path, Path]:
         shutil.make_archive(str(files / f"k8slab-{__version__}-{name}"), "zip", ROOT / "dist" / folder)
     # The solutions' wheel has a folder of its own, so that uploading a whole folder does not publish it.
     upload, private = files / "upload", files / "instructors-only"
-    run("tar", "-xzf", _build(ROOT, "sdist", upload), cwd=work)
-    return _build(work / f"k8slab-{__version__}", "wheel", upload), _build(ROOT / "solutions", "wheel", private)
+    run("tar", "-xzf", build(ROOT, "sdist", upload), cwd=work)
+    return build(work / f"k8slab-{__version__}", "wheel", upload), build(ROOT / "solutions", "wheel", private)
 
 
 def _build_old(work: Path) -> Path:
     run("git", "archive", "--prefix=old/", "--output", work / "old.tar", OLD_RELEASE)
     run("tar", "-xf", "old.tar", cwd=work)
-    return _build(work / "old", "wheel", work)
-
-
-def _build(project: Path, target: str, out: Path) -> Path:
-    out.mkdir(exist_ok=True)
-    before = set(out.iterdir())
-    run(sys.executable, "-m", "hatchling", "build", "-t", target, "-d", out, cwd=project)
-    (built,) = set(out.iterdir()) - before
-    return built
+    return build(work / "old", "wheel", work)
 
 
 if __name__ == "__main__":

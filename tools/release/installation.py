@@ -9,6 +9,7 @@ import re
 import shutil
 import subprocess
 import sys
+import urllib.request
 from pathlib import Path
 
 ROOT = Path(__file__).parents[2]
@@ -21,28 +22,42 @@ print('---')
 lab.kubectl('create service nodeport web --tcp=80 --dry-run=client -o yaml')"""
 
 
+def _environment() -> dict[str, str]:
+    return {name: value for name, value in os.environ.items() if not name.startswith(("PYTHON", "JUPYTER"))}
+
+
 def run(*command: str | Path, cwd: Path = ROOT, code: int = 0) -> str:
     """Run a command that cannot import the checkout, and return its output. Exit if its code is another."""
-    environment = {name: value for name, value in os.environ.items() if not name.startswith(("PYTHON", "JUPYTER"))}
-    done = subprocess.run(command, cwd=cwd, env=environment, capture_output=True, text=True, check=False)
+    done = subprocess.run(command, cwd=cwd, env=_environment(), capture_output=True, text=True, check=False)
     if done.returncode != code:
         raise SystemExit(f"{done.stdout}{done.stderr}\n`{' '.join(map(str, command))}` exited with {done.returncode}")
     return done.stdout
 
 
-def find_python(version: str) -> str:
-    """Return the Python of a version such as `3.14`: that on PATH, or else one that micromamba installs."""
+def build(project: Path, target: str, out: Path) -> Path:
+    """Build a project's sdist or wheel into a folder, and return the new file."""
+    out.mkdir(exist_ok=True)
+    before = set(out.iterdir())
+    run(sys.executable, "-m", "hatchling", "build", "-t", target, "-d", out, cwd=project)
+    (built,) = set(out.iterdir()) - before
+    return built
+
+
+def install_python(folder: Path, version: str = "") -> str:
+    """Install conda-forge's newest Python, or one of a version such as `3.11`, and return its path."""
+    if not shutil.which("micromamba"):
+        raise SystemExit(f"Python {version or 'of the newest version'} comes from conda-forge: install micromamba")
+    package = f"python={version}" if version else "python"
+    run("micromamba", "create", "-qy", "-p", folder, "--override-channels", "-c", "conda-forge", package)
+    return str(folder / "bin/python")
+
+
+def find_python(folder: Path, version: str) -> str:
+    """Return the Python of a version such as `3.11`: that on PATH, or else one that is installed into the folder."""
     found = shutil.which(f"python{version}")
     if found and not subprocess.run([found, "-c", "import ensurepip"], capture_output=True, check=False).returncode:
         return found
-    prefix = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache", "k8slab/python", version)
-    if not (prefix / "bin/python").exists():
-        if not shutil.which("micromamba"):
-            raise SystemExit(f"a release is tried with Python {version}: install python{version} or micromamba")
-        run(
-            "micromamba", "create", "-qy", "-p", prefix, "--override-channels", "-c", "conda-forge", f"python={version}"
-        )
-    return str(prefix / "bin/python")
+    return install_python(folder, version)
 
 
 class Installation:
@@ -52,7 +67,7 @@ class Installation:
         run(python, "-m", "venv", folder / "venv")
         self._bin, self._work = folder / "venv/bin", folder / "work"
 
-    def try_release(self, wheel: Path, solutions: Path, old: Path | None = None) -> None:
+    def try_release(self, wheel: Path, solutions: Path, old: Path | None = None, is_pinned: bool = False) -> None:
         """Install the wheels, over `old` if given, and do each main job. Exit at the first that fails."""
         shutil.rmtree(self._work, ignore_errors=True)
         self._work.mkdir()
@@ -60,8 +75,9 @@ class Installation:
             self._run("pip uninstall --yes k8slab k8slab-solutions")
             self._run("pip install", old)
             self._python(_SAVE)
-        # Users install without the repository's constraints, and without --upgrade.
-        self._run("pip install", f"{wheel}[lab,grading]", solutions)
+        # Users of pip install without --upgrade, and only those of `make lab` get the repository's constraints.
+        pins = ["--constraint", str(ROOT / "constraints.txt")] if is_pinned else []
+        self._run("pip install", *pins, f"{wheel}[lab,grading]", solutions)
         _expect("the version", self._run("k8slab --version").split()[-1], wheel.name.split("-")[1])
         if old:
             _expect("a Pod in a lab of the old release", self._python(_LOAD).split()[-1], "Running")
@@ -69,6 +85,7 @@ class Installation:
         self._run("k8slab demo")
         self._chaos()
         self._grading()
+        self._gradebook()
 
     def try_pages_workflow(self, wheel: Path) -> None:
         """Run the steps of a new course's workflow for GitHub Pages. They need a network, so no test runs them."""
@@ -106,6 +123,19 @@ class Installation:
         self._run("k8slab grade in --out grades")
         rows = csv.DictReader((self._work / "grades/grades.csv").read_text(encoding="utf-8").splitlines())
         _expect("the grades", [float(row["score"]) / float(row["max_score"]) for row in rows], [0, 1])
+
+    def _gradebook(self) -> None:
+        command = [str(self._bin / "k8slab"), "gradebook", "grades", "--no-browser"]
+        with subprocess.Popen(command, cwd=self._work, env=_environment(), stdout=subprocess.PIPE, text=True) as server:
+            try:
+                addresses = (re.search(r"http://127\.0\.0\.1\S+", line) for line in server.stdout or ())
+                address = next(filter(None, addresses), None)
+                if not address:
+                    raise SystemExit("the gradebook did not start")
+                with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(address[0], timeout=60) as page:
+                    _expect("the graded exercise in the gradebook", EXERCISE.encode() in page.read(), True)
+            finally:
+                server.terminate()
 
 
 def _expect(subject: str, found: object, expected: object) -> None:
