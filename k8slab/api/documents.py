@@ -89,6 +89,15 @@ def load_all(text: str, repeats: list[str] | None = None) -> list[Any]:
     return [value for value in values if value is not None]
 
 
+def load_own(text: str, on_repeat: yaml_reader.OnRepeat) -> list[Any]:
+    """Parse one of k8slab's own files like `load_all`, and report each repeated key with its line in the file."""
+    repeats: list[str] = []
+    values = load_all(text, repeats)
+    if repeats:
+        yaml_reader.load_all(text, as_text=True, on_repeat=on_repeat)
+    return values
+
+
 def load(document: str, repeats: list[str] | None = None) -> Any:
     """Parse the first YAML document in a string into a JSON value. Raises DocumentError."""
     refuse_large(document)

@@ -9,10 +9,11 @@ from __future__ import annotations
 
 import math
 import re
+import sys
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from copy import copy
-from functools import cached_property
+from functools import cached_property, lru_cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
 
@@ -111,12 +112,28 @@ class YamlError(K8sLabError, ValueError):
         return found
 
 
+#: A function that gets the error for a key that its mapping already has.
+OnRepeat = Callable[[YamlError], object]
+
+
+def refuse(error: YamlError) -> None:
+    """Raise the error for a repeated key. This is the `OnRepeat` of k8slab's own formats."""
+    raise error
+
+
+def warning(file: str | Path) -> OnRepeat:
+    """Return the `OnRepeat` for a file that may belong to a learner's stored work, which must still open."""
+    return lambda error: _warn_once(f"{file}, {error}")
+
+
 def read(path: Path, *, as_text: bool = False) -> Any:
     """Return the value of a file with one document. Raises OSError, EncodingError and YamlError."""
     return load(textfile.read(path), str(path), as_text=as_text)
 
 
-def load(text: str, name: str = "", *, as_text: bool = False, limit: int = MAX_SIZE) -> Any:
+def load(
+    text: str, name: str = "", *, as_text: bool = False, limit: int = MAX_SIZE, on_repeat: OnRepeat | None = None
+) -> Any:
     """Return the value of a text with one document, or None if it is empty. Raises YamlError.
 
     Args:
@@ -124,14 +141,15 @@ def load(text: str, name: str = "", *, as_text: bool = False, limit: int = MAX_S
         name: The file's name, for errors.
         as_text: Read all scalars as strings, and ignore tags.
         limit: The maximum number of characters.
+        on_repeat: Gets an error for each repeated key, such as `refuse` or `warning`. The last value counts.
     """
-    values = _values(text, name, as_text, limit, is_single=True)
+    values = _values(text, name, as_text, limit, on_repeat, is_single=True)
     return values[0] if values else None
 
 
-def load_all(text: str, name: str = "", *, as_text: bool = False) -> list[Any]:
+def load_all(text: str, name: str = "", *, as_text: bool = False, on_repeat: OnRepeat | None = None) -> list[Any]:
     """Return the values of all documents. See `load`. Raises YamlError."""
-    return _values(text, name, as_text, MAX_SIZE, is_single=False)
+    return _values(text, name, as_text, MAX_SIZE, on_repeat, is_single=False)
 
 
 def compose_all(text: str, name: str = "", *, in_python: bool = False) -> list[Node]:
@@ -298,7 +316,7 @@ class _Constructor(SafeConstructor):
             raise _at(node, f"{shown} is not a valid {kind}: if it is a string, put it in quotes") from error
 
 
-def _values(text: str, name: str, as_text: bool, limit: int, is_single: bool) -> list[Any]:
+def _values(text: str, name: str, as_text: bool, limit: int, on_repeat: OnRepeat | None, is_single: bool) -> list[Any]:
     constructor, resolve = (BaseConstructor, BaseResolver().resolve) if as_text else (_Constructor, Resolver().resolve)
     with _reading(text, name):
         _refuse_size(text, limit)
@@ -311,7 +329,37 @@ def _values(text: str, name: str, as_text: bool, limit: int, is_single: bool) ->
             trees = list(_trees(_PythonNodes(text), text, resolve))
         if is_single and len(trees) > 1:
             raise _at(trees[1], 'expected a single document: remove the "---" before the second one')
+        if on_repeat is not None:
+            for error in _repeated_keys(trees):
+                on_repeat(error)
         return [constructor().construct_document(tree) for tree in trees]
+
+
+def _repeated_keys(trees: list[Node]) -> list[YamlError]:
+    """Return an error for each key that its mapping already has, in the order of the text."""
+    found, waiting, visited = [], [*trees], set()
+    while waiting:
+        node = waiting.pop()
+        if isinstance(node, ScalarNode) or id(node) in visited:
+            continue
+        visited.add(id(node))
+        waiting += children(node)
+        lines: dict[str, int] = {}
+        for key, _value in node.value if isinstance(node, MappingNode) else ():
+            # Several merge keys all take effect.
+            if not isinstance(key, ScalarNode) or key.value == "<<":
+                continue
+            if key.value in lines:
+                problem = f"the key {key.value!r} is already in line {lines[key.value]}, whose value would be lost"
+                found.append(_at(key, f"{problem}: merge the two, or rename one"))
+            lines[key.value] = key.start_mark.line + 1
+    return sorted(found, key=lambda error: error.line_number)
+
+
+@lru_cache(maxsize=256)
+def _warn_once(message: str) -> None:
+    """Print a warning. The cache keeps a file that is read for each cell from repeating it."""
+    print(f"warning: {message}", file=sys.stderr)
 
 
 # -- Errors -----------------------------------------------------------------------------------------------------------

@@ -9,7 +9,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
 from k8slab.api import yaml_reader
-from k8slab.api.documents import DocumentError, explain, load_all
+from k8slab.api.documents import DocumentError, explain, load_own
 from k8slab.containers.images import Image, ImageRegistry, InvalidReference, dump_image, load_image, parse_reference
 from k8slab.containers.images.registry import UNKNOWN
 from k8slab.containers.images.serialization import merged
@@ -80,7 +80,7 @@ class Registry(ImageRegistry):
         """
         with yaml_reader.naming_pasted(text):
             try:
-                self._bring(load_all(text))
+                self._bring(load_own(text, yaml_reader.warning("the description of images")))
             except DocumentError as error:
                 error.args = (explain(error, text),)
                 raise

@@ -81,7 +81,8 @@ class Scripts:
             raise K8sLabError(f"cannot read {self._path}: {error.strerror}. Keep it beside the notebook") from None
         with yaml_reader.naming_pasted(text):
             try:
-                self._steps = msgspec.convert(yaml_reader.load(text), list[StepScripts])
+                steps = yaml_reader.load(text, on_repeat=yaml_reader.warning(self._path))
+                self._steps = msgspec.convert(steps, list[StepScripts])
             except (yaml_reader.YamlError, msgspec.ValidationError) as error:
                 raise K8sLabError(f"{self._path} is invalid: {error}") from None
 

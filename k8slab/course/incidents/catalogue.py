@@ -13,7 +13,7 @@ import msgspec
 
 from k8slab import textfile
 from k8slab.api import yaml_reader
-from k8slab.api.documents import DocumentError, explain, load_all
+from k8slab.api.documents import DocumentError, explain, load_all, load_own
 from k8slab.errors import K8sLabError
 from k8slab.network.load_schedule import parse_schedule
 from k8slab.sim.clock import MINUTE, SECOND
@@ -115,7 +115,7 @@ def read_entries(path: str | Path) -> list[dict[str, Any]]:
         raise IncidentError(f'the file "{path}" does not exist: `faults` is the path of a YAML file with fault entries')
     try:
         text = textfile.read(Path(path))
-        documents = load_all(text)
+        documents = load_own(text, yaml_reader.warning(path))
     except DocumentError as error:
         raise IncidentError(f"{path} cannot be read: {explain(error, text)}") from None
     except (K8sLabError, OSError) as error:

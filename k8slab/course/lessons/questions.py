@@ -56,7 +56,7 @@ def load_questions(path: Path) -> dict[str, Question]:
     """Return a lesson's questions by current and former name. Raises QuestionError for a missing or invalid file."""
     try:
         text = textfile.read(path)
-        table = yaml_reader.load(text)
+        table = yaml_reader.load(text, on_repeat=yaml_reader.warning(path))
         table = {} if table is None else table
     except OSError as error:
         raise QuestionError(f"cannot read {path}: {error.strerror}") from None

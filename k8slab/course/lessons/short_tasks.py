@@ -339,7 +339,7 @@ def load_tasks(folder: Path) -> dict[str, ShortTask]:
     try:
         text = textfile.read(path) if path.is_file() else ""
         # Every scalar is read as a string, so that `is: 1.10` keeps its zero.
-        table = yaml_reader.load(text, as_text=True)
+        table = yaml_reader.load(text, as_text=True, on_repeat=yaml_reader.warning(path))
     except (OSError, yaml_reader.YamlError) as error:
         raise TaskError(f"cannot read {path}: {error}") from None
     with yaml_reader.naming_pasted(text):

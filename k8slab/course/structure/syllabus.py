@@ -289,7 +289,7 @@ def _course_file(root: Path) -> Path:
 @lru_cache(maxsize=8)
 def _parse(text: str) -> object:
     """Parse YAML. The result is cached, because every check reads the course file and browsers have no C parser."""
-    return yaml_reader.load(text)
+    return yaml_reader.load(text, on_repeat=yaml_reader.warning(COURSE_FILE))
 
 
 def _read_spec(file: Path) -> _CourseSpec:

@@ -11,6 +11,8 @@ from collections.abc import Callable, Collection, Iterator
 from pathlib import Path
 from urllib.parse import unquote, urlsplit
 
+from k8slab import textfile
+from k8slab.api import yaml_reader
 from k8slab.course.importer.markdown_parser import Link, Page, Tag
 from k8slab.course.lessons.action_counts import count_actions, describe
 from k8slab.course.lessons.command_errors import SHOWS_ERROR, command_error
@@ -32,6 +34,8 @@ TIMEOUT = 300
 PASSED = 'class="k8slab-task" data-passed="true"'
 #: The tag of a cell that may raise an exception.
 MAY_RAISE = "raises-exception"
+#: The files of a lesson that are in k8slab's own YAML formats. The others are manifests.
+_OWN_YAML = ("questions.yaml", "tasks.yaml", "scripts.yaml")
 _EXIT_CODE = "application/vnd.k8slab.exit-code"
 #: A command's result displays nothing, so a hook adds its exit code to the cell's outputs.
 _REPORT_EXIT_CODES = f"""
@@ -64,6 +68,8 @@ def check_course(root: Path, say: Callable[[str], object], bundled: bool = False
         for problem in problems:
             say(textwrap.indent(problem, " " * 8))
 
+    if repeated := list(_repeated_keys(course, own)):
+        report("YAML files", repeated)
     report("solution markers", unreleasable := [problem for entry in own for problem in _release_problems(entry)])
     if not unreleasable:
         report("links", [*_unknown_notebooks(course, own), *_dead_links(course)])
@@ -93,6 +99,15 @@ def check_course(root: Path, say: Callable[[str], object], bundled: bool = False
 
 def _is_own(entry: Entry) -> bool:
     return not any(entry.path.resolve().is_relative_to(content() / part) for part in ("notebooks", "exercises"))
+
+
+def _repeated_keys(course: Course, own: list[Entry]) -> Iterator[str]:
+    """Report the repeated keys in the course's files. Reading them only warns, so that a learner's copy opens."""
+    for path in filter(Path.is_file, (course.file, *(entry.support / name for entry in own for name in _OWN_YAML))):
+        errors: list[yaml_reader.YamlError] = []
+        with contextlib.suppress(K8sLabError):  # The lesson's check reports a file that cannot be read.
+            yaml_reader.load(textfile.read(path), as_text=True, on_repeat=errors.append)
+        yield from (f"{path}, {error}" for error in errors)
 
 
 def _release_problems(entry: Entry) -> Iterator[str]:

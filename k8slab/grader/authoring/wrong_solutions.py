@@ -82,7 +82,8 @@ def _load(path: Path, build: Callable[[str, Any], Solution], advice: str) -> lis
     text = textfile.read(path)
     with yaml_reader.naming_pasted(text):
         try:
-            return [build(str(name), one) for name, one in (yaml_reader.load(text) or {}).items()]
+            table = yaml_reader.load(text, on_repeat=yaml_reader.refuse) or {}
+            return [build(str(name), one) for name, one in table.items()]
         except yaml_reader.YamlError as error:
             raise K8sLabError(f"{path} is not valid YAML: {error}") from None
         except (AttributeError, KeyError, TypeError, ValueError) as error:

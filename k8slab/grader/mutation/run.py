@@ -110,7 +110,7 @@ def load_accepted(folder: Path) -> dict[str, str]:
     where = f"grading/{folder.name}/{FILE}"
     text = textfile.read(folder / FILE) if (folder / FILE).is_file() else ""
     try:
-        accepted = yaml_reader.load(text) or {}
+        accepted = yaml_reader.load(text, on_repeat=yaml_reader.refuse) or {}
     except yaml_reader.YamlError as error:
         raise K8sLabError(f"{where} is not valid YAML: {error}") from None
     with yaml_reader.naming_pasted(text):
