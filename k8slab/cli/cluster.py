@@ -38,7 +38,7 @@ def _add_demo(commands: Commands) -> None:
         "--scenario", metavar="NAME", help="play a scenario instead: self-healing, autoscaling, ..., or a file"
     )
     demo.add_argument("--html", metavar="FILE", help="also write a self-contained report")
-    demo.add_argument("--workers", type=int, default=3, help="number of workers (default: %(default)s)")
+    demo.add_argument("--workers", type=int, help="number of workers (default: 3)")
     demo.add_argument("--seed", type=int, default=7, help="random seed (default: %(default)s)")
     demo.add_argument(
         "--timeout",
@@ -129,8 +129,9 @@ def _application(arguments: argparse.Namespace, pace: Pace) -> tuple[Story, str]
     timeout = parse_duration(arguments.timeout) / SECOND
     rule, described = images.parse(arguments.images)
     application = Application(manifest or "")
-    shapes = fitting(application.objects, arguments.workers, application.asks_a_cloud) if manifest else []
-    setup = lab_setup(shapes, arguments.workers, application.asks_a_cloud)
+    workers = 3 if arguments.workers is None else arguments.workers
+    shapes = fitting(application.objects, workers, application.asks_a_cloud) if manifest else []
+    setup = lab_setup(shapes, workers, application.asks_a_cloud)
     lab = Lab(**setup, seed=arguments.seed, images=rule or "plausible")
     images.bring(lab.cluster, described)
     title = f"{Path(arguments.filename[0]).stem if arguments.filename else 'Guestbook'}: a worker fails"
@@ -140,10 +141,12 @@ def _application(arguments: argparse.Namespace, pace: Pace) -> tuple[Story, str]
 def _scenario(arguments: argparse.Namespace, pace: Pace) -> tuple[Story, str]:
     from k8slab.demo.scenario_player import perform
     from k8slab.lab import Lab
-    from k8slab.lab.scenario import find
+    from k8slab.lab.scenario import find, lab_for
 
     scenario = find(arguments.scenario)
-    lab = Lab(**{"workers": arguments.workers, "seed": arguments.seed, **scenario.lab})
+    rule, described = images.parse(arguments.images)
+    lab = lab_for(scenario, Lab, workers=arguments.workers, seed=arguments.seed, images=rule or "plausible")
+    images.bring(lab.cluster, described)
     return perform(lab, scenario, pace.say, pace.ask), scenario.title
 
 

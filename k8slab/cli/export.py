@@ -6,7 +6,7 @@ import argparse
 from pathlib import Path
 
 from k8slab.cli.common import Commands
-from k8slab.errors import CommandError
+from k8slab.errors import CommandError, K8sLabError
 
 _SCENARIO_FILES = (".yaml", ".yml")
 _OPTIONS = ("start", "end", "time", "title", "mode", "namespace", "system", "selected", "theme", "speed", "paused")
@@ -45,7 +45,7 @@ def _export(arguments: argparse.Namespace) -> int:
     source = Path(arguments.source)
     output = Path(arguments.output or f"{source.stem}.html")
     options = {name: value for name in _OPTIONS if (value := getattr(arguments, name)) is not None}
-    if arguments.source in names() or source.suffix.lower() in _SCENARIO_FILES:
+    if arguments.source in names() or _is_scenario(source):
         export_scenario(arguments.source, output, **options)
     elif source.suffix or source.is_file():
         export_lab(Lab.load(source), output, **options)
@@ -53,3 +53,16 @@ def _export(arguments: argparse.Namespace) -> int:
         raise CommandError(f'"{source}" is neither a file nor one of the scenarios {", ".join(names())}')
     print(f"wrote {output} ({output.stat().st_size / 1000:,.0f} kB)")
     return 0
+
+
+def _is_scenario(path: Path) -> bool:
+    """Tell a scenario file from a saved lab. If the suffix does not decide, the content does."""
+    from k8slab.api.documents import load, map_at
+    from k8slab.textfile import read
+
+    if path.suffix.lower() in (*_SCENARIO_FILES, ".k8slab"):
+        return path.suffix.lower() in _SCENARIO_FILES
+    try:
+        return "steps" in map_at(load(read(path)))
+    except (K8sLabError, OSError):
+        return False

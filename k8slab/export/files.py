@@ -11,7 +11,7 @@ from k8slab import storage
 from k8slab.export.options import ExportError
 from k8slab.export.picture import picture_svg
 from k8slab.export.replay import replay_page
-from k8slab.export.slides import scenario_lab, slides_page
+from k8slab.export.slides import scenario_page
 
 if TYPE_CHECKING:
     from k8slab.lab import Lab
@@ -25,13 +25,14 @@ def export_lab(lab: Lab, path: str | Path, **options: Any) -> Path:
 
 def export_scenario(scenario: str | Path, path: str | Path, **options: Any) -> Path:
     """Write a scenario's replay, or a picture of its cluster after the last step."""
-    from k8slab.lab.scenario import rehearse
+    from k8slab.lab import Lab
+    from k8slab.lab.scenario import find, lab_for, rehearse
 
     path = Path(path)
-    is_picture = _is_picture(path)
-    lab, found = scenario_lab(scenario)
-    if not is_picture:
-        return _write(path, slides_page(lab, found, **options))
+    if not _is_picture(path):
+        return _write(path, scenario_page(scenario, **options))
+    found = find(scenario)
+    lab = lab_for(found, Lab)
     rehearse(lab, found)
     return _write(path, picture_svg(lab, **options))
 

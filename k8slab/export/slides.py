@@ -40,20 +40,11 @@ def scenario_page(scenario: str | Path, title: str = "", **options: Any) -> str:
 
     Raises ScenarioError if the scenario is invalid or one of its expectations fails.
     """
-    lab, found = scenario_lab(scenario)
-    return slides_page(lab, found, title, **options)
-
-
-def scenario_lab(scenario: str | Path) -> tuple[Lab, Scenario]:
-    """Read a scenario, and return it with the new lab that it asks for."""
     from k8slab.lab import Lab
-    from k8slab.lab.scenario import find
+    from k8slab.lab.scenario import find, lab_for
 
     found = find(scenario)
-    try:
-        return Lab(**found.lab), found
-    except TypeError as error:
-        raise ExportError(f"{scenario}: lab takes the arguments of Lab: {error}") from None
+    return slides_page(lab_for(found, Lab), found, title, **options)
 
 
 def slides_page(lab: Lab, scenario: Scenario, title: str = "", **options: Any) -> str:

@@ -71,11 +71,11 @@ def _parts(manifest: Any, lab: Any) -> Iterable[tuple[str, str]]:
 
     if isinstance(manifest, Path):
         yield from _read_all(manifest, lab)
-    elif isinstance(manifest, str) and manifests.is_url(manifest) and _names_path(manifest):
+    elif isinstance(manifest, str) and manifests.is_url(manifest) and names_path(manifest):
         refusal = host_network.OFF if lab is None else caller.download_refusal(lab)
         yield manifest, _ended(host_network.read_manifest(manifest.strip(), refusal))
     elif isinstance(manifest, str):
-        yield from _read_all(manifest, lab) if _names_path(manifest) else [(manifests.STDIN, _ended(manifest))]
+        yield from _read_all(manifest, lab) if names_path(manifest) else [(manifests.STDIN, _ended(manifest))]
     elif isinstance(manifest, (dict, msgspec.Struct)):
         try:
             yield manifests.STDIN, _as_large_json(manifest) or encode_yaml(manifest)
@@ -143,7 +143,7 @@ def _ended(text: str) -> str:
     return text.rstrip("\n") + "\n"
 
 
-def _names_path(text: str) -> bool:
+def names_path(text: str) -> bool:
     """Return whether a manifest argument is a path: one line that is not a YAML mapping, sequence or comment."""
     line = text.strip()
     return names_file(text) or bool(line and "\n" not in line and ": " not in line and line[0] not in "{[-#\"'")

@@ -124,7 +124,7 @@ class Stage(Explanation):
         """Present a scenario in this lab, as slides above a live view of the cluster.
 
         The arrow keys change the slide, and the cluster follows in both directions. F enters full screen, R restarts,
-        and N shows the presenter's notes. A scenario that needs other node groups than this lab's runs in a new lab.
+        and N shows the presenter's notes. If this lab lacks a setting of the scenario's ``lab``, a new lab is used.
 
         Args:
             scenario: A built-in scenario, such as ``"self-healing"`` or ``"worker-dies"``, or the path of your own
@@ -144,14 +144,12 @@ class Stage(Explanation):
             >>> slides.close()
         """
         from k8slab.lab.composable import check_traits
-        from k8slab.lab.scenario import Performance, find
+        from k8slab.lab.scenario import Performance, find, lab_for
 
         check_traits("Presentation", traits)
         found = find(scenario)
-        groups = found.lab.get("node_groups")
-        is_suitable = not groups or groups == self.cluster.setup.get("node_groups")
-        lab = self if is_suitable else type(self)(**found.lab | {"downloads": False})
-        performance = Performance(lab, found)
+        lab = cast("Lab", self)
+        performance = Performance(lab_for(found, type(lab), lab, may_download=self.downloads), found)
         try:
             from k8slab.widgets.present import Presentation
         except ImportError:

@@ -9,7 +9,6 @@ import posixpath
 import re
 import shlex
 from base64 import b64decode
-from contextlib import chdir
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -21,10 +20,10 @@ from k8slab.errors import K8sLabError
 from k8slab.i18n import _
 from k8slab.kubectl.output import Output
 from k8slab.lab.lab import Lab
-from k8slab.lab.naming import names_file
-from k8slab.lab.scenario import Performance, Scenario, ScenarioError, read
+from k8slab.lab.scenario import Performance, Scenario, ScenarioError, lab_for, read
 from k8slab.sandbox import limits
 from k8slab.sandbox.saved_file import open_file
+from k8slab.terminal.host_disk import relative_to
 from k8slab.terminal.typed_paths import Composed, in_script
 from k8slab.widgets.present import Presentation
 from k8slab.widgets.view import ClusterView
@@ -49,7 +48,7 @@ class _ScenarioLab(Lab):
         """Run a command in the scenario's directory."""
         line = command if isinstance(command, str) else shlex.join(command)
         permitted = shlex.join(["kubectl", "apply", *(f"--filename={name}" for name in self._files)])
-        with chdir(self._folder):
+        with relative_to(self._folder):
             return super().kubectl(Composed(line, permitted), stdin, echo, server)
 
 
@@ -62,14 +61,14 @@ def present(name: str, content: str, files: dict[str, str], theme: str) -> Prese
     """Return the slides of a scenario. ``files`` has the content for `scenario_files`. Raises K8sLabError."""
     scenario = _read(name, content)
     try:
-        limits.check_setup(scenario.lab)
-        lab = _ScenarioLab(**scenario.lab | {"downloads": False})
-    except (TypeError, K8sLabError) as error:
-        problem = str(error).removeprefix("Lab.__init__() ")
+        limits.check_setup(scenario.lab | {"workers": scenario.lab.get("workers") or 0})
+    except K8sLabError as error:
         raise ScenarioError(
-            _("{name}: fix the settings in `lab`: {problem}").format(name=name, problem=problem)
+            _("{name}: fix the settings in `lab`: {problem}").format(name=name, problem=error)
         ) from None
-    lab._has_cells, lab._files = False, _files_of(scenario, name)
+    paths = _files_of(scenario, name)
+    lab = lab_for(scenario, _ScenarioLab, may_download=False)
+    lab._has_cells, lab._files = False, paths
     lab._directory = TemporaryDirectory()
     # The scenario lies so deep that each `..` of its paths stays in the temporary directory.
     depth = max((path.split("/").count("..") for path in lab._files), default=0)
@@ -100,9 +99,11 @@ def _read(name: str, content: str) -> Scenario:
 def _files_of(scenario: Scenario, name: str) -> list[str]:
     """Return the files of ``apply``, and those of commands, unless they are on the node."""
     paths, written = [], {"-"}
+    if folder := scenario.lab.get("files"):
+        paths.append(f"{folder.rstrip('/')}/")  # This is refused below, because a web server lists no directory.
     for step in scenario.steps:
-        if names_file(step.apply):
-            paths.append(step.apply)
+        if step.applied_path:
+            paths.append(step.applied_path)
         for line in (*step.lines, *step.expect):
             written.update(_REDIRECTION.findall(line))
             named = [path for path in in_script(line).readable if "," not in path and not _NOT_RELATIVE.match(path)]

@@ -10,7 +10,9 @@ import errno
 import hashlib
 import os
 import sys
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
 from copy import copy
 from pathlib import Path
 
@@ -29,6 +31,17 @@ _INVALID = Path()
 #: The sizes up to which a build context keeps the contents of a text file and of a binary file.
 MAX_TEXT, _MAX_BINARY = 2 << 20, 64 << 10
 _GZIP = b"\x1f\x8b"
+_working_directory = ContextVar("working_directory", default="")
+
+
+@contextmanager
+def relative_to(folder: str | Path) -> Iterator[None]:
+    """Resolve the relative paths of a block's commands in a folder. Unlike `chdir`, this affects no other thread."""
+    token = _working_directory.set(os.fspath(folder))
+    try:
+        yield
+    finally:
+        _working_directory.reset(token)
 
 
 class HostDisk(Disk):
@@ -58,7 +71,7 @@ class HostDisk(Disk):
     def permits(self, path: str) -> bool:
         """Return whether a path may be read."""
         real = _real(path)
-        return any(map(real.is_relative_to, self._readable)) or self._is_in_base(Path(os.path.abspath(path)), real)
+        return any(map(real.is_relative_to, self._readable)) or self._is_in_base(_absolute(path), real)
 
     def refusal(self, path: str) -> str:
         """Return why a path may not be read, or ""."""
@@ -92,7 +105,7 @@ class HostDisk(Disk):
 
     def resolve(self, path: str) -> str:
         """Return the absolute path with forward slashes. Links are resolved only if they lead to a permitted path."""
-        return (_real(path) if self.permits(path) else Path(os.path.abspath(path))).as_posix()
+        return (_real(path) if self.permits(path) else _absolute(path)).as_posix()
 
     def basename(self, path: str) -> str:
         """Return the last part of a path, which on Windows may contain backslashes."""
@@ -100,11 +113,11 @@ class HostDisk(Disk):
 
     def is_directory(self, path: str) -> bool:
         """Return whether a permitted directory exists."""
-        return self.permits(path) and os.path.isdir(path)
+        return self.permits(path) and os.path.isdir(_located(path))
 
     def exists(self, path: str) -> bool:
         """Return whether a permitted file or directory exists."""
-        return self.permits(path) and os.path.exists(path)
+        return self.permits(path) and os.path.exists(_located(path))
 
     def names(self, path: str) -> list[str]:
         """Return the sorted names in a directory. Raises OSError."""
@@ -112,7 +125,7 @@ class HostDisk(Disk):
 
     def siblings(self, path: str) -> list[str]:
         """Return the file names in the same directory as a typed path, for a "did you mean" hint."""
-        folder = os.path.dirname(path) or "."
+        folder = os.path.dirname(_located(path)) or "."
         try:
             return sorted(os.listdir(folder)) if _real(path) in self._readable else []
         except (OSError, ValueError):
@@ -120,7 +133,8 @@ class HostDisk(Disk):
 
     def mode(self, path: str) -> int:
         """Return a file's mode as 0o755 if executable or else 0o644, so that all hosts agree."""
-        return 0o755 if os.name == "posix" and self.exists(path) and os.stat(path).st_mode & 0o100 else 0o644
+        is_executable = os.name == "posix" and self.exists(path) and os.stat(_located(path)).st_mode & 0o100
+        return 0o755 if is_executable else 0o644
 
     def read(self, path: str) -> str:
         """Return the text of a file. Raises OSError and EncodingError."""
@@ -137,8 +151,8 @@ class HostDisk(Disk):
                 return Entry(Attributes(0o755), "", tuple(self.names(path)))
             if HostDisk.reader is not None or not os.path.isfile(self.checked(path)):
                 return None
-            with open(path, "rb") as file:
-                data, size = file.read(MAX_TEXT), os.path.getsize(path)
+            with open(_located(path), "rb") as file:
+                data, size = file.read(MAX_TEXT), os.path.getsize(_located(path))
         except OSError:
             return None
         # Windows and browsers do not record that a file is executable.
@@ -149,22 +163,22 @@ class HostDisk(Disk):
         """Write a file. Raises OSError."""
         if not any(map(_real(path).is_relative_to, self._writable)):
             raise PermissionError(errno.EACCES, NOT_TYPED, path)
-        storage.write(Path(path), data)
+        storage.write(Path(_located(path)), data)
 
     def make_folder(self, path: str) -> None:
         """Create a directory below or above a writable path, with its parents. Raises OSError."""
         real = _real(path)
         if not any(real.is_relative_to(root) or root.is_relative_to(real) for root in self._writable):
             raise PermissionError(errno.EACCES, NOT_TYPED, path)
-        os.makedirs(path, exist_ok=True)
+        os.makedirs(_located(path), exist_ok=True)
 
     def checked(self, path: str) -> str:
-        """Return a path if it may be read. Raises OSError."""
+        """Return a path for the operating system, if it may be read. Raises OSError."""
         if _real(path) == _INVALID:
             raise FileNotFoundError(errno.ENOENT, os.strerror(errno.ENOENT), path)
         if not self.permits(path):
             raise PermissionError(errno.EACCES, NOT_TYPED, path)
-        return path
+        return _located(path)
 
 
 def file_entry(data: bytes, size: int, mode: int, keeps_archives: bool = False) -> Entry:
@@ -190,8 +204,17 @@ def is_beside_notebook(path: str) -> bool:
     return not Path(path).anchor or _real(path).is_relative_to(_real("."))
 
 
+def _located(path: str) -> str:
+    return os.path.join(_working_directory.get(), path)
+
+
+def _absolute(path: str) -> Path:
+    return Path(os.path.abspath(_located(path)))
+
+
 def _real(path: str) -> Path:
     """Return the absolute path without links, or `_INVALID` if no file can have this name."""
+    path = _located(path)
     try:
         # On Windows, resolving a network path connects to its server.
         return Path(os.path.abspath(path) if _is_remote(path) else os.path.realpath(path))

@@ -45,6 +45,7 @@ def fresh():
     return Lab()
 
 
+@pytest.mark.thorough(keep_every=6)
 @pytest.mark.parametrize("name", names())
 def test_each_goes_as_it_says(name, fresh):
     scenario = find(name)
@@ -59,12 +60,6 @@ def test_each_goes_as_it_says(name, fresh):
 def test_no_slide_shows_a_result_twice():
     steps = [(name, step) for name in names() for step in find(name).steps if step.lines]
     assert [(name, step.lines[-1]) for name, step in steps if step.lines[-1] in step.expect] == []
-
-
-def test_a_scenario_with_node_groups_gets_its_own_lab(fresh):
-    with pytest.raises(ScenarioError, match="needs a lab with these settings"):
-        rehearse(fresh, find("node-autoscaling"))
-    fresh.present("node-autoscaling").close()
 
 
 def test_kept_connections_lose_a_third_before_and_after_scaling(fresh):
@@ -143,11 +138,6 @@ def test_manifests_lie_beside_the_scenario(fresh, tmp_path):
     path = tmp_path / "mine.yaml"
     path.write_text("title: Mine\nsteps: [{apply: pod.yaml, wait: 10s, expect: {kubectl get pods: a 1/1 Running}}]\n")
     assert rehearse(fresh.fork(), find(path))[-1].lines[0][:2] == ("kubectl apply -f pod.yaml", "pod/a created")
-
-
-def test_the_lab_has_to_fit(fresh):
-    with pytest.raises(ScenarioError, match=r"'Wide' needs a lab with these settings: Lab\(workers=5\)"):
-        Performance(fresh, read("title: Wide\nlab: {workers: 5}\nsteps: []"))
 
 
 def test_the_example_of_the_manual_goes_as_it_says(fresh):

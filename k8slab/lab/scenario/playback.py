@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
-from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
 from k8slab.i18n import translate
@@ -11,7 +10,10 @@ from k8slab.lab.naming import stream
 from k8slab.lab.scenario.experiment import Experiment
 from k8slab.lab.scenario.highlights import Span, highlights, named_values
 from k8slab.lab.scenario.lines import Line, printed, run_line
+from k8slab.lab.scenario.paths import folder_of
 from k8slab.lab.scenario.script import Question, Scenario, ScenarioError, Step
+from k8slab.terminal.host_disk import relative_to
+from k8slab.terminal.typed_paths import in_script
 
 if TYPE_CHECKING:
     from k8slab.lab.explanation import Explanation
@@ -42,20 +44,12 @@ class Page(NamedTuple):
 
 
 class Performance:
-    """A scenario that is being presented in a lab, one slide at a time.
+    """A scenario that is being presented in its lab (see `lab_for`), one slide at a time.
 
     ``wait`` is the function that advances lab time. By default, time passes without any delay.
-
-    Raises:
-        ScenarioError: The lab does not have the settings that the scenario needs.
     """
 
     def __init__(self, lab: Explanation, scenario: Scenario, wait: Callable[[str], object] | None = None) -> None:
-        setup = {"node_groups": None, **lab.cluster.setup}
-        for name, value in scenario.lab.items():
-            if setup.get(name, value) != value:
-                wanted = ", ".join(f"{name}={value!r}" for name, value in scenario.lab.items())
-                raise ScenarioError(f"{scenario.title!r} needs a lab with these settings: Lab({wanted})")
         self.lab, self.scenario = lab, scenario
         self.wait = wait or lab.run
         # A question takes one slide, and its outcome another.
@@ -131,23 +125,27 @@ class Performance:
             self.lab.run(-self.lab.now % 1)  # slides show times and rates in whole seconds
             yield Line(f'lab.install("{step.install}")', "")
         if step.apply:
-            yield self._apply(step.apply)
+            yield self._apply(step)
         for line in step.lines:
-            yield run_line(self.lab, line, self.wait)
+            yield self._run(line)
         if step.wait:
             self.wait(step.wait)
             yield Line(f'lab.run("{step.wait}")', "")
 
-    def _apply(self, manifest: str) -> Line:
-        is_path = "\n" not in manifest and manifest.endswith((".yaml", ".yml", ".json"))
-        text = stream(Path(self.scenario.folder) / manifest if is_path else manifest)
-        name = manifest if is_path else "-"
-        return Line(f"kubectl apply -f {name}", printed(self.lab.kubectl("apply -f -", text, echo=False)))
+    def _apply(self, step: Step) -> Line:
+        with relative_to(folder_of([step.applied_path], self.scenario.folder)):
+            text = stream(step.apply)
+        output = self.lab.kubectl("apply -f -", text, echo=False)
+        return Line(f"kubectl apply -f {step.applied_path or '-'}", printed(output))
+
+    def _run(self, line: str) -> Line:
+        with relative_to(folder_of(in_script(line).readable, self.scenario.folder)):
+            return run_line(self.lab, line, self.wait)
 
     def _check(self, step: Step) -> list[Check]:
         found = []
         for command, expected in step.expect.items():
-            output = run_line(self.lab, command).output
+            output = self._run(command).output
             if isinstance(expected, dict):
                 for name, value in expected.items():
                     spans = named_values(output, name, value)

@@ -8,7 +8,7 @@
       notes: Only the presenter reads this.
       images: {"web:1.0": {ready_after: 20s}}   # custom images, each with the arguments of Program
       install: traefik                    # an add-on of lab.install
-      apply: web.yaml                     # or the YAML itself; a path is relative to the scenario file
+      apply: web.yaml                     # or the YAML itself
       do: kubectl scale deployment web --replicas=3
       wait: 20s
       view: map                           # or options of lab.view: {mode: pod, selected: deployment/web}
@@ -25,26 +25,62 @@
 
 The parts of a step run in this order: view, predict, images, install, apply, do, wait, expect. A view stays until
 another step names one. `do` takes one line or a list of lines, which `k8slab.lab.scenario.lines` describes.
+Paths are relative to the scenario file.
 """
 
 from __future__ import annotations
 
+import os
 from importlib.resources import files
 from pathlib import Path
-from typing import Any
+from typing import Annotated, Any, TypedDict
 
 import msgspec
 
 from k8slab import textfile
 from k8slab.api import yaml_reader
-from k8slab.api.documents import DocumentError, explain, load
+from k8slab.api.documents import DocumentError, explain, load_own
 from k8slab.errors import K8sLabError
+from k8slab.lab.naming import names_path
 from k8slab.lab.scenario.lines import KUBECTL, TRAFFIC, check_line
 from k8slab.runtime.program import Program
 from k8slab.sim.duration import parse_duration
 from k8slab.widgets.options import checked
 
 _LIBRARY = files("k8slab.lab.scenario").joinpath("library")
+
+
+class _Shape(TypedDict, total=False):
+    """The fields of a node whose types `Lab` does not check. It checks the others, and refuses unknown ones."""
+
+    name: str
+    pods: int | Annotated[str, msgspec.Meta(pattern=r"^\d+$")]
+    labels: dict[str, str] | None
+    taints: list[dict[str, str | None]]
+    zone: str | None
+    region: str | None
+
+
+#: The arguments of `Lab`, with the types that YAML can give them. `Lab` itself checks their values.
+LAB_SETTINGS: dict[str, Any] = {
+    "workers": int | list[_Shape] | None,
+    "control_planes": int | list[str],
+    "seed": int,
+    "worker": _Shape | None,
+    "components": list[str] | None,
+    "scheduler_config": str | dict[str, Any] | None,
+    "replicas": dict[str, int] | None,
+    "cloud": bool,
+    "epoch": str | None,
+    "images": str,
+    "history": str | float | None,
+    "network": str | None,
+    "storage_class": str | None,
+    "downloads": bool,
+    "desktop": bool,
+    "files": str | None,
+    "node_groups": dict[str, _Shape] | None,
+}
 
 
 class ScenarioError(K8sLabError):
@@ -94,6 +130,11 @@ class Step(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
             raise ScenarioError(f"images takes the arguments of Program: {error}") from None
 
     @property
+    def applied_path(self) -> str:
+        """The path that ``apply`` names, or "" if it has the YAML itself."""
+        return self.apply if names_path(self.apply) else ""
+
+    @property
     def view_options(self) -> dict[str, Any]:
         """The options of ``lab.view`` that ``view`` names."""
         return self.view if isinstance(self.view, dict) else {"mode": self.view} if self.view else {}
@@ -112,7 +153,9 @@ class Scenario(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     about: str = ""
     lab: dict[str, Any] = {}
     folder: str = ""
-    """The directory of the files that the scenario applies."""
+    """The directory to which the scenario's paths are relative."""
+    name: str = "this scenario"
+    """The file or the bundled scenario, for errors."""
 
 
 def names() -> list[str]:
@@ -128,7 +171,7 @@ def find(name: str | Path) -> Scenario:
     if path.suffix not in (".yaml", ".yml", ".json") and not path.is_file():
         raise ScenarioError(f"there is no scenario {str(name)!r}: choose one of {', '.join(names())}, or name a file")
     try:
-        return read(textfile.read(path), str(path), str(path.parent))
+        return read(textfile.read(path), str(path), os.path.abspath(path.parent))
     except OSError as error:
         raise ScenarioError(f"cannot open {path}: {error.strerror}") from None
 
@@ -137,19 +180,35 @@ def read(text: str, name: str = "this scenario", folder: str = "") -> Scenario:
     """Parse a scenario. Raises ScenarioError, with ``name`` in the message."""
     with yaml_reader.naming_pasted(text):
         try:
-            found = msgspec.convert({"folder": folder, **_mapping(load(text))}, Scenario)
+            found = msgspec.convert({"folder": folder, **_mapping(load_own(text, yaml_reader.refuse))}, Scenario)
+            _check_settings(found.lab)
             for number, step in enumerate(found.steps, 1):
                 _check(step, number)
         except (DocumentError, msgspec.ValidationError, K8sLabError) as error:
             problem = explain(error, text) if isinstance(error, DocumentError) else str(error)
             raise ScenarioError(f"{name}: {problem}") from None
-    return found
+    return msgspec.structs.replace(found, name=name)
 
 
-def _mapping(value: Any) -> dict[str, Any]:
-    if not isinstance(value, dict):
+def _mapping(documents: list[Any]) -> dict[str, Any]:
+    if len(documents) > 1:
+        raise ScenarioError('a scenario is one document: remove the "---" before the second one, or indent it')
+    if not documents or not isinstance(documents[0], dict):
         raise ScenarioError("a scenario must be a mapping with a title and steps")
-    return value
+    if "name" in documents[0]:
+        raise ScenarioError("a scenario has no field `name`: write `title`")
+    return documents[0]
+
+
+def _check_settings(settings: dict[str, Any]) -> None:
+    advice = "fix the settings in `lab`"
+    for name, value in settings.items():
+        if name not in LAB_SETTINGS:
+            raise ScenarioError(f"{advice}: there is no setting {name!r}: choose from {', '.join(LAB_SETTINGS)}")
+        try:
+            msgspec.convert(value, LAB_SETTINGS[name])
+        except msgspec.ValidationError as error:
+            raise ScenarioError(f"{advice}: {name}: {error}") from None
 
 
 def _check(step: Step, number: int) -> None:
