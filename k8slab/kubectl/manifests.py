@@ -18,7 +18,7 @@ from k8slab.api.scheme import NoMatch, Resource
 from k8slab.api.size import TOO_LARGE
 from k8slab.errors import ApiError, DownloadError
 from k8slab.i18n import _
-from k8slab.kubectl import goyaml, listcheck
+from k8slab.kubectl import goyaml, listcheck, seen_secrets
 from k8slab.kubectl.disk import Disk
 from k8slab.kubectl.failure import CommandError
 from k8slab.runtime.internet import PLACEHOLDER_MANIFEST
@@ -131,6 +131,7 @@ class Manifests:
 
     def _document(self, document: Any, source: str) -> None:
         """Load one document. A decoding error is recorded, and later documents are still read."""
+        seen_secrets.note(document)
         if self.validate and self.inv.validation != "Ignore":
             self._need_schema(source)
             _refuse(listcheck.nameless(document), source)

@@ -6,6 +6,7 @@ import json
 from collections.abc import Sequence
 from typing import Any
 
+from k8slab.kubectl import seen_secrets
 from k8slab.kubectl.access import without_managed_fields
 from k8slab.kubectl.failure import CommandError, system_reason
 from k8slab.lazy import lazy_imports
@@ -53,6 +54,7 @@ class Printer:
 
     def show(self, obj: dict[str, Any], operation: str | None = None, typed: bool = False) -> None:
         """Print one object."""
+        seen_secrets.note(obj)
         if not self.inv.access.managed_fields:
             obj = without_managed_fields(obj)
         operation = self.operation if operation is None else operation

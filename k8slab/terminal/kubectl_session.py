@@ -10,12 +10,14 @@ from copy import copy
 from typing import TYPE_CHECKING, Any, Self
 
 from k8slab import textfile
+from k8slab.api.conditions import is_true
 from k8slab.api.request import Response, UserInfo
 from k8slab.apiserver.tokens.issuer import TokenError
 from k8slab.cluster.controlplane.expiry import server_expiry_error
 from k8slab.pki.x509 import Authority
 from k8slab.runtime.filesystem import INSTALLED
 from k8slab.sim.clock import MILLISECOND
+from k8slab.sim.timestamps import parse_rfc3339
 from k8slab.terminal.caller import host_disk, host_network
 from k8slab.terminal.files.record import has_copy
 from k8slab.terminal.host_disk import HOME as HOME
@@ -102,6 +104,22 @@ class Session:
     def run_until(self, predicate: Callable[[], object], timeout_us: int) -> bool:
         """Advance virtual time until ``predicate()`` holds, for at most ``timeout_us`` microseconds."""
         return self._cluster.run_until(predicate, timeout_us)
+
+    def remaining_grace_period(self, namespace: str | None, name: str | None) -> int:
+        """Return the microseconds until the last grace period of some terminating Pods ends. None selects all.
+
+        A Pod on a node that is not ready does not count, because no kubelet will confirm that it has stopped.
+        """
+        server, now = self._cluster.server, self.clock.unix_us
+        with self._cluster.gate.lock:
+            nodes, pods = server.peek_all("nodes"), server.peek_all("pods", namespace)
+        ready = {node.metadata.name for node in nodes if node.status and is_true(node.status.conditions, "Ready")}
+        ends = [
+            parse_rfc3339(pod.metadata.deletionTimestamp)
+            for pod in pods
+            if pod.metadata.deletionTimestamp and name in (None, pod.metadata.name) and pod.spec.nodeName in ready
+        ]
+        return int(max([now, *ends]) - now)
 
     def page(self, path: str, query: bytes) -> Response:
         """Return the API server's response for a path that belongs to no resource, such as `/metrics`."""

@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING, Any
 from k8slab.cluster.machine import MachineHandle
 from k8slab.errors import CommandError
 from k8slab.kubectl import run
-from k8slab.kubectl.invocation import FOREVER_US
 from k8slab.kubectl.output import Output
 from k8slab.kubectl.preview import speaks_first
 from k8slab.kubectl.waiting import complete
@@ -284,14 +283,16 @@ class _ScriptRun(NodeAccess):
 
     def _duration_on_fork(self, words: list[str], stdin: str) -> int | None:
         """Return the microseconds that a kubectl command takes on a copy of the lab; None if endless."""
+        from k8slab.kubectl.deadline import STOPPED_WAITING
+
         try:
             copy = self.lab.fork()  # type: ignore[attr-defined]
         except CommandError:  # a learner's controller holds state that cannot be copied
             return 0
         began = copy.clock.now
-        run(words, NodeSession(copy, self.shell, self.caller._replace(keyboard=None, hints=None)), stdin)
+        result = run(words, NodeSession(copy, self.shell, self.caller._replace(keyboard=None, hints=None)), stdin)
         took: int = copy.clock.now - began
-        return took if took < FOREVER_US else None
+        return None if STOPPED_WAITING in result.stderr else took
 
     def _open(self) -> dict[int, tuple[Any, int]]:
         """Return the forwarding target of each local port that this script or an earlier one opened."""

@@ -7,6 +7,7 @@ import re
 from collections.abc import Callable
 from typing import Any
 
+from k8slab.kubectl import seen_secrets
 from k8slab.kubectl.disk import Disk
 from k8slab.kubectl.failure import CommandError, system_reason
 from k8slab.kubectl.kustomize import changes, generators, kustomization, references
@@ -43,6 +44,8 @@ def build(path: str, disk: Disk, warn: Warn, order: str = "legacy", confined: bo
     generators.add_hashes(items)
     references.follow(items)
     sort(items, folder.wanted.sort_options or SortOptions(order=order))
+    for item in items:
+        seen_secrets.note(item.object)
     return [item.object for item in items if not _is_local(item)]
 
 

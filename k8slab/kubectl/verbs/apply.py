@@ -15,6 +15,7 @@ from k8slab.kubectl import builder, goyaml
 from k8slab.kubectl.access import without_managed_fields
 from k8slab.kubectl.command import Command
 from k8slab.kubectl.csaupgrade import upgraded
+from k8slab.kubectl.deadline import Deadline
 from k8slab.kubectl.failure import CommandError, raise_all, with_source
 from k8slab.kubectl.flags import (
     DRY_RUN,
@@ -35,7 +36,7 @@ from k8slab.kubectl.manifests import Info
 from k8slab.kubectl.printers import Printer
 from k8slab.kubectl.pruning import Pruning
 from k8slab.kubectl.verbs import edit
-from k8slab.kubectl.verbs.delete import check_cascade, erase, gone, remove
+from k8slab.kubectl.verbs.delete import check_cascade, erase, remove, timed_out, wait_gone
 from k8slab.kubectl.waiting import Steps
 from k8slab.rules import patch as patches
 from k8slab.sim.not_simulated import not_simulated
@@ -127,6 +128,7 @@ class _Applier:
         self.inv = inv
         self.printer = Printer(inv)
         self.validation = inv.validation
+        self.deadline = Deadline(inv)
         self.structured: list[dict[str, Any]] = []
         self.applied: list[Info] = []
         """The applied objects, in their current state."""
@@ -257,7 +259,8 @@ class _Applier:
                 if error.reason == "Conflict" and attempt + 1 < _RETRIES:
                     live = self.inv.access.get(info.resource, info.name, info.namespace)
                     continue
-                if self.inv.flags["force"] and error.reason in ("Conflict", "Invalid"):
+                # After the deadline, a deleted object could not be created again.
+                if self.inv.flags["force"] and error.reason in ("Conflict", "Invalid") and not self.deadline.has_passed:
                     return patch, (yield from self._recreate(info))
                 raise self._explained(error, info, patch) from None
         raise AssertionError("unreachable")
@@ -276,8 +279,12 @@ class _Applier:
         )
 
     def _recreate(self, info: Info) -> Steps[dict[str, Any]]:
-        remove(self.inv, info)
-        yield self.inv.until(lambda: gone(self.inv, info, None))
+        uid = remove(self.inv, info)
+        if self.inv.dry_run != "none":
+            return info.object
+        if (yield from wait_gone(self.inv, [(info, uid)], self.deadline)):
+            raise timed_out(info)
+        self.deadline.restart()
         return self.inv.access.create(info.resource, with_annotation(info.object), info.namespace)
 
     def _explained(self, error: ApiError, info: Info, patch: dict[str, Any]) -> ApiError:

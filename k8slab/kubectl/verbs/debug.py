@@ -10,6 +10,7 @@ from typing import Any
 from k8slab.api.request import STRATEGIC_MERGE_PATCH
 from k8slab.kubectl import builder
 from k8slab.kubectl.command import Command
+from k8slab.kubectl.deadline import CELL_TIMEOUT
 from k8slab.kubectl.failure import CommandError
 from k8slab.kubectl.flags import array, boolean, several, text
 from k8slab.kubectl.generate.custom import customize, read_custom
@@ -18,7 +19,6 @@ from k8slab.kubectl.podspec import all_containers
 from k8slab.kubectl.verbs.attach import attach
 from k8slab.kubectl.waiting import Steps
 from k8slab.rules.patch import two_way
-from k8slab.sim.clock import MINUTE
 
 Data = dict[str, Any]
 IMAGE = re.compile(r"^[a-z0-9][a-zA-Z0-9._/:@-]*$")
@@ -250,10 +250,11 @@ def _attach(inv: Any, pod: Data, container: str) -> Steps[None]:
     """Wait for the container to start and attach to it, interactively if a keyboard is available."""
     metadata, pods = pod["metadata"], inv.access.scheme.resource("pods")
     waits = _Waiting(inv, pods, metadata["name"], metadata["namespace"], container)
-    begun = yield inv.until(waits.begun, 10 * MINUTE)
+    begun = yield inv.until(waits.begun, CELL_TIMEOUT)
     for message in waits.messages:
         inv.warn(f"container {container}: {message}")
     if not begun:
+        inv.complain("k8slab: the lab stopped waiting for the container to start")
         raise CommandError("timed out waiting for the condition")
     if waits.ended:
         inv.write(inv.access.logs(metadata["name"], metadata["namespace"], {"container": container}))

@@ -5,8 +5,9 @@ from __future__ import annotations
 from typing import Any
 
 from k8slab.errors import ApiError
-from k8slab.kubectl import builder, duration
+from k8slab.kubectl import builder
 from k8slab.kubectl.command import Command
+from k8slab.kubectl.deadline import Deadline
 from k8slab.kubectl.failure import CommandError, raise_all, with_source
 from k8slab.kubectl.flags import ALL_NAMESPACES, DRY_RUN, FILES, SELECTOR, boolean, integer, period, text
 from k8slab.kubectl.manifests import Info
@@ -35,20 +36,19 @@ def run(inv: Any) -> Steps[None]:
     _check(inv)
     infos, errors = _selected(inv)
     ignoring = inv.flags["ignore-not-found"] or bool(inv.flags["all"] or inv.flags["selector"])
-    deleted: list[Info] = []
+    deleted: list[tuple[Info, str]] = []
     for info in infos:
         try:
             uid = remove(inv, info)
             if inv.flags["wait"] and uid:
-                info.object = {"metadata": {"uid": uid}}
-                deleted.append(info)
+                deleted.append((info, uid))
         except ApiError as error:
             if not (ignoring and error.reason == "NotFound"):
                 errors.append(with_source(error, "deleting", info.source))
     if not infos and not errors and not inv.flags["ignore-not-found"]:
         inv.print("No resources found")
-    yield from _wait(inv, deleted, errors)
-    raise_all(errors)
+    remaining = yield from wait_gone(inv, deleted, Deadline(inv))
+    raise_all([*errors, *map(timed_out, remaining)])
 
 
 def _check(inv: Any) -> None:
@@ -138,24 +138,26 @@ def erase(inv: Any, info: Info) -> str:
     return (answer.get("metadata") or {}).get("uid") or (answer.get("details") or {}).get("uid") or ""
 
 
-def _wait(inv: Any, infos: list[Info], errors: list[Exception]) -> Steps[None]:
-    timeout = duration.parse(inv.flags["timeout"]) or None
-    for info in infos:
-        if not (yield from wait_gone(inv, info, info.object["metadata"]["uid"], timeout)):
-            errors.append(CommandError(f"timed out waiting for the condition on {info.resource.plural}/{info.name}"))
+def wait_gone(inv: Any, deleted: list[tuple[Info, str]], deadline: Deadline) -> Steps[list[Info]]:
+    """Wait until the objects with these UIDs are gone, and return those that remain at the deadline."""
+    infos, remaining = [info for info, _uid in deleted], []
+    for info, uid in deleted:
+        if gone(inv, info, uid):
+            continue
+        collector = Collector()
+        watch = inv.access.watch(info.resource, collector.receive, info.namespace, fields=f"metadata.name={info.name}")
+        try:
+            # The object may disappear between the get and the watch, so every event triggers another get.
+            if not (yield from deadline.wait(_Gone(inv, info, uid, collector), infos, _named(info))):
+                remaining.append(info)
+        finally:
+            watch.stop()
+    return remaining
 
 
-def wait_gone(inv: Any, info: Info, uid: str | None, timeout_us: int | None) -> Steps[bool]:
-    """Wait until the object with this UID is gone, and return whether it is."""
-    if gone(inv, info, uid):
-        return True
-    collector = Collector()
-    watch = inv.access.watch(info.resource, collector.receive, info.namespace, fields=f"metadata.name={info.name}")
-    try:
-        # The object may disappear between the get and the watch, so every event triggers another get.
-        return bool((yield inv.until(_Gone(inv, info, uid, collector), timeout_us)._replace(deleted=_named(info))))
-    finally:
-        watch.stop()
+def timed_out(info: Info) -> CommandError:
+    """Return kubectl's error for an object that it has waited for in vain."""
+    return CommandError(f"timed out waiting for the condition on {info.resource.plural}/{info.name}")
 
 
 def _named(info: Info) -> dict[str, Any]:

@@ -9,6 +9,7 @@ from k8slab.api.request import STRATEGIC_MERGE_PATCH
 from k8slab.errors import ApiError
 from k8slab.kubectl import builder, duration
 from k8slab.kubectl.command import Command
+from k8slab.kubectl.deadline import CELL_TIMEOUT
 from k8slab.kubectl.failure import CommandError, Exit, describe_failure, raise_all
 from k8slab.kubectl.flags import DRY_RUN, SELECTOR, boolean, integer, period, text
 from k8slab.kubectl.manifests import Info
@@ -22,8 +23,6 @@ _LOCAL = "Pods with local storage"
 _BARE = "Pods that declare no controller"
 _MIRROR = "kubernetes.io/config.mirror"
 _RETRY = 5 * SECOND
-#: A cell cannot be stopped with Ctrl-C, so there a drain ends this long after the longest grace period of its Pods.
-_PATIENCE = 600 * SECOND
 
 
 def _cordon(inv: Any) -> None:
@@ -184,7 +183,7 @@ class _Drain:
         timeout = duration.parse(self.timeout)
         if not timeout and not is_live(inv):
             periods = [pod["spec"].get("terminationGracePeriodSeconds") or 0 for pod in pods]
-            timeout = _PATIENCE + max([inv.flags["grace-period"], 0, *periods]) * SECOND
+            timeout = CELL_TIMEOUT + max([inv.flags["grace-period"], 0, *periods]) * SECOND
             self.timeout = format_duration(timeout)
         deadline = inv.session.clock.now + timeout if timeout else None
         for pod in pods:

@@ -7,13 +7,14 @@ from typing import Any
 from k8slab.errors import ApiError
 from k8slab.kubectl import builder
 from k8slab.kubectl.command import Command
+from k8slab.kubectl.deadline import Deadline
 from k8slab.kubectl.failure import CommandError, raise_all, with_source
 from k8slab.kubectl.flags import DRY_RUN, FILES, PRINT, VALIDATE, boolean, integer, manager, period, text
 from k8slab.kubectl.lastapplied import last_applied, with_annotation
 from k8slab.kubectl.manifests import Info
 from k8slab.kubectl.printers import Printer
 from k8slab.kubectl.raw import raw_send
-from k8slab.kubectl.verbs.delete import remove, wait_gone
+from k8slab.kubectl.verbs.delete import remove, timed_out, wait_gone
 from k8slab.kubectl.waiting import Steps
 
 
@@ -31,7 +32,9 @@ def run(inv: Any) -> Steps[None]:
     if not infos and not errors:
         raise CommandError("no objects passed to replace")
     if inv.flags["force"]:
-        yield from _delete_first(inv, infos, errors)
+        remaining = yield from wait_gone(inv, _delete_all(inv, infos, errors), Deadline(inv))
+        errors += map(timed_out, remaining)
+        infos = [info for info in infos if info not in remaining]
     printer = Printer(inv, "replaced")
     for info in infos:
         try:
@@ -55,14 +58,17 @@ def _replace(inv: Any, info: Info) -> dict[str, Any]:
     return inv.access.update(info.resource, obj, info.namespace, inv.flags["subresource"], **options)
 
 
-def _delete_first(inv: Any, infos: list[Info], errors: list[Exception]) -> Steps[None]:
+def _delete_all(inv: Any, infos: list[Info], errors: list[Exception]) -> list[tuple[Info, str]]:
+    """Delete the objects that exist, and return them with their UIDs. A dry run returns none."""
+    deleted = []
     for info in infos:
         try:
-            uid = _delete(inv, info)
-            yield from wait_gone(inv, info, uid or None, None)
+            if uid := _delete(inv, info):
+                deleted.append((info, uid))
         except ApiError as error:
             if error.reason != "NotFound":
                 errors.append(error)
+    return deleted
 
 
 def _delete(inv: Any, info: Info) -> str:

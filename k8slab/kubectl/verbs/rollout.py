@@ -7,12 +7,14 @@ from typing import Any
 
 from k8slab.api.request import JSON_PATCH, STRATEGIC_MERGE_PATCH
 from k8slab.errors import ApiError
-from k8slab.kubectl import builder, duration, tabular
+from k8slab.kubectl import builder, tabular
 from k8slab.kubectl.command import Command
+from k8slab.kubectl.deadline import Deadline
 from k8slab.kubectl.describe.template import describe_template
 from k8slab.kubectl.describe.writer import Writer
 from k8slab.kubectl.failure import CommandError, raise_all
 from k8slab.kubectl.flags import DRY_RUN, FILES, PRINT, SELECTOR, Flag, boolean, integer, manager, period
+from k8slab.kubectl.invocation import FOREVER_US
 from k8slab.kubectl.lastapplied import ANNOTATION as LAST_APPLIED
 from k8slab.kubectl.manifests import Info
 from k8slab.kubectl.printers import Printer
@@ -20,6 +22,7 @@ from k8slab.kubectl.revisions import CHANGE_CAUSE, Revision, history, pick
 from k8slab.kubectl.statusviewer import rollout_message
 from k8slab.kubectl.waiting import Steps
 from k8slab.kubectl.watching import Collector
+from k8slab.sim.clock import SECOND
 
 RESTARTED_AT = "kubectl.kubernetes.io/restartedAt"
 _HASH = "pod-template-hash"
@@ -47,9 +50,8 @@ def _status(inv: Any) -> Steps[None]:
 def _follow_status(inv: Any, info: Info) -> Steps[None]:
     collector = Collector()
     watch = inv.access.watch(info.resource, collector.receive, info.namespace, fields=f"metadata.name={info.name}")
-    timeout = duration.parse(inv.flags["timeout"])
-    deadline = inv.session.clock.now + timeout if timeout else None
-    last = None
+    deadline, last = Deadline(inv), None
+    known_counts: set[tuple[tuple[str, int], ...]] = set()
     try:
         while True:
             obj = inv.access.get(info.resource, info.name, info.namespace)
@@ -60,17 +62,32 @@ def _follow_status(inv: Any, info: Info) -> Steps[None]:
                 inv.print(text)
                 if done or not inv.flags["watch"]:
                     return
-            yield from _await_news(inv, collector, seen, deadline)
+            # Pods that keep crashing repeat earlier counts, which is no progress.
+            if (counts := _replica_counts(obj)) not in known_counts:
+                known_counts.add(counts)
+                deadline.restart(_step_time(obj["spec"]))
+            yield from _await_news(info, collector, seen, deadline)
     except ApiError as error:
         raise CommandError("object has been deleted") if error.reason == "NotFound" and last else error from None
     finally:
         watch.stop()
 
 
-def _await_news(inv: Any, collector: Collector, seen: int, deadline: int | None) -> Steps[None]:
-    left = None if deadline is None else max(deadline - inv.session.clock.now, 0)
-    if not (yield inv.until(lambda: len(collector.events) > seen, left)):
+def _await_news(info: Info, collector: Collector, seen: int, deadline: Deadline) -> Steps[None]:
+    if not (yield from deadline.wait(lambda: len(collector.events) > seen, [info])):
         raise CommandError("timed out waiting for the condition")
+
+
+def _replica_counts(obj: dict[str, Any]) -> tuple[tuple[str, int], ...]:
+    return tuple((key, value) for key, value in (obj.get("status") or {}).items() if isinstance(value, int))
+
+
+def _step_time(spec: dict[str, Any]) -> int:
+    """Return the microseconds that a workload's spec allows for one step of a rollout."""
+    progress_deadline: int = (spec.get("progressDeadlineSeconds") or 0) * SECOND
+    if spec.get("paused") or progress_deadline >= FOREVER_US:  # The controller reports no failure in these cases.
+        progress_deadline = 0
+    return max(progress_deadline, int(spec.get("minReadySeconds") or 0) * SECOND)
 
 
 def _history(inv: Any) -> None:

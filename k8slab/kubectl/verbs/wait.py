@@ -15,7 +15,7 @@ from k8slab.kubectl.failure import CommandError, raise_all
 from k8slab.kubectl.flags import ALL_NAMESPACES, FILES_RECURSIVE, PRINT, SELECTOR, boolean, period, text
 from k8slab.kubectl.manifests import Info
 from k8slab.kubectl.printers import Printer
-from k8slab.kubectl.verbs.delete import gone
+from k8slab.kubectl.verbs.delete import gone, timed_out
 from k8slab.kubectl.waiting import Steps
 from k8slab.kubectl.watching import Collector
 from k8slab.sim.clock import SECOND
@@ -166,7 +166,7 @@ class _Waiter:
     def _unmet(self, info: Info) -> CommandError:
         """Return the error for an unmet condition. With a timeout of 0, it does not mention a timeout."""
         if self.timeout:
-            return _timed_out(info)
+            return timed_out(info)
         return CommandError(f"condition not met for {info.resource.plural}/{info.name}")
 
     def _wait(self, info: Info, holds: Callable[[], bool]) -> Steps[bool]:
@@ -193,10 +193,6 @@ class _Waiter:
 
 def _exists(inv: Any, info: Info) -> bool:
     return not gone(inv, info, None)
-
-
-def _timed_out(info: Info) -> CommandError:
-    return CommandError(f"timed out waiting for the condition on {info.resource.plural}/{info.name}")
 
 
 COMMAND = Command(
