@@ -16,6 +16,7 @@ from typing import IO, Any
 from nbformat import NotebookNode, from_dict
 
 from k8slab.course.lessons import stored_files
+from k8slab.course.lessons.shell import is_skipped
 from k8slab.grader.jail.meter import Allowance
 from k8slab.grader.jail.session import Session, Template
 from k8slab.grader.run_cache import Player
@@ -57,38 +58,41 @@ class _CellRunner:
         stderr_file: IO[str] | None = None,
         **_: Any,
     ) -> None:
-        """Run every code cell. A cell that fails does not stop the others; one that exceeds the timeout does.
+        """Run the code cells, except those with the tag ``skip-execution``.
 
-        ``session`` is the worker to use. Without one, a worker starts in a copy of the notebook's folder, and the
-        other arguments mean what they mean in papermill.
+        ``session`` is the grader's worker, in which a cell that fails does not stop the others. Without one, a worker
+        starts in a copy of the notebook's folder, and errors and the other arguments are handled as in papermill.
         """
         cells = [(number, cell) for number, cell in enumerate(nb_man.nb.cells, 1) if cell.cell_type == "code"]
-        cells = [(number, cell) for number, cell in cells if cell.source.strip()]
+        cells = [(number, cell) for number, cell in cells if cell.source.strip() and not is_skipped(cell)]
         # The stored files must exist before any cell reads them, wherever their cell is.
         cells.sort(key=lambda one: not stored_files.is_cell(one[1].source))
         if session is not None:
             for number, cell in cells:
                 nb_man.cell_start(cell, number - 1)
-                _complete(nb_man, number, cell, session.run(number, cell.source))
+                answer = session.run(number, cell.source)
+                _complete(nb_man, number, cell, answer["outputs"], number, has_failed=answer["status"] != "ok")
             return
         seconds = execution_timeout if execution_timeout and execution_timeout > 0 else None
         total = seconds * len(cells) if seconds else TIMEOUT
-        with Template() as template, contextlib.closing(Session(template, total)) as own:
+        with Template() as template, contextlib.closing(Session(template, total, is_rich=True)) as own:
             if folder := _folder(input_path):
                 _provide(own, folder)
-            for number, cell in cells:
+            for count, (number, cell) in enumerate(cells, 1):
                 nb_man.cell_start(cell, number - 1)
                 answer = own.run(number, cell.source, _Deadline(seconds) if seconds else None)
-                for output in answer["outputs"]:
+                status, outputs = answer["status"], answer["outputs"]
+                for output in outputs:
                     _log(output, log_output, {"stdout": stdout_file, "stderr": stderr_file})
-                is_late = seconds and answer["status"] == "timeout"
-                if is_late:
+                if seconds and status == "timeout":
                     message = f"The cell did not finish within {seconds:g} seconds (--execution-timeout)."
                     error = {"output_type": "error", "ename": "CellTimeoutError", "evalue": message}
-                    printed = [output for output in answer["outputs"] if output["output_type"] != "error"]
-                    answer = {**answer, "outputs": [*printed, {**error, "traceback": [message]}]}
-                _complete(nb_man, number, cell, answer)
-                if is_late:
+                    printed = [output for output in outputs if output["output_type"] != "error"]
+                    outputs = [*printed, {**error, "traceback": [message]}]
+                is_expected = status == "error" and "raises-exception" in cell.metadata.get("tags", ())
+                has_failed = status != "ok" and not is_expected
+                _complete(nb_man, number, cell, outputs, count, has_failed=has_failed)
+                if has_failed:
                     break
 
 
@@ -99,13 +103,15 @@ class _Deadline(Allowance):
         return bool(select.select([channel], [], [], self.cpu)[0])
 
 
-def _complete(nb_man: Any, number: int, cell: NotebookNode, answer: dict[str, Any]) -> None:
-    cell.outputs = [from_dict(output) for output in answer["outputs"]]
-    cell.execution_count = number
+def _complete(
+    nb_man: Any, number: int, cell: NotebookNode, outputs: list[dict[str, Any]], count: int, *, has_failed: bool
+) -> None:
+    cell.outputs = [from_dict(output) for output in outputs]
+    cell.execution_count = count
     for output in cell.outputs:
         if output.output_type == "execute_result":
-            output.execution_count = number
-    if answer["status"] != "ok":
+            output.execution_count = count
+    if has_failed:
         nb_man.cell_exception(cell, number - 1)
     nb_man.cell_complete(cell, number - 1)
 

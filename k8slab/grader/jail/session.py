@@ -67,7 +67,8 @@ class Session:
     ``timeout`` limits the whole run to that many CPU seconds, and ``meter.PATIENCE`` times as many seconds of waiting.
     ``names`` are the answers to collect after each cell. The cells run in ``folder`` of the worker's home, with the
     login ``learner``. ``verdict`` is "graded" unless a cell timed out, used too much memory, or killed its process.
-    ``tier`` is the weakest jail tier of the session's workers.
+    ``tier`` is the weakest jail tier of the session's workers. With ``is_rich``, IPython's `display` works as in a
+    kernel, and outputs keep their JSON data. Grading needs neither.
     """
 
     def __init__(
@@ -78,7 +79,9 @@ class Session:
         names: Sequence[str] = (),
         folder: str = "",
         learner: str = "",
+        is_rich: bool = False,
     ) -> None:
+        self._is_rich = is_rich
         self._template, self._limits = template, limits or Limits(cpu_seconds=2 * int(timeout) + 10)
         self._left, self._left_for_repeats = Allowance(timeout), Allowance(timeout)
         self._names, self._folder, self._learner = list(names), folder, learner
@@ -128,8 +131,9 @@ class Session:
 
         ``allowance`` replaces the cell's share of the session's time.
         """
-        answer, interrupted = self._ask({"op": "run", "source": source}, allowance or self._left, SHARE)
-        status, shown = answer["status"], outputs.checked(answer["outputs"])
+        request = {"op": "run", "source": source, "is_rich": self._is_rich}
+        answer, interrupted = self._ask(request, allowance or self._left, SHARE)
+        status, shown = answer["status"], outputs.checked(answer["outputs"], self._is_rich)
         if interrupted and status == "error":
             status = "timeout"
         if status in ("timeout", "crashed", "memory"):

@@ -32,10 +32,41 @@ MAX_STREAM = 200_000
 MAX_RICH = 4_000_000
 
 
+class _Outputs(list[dict[str, Any]]):
+    """The outputs of a cell, which the cell can clear and update as it can in a Jupyter kernel."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._displays: list[tuple[str, dict[str, Any]]] = []
+        self._is_outdated = False
+
+    def clear_output(self, wait: bool) -> None:
+        """Remove the outputs now, or with ``wait`` when the next one comes."""
+        self._is_outdated = wait
+        if not wait:
+            self.clear()
+
+    def add(self, output: dict[str, Any], display_id: str = "", is_update: bool = False) -> None:
+        """Add an output. An update of a display in an earlier cell is added too, because that cell has been sent."""
+        earlier = [one for name, one in self._displays if name == display_id] if display_id else []
+        for one in earlier:
+            one.update(data=output["data"], metadata=output["metadata"])
+        if is_update and earlier:
+            return
+        if self._is_outdated:
+            self.clear_output(wait=False)
+        if "text" in output and self and self[-1].get("name") == output["name"]:
+            self[-1]["text"] += output["text"]
+        else:
+            self.append(output)
+        if display_id:
+            self._displays.append((display_id, output))
+
+
 class _Stream(io.TextIOBase):
     """A cell's standard output or standard error, captured up to a size limit."""
 
-    def __init__(self, name: str, outputs: list[dict[str, Any]]) -> None:
+    def __init__(self, name: str, outputs: _Outputs) -> None:
         self.name, self._outputs, self._size = name, outputs, 0
 
     def writable(self) -> bool:
@@ -45,16 +76,10 @@ class _Stream(io.TextIOBase):
         text = str(text)
         room = MAX_STREAM - self._size
         if room > 0:
-            self._add(text[:room] + ("\n[the rest of the output is left out]\n" if len(text) > room else ""))
+            shown = text[:room] + ("\n[the rest of the output is left out]\n" if len(text) > room else "")
+            self._outputs.add({"output_type": "stream", "name": self.name, "text": shown})
         self._size += len(text)
         return len(text)
-
-    def _add(self, text: str) -> None:
-        last = self._outputs[-1] if self._outputs else None
-        if last and last["output_type"] == "stream" and last["name"] == self.name:
-            last["text"] += text
-        else:
-            self._outputs.append({"output_type": "stream", "name": self.name, "text": text})
 
 
 class Worker:
@@ -62,7 +87,7 @@ class Worker:
 
     def __init__(self, channel: socket.socket, shell: Any, home: str) -> None:
         self._channel, self._shell, self._home = channel, shell, home
-        self._outputs: list[dict[str, Any]] = []
+        self._outputs = _Outputs()
         self._room = 0
         #: The first command of the running cell that would have started a program.
         self._skipped = ""
@@ -79,6 +104,9 @@ class Worker:
             if request["op"] == "lend":
                 self._lend()
                 continue
+            if request.get("is_rich"):
+                # IPython's `display` only prints text unless the shell is the global one.
+                type(self._shell)._instance = self._shell
             try:
                 answer = self._run(request["source"]) if request["op"] == "run" else self._answers(request)
             except MemoryError:
@@ -92,14 +120,14 @@ class Worker:
             Lent(channel, self._shell.user_ns["lab"]).serve()
 
     def _run(self, source: str) -> dict[str, Any]:
-        outputs = self._outputs = []
+        outputs = self._outputs = _Outputs()
         self._room, self._skipped = MAX_RICH, ""
         with collecting() as results:
             error = self._execute(source)
         if isinstance(error, MemoryError):
             return {"status": "memory", "outputs": outputs}
         if error is not None:
-            outputs.append(_error_output(error))
+            outputs.add(_error_output(error))
         return {
             "status": "ok" if error is None else "error",
             "outputs": _plain(outputs),
@@ -129,8 +157,17 @@ class Worker:
             signal.signal(signal.SIGINT, signal.SIG_IGN)
             sys.stdout, sys.stderr = out, err
 
-    def publish(self, data: dict[str, Any], metadata: dict[str, Any] | None, kind: str = "display_data") -> None:
-        """Record a cell's display output, omitting the MIME types that exceed the size limit."""
+    def clear_output(self, wait: bool = False) -> None:
+        """Clear the outputs of the running cell."""
+        self._outputs.clear_output(wait)
+
+    def publish(
+        self, data: dict[str, Any], metadata: dict[str, Any] | None, kind: str = "display_data", **options: Any
+    ) -> None:
+        """Record a cell's display output, omitting the MIME types that exceed the size limit.
+
+        ``options`` are those of IPython's `DisplayPublisher.publish`.
+        """
         fits = {}
         for mime, value in data.items():
             if len(str(value)) <= self._room:
@@ -139,7 +176,8 @@ class Worker:
         output: dict[str, Any] = {"output_type": kind, "data": fits, "metadata": metadata or {}}
         if kind == "execute_result":
             output["execution_count"] = self._shell.execution_count
-        self._outputs.append(output)
+        display_id = (options.get("transient") or {}).get("display_id", "")
+        self._outputs.add(output, display_id, options.get("update", False))
 
     def _answers(self, request: dict[str, Any]) -> dict[str, Any]:
         namespace = self._shell.user_ns
@@ -180,7 +218,8 @@ def _plain(outputs: list[dict[str, Any]]) -> list[dict[str, Any]]:
 def serve(channel: socket.socket, shell: Any, home: str) -> None:
     """Serve requests on this channel until it closes. Called in the jail, right after the fork."""
     worker = Worker(channel, shell, home)
-    shell.display_pub.publish = lambda data, metadata=None, **_: worker.publish(data, metadata)
+    shell.display_pub.publish = lambda data, metadata=None, **options: worker.publish(data, metadata, **options)
+    shell.display_pub.clear_output = worker.clear_output
     shell.displayhook.write_format_data = lambda data, metadata=None: worker.publish(data, metadata, "execute_result")
     shell.displayhook.write_output_prompt = lambda: None
     shell.displayhook.finish_displayhook = lambda: None
