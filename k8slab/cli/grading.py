@@ -161,7 +161,7 @@ def _gradebook(arguments: argparse.Namespace) -> int:
     from k8slab import storage
     from k8slab.gradebook import demo, local
     from k8slab.gradebook.runner import Options
-    from k8slab.grader.record.database import FILE
+    from k8slab.grader.record.database import has_gradebook
     from k8slab.hub.class_gradebook import kind_of_site
 
     options = Options(arguments.workers or Options().workers, arguments.timeout, arguments.trust)
@@ -173,7 +173,7 @@ def _gradebook(arguments: argparse.Namespace) -> int:
             site = demo.create(arguments.folder or scratch / "demo", options)
             local.serve(site, arguments.port, browser=not arguments.no_browser, page=f"assignment?name={demo.FIRST}")
         return 0
-    folder = arguments.folder or Path("." if Path(FILE).exists() or Path("grades.json").exists() else "grades")
+    folder = arguments.folder or Path("." if has_gradebook(Path()) or Path("grades.json").exists() else "grades")
     course = _sources(arguments)
     site = local.open_site(folder, options, course if is_given else local.BUNDLED, course, kind_of_site(folder))
     local.serve(site, arguments.port, browser=not arguments.no_browser)

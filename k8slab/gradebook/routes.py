@@ -82,6 +82,7 @@ def _follow(site: Site, book: Gradebook) -> list[str]:
 
 def _act(request: Request) -> Response:
     name = request.text("action")
+    request.book.write_marker()
     try:
         if name not in ACTIONS:
             raise K8sLabError("this form is outdated: reload the page")

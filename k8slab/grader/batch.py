@@ -41,7 +41,7 @@ from k8slab.grader.submission import Submission
 
 #: The number of submissions per worker from which it pays to run the reference solution first and cache results.
 MANY = 4
-_NOT_UPLOADED = orders.LOCATION, earlier_batches.FOLDER, database.FILE, values.UPLOADS, values.RUNS
+_NOT_UPLOADED = orders.LOCATION, earlier_batches.FOLDER, database.FILE, database.MARKER, values.UPLOADS, values.RUNS
 
 Progress = Callable[[int, int], None]
 Grade = Callable[[list[Submission]], dict[str, Result]]

@@ -10,7 +10,7 @@ import hashlib
 import os
 import sqlite3
 import zlib
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from contextlib import closing, contextmanager, suppress
 from datetime import UTC, datetime
 from pathlib import Path
@@ -18,10 +18,15 @@ from typing import Any, Generic, NamedTuple, TypeVar
 
 import msgspec
 
+from k8slab import storage
 from k8slab.errors import K8sLabError
 from k8slab.storage import ConflictError
 
 FILE = "gradebook.sqlite"
+#: The file which shows that pages have used the database, so that it may hold marks that no other file has.
+MARKER = ".has-gradebook"
+#: The patterns of the files that exist only beside a database. k8slab 1.2.0 wrote no marker.
+_COMPANIONS = MARKER, f"{FILE}-journal", f"uploads/{'[0-9a-f]' * 64}", "runs/open.html", "runs/assignments"
 FORMAT = 1
 #: The seconds for which a writer waits for another one.
 PATIENCE = 60
@@ -91,17 +96,58 @@ def local_author() -> str:
     return "instructor"
 
 
+def has_gradebook(folder: Path) -> bool:
+    """Return whether a folder has a gradebook, or has lost the database of one."""
+    return (folder / FILE).exists() or bool(_companions(folder))
+
+
+def _companions(folder: Path) -> list[str]:
+    """Return the names of a folder's entries which show that it has had a database."""
+    return list(dict.fromkeys(one.partition("/")[0] for one in _COMPANIONS if any(folder.glob(one))))
+
+
+def _create(folder: Path) -> None:
+    """Create the database atomically, so that a crash leaves no empty file. Raises K8sLabError if it was lost."""
+    path = folder / FILE
+    with storage.locked(path), storage.scratch_folder() as scratch:
+        if path.exists():
+            return
+        if companions := _companions(folder):
+            raise K8sLabError(
+                f"{path} is missing, but the folder has had a gradebook: restore the file from a backup. To start "
+                f"again without its marks, move {' and '.join(companions)} out of the folder"
+            )
+        with closing(sqlite3.connect(scratch / FILE, isolation_level=None)) as connection:
+            connection.executescript(_SCHEMA)
+        storage.write(path, (scratch / FILE).read_bytes())
+
+
+def _fill_if_new(folder: Path, connection: sqlite3.Connection) -> None:
+    """Create the tables in an empty file, as a crash of 1.2.0 could leave. Raises K8sLabError in a used folder."""
+    if any(not name.startswith(FILE) and (name == MARKER or name[0] != ".") for name in os.listdir(folder)):
+        raise K8sLabError(
+            f"{folder / FILE} is damaged (it is empty): restore it from a backup. To start again without its marks, "
+            "delete the file"
+        )
+    connection.executescript(_SCHEMA)
+
+
 @contextmanager
 def open_gradebook(folder: Path) -> Iterator[Gradebook]:
-    """Yield the gradebook in a folder, for one thread. It is created if needed. Raises K8sLabError."""
+    """Yield the gradebook in a folder, for one thread. It is created if there has been none. Raises K8sLabError."""
     path = folder / FILE
+    try:
+        if not path.exists():
+            _create(folder)
+    except (OSError, sqlite3.Error) as error:
+        raise K8sLabError(f"cannot create {path} ({error}): check its permissions and the disk's free space") from None
     try:
         with closing(sqlite3.connect(path, timeout=PATIENCE, isolation_level=None)) as connection:
             (found,) = connection.execute("PRAGMA user_version").fetchone()
             if found > FORMAT:
                 raise K8sLabError(f"{path} was written by a newer release: upgrade k8slab to open it")
             if not found:
-                connection.executescript(_SCHEMA)
+                _fill_if_new(folder, connection)
             yield Gradebook(Path(os.path.abspath(folder)), connection)
     except sqlite3.OperationalError as error:
         raise K8sLabError(f"cannot use {path} ({error}): check its permissions and the disk's free space") from None
@@ -116,6 +162,11 @@ class Gradebook:
         self.folder, self._sql = folder, connection
         self._number = 0
         self._seen: int | None = None
+
+    def write_marker(self) -> None:
+        """Make a later loss of the database noticeable. A folder that cannot be written still opens."""
+        with suppress(OSError):
+            storage.update(self.folder / MARKER, f"k8slab reports it if {FILE} is missing from this folder.\n")
 
     def get(self, kind: Kind[T], key: Key) -> T | None:
         """Return a value, or None."""
@@ -137,6 +188,13 @@ class Gradebook:
         """Return the subjects that have a value of a kind."""
         query = "SELECT DISTINCT subject FROM entries WHERE kind = ? AND value IS NOT NULL"
         return [subject for (subject,) in self._sql.execute(query, [kind.name])]
+
+    def learners(self, kind: Kind[Any], subjects: Collection[str] | None = None) -> set[str]:
+        """Return the learners who have a value of a kind, in all or some subjects. This decodes no values."""
+        rows = self._sql.execute(
+            "SELECT subject, learner FROM entries WHERE kind = ? AND value IS NOT NULL", [kind.name]
+        )
+        return {learner for subject, learner in rows if subjects is None or subject in subjects}
 
     def latest(self) -> int:
         """Return the number of the newest change."""

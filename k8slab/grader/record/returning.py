@@ -10,8 +10,8 @@ from k8slab import storage
 from k8slab.errors import K8sLabError
 from k8slab.grader import batch_options, earlier_batches
 from k8slab.grader.gradebook.return_grades import return_all
-from k8slab.grader.record import database, publication
-from k8slab.grader.record.database import Gradebook, local_author, open_gradebook
+from k8slab.grader.record import publication
+from k8slab.grader.record.database import Gradebook, has_gradebook, local_author, open_gradebook
 from k8slab.grader.record.definitions import find_definition, read_definitions
 from k8slab.grader.record.importing import follow_folder
 from k8slab.grader.record.standings import Standing, Standings, read_learners
@@ -35,7 +35,7 @@ def return_grades(
 
     Raises K8sLabError."""
     folder = earlier_batches.main_folder(grades)
-    if not (folder / database.FILE).is_file() and not (name and earlier_batches.batches(folder)):
+    if not has_gradebook(folder) and not (name and earlier_batches.batches(folder)):
         yield from return_all(grades, exports, out, column, formats, doubtful)
         return
     with open_gradebook(folder) as book, storage.scratch_folder() as scratch:
