@@ -22,6 +22,7 @@ from k8slab.gradebook.jobs import Job, Report
 from k8slab.grader.record import values
 from k8slab.grader.record.database import Gradebook, open_gradebook
 from k8slab.grader.record.definitions import find_definition
+from k8slab.grader.record.instructions import read_recorded_ids
 from k8slab.grader.record.outcome import Outcome, store
 from k8slab.grader.record.standings import Standings, read_learners
 
@@ -112,6 +113,7 @@ class Runner:
             if not (order or batches or earlier):
                 raise K8sLabError("there are no submissions yet")
             standings.instructions.assignments = dict.fromkeys(standings.outlines, standings.assignment)
+            standings.instructions.recorded = read_recorded_ids(book)
             outcome = self._run(Job(name, order, standings.instructions, batches, self._options.workers), files)
             if order or earlier:
                 outcome.exercises, outcome.run.inputs = list(standings.outlines), names

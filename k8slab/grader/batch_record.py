@@ -9,10 +9,10 @@ from typing import Protocol
 from k8slab.grader import earlier_batches
 from k8slab.grader.batch_options import Order
 from k8slab.grader.grade import Settings
-from k8slab.grader.record import database, importing, tables, values
-from k8slab.grader.record.database import Gradebook, Key, local_author, open_gradebook
+from k8slab.grader.record import importing, tables, values
+from k8slab.grader.record.database import Gradebook, Key, has_gradebook, local_author, open_gradebook
 from k8slab.grader.record.definitions import follow_course, read_definitions
-from k8slab.grader.record.instructions import Instructions, as_entry, read_instructions
+from k8slab.grader.record.instructions import Instructions, as_entry, read_instructions, read_recorded_ids
 from k8slab.grader.record.outcome import Outcome, new_ids, store
 from k8slab.grader.reports.manual_points import Entry
 from k8slab.grader.reports.result import Result
@@ -43,10 +43,11 @@ class FolderRecord:
         self._of_course = settings.assignments
         instructions = Instructions()
         # A command that fails early, or only compares, must not leave a new gradebook behind.
-        if (self._folder / database.FILE).exists() or (earlier_batches.batches(self._folder) and not settings.home):
+        if has_gradebook(self._folder) or (earlier_batches.batches(self._folder) and not settings.home):
             with open_gradebook(self._folder) as book:
                 importing.follow_folder(book)
                 instructions = read_instructions(book, read_definitions(book))
+                instructions.recorded = read_recorded_ids(book)
         defined = {*self._of_course, *(one.name for one in self._of_course.values())}
         new_rule = self._order.late if self._is_new else None
         instructions.assignments = {
@@ -59,7 +60,7 @@ class FolderRecord:
 
     def marks(self, coming: Sequence[Result]) -> list[Entry]:
         """Return the marks of the batch's learners, and of those who have no result in another batch."""
-        if not (self._folder / database.FILE).exists():
+        if not has_gradebook(self._folder):
             return []
         subjects = {name for one in coming for name in (one.exercise, one.part_of) if name}
         with open_gradebook(self._folder) as book:

@@ -13,14 +13,15 @@ from msgspec.structs import replace
 
 from k8slab import storage
 from k8slab.errors import K8sLabError
-from k8slab.grader import earlier_ids, gradebook, intake
-from k8slab.grader.assignments import in_title, mismatches
+from k8slab.grader import earlier_ids, gradebook, intake, repository_ids
+from k8slab.grader.assignments import assume_exercise, in_title, mismatches
 from k8slab.grader.backends.storage import fetch, is_address, name_of
 from k8slab.grader.batch_options import Order
 from k8slab.grader.decisions import Decisions
 from k8slab.grader.grade import Settings
 from k8slab.grader.gradebook.enrol import Enrolment, Scope
 from k8slab.grader.identities import Identities
+from k8slab.grader.intake.repositories import endings
 from k8slab.grader.late_versions import prefer_punctual
 from k8slab.grader.reports.result import (
     UNDECIDED,
@@ -65,12 +66,18 @@ def take_in(order: Order, settings: Settings, unavailable: Collection[str], reco
     """
     exercises = [*settings.rubrics, *unavailable]
     earlier = {one.origin.place: one for one in records.results if one.origin.place and not one.parts}
+    graded_as = {place: one.exercise for place, one in earlier.items() if one.verdict != UNDECIDED}
+    # The gradebook has the newest IDs, but `regrade --diff` does not create one for the folder of an earlier release.
+    recorded = settings.instructions.recorded or repository_ids.named_in(records.results)
+    listed = gradebook.ClassList(map(Path, order.rosters))
 
     def read(options: Order, folder: Path) -> intake.HandIns:
         found = _collect(options, folder, settings)
         found[:] = [each for one in found for each in _for_each_part(one, options, settings)]
-        found[:] = [_with_exercise(one, earlier.get(one.place), settings) for one in found]
-        earlier_ids.keep_for_repositories(found, records.results)
+        found[:] = [_with_exercise(one, graded_as.get(one.place), settings) for one in found]
+        found.warnings += assume_exercise(found, settings.rubrics, graded_as)
+        if not order.names:
+            found.warnings += repository_ids.assign(found, recorded, lambda one: _is_listed(one, listed))
         return found
 
     def every_attempt() -> intake.HandIns:
@@ -79,34 +86,46 @@ def take_in(order: Order, settings: Settings, unavailable: Collection[str], reco
         return found
 
     hand_ins = read(order, into)
-    learners = gradebook.ClassList(_rosters(order, hand_ins, settings, into))
-    renamed = earlier_ids.renamed(hand_ins, learners)
-    records.identities.rename(renamed)
+    learners = _with_groups(listed, order, hand_ins, settings, into)
+    keys = earlier_ids.keep_in_rosters(learners, hand_ins, recorded)
+    records.identities.rename(earlier_ids.renamed(hand_ins, learners, recorded))
     enrolment = _enrol(hand_ins, learners, records.identities, order, settings)
+    # A roster may have given a repository's learner yet another ID.
+    renamed = earlier_ids.renamed(hand_ins, learners, recorded)
+    records.decisions.rename(renamed)
     too_late = set() if order.best_attempt else prefer_punctual(hand_ins, every_attempt, settings)
-    compared, claims = [] if order.any_exercise else hand_ins, [one.exercise for one in hand_ins]
-    wrong = mismatches(compared, claims, exercises, order.exercise, settings.assignments)
+    hand_ins[:] = [one._replace(key=one.key or keys.get(one.id, "")) for one in hand_ins]
+    compared = [] if order.any_exercise else hand_ins
+    claims = ["" if one.is_assumed else one.exercise for one in hand_ins]
+    graded = {(one.origin.place, one.exercise) for one in records.results}
+    accepted = {at for at, one in enumerate(hand_ins) if (one.place, one.exercise) in graded}
+    wrong = mismatches(compared, claims, exercises, order.exercise, settings.assignments, accepted)
     for number, one in enumerate([] if order.exercise else compared):
-        # Earlier releases took the assignment from the majority, and a regrade must not turn that zero into points.
+        # The majority may have changed since the batch was graded, and a regrade must not turn that zero into points.
         known = earlier.get(one.place)
         if known and known.verdict == WRONG_EXERCISE and f"the exercise {one.exercise!r}," in known.message:
             wrong.expected.setdefault(number, known.exercise)
     if {wrong.expected.get(number, claim) for number, claim in enumerate(claims)} & set(unavailable):
         raise K8sLabError(NOT_INSTALLED)
     warnings = [*hand_ins.warnings, *wrong.warnings, *enrolment.warnings, *enrolment.bad_cells, *_shared_ids(hand_ins)]
-    warnings += [*earlier_ids.common_prefix(hand_ins), *_unknown_assignments(learners, exercises, settings)]
+    warnings += _unknown_assignments(learners, exercises, settings)
     submissions = _submissions(hand_ins, records.decisions, settings, into)
     return Intake(hand_ins, submissions, wrong.expected, learners, enrolment.missing, renamed, warnings, too_late)
 
 
-def _rosters(order: Order, hand_ins: intake.HandIns, settings: Settings, into: Path) -> list[Path]:
-    """Return the rosters of a batch. The groups that were entered in the gradebook are a further one."""
-    paths = list(map(Path, order.rosters))
-    if any(settings.instructions.groups.get(settings.exercise or one.exercise) for one in hand_ins):
-        others = [] if paths else [one.id for one in hand_ins]
-        storage.write(into / "groups.csv", settings.instructions.roster(others), sync=False)
-        paths.append(into / "groups.csv")
-    return paths
+def _is_listed(one: intake.HandIn, learners: gradebook.ClassList) -> bool:
+    return learners.find(one.id, one.repository, *endings(one.repository)) is not None
+
+
+def _with_groups(
+    listed: gradebook.ClassList, order: Order, hand_ins: intake.HandIns, settings: Settings, into: Path
+) -> gradebook.ClassList:
+    """Return the learners of the rosters. The groups that were entered in the gradebook are a further roster."""
+    if not any(settings.instructions.groups.get(settings.exercise or one.exercise) for one in hand_ins):
+        return listed
+    others = [] if order.rosters else [one.id for one in hand_ins]
+    storage.write(into / "groups.csv", settings.instructions.roster(others), sync=False)
+    return gradebook.ClassList([*map(Path, order.rosters), into / "groups.csv"])
 
 
 def _collect(order: Order, into: Path, settings: Settings) -> intake.HandIns:
@@ -129,12 +148,11 @@ def _collect(order: Order, into: Path, settings: Settings) -> intake.HandIns:
     )
 
 
-def _with_exercise(one: intake.HandIn, earlier: Result | None, settings: Settings) -> intake.HandIn:
+def _with_exercise(one: intake.HandIn, earlier: str | None, settings: Settings) -> intake.HandIn:
     """Return a hand-in that names no exercise with the assigned one, if that is known without the rest of the class."""
     possible = in_title(one, settings.rubrics) or list(settings.rubrics)
-    if earlier and earlier.verdict != UNDECIDED:
-        possible = [earlier.exercise]
-    return one._replace(exercise=one.exercise or settings.exercise or (possible[0] if len(possible) == 1 else ""))
+    assigned = (earlier or possible[0]) if len(possible) == 1 else ""
+    return one._replace(exercise=one.exercise or settings.exercise or assigned)
 
 
 def _for_each_part(one: intake.HandIn, order: Order, settings: Settings) -> list[intake.HandIn]:
@@ -171,7 +189,7 @@ def _enrol(
 
 
 def usual(hand_ins: Iterable[intake.HandIn], settings: Settings) -> str:
-    """Return the exercise that most hand-ins are for. Those that name none are listed under it, but not graded."""
+    """Return the exercise that most hand-ins are for. Those whose exercise is unknown are listed under it."""
     named = Counter(one.exercise for one in hand_ins if one.exercise in settings.rubrics)
     return settings.exercise or (named.most_common(1)[0][0] if named else "")
 

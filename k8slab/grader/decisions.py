@@ -7,7 +7,7 @@ of a grades folder share the file.
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
@@ -47,9 +47,18 @@ class Decisions:
         self._exists = self._file.read() is not None
         self._rows = list(rows_in(grades / FILE)) if self._exists else []
         self._unused = [row for row in self._rows if ANSWERS[row.accept.casefold()]]
+        self.rename({})
+
+    def rename(self, ids: Mapping[str, str]) -> None:
+        """Let the rows with an ID of another release count. ``ids`` has the current ID by `same_id` of that one."""
+        self._ids = ids
         self._accepted: dict[tuple[str, str], list[Row]] = defaultdict(list)
         for row in self._unused:
-            self._accepted[row.subject].append(row)
+            self._accepted[self._subject(row)].append(row)
+
+    def _subject(self, row: Row) -> tuple[str, str]:
+        exercise, student = row.subject
+        return exercise, same_id(self._ids.get(student, student))
 
     def paths(self, exercise: str, team: Sequence[Submission]) -> list[str]:
         """Return the paths that the instructor has accepted for any of the learners who share a submission."""
@@ -68,10 +77,10 @@ class Decisions:
 
     def write(self, results: Sequence[Result]) -> list[str]:
         """Update the offered rows. A file that was edited meanwhile stays as it is, and a warning is returned."""
-        answered = {row.subject for row in self._rows if row.accept}
+        answered = {self._subject(row) for row in self._rows if row.accept}
         outdated = {(same_id(one.exercise), same_id(one.student)) for one in results} - answered
-        rows = [row for row in self._rows if row.subject not in outdated]
-        listed = {(row.subject, row.path) for row in rows}
+        rows = [row for row in self._rows if self._subject(row) not in outdated]
+        listed = {(self._subject(row), row.path) for row in rows}
         rows += [row for one in results for row in _offers(one) if (row.subject, row.path) not in listed]
         is_needed = not self._exists and any(one.files or one.verdict == UNDECIDED for one in results)
         if sorted(rows) == sorted(self._rows) and not is_needed:

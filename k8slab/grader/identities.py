@@ -60,7 +60,7 @@ class Identities:
         self._warnings: list[str] = []
 
     def rename(self, ids: Mapping[str, str]) -> None:
-        """Replace the IDs of an earlier release. ``ids`` has the current ID by `same_id` of that one."""
+        """Let the rows with an ID of another release count. ``ids`` has the current ID by `same_id` of that one."""
         self._decided = [
             one._replace(student_id=ids.get(same_id(one.student_id), one.student_id)) for one in self._decided
         ]
@@ -161,7 +161,7 @@ class Identities:
 
         A file that the instructor has edited since it was read stays as it is, and a warning is returned.
         """
-        entries = [*self._open.values(), *self._decided]
+        entries = [*self._open.values(), *(one for one in self._stored if one.accept)]
         if sorted(entries) == sorted(self._stored) and self._exists:
             return []
         return write_rows(self._file, Entry._fields, entries)

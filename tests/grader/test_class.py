@@ -92,15 +92,16 @@ def test_a_folder_of_an_earlier_release_keeps_the_penalty_on_points_by_hand(room
     assert next(regrade(Path("grades"), diff=True)) == "Twin (a@example.org)  first  3 -> 1.5 of 4"
 
 
-def test_a_regrade_keeps_the_exercise_that_an_earlier_release_took_from_the_majority(room):
-    grade(exercise="first")
+@pytest.mark.parametrize("options", [{"exercise": "first"}, {"any_exercise": True}])
+def test_a_regrade_keeps_the_exercise_that_an_earlier_release_chose(room, options):
+    grade(**options)
     stored = json.loads(Path("grades/batch.json").read_text())
-    Path("grades/batch.json").write_text(json.dumps(stored | {"exercise": None}))
+    Path("grades/batch.json").write_text(json.dumps(stored | {"exercise": None, "any_exercise": False}))
     assert next(regrade(Path("grades"))) == "no grades changed"
 
 
 def test_a_column_never_gets_the_grade_of_another_exercise(room):
-    assert grade()["c@example.org"] == ("second", 4)
+    assert grade(any_exercise=True)["c@example.org"] == ("second", 4)
     assert returned() == ["100", "100", "", ""]
     with pytest.raises(K8sLabError, match="takes one exercise"):
         give_back(read_all(Path("grades"))[1:], Path("worksheet.csv"))
@@ -109,7 +110,8 @@ def test_a_column_never_gets_the_grade_of_another_exercise(room):
 @pytest.mark.parametrize(
     ("download", "handed", "wrong", "is_unclear"),
     [
-        ("hw.zip", {"A_1": "a", "B_2": "a", "C_3": "b"}, [], True),
+        ("hw.zip", {"A_1": "a", "B_2": "a", "C_3": "b"}, ["C_3"], True),
+        ("K8s-b-77.zip", {"A_1": "a", "B_2": "b"}, ["A_1"], True),
         ("b.zip", {"A_1": "a", "B_2": "b", "C_3": "ab"}, ["A_1"], False),
         ("K8s-Long name-77.zip", {"A_1": "a"}, ["A_1"], False),
         ("K8s-b-77.zip", {"A_1": "a", "B_2": "a"}, [], False),
@@ -118,7 +120,7 @@ def test_a_column_never_gets_the_grade_of_another_exercise(room):
         ("all.zip", {"hw1/A_1": "a", "hw1/B_2": "a", "hw2/A_3": "b"}, [], False),
     ],
 )
-def test_the_assignment_is_told_by_its_name_and_never_by_the_majority(tmp_path, download, handed, wrong, is_unclear):
+def test_the_assignment_is_told_by_its_name_or_else_by_the_majority(tmp_path, download, handed, wrong, is_unclear):
     files = [
         (f"{who}_assignsubmission_file/{one}.ipynb", solved(one)) for who, names in handed.items() for one in names
     ]

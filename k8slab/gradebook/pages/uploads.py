@@ -12,6 +12,7 @@ from k8slab.gradebook.web import Request, Response
 from k8slab.grader.gradebook import ClassList
 from k8slab.grader.record import values
 from k8slab.grader.record.database import Key
+from k8slab.grader.record.tables import current_ids
 from k8slab.grader.record.values import Upload
 from k8slab.grader.reports.plaintext import clean
 from k8slab.grader.submission import as_id
@@ -49,7 +50,8 @@ def add(request: Request) -> Response:
         for key in replaced:
             request.book.put(values.UPLOAD, key, None)
         request.book.put(values.UPLOAD, Key(subjects[-1], item=name), upload)
-        for learner in sorted(learners.keys() - request.learners.keys()):
+        new = learners.keys() - request.learners.keys()
+        for learner in sorted(new - current_ids(request.book, None, new).keys()):
             request.book.put(values.LEARNER, Key(learner=learner), learners[learner])
     return request.redirect(request.page, name=request.text("name"))
 

@@ -17,6 +17,7 @@ from k8slab.grader.gradebook.roster import Roster
 from k8slab.grader.gradebook.terms import Row, misspelled_columns
 from k8slab.grader.intake.file_names import is_yaml
 from k8slab.grader.intake.handin import HandIn, HandIns, LeftOut
+from k8slab.grader.intake.repositories import endings
 from k8slab.grader.origin import Terms
 from k8slab.grader.reports.result import named
 from k8slab.grader.submission import HUB_SYSTEM, is_lookalike, safe_name, same_id
@@ -118,8 +119,7 @@ class _Matcher:
                 return _Match(one, self._learners.at(roster, number), roster, scope)
         learner = self._learners.find(self._aliases.get(same_id(one.id), ""), one.id)
         if learner is None and one.repository:
-            # An unusual name of the assignment may precede the login.
-            learner = self._learners.find(*(one.repository[dash.end() :] for dash in re.finditer("-", one.repository)))
+            learner = self._learners.find(*endings(one.repository))
             self.guesses += [f"{one.repository} as {learner.id}"] if learner else []
         return _Match(one, learner, learner.rows[0].roster, scope) if learner else None
 

@@ -14,8 +14,10 @@ from k8slab.errors import K8sLabError
 from k8slab.grader.assignments import majority
 from k8slab.grader.gradebook.exports import Column, points
 from k8slab.grader.gradebook.roster import Roster
+from k8slab.grader.origin import Origin
 from k8slab.grader.reports.result import NOT_SUBMITTED, UNDECIDED, WRONG_EXERCISE, Result, best, who
-from k8slab.grader.submission import HUB_SYSTEM, is_lookalike
+from k8slab.grader.repository_ids import named_in, other_ids
+from k8slab.grader.submission import HUB_SYSTEM, is_lookalike, same_id
 
 _YES = "", "yes", "ja", "oui", "sí", "sì", "sim"
 #: Some systems read comments as HTML, in which `<name>` would vanish.
@@ -41,7 +43,7 @@ def give_back(results: Sequence[Result], path: Path, column: str = "") -> Filled
     if not roster.layout.grades:
         raise K8sLabError(f"{path} has no column for grades: export the gradebook or the grading worksheet")
     exercises: dict[str, list[Result]] = defaultdict(list)
-    for one in results:
+    for one in _with_listed_ids(results, roster):
         exercises[one.exercise].append(one)
     notes = [warning] if (warning := roster.sheet.encoding_warning()) else []
     targets: dict[Column, list[Result]] = defaultdict(list)
@@ -62,6 +64,19 @@ def give_back(results: Sequence[Result], path: Path, column: str = "") -> Filled
             notes.append(f"{each[0].exercise}: some learners have several results; the best counts for {names}")
         count += sum(_enter(roster, target, one, notes) for one in chosen)
     return Filled(roster.sheet.data(), count, notes, roster.layout.system)
+
+
+def _with_listed_ids(results: Sequence[Result], roster: Roster) -> list[Result]:
+    """Return the results, with the ID that another release gives a repository if the list has only that one."""
+    own = {same_id(one.student) for one in results}
+    others = (pair for pair in other_ids(named_in(results)).items() if pair[0] not in own)
+    listed = {student: other for other, student in others if roster.find("", other) is not None}
+    return [
+        msgspec.structs.replace(one, student=listed[one.student], origin=Origin(name=one.origin.name))
+        if one.student in listed and _row(roster, one) is None
+        else one
+        for one in results
+    ]
 
 
 def titled_columns(roster: Roster, title: str) -> list[Column]:

@@ -44,7 +44,8 @@ class HandIn(NamedTuple):
     ``source`` is the download and ``place`` the path within it. Every submitted file appears in ``notebook``, ``files``
     or ``left_out``. ``assignment`` is the same for all hand-ins of one assignment, and ends with its title. ``receipt``
     and ``terms`` are as in ``Origin``. ``exercise`` is the one that the hand-in names, and ``repository`` is the
-    name of a clone, which may have the assignment's name before the login.
+    name of a clone, which may have the assignment's name before the login. ``is_assumed`` means that the exercise was
+    taken from the rest of the class.
     """
 
     id: str
@@ -65,6 +66,7 @@ class HandIn(NamedTuple):
     terms: Terms = Terms()
     exercise: str = ""
     repository: str = ""
+    is_assumed: bool = False
 
     @property
     def has_yaml(self) -> bool:

@@ -14,6 +14,8 @@ from k8slab.grader.submission import Unreadable, read_bytes
 ROOT_FILES = frozenset({".git", SETTINGS_FILE})
 #: The files that a project has in its top folder, and that the folder of a class rarely has.
 _PROJECT_FILES = frozenset({".git", ".github", ".k8s", "dockerfile", "kustomization.yaml", "chart.yaml"})
+#: The usual names of a project's folder of manifests, which no learner has.
+_MANIFEST_FOLDERS = frozenset({"k8s", "kube", "kubernetes", "manifests", "deploy", "k8s-manifests"})
 #: The words in the names of a project's files and folders.
 _PROJECT_WORD = re.compile(
     r"(k8s|kube|kubernetes|manifest|ya?ml|txt|src|doc|base|overlay|chart|helm|kustomize|kustomization|docker|compose"
@@ -74,18 +76,19 @@ def is_one_repository(entries: Sequence[Entry], name: str, unpacking: Unpacking 
     others = [top for top in with_yaml if not is_project_name(top)]
     if tops & _PROJECT_FILES:
         return True
-    if not all(map(is_yaml, others)) or 2 * len(others) > len(with_yaml):
+    has_manifest_folder = unpacking is not None and not _MANIFEST_FOLDERS.isdisjoint(with_yaml)
+    if not has_manifest_folder and (not all(map(is_yaml, others)) or 2 * len(others) > len(with_yaml)):
         return False
     return not (others and unpacking and _repeats_an_object(others, entries, unpacking))
 
 
 def _repeats_an_object(names: list[str], entries: Sequence[Entry], unpacking: Unpacking) -> bool:
-    """Return whether one of the named files defines an object of another file, as a second answer to a task does."""
+    """Return whether a named file or folder defines an object of another file, as a second answer to a task does."""
     manifests = [entry for entry in entries if is_yaml(entry.path) and not why_no_work(entry.path)]
     with unpacking.limits():
         objects = {entry.path.lower(): _objects_in(entry, unpacking) for entry in manifests}
     often = Counter(one for some in objects.values() for one in some)
-    return any(often[one] > 1 for name in names for one in objects.get(name, ()))
+    return any(often[one] > 1 for path, some in objects.items() if path.partition("/")[0] in names for one in some)
 
 
 def _objects_in(entry: Entry, unpacking: Unpacking) -> set[tuple[bytes, bytes]]:
@@ -106,6 +109,15 @@ def _objects_in(entry: Entry, unpacking: Unpacking) -> set[tuple[bytes, bytes]]:
 def is_repository(name: str, files: Iterable[str]) -> bool:
     """Return whether a hand-in with this name and these files is a clone, or a download from GitHub or GitLab."""
     return without_branch(name) != name or any(file.rpartition("/")[2] in ROOT_FILES for file in files)
+
+
+def endings(name: str) -> list[str]:
+    """Return what follows each dash in a repository's name. An unusual name of the assignment may precede the login.
+
+    >>> endings("my-shop-ada")
+    ['shop-ada', 'ada']
+    """
+    return [name[dash.end() :] for dash in re.finditer("-", name)]
 
 
 def login_in(name: str, titles: Iterable[str] = (), *, has_topics: bool = True) -> str:

@@ -17,16 +17,21 @@ from k8slab.grader.record.database import Gradebook, Key
 from k8slab.grader.record.values import Definition, Mark
 from k8slab.grader.reports.manual_points import PLACE, Entry
 from k8slab.grader.reports.plaintext import as_text
+from k8slab.grader.repository_ids import Named, named_in
 
 
 class Instructions(Struct):
-    """Assignments by exercise; extensions, groups and paths by exercise and learner; logins by learner."""
+    """Assignments by exercise; extensions, groups and paths by exercise and learner; logins by learner.
+
+    ``recorded`` is from `read_recorded_ids`. Only grading needs it.
+    """
 
     assignments: dict[str, Assignment] = {}
     extensions: dict[str, dict[str, Terms]] = {}
     groups: dict[str, dict[str, str]] = {}
     paths: dict[str, dict[str, list[str]]] = {}
     logins: dict[str, dict[str, bool]] = {}
+    recorded: list[Named] = []
 
     def terms(self, exercise: str, learner: str, from_roster: Terms) -> Terms:
         """Return a learner's terms from the rosters together with their extension in the gradebook."""
@@ -68,6 +73,14 @@ def read_instructions(book: Gradebook, definitions: list[Definition]) -> Instruc
     for key, is_theirs in book.all(values.LOGIN).items():
         found.logins.setdefault(key.learner, {})[key.item] = is_theirs
     return found
+
+
+def read_recorded_ids(book: Gradebook) -> list[Named]:
+    """Return the IDs of all results, and those of the repositories whose results have been removed."""
+    current = named_in(one.result for _, one in sorted(book.all(values.RESULT).items()))
+    names = {(one.exercise, one.name) for one in current}
+    stored = (Named(key.subject, key.item, student) for key, student in sorted(book.all(values.REPOSITORY).items()))
+    return [one for one in stored if (one.exercise, one.name) not in names] + current
 
 
 def _shared(extensions: Mapping[Key, Terms], groups: Mapping[str, str]) -> dict[str, Terms]:

@@ -12,6 +12,7 @@ from k8slab.grader.record import resubmissions, values
 from k8slab.grader.record.database import Gradebook, Key, Kind
 from k8slab.grader.record.values import Automatic, Run
 from k8slab.grader.reports.result import Result
+from k8slab.grader.repository_ids import named_in
 
 #: What people have decided about a learner in an assignment.
 _DECISIONS: tuple[Kind[Any], ...] = values.MARK, values.PATHS, values.EXTENSION, values.GROUP, values.PUBLISHED
@@ -41,6 +42,9 @@ def store(book: Gradebook, outcome: Outcome, source: str, replaced: Collection[K
         new[Key(one.result.exercise, one.result.student)].append(one)
     for key, found in new.items():
         book.put(values.RESULT, key, resubmissions.newest(found, old.get(key)) if source == values.PAGE else found[-1])
+    for named in named_in(one.result for one in (*old.values(), *outcome.results)):
+        if named.name:
+            book.put(values.REPOSITORY, Key(named.exercise, item=named.name), named.id)
     renamed = new_ids((one.result for one in old.values()), [one.result for one in outcome.results])
     for key, learners in renamed.items():
         _move_decisions(book, key, learners)

@@ -5,6 +5,7 @@ Between a table's row and a page's value for the same thing, the later one count
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from pathlib import Path
 
 from k8slab import storage
@@ -18,6 +19,7 @@ from k8slab.grader.record.values import Mark, Table
 from k8slab.grader.reports import manual_points
 from k8slab.grader.reports.manual_points import Entry
 from k8slab.grader.reports.result import Result
+from k8slab.grader.repository_ids import named_in, other_ids
 from k8slab.grader.submission import same_id
 
 NAMES = manual_points.FILE, manual_points.WORKBOOK, identities.FILE, decisions.FILE
@@ -58,24 +60,31 @@ def _replace_points(book: Gradebook, rows: list[Entry]) -> None:
     rows = [row for row in rows if row.check and row.points is not None]
     newest = book.note(NEWEST_BATCH).split("/")
     totals = {name: key.subject for key, one in book.all(values.ASSIGNMENT).items() for name in one.subjects}
+    renamed: dict[str, list[Entry]] = {}
     for key, mark in book.all(values.MARK).items() if rows else ():
         outline, stored = outline_of(book, key.subject), book.get(values.RESULT, key._replace(item=""))
         checks = {text for one in (*outline.checks, *outline.criteria) if one.name == key.item for text in one[:2]}
         result = stored.result if stored else Result(exercise=key.subject, learner=key.learner, verdict="")
         result.part_of = totals.get(key.subject, "")
+        if key.subject not in renamed:
+            ids = current_ids(book, [key.subject], [row.student for row in rows])
+            renamed[key.subject] = [row._replace(student=ids.get(row.student, row.student)) for row in rows]
         if any(
-            row.check in checks and (row.assignment or key.subject in newest) and row.is_for(result) for row in rows
+            row.check in checks and (row.assignment or key.subject in newest) and row.is_for(result)
+            for row in renamed[key.subject]
         ):
             book.put(values.MARK, key, Mark(None, mark.comment, mark.submission) if mark.comment else None)
 
 
 def _replace_answers(book: Gradebook, name: str, rows: set[tuple[str, ...]]) -> None:
-    answered = {row[:2] for row in rows}
+    def learners(typed: list[str], subjects: list[str] | None) -> set[str]:
+        return {*typed, *map(same_id, current_ids(book, subjects, typed).values())}
+
     for key in book.all(values.LOGIN) if name == identities.FILE else ():
-        if (same_id(key.learner), identity(key.item)) in answered:
+        if same_id(key.learner) in learners([row[0] for row in rows if row[1] == identity(key.item)], None):
             book.put(values.LOGIN, key, None)
     for key in book.all(values.PATHS) if name == decisions.FILE else ():
-        if (same_id(key.subject), same_id(key.learner)) in answered:
+        if same_id(key.learner) in learners([row[1] for row in rows if row[0] == same_id(key.subject)], [key.subject]):
             book.put(values.PATHS, key, None)
 
 
@@ -109,8 +118,17 @@ def manual_rows(book: Gradebook, subjects: list[str]) -> list[Entry]:
     if set(subjects).intersection(book.note(NEWEST_BATCH).split("/")):
         names.add("")
     rows = [row for table in book.all(values.TABLE).values() for row in table.marks]
-    return [
-        row._replace(student=book.get(values.ALIAS, Key(item=same_id(row.student))) or row.student)
-        for row in rows
-        if row.assignment.casefold() in names
-    ]
+    rows = [row for row in rows if row.assignment.casefold() in names]
+    ids = current_ids(book, subjects, [row.student for row in rows])
+    return [row._replace(student=ids.get(row.student, row.student)) for row in rows]
+
+
+def current_ids(book: Gradebook, subjects: list[str] | None, typed: Iterable[str]) -> dict[str, str]:
+    """Return the current ID for each typed one that another release gave to a learner, in some or all exercises."""
+    unknown = set(typed)
+    if not unknown or unknown <= book.learners(values.RESULT, subjects):
+        return {}
+    results = [one.result for one in book.all(values.RESULT, subjects).values()]
+    ids = {key.item: current for key, current in book.all(values.ALIAS).items()} | other_ids(named_in(results))
+    own = {one.student.casefold() for one in results}
+    return {one: ids[same_id(one)] for one in unknown if same_id(one) in ids and one.casefold() not in own}

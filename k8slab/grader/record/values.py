@@ -150,6 +150,7 @@ class Published(Struct):
 # Each comment names the parts of the kind's key.
 LEARNER = Kind("learner", str)  # learner; the value is the name
 ALIAS = Kind("alias", str)  # item: an ID of an earlier release; the value is the current ID
+REPOSITORY = Kind("repository", str)  # exercise, item: its name; the value is the ID, which outlasts the result
 EXERCISE = Kind("exercise", Outline)  # exercise
 ASSIGNMENT = Kind("assignment", Definition)  # assignment
 EXTENSION = Kind("extension", Terms)  # assignment, learner

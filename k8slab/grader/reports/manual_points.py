@@ -67,6 +67,8 @@ class ByHand:
         self._stored = list(entries)
         self._used: set[Entry] = set()
         self._warnings = set(warnings)
+        #: The notice on each row whose ID was replaced.
+        self._renamed: dict[Entry, str] = {}
 
     @classmethod
     def read(cls, grades: Path, unlimited: bool = False, before_penalty: bool = False) -> ByHand:
@@ -92,9 +94,9 @@ class ByHand:
         """Let the rows with an ID of an earlier release count. ``ids`` has the current ID by `same_id` of that one."""
         for number, row in enumerate(self.entries):
             if new := ids.get(same_id(row.student)):
+                self.entries[number] = renamed = row._replace(student=new)
                 if not is_same_login(new, row.student):
-                    self._warnings.add(f"{row.place}: {row.student} was read as {new}; change the row to that ID")
-                self.entries[number] = row._replace(student=new)
+                    self._renamed[renamed] = f"{row.place}: {row.student} was read as {new}; change the row to that ID"
 
     def leave_out(self, rows: Collection[Entry]) -> None:
         """Ignore the rows that are for other batches."""
@@ -184,7 +186,8 @@ class ByHand:
             for one in self._entries
             if one not in self._used
         ]
-        return sorted(self._warnings) + unused
+        renamed = (self._renamed[one] for one in self._entries if one in self._renamed)
+        return sorted({*self._warnings, *renamed}) + unused
 
 
 def entries_in(sheet: Sheet) -> list[Entry]:

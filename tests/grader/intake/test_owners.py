@@ -2,7 +2,6 @@
 
 import pytest
 
-from k8slab.grader import earlier_ids
 from tests.grader.intake.test_systems import NOTEBOOK, collect
 from tests.grader.repository.samples import JOB, POD, below, write, zipped
 
@@ -48,11 +47,9 @@ def test_clones_that_would_share_an_id_keep_their_names(tmp_path, names):
     assert [one.id for one in found] == [*names, "zoe"] and "keeps its whole name" in found.warnings[0]
 
 
-def test_the_folder_name_that_the_warning_suggests_gives_the_logins(tmp_path):
-    (warning,) = earlier_ids.common_prefix(read(tmp_path, clones("lab2-shop-ada", "lab2-shop-bo")))
-    assert "`lab2-shop-submissions`" in warning
-    renamed = (tmp_path / "in").rename(tmp_path / "lab2-shop-submissions")
-    assert [one.id for one in collect(tmp_path, renamed)] == ["ada", "bo"]
+def test_a_folder_of_manifests_shows_a_project_unless_another_folder_has_the_same_answer(tmp_path):
+    assert ids(tmp_path, {"k8s/job.yaml": JOB, "monitoring/pod.yaml": POD}) == ["in"]
+    assert ids(tmp_path / "b", {"k8s/job.yaml": JOB, "ada/job.yaml": JOB}) == ["ada", "k8s"]
 
 
 @pytest.mark.parametrize("learners", [["ada"], ["ada", "bo"]])

@@ -1,4 +1,4 @@
-"""Seeded classes: nobody's ID or grade depends on the others, and no file vanishes."""
+"""Seeded classes: the usual names give IDs and grades that do not depend on the others, and no file vanishes."""
 
 import html
 import json
@@ -7,7 +7,7 @@ import random
 import pytest
 
 from k8slab.course.structure.release import read_exercise, release_notebook
-from k8slab.grader import earlier_ids, intake
+from k8slab.grader import earlier_ids, intake, repository_ids
 from k8slab.grader.batch import grade_folder
 from k8slab.grader.checks.rubric import public_rubric
 from k8slab.grader.gradebook import ClassList, enrol
@@ -147,12 +147,11 @@ def test_a_clone_with_an_unusual_prefix_gets_its_login_from_the_roster_or_the_st
     files = {f"in/my-shop-{login}/{name}": JOB for login in ("ada", "bo-ada") for name in (".git", "job.yaml")}
     write(tmp_path, files | {"roster.csv": "login\nada\nbo-ada\n"})
     rostered, regraded = collect(tmp_path, tmp_path / "in"), collect(tmp_path, tmp_path / "in")
-    assert "`my-shop-submissions`" in earlier_ids.common_prefix(rostered)[0]
     enrol(rostered, ClassList([tmp_path / "roster.csv"]))
     stored = [
         Result(exercise="", learner="", verdict="", student=one.student, origin=one.origin)
         for one in intake.submissions(rostered)
     ]
-    earlier_ids.keep_for_repositories(regraded, stored)
+    repository_ids.assign(regraded, repository_ids.named_in(stored), lambda one: False)
     renamed = collect(tmp_path, (tmp_path / "in").rename(tmp_path / "my-shop-submissions"))
     assert [one.id for one in (*rostered, *regraded, *renamed)] == ["ada", "bo-ada"] * 3
