@@ -17,6 +17,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple, Protocol, Self
 from k8slab.analysis.behaviour import requests
 from k8slab.analysis.fields import field
 from k8slab.analysis.findings import Finding, waiting
+from k8slab.analysis.forks import internal_fork
 from k8slab.analysis.graph import Key, key_of, read_graph
 from k8slab.analysis.secret_masking import SecretMask
 from k8slab.api import timestamps
@@ -455,7 +456,7 @@ class Observer:
     @cached_property
     def _scratch(self) -> Subject | None:
         try:
-            return self._lab.fork()
+            return internal_fork(self._lab)
         except K8sLabError:
             return None
 

@@ -11,6 +11,7 @@ from typing import Any, NamedTuple
 from k8slab.analysis.behaviour.requests import stop_loads
 from k8slab.analysis.behaviour.table import CALL, Table
 from k8slab.analysis.findings import EXPECTED, Finding, Fix, problems
+from k8slab.analysis.forks import internal_fork
 from k8slab.analysis.graph import Key, key_of, named_by
 from k8slab.analysis.observer import RECENT, REJECTION, Observer, Subject, run
 from k8slab.analysis.side_effects import changed_objects, failures_after_restart, lost_data, side_effects
@@ -99,7 +100,7 @@ class Trials:
 
     def _fork(self, finding: Finding) -> Subject:
         """Fork the lab. Its loads are stopped to save time, unless the symptom needs them."""
-        fork = self._lab.fork()
+        fork = internal_fork(self._lab)
         if not finding.under_load:
             stop_loads(fork)
         return fork

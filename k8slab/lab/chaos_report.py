@@ -6,6 +6,7 @@ from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING, Any
 
 from k8slab.analysis.findings import Diagnosis
+from k8slab.analysis.forks import internal_fork
 from k8slab.analysis.graph import Key
 from k8slab.analysis.observer import Subject
 from k8slab.chaos import coverage
@@ -55,7 +56,10 @@ def run_chaos(
 ) -> ChaosReport:
     """Run the experiments, and with ``fixes`` again with all fixes. ``notes`` are further assumptions."""
     with lab.lock, seldom():
-        suite, may_advise = prepared(lab, options), lab._help.advice(True, False)
+        # The report opens a run by replaying its journal, so only the user's own functions can show a fork.
+        has_functions = options.check is not None or any(options.experiments.values())
+        suite = prepared(lab if has_functions else internal_fork(lab), options)
+        may_advise = lab._help.advice(True, False)
         app, fixes = suite.app, fixes and may_advise
         if app.obstacle:
             found = lab._help.diagnose(app.original, None, options.namespace, fixes) if may_advise else None

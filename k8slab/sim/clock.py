@@ -77,12 +77,14 @@ class Clock:
         self._sampler: Callable[[int, int], object] | None = None
         self._sample_at = inf
 
-    def sample_with(self, sampler: Callable[[int, int], object]) -> None:
+    def sample_with(self, sampler: Callable[[int, int], object] | None) -> None:
         """Call ``sampler(second, until)`` whenever time is about to pass a whole second and go on to ``until``.
 
         No timer fires between the two times. Unlike a timer, a sampler does not affect the order of events.
+        None removes the sampler.
         """
-        self._sampler, self._sample_at = sampler, _whole_second(self.now)
+        self._sampler = sampler
+        self._sample_at = inf if sampler is None else _whole_second(self.now)
 
     def _sample(self, until: int) -> None:
         # The time is already past the second that was due if a callback has called `glide`.

@@ -150,6 +150,11 @@ class UsageHistory:
 
     # -- recording ----------------------------------------------------------------------------------------------------
 
+    def stop(self) -> None:
+        """Stop recording, also in later forks. The past usage becomes unknown, and the present is still measured."""
+        self._cluster.clock.sample_with(None)
+        self._series.clear()
+
     def sample(self, time: int, until: int) -> None:
         """Record the usage from the whole second ``time`` until just before ``until``, while no timer fires."""
         cluster = self._cluster

@@ -10,8 +10,10 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.analysis.behaviour.differences import differences
 from k8slab.analysis.behaviour.requests import stop_loads
+from k8slab.analysis.forks import internal_fork
 from k8slab.api.codec import encode_json
 from k8slab.cluster.cluster import enter
+from k8slab.cluster.faults.names import is_file_record
 from k8slab.course.incidents import users
 from k8slab.course.incidents.commands import CommandLog
 from k8slab.course.incidents.plan import Plan
@@ -96,7 +98,7 @@ class _Meter:
         """Replay one learner action, and return its effect on users as if no further action followed."""
         action = self._actions[index]
         _advance(lab, action.entries[0].time)
-        before = lab.fork() if index in self._measured else None
+        before = internal_fork(lab) if index in self._measured else None
         changes = [change for entry in action.entries for change in _replayed(lab, entry)]
         # `systemctl start` is journalled as a stop and a start, even if the service was not running.
         changes = [one for one, later in pairwise([*changes, ""]) if later != one.replace("stopped", "started", 1)]
@@ -104,7 +106,7 @@ class _Meter:
         if before is None:
             return effect
         self._states = self._states or [State(before.fork(), self._plan)]
-        old, after = self._states[-1], lab.fork()
+        old, after = self._states[-1], internal_fork(lab)
         lost = self._lost(after) - self._lost(before.fork()) if old.works else 0
         self._states.append(State(after, self._plan))
         verdict, reason = _judged(old, self._states[-1], lost)
@@ -264,7 +266,8 @@ def _is_outside_api(entry: Entry) -> bool:
     """Return whether an entry changes a node or an image. Scratch files do not count."""
     if entry.kind == "image" and "node" in entry.data:  # A build changes nothing until its image leaves Docker.
         return entry.data["verb"] in ("publish", "load")
-    return entry.kind in ("fault", "image") and not _path(entry).startswith(("/root", "/tmp", "/run"))
+    is_scratch = _path(entry).startswith(("/root", "/tmp", "/run")) or is_file_record(entry)
+    return entry.kind in ("fault", "image") and not is_scratch
 
 
 def is_change(entry: Entry) -> bool:

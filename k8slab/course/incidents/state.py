@@ -6,6 +6,7 @@ import contextlib
 from functools import cached_property
 from typing import TYPE_CHECKING
 
+from k8slab.analysis.forks import internal_fork
 from k8slab.course.checks.task import type_lines
 from k8slab.course.incidents import users
 from k8slab.course.incidents.plan import Plan
@@ -33,7 +34,7 @@ class State:
     @cached_property
     def works_with_new_pods(self) -> bool:
         """Whether the application works after its Pods are replaced."""
-        lab = self._lab.fork()
+        lab = internal_fork(self._lab)
         return users.replace_pods(lab, self._plan.values) and State(lab, self._plan).works
 
     @cached_property
@@ -45,7 +46,7 @@ class State:
         choices = [(1, repair) for repair in repairs] + ([(2, self._plan.solution)] if len(repairs) > 1 else [])
         context = f"kubectl config set-context --current --namespace={self._plan.values['namespace']}"
         for number, repair in choices:
-            lab = self._lab.fork()
+            lab = internal_fork(self._lab)
             with contextlib.suppress(K8sLabError):
                 type_lines(lab, f"{context}\n{repair}")
             if State(lab, self._plan).works:
