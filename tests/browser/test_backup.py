@@ -208,7 +208,6 @@ def patched(data, offset, form, value):
     return bytes(data)
 
 
-@pytest.mark.thorough
 def test_bad_zips_are_refused_and_change_nothing(page, root):
     good = {PODS: edited(root / PODS, "mine"), "new/folder/notes.txt": "x" * 100_000}
     before = snapshot(root.parent)
@@ -235,7 +234,6 @@ def test_bad_zips_are_refused_and_change_nothing(page, root):
         assert {**after, f"course/{PODS}": ""} == {**before, f"course/{PODS}": ""}
 
 
-@pytest.mark.thorough
 def test_a_notebook_in_another_tab_is_saved_and_never_replaced(page, root):
     name = "notes.ipynb"  # unlike a lesson, it is not saved after each change
     write_notebook(root / name, "saved")

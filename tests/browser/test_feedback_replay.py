@@ -42,7 +42,6 @@ def expect_replay(page):
     expect(page.locator(".k8slab-view")).to_contain_text("2 of 3 nodes Ready")
 
 
-@pytest.mark.thorough
 def test_a_learner_replays_a_failed_check_from_a_folder(tab, graded):
     tab.goto((graded[0] / "feedback/ada.html").as_uri())
     tab.get_by_role("link", name="Replay this check").click()
@@ -87,7 +86,6 @@ def test_a_page_that_holds_its_replay_downloads_it(tab, graded, tmp_path):
     expect_replay(tab)
 
 
-@pytest.mark.thorough
 def test_the_gradebook_plays_a_replay_in_a_sandbox(tab, graded, tmp_path):
     with served(shutil.copytree(graded[0], tmp_path / "grades")) as url:
         tab.goto(url + "preview?name=web&learner=ada")
@@ -96,7 +94,6 @@ def test_the_gradebook_plays_a_replay_in_a_sandbox(tab, graded, tmp_path):
         assert tab.evaluate("window.origin") == "null"
 
 
-@pytest.mark.thorough
 @pytest.mark.skipif(not real_hub.IS_INSTALLED, reason=real_hub.MISSING)
 def test_a_hub_plays_an_uploaded_recording_in_a_sandbox(chromium, graded, tmp_path):
     hub, feedback = RealHub(tmp_path), graded[0] / "feedback"

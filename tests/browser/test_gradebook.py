@@ -96,7 +96,6 @@ class Instructor:
         return [row[title] for row in csv.DictReader(io.StringIO(self.download(file).decode("utf-8-sig")))]
 
 
-@pytest.mark.thorough
 def test_two_assignments_with_moodles_downloads(chromium, tmp_path):
     (tmp_path / "grading").mkdir()
     (tmp_path / "grading/course.toml").write_text(CRITERION)

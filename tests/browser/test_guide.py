@@ -49,7 +49,6 @@ def text_on_page(page):
     return page.locator(".jp-Notebook").inner_text()
 
 
-@pytest.mark.thorough
 def test_a_beginner_takes_the_first_lesson(open_lesson, course):
     notebook, learner = open_lesson(FIRST)
     page, keyboard = notebook.page, notebook.page.keyboard
@@ -190,7 +189,6 @@ def test_a_stage_has_its_task_beside_its_code(open_lesson):
         expect(part).to_be_in_viewport()
 
 
-@pytest.mark.thorough
 def test_an_exercise_opens_with_its_task(open_lesson):
     page = open_lesson("keep-three")[0].page
     page.get_by_role("button", name="Start the exercise").click()

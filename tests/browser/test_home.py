@@ -51,7 +51,6 @@ def edit_a_milestones_file(page, root, shot):
     page.get_by_role("link", name="Course overview and your progress").click()
 
 
-@pytest.mark.thorough
 def test_a_learner_goes_from_home_through_a_lesson_and_back(chromium, server, folder, tmp_path, shot):
     (tmp_path / "course.yaml").write_text(COURSE)
     prepare(root := folder / "home", tmp_path)

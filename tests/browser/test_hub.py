@@ -37,7 +37,6 @@ def log_in(chromium, hub, login, url):
     return page
 
 
-@pytest.mark.thorough
 def test_a_learner_hands_in_and_gets_feedback(chromium, hub, tmp_path):
     from playwright.sync_api import expect
 

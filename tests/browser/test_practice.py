@@ -22,7 +22,6 @@ def restart(page):
     expect(page.get_by_text("Starting the cluster…")).to_have_count(0, timeout=PATIENCE)
 
 
-@pytest.mark.thorough
 def test_a_displayed_incident_opens_the_workbench(chromium, server, folder, shot):
     server.dress("Light")
     write_notebook(
@@ -35,7 +34,6 @@ def test_a_displayed_incident_opens_the_workbench(chromium, server, folder, shot
     notebook.close()
 
 
-@pytest.mark.thorough
 def test_a_link_opens_an_exam_that_survives_a_restart(chromium, server, folder, shot):
     server.dress("Dark")
     path = folder / "links.ipynb"

@@ -4,8 +4,6 @@ from __future__ import annotations
 
 import json
 
-import pytest
-
 from tests.browser.jupyter import SharedNotebook, write_notebook
 
 NAMESPACES = "[each.metadata.name for each in lab.list('namespaces')]"
@@ -20,7 +18,6 @@ def wait_until_recorded(page, text):
     page.wait_for_function(f"text => ({SOURCES})().join().includes(text)", arg=text)
 
 
-@pytest.mark.thorough
 def test_actions_are_stored_replayed_after_a_restart_and_discarded_on_request(chromium, server, folder, shot):
     path = folder / "recorded.ipynb"
     write_notebook(path, "%load_ext k8slab\nlab = Lab(workers=1)", "kubectl get namespaces")

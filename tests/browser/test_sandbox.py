@@ -34,7 +34,6 @@ def open_sandbox(chromium, server, folder, request):
     assert errors == []
 
 
-@pytest.mark.thorough
 def test_the_sandbox_is_saved_in_its_folder(open_sandbox, folder, request, shot, tmp_path):
     sandbox = open_sandbox()
     sandbox.press("Start")
@@ -60,7 +59,6 @@ def test_the_sandbox_is_saved_in_its_folder(open_sandbox, folder, request, shot,
     shot(sandbox.page, "sandbox-continued")
 
 
-@pytest.mark.thorough
 def test_a_large_file_is_kept_beside_the_work_of_a_second_writer(open_sandbox, folder, request, tmp_path, shot):
     file = folder / request.node.name / "sandbox.k8slab"
     lab = Lab(workers=1)

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import pytest
-
 from k8slab.course import Alert
 from k8slab.course.lessons.short_tasks import TaskResult
 from k8slab.views.interactive import INTERACTIVE
@@ -49,7 +47,6 @@ def still_pictures(lab):
     return {name: getattr(one, "html", "") or one._repr_mimebundle_()["text/html"] for name, one in views.items()}
 
 
-@pytest.mark.thorough
 def test_no_view_changes_the_style_of_another(chromium):
     lab = build_broken_shop()
     view, stills = lab.view(), still_pictures(lab.fork())

@@ -175,7 +175,6 @@ def test_a_reload_keeps_a_half_typed_form(tab):
         assert tab.evaluate("sent.filter(one => one.fields).map(one => one.fields).join()") == "a,half typed"
 
 
-@pytest.mark.thorough
 def test_a_saved_notebook_causes_no_request(tab, counter, server, folder):
     name, notebook = f"hostile-{counter.server_port}.ipynb", "window.jupyterapp?.shell?.currentWidget"
     page = HOSTILE.replace("URL", counter.url)

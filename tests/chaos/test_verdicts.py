@@ -119,7 +119,6 @@ def test_a_file_that_a_hook_writes_is_no_data():
     assert verdict(deployed(server(container={"lifecycle": PRE_STOP | hook})))
 
 
-@pytest.mark.thorough
 def test_a_change_that_does_not_help_is_not_suggested():
     lab = deployed(proxy("return 200;"))
     lab.kubectl("delete configmap conf", echo=False)

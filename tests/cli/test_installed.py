@@ -69,7 +69,6 @@ def secrets_in(place):
     ]
 
 
-@pytest.mark.thorough
 def test_only_the_solutions_wheel_has_solutions(built):
     source, wheel, solutions = built
     assert secrets_in(source) == secrets_in(wheel) == []

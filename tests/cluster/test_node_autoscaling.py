@@ -87,7 +87,6 @@ def allow_scale_down(lab):
     lab.run("50s")
 
 
-@pytest.mark.thorough
 def test_a_node_comes_for_pending_pods_and_leaves_after_ten_minutes(lab):
     deploy(lab, "web", 2, "1500m")
     lab.run("15s")
@@ -145,7 +144,6 @@ def test_the_least_wasteful_group_that_passes_the_filters_grows():
     assert list(lab.cluster.node_groups.instances) == ["medium-1"]
 
 
-@pytest.mark.thorough
 def test_a_failed_scale_up_backs_off_for_five_minutes(lab):
     lab.cloud.fail("instances")
     deploy(lab, "web", 2, "1500m")
@@ -248,7 +246,6 @@ def test_copies_of_a_lab_continue_a_scale_up(lab, tmp_path):
     assert copies[0].list("pods") == copies[1].list("pods") == lab.list("pods")
 
 
-@pytest.mark.thorough
 def test_a_saved_state_keeps_added_and_removed_nodes(lab):
     set_flags(lab, *FAST)
     before = lab.now

@@ -211,7 +211,6 @@ def test_a_long_script_is_followed_to_its_end():
     assert (scene.log(), "Completed" in scene.kubectl("get pod p")) == ("8001\n", True)
 
 
-@pytest.mark.thorough
 def test_a_script_that_is_too_long_says_so():
     scene = Scene(container("busybox", "set -e; while :; do n=1; : $n; done"))
     scene.lab.run("1h")

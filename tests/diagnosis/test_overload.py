@@ -27,7 +27,6 @@ def test_a_cpu_limit_with_retries():
     assert "200m" in finding.sentence and "retry" in " ".join(finding.details)
 
 
-@pytest.mark.thorough
 def test_a_late_autoscaler():
     lab = late_autoscaler()
     assert lab.diagnose("hpa/shop", verify=False).findings[0].field == "spec.minReplicas"
@@ -73,7 +72,6 @@ def test_connections_that_leave_replicas_idle():
     assert "none to 2 of its 3 ready Pods" in finding.sentence
 
 
-@pytest.mark.thorough
 def test_session_affinity_that_leaves_replicas_idle():
     expect_fix(scaled_under_load(affinity="ClientIP"), "Service/shop", "spec.sessionAffinity", verified=False)
 

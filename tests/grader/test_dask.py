@@ -47,7 +47,6 @@ def scheduler(start, tmp_path):
     return address
 
 
-@pytest.mark.thorough
 def test_workers_elsewhere_give_the_same_grades(tmp_path, scheduler):
     ada = tmp_path / "in" / "ada"
     ada.mkdir(parents=True)

@@ -67,7 +67,6 @@ def test_earlier_answers_stay_where_cells_cannot_be_repeated(run):
     assert session.answers(["a", "b"]).answers == {"a": 1, "b": 2}
 
 
-@pytest.mark.thorough
 def test_waiting_has_a_limit_of_its_own(run):
     session = run("import time; time.sleep(2.5); a = 1", "time.sleep(600)")
     assert session.guilty == [(2, "timeout")]

@@ -40,7 +40,6 @@ def grades(course, *options):
     return {result.learner: result for result in read_all(course / "out")}
 
 
-@pytest.mark.thorough
 def test_each_learner_is_graded_on_their_own_incident(course):
     from k8slab.course import Incident
 
@@ -98,7 +97,6 @@ def test_an_exam_is_graded_from_the_work_and_not_from_the_claimed_result(course)
     assert f"stores the exam `{exam.cell_id}`, but yours is" in results["copier"].tests[0]["output"]
 
 
-@pytest.mark.thorough
 def test_a_class_exam_reports_its_time_and_a_refused_command(course, warm, monkeypatch, capsys):
     assert main(["exercise", "new", "midterm", "--exam", "cka"]) == 0
     table = course / "grading/course.toml"

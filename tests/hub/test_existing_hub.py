@@ -86,7 +86,6 @@ def hub(tmp_path_factory):
         yield made
 
 
-@pytest.mark.thorough
 def test_a_learner_of_the_group_gets_the_course_and_hands_in(hub):
     assert (hub.start_server("learner-01") / COPY / "start.ipynb").is_file(), hub.log()
     assert hub.request("GET", f"user/learner-01/api/contents/{COPY}/.k8slab").ok
@@ -102,7 +101,6 @@ def test_a_learner_of_the_group_gets_the_course_and_hands_in(hub):
     socket.create_server(("127.0.0.1", hub.service_port)).close()
 
 
-@pytest.mark.thorough
 def test_the_server_of_another_user_stays_unchanged(hub):
     assert list(hub.start_server("outsider").iterdir()) == []
     assert hub.request("GET", "user/outsider/k8slab/hub/home").status_code == 404

@@ -63,7 +63,6 @@ def test_a_service_without_root_hides_its_token(tmp_path):
     assert not found["has_token"]
 
 
-@pytest.mark.thorough
 @pytest.mark.skipif(not isolation.shuts_in(), reason="needs Landlock")
 def test_the_jail_works_for_the_grader(tmp_path):
     homework.hand_in(tmp_path / "work", 1)

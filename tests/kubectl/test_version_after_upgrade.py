@@ -2,8 +2,6 @@
 
 import json
 
-import pytest
-
 from k8slab import Lab
 
 CHART = (
@@ -35,7 +33,6 @@ def test_each_version_follows_its_own_upgrade():
     assert "on v1.36.5" in node.sh(CHART, echo=False).stdout
 
 
-@pytest.mark.thorough
 def test_a_saved_lab_keeps_its_versions(tmp_path):
     lab = Lab(workers=1)
     install = "apt-mark unhold kubeadm kubectl; apt-get update; apt-get install -y kubeadm kubectl"

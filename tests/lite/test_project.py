@@ -15,7 +15,6 @@ RUN_CELL = """async id => {
     await commands.execute("notebook:run-cell"); }"""
 
 
-@pytest.mark.thorough
 def test_the_editor_keeps_a_version_from_another_tab(chromium, address):
     learner = Learner(chromium, address)
     page = learner.page

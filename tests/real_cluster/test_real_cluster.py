@@ -88,7 +88,6 @@ def test_a_twin_keeps_nodes_pods_uids_and_owners(real, twin):
     assert crashing.restartCount > 4
 
 
-@pytest.mark.thorough
 def test_a_twin_answers_what_if_questions(real, twin):
     assert "Insufficient cpu" in twin.explain("pod/too-big", "shop").text
     drain = twin.fork().kubectl("drain node-a --ignore-daemonsets --timeout=20s", echo=False)

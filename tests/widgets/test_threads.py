@@ -95,7 +95,6 @@ def hurried(monkeypatch):
     sys.setswitchinterval(before)
 
 
-@pytest.mark.thorough
 def test_the_history_is_the_same_with_every_view_open(hurried):
     expected = lesson(shop())
     lab = shop()
