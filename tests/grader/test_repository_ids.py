@@ -17,7 +17,7 @@ from k8slab.grader.record import values
 from k8slab.grader.record.database import Key, open_gradebook
 from k8slab.grader.record.outcome import Outcome, store
 from k8slab.grader.regrade import regrade
-from k8slab.grader.reports.result import read_all
+from k8slab.grader.reports.result import read_all, write_all
 from k8slab.grader.repository_ids import Named
 from tests.gradebook.classes import Instructor, result
 from tests.grader.intake.test_owners import clones, read
@@ -127,6 +127,13 @@ def test_recorded_ids_stay_and_rows_with_the_other_ids_count(room, own, other):
     write(Path(), {"canvas.csv": canvas})
     assert main(["return", "grades", "canvas.csv", "--out", "back"]) == 0
     assert list(csv.reader(Path("back/canvas.csv").read_text().splitlines()))[-1][-1] == "5"
+
+
+def test_an_import_drops_the_learner_whom_a_row_with_the_other_id_has_added(room):
+    results = [result(name, 10, origin=Origin(place=f"{name}/job.yaml")) for name in ("shop-ada", "shop-bo")]
+    write(Path("grades"), {"by-hand.csv": f"{HEADER},ada,,-1,\n"})
+    write_all([*results, result("ada", 0, verdict="not-submitted")], Path("grades"))
+    assert instructor().marks() == {"shop-ada": "9 unpublished", "shop-bo": "10 unpublished"}
 
 
 def test_an_id_outlasts_its_upload_on_the_pages(room):

@@ -29,8 +29,9 @@ from k8slab.grader.record.standings import Standings
 from k8slab.grader.record.values import Automatic, Details
 from k8slab.grader.reports import overview, replays
 from k8slab.grader.reports.result import NOT_SUBMITTED, UNDECIDED, Result, lab_file, who
+from k8slab.grader.repository_ids import named_in, other_ids
 from k8slab.grader.sources import open_sources
-from k8slab.grader.submission import as_id
+from k8slab.grader.submission import as_id, same_id
 from k8slab.i18n import language_code
 
 _CHECK = re.compile(r'^<article class="(?:passed|failed)">$', re.MULTILINE)
@@ -59,7 +60,9 @@ def _import(book: Gradebook, batch: Path, results: list[Result]) -> None:
     counted = {Key(one.exercise, one.student): one for one in sorted(results, key=lambda one: one.rank) if one.exercise}
     parts = [one for one in counted.values() if not one.parts]
     outcome = Outcome(exercises=sorted({one.exercise for one in parts}), learners=_missing(batch), files=files)
-    outcome.learners |= {one.student: one.origin.name for one in results}
+    # A row of manual points with a repository's other ID has given the batch a learner who does not exist.
+    others = other_ids(named_in(results))
+    outcome.learners |= {one.student: one.origin.name for one in results if same_id(one.student) not in others}
     newer = earlier_batches.replaced_in(batch)
     for one in (one for one in parts if one.verdict != NOT_SUBMITTED and (one.exercise, one.student) not in newer):
         details = files.add(msgspec.json.encode(_details(batch, one, files)))
