@@ -1,4 +1,4 @@
-"""Masking of Secrets' values in the output of containers that a diagnosis quotes."""
+"""Masking of the output of containers: of the Secrets' values in it for a diagnosis, and of all of it for an export."""
 
 from __future__ import annotations
 
@@ -25,6 +25,27 @@ _CONTAINER_OUTPUT = re.compile(
     r"|(?<=, message: )[^\n]*",
     re.DOTALL,
 )
+#: The results of probes that the kubelet words itself. Any other result is the output of the probe's command.
+_KUBELET_RESULT = re.compile(
+    r'HTTP probe failed with statuscode: \d+|Get "[^"\s]+": [\w .:/()-]+|dial tcp[ :][\w .:/-]+|command timed out'
+    r'|service unhealthy \(responded with "\w+"\)|timeout: (?:failed to connect service|health rpc) .+'
+    r"|error: this server does not implement the grpc .+|rpc error: .+ executable file not found in \$PATH"
+)
+_PROBE_RESULT = re.compile(r"((?:Liveness|Readiness|Startup) probe \w[\w ]*: )(.+)", re.DOTALL)
+_HOOK_RESULT = re.compile(r"(command )'.*'( exited with \d+).*|(, message: ).+", re.DOTALL)
+
+
+def without_output(message: str) -> str:
+    """Return the message of an Event or a status without what a probe's or a hook's command has printed.
+
+    >>> without_output("Liveness probe failed: no disk"), without_output("command 'ls a' exited with 2, message: no a")
+    ('Liveness probe failed: [REDACTED]', 'command [REDACTED] exited with 2')
+    """
+    if probe := _PROBE_RESULT.search(message):
+        own = _KUBELET_RESULT.match(probe[2])
+        kept = own[0] if own else ""
+        return message if kept == probe[2] else message[: probe.end(1)] + f"{kept} {MASK}".lstrip()
+    return _HOOK_RESULT.sub(lambda found: f"{found[1] or found[3]}{MASK}{found[2] or ''}", message)
 
 
 class SecretMask:

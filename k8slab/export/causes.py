@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
 from k8slab.cluster.causes import shared_cause_graph
+from k8slab.export.findings import PublicFindings
 from k8slab.export.moment import Moment, inputs_of
 from k8slab.export.objects import target_of
 from k8slab.views.causes import step_of
@@ -37,29 +38,31 @@ def recorded_causes(cluster: Cluster, keys: Mapping[str, str], end: Moment, mask
     }
     revisions = [revision for each in own.values() for revision in each]
     graph = shared_cause_graph(cluster.history, revisions, inputs_of(cluster)[: end.inputs])
+    graph.remove_nodes_from([revision for revision, key in graph.nodes(data="key") if not mask.scope.includes_key(key)])
     writes = {}
     for revision, data in graph.nodes(data=True):
-        step = step_of(revision, data, tuple(graph.predecessors(revision)))
-        texts = [actor_label(step.actor), step.title, mask.text(step.detail), mask.text(step.why)]
+        quoting = {name: mask.text(data[name]) for name in ("summary", "note")}
+        step = step_of(revision, data | quoting, tuple(graph.predecessors(revision)))
+        texts = [mask.scope.text(actor_label(step.actor)), mask.scope.text(step.title), step.detail, step.why]
         writes[revision] = [step.time, LANES[lane_of(step.actor)], *texts, step.causes]
     return {"own": own, "writes": writes}
 
 
-def present_problems(lab: Lab) -> dict[str, list[str]]:
+def present_problems(lab: Lab, namespace: str = "") -> dict[str, list[str]]:
     """Return the causes of each broken object as HTML, if the help policy shows them. The rules have no past."""
     diagnosis = lab._help.find(lab) if lab.hints_enabled else None
     if diagnosis is None or not diagnosis.findings:
         return {}
     found: dict[str, list[Finding]] = defaultdict(list)
-    for finding in diagnosis.findings:
+    public = PublicFindings(lab.cluster, namespace)
+    for finding in public(diagnosis.findings):
         for key in dict.fromkeys((finding.key, *finding.affected)):
             found[target_of(key.kind, key.namespace, key.name)].append(finding)
     snapshot = lab.cluster.snapshot()
     # A finding names a workload, but a reader clicks its Pods.
-    pods = (pod.metadata for pod in snapshot.list("pods") if pod_state(pod)[0] not in (RUNNING, SUCCEEDED))
+    pods = (pod.metadata for pod in snapshot.list("pods", namespace) if pod_state(pod)[0] not in (RUNNING, SUCCEEDED))
     targets = dict.fromkeys((*found, *(target_of("Pod", one.namespace, one.name) for one in pods)))
-    for target in sorted(targets, key=lambda one: (not one.startswith("node/"), "/kube-system/" in one))[
-        :MAX_DIAGNOSED
-    ]:
-        found[target] = lab._present_causes(find_object(snapshot, target))
+    ranked = sorted(targets, key=lambda one: (not one.startswith("node/"), "/kube-system/" in one))
+    for target in ranked[:MAX_DIAGNOSED]:
+        found[target] = public(lab._present_causes(find_object(snapshot, target)))
     return {target: [prose(text) for text in cause_lines(findings)] for target, findings in found.items() if findings}

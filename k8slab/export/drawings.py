@@ -7,6 +7,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
+from k8slab.export.findings import PublicFindings
+from k8slab.export.masking import drawn_texts, mapped
 from k8slab.export.moment import Moment, changes_between
 from k8slab.export.options import ExportError
 from k8slab.views.interactive import CHOICES, INTERACTIVE, ViewInput, draw_mode
@@ -16,6 +18,7 @@ from k8slab.widgets.options import BOARD, DIAGRAMS, OWNERS
 
 if TYPE_CHECKING:
     from k8slab.export.masking import ReplayMask
+    from k8slab.export.namespace import Scope
     from k8slab.lab import Lab
     from k8slab.views.display import Display
 
@@ -46,7 +49,9 @@ class Drawer:
     def picture(self, past: int | None) -> Display:
         """Draw an interactive mode at a past lab time, or with None in the present."""
         traits = {name: self._options[name] for name in (*CHOICES, "namespace", "system", "theme")}
-        return draw_mode(self._mode, ViewInput(self._lab, past, width=WIDTH, memory=self._memory, **traits))
+        public = PublicFindings(self._lab.cluster, self._options["namespace"])
+        view = ViewInput(self._lab, past, width=WIDTH, memory=self._memory, public_findings=public, **traits)
+        return draw_mode(self._mode, view)
 
     def draw(self, past: int | None) -> Drawing | None:
         """Return the message that shows the mode, or None for the board."""
@@ -87,7 +92,16 @@ def drawings_over_time(lab: Lab, options: Mapping[str, Any], start: Moment, end:
     return found
 
 
+def mentions_other(drawing: Drawing, scope: Scope) -> bool:
+    """Return whether a drawing names a namespace that is not exported, or one of its objects."""
+    texts = [text for key in ("html", "lanes") for text in drawn_texts(drawing.get(key, ""))]
+    mapped([drawing.get("diagram"), drawing.get("flights")], texts.append)
+    return any(map(scope.mentions_other, texts))
+
+
 def masked(drawing: Drawing, mask: ReplayMask) -> Drawing:
-    """Return a drawing without Secrets' values."""
+    """Return a drawing whose texts have passed the mask."""
     html = {key: mask.html(drawing[key]) for key in ("html", "lanes") if key in drawing}
+    if "flights" in drawing:
+        drawing = drawing | {"flights": [one | {"title": mask.request(one["title"])} for one in drawing["flights"]]}
     return drawing | html | {key: mask.data(drawing[key]) for key in ("diagram", "flights") if key in drawing}

@@ -4,19 +4,33 @@ from __future__ import annotations
 
 from collections import deque
 from collections.abc import Iterable
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
+from msgspec.structs import replace
+
+from k8slab.api.core_v1 import PodStatus
+from k8slab.api.meta_v1 import ObjectMeta
+from k8slab.export.namespace import is_within
+from k8slab.views.board.pod_index import Roster
 from k8slab.widgets.feed import NODES, PODS, Feed
 from k8slab.widgets.message import Frame, Message
 
 if TYPE_CHECKING:
+    from k8slab.cluster.cluster import Cluster
     from k8slab.etcd.store import Event
     from k8slab.export.moment import Moment
     from k8slab.sim.journal import Entry
 
 
 class RecordedFeed(Feed):
-    """A feed that starts at any moment, and is given its changes instead of following the present."""
+    """A feed that starts at any moment, and is given its changes instead of following the present.
+
+    With a ``namespace``, the Pods of the others are anonymous. They stay, because their requests fill the nodes' bars.
+    """
+
+    def __init__(self, cluster: Cluster, namespace: str = "") -> None:
+        super().__init__(cluster)
+        self._namespace = namespace
 
     def begin(self, moment: Moment, earlier: Iterable[Entry]) -> list[Message]:
         """Return the snapshot of a moment. The ``earlier`` inputs tell which nodes were powered off."""
@@ -41,3 +55,26 @@ class RecordedFeed(Feed):
             self._take_fault(out, fault)
         out.at(end)
         return [self._delta(out, known, end)]
+
+    def _recorded(self, pod: Any) -> Any:
+        """Return what is recorded of a Pod."""
+        if is_within(pod.metadata.namespace, self._namespace):
+            return pod
+        status = PodStatus(phase=pod.status and pod.status.phase)
+        return pod.replace(metadata=ObjectMeta(name="", namespace=""), status=status)
+
+    def _roster_at(self, revision: int) -> tuple[int, list[str], Roster]:
+        found = self._cluster.store.range(PODS, revision=revision)
+        return revision, [kv.key for kv in found], Roster([self._recorded(kv.value) for kv in found], self._requests)
+
+    def _take_pod(self, out: Frame, event: Any) -> None:
+        if event.kv.value is not None and (pod := self._recorded(event.kv.value)) is not event.kv.value:
+            event = replace(event, kv=replace(event.kv, value=pod))
+        super()._take_pod(out, event)
+
+    def _message(self, kind: str, buffers: list[Any], extra: dict[str, Any]) -> Message:
+        message = super()._message(kind, buffers, extra)
+        if usage := message.content.get("usage"):
+            pods = usage["overloaded"].items()
+            usage["overloaded"] = {pod: rows for pod, rows in pods if is_within(pod.split("/")[0], self._namespace)}
+        return message

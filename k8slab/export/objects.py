@@ -41,10 +41,10 @@ class ObjectHistory:
         keys: Each object's key in the store.
     """
 
-    def __init__(self, cluster: Cluster, namespace: str, mask: ReplayMask, about: Callable[[str], str] | None) -> None:
+    def __init__(self, cluster: Cluster, mask: ReplayMask, about: Callable[[str], str] | None) -> None:
         self.cards: dict[str, list[tuple[int, int, Card | None]]] = {}
         self.keys: dict[str, str] = {}
-        self._cluster, self._namespace, self._mask, self._about = cluster, namespace, mask, about
+        self._cluster, self._mask, self._about = cluster, mask, about
         self._objects: dict[str, Any] = {}
         self._latest: dict[str, Any] = {}  # also the last version of each deleted object
         self._events: dict[str, _Events] = defaultdict(_Events)
@@ -52,10 +52,6 @@ class ObjectHistory:
         for kind, (resource, _) in SELECTABLE.items():
             with suppress(NoMatch):  # The Gateway API may not be installed.
                 self._kinds[storage_prefix(cluster.server.scheme.resource(resource))] = kind
-
-    def includes(self, namespace: str | None) -> bool:
-        """Return whether a namespace's objects are recorded. Those without a namespace always are."""
-        return not self._namespace or namespace in (None, "", self._namespace)
 
     def versions_at(self, moment: Moment) -> list[KeyValue]:
         """Return the objects and Events that exist at a moment."""
@@ -89,8 +85,9 @@ class ObjectHistory:
         return found
 
     def _is_recorded(self, obj: Any) -> bool:
-        about = getattr(obj, "involvedObject", None) or getattr(obj, "metadata", None)
-        return about is not None and self.includes(about.namespace)
+        if getattr(obj, "involvedObject", None):
+            return self._mask.scope.includes_event(obj)
+        return hasattr(obj, "metadata") and self._mask.scope.includes(obj.metadata.namespace)
 
     def _take(self, key: str, value: Any, before: Any) -> str:
         """Remember a key's new value, and return the target of the object whose summary it affects, or ""."""

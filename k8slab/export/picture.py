@@ -41,6 +41,6 @@ def picture_svg(lab: Lab, start: str | float | None = None, end: str | float | N
             shown = Drawer(lab, options).picture(past)
             if not shown.svg:
                 raise ExportError(shown.text)
-            return ReplayMask(lab.cluster).html(shown.svg)
+            return ReplayMask(lab.cluster, namespace).html(shown.svg)
         board = board_model(lab.cluster.snapshot(past), [namespace] if namespace else None, "", options["system"])
         return board_svg(board, options["theme"])

@@ -11,7 +11,6 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.export.causes import recorded_causes
 from k8slab.export.frames import RecordedFeed
-from k8slab.export.masking import ReplayMask
 from k8slab.export.moment import Moment, changes_between, inputs_of
 from k8slab.export.objects import ObjectHistory
 from k8slab.export.options import ExportError
@@ -21,6 +20,7 @@ from k8slab.widgets.marks import Mark, event_mark, input_mark
 
 if TYPE_CHECKING:
     from k8slab.etcd.store import Event
+    from k8slab.export.masking import ReplayMask
     from k8slab.lab import Lab
     from k8slab.widgets.message import Message
 
@@ -34,18 +34,18 @@ Part = dict[str, Any]
 class Recorder:
     """Records a lab's history from a moment on, part by part. The caller holds the lab's lock.
 
-    With a ``namespace``, the details and Events of other namespaces are left out.
+    The ``mask`` decides which namespaces are recorded.
     """
 
-    def __init__(self, lab: Lab, start: Moment, namespace: str = "") -> None:
+    def __init__(self, lab: Lab, start: Moment, mask: ReplayMask) -> None:
         self._lab, self._cluster = lab, lab.cluster
         self._start = self._end = start
         self._inputs = inputs_of(lab.cluster)
-        self._feed = RecordedFeed(lab.cluster)
-        self.mask = ReplayMask(lab.cluster)
+        self._feed = RecordedFeed(lab.cluster, mask.scope.namespace)
+        self.mask = mask
         # The lab's descriptions of simulated images do not apply to a real cluster.
         about = None if hasattr(lab, "_mirror_state") else lab.images.about
-        self._objects = ObjectHistory(lab.cluster, namespace, self.mask, about)
+        self._objects = ObjectHistory(lab.cluster, mask, about)
 
     def check_size(self, end: Moment, limit: int = MAX_CHANGES) -> None:
         """Raise ExportError if a recording up to a moment would be too large."""
@@ -99,14 +99,18 @@ class Recorder:
             (time, event.replace(message=self.mask.text(event.message or "")))
             for time, event in written
             if getattr(event, "reason", None) and event.involvedObject
-            if self._objects.includes(event.involvedObject.namespace)
+            if self.mask.scope.includes_event(event)
         ]
 
     def _marks(self, inputs: Iterable[Any], events: Iterable[tuple[int, Any]]) -> list[Mark]:
         # The inputs of an incident or an exam include the cause, and a file cannot hide a tooltip.
-        marks = self._lab._help.advice([*map(input_mark, inputs)], [])
-        marks += [event_mark(time, event) for time, event in events]
-        return sorted(filter(None, marks), key=lambda mark: mark.time)
+        shown = filter(self.mask.scope.includes_input, self._lab._help.advice(inputs, []))
+        marks = [
+            mark._replace(text=self.mask.text(mark.text), label=self.mask.text(mark.label))
+            for mark in filter(None, map(input_mark, shown))
+        ]
+        marks += filter(None, (event_mark(time, event) for time, event in events))
+        return sorted(marks, key=lambda mark: mark.time)
 
     def _part(self, messages: Sequence[Message], events: Iterable[tuple[int, Any]], marks: list[Mark]) -> Part:
         return {

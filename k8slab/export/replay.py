@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.export.causes import present_problems
 from k8slab.export.drawings import drawings_over_time, masked
+from k8slab.export.masking import ReplayMask
 from k8slab.export.moment import moment_at
 from k8slab.export.options import ExportError, board_options, check_namespace, check_time, time_range
 from k8slab.export.page import page_html
@@ -37,11 +38,11 @@ def replay_page(
         first, last = (moment_at(cluster, time) for time in time_range(cluster, start, end))
         check_namespace(lab.cluster, options["namespace"])
         check_time(options["time"], first.time, last.time)
-        recorder = Recorder(lab, first, options["namespace"])
+        recorder = Recorder(lab, first, ReplayMask(cluster, options["namespace"]))
         recorder.check_size(last, limit)
         drawings = drawings_over_time(lab, options, first, last)
         parts = [recorder.begin(), recorder.advance(last)]
-        problems = present_problems(lab) if last.time == cluster.clock.now else {}
+        problems = present_problems(lab, options["namespace"]) if last.time == cluster.clock.now else {}
         parts[-1]["problems"] = recorder.problems(problems)
         recording = {
             "parts": parts,

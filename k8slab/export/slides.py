@@ -4,20 +4,24 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.export.causes import present_problems
-from k8slab.export.drawings import Drawer, Drawing, masked
+from k8slab.export.commands import output_within
+from k8slab.export.drawings import RECORDED_MODES, Drawer, Drawing, masked, mentions_other
+from k8slab.export.masking import ReplayMask, mapped
 from k8slab.export.moment import Moment, moment_at
-from k8slab.export.options import ExportError, board_options
+from k8slab.export.options import ExportError, board_options, check_namespace
 from k8slab.export.page import page_html
 from k8slab.export.recording import Recorder
 from k8slab.i18n import translate
+from k8slab.kubectl import seen_secrets
+from k8slab.terminal.typed_paths import commands
 
 if TYPE_CHECKING:
-    from k8slab.export.masking import ReplayMask
     from k8slab.lab import Lab
     from k8slab.lab.scenario import Page, Performance, Scenario
 
@@ -33,6 +37,8 @@ class _Slide(NamedTuple):
     view: dict[str, Any]
     drawings: list[Drawing]
     problems: dict[str, list[str]]
+    #: kubectl's default namespace before each command of the step, and after the last one.
+    contexts: list[str]
 
 
 def scenario_page(scenario: str | Path, title: str = "", **options: Any) -> str:
@@ -50,32 +56,58 @@ def scenario_page(scenario: str | Path, title: str = "", **options: Any) -> str:
 def slides_page(lab: Lab, scenario: Scenario, title: str = "", **options: Any) -> str:
     """Play a scenario in a lab, and return the HTML page of its slides."""
     from k8slab.lab.scenario import Performance
-    from k8slab.widgets.present import plain
 
     if options.keys() - set(_OPTIONS):
         known = ", ".join(("title", *_OPTIONS))
         raise ExportError(f"a scenario's replay takes only the options {known}: its steps decide the rest")
     opening = board_options(options)
     with lab.lock:
-        slides = list(_play(Performance(lab, scenario), options))
-        recorder = Recorder(lab, slides[0].end)
+        with seen_secrets.collecting() as secrets:
+            slides = list(_play(Performance(lab, scenario), options))
+        check_namespace(lab.cluster, opening["namespace"])
+        mask = ReplayMask(lab.cluster, opening["namespace"], [*secrets, *_typed_patches(slides)])
+        recorder = Recorder(lab, slides[0].end, mask)
         recorder.check_size(slides[-1].end)
         parts = [recorder.begin(), *(recorder.advance(slide.end) for slide in slides[1:])]
         for part, slide in zip(parts, slides, strict=True):
-            part["page"] = _masked_page(plain(slide.page._replace(notes="")), recorder.mask)
-            part["view"] = {name: slide.view[name] for name in ("mode", "namespace", "system", "selected")}
-            part["drawings"] = [masked(drawing, recorder.mask) for drawing in slide.drawings]
+            view, drawings = (opening, []) if _shows_other(slide, mask) else (slide.view, slide.drawings)
+            part["page"] = _masked_page(lab, slide, mask)
+            part["view"] = {name: view[name] for name in ("mode", "namespace", "system", "selected")}
+            part["drawings"] = [masked(drawing, mask) for drawing in drawings]
             part["problems"] = recorder.problems(slide.problems)
         recording = {"parts": parts, "drawings": [], "options": opening, **recorder.details()}
     return page_html(str(title) or translate(scenario.title), recording)
 
 
-def _masked_page(page: dict[str, Any], mask: ReplayMask) -> dict[str, Any]:
-    """Return a slide without Secrets' values. A masked output loses its highlights, whose positions no longer fit."""
-    lines = [
-        (command, output, spans if mask.text(output) == output else []) for command, output, spans in page["lines"]
-    ]
-    return mask.data({**page, "lines": lines})
+def _typed_patches(slides: list[_Slide]) -> Iterator[str]:
+    """Yield the JSON and YAML in the commands about Secrets. kubectl drops a patch whose object it cannot find."""
+    for line in (line.command for slide in slides for line in slide.page.lines if "secret" in line.command.lower()):
+        words = (word for command in commands(line, {}, {}) for word in command)
+        yield from (re.sub(r"^(-p|--patch)=?", "", word) for word in words if ":" in word)
+
+
+def _shows_other(slide: _Slide, mask: ReplayMask) -> bool:
+    """Return whether a slide's view reaches beyond the exported namespace. The modes of a lab's replay stay in it."""
+    scope, view = mask.scope, slide.view
+    if not scope.namespace:
+        return False
+    if view["namespace"] != scope.namespace or scope.mentions_other(view["selected"]):
+        return True
+    return view["mode"] not in RECORDED_MODES and any(mentions_other(one, scope) for one in slide.drawings)
+
+
+def _masked_page(lab: Lab, slide: _Slide, mask: ReplayMask) -> dict[str, Any]:
+    """Return a slide without notes, Secrets' values and the commands of other namespaces."""
+    from k8slab.widgets.present import plain
+
+    page, lines = plain(slide.page._replace(notes="")), []
+    for number, (command, output, spans) in enumerate(page["lines"]):
+        contexts = slide.contexts[number : number + 2] or slide.contexts[-1:]
+        shown = output_within(mask.scope, lab.cluster.server.scheme, command, output, contexts)
+        if shown is not None:
+            # The positions of the highlights fit only the whole output.
+            lines.append((command, shown, spans if mask.secrets(shown) == output else []))
+    return mapped({**page, "lines": lines}, mask.secrets)
 
 
 def _play(performance: Performance, options: Mapping[str, Any]) -> Iterator[_Slide]:
@@ -83,11 +115,13 @@ def _play(performance: Performance, options: Mapping[str, Any]) -> Iterator[_Sli
     from k8slab.lab.scenario import ScenarioError, missed
 
     lab: Any = performance.lab
+    contexts: list[str] = []
     for number in range(performance.page.last + 1):
         view = board_options({**options, **performance.view_options(number)})
         drawer = Drawer(lab, view)
+        contexts.clear()
         try:
-            page = performance.next() if number else performance.page
+            page = performance.next(lambda _page: contexts.append(lab.namespace)) if number else performance.page
             drawings = drawer.draw_present()
         finally:
             drawer.close()
@@ -95,5 +129,6 @@ def _play(performance: Performance, options: Mapping[str, Any]) -> Iterator[_Sli
             if not check.holds:
                 raise ScenarioError(missed(check, page.lines))
         # The causes of a problem could give away the answer to an open question.
-        problems = {} if page.asks else present_problems(lab)
-        yield _Slide(page, moment_at(lab.cluster, lab.cluster.clock.now), view, drawings, problems)
+        problems = {} if page.asks else present_problems(lab, options.get("namespace", ""))
+        end = moment_at(lab.cluster, lab.cluster.clock.now)
+        yield _Slide(page, end, view, drawings, problems, [*contexts])

@@ -15,6 +15,7 @@ from k8slab.helm.errors import HelmError, Unsupported
 from k8slab.helm.generators import Generators
 from k8slab.helm.go_types import StringMap, to_int64
 from k8slab.helm.values import Values, with_floats
+from k8slab.kubectl import seen_secrets
 from k8slab.kubectl.gotemplate import ExecutionError, TemplateError
 from k8slab.kubectl.gotemplate_syntax import ParseError
 from k8slab.kubernetes_version import RELEASE
@@ -194,4 +195,5 @@ def _head(path: str, text: str) -> dict[str, Any]:
         raise HelmError(f"YAML parse error on {path}: {error}") from None
     if found is not None and not isinstance(found, dict):
         raise HelmError(f"YAML parse error on {path}: the document is not a Kubernetes object")
+    seen_secrets.note(found)
     return found or {}

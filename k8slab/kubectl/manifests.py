@@ -163,8 +163,7 @@ class Manifests:
             _refuse(listcheck.mistakes(self.inv.access, document), source)
 
     def _add(self, item: dict[str, Any], source: str) -> None:
-        metadata = item.get("metadata")
-        metadata = metadata if isinstance(metadata, dict) else {}
+        metadata = item.get("metadata") or {}
         name, namespace = str(metadata.get("name") or ""), str(metadata.get("namespace") or "")
         try:
             resource = self._resource(item)
@@ -180,7 +179,9 @@ class Manifests:
         if resource.namespaced and not self.inv.flags.get("local"):
             self._check_namespace(namespace)
             namespace = namespace or self.inv.namespace
-            item = {**item, "metadata": {**metadata, "namespace": namespace}}
+            metadata = {**metadata, "namespace": namespace}
+        # The verbs rely on a map of metadata, which the manifest may lack or have as null.
+        item = {**item, "metadata": metadata}
         self.infos.append(Info(resource, namespace if resource.namespaced else None, name, item, source))
 
     def _resource(self, item: dict[str, Any]) -> Resource:
@@ -303,7 +304,7 @@ def _flatten(document: dict[str, Any]) -> Iterator[dict[str, Any]]:
                 yield (
                     item
                     if item.get("kind") or not inner
-                    else {"apiVersion": document["apiVersion"], "kind": inner, **item}
+                    else {"apiVersion": document.get("apiVersion"), "kind": inner, **item}
                 )
     else:
         yield document

@@ -7,7 +7,7 @@ Each is a function ``draw(view: ViewInput) -> Display``. Its HTML marks the elem
 from __future__ import annotations
 
 import json
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from dataclasses import field as default
 from functools import cached_property
@@ -22,6 +22,7 @@ from k8slab.views.panel import div, line, panel
 from k8slab.views.theme import Theme
 
 if TYPE_CHECKING:
+    from k8slab.analysis.findings import Finding
     from k8slab.cluster.cluster import Cluster
     from k8slab.cluster.history import Snapshot
     from k8slab.diagnosis.help_policy import HelpPolicy
@@ -60,6 +61,13 @@ class ViewInput:
     zoom: str = ""
     #: The height in CSS pixels that a map has with ``zoom="fit"``.
     height: int = 480
+    #: For an exported file, the function that returns what it may show of the diagnosis.
+    public_findings: Callable[[Iterable[Finding]], list[Finding]] | None = None
+
+    @property
+    def is_exported(self) -> bool:
+        """Whether the view is for an exported file, which has no output of containers, variables or command lines."""
+        return self.public_findings is not None
 
     @property
     def cluster(self) -> Cluster:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Iterator
 from http import HTTPStatus
 from typing import Any, NamedTuple
@@ -42,6 +43,10 @@ _UNFOLDED, _FIELDS, _VALUE = 150, 60, 140
 _EFFECTS = 2000
 #: The fields of a Secret whose values are shown.
 _PUBLIC = ("type", "metadata.name", "metadata.namespace", "metadata.uid", "metadata.creationTimestamp")
+#: The fields that hold what a user passes to a program, with their values in a `Note`. An export hides those.
+_PRIVATE = re.compile(
+    r"^(\S*\b(?:env|command|args|httpHeaders)\b\S*): .*|^(\S+): .*\b(?:env|command|args): .*", re.DOTALL
+)
 
 _CSS = """
 .k8s-stage{display:grid;grid-template-columns:22px minmax(0,1fr);column-gap:8px;position:relative;padding:3px 0}
@@ -94,6 +99,8 @@ def draw(view: ViewInput) -> Display:
         text = _("No request matches “{words}”.").format(words=view.request)
         return Display(text, panel(controls, line("muted", text), theme=view.theme), [])
     steps, code = _steps(trace, view), trace.response.code
+    if view.is_exported:
+        steps = [step._replace(notes=list(map(_without_private_values, step.notes))) for step in steps]
     outcome = f"{code} {_PHRASES.get(code, '')}".strip()
     if trace.is_refused:
         outcome = _("{status}, refused at: {step}").format(status=outcome, step=_(_TITLES[trace.stages[-1]]))
@@ -249,6 +256,12 @@ def _changes(trace: RequestTrace, title: str, before: Any, after: Any) -> Note:
             values = _short(new) if old is None else f"{_short(old)} → {_('(removed)') if new is None else _short(new)}"
             fields.append(f"{path}: {values}")
     return Note(title if fields else _("{title}: none").format(title=title), tuple(fields[:_FIELDS]))
+
+
+def _without_private_values(note: Note) -> Note:
+    hidden = _("(hidden)")
+    fields = (_PRIVATE.sub(lambda found: f"{found[1] or found[2]}: {hidden}", one) for one in note.fields)
+    return note._replace(fields=tuple(fields))
 
 
 def _plain(value: Any) -> dict[str, Any]:

@@ -99,7 +99,7 @@ def test_no_value_of_a_secret_is_in_the_file():
     assert all(value in events for value in values.values())
     for mode in ("board", "owners", "map"):
         text = all_text(replay_page(lab, mode=mode))
-        assert "Liveness probe failed: xxxxxxxxxx[REDACTED]" in text
+        assert "Liveness probe failed: [REDACTED]" in text and "copy=[REDACTED]" in text
         for value in values.values():
             assert value[:8] not in text
             assert base64.b64encode(value.encode()).decode() not in text

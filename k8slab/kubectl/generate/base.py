@@ -6,6 +6,7 @@ from collections.abc import Callable
 from typing import Any
 
 from k8slab.errors import ApiError
+from k8slab.kubectl import seen_secrets
 from k8slab.kubectl.command import Command
 from k8slab.kubectl.failure import CommandError
 from k8slab.kubectl.flags import DRY_RUN, PRINT, VALIDATE, Flag, boolean, manager
@@ -62,6 +63,7 @@ class _Generate:
 
 def send(inv: Any, obj: Object, failure: str = "") -> None:
     """Create the object (or only print it, with --dry-run=client) and print what was done."""
+    seen_secrets.note(obj)
     printer = Printer(inv, "created")
     dry_run, validation = inv.dry_run, inv.validation
     if inv.flags["save-config"]:

@@ -76,7 +76,7 @@ def draw(view: ViewInput) -> Display:
     graph, hidden = read_graph(view.cluster, view.snapshot), _hidden_layers(view.hide)
     if view.namespace and view.namespace not in names(graph, "Namespace") and graph.knows("Namespace"):
         raise K8sLabError(_("The namespace {name} does not exist.").format(name=view.namespace))
-    content = Map(graph, view.namespace, findings=_findings(view), hidden=hidden)
+    content = Map(graph, view.namespace, findings=_findings(view), hidden=hidden, is_confined=view.is_exported)
     width = view.width - 2 * _PADDING
     grid = _grid(view, content, width)
     percent, geometry = zoomed(grid, content, view.zoom, width, view.height)
@@ -114,7 +114,7 @@ def _findings(view: ViewInput) -> list[Finding] | None:
     if view.past is not None:
         return [] if policy.gives_hints else None
     found = policy.find(view.lab, is_counted="has asked" in view.memory)
-    return None if found is None else found.findings
+    return None if found is None else (view.public_findings or list)(found.findings)
 
 
 def _next_press(action: str, last: str | None) -> str:

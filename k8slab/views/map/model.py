@@ -73,6 +73,7 @@ class Map:
         namespace: The namespace, or "" for all except those of Kubernetes itself.
         findings: The diagnosis. With None, as in an exam, nothing is marked as broken.
         hidden: The layers that are switched off, and `HEALTHY` for the problems filter.
+        is_confined: Whether to leave out the objects of other namespaces that a reference leads to.
     """
 
     def __init__(
@@ -81,6 +82,7 @@ class Map:
         namespace: str = "",
         findings: list[Finding] | None = None,
         hidden: Collection[str] = (),
+        is_confined: bool = False,
     ) -> None:
         self.graph, self.namespace = graph, namespace
         self.shows_problems, self.hidden = findings is not None, hidden
@@ -95,6 +97,8 @@ class Map:
         self._add_problems(findings or [])
         self._arrange_routing()
         self.cards = {key: card for key, card in self.cards.items() if card.look.layer not in hidden}
+        if is_confined and namespace:
+            self.cards = {key: card for key, card in self.cards.items() if key.namespace in ("", namespace)}
         causes = {key for key, card in self.cards.items() if card.problems or card.is_missing}
         #: The cards that cause a problem, and their neighbours.
         self.broken = causes.union(*(ends for ends in self.links if causes.intersection(ends)))

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from textwrap import shorten
 from typing import Any
 
 from k8slab.analysis.fields import condition, field
+from k8slab.analysis.secret_masking import without_output
 from k8slab.i18n import _, ngettext
 from k8slab.kubelet.pod.container import INIT
 from k8slab.kubelet.pod.steps import EXITED, KILLING, UNHEALTHY, Step
@@ -59,7 +60,8 @@ def draw(view: ViewInput) -> Display:
         return Display(text, panel(_controls(view, pods, None), line("muted", text), theme=view.theme))
     life = Lifecycle(view.cluster, view.snapshot, versions)
     pod = life.pod
-    facts = Facts(view.cluster, view.snapshot, pod, view.past is None and not life.is_removed, view.policy)
+    is_present = view.past is None and not life.is_removed
+    facts = Facts(view.cluster, view.snapshot, pod, is_present, view.policy, view.is_exported)
     life.steps = [facts.masked(one) for one in life.steps]
     code, status = (0, _("deleted")) if life.is_removed else pod_state(pod)
     if code != RUNNING and status == "Running":
@@ -151,12 +153,13 @@ def _troubles(view: ViewInput, life: Lifecycle, facts: Facts) -> list[str]:
         text = _("These finalizers delay the removal of the Pod: {names}.")
         return found + [text.format(names=", ".join(pod.metadata.finalizers or ()))] * bool(pod.metadata.finalizers)
     found += [field(pod, "status.message"), field(condition(pod, "PodScheduled", "False"), "message")]
+    shown: Callable[[str], str] = without_output if view.is_exported else str
     for _kind, spec, status in containers(pod):
-        if texts := _symptoms(life, spec.name, status):
+        if texts := list(map(shown, _symptoms(life, spec.name, status))):
             log = facts.last_log_line(spec.name)
             found += [f"{spec.name}: {' · '.join(texts)}", log and _("Last log line: {line}").format(line=log)]
     if not any(found) and field(pod, "status.phase") == "Pending":
-        found = [one.message for one in life.events(view.snapshot) if one.type == "Warning"][-1:]
+        found = [shown(one.message or "") for one in life.events(view.snapshot) if one.type == "Warning"][-1:]
     if not any(found):
         sources = [*facts.volumes(), *(one for member in containers(pod) for one in facts.variables(member[1]))]
         found = [f"{one.name}: {one.problem}" for one in sources if one.problem][:3]

@@ -8,6 +8,7 @@ from typing import Any, NamedTuple
 
 from k8slab.analysis.fields import field
 from k8slab.analysis.graph import named_by
+from k8slab.analysis.secret_masking import MASK, without_output
 from k8slab.api import quantity
 from k8slab.api.codec import to_dict
 from k8slab.diagnosis.help_policy import HelpPolicy
@@ -53,9 +54,13 @@ class Facts:
         pod: The Pod at that time.
         is_present: Whether that time is now. Only then can the node be asked about usage and open ports.
         policy: The lab's help policy.
+        is_exported: Whether to leave out the output of containers, the values of variables, and command lines.
     """
 
-    def __init__(self, cluster: Any, snapshot: Any, pod: Any, is_present: bool, policy: HelpPolicy) -> None:
+    def __init__(
+        self, cluster: Any, snapshot: Any, pod: Any, is_present: bool, policy: HelpPolicy, is_exported: bool = False
+    ) -> None:
+        self._is_exported = is_exported
         self._cluster, self._snapshot, self._pod, self._policy = cluster, snapshot, pod, policy
         self._lookup = Lookup(self, pod.metadata.namespace)
         self._kubelet = cluster.kubelets.get(pod.spec.nodeName) if is_present else None
@@ -69,6 +74,8 @@ class Facts:
 
     def masked(self, step: Step) -> Step:
         """Return a step without the output of a probe's command if the Pod uses Secrets, which it may quote."""
+        if self._is_exported:
+            return step._replace(text=without_output(step.text))
         if step.kind != UNHEALTHY or not self._has_secrets:
             return step
         spec = next((one for _kind, one, _status in containers(self._pod) if one.name == step.container), None)
@@ -77,7 +84,7 @@ class Facts:
 
     def last_log_line(self, container: str) -> str:
         """Return the last line that an exited container logged, or "" if it is unknown or may quote a Secret."""
-        live = self._live.get(container)
+        live = None if self._is_exported else self._live.get(container)
         if live is None or live.state == RUNNING or self._has_secrets or live.process is None:
             return ""
         return next((text.strip() for _time, text in live.log(live.finished_at)[::-1] if text.strip()), "")[:200]
@@ -176,7 +183,7 @@ class Facts:
         for one in spec.env or ():
             source = one.valueFrom
             if source is None:
-                found[one.name] = Fact(one.name, f'"{_short(one.value or "")}"')
+                found[one.name] = Fact(one.name, f'"{self._quoted(one.value or "")}"')
             elif reference := source.configMapKeyRef or source.secretKeyRef:
                 kind = "ConfigMap" if source.configMapKeyRef else "Secret"
                 keys = self._lookup.data(_RESOURCES[kind], reference.name) or {}
@@ -195,7 +202,7 @@ class Facts:
         if value is not None and live and live.process.env.get(name) != value:
             advice = _("Changed since the container started. It gets the new value when it restarts.")
             return Fact(name, text, self._policy.advice(advice, ""))
-        shown = f'"{_short(value)}" ' if value is not None and kind == "ConfigMap" else ""
+        shown = f'"{self._quoted(value)}" ' if value is not None and kind == "ConfigMap" else ""
         return Fact(name, shown + text, self._absence(kind, reference.name, key, reference.optional))
 
     def probes(self, spec: Any, status: Any) -> Iterator[Fact]:
@@ -208,12 +215,12 @@ class Facts:
             if probe := getattr(spec, f"{name}Probe"):
                 text = _("{action}, every {period} s, failure threshold {n}")
                 text = text.format(
-                    action=_action(probe), period=probe.periodSeconds or 10, n=probe.failureThreshold or 3
+                    action=self._action(probe), period=probe.periodSeconds or 10, n=probe.failureThreshold or 3
                 )
                 yield Fact(name, text, _("This probe is not passing.") if name in failing else "")
         for name in ("postStart", "preStop"):
             if hook := field(spec, f"lifecycle.{name}"):
-                yield Fact(name, _action(hook))
+                yield Fact(name, self._action(hook))
 
     def security(self, spec: Any, status: Any) -> Iterator[Fact]:
         """Yield the user that a container runs as, its capabilities and its restrictions."""
@@ -256,17 +263,18 @@ class Facts:
         now = self._snapshot.time
         return processors(self._kubelet, now, self._cluster.metrics.loads.at(now))
 
+    def _action(self, handler: Any) -> str:
+        """Describe what a probe or a hook does."""
+        if handler.httpGet:
+            return f"GET :{handler.httpGet.port}{handler.httpGet.path or '/'}"
+        if handler.exec:
+            return self._quoted(" ".join(handler.exec.command or ()))
+        if handler.tcpSocket:
+            return f"TCP :{handler.tcpSocket.port}"
+        return f"gRPC :{port}" if (port := field(handler, "grpc.port")) else f"sleep {field(handler, 'sleep.seconds')}"
 
-def _action(handler: Any) -> str:
-    """Describe what a probe or a hook does."""
-    if handler.httpGet:
-        return f"GET :{handler.httpGet.port}{handler.httpGet.path or '/'}"
-    if handler.exec:
-        return _short(" ".join(handler.exec.command or ()))
-    if handler.tcpSocket:
-        return f"TCP :{handler.tcpSocket.port}"
-    return f"gRPC :{port}" if (port := field(handler, "grpc.port")) else f"sleep {field(handler, 'sleep.seconds')}"
-
-
-def _short(text: str) -> str:
-    return text if len(text) <= 60 else text[:59] + "…"
+    def _quoted(self, text: str) -> str:
+        """Return the start of a value from a manifest."""
+        if self._is_exported:
+            return MASK
+        return text if len(text) <= 60 else text[:59] + "…"
