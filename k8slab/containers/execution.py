@@ -8,16 +8,17 @@ from __future__ import annotations
 import copy
 import gc
 from collections.abc import Callable, Mapping, Sequence
-from typing import Any, Self
+from typing import Any, Protocol, Self
 
 from msgspec.structs import astuple
 from msgspec.structs import replace as replaced
 
+from k8slab.containers.file_changes import FileChanges
 from k8slab.containers.placeholder_page import PlaceholderPage
 from k8slab.containers.webserver import unhidden
 from k8slab.lazy import lazy_imports
 from k8slab.runtime import queries
-from k8slab.runtime.appended_files import Version, thinned, whole
+from k8slab.runtime.appended_files import Appends, thinned, whole
 from k8slab.runtime.budget import MEMORY, PROCESS_STEPS, Budget
 from k8slab.runtime.console import EOF, SCREEN, SIZE, TEXT, Arrival, Input, Terminal, first_at
 from k8slab.runtime.dialects import SHELLS
@@ -25,7 +26,7 @@ from k8slab.runtime.distribution import files_of
 from k8slab.runtime.exchange import Answer
 from k8slab.runtime.identity import ROOT, Identity
 from k8slab.runtime.mounts import Mount, uncovered
-from k8slab.runtime.outcome import MAX_STEPS, Outcome
+from k8slab.runtime.outcome import FOREVER, MAX_STEPS, STEP, Effect, Outcome
 from k8slab.runtime.packages import commands_of
 from k8slab.runtime.plugin import Command
 from k8slab.runtime.program import Program
@@ -34,6 +35,7 @@ from k8slab.runtime.registry import process_spec
 from k8slab.runtime.resolver import CONFIGURATION, HOSTS
 from k8slab.runtime.sockets import ACCEPTED
 from k8slab.runtime.titles import CHILD, RENEWAL, WORKER, becomes, children, pausing, program_of, started_by, titles
+from k8slab.runtime.wakeups import Wakeups
 from k8slab.shell.endless import endless, is_felt, only_asks
 from k8slab.sim.clock import SECOND
 from k8slab.sim.not_simulated import MAX_RESULTS, Isolated, NotSimulated
@@ -46,6 +48,10 @@ with lazy_imports(globals()):
     from k8slab.shell.run import Shell
 
 LOOK_AHEAD = 60 * SECOND
+MARGIN = 4
+"""A script runs ahead by its age divided by this number, so that the next looks need no further run."""
+BUSY = 10 * MAX_STEPS * STEP
+"""The offset by which a script that never sleeps has run the maximum number of commands."""
 EXPENSIVE = PROCESS_STEPS // 8
 SHARED_WRITE = "shared write"
 """The key in `kept` for the time of another Pod's last write. More may follow, so the script runs less far ahead."""
@@ -56,6 +62,21 @@ DAEMON = 40
 EXEC_LIMIT = 3600 * SECOND
 YEAR = EXEC_LIMIT * 24 * 365
 TOO_MANY = "Error from server (TooManyRequests): Too many requests, please try again later.\n"
+
+
+class SharedVolumes(Protocol):
+    """The volumes that the containers of a Pod share, as one of their processes sees them."""
+
+    generation: int
+    """A number that changes when the writes are computed again."""
+    is_ahead: bool
+    """Whether the Pod's scripts have run far ahead together. Their outcomes hold only until one of them gets input."""
+
+    def writes(self, process: Any, until: int, since: int = -FOREVER) -> list[tuple[int, str, Any]]:
+        """Return other containers' writes to a process's volumes, as (lab time, path, text)."""
+
+    def run_ahead(self, until: int) -> int:
+        """Run the scripts beyond a lab time if that pays off. Return the lab time reached, or else `until`."""
 
 
 class Execution:
@@ -83,12 +104,12 @@ class Execution:
         born: the API revision at its start, at which lazily needed objects are looked up.
         publish: bound function `(process, path, text)`, called for the files that probes and hooks write.
         packages: the packages installed in its image; empty means all known ones.
-        shared: bound function `(process, until)` that returns other writers' changes to its volumes as (lab time, path,
-            text).
+        shared: the Pod's volumes, if another container mounts one that this container can write to.
 
     Attributes:
         arrivals: the input received on standard input; None if it has no stdin.
         outside: external writes to its file system, as `(offset, path, text)`.
+        appends: the writes of its script's last run that were appends, if it shares a volume.
         said: its log lines about requests, as (lab time, line).
         served: the number of requests that it has served.
         left: (lab time, exit code) if a request made it exit.
@@ -111,14 +132,18 @@ class Execution:
         "_asked",
         "_complete",
         "_cost",
+        "_file_changes",
         "_is_sampled",
         "_merged",
         "_outcome",
         "_point",
         "_reach",
+        "_selected",
         "_thin_at",
         "_turn",
+        "_wakeups",
         "answers",
+        "appends",
         "argv",
         "arrivals",
         "ask",
@@ -188,7 +213,7 @@ class Execution:
         etc: Callable[[], dict[str, str]] | None = None,
         identity: Identity = ROOT,
         mounts: tuple[Mount, ...] = (),
-        shared: Callable[[Any, int], list[tuple[int, str, str | None]]] | None = None,
+        shared: SharedVolumes | None = None,
         packages: tuple[str, ...] = (),
         image: str = "",
         publish: Callable[[Any, str, str | None], None] | None = None,
@@ -246,6 +271,10 @@ class Execution:
         self._reach = self._asked = -1
         self._point: tuple[Checkpoint, list[Any]] | None = None
         self._merged: list[Any] = []
+        self._selected: tuple[Outcome | None, dict[tuple[str, ...], list[Effect]]] = None, {}
+        self._wakeups = Wakeups()
+        self._file_changes: FileChanges | None = None
+        self.appends: Appends = {}
         self._turn: Turn | None = None
         self._cost = 0
         self._allowance = pacing.RECENT
@@ -332,17 +361,14 @@ class Execution:
         files = self.image_files()
         if self.script is None and not self.outside and self.shared is None:
             return files
-        files, grown = dict(files), set()
-        for _, path, content in self.effects("file", now):
-            if content is None:
-                files.pop(path, None)
-            else:
-                files[path] = content
-            if type(content) is Version:
-                grown.add(path)
-        for path in grown & files.keys():
-            files[path] = whole(files[path])
-        return files
+        self.effects("file", now, since=now)  # The scripts run first, because a new run invalidates the cache.
+        sources = self._selected[0], self.outside
+        counts = len(self.outside), self.shared.generation if self.shared is not None else 0
+        changes = self._file_changes
+        if changes is None or changes.until > now or not changes.is_from(sources, counts):
+            changes = self._file_changes = FileChanges(sources, counts)
+        changes.add(self.effects("file", now, changes.until), now)
+        return changes.applied_to(files)
 
     def versions(self, path: str, until: int) -> list[tuple[int, str | None]]:
         """Return each version of a file since the start, with its time in Unix microseconds. None means removed."""
@@ -350,21 +376,24 @@ class Execution:
         texts = [(self.started, self.image_files().get(path)), *later]
         return [(self.wall + at - self.started, whole(text)) for at, text in texts]
 
-    def effects(self, kind: str, until: int) -> list[tuple[int, Any, Any]]:
-        """Return the effects of one kind up to `until`, as (lab time, value, detail). `file` includes other writers."""
-        if kind != "file":
-            return self._own_effects(kind, until)
-        theirs = self.shared(self, until) if self.shared is not None else []
-        return sorted([*theirs, *self.own_writes(until)], key=when) if theirs else self.own_writes(until)
+    def effects(self, kind: str, until: int, since: int = -FOREVER) -> list[tuple[int, Any, Any]]:
+        """Return the effects of one kind after `since` and up to `until`, as (lab time, value, detail).
 
-    def own_writes(self, until: int) -> list[tuple[int, Any, Any]]:
+        `file` includes other writers.
+        """
+        if kind != "file":
+            return self._own_effects(kind, until, since)
+        theirs = self.shared.writes(self, until, since) if self.shared is not None else []
+        own = self.own_writes(until, since)
+        return sorted([*theirs, *own], key=when) if theirs else own
+
+    def own_writes(self, until: int, since: int = -FOREVER) -> list[tuple[int, Any, Any]]:
         """Return the script's writes and direct external writes to the container, as (lab time, path, text)."""
-        found = self._own_effects("file", until)
+        found = self._own_effects("file", until, since)
         if self.outside:
             # `touch` stamps a write one microsecond later, so include that to make it visible now.
-            found.extend(
-                (self.started + at, path, text) for at, path, text in self.outside if self.started + at <= until + 1
-            )
+            stamped = ((self.started + at, path, text) for at, path, text in self.outside)
+            found.extend(write for write in stamped if since < write[0] <= until + 1)
             found.sort(key=when)
         return found
 
@@ -374,23 +403,54 @@ class Execution:
         effects = self.running.effects if self.running is not None else []
         return [(path, text) for _, kind, path, text in (*told, *effects) if kind == "file"]
 
+    @property
+    def predictable_until(self) -> int:
+        """The lab time up to which the last run has predicted the script, which may then need an outside answer."""
+        known = self._outcome
+        if known is not None and (known.exit_at or 0) > self._reach:
+            return self.started  # A pipeline such as `tail -f | head` ends at the run's limit, so the limit matters.
+        if known is None or known.again_at is None or known.again_at > self._reach or known.stopped_at is not None:
+            return FOREVER
+        return self.started + known.again_at - 1
+
     def inputs(self) -> tuple[Any, ...]:
         """Return a fingerprint of the inputs so far, to detect when the precomputed effects are stale."""
         return len(self.outside), len(self.arrivals or ()), self.term_at
 
-    def _own_effects(self, kind: str, until: int) -> list[tuple[int, Any, Any]]:
+    def _own_effects(self, kind: str, until: int, since: int = -FOREVER) -> list[tuple[int, Any, Any]]:
         if self.script is None or (kind == "file" and only_asks(self.script)):
             return []
-        effects = self._upto(until).effects
-        return [
-            (self.started + at, value, detail)
-            for at, k, value, detail in effects
-            if k == kind and self.started + at <= until
-        ]
+        effects, started = self._select(until, kind), self.started
+        wanted = effects[first_at(effects, since - started + 1) : first_at(effects, until - started + 1)]
+        return [(started + at, value, detail) for at, _, value, detail in wanted]
+
+    def _select(self, until: int, *kinds: str) -> list[Effect]:
+        """Return the effects of some kinds in time order, at least up to lab time `until`. They are cached."""
+        outcome = self._upto(until)
+        if outcome is not self._selected[0]:
+            self._selected = outcome, {}
+        cache = self._selected[1]
+        if kinds not in cache:
+            cache[kinds] = sorted((effect for effect in outcome.effects if effect[1] in kinds), key=when)
+        return cache[kinds]
 
     def story(self, until: int) -> Outcome | None:
         """Return the script's outcome, computed at least up to lab time `until`; None if there is no script."""
-        return None if self.script is None else self._upto(until)
+        return None if self.script is None else self._forecast(until)
+
+    def _forecast(self, until: int) -> Outcome:
+        """Return the outcome on which timers may rely.
+
+        No timer is reset when another container gets input, so what follows from its writes after `until` is left out.
+        """
+        outcome, limit = self._upto(until), until - self.started
+        if self.shared is None or not self.shared.is_ahead:
+            return outcome
+        ends = (outcome.exit_at, outcome.again_at, outcome.stopped_at)
+        again_at = self._wakeups.after(limit)
+        if again_at is None or any(end is not None and end <= limit for end in ends):
+            return outcome
+        return Outcome(outcome.effects[: first_at(outcome.effects, limit + 1)], None, 0, again_at, outcome.files)
 
     def last_gap(self, until: int) -> int | None:
         """Return the lab time up to which loop iterations were last skipped, or None if none were."""
@@ -433,7 +493,7 @@ class Execution:
         if only_asks(self.script):
             return []
         found: list[tuple[Program, Sequence[str]]] = []
-        for at, kind, program, argv in self._upto(now).effects:
+        for at, kind, program, argv in self._select(now, "serve", "reload", "quit"):
             if self.started + at > now:
                 break
             if kind in ("serve", "reload") and not (argv and tuple(argv) in self.felled):
@@ -447,6 +507,12 @@ class Execution:
     def _told(self, glides: bool = False) -> Outcome:
         """Return the script's outcome as far ahead as it can be computed now."""
         known, now = self._outcome, self.clock.now if self.clock else self.started
+        if self.shared is not None:
+            if self.shared.is_ahead or known is None or known.again_at is not None:
+                self.shared.run_ahead(now + LOOK_AHEAD)
+            if self.shared.is_ahead:
+                return self._forecast(now + LOOK_AHEAD)
+            known = self._outcome
         if known is not None and known.stopped_at is not None:
             return known
         if known is not None and known.spent and self.started + (known.again_at or 0) > now:
@@ -456,6 +522,8 @@ class Execution:
             reach = self._limit_look_ahead(2 * (now - self.started) + LOOK_AHEAD if is_felt(self.script) else YEAR)
             outcome = self._run(reach, MAX_STEPS, glides)
             if self.is_lost(outcome, now):
+                if (outcome.again_at or 0) > BUSY:  # A script that mostly sleeps would spend its steps on many hours.
+                    reach = min(reach, 2 * (now - self.started))
                 outcome = self._run(reach, glides=glides)
             self._outcome, self._reach = outcome, reach
         return self._outcome
@@ -480,13 +548,17 @@ class Execution:
             # The script is querying its own Pod. Return its effects so far to avoid endless recursion.
             told = self._point[1] if self._point else []
             return Outcome([*told, *self.running.effects], None, 0, None, self.running.files)
+        offset = now - self.started
+        wanted = offset
+        if self.shared is not None and (self.shared.is_ahead or self._ends_before(offset)):
+            wanted = self.shared.run_ahead(now) - self.started
         if self._outcome is not None and self._outcome.stopped_at is not None:
             return self._outcome
-        offset = now - self.started
-        if self._outcome is None or (self._reach < offset and self._outcome.again_at is not None):
-            reach = max(offset, self._limit_look_ahead(max(2 * self._reach, 10 * SECOND)))
+        if self._ends_before(offset):
+            margin = offset // MARGIN if self.shared is None else 0
+            reach = max(wanted, self._limit_look_ahead(max(2 * self._reach, offset + margin, 10 * SECOND)))
             if self._outcome is not None and self._cost > EXPENSIVE:
-                reach = 8 * offset  # Each run starts from the beginning, so an expensive script gets few of them.
+                reach = max(reach, 2 * self._reach)  # Each run starts from the beginning, so there must be few of them.
             reach = reach if self.samples is None else offset  # The last iterations before that time are not skipped.
             outcome = self._run(reach)
             self._outcome, self._reach = outcome, reach
@@ -494,6 +566,10 @@ class Execution:
         if again_at is not None and self._asked < again_at <= min(offset, present):
             self._outcome = self._run(self._reach)
         return self._outcome
+
+    def _ends_before(self, offset: int) -> bool:
+        """Return whether the script has to run again to reach an offset."""
+        return self._outcome is None or (self._reach < offset and self._outcome.again_at is not None)
 
     def _run(self, limit: int, max_steps: int = 10 * MAX_STEPS, glides: bool = False) -> Outcome:
         outcome, budget = self._run_shell(limit, max_steps, glides)
@@ -507,7 +583,8 @@ class Execution:
         point, told = self._point or (None, [])
         others = self._others(limit)
         if point is not None:
-            others = [each for each in others if each[0] > point.state["now"]]
+            # The checkpoint may lack earlier appends, so the script gets each file's whole content.
+            others = [(at, path, whole(text)) for at, path, text in others if at > point.state["now"]]
         since = 0 if point is None else point.state["now"]
         shell = Shell(
             self.env,
@@ -534,6 +611,9 @@ class Execution:
         )
         shell.outlived = self.neighbour is not None
         shell.image = (self.neighbour or self).image
+        if self.shared is not None:
+            shell.wakeups = self._wakeups = Wakeups()
+            shell.appends = self.appends = {}
         if glides:
             shell.glide = self._glide
         typed = any(arrival.kind != EOF for arrival in self.arrivals or ())
@@ -651,7 +731,7 @@ class Execution:
         if self.script is None or self.clock is None or only_asks(self.script):
             return {}
         known = {program_of(title) for _, title in self._titles()}
-        effects = self.running.effects if self.running is not None else self._upto(self.clock.now).effects
+        effects = self.running.effects if self.running is not None else self._select(self.clock.now, "serve")
         found: dict[int, tuple[str, ...]] = {}
         for at, kind, _, argv in effects:
             if kind == "serve" and argv and self.started + at <= self.clock.now and tuple(argv) not in self.felled:
@@ -671,7 +751,7 @@ class Execution:
             return self.outside
         until = self.started + limit
         if self.neighbour is None:
-            theirs = self.shared(self, until)
+            theirs = self.shared.writes(self, until)
         else:
             theirs = self.neighbour.foreign_writes(until, self.started)
         there = [(max(0, at - self.started), path, text) for at, path, text in theirs]
@@ -679,8 +759,8 @@ class Execution:
 
     def foreign_writes(self, until: int, since: int) -> list[tuple[int, Any, Any]]:
         """Return the writes that a process started beside this one sees, except direct external writes."""
-        theirs = self.shared(self, until) if self.shared is not None else []
-        return [write for write in (*theirs, *self._own_effects("file", until)) if write[0] > since]
+        theirs = self.shared.writes(self, until, since) if self.shared is not None else []
+        return [*theirs, *self._own_effects("file", until, since)]
 
 
 def _renewed(

@@ -19,7 +19,7 @@ from k8slab.lazy import lazy_imports
 from k8slab.runtime import queries
 from k8slab.runtime.appended_files import whole
 from k8slab.runtime.budget import REQUEST_STEPS, Budget, OutOfMemory, OutOfSteps
-from k8slab.runtime.console import INTERRUPT, MAIN
+from k8slab.runtime.console import INTERRUPT, MAIN, first_at
 from k8slab.runtime.exchange import CHANGING, EMPTY, LOOPBACK, OTHER, OUT_OF_MEMORY, REFUSED, Answer, HTTPRequest
 from k8slab.runtime.identity import EVERYTHING
 from k8slab.runtime.origin import Origin, own_address
@@ -111,7 +111,7 @@ class Process(Consumption):
         """Return the script's exit if `tail -f` finds no file in its first minute."""
         if not tails_file(self.script) or asks(self.script):
             return None
-        outcome = self._upto(self.started + LOOK_AHEAD)
+        outcome = self._forecast(self.started + LOOK_AHEAD)
         # Simulated servers do not create all of their log files.
         if outcome.exit_at is None or any(kind == "serve" for _, kind, _, _ in outcome.effects):
             return None
@@ -171,12 +171,12 @@ class Process(Consumption):
             return None
         self.term_at = now - self.started
         self._outcome = self._point = None
-        outcome = self._upto(now + EXEC_LIMIT)
+        outcome = self._forecast(now + EXEC_LIMIT)
         return None if outcome.exit_at is None else _ending(max(now, self.started + outcome.exit_at), outcome.code)
 
     def _traps(self, now: int) -> bool:
         """Return whether the script has a SIGTERM trap."""
-        return any(kind == "trap" for at, kind, _, _ in self._upto(now).effects if self.started + at <= now)
+        return any(self.started + at <= now for at, _, _, _ in self._select(now, "trap"))
 
     def is_defenceless(self, now: int) -> bool:
         """Return whether the process is a script without a SIGTERM trap."""
@@ -200,18 +200,14 @@ class Process(Consumption):
         if program is not None:
             known = program.ports is None or port in program.ports
             return known and self._up(program, now)
-        return any(
-            kind == "listen" and value == port and self.started + at <= now
-            for at, kind, value, _ in self._upto(now).effects
-        )
+        return any(value == port and self.started + at <= now for at, _, value, _ in self._select(now, "listen"))
 
     def bound(self, now: int) -> tuple[int, ...]:
         """Return the ports that the process has claimed since its start, even if it is not serving yet."""
         others = tuple(port for guest in self.guests for port in guest.bound(now))
         if servers := self._servers(now):
             return (*(port for program, _ in servers for port in program.ports or ()), *others)
-        effects = self._upto(now).effects
-        return others + tuple(value for at, kind, value, _ in effects if kind == "listen" and self.started + at <= now)
+        return others + tuple(value for at, _, value, _ in self._select(now, "listen") if self.started + at <= now)
 
     def answer(self, port: int, path: str, now: int) -> int:
         """Return the HTTP status of a probe's GET request; 0: connection refused, -1: not HTTP."""
@@ -337,9 +333,9 @@ class Process(Consumption):
     def _script_change(self, now: int) -> int | None:
         """Return the next time at which the script does something that a probe can notice."""
         ahead = now + LOOK_AHEAD
-        outcome = self._upto(ahead)
-        for at, kind, _, _ in outcome.effects:
-            if kind in ("file", "listen", "serve", "quit") and self.started + at > now:
+        outcome = self._forecast(ahead)
+        for at, kind, _, _ in outcome.effects[first_at(outcome.effects, now - self.started + 1) :]:
+            if kind in ("file", "listen", "serve", "quit"):
                 return self.started + at
         return None if outcome.again_at is None and not endless(self.script) else ahead
 

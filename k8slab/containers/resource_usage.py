@@ -46,8 +46,7 @@ class Consumption(Speech):
         if program is None and endless(self.script):
             return SHELL_MEMORY
         if program is None:
-            effects = self._upto(now).effects
-            return SHELL_MEMORY + sum(v for at, kind, v, _ in effects if kind == "memory" and self.started + at <= now)
+            return SHELL_MEMORY + sum(v for at, _, v, _ in self._select(now, "memory") if self.started + at <= now)
         used = program.memory + program.memory_growth * max(0, now - self.started) // SECOND
         return min(used, program.memory_limit) if program.memory_limit else used
 
@@ -95,11 +94,9 @@ class Consumption(Speech):
                 is_starting = program.startup_cpu is not None and not self._up(program, at)
                 varies = varies or is_starting or bool(program.memory_growth)
             if self.script is not None and not varies:
-                outcome = self._upto(at)
-                varies = outcome.again_at is not None or any(
+                varies = self._upto(at).again_at is not None or any(
                     self.started + (end if kind == "cpu" else begin) > at
-                    for begin, kind, _, end in outcome.effects
-                    if kind in ("cpu", "memory", "serve", "quit")
+                    for begin, kind, _, end in self._select(at, "cpu", "memory", "serve", "quit")
                 )
             return self.cpu(at), self.memory(at), self.program.cpu_per_request, not varies
         finally:
@@ -116,7 +113,7 @@ class Consumption(Speech):
 
     def _active_usage(self, kind: str, now: int) -> int:
         """Return the sum of the temporary effects of one kind that are active at `now`."""
-        found = [each for each in self._upto(now).effects if each[1] == kind]
+        found = self._select(now, kind)
         return sum(value for at, _, value, until in found if self.started + at <= now < self.started + until)
 
     def turn(self) -> Turn:

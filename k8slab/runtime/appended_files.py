@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from typing import Any
 
 from k8slab.runtime.filesystem import MARK, Attributes
@@ -13,6 +13,8 @@ OMITTED = "\ufdd0"
 """A Unicode noncharacter that delimits the count of characters omitted from a value."""
 HOLE = "\0"
 """The content of a sparse file, which takes no disk space."""
+Appends = dict[tuple[int, str, int], list[int]]
+"""The numbers of characters that appends have added, by their time offset, path and the file's new length."""
 
 
 class Version:
@@ -21,12 +23,13 @@ class Version:
     Args:
         held: a one-element list with the newest content, which all versions share.
         length: this version's length in characters.
+        appended: the number of characters that the write has added, if it is known to be an append.
     """
 
-    __slots__ = ("held", "length")
+    __slots__ = ("appended", "held", "length")
 
-    def __init__(self, held: list[str], length: int) -> None:
-        self.held, self.length = held, length
+    def __init__(self, held: list[str], length: int, appended: int | None = None) -> None:
+        self.held, self.length, self.appended = held, length, appended
 
     def __str__(self) -> str:
         return self.held[0][: self.length]
@@ -58,11 +61,48 @@ def whole(text: Any) -> Any:
     return str(text) if type(text) is Version else text
 
 
+def as_append(text: str | Version, count: int) -> Version:
+    """Return a file's content, marked as the result of appending its last `count` characters."""
+    return Version(text.held if isinstance(text, Version) else [text], len(text), count)
+
+
+def after_write(before: Any, text: Any) -> Any:
+    """Return a file's content after another process's write. An append keeps what others have appended.
+
+    >>> after_write("a b ", as_append("a c", 1)), after_write("a b ", "a c")
+    ('a b c', 'a c')
+    """
+    if type(text) is not Version or text.appended is None:
+        return whole(text)
+    return str(before) + text.held[0][text.length - text.appended : text.length]
+
+
 def added(before: Any, after: Any) -> str:
     """Return the text appended to a file, or its whole new content if the change was not an append."""
     if type(before) is Version and type(after) is Version and before.held is after.held:
         return after.held[0][before.length : after.length]
     return str(after).removeprefix(str(before))
+
+
+def same_writes(some: Sequence[tuple[int, str, Any]], others: Sequence[tuple[int, str, Any]]) -> bool:
+    """Return whether two series of (time, path, content) writes are equal.
+
+    The content of a growing file is compared once, because its earlier versions are prefixes of its last one.
+    """
+    if len(some) != len(others):
+        return False
+    equal_up_to: dict[tuple[int, int], int] = {}
+    for (at, path, text), (other_at, other_path, other) in zip(reversed(some), reversed(others), strict=True):
+        if at != other_at or path != other_path or getattr(text, "appended", None) != getattr(other, "appended", None):
+            return False
+        if type(text) is Version and type(other) is Version and text.length == other.length:
+            pair = id(text.held), id(other.held)
+            if text.length <= equal_up_to.get(pair, 0):
+                continue
+            equal_up_to[pair] = text.length
+        if text != other:
+            return False
+    return True
 
 
 def sizes(writes: Iterable[tuple[str, Any]]) -> dict[str, int]:

@@ -17,6 +17,7 @@ from k8slab.runtime.identity import Identity
 from k8slab.runtime.mounts import Mount
 from k8slab.runtime.outcome import Effect, EffectKind, Job, Outcome, Refused
 from k8slab.runtime.queries import Ask, Query, T
+from k8slab.runtime.wakeups import Wakeups
 
 Node = Any
 """A parsed piece of shell code."""
@@ -238,6 +239,7 @@ class JobContext(TerminalContext, Protocol):
     status: int
     steps: int
     successor: tuple[str, ...]
+    wakeups: Wakeups | None
     term_at: int | None
     traps: dict[str, Any]
     umask: int

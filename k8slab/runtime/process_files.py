@@ -9,7 +9,7 @@ from typing import Any
 
 from k8slab.lazy import lazy_imports
 from k8slab.runtime import queries
-from k8slab.runtime.appended_files import HOLE, LENGTH, Version
+from k8slab.runtime.appended_files import HOLE, LENGTH, Appends, Version
 from k8slab.runtime.budget import Budget, OutOfMemory
 from k8slab.runtime.confinement import CHANGES
 from k8slab.runtime.filesystem import FIFO, INSTALLED, MARK, WHITEOUT, Attributes, FileSystem
@@ -60,6 +60,8 @@ class Disk:
     """The number of files created since the process started."""
     root = ""
     """The directory that `chroot` has made the root."""
+    appends: Appends | None = None
+    """The record of the process's appends, if the caller needs one."""
 
     @property
     def is_machine(self) -> bool:
@@ -326,8 +328,14 @@ class Disk:
         elif path.startswith("/dev/fd/") and path[8:].isdigit() and int(path[8:]) in self.outputs:
             self.write(text, int(path[8:]))
         elif path not in ("/dev/null", "/dev/tty"):
-            path = self.path(path)
-            self.store(path, self.files.get(path, "") + text if append else text)
+            (self.append_to if append else self.store)(self.path(path), text)
+
+    def append_to(self, path: str, text: str) -> None:
+        """Append to a file, and create it if it is missing. Raise Refused if that is not allowed."""
+        content = self.files.get(path, "") + text
+        self.store(path, content)
+        if self.appends is not None:
+            self.appends.setdefault((self.now, path, len(content)), []).append(len(text))
 
     def bounded(self, text: str) -> str:
         """Return `text` unchanged, or raise OutOfMemory if it is too long for a variable or file."""

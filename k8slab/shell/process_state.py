@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, cast
 
 from k8slab.runtime import costs
-from k8slab.runtime.appended_files import Version, whole
+from k8slab.runtime.appended_files import Version, after_write, whole
 from k8slab.runtime.budget import Budget, OutOfMemory
 from k8slab.runtime.console import (
     CLOSED,
@@ -52,6 +52,7 @@ from k8slab.sim.clock import MILLISECOND, SECOND
 
 if TYPE_CHECKING:
     from k8slab.runtime.context import JobContext
+    from k8slab.runtime.wakeups import Wakeups
 
 TERMINAL = -1
 """The pseudo file descriptor for `/dev/tty`."""
@@ -144,6 +145,8 @@ class Surroundings(Disk):
     """The shell's hash table: the commands found so far, and how often each has run."""
     from_file = False
     """True if the shell reads its commands from a file."""
+    wakeups: Wakeups | None = None
+    """The record of the script's waits, if the caller needs one."""
 
     def __init__(
         self,
@@ -259,6 +262,8 @@ class Surroundings(Disk):
             delay = min(delay, max(0, self.term_at - self.now))  # Only a TERM trap waits for the command to end.
         interrupted = cut <= self.now + delay
         self.now = max(self.now, cut) if interrupted else self.now + delay
+        if self.wakeups is not None:
+            self.wakeups.add(self.now)
         if self.now > self.limit:
             raise Horizon
         seen = self.seen
@@ -300,10 +305,11 @@ class Surroundings(Disk):
     def _catch_up(self) -> None:
         """Apply the writes that other processes have made up to the current time."""
         while self.seen < len(self.coming) and self.coming[self.seen][0] <= self.now:
-            _, path, text = self.coming[self.seen]
+            at, path, text = self.coming[self.seen]
             self.seen += 1
             if path != OWN:
-                self.files.put(path, whole(text))
+                # Appends from before the start may be in the initial files already.
+                self.files.put(path, after_write(dict.get(self.files, path, ""), text) if at else whole(text))
 
     def block(self) -> None:
         """Block forever, or until Ctrl-C."""
@@ -368,7 +374,7 @@ class Surroundings(Disk):
             self.budget.check(len(target.sent) + len(text))
             target.sent += text
         elif isinstance(target, tuple):
-            self.store(target[1], self.files.get(target[1], "") + text)
+            self.append_to(target[1], text)
         elif callable(target):
             target(text)
         elif self.raw or target is MAIN:

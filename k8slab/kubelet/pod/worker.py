@@ -577,10 +577,6 @@ class PodWorker:
         if container is not None:
             write_file(self, container, path, text)
 
-    def shared_writes(self, process: Process, until: int) -> list[tuple[int, str, str | None]]:
-        """Return the writes that other containers' scripts made to a process's volumes since it started."""
-        return self.sharing.writes(process, until)
-
     def ask(self, query: Query[Any]) -> Any:
         """Answer a query of one of the Pod's programs."""
         return ask(self, query)

@@ -52,14 +52,13 @@ class Launching(Host, Protocol):
 class Launched(Worker, Protocol):
     """A Pod worker as its processes see it: it provides their /etc files and shares their writes."""
 
+    sharing: Any
+
     def etc(self) -> dict[str, str]:
         """Return the files that the kubelet puts into each container's /etc."""
 
     def wrote(self, process: Process, path: str, text: str | None) -> None:
         """Record that a probe or hook wrote a container's file, or removed it (None)."""
-
-    def shared_writes(self, process: Process, until: int) -> list[tuple[int, str, str | None]]:
-        """Return the writes of other containers' scripts to a process's volumes since its start."""
 
 
 class Launcher:
@@ -209,7 +208,7 @@ class Launcher:
             worker.ask,
             worker.etc,
             container.identity,
-            worker.shared_writes,
+            worker.sharing,
             worker.pod,
             worker.wrote,
             taken,

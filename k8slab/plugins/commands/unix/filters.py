@@ -218,6 +218,9 @@ def _follow(shell: JobContext, paths: Argv, end: int = FOREVER) -> None:
     place, target = shell.seen, shell.outputs.get(1, NULL)
     if shell.background and isinstance(target, str):
         shell.followers += tuple((shell.job, shell.files.real(path), target) for path in paths)
+    is_open_ended = shell.changing and shell.limit < FOREVER and set(paths) != {"/dev/null"}
+    if is_open_ended and end == FOREVER and shell.wakeups is not None:
+        shell.wakeups.following_since = min(shell.wakeups.following_since, shell.now)
     while place < len(shell.coming):
         at, path, _ = shell.coming[place]
         place += 1
@@ -229,7 +232,7 @@ def _follow(shell: JobContext, paths: Argv, end: int = FOREVER) -> None:
     if end < FOREVER:
         shell.sleep(max(0, end - shell.now))
         return
-    if shell.changing and shell.limit < FOREVER and set(paths) != {"/dev/null"}:
+    if is_open_ended:
         shell.sleep(max(0, shell.limit - shell.now) + 1)
     shell.block()
 
