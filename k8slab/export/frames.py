@@ -21,6 +21,8 @@ if TYPE_CHECKING:
     from k8slab.export.moment import Moment
     from k8slab.sim.journal import Entry
 
+_UNCOUNTED = "kube-system"
+
 
 class RecordedFeed(Feed):
     """A feed that starts at any moment, and is given its changes instead of following the present.
@@ -60,8 +62,10 @@ class RecordedFeed(Feed):
         """Return what is recorded of a Pod."""
         if is_within(pod.metadata.namespace, self._namespace):
             return pod
-        status = PodStatus(phase=pod.status and pod.status.phase)
-        return pod.replace(metadata=ObjectMeta(name="", namespace=""), status=status)
+        # The board's summary counts all Pods except those of kube-system, and should count only those that it shows.
+        namespace = "" if self._namespace == _UNCOUNTED else _UNCOUNTED
+        status = pod.status and PodStatus(phase=pod.status.phase, conditions=pod.status.conditions)
+        return pod.replace(metadata=ObjectMeta(name="", namespace=namespace), status=status)
 
     def _roster_at(self, revision: int) -> tuple[int, list[str], Roster]:
         found = self._cluster.store.range(PODS, revision=revision)
