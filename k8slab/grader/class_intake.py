@@ -72,7 +72,7 @@ def take_in(order: Order, settings: Settings, unavailable: Collection[str], reco
     listed = gradebook.ClassList(map(Path, order.rosters))
 
     def read(options: Order, folder: Path) -> intake.HandIns:
-        found = _collect(options, folder, settings)
+        found = _collect(options, folder, settings, {one.id for one in recorded})
         found[:] = [each for one in found for each in _for_each_part(one, options, settings)]
         found[:] = [_with_exercise(one, graded_as.get(one.place), settings) for one in found]
         found.warnings += assume_exercise(found, settings.rubrics, graded_as)
@@ -128,7 +128,7 @@ def _with_groups(
     return gradebook.ClassList([*map(Path, order.rosters), into / "groups.csv"])
 
 
-def _collect(order: Order, into: Path, settings: Settings) -> intake.HandIns:
+def _collect(order: Order, into: Path, settings: Settings, learners: Collection[str]) -> intake.HandIns:
     def files_replace(notebook: intake.File) -> bool:
         return takes_files(settings.rubrics.get(settings.exercise or claimed(notebook.path)))
 
@@ -136,7 +136,7 @@ def _collect(order: Order, into: Path, settings: Settings) -> intake.HandIns:
         fetch(place, into / "fetched" / str(number) / name_of(place)) if is_address(place) else Path(place)
         for number, place in enumerate(order.submissions)
     ]
-    expected = intake.Expected(settings.rubrics, settings.exercise or "")
+    expected = intake.Expected(settings.rubrics, settings.exercise or "", learners)
     return intake.collect(
         paths,
         into,

@@ -155,7 +155,7 @@ def _prefix_of(one: HandIn, shared: str, removed: Collection[str], ids: Collecti
     """Return the prefix to remove from a new repository, given the prefixes and IDs that the folder has recorded."""
     known = one.repository.removesuffix(one.id)
     # GitHub Classroom names the folder of the clones after their exact prefix.
-    if f"{known}submissions" in map(archives.stem, one.assignment.split("/")):
+    if known and f"{known}submissions" in map(archives.stem, one.assignment.split("/")):
         return ""
     prefix = shared or max(filter(one.repository.startswith, removed), key=len, default="")
     was_kept = any(student.startswith(prefix.removeprefix(known)) for student in ids)

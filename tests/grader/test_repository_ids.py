@@ -71,6 +71,7 @@ def test_a_clone_with_a_notebook_loses_the_prefix_too_and_plain_folders_keep_it(
 def test_the_name_of_the_class_folder_gives_the_exact_prefix(tmp_path):
     folder = write(tmp_path / "shop-submissions", clones("shop-li-na", "shop-li-wei"))
     assert assigned(collect(tmp_path, folder)) == ("li-na li-wei", False)
+    assert assigned(collect(tmp_path, write(tmp_path / "submissions", clones("shop-ada", "shop-bo"))))[0] == "ada bo"
 
 
 def test_an_id_that_is_a_learners_own_is_never_read_as_another():
@@ -127,6 +128,12 @@ def test_recorded_ids_stay_and_rows_with_the_other_ids_count(room, own, other):
     write(Path(), {"canvas.csv": canvas})
     assert main(["return", "grades", "canvas.csv", "--out", "back"]) == 0
     assert list(csv.reader(Path("back/canvas.csv").read_text().splitlines()))[-1][-1] == "5"
+
+
+def test_a_folder_that_was_recorded_as_one_learners_stays_one_submission(room):
+    assert grade(write(Path("ada"), {"k8s/job.yaml": JOB})) == {"ada": 1}
+    Path("ada/k8s").rename("ada/report")
+    assert grade("ada") == {"ada": 1}
 
 
 def test_an_import_drops_the_learner_whom_a_row_with_the_other_id_has_added(room):

@@ -53,7 +53,9 @@ def collect(
     with Unpacking(into, seconds) as unpacking:
         read = partial(read_hand_in, unpacking=unpacking, expected=expected)
         downloads = (
-            download for path in paths for download in find_downloads(path, custom, unpacking, expected.rubrics)
+            download
+            for path in paths
+            for download in find_downloads(path, custom, unpacking, expected.rubrics, expected.learners)
         )
         for number, download in enumerate(downloads):
             owners = name_owners(download, unpacking)

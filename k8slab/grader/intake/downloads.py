@@ -35,7 +35,11 @@ class Download(NamedTuple):
 
 
 def find_downloads(
-    path: Path, custom: System | None, unpacking: Unpacking, exercises: Collection[str] = ()
+    path: Path,
+    custom: System | None,
+    unpacking: Unpacking,
+    exercises: Collection[str] = (),
+    learners: Collection[str] = (),
 ) -> Iterator[Download]:
     """Yield the learning systems' archives in a folder or archive, and then the rest of it. Raises K8sLabError."""
     try:
@@ -49,7 +53,7 @@ def find_downloads(
         # Only the folder name `submitted` distinguishes nbgrader's layout from other folders.
         entries = [entry._replace(path=f"submitted/{entry.path}") for entry in entries]
     systems = _systems(entries, custom)
-    if not systems and is_one_repository(entries, name, unpacking):
+    if not systems and is_one_repository(entries, name, unpacking, is_learner=name in learners):
         yield Download(path.name, entries, {}, (path.stem if is_yaml(name) else name).lstrip(".") or "learner")
         return
     rest = []

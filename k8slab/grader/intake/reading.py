@@ -6,7 +6,7 @@ YAML is parsed only later, in the jail (``repository/``).
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
 from pathlib import PurePath, PurePosixPath
 from posixpath import dirname, join
@@ -36,10 +36,11 @@ MAX_REPOSITORIES = 100
 
 
 class Expected(NamedTuple):
-    """The exercises that can be graded, and the one that was assigned, if that is known."""
+    """The exercises that can be graded, the one that was assigned if that is known, and the recorded learners' IDs."""
 
     rubrics: Mapping[str, Rubric] = {}
     exercise: str = ""
+    learners: Collection[str] = ()
 
 
 class Work(NamedTuple):

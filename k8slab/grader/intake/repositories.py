@@ -54,10 +54,13 @@ def differ_beyond_numbers(names: Iterable[str]) -> bool:
     return len({re.sub(r"(?<!\d)\d{1,2}(?!\d)", "", name) for name in names}) > 1
 
 
-def is_one_repository(entries: Sequence[Entry], name: str, unpacking: Unpacking | None = None) -> bool:
+def is_one_repository(
+    entries: Sequence[Entry], name: str, unpacking: Unpacking | None = None, *, is_learner: bool = False
+) -> bool:
     """Return whether a folder or archive with this name is one learner's repository, and not the work of a class.
 
     With ``unpacking``, the objects in loose YAML files count too, and not only the names of the files.
+    ``is_learner`` means that the name is a known learner's ID.
     """
     paths = [entry.path.lower().split("/") for entry in entries]
     if not any(is_yaml(parts[-1]) for parts in paths) or any(ROOT_FILES & set(parts[1:2]) for parts in paths):
@@ -76,8 +79,8 @@ def is_one_repository(entries: Sequence[Entry], name: str, unpacking: Unpacking 
     others = [top for top in with_yaml if not is_project_name(top)]
     if tops & _PROJECT_FILES:
         return True
-    has_manifest_folder = unpacking is not None and not _MANIFEST_FOLDERS.isdisjoint(with_yaml)
-    if not has_manifest_folder and (not all(map(is_yaml, others)) or 2 * len(others) > len(with_yaml)):
+    is_likely = unpacking is not None and (is_learner or not _MANIFEST_FOLDERS.isdisjoint(with_yaml))
+    if not is_likely and (not all(map(is_yaml, others)) or 2 * len(others) > len(with_yaml)):
         return False
     return not (others and unpacking and _repeats_an_object(others, entries, unpacking))
 
