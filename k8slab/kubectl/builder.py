@@ -146,6 +146,16 @@ def local(inv: Any, validate: bool = False, unnamed: str = _LOCAL) -> tuple[list
     return _chosen(manifests.infos, selector), manifests.errors
 
 
+def named(infos: list[Info], errors: list[Exception], verb: str = "") -> tuple[list[Info], list[Exception]]:
+    """Return the objects that have a name, and the errors with one more for each of the others.
+
+    `verb` is the action that the message names, such as `deleting`.
+    """
+    prefixes = (f'error when {verb} "{info.source}": ' if verb else "" for info in infos if not info.name)
+    nameless = [CommandError(f"{prefix}resource name may not be empty") for prefix in prefixes]
+    return [info for info in infos if info.name], [*errors, *nameless]
+
+
 def _selector(inv: Any) -> Selector:
     """Parse the `-l` selector, which also filters manifests. Raises CommandError."""
     text = inv.flags.get("selector") or ""
@@ -166,7 +176,7 @@ def live(inv: Any, args: list[str] | None = None, allow_all: bool = False) -> tu
         refuse(args)
         selector = _selector(inv)
         manifests = Manifests(inv)
-        infos, errors = _refreshed(inv, manifests.infos, manifests.errors)
+        infos, errors = _refreshed(inv, *named(manifests.infos, manifests.errors))
         return _chosen(infos, selector), errors
     wanted = targets(inv, args, allow_all)
     if not wanted:

@@ -139,7 +139,7 @@ class Manifests:
                 self._check_list(document, source)
         try:
             _check_shape(document, source)
-            for item in _flatten(document):
+            for item in _flatten(document, source):
                 _check_shape(item, source)
                 self._add(item, source)
         except CommandError as error:
@@ -294,20 +294,24 @@ def _undecodable(source: str, reason: str) -> CommandError:
     return CommandError(f'unable to decode "{source}": {reason}')
 
 
-def _flatten(document: dict[str, Any]) -> Iterator[dict[str, Any]]:
-    """Yield the items of a `List` (or `PodList`), or the object itself."""
-    items = document.get("items")
-    if document["kind"].endswith("List") and isinstance(items, list):
-        inner = document["kind"].removesuffix("List")
-        for item in items:
-            if isinstance(item, dict):
-                yield (
-                    item
-                    if item.get("kind") or not inner
-                    else {"apiVersion": document.get("apiVersion"), "kind": inner, **item}
-                )
-    else:
-        yield document
+def _flatten(document: dict[str, Any], source: str) -> list[dict[str, Any]]:
+    """Return the items of a `List` (or `PodList`), or the object itself. Raises CommandError."""
+    if not document["kind"].endswith("List") or "items" not in document:
+        return [document]
+    items = [] if document["items"] is None else document["items"]
+    if not isinstance(items, list):
+        target = "Go struct field decodeList.items of type []json.RawMessage"
+        raise _undecodable(source, f"json: cannot unmarshal {_JSON_TYPES[type(items)]} into {target}")
+    inner, objects = document["kind"].removesuffix("List"), []
+    for item in items:
+        if not isinstance(item, dict | None):
+            target = "Go value of type map[string]interface {}"
+            raise _undecodable(source, f"json: cannot unmarshal {_JSON_TYPES[type(item)]} into {target}")
+        obj = item or {}
+        if inner and not obj.get("kind"):
+            obj = {"apiVersion": document.get("apiVersion"), "kind": inner, **obj}
+        objects.append(obj)
+    return objects
 
 
 def documents(text: str, source: str) -> Iterator[Any]:

@@ -270,5 +270,5 @@ def _named(text: str) -> tuple[tuple[str, str, str | None, str], ...]:
     return tuple(
         (one["apiVersion"], one["kind"], one["metadata"].get("namespace"), one["metadata"]["name"])
         for one in load_documents(text)
-        if "name" in one["metadata"]
+        if "name" in (one.get("metadata") or {})
     )

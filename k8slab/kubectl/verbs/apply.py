@@ -172,6 +172,8 @@ class _Applier:
             self.structured.append(obj)
 
     def _server_side(self, info: Info) -> None:
+        if not info.name:
+            raise CommandError("resource name may not be empty")
         inv = self.inv
         options = inv.write_options()
         if "field-manager" not in inv.given:

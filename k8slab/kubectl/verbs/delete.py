@@ -76,7 +76,7 @@ def check_cascade(inv: Any) -> None:
 def _selected(inv: Any) -> tuple[list[Info], list[Exception]]:
     if builder.has_files(inv):
         builder.refuse(inv.args)
-        return builder.local(inv)
+        return builder.named(*builder.local(inv), "deleting")
     found: list[Info] = []
     errors: list[Exception] = []
     wanted = builder.targets(inv, inv.args)

@@ -30,7 +30,7 @@ def run(inv: Any) -> None:
         raise CommandError("must specify one of -f and -k", code=_FAILED)
     try:
         pruning = Pruning(inv) if inv.flags["prune"] else None
-        infos, errors = builder.local(inv)
+        infos, errors = builder.named(*builder.local(inv))
     except CommandError as error:
         raise CommandError(error.text, _FAILED, error.plain) from None
     if pruning:

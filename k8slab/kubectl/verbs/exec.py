@@ -52,9 +52,11 @@ def _arguments(inv: Any) -> tuple[dict[str, Any], list[str]]:
     if names or not with_files:
         # The first argument is the Pod's name, even if it comes after `--`.
         return find_pod(inv, inv.args[0]), command
-    infos, errors = builder.local(inv)
+    infos, errors = builder.named(*builder.local(inv))
     if errors:
         raise errors[0]
+    if not infos:
+        raise CommandError("pod, type/name or --filename must be specified")
     found = infos[0].object
     return find_pod(inv, f"{found['kind'].lower()}/{found['metadata']['name']}"), command
 

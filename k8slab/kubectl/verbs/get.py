@@ -81,7 +81,7 @@ def _wanted(inv: Any) -> tuple[list[Target], list[Exception]]:
     builder.refuse(inv.args)
     # A selector applies to the labels of the live objects.
     try:
-        infos, errors = builder.live(inv) if inv.flags["selector"] else builder.local(inv)
+        infos, errors = builder.live(inv) if inv.flags["selector"] else builder.named(*builder.local(inv))
     except CommandError as error:
         # `get` prints kustomization errors without the `error: ` prefix.
         error.plain = error.plain or bool(inv.flags["kustomize"])

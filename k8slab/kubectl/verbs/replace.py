@@ -35,6 +35,8 @@ def run(inv: Any) -> Steps[None]:
         remaining = yield from wait_gone(inv, _delete_all(inv, infos, errors), Deadline(inv))
         errors += map(timed_out, remaining)
         infos = [info for info in infos if info not in remaining]
+    elif inv.dry_run != "client":
+        infos, errors = builder.named(infos, errors, "replacing")
     printer = Printer(inv, "replaced")
     for info in infos:
         try:
