@@ -55,6 +55,8 @@ WHITEOUT = 0o020000
 MAX_LINKS = 40
 #: The node's file that lists the files which were copied from a user's folder.
 ADDED_FILES = "/var/lib/k8slab/added-files"
+#: The node's file that lists, for each of the user's folders, the files that were copied from it or saved to it.
+FOLDER_FILES = "/var/lib/k8slab/folder-files"
 #: The names in a node's home directory that configure the node's own programs.
 NODE_SETTINGS = (".bashrc", ".cache", ".config", ".docker", ".kube", ".local", ".minikube", ".profile", ".ssh")
 

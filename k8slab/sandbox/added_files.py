@@ -5,11 +5,12 @@ from __future__ import annotations
 import base64
 
 from k8slab.i18n import _
-from k8slab.lab.files.adding import add_files, first_node
+from k8slab.lab.files.adding import add_files
+from k8slab.lab.files.comparison import first_node
 from k8slab.lab.files.folder import FolderContents, listed, too_large
 from k8slab.lab.lab import Lab
 from k8slab.runtime.image_queries import MAX_BYTES, MAX_FILES
-from k8slab.terminal.files.rules import is_excluded
+from k8slab.terminal.files.rules import environments, is_excluded
 from k8slab.terminal.host_disk import HOME, MAX_TEXT, file_entry
 
 #: The page may send more than the limit, because only a file's content shows whether it is binary and is dropped.
@@ -18,7 +19,9 @@ _MAX_SENT = 4 * MAX_BYTES
 
 def select(sizes: dict[str, int]) -> dict[str, int]:
     """Return the number of bytes to read of each file that will be copied. Raises CommandError at a limit."""
-    wanted = {name: min(size, MAX_TEXT) for name, size in sizes.items() if not is_excluded(name)}
+    left_out = environments(sizes)
+    names = (name for name in sizes if not is_excluded(name) and not name.startswith(left_out))
+    wanted = {name: min(sizes[name], MAX_TEXT) for name in names}
     if len(wanted) > MAX_FILES or sum(wanted.values()) > _MAX_SENT:
         raise too_large()
     return wanted

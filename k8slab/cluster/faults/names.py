@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from k8slab.runtime.filesystem import ADDED_FILES, MARK
+from k8slab.runtime.filesystem import ADDED_FILES, FOLDER_FILES, MARK
 from k8slab.sim.journal import Entry
 
 #: The method names of faults that journals store under an older name. The older name is an alias.
@@ -29,12 +29,18 @@ def describe_fault(verb: str, targets: list[str]) -> tuple[str, str]:
 
 def is_marked_fault(entry: Entry) -> bool:
     """Return whether a time axis marks a journal entry as a fault. The files with which a lab starts get no mark."""
-    if entry.kind != "fault":
+    if entry.kind != "fault" or is_file_record(entry):
         return False
     verb, targets = entry.data["verb"], entry.data["targets"]
-    if verb == "write_file" and (targets[1] == ADDED_FILES or (entry.time == 0 and targets[1].startswith("/root/"))):
+    if verb == "write_file" and entry.time == 0 and targets[1].startswith("/root/"):
         return False
     return not is_attribute_change(verb, targets)
+
+
+def is_file_record(entry: Entry) -> bool:
+    """Return whether a journal entry writes a record of `add_files` or `save_files`, which is not a user's change."""
+    is_write = entry.kind == "fault" and entry.data["verb"] == "write_file"
+    return is_write and entry.data["targets"][1] in (ADDED_FILES, FOLDER_FILES)
 
 
 def is_attribute_change(verb: str, targets: list[str]) -> bool:

@@ -8,63 +8,75 @@ from typing import TYPE_CHECKING
 
 from k8slab.errors import CommandError
 from k8slab.i18n import _
-from k8slab.lab.files.folder import FolderContents, listed, read_folder
-from k8slab.runtime.filesystem import ADDED_FILES, MARK, Attributes, FileSystem
-from k8slab.terminal.files.record import copied_digests, digest, formatted
+from k8slab.lab.files.comparison import Comparison, first_node
+from k8slab.lab.files.folder import FolderContents, home_files, listed, read_folder
+from k8slab.runtime.filesystem import MARK, Attributes, FileSystem
+from k8slab.terminal.files.record import digest
 from k8slab.terminal.host_disk import HOME
 
 if TYPE_CHECKING:
     from k8slab.terminal.parts import Lab
 
 
-def first_node(lab: Lab) -> str:
-    """Return the name of the node that has the terminal's files. Raises CommandError if there is none."""
-    if not lab.cluster.kubelets:
-        raise CommandError(_('this lab has no nodes, so it has no shell: add "kubelet" to Lab(components=...)'))
-    return next(iter(lab.cluster.kubelets))
-
-
 def add_folder(lab: Lab, folder: Path) -> list[str]:
     """Copy a real folder like `add_files`, and remember its files, so that later changes to them are noticed."""
     contents = read_folder(folder)
-    notices = add_files(lab, contents)
+    notices = add_files(lab, contents, folder.resolve())
     root = lab._files_folder = folder.resolve().as_posix()
     digests = {f"{root}/{name}": digest(entry.text) for name, entry in contents.files.items()}
     lab._file_digests = {**lab._file_digests, **digests}
     return notices
 
 
-def add_files(lab: Lab, contents: FolderContents) -> list[str]:
+def add_files(lab: Lab, contents: FolderContents, root: Path | None = None) -> list[str]:
     """Write files into the home directory, and return notices. Raises CommandError, and then writes nothing.
 
-    A file that was edited in the lab stays if its original is unchanged, and otherwise gets a backup.
+    A file that was edited in the lab stays if its original is unchanged, and otherwise gets a backup. `root` is the
+    real folder of the contents, if it is known.
     """
     with lab.lock:
-        node = first_node(lab)
-        disk, digests = FileSystem(lab.cluster.kubelets[node].files.everything()), copied_digests(lab)
+        node, comparison = first_node(lab), Comparison(lab, root)
+        disk = FileSystem(lab.cluster.kubelets[node].files.everything())
         writes = dict.fromkeys(_new_directories(disk, contents), "")
-        kept, backups = [], []
+        only_in_lab = _only_in_lab(disk, contents)
+        renamed = {value for name, value in only_in_lab.items() if name not in comparison.known}
+        kept, backups, restored = [], [], []
         for name, entry in contents.files.items():
-            path, earlier = f"{HOME}/{name}", digests.get(name)
-            present, digests[name] = disk.get(path), digest(entry.text)
-            if present not in (None, entry.text) and digest(present) != earlier:
-                if digests[name] == earlier:
-                    kept.append(name)
-                    continue
+            path = f"{HOME}/{name}"
+            present, was_copied = disk.get(path), name in comparison.known
+            versions = comparison.versions(name, "" if present is None else digest(present), digest(entry.text))
+            common, in_lab, on_disk = versions
+            comparison.note_added(name, versions)
+            if in_lab == on_disk:
+                continue
+            if on_disk == common and (in_lab or (was_copied and common in renamed)):
+                kept.append(name)
+                continue
+            if present is None and was_copied:
+                restored.append(name)
+            elif present is not None and in_lab != common:
                 backups.append(_backup_name(name, disk, contents))
                 writes[f"{HOME}/{backups[-1]}"] = present
-            if present != entry.text:
-                writes[path] = entry.text
-                if disk.attributes.get(path, Attributes()) != entry.attributes:
-                    writes[path + MARK] = str(entry.attributes)
-        for path, text in {**writes, ADDED_FILES: formatted(digests)}.items():
+            writes[path] = entry.text
+            if disk.attributes.get(path, Attributes()) != entry.attributes:
+                writes[path + MARK] = str(entry.attributes)
+        for path, text in writes.items():
             lab.cluster.faults.write_file(node, path, text)
-    notices = contents.notices()
-    if kept:
-        notices.append(_("These files keep the changes that you made in the lab: {names}").format(names=listed(kept)))
-    if backups:
-        notices.append(_("The lab's previous versions are kept as: {names}").format(names=listed(backups)))
-    return notices
+        comparison.store(is_copy=True)
+    removed = [name for name in only_in_lab if name in comparison.known]
+    reports = (
+        (_("These files keep the changes that you made in the lab: {names}"), kept),
+        (_("The lab's previous versions are kept as: {names}"), backups),
+        (_("These files were missing in the lab, and are copied again: {names}"), restored),
+        (_("These files are no longer in the folder, but stay in the lab: {names}"), removed),
+    )
+    return contents.notices() + [message.format(names=listed(names)) for message, names in reports if names]
+
+
+def _only_in_lab(disk: FileSystem, contents: FolderContents) -> dict[str, str]:
+    """Return the digests of the home directory's files that the folder lacks, by name."""
+    in_folder = {*contents.entries, *contents.skipped}
+    return {name: digest(entry.text) for name, entry in home_files(disk).items() if name not in in_folder}
 
 
 def _new_directories(disk: FileSystem, contents: FolderContents) -> list[str]:

@@ -1,4 +1,4 @@
-"""Reading of a user's folder, within the limits of a build context."""
+"""Reading of a user's folder, within the limits of a build context, and of its copy in the home directory."""
 
 from __future__ import annotations
 
@@ -8,9 +8,10 @@ from pathlib import Path
 
 from k8slab.errors import CommandError
 from k8slab.i18n import _
+from k8slab.runtime.filesystem import FileSystem
 from k8slab.runtime.image_queries import MAX_BYTES, MAX_DEPTH, MAX_FILES, Entry, is_omitted
-from k8slab.terminal.files.rules import is_excluded, is_valid, text_on_node
-from k8slab.terminal.host_disk import HostDisk
+from k8slab.terminal.files.rules import is_excluded, is_excluded_in, is_valid, text_on_node
+from k8slab.terminal.host_disk import HOME, HostDisk
 
 _LISTED = 5
 
@@ -68,6 +69,15 @@ class FolderContents:
         return notices
 
 
+def home_files(disk: FileSystem) -> dict[str, Entry]:
+    """Return the user's files in a node's home directory, by relative path."""
+    return {
+        name: Entry(disk.stat(path), str(text))
+        for path, text in sorted(disk.items())
+        if (name := path.removeprefix(f"{HOME}/")) != path and not path.endswith("/") and not is_excluded(name)
+    }
+
+
 def read_folder(folder: Path) -> FolderContents:
     """Read a real folder. A link is read as its target if that is in the folder. Raises CommandError."""
     disk, contents = HostDisk([str(folder)]), FolderContents()
@@ -78,9 +88,9 @@ def read_folder(folder: Path) -> FolderContents:
     root = folder.resolve()
 
     def read_below(prefix: str, names: Sequence[str], parents: tuple[Path, ...]) -> None:
-        for name in (prefix + one for one in names if not is_excluded(prefix + one)):
+        for name in (prefix + one for one in names if not is_excluded_in(root, prefix + one)):
             real = Path(os.path.realpath(root / name))
-            is_inside = real.is_relative_to(root) and not is_excluded(real.relative_to(root).as_posix())
+            is_inside = real.is_relative_to(root) and not is_excluded_in(root, real.relative_to(root).as_posix())
             entry = disk.entry(str(real), keeps_archives=True) if is_inside and real not in parents else None
             contents.add(name, entry)
             if entry is not None and entry.names:

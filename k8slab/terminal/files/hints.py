@@ -12,7 +12,7 @@ from k8slab.hints.commands import hint_line
 from k8slab.i18n import _
 from k8slab.runtime.filesystem import FileSystem
 from k8slab.terminal.files.record import copied_digests, has_copy
-from k8slab.terminal.files.rules import digest_on_disk, is_excluded, is_valid
+from k8slab.terminal.files.rules import digest_on_disk, is_excluded, is_excluded_in, is_valid
 from k8slab.terminal.host_disk import HOME, HostDisk
 from k8slab.terminal.typed_paths import commands, in_build, in_command
 
@@ -89,7 +89,7 @@ class FileHints:
         directory, pattern = posixpath.split(name)
         if "*" in pattern:
             return [one for one in self._listing(directory) if fnmatchcase(posixpath.basename(one), pattern)]
-        if not self._real.exists(f"{self._folder}/{name}"):
+        if not self._real.exists(f"{self._folder}/{name}") or is_excluded_in(self._folder, name):
             return []
         if program == "ls" and name == "." and not self._has_copy:
             return self._unlisted()
@@ -117,7 +117,7 @@ class FileHints:
         except OSError:
             return []
         paths = (posixpath.normpath(posixpath.join(directory, name)) for name in names if not name.startswith("."))
-        paths = (path for path in paths if is_valid(path) and not is_excluded(path))
+        paths = (path for path in paths if is_valid(path) and not is_excluded_in(self._folder, path))
         return [path for path in paths if self._real.exists(f"{self._folder}/{path}")]
 
     def _node(self) -> FileSystem:

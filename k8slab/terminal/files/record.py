@@ -13,12 +13,12 @@ if TYPE_CHECKING:
 
 def has_copy(lab: Lab) -> bool:
     """Return whether files were copied into a lab. A relative path then never means the real disk."""
-    return _text(lab) is not None
+    return record_text(lab, ADDED_FILES) is not None
 
 
 def copied_digests(lab: Lab) -> dict[str, str]:
     """Return the digest of each copied file, by its name relative to the home directory."""
-    lines = (line.partition(" ") for line in (_text(lab) or "").split("\n") if line)
+    lines = (line.partition(" ") for line in (record_text(lab, ADDED_FILES) or "").split("\n") if line)
     return {name: value for value, _space, name in lines}
 
 
@@ -32,9 +32,10 @@ def digest(text: str) -> str:
     return hashlib.sha256(text.encode("utf-8", "surrogatepass")).hexdigest()[:12]
 
 
-def _text(lab: Lab) -> str | None:
+def record_text(lab: Lab, path: str) -> str | None:
+    """Return the text of a record on the first node, or None if there is none."""
     first = next(iter(lab.cluster.kubelets.values()), None)
     if first is None:
         return None
-    text = first.files.stored(ADDED_FILES)
-    return first.files.written(ADDED_FILES) if text is None else text
+    text = first.files.stored(path)
+    return first.files.written(path) if text is None else text

@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
+import os
 import re
+from collections.abc import Iterable
+from pathlib import Path, PurePosixPath
 
 from k8slab.runtime.filesystem import NODE_SETTINGS
 from k8slab.runtime.image_queries import BULKY, Entry
@@ -12,6 +15,8 @@ from k8slab.terminal.host_disk import HostDisk
 _TOOL_FILES = (*BULKY, ".hg", ".svn", ".ipynb_checkpoints", ".ds_store", "__macosx", "thumbs.db", "desktop.ini")
 #: Notebooks and saved labs would put each earlier copy into the next one. macOS writes a `._NAME` beside each file.
 _GENERATED = re.compile(r"\.ipynb$|\.k8slab(\.|$)|^\.[_~]")
+#: The names by which venv (PEP 405) and conda mark an environment, whatever its directory is called.
+_ENVIRONMENT_MARKERS = ("pyvenv.cfg", "conda-meta")
 _INVALID = re.compile(r"[\x00-\x1f\x7f\\\ud800-\udfff]|(^|/)\.{0,2}(/|$)")
 
 
@@ -23,6 +28,24 @@ def is_excluded(name: str) -> bool:
     """
     parts = name.lower().split("/")
     return parts[0] in NODE_SETTINGS or any(part in _TOOL_FILES or _GENERATED.search(part) for part in parts)
+
+
+def is_excluded_in(folder: str | Path, name: str) -> bool:
+    """Return whether a path in a real folder is never copied, because of its name or as part of an environment."""
+    path = PurePosixPath(name)
+    directories = (path, *path.parents[:-1]) if path.parts else ()
+    markers = (os.path.join(folder, one, marker) for one in directories for marker in _ENVIRONMENT_MARKERS)
+    return is_excluded(name) or any(map(os.path.lexists, markers))
+
+
+def environments(names: Iterable[str]) -> tuple[str, ...]:
+    """Return the directories of the virtual environments to which some relative paths belong.
+
+    >>> environments(["env/pyvenv.cfg", "tools/base/conda-meta/history", "app/main.py", "pyvenv.cfg"])
+    ('env/', 'tools/base/')
+    """
+    splits = (f"{name}/".partition(f"/{marker}/") for name in names for marker in _ENVIRONMENT_MARKERS)
+    return tuple(dict.fromkeys(f"{directory}/" for directory, marker, _rest in splits if marker))
 
 
 def is_valid(name: str) -> bool:

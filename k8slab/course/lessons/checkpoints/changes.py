@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from typing import Any
 
-from k8slab.cluster.faults.names import is_attribute_change
+from k8slab.cluster.faults.names import is_attribute_change, is_file_record
 from k8slab.cluster.sessions import BROWSED, FORWARDED
 from k8slab.course.lessons.checkpoints.own_files import is_own_file
 from k8slab.i18n import N_, _
@@ -46,7 +46,9 @@ def describe(entry: Entry, scheme: Any) -> str:
     data = entry.data
     if entry.kind == "request":
         return _request(entry, scheme)
-    if entry.kind == "fault" and not is_own_file(entry) and not is_attribute_change(data["verb"], data["targets"]):
+    if is_own_file(entry) or is_file_record(entry):
+        return ""
+    if entry.kind == "fault" and not is_attribute_change(data["verb"], data["targets"]):
         if data["verb"] not in _VERBS:
             return fault_label(data["verb"], data["targets"])
         # A file's targets are its node, its path and its text.
