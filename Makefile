@@ -63,7 +63,7 @@ test-tools: $(STAMP)
 test: test-tools  ## the quick tests
 	$(PYTEST) --tier test $(TEST_OPTIONS)
 
-integration: test-tools $(WHEELS)  ## the slow tests, the browser site and the other browser tests
+integration: test-tools $(WHEELS)  ## the slow tests, and those in a browser
 	$(PYTEST_WAITING) --tier integration $(TEST_OPTIONS)
 
 # A test that fails keeps its row, so the other measurements are still used.

@@ -193,7 +193,7 @@ def remove_the_copy(browser, host):
     assert browser.evaluate("indexedDB.databases().then(all => all.some(one => one.name.startsWith('JupyterLite')))")
 
 
-@pytest.mark.thorough
+@pytest.mark.thorough(keep_every=2)
 def test_the_course_is_downloaded_updated_and_used_offline(browser, host):
     download_on_a_bad_network(browser, host)
     update_beside_an_open_page(browser, host)
