@@ -93,3 +93,11 @@ def test_the_hub_does_not_grade_without_the_jail(room, you, monkeypatch):
     with pytest.raises(K8sLabError, match="cannot isolate"):
         room.site.runner.grade(NAME, "teacher")
     assert room.site.runner.process is None
+
+
+def test_an_emptied_database_is_reported_and_the_service_still_starts(room, you, tmp_path):
+    (room.site.folder / "gradebook.sqlite").write_bytes(b"")
+    restarted = Classroom(tmp_path, room.site.folder, None, "/")
+    with pytest.raises(K8sLabError, match="from a backup"):
+        seen(restarted, "a")
+    assert "from a backup" in Instructor(restarted.site).send("").body
