@@ -37,8 +37,8 @@ class Sandbox:
         self._is_own = False
         #: The pane that a command such as `minikube service` has asked for.
         self._requested = ""
-        #: The version and the parts of each fork's last saved lab, so that only a changed fork is written again.
-        self._cache: dict[str, tuple[object, savedlab.Parts]] = {}
+        #: The version and the parts of each fork's last saved lab, so that only its changes are encoded again.
+        self._cache: dict[Lab, tuple[object, savedlab.Parts]] = {}
 
     def choices(self) -> dict[str, dict[str, str]]:
         """Return the titles of the clusters and sample applications, by name."""
@@ -163,25 +163,26 @@ class Sandbox:
         with shown.lock:
             extras = self._extras()
         extras.draft = draft
-        others = {name: self._saved_lab(name, lab) for name, lab in forks.items() if lab is not shown}
+        self._cache = {lab: saved for lab, saved in self._cache.items() if lab is shown or lab in forks.values()}
+        others = {name: self._saved_lab(lab) for name, lab in forks.items() if lab is not shown}
         if len(forks) > 1:
             extras.forks = {name: others[name].text if name in others else "" for name in forks}
-        return _file(extras, self._saved_lab("", shown), *others.values())
+        return _file(extras, self._saved_lab(shown), *others.values())
 
-    def _saved_lab(self, name: str, lab: Lab) -> savedlab.Parts:
+    def _saved_lab(self, lab: Lab) -> savedlab.Parts:
         with lab.lock:
-            version = (lab, lab.now, len(lab.cluster.journal))
-            saved_version, parts = self._cache.get(name, (None, None))
+            version = (lab.cluster, lab.now, len(lab.cluster.journal))
+            saved_version, parts = self._cache.get(lab, (None, None))
             if parts is None or saved_version != version:
                 parts = savedlab.parts(lab.cluster, parts)
-                self._cache[name] = (version, parts)
+                self._cache[lab] = (version, parts)
         return parts
 
     def share(self, question: str = "") -> dict[str, Any]:
         """Return the link and the file of the cluster, without the editor's text and the command history."""
         lab, question = self.lab, limits.checked_question(question)
         with lab.lock:
-            file = _file(Extras(namespace=lab.namespace, question=question), self._saved_lab("", lab))
+            file = _file(Extras(namespace=lab.namespace, question=question), self._saved_lab(lab))
             link, secrets = share_link.create_link(lab, question), included_secrets(lab.cluster)
         return {"link": link, "file": file, "secrets": secrets, "isTooLarge": len(file) > MAX_FILE}
 

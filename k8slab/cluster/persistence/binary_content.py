@@ -16,6 +16,8 @@ from collections.abc import Callable
 from contextlib import suppress
 from typing import Any
 
+import msgspec
+
 from k8slab.cluster.persistence.encoding import encode_record
 from k8slab.cluster.persistence.formats import FormatError
 
@@ -58,6 +60,8 @@ class Extractor:
 
     def encode(self, record: dict[str, Any]) -> bytes:
         """Encode a record of the state as one line of JSON with references."""
+        if record["kind"] == "renewal":  # A renewal has thousands of numbers, and no API object or long string.
+            return encode_record(record, msgspec.json.encode)
         if record["kind"] == "write":  # Most records are API objects that are too small to look into.
             if len(line := encode_record(record)) < MIN_TEXT:
                 return line

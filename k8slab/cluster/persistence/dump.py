@@ -26,9 +26,14 @@ TOLD = ("fault", "image", "metric", "extension", "trust")
 def dump(cluster: Any) -> Iterator[Record]:
     """Yield a cluster's records in loading order. The caller must hold the gate's lock."""
     cluster.gate.account()
-    yield {"kind": "cluster", "setup": cluster.setup, **clock(cluster)}
+    yield head(cluster)
     yield from history(cluster, 0)
     yield from surroundings(cluster)
+
+
+def head(cluster: Any) -> Record:
+    """Return the first record, which has the set-up and the time."""
+    return {"kind": "cluster", "setup": cluster.setup, **clock(cluster)}
 
 
 def clock(cluster: Any) -> Record:
@@ -112,18 +117,35 @@ def _traffic(cluster: Any) -> Iterator[Record]:
 
 def history(cluster: Any, after: int) -> Iterator[Record]:
     """Yield every write after a revision. With 0, also yield the objects at the compaction revision."""
-    store, trace = cluster.store, cluster.trace
+    yield from writes(cluster, after)
+    yield from renewal_records(cluster, after, renewals(cluster, after).values())
+
+
+def writes(cluster: Any, after: int) -> Iterator[Record]:
+    """Yield the records of `history` that never change: all but the renewals."""
     if not after:
         yield from floor(cluster)
-    first = max(after, store.compacted, 1) + 1
-    renewals: dict[int, Any] = {}
-    for revision, entry in enumerate(store.entries(first), first):
+    first = _first(cluster, after)
+    for revision, entry in enumerate(cluster.store.entries(first), first):
         if hasattr(entry, "kv"):
-            yield _write(trace, revision, entry.kv)
-        else:
-            renewals.setdefault(id(entry), entry)
-    for renewal in renewals.values():
-        yield _renewal(renewal, first)
+            yield _write(cluster.trace, revision, entry.kv)
+
+
+def renewals(cluster: Any, after: int) -> dict[int, Any]:
+    """Return the renewals that have created a revision after the given one, by their `id`."""
+    entries = cluster.store.entries(_first(cluster, after))
+    return {id(entry): entry for entry in entries if not hasattr(entry, "kv")}
+
+
+def renewal_records(cluster: Any, after: int, found: Iterable[Any]) -> Iterator[Record]:
+    """Yield the record of each renewal, with its part of the history after a revision."""
+    for renewal in found:
+        yield _renewal(renewal, _first(cluster, after))
+
+
+def _first(cluster: Any, after: int) -> int:
+    """Return the first revision after the given one that has not been compacted."""
+    return int(max(after, cluster.store.compacted, 1)) + 1
 
 
 def floor(cluster: Any) -> Iterator[Record]:

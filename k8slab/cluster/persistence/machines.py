@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import logging
+import sys
 from collections.abc import Iterable, Iterator
 from importlib import import_module
 from typing import Any
@@ -276,5 +277,6 @@ def _texts(files: Files) -> Files:
 
 
 def _volume_setup() -> Any:
-    """Return the volume functions of the running engine, by the name that they also have in the frozen one."""
-    return import_module("k8slab.kubelet.volumes")
+    """Return the volume functions of the running engine. The frozen one has them under an older name."""
+    # The older name works in both engines, but here each use of it searches the table of moved modules.
+    return sys.modules.get("k8slab.kubelet.volumes.setup") or import_module("k8slab.kubelet.volumes")

@@ -18,9 +18,9 @@ from k8slab.cluster.build import version
 from k8slab.cluster.cluster import Cluster, replay
 from k8slab.cluster.controlplane import audit_log
 from k8slab.cluster.extensions.components import Library
-from k8slab.cluster.persistence import version_skew
+from k8slab.cluster.persistence import incremental, version_skew
 from k8slab.cluster.persistence.binary_content import Contents, Extractor, Packed
-from k8slab.cluster.persistence.dump import dump, surroundings
+from k8slab.cluster.persistence.dump import surroundings
 from k8slab.cluster.persistence.encoding import encode_record
 from k8slab.cluster.persistence.formats import CONTENT_FORMAT, SIMULATION, FormatError, header, read_header
 from k8slab.cluster.persistence.frozen import format1
@@ -45,6 +45,7 @@ class Parts(NamedTuple):
 
     text: str
     extractor: Extractor
+    cache: incremental.Cache = incremental.Cache()
 
 
 def write(cluster: Cluster, path: Path) -> None:
@@ -54,25 +55,29 @@ def write(cluster: Cluster, path: Path) -> None:
 
 def dumps(cluster: Cluster) -> str:
     """Return the text of a saved lab."""
-    text, extractor = parts(cluster)
-    return text + content_lines(extractor.packed)
+    saved = parts(cluster)
+    return saved.text + content_lines(saved.extractor.packed)
 
 
 def parts(cluster: Cluster, earlier: Parts | None = None) -> Parts:
-    """Return the parts of a saved lab. Those of an ``earlier`` save make that faster."""
+    """Return the parts of a saved lab. What an ``earlier`` save of the cluster has encoded is reused."""
     extractor = Extractor(earlier.extractor if earlier else None)
     with cluster.gate.lock:
-        lines = Journal(_with_references(entry, extractor) for entry in cluster.whole_journal()).dumps().splitlines()
+        first = Journal([_with_references(cluster.whole_journal().entries[0], extractor)]).dumps().splitlines()
         # A lab just opened from a saved state needs no new state, because its journal starts with that one.
         is_there = cluster.origin is not None and cluster.clock.now == cluster.origin[0] and not cluster.journal.entries
-        is_there = is_there and not _has_logs(cluster)
-        records = "" if is_there else pack(map(extractor.encode, dump(cluster)))
-        state = {"kind": STATE, "digest": digest(cluster), "records": records}
-    body = "".join(f"{line}\n" for line in [*lines, json.dumps(state, separators=(",", ":"))])
-    facts = {"version": version(), "lines": len(lines) + 1, "sha256": _checksum(body)}
+        if is_there and not _has_logs(cluster):
+            lines, records, cache = first, "", incremental.Cache()
+        else:
+            lines, records, cache = incremental.encode(cluster, earlier.cache if earlier else None, extractor)
+            lines = first + lines
+        # The digest and the records need no escaping, for which `json.dumps` would scan the whole history.
+        lines.append(f'{{"kind":"{STATE}","digest":"{digest(cluster, cache.objects)}","records":"{records}"}}')
+    body = "\n".join(lines)
+    facts = {"version": version(), "lines": len(lines), "sha256": _checksum(body)}
     if extractor.packed:
         facts |= {"format": CONTENT_FORMAT, "contents": list(extractor.packed)}
-    return Parts(json.dumps(header() | facts) + "\n" + body, extractor)
+    return Parts(f"{json.dumps(header() | facts)}\n{body}\n", extractor, cache)
 
 
 def _with_references(entry: Entry, extractor: Extractor) -> Entry:
@@ -143,7 +148,7 @@ def _current(
     lines, available = split(text)
     if len(lines) < found["lines"]:
         raise FormatError(f"it is truncated after {len(lines)} of {found['lines']} lines")
-    if _checksum("".join(f"{line}\n" for line in lines)) != found["sha256"]:
+    if _checksum("\n".join(lines)) != found["sha256"]:
         raise FormatError("its contents do not match its checksum")
     if not available.keys() >= set(found.get("contents", ())):
         raise FormatError("it is truncated: the content of a file is missing")
@@ -194,11 +199,15 @@ def _has_logs(cluster: Cluster) -> bool:
     return any(kubelet.growing for kubelet in cluster.kubelets.values())
 
 
-def digest(cluster: Cluster) -> str:
-    """Return a hash of a cluster's time, revision and objects, for comparing states."""
+def digest(cluster: Cluster, encoded: dict[int, bytes] | None = None) -> str:
+    """Return a hash of a cluster's time, revision and objects, for comparing states.
+
+    ``encoded`` has the objects that are already encoded, by revision.
+    """
     total = hashlib.sha256(f"{cluster.clock.now} {cluster.store.revision}".encode())
     for kv in cluster.store.range("/"):
-        total.update(f"{kv.key} {kv.mod_revision} ".encode() + encode_record(kv.value))
+        line = (encoded or {}).get(kv.mod_revision) or encode_record(kv.value)
+        total.update(f"{kv.key} {kv.mod_revision} ".encode() + line)
     return total.hexdigest()
 
 
@@ -211,5 +220,5 @@ def decode(content: bytes) -> str:
 
 
 def _checksum(body: str) -> str:
-    """Return a checksum that ignores line endings, because editors and mail programs change them."""
-    return hashlib.sha256("\n".join(body.splitlines()).encode(errors="surrogatepass")).hexdigest()
+    """Return the checksum of lines that are joined with LF. Editors and mail programs change a file's line endings."""
+    return hashlib.sha256(body.encode(errors="surrogatepass")).hexdigest()
