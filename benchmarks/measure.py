@@ -5,7 +5,8 @@ from __future__ import annotations
 import os
 import resource
 import time
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
+from statistics import median
 from typing import NamedTuple
 
 
@@ -16,6 +17,20 @@ class Figure(NamedTuple):
     value: float
     unit: str
     peer: str = ""
+
+
+class Times(NamedTuple):
+    """The seconds that one run took: on the wall clock, and as CPU time of all its processes."""
+
+    wall: float
+    cpu: float
+
+
+def compared(name: str, peer: str, pairs: list[tuple[Times, Times]]) -> Iterator[Figure]:
+    """Yield the medians of wall-clock and CPU time, each with its ratio to the peer, which is second in each pair."""
+    for title, field, unit in ((name, "wall", "s"), ("CPU time of all its processes", "cpu", "s CPU")):
+        ours, theirs = (median(getattr(run, field) for run in runs) for runs in zip(*pairs, strict=True))
+        yield Figure(title, ours, unit, f"{peer}: {number(theirs)} {unit}, a ratio of {ours / theirs:.2f}")
 
 
 def cpu(function: Callable[[], object], repeat: int = 1) -> float:
