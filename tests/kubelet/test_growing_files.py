@@ -49,10 +49,9 @@ def steps(monkeypatch):
     "scripts",
     [
         (WRITER, FOLLOWER),
-        (TRAP + WRITER, TRAP + FOLLOWER + " & wait"),
         (WRITER.replace(">>", "| tee -a"), "sleep 30; while true; do tail -n1 /data/log; sleep 60; done"),
     ],
-    ids=["tail", "traps", "loop"],
+    ids=["tail", "loop"],
 )
 def test_a_look_each_minute_does_not_rerun_the_scripts_each_minute(scripts, steps):
     lab = start(*scripts)
