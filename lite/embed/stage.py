@@ -3,16 +3,22 @@
 from __future__ import annotations
 
 import json
+import sys
 from collections.abc import Callable
 from inspect import isawaitable
 from typing import Any
 
-import comm
-from comm.base_comm import BaseComm, CommManager
-from js import Object, postMessage
+import ipywidgets.comm
+import js
+from comm import get_comm_manager
+from comm.base_comm import BaseComm
+from k8slab_start import CALLS, sandbox  # `worker.js` provides `start.py` under this name.
 from pyodide.ffi import to_js
+from pyodide_kernel import ipython_shell
 
-_MANAGER = CommManager()
+from k8slab import Lab, set_language
+
+_PLAYING: list[Any] = []
 
 
 class Line(BaseComm):
@@ -22,18 +28,17 @@ class Line(BaseComm):
         """Send a message to the page."""
         message = {"kind": msg_type, "id": self.comm_id, "data": json.dumps(data or {})}
         message["buffers"] = [to_js(bytes(buffer)) for buffer in buffers or ()]
-        postMessage(to_js(message, dict_converter=Object.fromEntries))
+        js.postMessage(to_js(message, dict_converter=js.Object.fromEntries))
 
 
-comm.create_comm = Line
-comm.get_comm_manager = lambda: _MANAGER
-
-# Widgets look up the connection above when they are imported. `worker.js` provides `start.py` under this name.
-from k8slab_start import CALLS, sandbox  # noqa: E402
-
-from k8slab import Lab  # noqa: E402
-
-_PLAYING: list[Any] = []
+def _replace_kernel() -> None:
+    """Connect widgets to the page, and detach IPython. This Python has started as a notebook's kernel does."""
+    # k8slab shows views and progress bars below a cell if it finds a shell, and this page has no cells.
+    ipython_shell.clear_instance()
+    # IPython's hook would add its own advice to the error messages that the page shows.
+    sys.excepthook = sys.__excepthook__
+    sys.stdout, sys.stderr = sys.__stdout__, sys.__stderr__
+    ipywidgets.comm.create_comm, ipywidgets.comm.get_comm_manager = Line, get_comm_manager
 
 
 def play(scenario: str, theme: str) -> str:
@@ -72,4 +77,9 @@ async def call(name: str, arguments: str) -> str:
 
 def hear(identity: str, data: str) -> None:
     """Hand a message of the page to its widget."""
-    _MANAGER.get_comm(identity).handle_msg({"content": {"data": json.loads(data)}, "buffers": []})
+    get_comm_manager().get_comm(identity).handle_msg({"content": {"data": json.loads(data)}, "buffers": []})
+
+
+_replace_kernel()
+# The page names its worker after its language. The snapshot has no language, because all pages share it.
+set_language(js.name)

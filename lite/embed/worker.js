@@ -1,6 +1,6 @@
 // Python and the lab for all clusters of a page.
 
-import { load } from "../pyodide/python.js?v=@version@";
+import { loadPyodide } from "../pyodide/pyodide.js?v=@version@";
 
 /** The ticket of the start itself, as in frontend/src/site/kernel-client.ts. */
 const READY = 0;
@@ -16,7 +16,8 @@ function last(error) {
 
 async function start() {
   const read = async (name) => (await fetch(new URL(`${name}?v=@version@`, import.meta.url))).text();
-  const [python, stage, startPage] = await Promise.all([load(), read("stage.py"), read("start.py")]);
+  const output = { stdout: console.log, stderr: console.warn };
+  const [python, stage, startPage] = await Promise.all([loadPyodide(output), read("stage.py"), read("start.py")]);
   python.FS.writeFile("k8slab_start.py", startPage);
   await python.runPythonAsync(stage);
   return python;

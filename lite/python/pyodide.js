@@ -1,5 +1,6 @@
-// A notebook's Python. JupyterLite looks here for `loadPyodide`, and finds a kernel that has begun to start before it asks:
-// early.js begins with the page, while JupyterLab itself still loads.
+// The site's Python. JupyterLite looks here for `loadPyodide`, and finds a kernel that has begun to start before it asks:
+// early.js begins with the page, while JupyterLab itself still loads. The worker of pages without JupyterLab
+// (../embed/worker.js) gets its Python here too, so that all pages share one snapshot.
 
 import { loadFresh, restore, save, waitForSave } from "./snapshot.js?v=@version@";
 
@@ -9,7 +10,7 @@ const ahead = (python, call) => python.runPython(`__import__("k8slab_profile.ahe
 async function startFresh() {
   const python = await loadFresh();
   ahead(python, "start()");
-  // JupyterLite has not received this Python yet, so the snapshot contains nothing that a learner ran.
+  // No page has received this Python yet, so the snapshot contains no learner's work, scenario or share link.
   save(python);
   return python;
 }

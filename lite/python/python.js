@@ -1,6 +1,5 @@
-// Python with the lab's packages, for every page of this site: a notebook's kernel (pyodide.js) and clusters in pages
-// (../embed/worker.js). The build writes the site's version for @version@: a browser that kept a file of an older release
-// never mixes it with a newer one.
+// Python with the lab's packages, for every page of this site. The build writes the site's version for @version@: a browser
+// that kept a file of an older release never mixes it with a newer one.
 
 import { loadPyodide } from "./core.js?v=@version@";
 
@@ -58,8 +57,7 @@ export async function load(adjust = (options) => options) {
   globalThis.fetch = (asked, ...rest) => (String(asked).endsWith("/pyodide.asm.wasm") ? core : ordinary(asked, ...rest));
   try {
     const options = {
-      // The first page names its worker after its language. Notebooks take theirs from their folder.
-      ...withPackages(tars, { K8SLAB_LANGUAGE: globalThis.name ?? "" }),
+      ...withPackages(tars),
       indexURL: new URL(".", import.meta.url).href,
       lockFileURL: address("pyodide-lock.json"),
       stdLibURL: URL.createObjectURL(new Blob()), // the library is among the packages
