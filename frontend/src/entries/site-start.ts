@@ -17,6 +17,12 @@ async function startKernel(): Promise<Kernel> {
   return new Kernel();
 }
 
+/** Return the kernel once the first page is shown. Its hidden cluster would delay a visitor who opens the sandbox. */
+async function kernelForDemo(): Promise<Kernel> {
+  while (wantsSandbox()) await new Promise((resume) => addEventListener("hashchange", resume, { once: true }));
+  return kernel;
+}
+
 async function loadSandbox(): Promise<void> {
   if (hasSandbox) return;
   hasSandbox = true;
@@ -48,7 +54,7 @@ const kernel = startKernel();
 let hasSandbox = false;
 followFragment();
 addEventListener("hashchange", followFragment);
-void new Demo(kernel, replay).start();
+void new Demo(kernelForDemo(), replay).start();
 void showProgress();
 void warnWithoutStorage();
 void new OfflinePanel().start();
