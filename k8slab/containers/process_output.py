@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from typing import Any
 
-from k8slab.containers.execution import Execution, when
+from k8slab.containers.execution import when
 from k8slab.containers.images.declaration import UserSettings
+from k8slab.containers.running_servers import RunningServers
 from k8slab.containers.webserver import site_of
 from k8slab.lazy import lazy_imports
 from k8slab.runtime.budget import OverBudget
@@ -29,7 +30,7 @@ MAX_SAID = 10_000
 """Maximum number of request log lines that a process keeps."""
 
 
-class Speech(Execution):
+class Speech(RunningServers):
     """A process with a log and other output.
 
     Attributes:
