@@ -88,9 +88,9 @@ def read_folder(folder: Path) -> FolderContents:
     root = folder.resolve()
 
     def read_below(prefix: str, names: Sequence[str], parents: tuple[Path, ...]) -> None:
-        for name in (prefix + one for one in names if not is_excluded_in(root, prefix + one)):
+        for name in (prefix + one for one in names if not is_excluded_in(str(root), prefix + one)):
             real = Path(os.path.realpath(root / name))
-            is_inside = real.is_relative_to(root) and not is_excluded_in(root, real.relative_to(root).as_posix())
+            is_inside = real.is_relative_to(root) and not is_excluded_in(str(root), real.relative_to(root).as_posix())
             entry = disk.entry(str(real), keeps_archives=True) if is_inside and real not in parents else None
             contents.add(name, entry)
             if entry is not None and entry.names:

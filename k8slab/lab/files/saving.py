@@ -95,7 +95,7 @@ def _may_write(root: Path, name: str) -> bool:
     if not is_valid(name) or (os.name == "nt" and ":" in name):
         return False
     real = Path(os.path.realpath(root / name))
-    return real.is_relative_to(root) and not is_excluded_in(root, real.relative_to(root).as_posix())
+    return real.is_relative_to(root) and not is_excluded_in(str(root), real.relative_to(root).as_posix())
 
 
 def _conflict_name(root: Path, name: str, in_lab: str) -> str:

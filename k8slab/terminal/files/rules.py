@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-import os
+import posixpath
 import re
 from collections.abc import Iterable
-from pathlib import Path, PurePosixPath
+from itertools import accumulate
 
 from k8slab.runtime.filesystem import NODE_SETTINGS
 from k8slab.runtime.image_queries import BULKY, Entry
@@ -30,12 +30,12 @@ def is_excluded(name: str) -> bool:
     return parts[0] in NODE_SETTINGS or any(part in _TOOL_FILES or _GENERATED.search(part) for part in parts)
 
 
-def is_excluded_in(folder: str | Path, name: str) -> bool:
+def is_excluded_in(folder: str, name: str) -> bool:
     """Return whether a path in a real folder is never copied, because of its name or as part of an environment."""
-    path = PurePosixPath(name)
-    directories = (path, *path.parents[:-1]) if path.parts else ()
-    markers = (os.path.join(folder, one, marker) for one in directories for marker in _ENVIRONMENT_MARKERS)
-    return is_excluded(name) or any(map(os.path.lexists, markers))
+    disk = HostDisk([folder])
+    directories = accumulate((part for part in name.split("/") if part not in ("", ".")), posixpath.join)
+    markers = (f"{folder}/{one}/{marker}" for one in directories for marker in _ENVIRONMENT_MARKERS)
+    return is_excluded(name) or any(map(disk.exists, markers))
 
 
 def environments(names: Iterable[str]) -> tuple[str, ...]:
