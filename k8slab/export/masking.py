@@ -127,7 +127,7 @@ class ReplayMask(SecretMask):
         yield from super()._read()
         stored = (version.value for version in self.scope.versions if version.key.startswith(_SECRETS))
         requests = (entry.data for entry in inputs_of(self._cluster) if entry.kind == "request")
-        secrets = [{"type": one.type, "data": dict(one.data or {})} for one in stored]
+        secrets: list[object] = [{"type": one.type, "data": dict(one.data or {})} for one in stored]
         secrets += [request.get("body") for request in requests if request.get("resource") == "secrets"]
         for value in dict.fromkeys(value for secret in (*secrets, *self._unstored) for value in _values_of(secret)):
             yield from _spellings(value)

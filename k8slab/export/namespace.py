@@ -8,7 +8,7 @@ from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
 from k8slab.analysis.secret_masking import MASK
-from k8slab.etcd.renewal import is_renewal
+from k8slab.etcd.renewal import Renewal
 from k8slab.export.moment import inputs_of
 
 if TYPE_CHECKING:
@@ -74,7 +74,7 @@ class Scope:
         store = self._cluster.store
         oldest = max(store.compacted, 1)
         found = [*store.range("/registry/", revision=oldest)]
-        found += [entry.kv for entry in store.entries(oldest + 1) if not is_renewal(entry)]
+        found += [entry.kv for entry in store.entries(oldest + 1) if not isinstance(entry, Renewal)]
         return [version for version in found if hasattr(version.value, "metadata")]
 
     @cached_property

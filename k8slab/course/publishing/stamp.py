@@ -13,9 +13,9 @@ import os
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 from functools import cached_property
+from importlib import resources
 from pathlib import Path
 
-import k8slab
 from k8slab import storage
 from k8slab.course.lessons.path import CoursePath
 from k8slab.course.publishing.folder import HIDDEN, RELEASED, is_readable_notebook, prepare, refresh
@@ -27,7 +27,7 @@ from k8slab.i18n import ENGLISH, _, language
 from k8slab.i18n.editions import FOLDER, LANGUAGE, editions
 
 STAMP = "stamp"
-PACKAGE = Path(k8slab.__file__).parent
+PACKAGE = Path(str(resources.files("k8slab")))
 #: The files and folders from which a course is read, besides its catalogues and editions.
 _SOURCES = (COURSE_FILE, START, LESSONS, ENGLISH, "notebooks", "exercises", "grading", f"{FOLDER}/{COURSE_FILE}")
 #: The errors that a missing, damaged or protected file causes. A full update repairs the file, or explains the error.
@@ -89,12 +89,12 @@ def _digest(inputs: list[object], overviews: list[CoursePath]) -> bytes:
 
 def _inputs(source: Path | None) -> list[object]:
     """Describe what a copy is generated from. An author's course can include bundled lessons, so those always count."""
-    # The version alone would miss the edits in a checkout.
+    # The package's files include its version, which alone would miss the edits in a checkout.
     paths = [PACKAGE, *(content() / name for name in _SOURCES)]
     if source is not None:
         paths += [source / name for name in (*_SOURCES, *editions(source))] + sorted(source.glob("*.po"))
     files = [state for path in paths for state in _file_states(os.path.abspath(path))]
-    return [k8slab.__version__, language(), source is None, files]
+    return [language(), source is None, files]
 
 
 def _copy_state(overview: CoursePath) -> Iterator[object]:

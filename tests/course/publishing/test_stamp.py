@@ -103,9 +103,7 @@ def test_a_changed_or_deleted_file_causes_one_update(learner, tmp_path, name, te
     assert learner.start() == ""
 
 
-def test_another_version_language_or_course_causes_an_update(learner, monkeypatch, tmp_path):
-    monkeypatch.setattr("k8slab.__version__", "99")
-    assert learner.start() == "Updating"
+def test_another_language_or_course_causes_an_update(learner, monkeypatch, tmp_path):
     learner.source = write_source(tmp_path / "other", "version 1")
     assert learner.start() == "Updating"
     with i18n.using("zh"):
