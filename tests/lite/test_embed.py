@@ -7,10 +7,16 @@ from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 import pytest
 
 from k8slab import Lab
+from tests.lite import snapshot
 from tests.lite.conftest import SITE
 
 PAGE = """<!doctype html><meta charset=utf-8><style>body {{ background: #111; color: #ddd }}</style>
 <p>Before</p><script src="{site}k8slab.js" data-scenario="{scenario}"></script><p>After</p>"""
+#: A random number, and the ID of the first scenario's widget.
+RANDOM_VALUES = "import random; f'{random.random()} {_PLAYING[0].model_id}'"
+LATER_PAGE = """<!doctype html><meta charset=utf-8><body>
+<script src="{site}k8slab.js" data-scenario="nonsense" data-language="zh"></script>
+<script src="{site}k8slab.js" data-scenario="self-healing" data-language="zh"></script>"""
 
 
 def open_page(chromium, address, scenario, elsewhere):
@@ -20,6 +26,8 @@ def open_page(chromium, address, scenario, elsewhere):
         url = request.request.url
         if url.endswith("/blog.html"):
             request.fulfill(body=PAGE.format(site=address, scenario=scenario), content_type="text/html")
+        elif url.endswith("/later.html"):
+            request.fulfill(body=LATER_PAGE.format(site=address), content_type="text/html")
         elif url.startswith((address, "blob:", "data:")):
             request.continue_()
         else:
@@ -50,8 +58,25 @@ def test_a_scenario_is_played_in_a_page(chromium, address, shot):
     shot(page.locator(".k8slab-embed"), "embedded-what-if")
     page.keyboard.press("Escape")
     page.wait_for_function("!document.querySelector('.k8slab-mirror').innerText.includes('extra')", timeout=20_000)
+    visit_again(page, address)
     assert [url for url in elsewhere if "favicon" not in url] == []
     page.close()
+
+
+def visit_again(page, address):
+    """Check that a later visit restores the snapshot, which has nothing of the first visit, not even its language."""
+    assert not snapshot.is_restored(page)
+    first_values = snapshot.in_worker(page, RANDOM_VALUES).split()
+    snapshot.wait_until_stored(page)
+    page.goto(address + "later.html")
+    page.get_by_text("自愈").first.wait_for(timeout=120_000)
+    assert snapshot.is_restored(page)
+    assert snapshot.in_worker(page, "len(_PLAYING)") == 1
+    assert set(first_values).isdisjoint(snapshot.in_worker(page, RANDOM_VALUES).split())
+    assert page.locator(".k8slab-embed").first.inner_text().endswith("or name a file")
+    assert snapshot.in_worker(page, "import IPython; IPython.get_ipython() is None")
+    page.get_by_role("button", name="下一张").click()
+    page.wait_for_function("document.querySelector('.k8slab-mirror').innerText.includes('web-')", timeout=60_000)
 
 
 @pytest.fixture

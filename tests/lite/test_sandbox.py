@@ -11,6 +11,7 @@ from playwright.sync_api import expect
 from tests.browser.firefox import FIREFOX, Firefox
 from tests.browser.jupyter import PATIENCE
 from tests.browser.sandbox import SandboxPage
+from tests.lite import snapshot
 from tests.lite.learner import Learner
 
 #: This writes a file although `FILL_STORAGE` refuses the page's own writes.
@@ -47,7 +48,6 @@ def share(sandbox, question=""):
     return sandbox.root.get_by_label("Link", exact=True).input_value()
 
 
-@pytest.mark.thorough
 def test_work_survives_a_link_a_reload_and_a_reset(sandbox, shot, tmp_path):
     sandbox.run("kubectl create secret generic key --from-literal=a=b", "secret/key created")
     shot(sandbox.page, "sandbox-site")
@@ -79,11 +79,17 @@ def test_work_survives_a_link_a_reload_and_a_reset(sandbox, shot, tmp_path):
     sandbox.press("Reset…", "Reset")
     sandbox.sees("4 Running")
     sandbox.sees("Saved")
+    snapshot.wait_until_stored(sandbox.page)
     sandbox.page.reload()
     sandbox.sees("4 Running")
+    assert snapshot.is_restored(sandbox.page)
     sandbox.press("Previous sandbox")
     sandbox.sees("6 Running")
     sandbox.run("cat note", "42mine")
+    # The first page's cluster starts only when that page is shown.
+    assert sandbox.page.locator("#board .k8slab-view").count() == 0
+    sandbox.page.get_by_role("link", name="Back to the course").click()
+    sandbox.page.locator("#demo[data-python=ready]").wait_for()
 
 
 @pytest.mark.thorough
@@ -102,7 +108,6 @@ def test_a_second_tab_takes_over_with_the_work_and_the_editors_text(sandbox):
     sandbox.run("kubectl get deploy/shop", "6 Running")
 
 
-@pytest.mark.thorough
 def test_full_storage_and_a_newer_file_lose_nothing(sandbox, tmp_path, shot):
     page, newer = sandbox.page, '{"kind": "lab", "format": 99}'
     page.evaluate(FILL_STORAGE)
@@ -123,7 +128,6 @@ def test_full_storage_and_a_newer_file_lose_nothing(sandbox, tmp_path, shot):
     sandbox.run("true", "6 Running")
 
 
-@pytest.mark.thorough
 def test_a_kernel_that_is_stuck_in_a_link_is_ended(sandbox, address):
     sandbox.sees("Saved")
     sandbox.page.workers[0].evaluate(

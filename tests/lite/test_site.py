@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from k8slab.kubernetes_version import RELEASE
+from tests.lite import snapshot
 from tests.lite.learner import Learner
 
 EXERCISE = "exercises/self-healing/exercise.ipynb"
@@ -55,11 +56,7 @@ def test_the_first_lesson_from_start_to_end(learner, shot):
     learner.write("kubectl version  # mine")
     learner.save()
     was_restored, number, *fresh = json.loads(learner.run(KERNEL_STATE).splitlines()[-1])
-    # The lock is held until the snapshot is stored.
-    page.evaluate(
-        "url => navigator.locks.request(`k8slab-snapshot:${new URL(url).pathname}static/pyodide/`, () => {})",
-        learner.address,
-    )
+    snapshot.wait_until_stored(page)
     page.reload()
     learner.wait_for_kernel()
     assert learner.run("{'lesson', 'lab', 'probe'} & set(globals())") == "set()"
@@ -86,7 +83,10 @@ def test_an_exercise_is_checked_and_its_marks_stay(learner):
     assert "✗" not in learner.run("exercise.check(task=1)")
     assert "Restart Kernel and Run All Cells" in learner.run("exercise.rehearse()")
 
+    snapshot.wait_until_stored(learner.page)
     learner.page.goto(learner.address)
+    learner.page.locator("#demo[data-python=ready]").wait_for()
+    assert snapshot.is_restored(learner.page)
     learner.page.locator('[data-name="self-healing"] .mark').get_by_text("◐").wait_for()
     learner.page.get_by_role("link", name="Continue: Self-healing").wait_for()
 
@@ -133,7 +133,6 @@ def test_links_show_a_definition_and_open_other_files(learner, shot):
     shot(page, "text-file")
 
 
-@pytest.mark.thorough
 def test_a_newer_version_is_laid_beside_what_was_changed(learner):
     learner.open(EXERCISE)
     learner.write("my_own = 1")
