@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import sys
+import traceback
 from collections.abc import Callable
 from inspect import isawaitable
 from typing import Any
@@ -36,7 +37,7 @@ def _replace_kernel() -> None:
     # k8slab shows views and progress bars below a cell if it finds a shell, and this page has no cells.
     ipython_shell.clear_instance()
     # IPython's hook would add its own advice to the error messages that the page shows.
-    sys.excepthook = sys.__excepthook__
+    sys.excepthook = traceback.print_exception
     sys.stdout, sys.stderr = sys.__stdout__, sys.__stderr__
     ipywidgets.comm.create_comm, ipywidgets.comm.get_comm_manager = Line, get_comm_manager
 

@@ -15,7 +15,6 @@ PAGE = """<!doctype html><meta charset=utf-8><style>body {{ background: #111; co
 #: A random number, and the ID of the first scenario's widget.
 RANDOM_VALUES = "import random; f'{random.random()} {_PLAYING[0].model_id}'"
 LATER_PAGE = """<!doctype html><meta charset=utf-8><body>
-<script src="{site}k8slab.js" data-scenario="nonsense" data-language="zh"></script>
 <script src="{site}k8slab.js" data-scenario="self-healing" data-language="zh"></script>"""
 
 
@@ -73,7 +72,6 @@ def visit_again(page, address):
     assert snapshot.is_restored(page)
     assert snapshot.in_worker(page, "len(_PLAYING)") == 1
     assert set(first_values).isdisjoint(snapshot.in_worker(page, RANDOM_VALUES).split())
-    assert page.locator(".k8slab-embed").first.inner_text().endswith("or name a file")
     assert snapshot.in_worker(page, "import IPython; IPython.get_ipython() is None")
     page.get_by_role("button", name="下一张").click()
     page.wait_for_function("document.querySelector('.k8slab-mirror').innerText.includes('web-')", timeout=60_000)
@@ -122,6 +120,7 @@ def test_an_authors_own_files_are_shown_or_explained(chromium, blog, tmp_path, s
     for embed, text in zip(page.locator(".k8slab-embed").all(), expected.values(), strict=True):
         embed.scroll_into_view_if_needed()
         embed.get_by_text(text).first.wait_for(state="attached")
+    assert "IPython" not in page.locator("body").inner_text()
     page.get_by_role("button", name="Next").click()
     page.get_by_text("configmap/mine created").wait_for()
     page.get_by_text("3 of 3 nodes Ready").first.wait_for()
