@@ -1,6 +1,5 @@
 """The site in Chinese, and what its English visitors download."""
 
-
 from tests.lite import snapshot
 from tests.lite.learner import Learner
 
