@@ -178,6 +178,7 @@ def test_a_reopened_notebook_shows_what_was_saved_and_no_error(notebook):
     wait_for_dock(notebook, "2 Running")
 
 
+@pytest.mark.thorough
 def test_the_first_lesson_shows_the_deleted_pod_and_its_replacement(chromium, server, folder, shot):
     prepare(folder / "first")
     path = folder / "first/lessons/01-first-cluster.ipynb"

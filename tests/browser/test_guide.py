@@ -198,6 +198,7 @@ def test_an_exercise_opens_with_its_task(open_lesson):
     assert "load_ext" in text_on_page(page)
 
 
+@pytest.mark.thorough
 def test_a_curious_learner_breaks_the_first_lesson(open_lesson, course):
     path = course / COURSE.entry(FIRST).place
     notebook, learner = open_lesson(FIRST)

@@ -22,6 +22,7 @@ def restart(page):
     expect(page.get_by_text("Starting the cluster…")).to_have_count(0, timeout=PATIENCE)
 
 
+@pytest.mark.thorough
 def test_a_displayed_incident_opens_the_workbench(chromium, server, folder, shot):
     server.dress("Light")
     write_notebook(

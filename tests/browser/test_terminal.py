@@ -289,6 +289,7 @@ def test_vim(terminal, shot):
     terminal.run("cat /tmp/a.yaml", "^kind: Pod\n    name: a # b\n")
 
 
+@pytest.mark.thorough
 def test_vim_edits_as_real_vim_does(notebook, terminal):
     recorded = json.loads(RECORDING.read_text())
     terminal.run(

@@ -193,7 +193,15 @@ def remove_the_copy(browser, host):
     assert browser.evaluate("indexedDB.databases().then(all => all.some(one => one.name.startsWith('JupyterLite')))")
 
 
-@pytest.mark.thorough(keep_every=2)
+@pytest.mark.parametrize("browser", ["chromium"], indirect=True)
+def test_the_first_page_runs_its_cluster_offline(browser, host):
+    download_on_a_bad_network(browser, host)
+    host.stop()
+    browser.open(host.url)
+    browser.wait_for_text("#demo[data-python=ready]")
+
+
+@pytest.mark.thorough
 def test_the_course_is_downloaded_updated_and_used_offline(browser, host):
     download_on_a_bad_network(browser, host)
     update_beside_an_open_page(browser, host)

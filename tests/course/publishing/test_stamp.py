@@ -71,6 +71,7 @@ def test_a_start_after_a_session_only_refreshes_progress_and_links(learner, monk
     assert learner.start() == ""
 
 
+@pytest.mark.thorough(keep_every=4)
 @pytest.mark.parametrize(
     ("name", "text"),
     [
