@@ -13,7 +13,7 @@ from k8slab.api.request import Response, UserInfo
 from k8slab.apiserver.authorization import Attributes, refusal
 from k8slab.apiserver.health import CHECKS
 from k8slab.apiserver.impersonation import AUTHENTICATED, MASTERS
-from k8slab.apiserver.profiling import is_profile, profile
+from k8slab.apiserver.pprof import is_profile, profile
 from k8slab.apiserver.tokens.issuer import CONFIGURATION_PATH, JWKS_PATH
 from k8slab.errors import method_not_allowed
 from k8slab.lazy import lazy_imports

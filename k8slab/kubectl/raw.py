@@ -12,7 +12,7 @@ from k8slab.apiserver.discovery import discover
 from k8slab.apiserver.encoding import written
 from k8slab.apiserver.health import Health
 from k8slab.apiserver.paths import check_method
-from k8slab.apiserver.profiling import is_profile, profile
+from k8slab.apiserver.pprof import is_profile, profile
 from k8slab.apiserver.routes import locate, request_for
 from k8slab.errors import ApiError, no_such_resource, quote
 from k8slab.kubectl.access import plain

@@ -20,7 +20,7 @@ from k8slab.apiserver.encoding import encode_event, headers_of, wants_pretty, wr
 from k8slab.apiserver.health import Health
 from k8slab.apiserver.impersonation import IMPERSONATE, claimed, impersonated
 from k8slab.apiserver.paths import PUBLIC, TEXT, authorize_path, check_method, document, is_unknown_group
-from k8slab.apiserver.profiling import is_profile, profile
+from k8slab.apiserver.pprof import is_profile, profile
 from k8slab.apiserver.routes import locate, request_for
 from k8slab.apiserver.tokens import TokenError
 from k8slab.apiserver.tokens.legacy import note_use

@@ -18,7 +18,7 @@ PLUGIN = Plugin(
             "unix.awk": "awk mawk=awk gawk=awk",
             "unix.bc": "bc",
             "unix.chage": "chage=change_aging",
-            "unix.compression": """
+            "unix.compressors": """
                 gzip gunzip=gzip zcat=gzip bzip2=gzip bunzip2=gzip bzcat=gzip xz=gzip unxz=gzip xzcat=gzip zgrep
             """,
             "unix.coreutils_misc": "pr=pages shred tsort=order dnsdomainname=domain",

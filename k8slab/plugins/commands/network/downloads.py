@@ -15,7 +15,7 @@ from functools import lru_cache
 from typing import NamedTuple
 from urllib.parse import unquote
 
-from k8slab.plugins.commands.unix.compression import packed
+from k8slab.plugins.commands.unix.compressors import packed
 from k8slab.runtime.filesystem import BINARY
 from k8slab.runtime.internet import PLACEHOLDER_MANIFEST
 

@@ -7,7 +7,7 @@ import re
 from typing import TYPE_CHECKING, NamedTuple
 from urllib.parse import urljoin
 
-from k8slab.plugins.commands.unix.compression import kind_of, unpacked
+from k8slab.plugins.commands.unix.compressors import kind_of, unpacked
 from k8slab.runtime import queries
 from k8slab.runtime.exchange import NO_ANSWER, NO_NAME, REFUSED, Answer, HTTPRequest
 from k8slab.runtime.outcome import MAX_TEXT

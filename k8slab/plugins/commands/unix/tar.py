@@ -8,7 +8,7 @@ import tarfile
 from itertools import accumulate
 from typing import TYPE_CHECKING, Literal
 
-from k8slab.plugins.commands.unix.compression import kind_of, packed, unpacked
+from k8slab.plugins.commands.unix.compressors import kind_of, packed, unpacked
 from k8slab.plugins.commands.unix.fileops import set_attributes
 from k8slab.runtime.date_format import strftime
 from k8slab.runtime.filesystem import Attributes

@@ -7,7 +7,7 @@ import zipfile
 import zlib
 from typing import TYPE_CHECKING
 
-from k8slab.plugins.commands.unix.compression import MAX_UNPACKED
+from k8slab.plugins.commands.unix.compressors import MAX_UNPACKED
 from k8slab.runtime.date_format import moment
 from k8slab.runtime.globs import glob
 from k8slab.runtime.options import parse

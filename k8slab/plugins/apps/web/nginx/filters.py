@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING
 
-from k8slab.plugins.commands.unix.compression import packed
+from k8slab.plugins.commands.unix.compressors import packed
 from k8slab.runtime.numbers_text import size
 from k8slab.runtime.origin import web_date
 from k8slab.sim.clock import SECOND
