@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import posixpath
 from collections.abc import Callable
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any
@@ -137,7 +136,9 @@ class _Relay(Waitable):
         text, self._dialogue.text = self._dialogue.text, ""
         if not text:
             return
-        echoed = len(posixpath.commonprefix([text, self._echo]))
+        echoed, limit = 0, min(len(text), len(self._echo))
+        while echoed < limit and text[echoed] == self._echo[echoed]:
+            echoed += 1
         text, self._echo = self._tail + text[echoed:], self._echo[echoed:] if echoed == len(text) else ""
         if ALTERNATE in text or NORMAL in text:
             self._is_alternate = text.rfind(ALTERNATE) > text.rfind(NORMAL)
