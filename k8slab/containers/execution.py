@@ -20,7 +20,7 @@ from k8slab.lazy import lazy_imports
 from k8slab.runtime import queries
 from k8slab.runtime.appended_files import Appends, thinned, whole
 from k8slab.runtime.budget import MEMORY, PROCESS_STEPS, Budget
-from k8slab.runtime.console import EOF, SCREEN, SIZE, TEXT, Arrival, Input, Terminal, first_at
+from k8slab.runtime.console import EOF, SCREEN, SIZE, TEXT, Arrival, Input, Terminal, add_input, first_at
 from k8slab.runtime.dialects import SHELLS
 from k8slab.runtime.distribution import files_of
 from k8slab.runtime.exchange import Answer
@@ -287,7 +287,7 @@ class Execution:
         if self.arrivals is None:
             return
         at = now - self.started + 1
-        self.arrivals.extend([Arrival(at, TEXT, text)] if self.terminal is None else self.terminal.type(text, at))
+        add_input(self.arrivals, self.terminal.type(text, at) if self.terminal else [Arrival(at, TEXT, text)])
         self.forget(now if self._marks_prompts() else None)
 
     def end_input(self, now: int) -> None:

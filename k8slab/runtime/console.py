@@ -229,6 +229,17 @@ class Input:
         return int(rows), int(columns)
 
 
+def add_input(arrivals: list[Arrival], new: list[Arrival]) -> None:
+    """Append input events. As in n_tty.c, Ctrl-C discards the lines that arrive with it, because they are unread."""
+    for arrival in new:
+        if arrival.kind == INTERRUPT:
+            index = len(arrivals) - 1
+            while index >= 0 and arrivals[index].at == arrival.at and arrivals[index].kind == TEXT:
+                arrivals[index] = arrivals[index]._replace(text="")
+                index -= 1
+        arrivals.append(arrival)
+
+
 def first_at(events: list[Any], time: int) -> int:
     """Return the index of the first event at or after a time. Events are tuples that start with their time, sorted."""
     return bisect_left(events, time, key=itemgetter(0))

@@ -83,6 +83,15 @@ def test_control_c_ends_the_command_and_control_d_the_shell() -> None:
     assert shell.ending[0] is not None
 
 
+@pytest.mark.parametrize("keys", [["sleep 1000\r\x03exit 5\r"], ["sleep 1000\r", "\x03", "exit 5\r"]])
+def test_control_c_discards_a_line_that_arrives_with_it(keys: list[str]) -> None:
+    shell = Typist("sh")
+    for text in keys:
+        shell.type(text, 0)
+    shell.clock.run_for(SECOND)
+    assert shell.ending[1] == 5 and shell.ending[0] < 2 * SECOND
+
+
 def test_control_c_ends_a_command_without_a_shell() -> None:
     sleeper = Typist("sleep", "100")
     sleeper.type("\x03")
