@@ -15,7 +15,8 @@ from tests.runtime.sandbox import Sandbox
 OWN = 4 << 20
 SCRIPTS = (
     "exec('x = 2\\nfor i in range(2):\\n    print(i)'); print(eval('x * y', {'x': 3, 'y': 4}), x, pow(2, 9, 5))",
-    "exec('1 / 0')",
+    # For an error in line 1, Python 3.15 quotes line 1 of the outer script by mistake.
+    "exec('\\n1 / 0')",
     "def fib(n):\n    return n if n < 2 else fib(n - 1) + fib(n - 2)\nprint(fib(27))",
     "try:\n    int('x')\nexcept ValueError as e:\n    raise RuntimeError('bad') from e",
     "try:\n    {}['k']\nexcept KeyError:\n    1 / 0",
@@ -88,7 +89,8 @@ SCRIPTS = (
     "import subprocess, sys\nprint(subprocess.run('echo a; echo b >&2; exit 3', shell=True, capture_output=True, "
     "text=True))\ntry:\n    subprocess.check_output(['nosuchprogram', 'x'])\nexcept FileNotFoundError as e:\n"
     "    print(e)\ntry:\n    subprocess.run(['false'], check=True)\nexcept subprocess.CalledProcessError as e:\n"
-    "    print(e.returncode, e.cmd, e)",
+    "    print(e.returncode, e.cmd)\ntry:\n    subprocess.check_call('exit 2', shell=True)\n"
+    "except subprocess.CalledProcessError as e:\n    print(e)",
     "import gzip, zlib\nprint(zlib.decompress(zlib.compress(b'a' * 9)), gzip.decompress(gzip.compress(b'hi')))",
     "import threading\nfound = []\ndef work(n):\n    found.append(n)\nall = [threading.Thread(target=work, args=(n,)) "
     "for n in (2, 1)]\nfor t in all:\n    t.start()\nfor t in all:\n    t.join()\nprint(sorted(found), t.is_alive())",
@@ -121,7 +123,9 @@ SCRIPTS = (
 @pytest.mark.parametrize("script", SCRIPTS)
 def test_scripts_do_what_they_do_in_python(script):
     env = {"JOB_COMPLETION_INDEX": "3", "PATH": "/bin"}
-    real = subprocess.run([sys.executable, "-c", script], capture_output=True, text=True, env=env, check=False)
+    # The lab does not print Python's deprecation warnings.
+    command = [sys.executable, "-W", "ignore::DeprecationWarning", "-c", script]
+    real = subprocess.run(command, capture_output=True, text=True, env=env, check=False)
     version = ".".join(map(str, sys.version_info[:3]))
     box = Sandbox(env={**env, "PYTHON_VERSION": version})
     code, _ = box.run(python, "python3", "-c", script)

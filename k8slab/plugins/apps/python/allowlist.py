@@ -90,8 +90,8 @@ LIBRARY: dict[types.ModuleType, str] = {
     ipaddress: "ip_address ip_network IPv4Address IPv4Network",
     itertools: "chain count cycle islice product permutations combinations repeat zip_longest groupby accumulate",
     json: "loads JSONDecodeError",
-    # From Python 3.15 on, `math.integer` is a module of the host, which no script may hold.
-    math: " ".join(name for name in vars(math) if not name.startswith("_") and name != "integer"),
+    # No script may hold a module of the host, such as `math.integer` from Python 3.15 on.
+    math: " ".join(name for name, one in vars(math).items() if name[0] != "_" and type(one) is not types.ModuleType),
     operator: "itemgetter sub truediv",
     posixpath: "join basename dirname splitext split normpath isabs",
     pprint: "pformat",

@@ -42,7 +42,7 @@ if TYPE_CHECKING:
     from k8slab.runtime.context import JobContext
 
 
-FROZEN = {11: 679, 12: 685}
+FROZEN = {11: 679, 12: 685, 15: 729}
 """The line number in `os` that a traceback shows for a missing environment variable, by Python minor version."""
 
 
