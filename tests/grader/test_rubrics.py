@@ -9,7 +9,6 @@ from k8slab.grader.authoring import selfcheck
 from k8slab.grader.authoring.selfcheck import NOTE, check_exercise
 from k8slab.grader.authoring.wrong_solutions import load_wrong
 from k8slab.grader.checks.rubric import RubricError, load_rubrics
-from k8slab.grader.grade import grade_one
 from tests.grader.submitting import EXERCISES, REFERENCE, RUBRICS, grade, lost
 from tests.notebooks.lessons import COURSE, STAGES
 
@@ -28,13 +27,12 @@ def test_the_reference_gets_all_points(exercise, template, settings):
 
 
 @pytest.mark.parametrize("exercise", sorted(NAMES))
-def test_a_wrong_solution_loses_its_points(exercise, template, tmp_path):
+def test_a_wrong_solution_loses_its_points(exercise, template):
     # The lowest score tries the most checks. A solution without points may fail before any check has looked at it.
     wrong = min(load_wrong(RUBRICS / exercise), key=lambda one: (one.points == 0, one.points))
     folder = EXERCISES / exercise
-    settings = selfcheck.settings_for(folder, selfcheck.rubric_of(folder, RUBRICS), tmp_path)
-    (submission,) = selfcheck.submitted({wrong.name: wrong.notebook(read_exercise(folder))}, tmp_path)
-    result = grade_one(submission, settings, template)
+    notebooks = {wrong.name: wrong.notebook(read_exercise(folder))}
+    (result,) = selfcheck.grade_solutions(notebooks, folder, selfcheck.rubric_of(folder, RUBRICS), template).values()
     assert result.score == wrong.points < result.max_score, lost(result)
     assert wrong.told in " ".join(f"{test['output']} {test['hint']}" for test in selfcheck.failed(result))
     assert selfcheck.crashes({wrong.name: result}) == []

@@ -48,9 +48,9 @@ def check_exercise(
     notebooks = {"reference": notebook, "untouched": release_notebook(notebook), **solved}
     notebooks |= {one.name: one.notebook(notebook) for one in wrong}
     with contextlib.nullcontext(template) if template else Template() as running:
-        results = _grade(notebooks, exercise, rubric, running)
+        results = grade_solutions(notebooks, exercise, rubric, running)
         has_own = public and rubric.folder.resolve() != exercise
-        publicly = _grade(solved, exercise, rubric._replace(folder=exercise), running) if has_own else {}
+        publicly = grade_solutions(solved, exercise, rubric._replace(folder=exercise), running) if has_own else {}
     for result in results.values():
         _report(result, say)
     for note in _notes(results, len(right), wrong):
@@ -98,7 +98,8 @@ def crashes(results: dict[str, Result]) -> list[str]:
     return list(found.values())
 
 
-def _grade(notebooks: dict[str, Any], exercise: Path, rubric: Rubric, template: Template) -> dict[str, Result]:
+def grade_solutions(notebooks: dict[str, Any], exercise: Path, rubric: Rubric, template: Template) -> dict[str, Result]:
+    """Grade sample solutions, and return the results by the solutions' names."""
     with tempfile.TemporaryDirectory(prefix="k8slab-") as folder:
         settings = settings_for(exercise, rubric, Path(folder))
         results = {one.learner: grade_one(one, settings, template) for one in submitted(notebooks, settings.out)}
