@@ -287,6 +287,9 @@ def test_the_board_is_readable_above_the_terminal(open_lesson):
     assert terminal.bounding_box()["height"] == pytest.approx(usual, abs=1)
     container = {"name": "web", "image": "nginx", "readinessProbe": {"httpGet": {"port": 81}}}
     overrides = json.dumps({"spec": {"containers": [container]}})
-    type_command(page, f"kubectl run unready --image=nginx -l run=web --overrides='{overrides}'; sleep 10")
+    type_command(page, f"kubectl run unready --image=nginx -l run=web --overrides='{overrides}'")
+    # Running code stops the terminal's clock, so the Pod must have started before.
+    type_command(page, "sleep 10; echo slept $?")
+    expect(dock.locator(".xterm-rows")).to_contain_text("slept 0")
     notebook.run('view.mode = "traffic"')
     expect(dock.locator(".k8slab-switch.is-unready")).to_have_count(1)

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 import nbformat
 import pytest
 
@@ -12,8 +14,8 @@ expect = pytest.importorskip("playwright.sync_api").expect
 from tests.browser.practice import Practice, sit_exam, solve_incident  # noqa: E402
 from tests.browser.terminal import PATIENCE  # noqa: E402
 
-#: The console error of a widget that closes after its kernel has ended.
-AFTER_RESTART = "Cannot send"
+#: JupyterLab's console errors for a widget that closes after its kernel has ended, and a comm that both sides close.
+AFTER_RESTART = re.compile("Cannot send|Comm not found for comm id [0-9a-f-]+")
 
 
 def restart(page):
@@ -31,7 +33,7 @@ def test_a_displayed_incident_opens_the_workbench(chromium, server, folder, shot
     notebook = Notebook(chromium, server, "own.ipynb")
     notebook.run_all()
     solve_incident(notebook.page, 7, 2, lambda: restart(notebook.page), shot)
-    assert set(notebook.errors) <= {AFTER_RESTART}
+    assert [error for error in notebook.errors if not AFTER_RESTART.fullmatch(error)] == []
     notebook.close()
 
 
@@ -56,5 +58,5 @@ def test_a_link_opens_an_exam_that_survives_a_restart(chromium, server, folder, 
     drill.press("Show the solution")
     expect(drill.panel.locator(".k8slab-outcomes .is-bad").first).to_be_visible()
     shot(page, "drill")
-    assert set(notebook.errors) <= {AFTER_RESTART}
+    assert [error for error in notebook.errors if not AFTER_RESTART.fullmatch(error)] == []
     notebook.close()
