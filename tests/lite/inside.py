@@ -15,8 +15,15 @@ os.chdir("/repository")
 
 import pytest  # noqa: E402
 
-#: What Python says there of processes, threads and sockets.
-IMPOSSIBLE = ("does not support processes", "can't start new thread", "[Errno 138]", "not supported", "fork")
+#: What Python and `lab.serve` say there of processes, threads and sockets.
+IMPOSSIBLE = (
+    "does not support processes",
+    "can't start new thread",
+    "[Errno 138]",
+    "not supported",
+    "fork",
+    "cannot be served from a browser",
+)
 
 
 class Skip:
