@@ -1,8 +1,9 @@
-"""Seeded classes: the usual names give IDs and grades that do not depend on the others, and no file vanishes."""
+"""Seeded classes: the others decide no ID, and a grade only with a warning, and no file vanishes."""
 
 import html
 import json
 import random
+import re
 
 import pytest
 
@@ -91,18 +92,35 @@ def test_a_hand_in_is_read_alike_alone_and_in_a_class(tmp_path, seed):
     assert {name for _, _, inside in learners for name in inside} <= named
 
 
-def grade(folder, learners, strays=()):
+def grade(folder, learners, strays=(), exercise=None):
     write(folder, {f"exercises/{name}/exercise.ipynb": notebook(name, CHECKS) for name in ("first", "second")})
     place = write(download(folder, learners), dict.fromkeys(strays, JOB))
-    grade_folder(place, folder / "exercises", None, folder / "out", trust=True)
+    grade_folder(place, folder / "exercises", None, folder / "out", exercise=exercise, trust=True)
     return {one.student: one for one in read_all(folder / "out")}
 
 
+def changed_by_the_class(folder, learners, results, exercise=None):
+    """Return the results that differ if the class is graded in two parts."""
+    halves = grade(folder / "a", learners[:2], (), exercise) | grade(folder / "b", learners[2:], (), exercise)
+    assert halves.keys() == results.keys()
+    grades = {name: (one.verdict, one.score) for name, one in halves.items()}
+    return [one for name, one in results.items() if (one.verdict, one.score) != grades[name]]
+
+
+def named_in_guesses(output):
+    """Return the names and IDs of the learners whose exercise, as a warning says, was taken from the class."""
+    found = re.findall(r"like most of the class: (.*)\. If that is wrong", output)
+    if "from what the class submitted" in output:
+        found += re.findall(r"warning: (.*) gets no points: .* but the assignment is", output)
+    return set(re.split(r", | \(|\)", ", ".join(found))) - {""}
+
+
 @pytest.mark.parametrize("seed", [0, *(pytest.param(one, marks=pytest.mark.thorough) for one in range(1, 10))])
-def test_grades_ignore_the_class_and_each_file_is_graded_or_named(tmp_path, warm, capsys, seed):
+def test_the_class_changes_no_grade_in_silence_and_each_file_is_graded_or_named(tmp_path, warm, capsys, seed):
     learners, strays = draw(seed, 6), ("README.md", "deployment.yaml", "cy.pdf")
     results = grade(tmp_path, learners, strays)
-    warnings = "".join(line for line in capsys.readouterr().out.splitlines() if line.startswith("warning"))
+    output = capsys.readouterr().out
+    warnings = "".join(line for line in output.splitlines() if line.startswith("warning"))
     assert all(name in warnings for name in strays)
     top = html.unescape((tmp_path / "out/class.html").read_text("utf-8")).partition("<h3>")[0]
     for student, _, inside in learners:
@@ -112,10 +130,11 @@ def test_grades_ignore_the_class_and_each_file_is_graded_or_named(tmp_path, warm
         needed = [name for name in inside if not is_notebook or name.endswith((".ipynb", ".zip"))]
         graded = " ".join(one.files) or one.submission * is_notebook
         assert [name for name in needed if name not in graded and name not in top] == []
-    halves = grade(tmp_path / "a", learners[:2]) | grade(tmp_path / "b", learners[2:])
-    assert {name: (one.verdict, one.score) for name, one in halves.items()} == {
-        name: (one.verdict, one.score) for name, one in results.items()
-    }
+    changed = changed_by_the_class(tmp_path, learners, results)
+    named = named_in_guesses(output + capsys.readouterr().out)
+    assert [one.student for one in changed if not {one.student, one.origin.name} & named] == []
+    told = tmp_path / "told"
+    assert changed_by_the_class(told, learners, grade(told, learners, exercise="first"), "first") == []
 
 
 def test_a_login_returns_to_its_folder_on_the_hub_and_keeps_its_former_rows(tmp_path):
