@@ -13,9 +13,10 @@ from functools import cache
 from importlib import import_module
 from importlib.machinery import ModuleSpec
 from importlib.util import find_spec
-from pathlib import Path
 from types import ModuleType
 from typing import Any
+
+from k8slab import package_data
 
 PREFIX = "k8slab."
 #: The packages that are now in `k8slab.plugins`.
@@ -27,7 +28,7 @@ _originals: dict[tuple[str, str], Any] = {}
 @cache
 def table() -> dict[str, tuple[str, ...]]:
     """Return the new module names by old name."""
-    lines = Path(__file__).with_name("moved_modules.txt").read_text(encoding="utf-8").splitlines()
+    lines = package_data.locate(__package__, "moved_modules.txt").read_text(encoding="utf-8").splitlines()
     rows = ([PREFIX + name for name in line.split()] for line in lines if not line.startswith("#"))
     return {old: tuple(new) for old, *new in rows}
 

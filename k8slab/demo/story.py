@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from contextlib import suppress
-from importlib.resources import files
 from typing import Any, NamedTuple
 
+from k8slab import package_data
 from k8slab.cluster.history import Change
 from k8slab.cluster.standins.operators import NOT_SIMULATED
 from k8slab.containers.images.reference import InvalidReference
@@ -99,7 +99,7 @@ def tell(
     Raises CommandError if the manifest is rejected, and StuckError if not everything is running in time.
     """
     story = Story(lab, say)
-    text = manifest if manifest is not None else files("k8slab.demo").joinpath("guestbook.yaml").read_text()
+    text = manifest if manifest is not None else package_data.locate(__package__, "guestbook.yaml").read_text()
     deploy(story, Application(text), timeout, machines)
     victim = _busiest(lab)
     if victim:

@@ -8,10 +8,9 @@ from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import cache
-from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from k8slab import textfile
+from k8slab import package_data, textfile
 from k8slab.api import documents
 from k8slab.helm import archives, repositories, semver, values
 from k8slab.helm.archives import Budget
@@ -30,7 +29,7 @@ if TYPE_CHECKING:
 #: The URL of the bundled repository. Nothing is downloaded from it.
 REPOSITORY_URL = "https://charts.example.com"
 MAX_DEPTH = 10
-_BUNDLED = Path(__file__).with_name("bundled")
+_BUNDLED = package_data.locate(__package__, "bundled")
 _VERSION = re.compile(r"v?\d+(\.\d+){0,2}(-[\w.-]+)?(\+[\w.-]+)?")
 #: The keys of Chart.yaml, with their names in `.Chart` and their types.
 FIELDS: dict[str, tuple[str, type]] = {

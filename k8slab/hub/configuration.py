@@ -9,7 +9,7 @@ from collections.abc import Iterable
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from k8slab import storage, textfile
+from k8slab import package_data, storage, textfile
 from k8slab.errors import K8sLabError
 from k8slab.hub.grader_account import DEFAULT_ACCOUNT, account_ids
 from k8slab.hub.service_settings import ROOT_PORT as ROOT_PORT
@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 
 DATA, INSTRUCTORS_FILE = "class-data", "instructors.txt"
 #: The settings folder that enables `server_extension.py` in a learner's server.
-SERVER_SETTINGS = Path(__file__).parent / "settings"
+SERVER_SETTINGS = package_data.locate(__package__, "settings")
 #: An assignment that discards what `add_service` has added.
 _ASSIGNED = re.compile(r"^c\.(JupyterHub\.(?:services|load_roles|custom_scopes)) *=", re.MULTILINE)
 _NAMES_ACCOUNT = re.compile(r"^[^#\n]*\bgrader_account *=", re.MULTILINE)

@@ -1,7 +1,7 @@
 """Loading of gettext catalogues (.po files) at run time.
 
 They are read directly, so that an edited catalogue needs no compilation and a browser needs no Babel. The front end's
-build loads this file on its own, so it imports only the standard library.
+build loads this file on its own, so its top level imports only the standard library.
 """
 
 from __future__ import annotations
@@ -14,8 +14,6 @@ from importlib.util import find_spec
 from pathlib import Path
 from typing import Any
 
-#: The catalogues of the package, as ``CODE/NAME.po``.
-LOCALE = Path(__file__).parents[1] / "locales"
 #: The catalogue of the TypeScript and JavaScript sources.
 FRONTEND = "frontend.po"
 #: The catalogue of the texts that the simulation stores or raises.
@@ -79,11 +77,18 @@ def _entries(text: str) -> Iterator[dict[str, str]]:
         yield entry
 
 
+def folder() -> Path:
+    """Return the folder that has the package's catalogues, as ``CODE/NAME.po``."""
+    from k8slab import package_data
+
+    return package_data.locate("k8slab.locales")
+
+
 def files(code: str) -> list[Path]:
     """Return the package's catalogues for a language."""
     # The browser site downloads a language's folder when the import system looks for it.
     find_spec(f"k8slab.locales.{code}")
-    return sorted((LOCALE / code).glob("*.po"))
+    return sorted((folder() / code).glob("*.po"))
 
 
 @cache

@@ -8,13 +8,14 @@ import sys
 import tempfile
 from pathlib import Path
 
+from k8slab import package_data
 from k8slab.errors import K8sLabError
 from k8slab.installer import install_command
 
 NAME = "k8slab"
 LOAD = "import k8slab; k8slab.load_ipython_extension(get_ipython()); del k8slab"
 #: The folder that the wheel installs. A test compares its ``kernel.json`` with `SPEC`.
-FOLDER = Path(__file__).with_name("kernelspec")
+FOLDER = package_data.locate(__package__, "kernelspec")
 
 #: ``python`` is replaced by the interpreter of the environment that the specification is installed in.
 SPEC = {

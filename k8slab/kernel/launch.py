@@ -12,7 +12,7 @@ from contextlib import suppress
 from pathlib import Path
 from types import FrameType
 
-from k8slab import storage
+from k8slab import package_data, storage
 from k8slab.course.publishing.stamp import prepare_if_changed
 from k8slab.course.structure.links import START
 from k8slab.errors import K8sLabError
@@ -21,7 +21,7 @@ from k8slab.installer import install_command
 from k8slab.kernel import locales, real_shells
 from k8slab.kernel.install import NAME, install, spec_text
 
-SETTINGS = Path(__file__).parent / "settings"
+SETTINGS = package_data.locate(__package__, "settings")
 #: A file of the JupyterLab extension, which is missing in a checkout after `make demo`.
 EXTENSION = SETTINGS / "labextensions/k8slab/package.json"
 BUILD_FRONTEND = "run `make lab`, or `python frontend/build.py`"

@@ -29,7 +29,7 @@ def choose(wanted: str, source: Path | None) -> str:
     A default for which there is no translation becomes English. Raises K8sLabError if ``wanted`` has none.
     """
     course = read_course(source)
-    packaged = (path.parent.name for path in catalogues.LOCALE.glob("*/*.po"))
+    packaged = (path.parent.name for path in catalogues.folder().glob("*/*.po"))
     known = [ENGLISH, *sorted({*languages(course), *editions(course.root), *packaged})]
     if wanted and re.split("[-_.]", wanted.lower())[0] not in known:
         raise K8sLabError(f"there is no translation into {wanted!r}: use --language with {' or '.join(known)}")

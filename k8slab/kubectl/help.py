@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 from functools import cache
-from importlib.resources import files
 from typing import Any
 
+from k8slab import package_data
 from k8slab.api.documents import load
 from k8slab.kubectl.command import Command
 from k8slab.kubectl.flags import GLOBAL, Flag
@@ -26,7 +26,7 @@ _GLOBAL_OPTIONS = 'Use "kubectl options" for a list of global command-line optio
 
 @cache
 def _manual() -> dict[str, Any]:
-    manual: dict[str, Any] = load(files(__package__).joinpath("manual.yaml").read_text(encoding="utf-8"))
+    manual: dict[str, Any] = load(package_data.locate(__package__, "manual.yaml").read_text(encoding="utf-8"))
     return manual
 
 

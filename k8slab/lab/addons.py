@@ -8,9 +8,9 @@ and submissions that were made before the change no longer match them.
 
 from __future__ import annotations
 
-from pathlib import Path
 from typing import TYPE_CHECKING
 
+from k8slab import package_data
 from k8slab.cluster.addons import CONTROLLERS
 from k8slab.cluster.node_groups import EXAMPLE
 from k8slab.lab.naming import CommandError
@@ -32,7 +32,7 @@ ALIASES = {"ingress-controller": "traefik"}
 
 def manifest(name: str) -> str:
     """Return the YAML of a bundled add-on, such as ``"cert-manager"``."""
-    return (Path(__file__).parents[1] / "plugins/addons/manifests" / f"{name}.yaml").read_text(encoding="utf-8")
+    return package_data.locate("k8slab.plugins.addons", f"manifests/{name}.yaml").read_text(encoding="utf-8")
 
 
 def install(lab: Lab, name: str, echo: bool) -> None:

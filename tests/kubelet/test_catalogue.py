@@ -27,7 +27,7 @@ FILES = [
 def test_cutting_the_files_at_names_reads_what_yaml_reads():
     whole = {}
     for file in FILES:
-        described = yaml.safe_load(file.read_text(encoding="utf-8"))
+        described = yaml.safe_load(file.read_text(encoding="utf-8")) or {}
         assert not whole.keys() & described.keys(), f"{file.name} names an image that another file has"
         whole |= described
     assert list(REPOSITORIES) and set(REPOSITORIES) == set(whole)

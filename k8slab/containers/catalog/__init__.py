@@ -19,9 +19,9 @@ import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from functools import cache
-from pathlib import Path
 from typing import Any
 
+from k8slab import package_data
 from k8slab.api import yaml_reader
 from k8slab.containers.images.repository import Image, Repository
 from k8slab.containers.images.serialization import LIKE, load_image, load_repository, merged
@@ -30,7 +30,6 @@ from k8slab.runtime.registry import manifests
 
 MIRRORS, NAMES = "mirrors.yaml", "names.yaml"
 EDITIONS = "editions"
-_FOLDER = Path(__file__).parent
 _NAME = re.compile(r"^([^\s#].*):$", re.MULTILINE)
 
 
@@ -87,11 +86,10 @@ def states_by_name() -> dict[str, str]:
 def _texts() -> dict[str, str]:
     """Return the unparsed YAML of each image, by name."""
     found: dict[str, str] = {}
-    own = sorted(file for file in _FOLDER.iterdir() if file.name not in (MIRRORS, NAMES))
-    for file in (*own, *(_FOLDER.parents[2].joinpath(*package.split("."), "images.yaml") for package in manifests())):
-        if file.name.endswith(".yaml") and file.is_file():
-            _, *parts = _NAME.split(file.read_text(encoding="utf-8"))
-            found.update(zip(parts[::2], parts[1::2], strict=True))
+    own = sorted(file for file in package_data.locate(__name__).glob("*.yaml") if file.name not in (MIRRORS, NAMES))
+    for file in (*own, *(package_data.locate(package, "images.yaml") for package in manifests())):
+        _, *parts = _NAME.split(file.read_text(encoding="utf-8"))
+        found.update(zip(parts[::2], parts[1::2], strict=True))
     return found
 
 
@@ -101,7 +99,7 @@ def _mirrors() -> dict[str, str]:
 
 
 def _read(name: str) -> dict[str, Any]:
-    return yaml_reader.load((_FOLDER / name).read_text(encoding="utf-8"))
+    return yaml_reader.load(package_data.locate(__name__, name).read_text(encoding="utf-8"))
 
 
 @cache

@@ -13,10 +13,10 @@ import importlib
 import pkgutil
 from collections.abc import Mapping
 from functools import cache
-from pathlib import Path
 from typing import Any
 from urllib.parse import urljoin
 
+from k8slab import package_data
 from k8slab.api import yaml_reader
 from k8slab.course.checks.check import Check, checks_of
 from k8slab.course.checks.prepared import with_values
@@ -72,7 +72,7 @@ class Template:
 
 @cache
 def _pages() -> dict[str, list[str]]:
-    return yaml_reader.read(Path(__file__).with_name("documentation.yaml"))
+    return yaml_reader.read(package_data.locate(__name__, "documentation.yaml"))
 
 
 def templates() -> dict[str, Template]:

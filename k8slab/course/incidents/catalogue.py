@@ -11,7 +11,7 @@ from typing import Any
 
 import msgspec
 
-from k8slab import textfile
+from k8slab import package_data, textfile
 from k8slab.api import yaml_reader
 from k8slab.api.documents import DocumentError, explain, load_all, load_own
 from k8slab.errors import K8sLabError
@@ -37,7 +37,6 @@ PLACEHOLDERS = (
 #: The methods of ``lab.faults`` that an entry can call, with their arguments. A learner can undo each in the terminal.
 INJECTIONS = {"fill_disk": ("NODE",), "close_port": ("NODE", "PORT"), "remove_plugin": ("NODE",)}
 
-_FOLDER = Path(__file__).parent
 #: `{end}` belongs to JSONPath and `{print}` to awk. The shell and curl put `$` and `%` before their braces.
 _PLACEHOLDER = re.compile(r"(?<![$%])\{(?!end\}|print\})(\w+)\}")
 
@@ -188,4 +187,4 @@ def unknown(what: str, name: str, known: tuple[str, ...]) -> str:
 
 
 def _bundled(name: str) -> Any:
-    return next(iter(load_all((_FOLDER / name).read_text(encoding="utf-8"))))
+    return next(iter(load_all(package_data.locate(__package__, name).read_text(encoding="utf-8"))))

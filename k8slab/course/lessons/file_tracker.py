@@ -14,6 +14,7 @@ from pathlib import Path
 from types import FrameType
 from typing import TYPE_CHECKING, Any, ClassVar, NamedTuple
 
+from k8slab import package_data
 from k8slab.course.lessons import rehearsal, stored_files
 from k8slab.course.lessons.feedback import Feedback
 from k8slab.course.lessons.stored_files import CELL_ID, MAX_FILES, MAX_SIZE, Files, Store
@@ -25,7 +26,7 @@ if TYPE_CHECKING:
 #: The modules that open only paths which the learner gave. Other modules use absolute paths for their own files.
 _LEARNERS = ("__main__", "k8slab.terminal.host_disk", "k8slab.lab.naming")
 _WRITEFILE = "IPython.core.magics.osm"
-_LIBRARIES = (Path(sys.prefix), Path(sys.base_prefix), Path(__file__).parents[2])
+_LIBRARIES = (Path(sys.prefix), Path(sys.base_prefix), package_data.locate("k8slab"))
 #: The maximum number of files that one message names.
 _NAMED = 12
 

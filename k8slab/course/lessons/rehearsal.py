@@ -21,6 +21,7 @@ from typing import Any, NamedTuple
 
 import msgspec
 
+from k8slab import package_data
 from k8slab.course.lessons.shell import is_skipped
 from k8slab.course.structure.content import is_handed_out
 from k8slab.errors import K8sLabError
@@ -103,7 +104,7 @@ def rehearse(submission: bytes, exercise: Path, learner: str = "") -> Rehearsed:
     """Grade a notebook with the public checks of the exercise in a folder. Raises CannotRehearse."""
     # The new process must import this k8slab, which may not be the installed one.
     installed = [one for one in sys.path if Path(one).name in ("site-packages", "dist-packages")]
-    environment = os.environ | {"PYTHONPATH": os.pathsep.join([str(Path(__file__).parents[3]), *installed])}
+    environment = os.environ | {"PYTHONPATH": os.pathsep.join([str(package_data.locate("k8slab").parent), *installed])}
     with tempfile.TemporaryDirectory(prefix="k8slab-") as home:
         notebook, out = Path(home, "submission.ipynb"), Path(home, "rehearsed.json")
         arguments = [str(notebook), str(exercise.resolve()), learner, str(LIMIT), str(out)]

@@ -11,7 +11,7 @@ from itertools import count
 from pathlib import Path
 from typing import Any
 
-from k8slab import storage, textfile
+from k8slab import package_data, storage, textfile
 from k8slab.course.lessons import stored_files
 from k8slab.errors import K8sLabError
 from k8slab.i18n import _
@@ -34,7 +34,7 @@ class ProjectError(K8sLabError):
 
 def reference(milestone: int) -> Files:
     """Return files that complete a milestone from 1 to 5, or the starter files for 0."""
-    folders = (Path(__file__).parent / "reference" / str(number) for number in range(milestone + 1))
+    folders = (package_data.locate(__package__, f"reference/{number}") for number in range(milestone + 1))
     return {name: text for folder in folders for name, text in read_folder(folder).items()}
 
 

@@ -13,10 +13,9 @@ import os
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 from functools import cached_property
-from importlib import resources
 from pathlib import Path
 
-from k8slab import storage
+from k8slab import package_data, storage
 from k8slab.course.lessons.path import CoursePath
 from k8slab.course.publishing.folder import HIDDEN, RELEASED, is_readable_notebook, prepare, refresh
 from k8slab.course.structure.content import content
@@ -27,7 +26,7 @@ from k8slab.i18n import ENGLISH, _, language
 from k8slab.i18n.editions import FOLDER, LANGUAGE, editions
 
 STAMP = "stamp"
-PACKAGE = Path(str(resources.files("k8slab")))
+PACKAGE = package_data.locate("k8slab")
 #: The files and folders from which a course is read, besides its catalogues and editions.
 _SOURCES = (COURSE_FILE, START, LESSONS, ENGLISH, "notebooks", "exercises", "grading", f"{FOLDER}/{COURSE_FILE}")
 #: The errors that a missing, damaged or protected file causes. A full update repairs the file, or explains the error.

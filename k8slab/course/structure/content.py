@@ -8,6 +8,7 @@ import tempfile
 from difflib import get_close_matches
 from pathlib import Path
 
+from k8slab import package_data
 from k8slab.course.structure.release import ReleaseError, copy_extras, inline_checks, read_exercise
 from k8slab.errors import K8sLabError
 
@@ -18,7 +19,7 @@ class CourseError(K8sLabError):
 
 def content() -> Path:
     """Return the folder that holds `notebooks/` and `exercises/`: the package's own copy, or the source tree."""
-    package = Path(__file__).resolve().parents[2]
+    package = package_data.locate("k8slab").resolve()
     for folder in (package / "content", package.parent):
         if (folder / "notebooks").is_dir():
             return folder
@@ -27,7 +28,7 @@ def content() -> Path:
 
 def is_handed_out(folder: Path) -> bool:
     """Return whether a folder is inside the installed package, and so is not a learner's working copy."""
-    return Path(__file__).resolve().parents[2] / "content" in folder.resolve().parents
+    return package_data.locate("k8slab").resolve() / "content" in folder.resolve().parents
 
 
 def find(name: str, start: Path) -> Path | None:

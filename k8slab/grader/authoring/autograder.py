@@ -20,7 +20,7 @@ from pathlib import Path
 
 from packaging.requirements import Requirement
 
-from k8slab import storage
+from k8slab import package_data, storage
 from k8slab.course.lessons.assessment import assessment_of
 from k8slab.errors import K8sLabError
 from k8slab.grader.gradescope import SETTINGS
@@ -107,7 +107,7 @@ def _pins() -> list[str]:
 
 def wheel(folder: Path) -> Path:
     """Write the wheel of this k8slab into an empty folder, and return its path. Raises K8sLabError."""
-    package = Path(__file__).parents[2]
+    package = package_data.locate("k8slab")
     if (package / "content").is_dir():
         return repack(metadata.distribution("k8slab"), folder)
     command = [sys.executable, "-m", "pip", "wheel", "--no-deps", "--wheel-dir", str(folder), str(package.parent)]

@@ -8,7 +8,7 @@ import textwrap
 from contextlib import ExitStack
 from pathlib import Path
 
-from k8slab import storage
+from k8slab import package_data, storage
 from k8slab.course.structure.new_notebook import new_cell as new_cell
 from k8slab.course.structure.new_notebook import notebook_text as notebook_text
 from k8slab.course.structure.release import BEGIN, END, HIDDEN, PUBLIC
@@ -171,7 +171,7 @@ def new_course(folder: Path) -> list[Path]:
     files = {COURSE_FILE: text, f"{LESSONS}/{OWN_LESSON}.ipynb": _lesson()}
     files[f"{LESSONS}/{SUPPORT}/{OWN_LESSON}/questions.yaml"] = "# The questions of `lesson.predict`, by name.\n"
     if not (folder / WORKFLOW).exists():
-        files[WORKFLOW] = Path(__file__).with_name("pages_workflow.yml").read_text(encoding="utf-8")
+        files[WORKFLOW] = package_data.locate(__package__, "pages_workflow.yml").read_text(encoding="utf-8")
     with storage.writing_folder(folder) as staged:
         written = write_files({staged / name: content for name, content in files.items()})
         written += new_exercise(OWN_EXERCISE, staged / "exercises", staged / "grading", one_notebook=True)

@@ -8,7 +8,7 @@ import shlex
 from pathlib import Path
 from typing import Any
 
-from k8slab import storage
+from k8slab import package_data, storage
 from k8slab.course.lessons.assessment import assessment_of
 from k8slab.course.project import files as project
 from k8slab.course.publishing.handout import LINK
@@ -90,7 +90,7 @@ def _write(sources: Sources, out: Path, is_bundled: bool) -> tuple[Path, list[st
     files[SETTINGS_FILE] = "".join(
         f"{key} = {json.dumps(one, ensure_ascii=False)}\n" for key, one in settings.items() if one
     )
-    workflow = Path(__file__).with_name("check_workflow.yml").read_text(encoding="utf-8")
+    workflow = package_data.locate(__package__, "check_workflow.yml").read_text(encoding="utf-8")
     files[WORKFLOW] = workflow.replace("run: k8slab check", f"run: {command}")
     out.mkdir(parents=True, exist_ok=True)
     with storage.writing_folder(target, sync=False) as staged:

@@ -15,6 +15,7 @@ import time
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
+from k8slab import package_data
 from k8slab.errors import K8sLabError
 from k8slab.grader.jail import frames
 
@@ -62,7 +63,7 @@ class Child:
         self._log = tempfile.TemporaryFile()  # noqa: SIM115  # closed with the process
         # An isolated interpreter does not find the libraries that `pip install --user` has installed.
         installed = [path for path in sys.path if Path(path).name in ("site-packages", "dist-packages")]
-        arguments = [str(Path(__file__).parents[3]), module, str(theirs.fileno()), *installed]
+        arguments = [str(package_data.locate("k8slab").parent), module, str(theirs.fileno()), *installed]
         start = functools.partial(subprocess.Popen, stderr=self._log, env=environment)
         with theirs:
             if sys.platform == "win32":

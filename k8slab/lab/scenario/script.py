@@ -31,13 +31,12 @@ Paths are relative to the scenario file.
 from __future__ import annotations
 
 import os
-from importlib.resources import files
 from pathlib import Path
 from typing import Annotated, Any, TypedDict
 
 import msgspec
 
-from k8slab import textfile
+from k8slab import package_data, textfile
 from k8slab.api import yaml_reader
 from k8slab.api.documents import DocumentError, explain, load_own
 from k8slab.errors import K8sLabError
@@ -47,7 +46,7 @@ from k8slab.runtime.program import Program
 from k8slab.sim.duration import parse_duration
 from k8slab.widgets.options import checked
 
-_LIBRARY = files("k8slab.lab.scenario").joinpath("library")
+_LIBRARY = package_data.locate(__package__, "library")
 
 
 class _Shape(TypedDict, total=False):

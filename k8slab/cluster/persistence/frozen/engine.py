@@ -13,11 +13,10 @@ import sys
 import tarfile
 import tempfile
 from collections.abc import Iterable, Iterator
-from pathlib import Path
 from types import ModuleType
 from typing import Any
 
-from k8slab import errors
+from k8slab import errors, package_data
 from k8slab.cluster.gate import all_shut
 from k8slab.lazy import load_all
 from k8slab.moved import table
@@ -35,7 +34,7 @@ class Engine:
     def __init__(self, commit: str) -> None:
         # Unpacked: a package without an __init__.py cannot be imported from an archive.
         self._folder = tempfile.TemporaryDirectory(prefix="k8slab-engine-")
-        with tarfile.open(Path(__file__).with_name(f"{commit}.tar.gz")) as archive:
+        with tarfile.open(package_data.locate(__package__, f"{commit}.tar.gz")) as archive:
             archive.extractall(self._folder.name, filter="data")
         self._modules: dict[str, ModuleType] = {}
 

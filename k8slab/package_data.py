@@ -1,0 +1,25 @@
+"""Lookup of the files that are installed with k8slab: catalogues, manifests, templates and translations."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from k8slab.errors import K8sLabError
+
+
+class MissingDataError(K8sLabError):
+    """The installation lacks one of its own files."""
+
+
+def locate(package: str, name: str = "") -> Path:
+    """Return a file or folder of a package, or without a name the package's own folder. Raises MissingDataError.
+
+    A path from `__file__` would depend on where the calling module is, and would be wrong after that module moves.
+    """
+    # This import is slow, and most commands of the command line need no data.
+    from importlib import resources
+
+    path = Path(str(resources.files(package)), name)
+    if not path.exists():
+        raise MissingDataError(f"the installation is incomplete, because {path} is missing: install k8slab again")
+    return path
