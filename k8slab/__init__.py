@@ -33,7 +33,7 @@ __all__ = [
     "plugin_manifest", "set_language",
 ]  # fmt: skip
 
-moved.install()
+moved.install(globals())
 
 
 def load_ipython_extension(ipython: Any) -> None:

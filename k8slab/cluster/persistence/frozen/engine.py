@@ -19,7 +19,7 @@ from typing import Any
 from k8slab import errors, package_data
 from k8slab.cluster.gate import all_shut
 from k8slab.lazy import load_all
-from k8slab.moved import table
+from k8slab.moved import old_names, table
 
 PACKAGE = "k8slab"
 
@@ -46,6 +46,7 @@ class Engine:
         stand still. Errors of the old program leave the block as those of this one.
         """
         load_all()  # A lazy name that is first used within the block would stay bound to the old engine.
+        table()  # The old engine does not have this file.
         with all_shut():
             failure: Exception | None = None
             ours = _take_modules()
@@ -111,7 +112,7 @@ def _counterpart(value: Any) -> Any:
         return None
     if module != PACKAGE and not module.startswith(f"{PACKAGE}."):
         return None
-    for place in (*(old for old, new in table().items() if module in new), module):
+    for place in old_names(module):
         with contextlib.suppress(ImportError, AttributeError):
             return functools.reduce(getattr, filter(None, name.split(".")), importlib.import_module(place))
     return None
