@@ -23,7 +23,7 @@ MEASURE = --costs=dist/costs.jsonl --timeout 900 $(TEST_OPTIONS)
 unexport PYTHONDONTWRITEBYTECODE
 FRONTEND := $(BIN)/python frontend/build.py --install-node
 # Installing builds the front end and copies the JupyterLab extension, so a change to it installs again.
-SOURCES := pyproject.toml constraints.txt k8slab/views/theme.py frontend/package-lock.json $(wildcard frontend/src/*.* frontend/src/*/*.* frontend/src/*/*/*.* k8slab/widgets/static/*)
+SOURCES := pyproject.toml constraints.txt k8slab/explain/views/theme.py frontend/package-lock.json $(wildcard frontend/src/*.* frontend/src/*/*.* frontend/src/*/*/*.* k8slab/widgets/static/*)
 
 .PHONY: lab demo docs reference pictures lite lite-serve frontend test-tools test integration tiers thorough quick oldest newest installations conformance upstream windows release bench lint lint-types lint-python lint-frontend format clean
 
@@ -89,7 +89,7 @@ quick: $(STAMP)  ## the quick tests in the folders of the changed files, or of F
 	$(PYTEST) --tier test $$folders || [ $$? = 5 ]; fi
 	@cases=$$($(BIN)/python tools/changed_tests.py --cases $(FILES)) && if [ -n "$$cases" ]; then echo "$$cases"; \
 	$(PYTEST) --dist load -k "$$cases" \
-	tests/notebooks tests/grader/test_rubrics.py tests/course/lessons/test_exercise_notebooks.py || [ $$? = 5 ]; fi
+	tests/notebooks tests/classroom/grader/test_rubrics.py tests/course/lessons/test_exercise_notebooks.py || [ $$? = 5 ]; fi
 
 oldest:  ## what notebooks need, with the oldest versions that it works with (those of Colab), in an environment of its own
 	tests/oldest/run $(PYTHON) --tier test --tier integration

@@ -6,7 +6,10 @@ from collections.abc import Callable, Iterator
 from time import process_time
 
 from benchmarks.measure import Figure, detail
-from k8slab.api.core_v1 import (
+from k8slab.base.sim.causes import Trace
+from k8slab.base.sim.clock import SECOND, Clock
+from k8slab.base.sim.seed import Streams
+from k8slab.kube.api.core_v1 import (
     ConfigMap,
     Container,
     Pod,
@@ -16,13 +19,10 @@ from k8slab.api.core_v1 import (
     ResourceRequirements,
     ServiceAccount,
 )
-from k8slab.api.meta_v1 import ObjectMeta
-from k8slab.api.request import Options, Request, WatchEvent
-from k8slab.apiserver import APIServer
-from k8slab.etcd.store import Store
-from k8slab.sim.causes import Trace
-from k8slab.sim.clock import SECOND, Clock
-from k8slab.sim.seed import Streams
+from k8slab.kube.api.meta_v1 import ObjectMeta
+from k8slab.kube.api.request import Options, Request, WatchEvent
+from k8slab.kube.apiserver import APIServer
+from k8slab.kube.etcd.store import Store
 
 OBJECTS = 5000
 WATCHERS = 5

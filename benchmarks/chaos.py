@@ -14,7 +14,7 @@ from k8slab import Lab
 def figures() -> Iterator[Figure]:
     """Measure whole reports, including the preparation and the HTML."""
     lab = Lab()
-    lab.apply(files("k8slab.demo").joinpath("guestbook.yaml").read_text(), echo=False)
+    lab.apply(files("k8slab.notebook.demo").joinpath("guestbook.yaml").read_text(), echo=False)
     lab.run("1m")
     start = time.process_time()
     report = lab.chaos(fixes=False)

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from benchmarks.measure import Figure, cpu, detail
-from k8slab.etcd.store import Store
-from k8slab.sim.clock import Clock
+from k8slab.base.sim.clock import Clock
+from k8slab.kube.etcd.store import Store
 
 EVENTS = 200_000
 

@@ -16,10 +16,10 @@ from typing import NamedTuple
 
 from benchmarks import homework
 from benchmarks.measure import Figure, detail
-from k8slab.grader import intake
-from k8slab.hub_client.client import Client, Unavailable
-from k8slab.hub_client.protocol import Receipt
-from tests.hub.real_hub import ROOT, RealHub
+from k8slab.base.hub_client.client import Client, Unavailable
+from k8slab.base.hub_client.protocol import Receipt
+from k8slab.classroom.grader import intake
+from tests.classroom.hub.real_hub import ROOT, RealHub
 
 LEARNERS = 200
 #: The learners begin in groups of this size, one group each second.
@@ -54,7 +54,7 @@ def _hand_in(client: Client, notebook: bytes, start: float, began: float) -> Han
 
 
 def figures() -> Iterator[Figure]:
-    subprocess.run([ROOT / "tests/hub/proxy/install"], check=True, stdout=subprocess.DEVNULL)
+    subprocess.run([ROOT / "tests/classroom/hub/proxy/install"], check=True, stdout=subprocess.DEVNULL)
     with tempfile.TemporaryDirectory() as folder, closing(RealHub(Path(folder))) as hub:
         clients = [hub.client(f"learner-{number:03}") for number in range(LEARNERS)]
         notebooks = [_notebook(number) for number in range(LEARNERS)]

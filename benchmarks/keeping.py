@@ -9,7 +9,7 @@ from pathlib import Path
 
 from benchmarks.measure import Figure, cpu, detail
 from k8slab import Lab
-from k8slab.serve.cluster_loading import find, keep_lab
+from k8slab.engine.serve.cluster_loading import find, keep_lab
 
 WRITES = 5_390
 

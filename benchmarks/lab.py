@@ -42,7 +42,7 @@ def _rollout(nodes: int, pods: int) -> None:
 def figures() -> Iterator[Figure]:
     """Measure the steps of a start-up, the demo, and a large rollout."""
     from k8slab import Lab
-    from k8slab.cluster.cluster import Cluster
+    from k8slab.engine.cluster.cluster import Cluster
 
     lab = Lab(workers=3)
     Lab(workers=3)

@@ -7,9 +7,9 @@ from collections.abc import Iterator
 
 from benchmarks.measure import Figure, cpu, detail
 from k8slab import Lab, Program
-from k8slab.api import codec
-from k8slab.network.proxy.rulebook import DELAY
-from k8slab.sim.clock import SECOND
+from k8slab.base.sim.clock import SECOND
+from k8slab.engine.network.proxy.rulebook import DELAY
+from k8slab.kube.api import codec
 
 REQUESTS, SECONDS = 100_000, 100
 NODES, SERVICES, ENDPOINTS = 100, 1_000, 10

@@ -7,7 +7,7 @@ from random import Random
 
 from benchmarks.measure import Figure, cpu
 from k8slab import Lab
-from k8slab.raft.group import Group
+from k8slab.kube.raft.group import Group
 
 WRITES, CLIENTS = 50_000, 100
 

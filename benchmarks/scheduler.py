@@ -20,14 +20,14 @@ from collections.abc import Callable, Iterator, Sequence
 from typing import Any, NamedTuple
 
 from benchmarks.measure import Figure, detail, show
-from k8slab.api.request import UserInfo
-from k8slab.apiserver import APIServer
-from k8slab.client import Client
-from k8slab.etcd.store import Store
-from k8slab.scheduler import Scheduler
-from k8slab.sim.causes import Trace
-from k8slab.sim.clock import SECOND, Clock
-from k8slab.sim.seed import Streams
+from k8slab.base.sim.causes import Trace
+from k8slab.base.sim.clock import SECOND, Clock
+from k8slab.base.sim.seed import Streams
+from k8slab.engine.scheduler import Scheduler
+from k8slab.kube.api.request import UserInfo
+from k8slab.kube.apiserver import APIServer
+from k8slab.kube.client import Client
+from k8slab.kube.etcd.store import Store
 
 ZONES = ("zone1", "zone2", "zone3")
 

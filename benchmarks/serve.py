@@ -77,9 +77,9 @@ def _idle(server: object) -> None:
 
 def figures() -> Iterator[Figure]:
     """Measure a served cluster as its clients see it."""
-    from k8slab.cluster.cluster import Cluster
-    from k8slab.serve.file_limit import allow_most_files
-    from k8slab.serve.server import Server
+    from k8slab.engine.cluster.cluster import Cluster
+    from k8slab.engine.serve.file_limit import allow_most_files
+    from k8slab.engine.serve.server import Server
 
     allow_most_files()
     cluster = Cluster(workers=3)

@@ -11,19 +11,19 @@ from __future__ import annotations
 
 from typing import Any
 
-from k8slab import moved
+from k8slab.base import moved
+from k8slab.base.lazy import lazy_exports
 from k8slab.errors import AlreadyExists, ApiError, CommandError, Conflict, Forbidden, Invalid, K8sLabError, NotFound
-from k8slab.lazy import lazy_exports
 
 with lazy_exports(globals()):
-    from k8slab.api.object_types import APIObject
-    from k8slab.containers.images.repository import Image
-    from k8slab.controllers.learnerclient import LearnerClient as Client
-    from k8slab.i18n import set_language
-    from k8slab.lab import Lab
-    from k8slab.lab.addons import manifest as addon_manifest
-    from k8slab.network.plugins import plugin_manifest
-    from k8slab.runtime.program import Program
+    from k8slab.base.i18n import set_language
+    from k8slab.engine.controllers.learnerclient import LearnerClient as Client
+    from k8slab.engine.network.plugins import plugin_manifest
+    from k8slab.kube.api.object_types import APIObject
+    from k8slab.notebook.lab import Lab
+    from k8slab.notebook.lab.addons import manifest as addon_manifest
+    from k8slab.programs.containers.images.repository import Image
+    from k8slab.programs.runtime.program import Program
 
 __version__ = "1.3.0.dev0"
 

@@ -5,14 +5,14 @@
 (500, 1024)
 """
 
-from k8slab.api.balancing import source_ranges
-from k8slab.api.codec import to_dict
-from k8slab.api.ownership import controller_of, is_controlled_by
-from k8slab.api.quantity import milli, value
-from k8slab.api.resources import amounts, pod_limits, pod_requests
-from k8slab.api.selector import selector_text
-from k8slab.api.storageclasses import is_default
-from k8slab.api.taints import tolerated
+from k8slab.kube.api.balancing import source_ranges
+from k8slab.kube.api.codec import to_dict
+from k8slab.kube.api.ownership import controller_of, is_controlled_by
+from k8slab.kube.api.quantity import milli, value
+from k8slab.kube.api.resources import amounts, pod_limits, pod_requests
+from k8slab.kube.api.selector import selector_text
+from k8slab.kube.api.storageclasses import is_default
+from k8slab.kube.api.taints import tolerated
 
 __all__ = [
     "amounts", "controller_of", "is_controlled_by", "is_default", "milli", "pod_limits", "pod_requests",

@@ -10,7 +10,7 @@ import sys
 from hashlib import sha256
 from pathlib import Path
 
-from k8slab.i18n.editions import editions
+from k8slab.base.i18n.editions import editions
 from k8slab.kernel.launch import SETTINGS
 from k8slab.kernel.locales import language_pack
 from k8slab.widgets.frontend_bundles import BUNDLES

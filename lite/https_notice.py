@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 from pathlib import Path
 
-from k8slab.i18n import ENGLISH, _, using
-from k8slab.views.theme import FONT, colour
+from k8slab.base.i18n import ENGLISH, _, using
+from k8slab.explain.views.theme import FONT, colour
 from lite.inline import add_script
 
 _STYLE = (

@@ -21,9 +21,9 @@ LEXERS = {"__init__", "_mapping", "python", "special", "shell", "data", "javascr
 #: The site's own scripts and the JupyterLab extension are served as files.
 NOT_NEEDED = (
     "k8slab/content/",
-    "k8slab/serve/",
+    "k8slab/engine/serve/",
     "k8slab/kernel/settings/",
-    "k8slab/cluster/persistence/frozen/13e72d4.tar.gz",
+    "k8slab/engine/cluster/persistence/frozen/13e72d4.tar.gz",
     "k8slab/widgets/bundles/site-",
 )
 #: Fetched when something imports them, not when a kernel starts (`profile/later.py`).

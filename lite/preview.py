@@ -17,10 +17,10 @@ import mistune
 from bs4 import BeautifulSoup, Tag
 from bs4.element import PreformattedString
 
+from k8slab.base.i18n import ENGLISH, _, language, using
+from k8slab.base.i18n.editions import editions
 from k8slab.course.structure.release import read_notebook
 from k8slab.course.structure.syllabus import LESSONS
-from k8slab.i18n import ENGLISH, _, language, using
-from k8slab.i18n.editions import editions
 from lite.inline import add_script
 
 #: The HTML that a preview keeps. JupyterLab also removes scripts, styles and forms from Markdown cells.

@@ -25,17 +25,17 @@ LOCK = "pyodide-lock.json"
 MODULES = ("pyodide.js", "python.js", "snapshot.js", "worker.js")
 #: A learner may type any command, but runs few of the servers that containers can be.
 RARE = (
-    "k8slab.plugins.apps.",
-    "k8slab.plugins.addons.",
-    "k8slab.plugins.nodetools.",
-    "k8slab.plugins.commands.network.",
+    "k8slab.programs.plugins.apps.",
+    "k8slab.programs.plugins.addons.",
+    "k8slab.programs.plugins.nodetools.",
+    "k8slab.programs.plugins.commands.network.",
 )
 #: No notebook in a browser needs these packages.
 UNUSED = (
     "k8slab.cli",
-    "k8slab.demo",
+    "k8slab.notebook.demo",
     *(f"k8slab.course.{name}" for name in ("publishing", "translation")),
-    "k8slab.lab.real_cluster",
+    "k8slab.notebook.lab.real_cluster",
 )
 
 

@@ -23,11 +23,11 @@ FIRST = ("python.bin", "k8slab.bin")
 INDEX = SITE + "k8slab_profile/later.json"
 #: The parts of k8slab that have an archive of their own, as each language's catalogues have.
 SEPARATE = {
-    "helm": ("helm/", "kubectl/kustomize/"),
-    "persistence": ("cluster/persistence/", "sandbox/"),
-    "text-tools": tuple(f"plugins/commands/unix/{name}" for name in ("awk/", "bc.", "jq/", "sed/", "yq/")),
-    "views": ("views/access/", "views/pod/", "views/reachability/"),
-    "practice": ("course/exam_tasks/", "course/exams/", "course/incidents/", "grader/"),
+    "helm": ("programs/helm/", "programs/kubectl/kustomize/"),
+    "persistence": ("engine/cluster/persistence/", "notebook/sandbox/"),
+    "text-tools": tuple(f"programs/plugins/commands/unix/{name}" for name in ("awk/", "bc.", "jq/", "sed/", "yq/")),
+    "views": ("explain/views/access/", "explain/views/pod/", "explain/views/reachability/"),
+    "practice": ("course/exam_tasks/", "course/exams/", "course/incidents/", "classroom/grader/"),
 }
 SUFFIXES = ("/__init__.pyc", ".pyc", ".so")
 
@@ -55,9 +55,9 @@ def write(files: Mapping[str, bytes], used: set[str], into: Path, level: int = 9
             for name in sorted(part):
                 archive.writestr(zipfile.ZipInfo(name, (2026, 1, 1, 0, 0, 0)), part[name], zipfile.ZIP_DEFLATED)
         address = f"{path.name}?v={sha256(path.read_bytes()).hexdigest()[:12]}"
-        # A language's folder has no modules, but `k8slab.i18n` looks for it as a namespace package.
+        # A language's folder has no modules, but `k8slab.base.i18n` looks for it as a namespace package.
         index[address] = (
-            [f"k8slab.{title}"] if title.startswith("locales.") else sorted(filter(None, map(module, part)))
+            [f"k8slab.base.{title}"] if title.startswith("locales.") else sorted(filter(None, map(module, part)))
         )
     first[INDEX] = json.dumps(index).encode()
     for archive_name, ours in zip(FIRST, (False, True), strict=True):
@@ -68,8 +68,8 @@ def write(files: Mapping[str, bytes], used: set[str], into: Path, level: int = 9
 def _separate(name: str) -> str:
     """Return the name of the archive of its own that a file belongs in; empty if there is none."""
     inner = name.removeprefix(SITE + "k8slab/")
-    if inner.startswith("locales/") and inner.endswith(".po"):
-        return f"locales.{inner.split('/')[1]}"
+    if inner.startswith("base/locales/") and inner.endswith(".po"):
+        return f"locales.{inner.split('/')[2]}"
     return next((title for title, prefixes in SEPARATE.items() if inner.startswith(prefixes)), "")
 
 

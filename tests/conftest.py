@@ -7,10 +7,10 @@ import os
 
 import pytest
 
-from k8slab import i18n
-from k8slab.cluster.cache import booted
-from k8slab.runtime import crash
-from k8slab.sim import gc_tuning
+from k8slab.base import i18n
+from k8slab.base.sim import gc_tuning
+from k8slab.engine.cluster.cache import booted
+from k8slab.programs.runtime import crash
 from tests import lock_guard, tiers
 from tests.runner import costs, retry, shards, shuffle
 

@@ -15,12 +15,13 @@ from functools import cache, wraps
 from pathlib import Path
 
 import k8slab
-from k8slab.cluster.cluster import Cluster
+from k8slab.engine.cluster.cluster import Cluster
 from k8slab.widgets.player import Player
 
 PACKAGE = Path(k8slab.__file__).parent
 #: The packages through which a cell reaches a cluster. Tests may look into a cluster directly, on their own thread.
-ENTRIES = tuple(str(PACKAGE / name) for name in ("lab", "terminal", "widgets", "kernel", "course", "serve", "hints"))
+_ENTRIES = ("notebook/lab", "notebook/terminal", "widgets", "kernel", "course", "engine/serve", "explain/hints")
+ENTRIES = tuple(str(PACKAGE / name) for name in _ENTRIES)
 #: The parts of a cluster that another thread may fetch without the lock: they lead to the lock, or take it themselves.
 UNLOCKED = frozenset(("gate", "clock", "client", "reader", "history", "advance", "snapshot", "journal", "seed"))
 #: The mirror's own state, which is no part of the simulation.
@@ -106,8 +107,8 @@ def install():
     """Guard each cluster before a thread starts to work on it."""
     _guard_before(Player, "frame", lambda player: player._lab.cluster)
     with contextlib.suppress(ImportError):  # `make oldest` and browsers have neither extra.
-        from k8slab.lab.real_cluster.mirror import MirroredCluster
-        from k8slab.serve.server import Server
+        from k8slab.engine.serve.server import Server
+        from k8slab.notebook.lab.real_cluster.mirror import MirroredCluster
 
         _guard_before(Server, "start", lambda server: server.cluster)
         _guard_before(MirroredCluster, "_keep_time", lambda cluster: cluster)

@@ -12,12 +12,14 @@ from collections.abc import Iterable
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[1]
+#: The folders that only group packages. Each of those packages has its own test folder.
+GROUPS = ("classroom", "notebook", "explain", "engine", "programs", "kube", "base")
 #: The test folders of the top-level names that have no test folder of the same name.
 OTHERS = {
     "README.md": ("docs",),
-    "exercises": ("course", "grader"),
+    "exercises": ("course", "classroom/grader"),
     "frontend": ("widgets",),
-    "grading": ("grader",),
+    "grading": ("classroom/grader",),
 }
 #: The start of a path that belongs to one lesson or exercise. The group is its name.
 CASE = re.compile(r"(?:notebooks/en(?:/support)?|tests/notebooks/facts|exercises|grading)/([\w-]+)")
@@ -28,7 +30,8 @@ def folders(files: Iterable[str]) -> list[str]:
     found: set[str] = set()
     for file in files:
         top, *rest = (ROOT / file).resolve().relative_to(ROOT).parts or (".",)
-        names = rest[:1] if top in ("k8slab", "tests") else OTHERS.get(top, (top,))
+        depth = 2 if rest and rest[0] in GROUPS else 1
+        names = ("/".join(rest[:depth]),) if rest and top in ("k8slab", "tests") else OTHERS.get(top, (top,))
         found.update([name for name in names if (ROOT / "tests" / name).is_dir()] or ["architecture"])
     return sorted(f"tests/{name}" for name in found)
 
@@ -56,4 +59,4 @@ if __name__ == "__main__":
     elif selected := folders(sys.argv[1:] or changed()):
         print(*selected)
     else:
-        print("No file has changed. To name files: make quick FILES=k8slab/etcd/store.py", file=sys.stderr)
+        print("No file has changed. To name files: make quick FILES=k8slab/kube/etcd/store.py", file=sys.stderr)

@@ -2,8 +2,8 @@
 
     python tools/freeze_engine.py 13e72d4
 
-Writes `k8slab/cluster/persistence/frozen/<commit>.tar.gz` from the project's own history: the same commit always gives
-the same bytes. What no stored journal needs (pages, kernels, grading, the course) is left out.
+Writes `k8slab/engine/cluster/persistence/frozen/<commit>.tar.gz` from the project's own history: the same commit always
+gives the same bytes. What no stored journal needs (pages, kernels, grading, the course) is left out.
 """
 
 from __future__ import annotations
@@ -15,13 +15,17 @@ import sys
 import tarfile
 from pathlib import Path
 
-FOLDER = Path(__file__).parents[1] / "k8slab/cluster/persistence/frozen"
-LEFT_OUT = ("k8slab/widgets/static/", "k8slab/kernel/", "k8slab/grader/", "k8slab/demo/", "k8slab/course/")
+ROOT = Path(__file__).parents[1]
+FOLDER = ROOT / "k8slab/engine/cluster/persistence/frozen"
+LEFT_OUT = (
+    *("k8slab/widgets/static/", "k8slab/kernel/", "k8slab/course/", "k8slab/classroom/", "k8slab/notebook/demo/"),
+    *("k8slab/grader/", "k8slab/demo/"),  # Releases before 1.3 have them here.
+)
 
 
 def pack(commit: str) -> bytes:
     """The archive of a commit's package."""
-    tree = subprocess.run(["git", "archive", commit, "k8slab"], capture_output=True, check=True, cwd=FOLDER.parents[3])
+    tree = subprocess.run(["git", "archive", commit, "k8slab"], capture_output=True, check=True, cwd=ROOT)
     packed = io.BytesIO()
     with (
         tarfile.open(fileobj=io.BytesIO(tree.stdout)) as source,

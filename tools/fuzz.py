@@ -33,25 +33,25 @@ Target = tuple[Callable[[bytes], object], type[Exception], list[bytes]]
 
 def shell(_folder: Path) -> Target:
     """The shell's parser; the first byte selects the dialect."""
-    from k8slab.shell import syntax
+    from k8slab.programs.shell import syntax
 
     def read(data: bytes) -> None:
         text, dialect = data[1:].decode(errors="replace"), (syntax.ASH, syntax.DASH, syntax.BASH)[sum(data[:1]) % 3]
         syntax.script(text, dialect)
         syntax.parse(text, dialect, typed=True)
 
-    lines = (ROOT / "tests/shell/recordings/scripts.txt").read_bytes().splitlines()
+    lines = (ROOT / "tests/programs/shell/recordings/scripts.txt").read_bytes().splitlines()
     nested = [part * 300 for part in (b"(", b"$(", b"{ ", b"${a:-", b"$((", b"! ", b"[[ ( ", b'"$(', b"if ")]
     return read, syntax.ShellSyntaxError, [bytes([index % 3]) + line for index, line in enumerate(lines + nested)]
 
 
 def protobuf(_folder: Path) -> Target:
     """Request bodies in protobuf form; the first byte selects the kind, and 255 leaves the envelope to the fuzzer."""
-    from k8slab.api.decoding import contents
-    from k8slab.api.scheme import SCHEME
+    from k8slab.engine.serve.protobuf import MAGIC, decode, layout_of
     from k8slab.errors import ApiError
-    from k8slab.serve.protobuf import MAGIC, decode, layout_of
-    from tests.serve.go_encoding import body, message
+    from k8slab.kube.api.decoding import contents
+    from k8slab.kube.api.scheme import SCHEME
+    from tests.engine.serve.go_encoding import body, message
 
     kinds, visited = SCHEME.all_resources(), set()
 
@@ -74,7 +74,7 @@ def protobuf(_folder: Path) -> Target:
 
 def spdy(_folder: Path) -> Target:
     """SPDY frames, on a connection that has an open stream; the first byte is the size of the chunks."""
-    from k8slab.serve.spdy import Connection, SpdyError
+    from k8slab.engine.serve.spdy import Connection, SpdyError
 
     def read(data: bytes) -> None:
         server, size = Connection(), sum(data[:1]) + 1
@@ -97,7 +97,7 @@ def spdy(_folder: Path) -> Target:
 def savedlab(folder: Path) -> Target:
     """Saved labs. The input seeds a mutation of a valid file, because random bytes never pass its checksum."""
     from k8slab import Lab
-    from k8slab.cluster.persistence.packing import pack, unpack
+    from k8slab.engine.cluster.persistence.packing import pack, unpack
     from k8slab.errors import K8sLabError
 
     path, lab = folder / "input.k8slab", Lab(workers=2)

@@ -1,4 +1,4 @@
-"""Generates the typed API groups in `k8slab/api/` from the OpenAPI schema of the pinned Kubernetes minor.
+"""Generates the typed API groups in `k8slab/kube/api/` from the OpenAPI schema of the pinned Kubernetes minor.
 
     python tools/generate_api.py [--check]
 
@@ -19,10 +19,10 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from k8slab.kubernetes_version import RELEASE
+from k8slab.base.kubernetes_version import RELEASE
 
 SCHEMA_VERSION = f"v{RELEASE}.0-local"
-TARGET = Path(__file__).parents[1] / "k8slab" / "api"
+TARGET = Path(__file__).parents[1] / "k8slab/kube/api"
 CORE = "io.k8s.api."
 MACHINERY = "io.k8s.apimachinery.pkg."
 MODULES = {
@@ -220,8 +220,8 @@ class Module:
         lines += ["from __future__ import annotations", ""]
         lines += [f"from typing import {', '.join(sorted({'ClassVar'} | (self.uses & {'Any'})))}", ""]
         lines += ["from msgspec import field", ""] if "field" in self.uses else []
-        lines += [import_line("k8slab.api.base", self.base)]
-        lines += [import_line(f"k8slab.api.{module}", names) for module, names in sorted(self.imports.items())]
+        lines += [import_line("k8slab.kube.api.base", self.base)]
+        lines += [import_line(f"k8slab.kube.api.{module}", names) for module, names in sorted(self.imports.items())]
         return "\n".join(lines) + "\n\n\n" + "\n\n\n".join(self.body) + "\n"
 
 
@@ -332,7 +332,7 @@ def needed(schema: dict[str, Any]) -> list[Definition]:
 
 def unserved(schema: dict[str, Any]) -> list[str]:
     """Return the schema's stable kinds that have a list, but that the lab does not serve."""
-    from k8slab.api.scheme import SCHEME  # The scheme imports generated modules, so they are written first.
+    from k8slab.kube.api.scheme import SCHEME  # The scheme imports generated modules, so they are written first.
 
     served = {(each.group, each.version, f"{each.kind}List") for each in SCHEME.all_resources()}
     return [
@@ -384,7 +384,7 @@ def main(arguments: list[str] | None = None) -> int:
             path.write_text(text, encoding="utf-8")
     print(f"{'out of date' if check else 'changed'}: {', '.join(stale) or 'nothing'}")
     for name in unserved(schema):
-        print(f"not served: {name}. Add it to k8slab/api/kinds.py, and its group to MODULES if that is new.")
+        print(f"not served: {name}. Add it to k8slab/kube/api/kinds.py, and its group to MODULES if that is new.")
     return 1 if check and stale else 0
 
 

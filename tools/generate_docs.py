@@ -16,18 +16,18 @@ from pathlib import Path
 from IPython.core.interactiveshell import InteractiveShell
 
 from k8slab.cli import HELP_SECTIONS, _parser
-from k8slab.cluster.controlplane.flags import FLAGS
-from k8slab.containers.catalog import REPOSITORIES
 from k8slab.course.structure.syllabus import read_course
-from k8slab.kubectl.command import Command
-from k8slab.kubectl.help import _manual
-from k8slab.kubectl.verbs import ROOT
-from k8slab.kubelet.config import field_types
-from k8slab.kubelet.config.configuration import KIND
-from k8slab.kubelet.config.flag_support import SUPPORT
-from k8slab.kubelet.config.flags import SWITCHES, VALUED
-from k8slab.runtime.packages import PACKAGES
-from k8slab.runtime.registry import plugins
+from k8slab.engine.cluster.controlplane.flags import FLAGS
+from k8slab.engine.kubelet.config import field_types
+from k8slab.engine.kubelet.config.configuration import KIND
+from k8slab.engine.kubelet.config.flag_support import SUPPORT
+from k8slab.engine.kubelet.config.flags import SWITCHES, VALUED
+from k8slab.programs.containers.catalog import REPOSITORIES
+from k8slab.programs.kubectl.command import Command
+from k8slab.programs.kubectl.help import _manual
+from k8slab.programs.kubectl.verbs import ROOT
+from k8slab.programs.runtime.packages import PACKAGES
+from k8slab.programs.runtime.registry import plugins
 from tools.api_markdown import api, docstring, members
 from tools.teaching_plans import demos, term, tracks, workshop
 

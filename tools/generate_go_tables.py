@@ -1,4 +1,4 @@
-"""Generate `k8slab/api/zeros.py` and `k8slab/serve/fieldnumbers.py` from Kubernetes' Go types.
+"""Generate `k8slab/kube/api/zeros.py` and `k8slab/engine/serve/fieldnumbers.py` from Kubernetes' Go types.
 
     python -m tools.generate_go_tables KUBECTL HELM KUBE_APISERVER
 
@@ -16,8 +16,8 @@ from collections.abc import Iterator
 from pathlib import Path
 from textwrap import wrap
 
-from k8slab.api.base import KubeObject, KubeStruct
-from k8slab.api.decoding import contents
+from k8slab.kube.api.base import KubeObject, KubeStruct
+from k8slab.kube.api.decoding import contents
 from tools.generate_api import LINE_LENGTH, generated_modules
 from tools.go_binary import Binary, Field
 
@@ -57,7 +57,7 @@ Described = dict[str, tuple[tuple[int, ...], Field]]
 def classes() -> Iterator[tuple[str, type[KubeStruct]]]:
     """Yield the classes that `generate_api.py` writes, each with a key such as `core_v1.PodSpec`."""
     for module in generated_modules():
-        for name, found in sorted(vars(importlib.import_module(f"k8slab.api.{module}")).items()):
+        for name, found in sorted(vars(importlib.import_module(f"k8slab.kube.api.{module}")).items()):
             if isinstance(found, type) and issubclass(found, KubeStruct) and found.__module__.endswith(module):
                 yield f"{module}.{name}", found
 
@@ -90,8 +90,8 @@ def generate(programs: list[Path]) -> dict[Path, str]:
         numbers[key] = " ".join(f"{'.'.join(map(str, path))}:{name}" for path, name in numbered)
     tables = "".join(f'{source(table, zeros[table])}"""{about}"""\n' for table, about in ABOUT.items())
     return {
-        ROOT / "api" / "zeros.py": ZEROS_HEAD + tables,
-        ROOT / "serve" / "fieldnumbers.py": NUMBERS_HEAD + source("NUMBERS", numbers),
+        ROOT / "kube/api/zeros.py": ZEROS_HEAD + tables,
+        ROOT / "engine/serve/fieldnumbers.py": NUMBERS_HEAD + source("NUMBERS", numbers),
     }
 
 

@@ -19,18 +19,18 @@ from typing import Any
 from PIL import Image
 from playwright.sync_api import sync_playwright
 
+from k8slab.classroom.grader.authoring.wrong_solutions import load_right, load_wrong
+from k8slab.classroom.grader.batch import grade_folder
 from k8slab.course import Exam, Incident
 from k8slab.course.lessons.path import CoursePath
 from k8slab.course.publishing.folder import prepare
 from k8slab.course.structure.release import read_exercise
 from k8slab.course.structure.syllabus import read_course
-from k8slab.grader.authoring.wrong_solutions import load_right, load_wrong
-from k8slab.grader.batch import grade_folder
 from tests.browser.experiments import confirm, type_command
 from tests.browser.guide import GuidedLearner, with_python_kernel
 from tests.browser.jupyter import CHROMIUM, FLAGS, PATIENT_ANYWIDGET, Notebook, Server, write_notebook
 from tests.browser.practice import Practice
-from tests.gradebook.serving import served
+from tests.classroom.gradebook.serving import served
 
 DOCS = Path(__file__).parent.parent / "docs"
 IMAGES = DOCS / "images"

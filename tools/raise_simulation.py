@@ -1,8 +1,8 @@
 """Raise `SIMULATION` if the history of a seed has changed: ``python tools/raise_simulation.py``.
 
 It runs labs in which every controller has work, and compares their digest with `HISTORY`. A saved lab of another
-`SIMULATION` opens from its state instead of being replayed. `tests/cluster/persistence/test_simulation_version.py`
-fails until this has been run.
+`SIMULATION` opens from its state instead of being replayed.
+`tests/engine/cluster/persistence/test_simulation_version.py` fails until this has been run.
 """
 
 from __future__ import annotations
@@ -14,10 +14,10 @@ import tempfile
 from pathlib import Path
 
 from k8slab import Lab, Program
-from k8slab.cluster.epoch import catch_up
-from k8slab.cluster.persistence import formats
-from k8slab.pki import ecdsa, request
-from k8slab.sim.clock import SECOND
+from k8slab.base.pki import ecdsa, request
+from k8slab.base.sim.clock import SECOND
+from k8slab.engine.cluster.epoch import catch_up
+from k8slab.engine.cluster.persistence import formats
 
 WORKLOADS = Path(__file__).with_name("history_workloads.yaml")
 YEAR = 367 * 24 * 3600

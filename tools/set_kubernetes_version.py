@@ -11,11 +11,11 @@ import re
 import subprocess
 from pathlib import Path
 
-from k8slab.kubernetes_version import MINOR
+from k8slab.base.kubernetes_version import MINOR
 
 ROOT = Path(__file__).parents[1]
 #: Files that record the past, or that are generated.
-SKIPPED = re.compile(r"^CHANGELOG|/(stored|recordings|frozen)/|/earlier_lessons|lock\.json$|^k8slab/api/\w+_v\d")
+SKIPPED = re.compile(r"^CHANGELOG|/(stored|recordings|frozen)/|/earlier_lessons|lock\.json$|^k8slab/kube/api/\w+_v\d")
 REWRITTEN = re.compile(r"(docs|exercises|grading|notebooks|tests)/(?!architecture/|comparison/|golden/|real_cluster/)")
 
 
@@ -38,7 +38,7 @@ def main() -> None:
         if SKIPPED.search(name):
             continue
         text = before = (ROOT / name).read_bytes().decode()
-        if name == "k8slab/kubernetes_version.py":
+        if name == "k8slab/base/kubernetes_version.py":
             text = text.replace(f"MINOR, PATCH = {MINOR},", f"MINOR, PATCH = {minor},")
         elif REWRITTEN.match(name):
             text = rewritten(text, MINOR, minor)

@@ -10,9 +10,9 @@ from html import escape
 from pathlib import Path
 from typing import Any
 
-from k8slab.export import replay_page
-from k8slab.export.slides import slides_page
-from k8slab.views.interactive import CHOICES
+from k8slab.explain.views.interactive import CHOICES
+from k8slab.notebook.export import replay_page
+from k8slab.notebook.export.slides import slides_page
 from k8slab.widgets.present import Presentation
 
 PAGE = "gallery"

@@ -1,6 +1,6 @@
 // Translation of the front end's messages. `k8slab translations update` extracts them into frontend.po.
 
-/** A catalogue, as `Catalogue.for_script` in `k8slab/i18n/catalogues.py` writes it. */
+/** A catalogue, as `Catalogue.for_script` in `k8slab/base/i18n/catalogues.py` writes it. */
 export interface Translation {
   language: string;
   /** The number of the plural form for each count from 0 to 199. */

@@ -1,4 +1,4 @@
-// The colours of `k8slab/views/theme.py`, for the parts of the front end that get no style sheet from the kernel.
+// The colours of `k8slab/explain/views/theme.py`, for the parts of the front end that get no style sheet from the kernel.
 
 /** The light and dark value of each colour token. The bundler inserts them. */
 declare const THEME_COLOURS: Record<string, [string, string]>;

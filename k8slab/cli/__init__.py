@@ -9,9 +9,9 @@ from collections.abc import Sequence
 from typing import NoReturn
 
 from k8slab import __version__
+from k8slab.base.terminal_escaping import escape, escaped_output
 from k8slab.cli import authoring, chaos, check, cluster, diagnose, export, grading, jupyter, translations
 from k8slab.errors import K8sLabError
-from k8slab.terminal_escaping import escape, escaped_output
 
 #: The sections of `k8slab --help`, one for each kind of reader. A section starts with the command to try first.
 HELP_SECTIONS = {
@@ -48,7 +48,7 @@ def _run(arguments: argparse.Namespace) -> int:
 
 
 def _import_problem(error: ImportError, extra: str) -> str:
-    from k8slab.installer import install_command, is_installable
+    from k8slab.base.installer import install_command, is_installable
 
     if not is_installable(error):
         return f"this command cannot be loaded in this Python: {error}"

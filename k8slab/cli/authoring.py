@@ -12,7 +12,7 @@ from k8slab.cli.common import Commands, say
 from k8slab.errors import K8sLabError
 
 if TYPE_CHECKING:
-    from k8slab.grader.mutation.run import Options
+    from k8slab.classroom.grader.mutation.run import Options
 
 
 def add(commands: Commands) -> None:
@@ -110,7 +110,7 @@ def add_mutation_options(command: argparse.ArgumentParser) -> None:
 
 def mutation_options(arguments: argparse.Namespace) -> Options:
     """Return the options of ``--mutate``. Raises K8sLabError if they are invalid."""
-    from k8slab.grader.mutation.run import Options
+    from k8slab.classroom.grader.mutation.run import Options
 
     given = {name: value for name in Options._fields if (value := getattr(arguments, name)) is not None}
     if given and not getattr(arguments, "mutate", True):
@@ -121,7 +121,7 @@ def mutation_options(arguments: argparse.Namespace) -> Options:
 
 
 def _new_course(arguments: argparse.Namespace) -> int:
-    from k8slab.grader.authoring.skeleton import new_course
+    from k8slab.classroom.grader.authoring.skeleton import new_course
 
     written = new_course(arguments.course)
     for path in written:
@@ -142,7 +142,7 @@ def _import_lesson(arguments: argparse.Namespace) -> int:
 
 
 def _check_course(arguments: argparse.Namespace) -> int:
-    from k8slab.grader.authoring.course_check import check_course
+    from k8slab.classroom.grader.authoring.course_check import check_course
 
     return check_course(arguments.course, say, arguments.all)
 
@@ -156,8 +156,8 @@ def _release_course(arguments: argparse.Namespace) -> int:
 
 
 def _new(arguments: argparse.Namespace) -> int:
-    from k8slab.grader.authoring.practice import new_exam, new_incident
-    from k8slab.grader.authoring.skeleton import new_exercise
+    from k8slab.classroom.grader.authoring.practice import new_exam, new_incident
+    from k8slab.classroom.grader.authoring.skeleton import new_exercise
 
     where = arguments.name, arguments.exercises, arguments.rubrics
     if arguments.incident:
@@ -197,10 +197,10 @@ def _release(arguments: argparse.Namespace) -> int:
         what = "nbgrader's source version" if arguments.nbgrader else "an autograder"
         option = "--nbgrader" if arguments.nbgrader else "--gradescope"
         raise K8sLabError(f"{what} is not translated: leave out --language or {option}")
-    from k8slab.grader.authoring.autograder import write_autograder
-    from k8slab.grader.authoring.extra_time import add_extra_time, extra_minutes
-    from k8slab.grader.authoring.nbgrader_cells import write_source
-    from k8slab.grader.sources import open_exercise
+    from k8slab.classroom.grader.authoring.autograder import write_autograder
+    from k8slab.classroom.grader.authoring.extra_time import add_extra_time, extra_minutes
+    from k8slab.classroom.grader.authoring.nbgrader_cells import write_source
+    from k8slab.classroom.grader.sources import open_exercise
 
     with open_exercise(exercise, rubrics) as sources:
         ((name, rubric),) = sources.load().items()
@@ -215,7 +215,7 @@ def _release(arguments: argparse.Namespace) -> int:
 
 
 def _release_starter(exercise: Path, rubrics: Path, arguments: argparse.Namespace) -> int:
-    from k8slab.grader.authoring.starter import write_starter
+    from k8slab.classroom.grader.authoring.starter import write_starter
 
     if arguments.language != "en" or arguments.roster:
         raise K8sLabError(
@@ -230,9 +230,9 @@ def _release_starter(exercise: Path, rubrics: Path, arguments: argparse.Namespac
 
 
 def _release_handout(exercise: Path, rubrics: Path, arguments: argparse.Namespace) -> int:
+    from k8slab.classroom.grader.authoring.extra_time import add_extra_time, extra_minutes
     from k8slab.course.lessons.assessment import released_settings, write_settings
     from k8slab.course.publishing.handout import write_handout, write_translated_handout
-    from k8slab.grader.authoring.extra_time import add_extra_time, extra_minutes
 
     # Invalid settings must stop the release before it writes a handout without them.
     released_settings(exercise, rubrics)
@@ -250,9 +250,9 @@ def _release_handout(exercise: Path, rubrics: Path, arguments: argparse.Namespac
 
 
 def _check(arguments: argparse.Namespace) -> int:
-    from k8slab.grader.authoring.selfcheck import check_exercise
-    from k8slab.grader.mutation.run import mutate_exercise
-    from k8slab.grader.sources import open_exercise
+    from k8slab.classroom.grader.authoring.selfcheck import check_exercise
+    from k8slab.classroom.grader.mutation.run import mutate_exercise
+    from k8slab.classroom.grader.sources import open_exercise
 
     exercise, options = _folder(arguments.exercise).resolve(), mutation_options(arguments)
     with open_exercise(exercise, arguments.rubrics) as sources:

@@ -9,14 +9,14 @@ from contextlib import redirect_stdout, suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from k8slab import storage
+from k8slab.base import storage
 from k8slab.cli import images
 from k8slab.cli.common import Commands
 from k8slab.cli.diagnose import ERROR, FOUND, hint_at_pasted, locate_errors, read_sources
 from k8slab.errors import CommandError, K8sLabError
 
 if TYPE_CHECKING:
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
 #: The seconds of lab time in which the demo creates the objects that the Pods wait for.
 START_TIME = 300
@@ -64,12 +64,12 @@ def add(commands: Commands) -> None:
 
 
 def _chaos(arguments: argparse.Namespace) -> int:
-    from k8slab.analysis.assumptions import on_command_line
-    from k8slab.chaos.options import parse_options
     from k8slab.cli import chaos_patch
     from k8slab.cli.chaos_processes import on_all_cores
-    from k8slab.demo.report import page
-    from k8slab.lab.chaos_report import run_chaos
+    from k8slab.explain.analysis.assumptions import on_command_line
+    from k8slab.explain.chaos.options import parse_options
+    from k8slab.notebook.demo.report import page
+    from k8slab.notebook.lab.chaos_report import run_chaos
 
     names = None if arguments.experiments is None else arguments.experiments.replace(",", " ").split()
     options = parse_options(
@@ -114,11 +114,11 @@ def _objectives(texts: list[str]) -> dict[str, dict[str, Any]]:
 
 def _deployed(arguments: argparse.Namespace, files: list[tuple[str, str]]) -> tuple[Lab, list[str]]:
     """Return a lab that is sized and prepared as for the demo, with the manifests applied, and what was made up."""
-    from k8slab.demo.application import Application
-    from k8slab.demo.manifests import joined
-    from k8slab.demo.story import Story, StuckError, deploy
-    from k8slab.demo.worker_sizing import fitting, lab_setup
-    from k8slab.lab import Lab
+    from k8slab.notebook.demo.application import Application
+    from k8slab.notebook.demo.manifests import joined
+    from k8slab.notebook.demo.story import Story, StuckError, deploy
+    from k8slab.notebook.demo.worker_sizing import fitting, lab_setup
+    from k8slab.notebook.lab import Lab
 
     hint_at_pasted(files)
     application = Application(joined(files))

@@ -12,16 +12,16 @@ from copy import deepcopy
 from pathlib import Path
 from typing import Any
 
-from k8slab import storage
-from k8slab.analysis.changes import Change
-from k8slab.analysis.commands import compact, json_patch
-from k8slab.analysis.fields import field
-from k8slab.analysis.graph import Key
-from k8slab.api.documents import dump
-from k8slab.demo.application import Application
-from k8slab.demo.manifests import joined
+from k8slab.base import storage
 from k8slab.errors import K8sLabError
-from k8slab.kubectl.kustomize.kustomization import NAMES
+from k8slab.explain.analysis.changes import Change
+from k8slab.explain.analysis.commands import compact, json_patch
+from k8slab.explain.analysis.fields import field
+from k8slab.explain.analysis.graph import Key
+from k8slab.kube.api.documents import dump
+from k8slab.notebook.demo.application import Application
+from k8slab.notebook.demo.manifests import joined
+from k8slab.programs.kubectl.kustomize.kustomization import NAMES
 
 #: Each argument of ``-f``, with the names and texts of its manifests.
 Sources = Sequence[tuple[str, list[tuple[str, str]]]]

@@ -11,11 +11,11 @@ from concurrent.futures import ProcessPoolExecutor
 from concurrent.futures.process import BrokenProcessPool
 from contextlib import suppress
 
-from k8slab.analysis.assumptions import on_command_line
-from k8slab.chaos.application import Application
-from k8slab.chaos.experiments import Disruption
-from k8slab.chaos.measurement import Outcome
-from k8slab.chaos.suite import execute, in_turn
+from k8slab.explain.analysis.assumptions import on_command_line
+from k8slab.explain.chaos.application import Application
+from k8slab.explain.chaos.experiments import Disruption
+from k8slab.explain.chaos.measurement import Outcome
+from k8slab.explain.chaos.suite import execute, in_turn
 
 #: Starting a process pays off only if it gets this many runs.
 RUNS_PER_PROCESS = 3

@@ -6,13 +6,13 @@ import argparse
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from k8slab import storage
+from k8slab.base import storage
 from k8slab.cli import images
 from k8slab.cli.common import Commands, say
 
 if TYPE_CHECKING:
-    from k8slab.demo import Story
-    from k8slab.demo.pace import Pace
+    from k8slab.notebook.demo import Story
+    from k8slab.notebook.demo.pace import Pace
 
 
 def add(commands: Commands) -> None:
@@ -105,8 +105,8 @@ def _add_convert(commands: Commands) -> None:
 
 
 def _demo(arguments: argparse.Namespace) -> int:
-    from k8slab.demo import report
-    from k8slab.demo.pace import Pace
+    from k8slab.notebook.demo import report
+    from k8slab.notebook.demo.pace import Pace
 
     pace = Pace()
     story, title = (_scenario if arguments.scenario else _application)(arguments, pace)
@@ -117,13 +117,13 @@ def _demo(arguments: argparse.Namespace) -> int:
 
 
 def _application(arguments: argparse.Namespace, pace: Pace) -> tuple[Story, str]:
-    from k8slab.demo import tell
-    from k8slab.demo.application import Application
-    from k8slab.demo.manifests import gather
-    from k8slab.demo.worker_sizing import fitting, lab_setup, told
-    from k8slab.lab import Lab
-    from k8slab.sim.clock import SECOND
-    from k8slab.sim.duration import parse_duration
+    from k8slab.base.sim.clock import SECOND
+    from k8slab.base.sim.duration import parse_duration
+    from k8slab.notebook.demo import tell
+    from k8slab.notebook.demo.application import Application
+    from k8slab.notebook.demo.manifests import gather
+    from k8slab.notebook.demo.worker_sizing import fitting, lab_setup, told
+    from k8slab.notebook.lab import Lab
 
     manifest = gather(arguments.filename, arguments.recursive) if arguments.filename else None
     timeout = parse_duration(arguments.timeout) / SECOND
@@ -139,9 +139,9 @@ def _application(arguments: argparse.Namespace, pace: Pace) -> tuple[Story, str]
 
 
 def _scenario(arguments: argparse.Namespace, pace: Pace) -> tuple[Story, str]:
-    from k8slab.demo.scenario_player import perform
-    from k8slab.lab import Lab
-    from k8slab.lab.scenario import find, lab_for
+    from k8slab.notebook.demo.scenario_player import perform
+    from k8slab.notebook.lab import Lab
+    from k8slab.notebook.lab.scenario import find, lab_for
 
     scenario = find(arguments.scenario)
     rule, described = images.parse(arguments.images)
@@ -151,9 +151,9 @@ def _scenario(arguments: argparse.Namespace, pace: Pace) -> tuple[Story, str]:
 
 
 def _serve(arguments: argparse.Namespace) -> int:
-    from k8slab.serve.cluster_loading import find
-    from k8slab.serve.command import serve
-    from k8slab.serve.limits import Limits
+    from k8slab.engine.serve.cluster_loading import find
+    from k8slab.engine.serve.command import serve
+    from k8slab.engine.serve.limits import Limits
 
     asked = {
         name: getattr(arguments, name)
@@ -169,7 +169,7 @@ def _serve(arguments: argparse.Namespace) -> int:
 
 
 def _replay(arguments: argparse.Namespace) -> int:
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
     lab = Lab.load(arguments.journal)
     lab.kubectl("get nodes,pods -A -o wide")
@@ -178,7 +178,7 @@ def _replay(arguments: argparse.Namespace) -> int:
 
 
 def _convert(arguments: argparse.Namespace) -> int:
-    from k8slab.cluster.persistence.conversion import convert
+    from k8slab.engine.cluster.persistence.conversion import convert
 
     code = Path(arguments.code) if arguments.code else None
     return 1 if convert(Path(arguments.old), Path(arguments.new), code, say) else 0

@@ -17,7 +17,7 @@ from k8slab.cli.common import Commands
 from k8slab.errors import K8sLabError
 
 if TYPE_CHECKING:
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
 #: The exit codes for findings, and for an error that prevented the diagnosis.
 FOUND, ERROR = 1, 2
@@ -61,7 +61,7 @@ def add(commands: Commands) -> None:
 
 
 def _diagnose(arguments: argparse.Namespace) -> int:
-    from k8slab.analysis.assumptions import on_command_line
+    from k8slab.explain.analysis.assumptions import on_command_line
 
     if arguments.images and not arguments.filename:
         raise K8sLabError("--images applies only to manifests, which you name with -f FILE")
@@ -78,8 +78,8 @@ def _diagnose(arguments: argparse.Namespace) -> int:
 
 def _from_cluster(arguments: argparse.Namespace) -> Lab:
     """Return a twin of a real cluster, which is read with GET requests only."""
-    from k8slab.lab import Lab
-    from k8slab.lab.real_cluster.source import is_kubeconfig, read_all
+    from k8slab.notebook.lab import Lab
+    from k8slab.notebook.lab.real_cluster.source import is_kubeconfig, read_all
 
     source = arguments.kubeconfig or os.environ.get("KUBECONFIG") or "~/.kube/config"
     if not is_kubeconfig(read_all(source)[0][0]):
@@ -89,9 +89,9 @@ def _from_cluster(arguments: argparse.Namespace) -> Lab:
 
 def _from_files(arguments: argparse.Namespace) -> Lab:
     """Return a twin of a dump, or a new lab in which manifests have run."""
-    from k8slab.demo.application import Application
-    from k8slab.demo.manifests import joined
-    from k8slab.lab import Lab
+    from k8slab.notebook.demo.application import Application
+    from k8slab.notebook.demo.manifests import joined
+    from k8slab.notebook.lab import Lab
 
     files = [one for name in arguments.filename for one in read_sources(name, arguments)]
     hint_at_pasted(files)
@@ -131,7 +131,7 @@ def _from_files(arguments: argparse.Namespace) -> Lab:
 
 def _run(lab: Lab, verb: str, manifest: str, files: list[tuple[str, str]]) -> None:
     """Send a manifest to the lab. If that fails, try its documents one by one to find those at fault."""
-    from k8slab.demo.application import Application
+    from k8slab.notebook.demo.application import Application
 
     if manifest.strip() and (output := lab.kubectl(f"{verb} -f -", manifest, echo=False)).exit_code:
         parts = ((one, part.text) for one in _documents(files) for part in Application(one.text).parts)
@@ -141,9 +141,9 @@ def _run(lab: Lab, verb: str, manifest: str, files: list[tuple[str, str]]) -> No
 
 def read_sources(name: str, arguments: argparse.Namespace) -> list[tuple[str, str]]:
     """Return the names and texts of the manifests at a path. A chart is rendered with its default values."""
-    from k8slab.demo.manifests import CHART, sources
-    from k8slab.lab import Lab
-    from k8slab.terminal.command_line import run_script
+    from k8slab.notebook.demo.manifests import CHART, sources
+    from k8slab.notebook.lab import Lab
+    from k8slab.notebook.terminal.command_line import run_script
 
     path = Path(name)
     if not (path / CHART).is_file() and not (path.suffix == ".tgz" and path.is_file()):
@@ -157,7 +157,7 @@ def read_sources(name: str, arguments: argparse.Namespace) -> list[tuple[str, st
 
 def hint_at_pasted(files: list[tuple[str, str]]) -> None:
     """Print hints for the fences and invisible characters that change the meaning of valid YAML."""
-    from k8slab.hints import pasted_text
+    from k8slab.explain.hints import pasted_text
 
     for name, text in files:
         if not pasted_text.breaks_syntax(text):
@@ -166,7 +166,7 @@ def hint_at_pasted(files: list[tuple[str, str]]) -> None:
 
 def locate_errors(lab: Lab, files: list[tuple[str, str]]) -> str:
     """Return the errors of the documents that a lab rejects, with their files and lines."""
-    from k8slab.demo.application import Application
+    from k8slab.notebook.demo.application import Application
 
     parts = ((one, Application(one.text).rest(lab.cluster.server.scheme)) for one in _documents(files))
     return _message("".join(_rejection(lab, "apply", one, text) for one, text in parts if text))
@@ -174,7 +174,7 @@ def locate_errors(lab: Lab, files: list[tuple[str, str]]) -> str:
 
 def _documents(files: list[tuple[str, str]]) -> Iterator[_Document]:
     """Yield the documents of some files, except those that have only comments."""
-    from k8slab.api.documents import split
+    from k8slab.kube.api.documents import split
 
     for name, text in files:
         end = 0
@@ -187,10 +187,10 @@ def _documents(files: list[tuple[str, str]]) -> Iterator[_Document]:
 
 def _rejection(lab: Lab, verb: str, document: _Document, sent: str) -> str:
     """Return the errors and hints for a document, or "" if it is valid. ``sent`` has its placeholders filled in."""
-    from k8slab.hints import fullwidth, pasted_text
-    from k8slab.hints.commands import hint_line, without_backticks
-    from k8slab.hints.manifest import for_rejection
-    from k8slab.hints.yaml_errors import located
+    from k8slab.explain.hints import fullwidth, pasted_text
+    from k8slab.explain.hints.commands import hint_line, without_backticks
+    from k8slab.explain.hints.manifest import for_rejection
+    from k8slab.explain.hints.yaml_errors import located
 
     output, (file, first, text) = lab.kubectl(f"{verb} --dry-run=server -f -", sent, echo=False), document
     if not output.exit_code:

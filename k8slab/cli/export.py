@@ -38,9 +38,9 @@ def add(commands: Commands) -> None:
 
 
 def _export(arguments: argparse.Namespace) -> int:
-    from k8slab.export import export_lab, export_scenario
-    from k8slab.lab import Lab
-    from k8slab.lab.scenario.script import names
+    from k8slab.notebook.export import export_lab, export_scenario
+    from k8slab.notebook.lab import Lab
+    from k8slab.notebook.lab.scenario.script import names
 
     source = Path(arguments.source)
     output = Path(arguments.output or f"{source.stem}.html")
@@ -57,8 +57,8 @@ def _export(arguments: argparse.Namespace) -> int:
 
 def _is_scenario(path: Path) -> bool:
     """Tell a scenario file from a saved lab. If the suffix does not decide, the content does."""
-    from k8slab.api.documents import load, map_at
-    from k8slab.textfile import read
+    from k8slab.base.textfile import read
+    from k8slab.kube.api.documents import load, map_at
 
     if path.suffix.lower() in (*_SCENARIO_FILES, ".k8slab"):
         return path.suffix.lower() in _SCENARIO_FILES

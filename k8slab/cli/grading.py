@@ -12,7 +12,7 @@ from k8slab.cli.common import Commands, say
 from k8slab.errors import K8sLabError
 
 if TYPE_CHECKING:
-    from k8slab.grader.jail.forks import Template
+    from k8slab.classroom.grader.jail.forks import Template
 
 
 def add(commands: Commands) -> None:
@@ -158,11 +158,11 @@ def _add_return(commands: Commands) -> None:
 
 
 def _gradebook(arguments: argparse.Namespace) -> int:
-    from k8slab import storage
-    from k8slab.gradebook import demo, local
-    from k8slab.gradebook.runner import Options
-    from k8slab.grader.record.database import has_gradebook
-    from k8slab.hub.class_gradebook import kind_of_site
+    from k8slab.base import storage
+    from k8slab.classroom.gradebook import demo, local
+    from k8slab.classroom.gradebook.runner import Options
+    from k8slab.classroom.grader.record.database import has_gradebook
+    from k8slab.classroom.hub.class_gradebook import kind_of_site
 
     options = Options(arguments.workers or Options().workers, arguments.timeout, arguments.trust)
     is_given = arguments.course or arguments.exercises or arguments.rubrics
@@ -183,7 +183,7 @@ def _gradebook(arguments: argparse.Namespace) -> int:
 def _grade(arguments: argparse.Namespace) -> int:
     if sys.platform == "emscripten":
         raise K8sLabError("grading runs each notebook in a process, which a browser cannot start: grade on a computer")
-    from k8slab.grader.jail.forks import Template
+    from k8slab.classroom.grader.jail.forks import Template
 
     # The template processes warm up while the remaining modules are imported.
     with nullcontext() if arguments.dask else closing(Template()) as template:
@@ -209,11 +209,11 @@ def _refuse_both(arguments: argparse.Namespace) -> None:
 
 
 def _grade_with(template: Template | None, arguments: argparse.Namespace) -> int:
-    from k8slab.sim.gc_tuning import undisturbed
+    from k8slab.base.sim.gc_tuning import undisturbed
 
     with undisturbed(lasting=True):
-        from k8slab.grader.batch import grade_folder
-        from k8slab.grader.reports.late_penalty import rule
+        from k8slab.classroom.grader.batch import grade_folder
+        from k8slab.classroom.grader.reports.late_penalty import rule
 
     course, exercises, rubrics = _sources(arguments)
     return grade_folder(
@@ -240,10 +240,10 @@ def _grade_with(template: Template | None, arguments: argparse.Namespace) -> int
 
 
 def _regrade(arguments: argparse.Namespace) -> int:
-    from k8slab.grader import batch_options
-    from k8slab.grader.batch_options import absolute
-    from k8slab.grader.record import values
-    from k8slab.grader.regrade import regrade
+    from k8slab.classroom.grader import batch_options
+    from k8slab.classroom.grader.batch_options import absolute
+    from k8slab.classroom.grader.record import values
+    from k8slab.classroom.grader.regrade import regrade
 
     _refuse_both(arguments)
     given: dict[str, Any] = {name: absolute(getattr(arguments, name)) for name in ("course", "exercises", "rubrics")}
@@ -257,7 +257,7 @@ def _regrade(arguments: argparse.Namespace) -> int:
         overrides["exercise"] = None
     grades = Path(arguments.grades)
     if (grades / values.UPLOADS).is_dir() and not (grades / batch_options.FILE).exists():
-        from k8slab.gradebook.regrading import regrade_all
+        from k8slab.classroom.gradebook.regrading import regrade_all
 
         if arguments.diff or overrides.keys() - {"course", "exercises", "rubrics"}:
             raise K8sLabError(
@@ -273,7 +273,7 @@ def _regrade(arguments: argparse.Namespace) -> int:
 
 
 def _return(arguments: argparse.Namespace) -> int:
-    from k8slab.grader.record.returning import return_grades
+    from k8slab.classroom.grader.record.returning import return_grades
 
     exports = [Path(path) for path in arguments.exports]
     options = arguments.column, arguments.formats, arguments.include_doubtful, arguments.assignment

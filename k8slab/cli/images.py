@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from k8slab.errors import K8sLabError
 
 if TYPE_CHECKING:
-    from k8slab.cluster.cluster import Cluster
+    from k8slab.engine.cluster.cluster import Cluster
 
 
 def add_option(command: argparse.ArgumentParser) -> None:
@@ -24,7 +24,7 @@ def add_option(command: argparse.ArgumentParser) -> None:
 
 def parse(given: list[str]) -> tuple[str | None, dict[str, str]]:
     """Return `strict` or None, and the text of each description by the argument that gave it."""
-    from k8slab.textfile import read
+    from k8slab.base.textfile import read
 
     texts = {one: one if one.startswith("{") else read(one) for one in given if one != "strict"}
     return ("strict" if "strict" in given else None), texts

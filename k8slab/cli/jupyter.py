@@ -76,7 +76,7 @@ def _site(arguments: argparse.Namespace) -> int:
 
 
 def _hub(arguments: argparse.Namespace) -> int:
-    from k8slab.hub.configuration import grader_problems, instructor_problems, problems
+    from k8slab.classroom.hub.configuration import grader_problems, instructor_problems, problems
     from k8slab.kernel.hub import write_class, write_hub
 
     folder, with_checks = arguments.out, arguments.with_checks
@@ -101,8 +101,8 @@ def _hub(arguments: argparse.Namespace) -> int:
 
 def _check_solutions(with_checks: bool) -> list[str]:
     """Raise K8sLabError if learners could read the installed solutions, and return a warning for a checkout's."""
-    from k8slab.grader.sources import PACKAGE, TABLES, bundled_solutions, installed_solutions
-    from k8slab.hub.hidden_checks import is_public
+    from k8slab.classroom.grader.sources import PACKAGE, TABLES, bundled_solutions, installed_solutions
+    from k8slab.classroom.hub.hidden_checks import is_public
 
     solutions = bundled_solutions()
     # The bundled hidden checks come from a second, private environment, which only runs this command.

@@ -5,6 +5,7 @@
 
 import sys
 
+from k8slab.base.lazy import lazy_exports
 from k8slab.course.checks import observe, replicas
 from k8slab.course.checks.check import Case, Check, Failed, Verdict, check
 from k8slab.course.checks.shortcuts import replay_without_own_loads
@@ -12,7 +13,6 @@ from k8slab.course.lessons.exercise import Exercise, Lesson
 from k8slab.course.lessons.path import path
 from k8slab.course.lessons.predict import predict
 from k8slab.course.lessons.stage import Stage
-from k8slab.lazy import lazy_exports
 
 # Most lessons need none of these.
 with lazy_exports(globals()):

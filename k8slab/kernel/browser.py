@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from k8slab.i18n import N_, _
+from k8slab.base.i18n import N_, _
 
 NO_PROGRAMS = N_(
     "!{command} cannot run here, because a browser cannot start programs. kubectl works without the "

@@ -8,11 +8,11 @@ import sys
 from difflib import get_close_matches
 from typing import Any
 
-from k8slab.lazy import lazy_imports
+from k8slab.base.lazy import lazy_imports
 
 with lazy_imports(globals()):
-    from k8slab.api import yaml_pasted
-    from k8slab.hints import fullwidth
+    from k8slab.explain.hints import fullwidth
+    from k8slab.kube.api import yaml_pasted
 
 #: A line that starts like a kubectl command: the name followed by a word or a flag, which is never valid Python.
 _BARE = re.compile(r"^kubectl(?:[ \t]+(?!(?:in|is|and|or|if|not|for)\b)-{0,2}\w.*)?$")
@@ -144,7 +144,7 @@ def is_script(lines: list[str]) -> bool:
 
 
 def _is_own(line: str) -> bool:
-    from k8slab.terminal.command_line import is_own  # takes long to import
+    from k8slab.notebook.terminal.command_line import is_own  # takes long to import
 
     return is_own(line)
 

@@ -9,14 +9,14 @@ from functools import partial
 from typing import Any
 
 from k8slab.errors import K8sLabError
-from k8slab.hints.fields import Fields, resource_of, versions_of
+from k8slab.explain.hints.fields import Fields, resource_of, versions_of
 from k8slab.kernel.cells import manifest_of
 from k8slab.kernel.images import image_names
 from k8slab.kernel.magics import existing_lab
 from k8slab.kernel.yaml_cursor import Place, place
-from k8slab.kubectl.access import Access
-from k8slab.kubectl.completion import complete as complete_command
-from k8slab.lab import Lab
+from k8slab.notebook.lab import Lab
+from k8slab.programs.kubectl.access import Access
+from k8slab.programs.kubectl.completion import complete as complete_command
 
 _COMMAND = re.compile(r"^\s*%{0,2}kubectl[ \t]+")
 _APPLY = re.compile(r"^\s*%%apply[ \t]+")

@@ -21,8 +21,8 @@ from jupyter_server.services.contents.largefilemanager import AsyncLargeFileMana
 from tornado.web import HTTPError
 from traitlets import default
 
-from k8slab import storage
-from k8slab.storage import files
+from k8slab.base import storage
+from k8slab.base.storage import files
 
 #: The numbers that JupyterLab gives to the chunks of an upload.
 FIRST_CHUNK, LAST_CHUNK = 1, -1

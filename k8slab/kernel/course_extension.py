@@ -14,11 +14,11 @@ from jupyterhub.services.auth import HubAuth
 from traitlets import Unicode
 from traitlets.config import Configurable
 
+from k8slab.base.hub_client.protocol import ACCESS_SCOPE, URL_VARIABLE
+from k8slab.classroom.hub import server_extension
+from k8slab.classroom.hub.service_settings import checked_url
 from k8slab.course.publishing.folder import prepare
 from k8slab.course.structure.content import content
-from k8slab.hub import server_extension
-from k8slab.hub.service_settings import checked_url
-from k8slab.hub_client.protocol import ACCESS_SCOPE, URL_VARIABLE
 from k8slab.kernel.hub import COPY
 
 

@@ -11,7 +11,7 @@ from importlib.util import find_spec
 from pathlib import Path
 from typing import NamedTuple
 
-from k8slab.installer import install_command
+from k8slab.base.installer import install_command
 
 #: The purpose of each extra, and a module that it installs.
 EXTRAS = {
@@ -65,7 +65,7 @@ def _python() -> Finding:
 
 def _cluster() -> Finding:
     try:
-        from k8slab.lab import Lab
+        from k8slab.notebook.lab import Lab
 
         lab = Lab(workers=1)
         lab.kubectl("run hello --image=nginx", echo=False)

@@ -11,8 +11,8 @@ from typing import TYPE_CHECKING
 
 from nbformat.sign import MemorySignatureStore, NotebookNotary
 
-from k8slab.i18n import _
-from k8slab.storage.files import NO_ROOM, temporary_file
+from k8slab.base.i18n import _
+from k8slab.base.storage.files import NO_ROOM, temporary_file
 
 if TYPE_CHECKING:
     from jupyter_server.serverapp import ServerApp

@@ -1,7 +1,7 @@
 """JupyterHub for a class on one Linux machine: each account gets JupyterLab and its own copy of the course.
 
 Run as a program, this module starts one learner's server: ``python -m k8slab.kernel.hub [COURSE] [OPTIONS]``.
-The option ``--k8slab-service=URL`` connects it to the service of `k8slab.hub`.
+The option ``--k8slab-service=URL`` connects it to the service of `k8slab.classroom.hub`.
 """
 
 from __future__ import annotations
@@ -13,14 +13,14 @@ from importlib import import_module
 from pathlib import Path
 from typing import Any
 
-from k8slab import storage
+from k8slab.base import storage
+from k8slab.base.hub_client.protocol import URL_VARIABLE
+from k8slab.classroom.hub import configuration
+from k8slab.classroom.hub.service_settings import ServiceSettings, checked_url, loopback_url
 from k8slab.course.publishing.folder import START, prepare
 from k8slab.course.publishing.handout import release_course
 from k8slab.course.structure.content import content
 from k8slab.errors import K8sLabError
-from k8slab.hub import configuration
-from k8slab.hub.service_settings import ServiceSettings, checked_url, loopback_url
-from k8slab.hub_client.protocol import URL_VARIABLE
 from k8slab.kernel.launch import jupyter_environment
 
 __all__ = ["join"]
@@ -61,7 +61,7 @@ def configure(
     The service is added if ``k8slab hub`` has created its folder next to the course. It listens on ``service_port``.
     The other arguments are those of `join`, and ``service_url`` takes precedence over ``service_port``.
     """
-    config.JupyterHub.setdefault("authenticator_class", "k8slab.hub.authenticator.LocalAccounts")
+    config.JupyterHub.setdefault("authenticator_class", "k8slab.classroom.hub.authenticator.LocalAccounts")
     # -P keeps a folder named k8slab in the learner's home from replacing the package.
     config.Spawner.cmd = [sys.executable, "-P", "-m", "k8slab.kernel.hub", *([str(course.resolve())] if course else [])]
     if course and (course.parent / configuration.DATA).is_dir():
@@ -97,7 +97,9 @@ def join(
 
     Raises K8sLabError if the folder or a URL is wrong.
     """
-    from k8slab.hub import existing_hub  # A learner's server must start without importing the hub's application.
+    from k8slab.classroom.hub import (
+        existing_hub,  # A learner's server must start without importing the hub's application.
+    )
 
     folder = Path(folder).absolute()
     if not (folder / COURSE).is_dir() or not (folder / configuration.DATA).is_dir():
@@ -129,7 +131,7 @@ def write_class(
     folder: Path, source: Path | None, instructors: Sequence[str], with_checks: bool, warn: Callable[[str], object]
 ) -> None:
     """Write the files of `write_hub` except the configuration file, which an existing hub does not need."""
-    from k8slab.hub import hidden_checks  # A learner's server must start without importing the grader.
+    from k8slab.classroom.hub import hidden_checks  # A learner's server must start without importing the grader.
 
     for login in instructors:
         configuration.require_login(login)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from k8slab.containers.images import ImageRegistry
+from k8slab.programs.containers.images import ImageRegistry
 
 _HUB = ("docker.io/library/", "docker.io/")
 

@@ -7,8 +7,8 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Any
 
-from k8slab.i18n import translate_notices
-from k8slab.lab import Lab
+from k8slab.base.i18n import translate_notices
+from k8slab.notebook.lab import Lab
 
 
 class InputBox:

@@ -6,12 +6,12 @@ from collections.abc import Callable
 from functools import partial
 from typing import Any
 
-from k8slab.hints.fields import resource_of
+from k8slab.explain.hints.fields import resource_of
 from k8slab.kernel.cells import manifest_of
 from k8slab.kernel.completion import command_of
 from k8slab.kernel.magics import existing_lab
 from k8slab.kernel.yaml_cursor import place
-from k8slab.lab import Lab
+from k8slab.notebook.lab import Lab
 
 
 def inspect(text: str, offset: int, namespace: dict[str, Any]) -> str:

@@ -8,9 +8,9 @@ import sys
 import tempfile
 from pathlib import Path
 
-from k8slab import package_data
+from k8slab.base import package_data
+from k8slab.base.installer import install_command
 from k8slab.errors import K8sLabError
-from k8slab.installer import install_command
 
 NAME = "k8slab"
 LOAD = "import k8slab; k8slab.load_ipython_extension(get_ipython()); del k8slab"

@@ -12,12 +12,12 @@ from contextlib import suppress
 from pathlib import Path
 from types import FrameType
 
-from k8slab import package_data, storage
+from k8slab.base import package_data, storage
+from k8slab.base.i18n import _, using
+from k8slab.base.installer import install_command
 from k8slab.course.publishing.stamp import prepare_if_changed
 from k8slab.course.structure.links import START
 from k8slab.errors import K8sLabError
-from k8slab.i18n import _, using
-from k8slab.installer import install_command
 from k8slab.kernel import locales, real_shells
 from k8slab.kernel.install import NAME, install, spec_text
 

@@ -7,15 +7,15 @@ import sys
 from pathlib import Path
 from typing import Any
 
+from k8slab.base.i18n import N_, _
+from k8slab.base.i18n.editions import follow_folder
 from k8slab.errors import K8sLabError
-from k8slab.hints import pasted_text
-from k8slab.hints.after_command import pasted_hints
-from k8slab.hints.commands import command_hint, with_timeout
-from k8slab.hints.paused_clock import PausedClock
-from k8slab.hints.repeated_command import repeat_hint
-from k8slab.hints.suggestions import suggested
-from k8slab.i18n import N_, _
-from k8slab.i18n.editions import follow_folder
+from k8slab.explain.hints import pasted_text
+from k8slab.explain.hints.after_command import pasted_hints
+from k8slab.explain.hints.commands import command_hint, with_timeout
+from k8slab.explain.hints.paused_clock import PausedClock
+from k8slab.explain.hints.repeated_command import repeat_hint
+from k8slab.explain.hints.suggestions import suggested
 from k8slab.kernel import unrun
 from k8slab.kernel.cells import bare_kubectl, hint_at_full_width, speak_kubernetes
 from k8slab.kernel.expansion import expand
@@ -23,7 +23,7 @@ from k8slab.kernel.input_box import typing_into
 from k8slab.kernel.node_magics import MachineMagics
 from k8slab.kernel.recorded import RecordedMagics
 from k8slab.kernel.traffic_magic import TrafficMagic
-from k8slab.lab import Lab, Output, formatters
+from k8slab.notebook.lab import Lab, Output, formatters
 from k8slab.widgets.dock import dock_of
 
 __all__ = ["LabMagics", "bare_kubectl", "current_lab", "load"]
@@ -108,7 +108,7 @@ class LabMagics:
 
     def helm(self, line: str) -> Output:
         """Run a helm command on ``lab``: ``%helm list``. It runs on the first node, with the terminal's files."""
-        from k8slab.terminal.command_line import run_script
+        from k8slab.notebook.terminal.command_line import run_script
 
         lab = self._lab()
         if hasattr(lab, "_mirror_state"):

@@ -6,9 +6,9 @@ import re
 import sys
 from typing import Any
 
-from k8slab.i18n import _
-from k8slab.lab import Output
-from k8slab.terminal.files.record import has_copy
+from k8slab.base.i18n import _
+from k8slab.notebook.lab import Output
+from k8slab.notebook.terminal.files.record import has_copy
 
 #: The commands that IPython runs on the real disk if a cell has only that line, such as `ls -l`.
 _AUTOMAGIC = re.compile(r"(ls|pwd|cd|cat|less|more|cp|mv|rm|rmdir|mkdir)([ \t]+[^\s=,].*)?")
@@ -29,8 +29,8 @@ class MachineMagics:
 
         from k8slab.errors import K8sLabError
         from k8slab.kernel.magics import current_lab
-        from k8slab.terminal.caller import Caller
-        from k8slab.terminal.files.hints import FileHints
+        from k8slab.notebook.terminal.caller import Caller
+        from k8slab.notebook.terminal.files.hints import FileHints
 
         name, _space, command = line.strip().partition(" ")
         script = cell if cell is not None else command
@@ -50,7 +50,7 @@ class MachineMagics:
     def terminal(self, line: str, cell: str) -> Output:
         """Run a cell as a shell script on the first node. The kernel calls this for cells that look like scripts."""
         from k8slab.kernel.magics import current_lab
-        from k8slab.terminal.command_line import run_script
+        from k8slab.notebook.terminal.command_line import run_script
 
         hints: list[str] = []
         return _shown(run_script(current_lab(self.shell.user_ns), cell, hints=hints), hints)

@@ -7,7 +7,7 @@ import re
 import sys
 from typing import Any
 
-from k8slab.i18n import N_, _
+from k8slab.base.i18n import N_, _
 
 #: ``k8slab lab`` sets this variable for JupyterLab and its kernels.
 VARIABLE = "K8SLAB_LAB"

@@ -7,9 +7,9 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
+from k8slab.base.i18n import N_, _, translate_engine
 from k8slab.errors import K8sLabError
-from k8slab.i18n import N_, _, translate_engine
-from k8slab.lab import Lab
+from k8slab.notebook.lab import Lab
 from k8slab.widgets.dock import dock_of
 
 FAILED = N_(
@@ -37,7 +37,7 @@ class RecordedMagics:
         from k8slab.course.project import files
         from k8slab.kernel.magics import existing_lab
         from k8slab.kernel.unrun import ABOVE, after_restart
-        from k8slab.lab.recorder import recorder_of
+        from k8slab.notebook.lab.recorder import recorder_of
 
         if line.startswith("exam-"):
             self._restore_exam(line.strip(), cell)
@@ -120,7 +120,7 @@ class RecordedMagics:
 
     def _cell_finished(self, result: Any) -> None:
         from k8slab.kernel.magics import existing_lab
-        from k8slab.lab.recorder import recorder_of
+        from k8slab.notebook.lab.recorder import recorder_of
 
         if getattr(self.shell, "kernel", None) and (lab := existing_lab(self.shell.user_ns)) is not None:
             recorder_of(lab)

@@ -19,7 +19,7 @@ from jupyter_server.services.contents.filemanager import FileContentsManager
 from jupyter_server.utils import url_path_join
 from tornado import web
 
-from k8slab.i18n.editions import FOLDER
+from k8slab.base.i18n.editions import FOLDER
 from k8slab.kernel.contents_manager import AtomicContentsManager
 
 #: The path of the records' folder below visible folders, or of a JSON file in it.

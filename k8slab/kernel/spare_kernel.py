@@ -22,7 +22,7 @@ def preload() -> None:
     for name in MODULES:
         import_module(name)
     from k8slab import Lab
-    from k8slab.cluster.cache import booted
+    from k8slab.engine.cluster.cache import booted
 
     for workers, seed in product(WORKERS, SEEDS):
         cluster = Lab(workers=workers, seed=seed).cluster

@@ -6,7 +6,7 @@ from typing import Any
 
 from jupyter_server_terminals.terminalmanager import TerminalManager
 
-from k8slab.i18n import _
+from k8slab.base.i18n import _
 from k8slab.kernel.real_shells import TERMINAL_WARNING
 
 

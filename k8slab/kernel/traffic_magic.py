@@ -5,8 +5,8 @@ from __future__ import annotations
 import shlex
 from typing import Any
 
+from k8slab.base.i18n import _
 from k8slab.errors import K8sLabError
-from k8slab.i18n import _
 
 _COUNTS = ("retries", "connections")
 _OPTIONS = {f"--{name}": name for name in ("rps", "duration", "timeout", "source", "namespace", *_COUNTS)}

@@ -12,8 +12,8 @@ import traceback
 from types import TracebackType
 from typing import Any
 
+from k8slab.base.i18n import N_, _, translate_engine
 from k8slab.errors import K8sLabError
-from k8slab.i18n import N_, _, translate_engine
 
 ABOVE = N_("run the cells above this one first (in JupyterLab: menu Run, Run All Above Selected Cell)")
 #: An assignment of a bare name such as `worker-2`, or of a list of such names.

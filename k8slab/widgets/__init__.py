@@ -1,4 +1,4 @@
-"""Widgets for notebooks and dashboards. They need the extra ``widgets``; ``k8slab.views`` draws without it."""
+"""Widgets for notebooks and dashboards. They need the extra ``widgets``; ``k8slab.explain.views`` draws without it."""
 
 from __future__ import annotations
 

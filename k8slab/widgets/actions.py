@@ -5,8 +5,8 @@ from __future__ import annotations
 import shlex
 from typing import Any
 
+from k8slab.base.i18n import N_, _
 from k8slab.errors import K8sLabError
-from k8slab.i18n import N_, _
 
 #: The verbs that ``lab.submit`` handles.
 LAB_VERBS = frozenset({"fail", "recover", "cordon", "uncordon", "drain", "delete", "step"})

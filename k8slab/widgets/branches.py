@@ -7,9 +7,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from k8slab.i18n import N_, _
-from k8slab.sim.clock import SECOND
-from k8slab.sim.duration import format_duration
+from k8slab.base.i18n import N_, _
+from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.duration import format_duration
 
 if TYPE_CHECKING:
     from k8slab.widgets.object_details import Told

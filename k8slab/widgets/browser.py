@@ -8,10 +8,19 @@ from typing import Any
 
 import traitlets
 
-from k8slab.i18n import _
-from k8slab.views.browser.page import FRAME, Page, PageAttributes, content, has_failed, notes, responder, status_text
-from k8slab.views.browser.sanitizer import Form
-from k8slab.views.packet import journey_html
+from k8slab.base.i18n import _
+from k8slab.explain.views.browser.page import (
+    FRAME,
+    Page,
+    PageAttributes,
+    content,
+    has_failed,
+    notes,
+    responder,
+    status_text,
+)
+from k8slab.explain.views.browser.sanitizer import Form
+from k8slab.explain.views.packet import journey_html
 from k8slab.widgets.frontend_bundles import loader_text, module_message
 from k8slab.widgets.player import player_of
 from k8slab.widgets.static_fallback import Kept, KeptWidget

@@ -6,7 +6,7 @@ import sys
 import traceback
 from typing import Any
 
-from k8slab.i18n import _
+from k8slab.base.i18n import _
 
 
 class ErrorOutput:

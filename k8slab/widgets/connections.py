@@ -7,11 +7,11 @@ from collections.abc import Iterator
 from itertools import accumulate
 from typing import Any
 
-from k8slab.cluster.metrics.traffic import Flight, Traffic
-from k8slab.i18n import _, translate_engine
-from k8slab.sim.clock import SECOND
-from k8slab.views.diagram import Box, Diagram
-from k8slab.views.diagram.traffic import service_at, traffic_diagram, workload_of
+from k8slab.base.i18n import _, translate_engine
+from k8slab.base.sim.clock import SECOND
+from k8slab.engine.cluster.metrics.traffic import Flight, Traffic
+from k8slab.explain.views.diagram import Box, Diagram
+from k8slab.explain.views.diagram.traffic import service_at, traffic_diagram, workload_of
 
 #: The sample size and the recent period (microseconds) of the requests in which the diagram finds its initial
 #: connections.

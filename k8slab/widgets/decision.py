@@ -6,14 +6,14 @@ from __future__ import annotations
 
 from typing import Any
 
-from k8slab.diagnosis.help_policy import HelpPolicy
-from k8slab.i18n import N_, _, translate_engine
-from k8slab.scheduler.counterfactual import Counterfactual, counterfactual
-from k8slab.sim.duration import format_duration
-from k8slab.views.display import Display
-from k8slab.views.frame import table
-from k8slab.views.panel import div, heading, line, tables
-from k8slab.views.scheduling import explanation_html, explanation_svg, explanation_text
+from k8slab.base.i18n import N_, _, translate_engine
+from k8slab.base.sim.duration import format_duration
+from k8slab.engine.scheduler.counterfactual import Counterfactual, counterfactual
+from k8slab.explain.diagnosis.help_policy import HelpPolicy
+from k8slab.explain.views.display import Display
+from k8slab.explain.views.frame import table
+from k8slab.explain.views.panel import div, heading, line, tables
+from k8slab.explain.views.scheduling import explanation_html, explanation_svg, explanation_text
 
 ALL_NODES = N_("all nodes")
 

@@ -8,11 +8,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from k8slab.cluster.causes import attributes, summarise
-from k8slab.i18n import _, translate_engine
-from k8slab.views.causes import cause_steps
-from k8slab.views.diagram import Diagram, diagram_data
-from k8slab.views.diagram.controlplane import (
+from k8slab.base.i18n import _, translate_engine
+from k8slab.engine.cluster.causes import attributes, summarise
+from k8slab.explain.views.causes import cause_steps
+from k8slab.explain.views.diagram import Diagram, diagram_data
+from k8slab.explain.views.diagram.controlplane import (
     API_SERVER,
     ETCD,
     MANAGER,
@@ -23,10 +23,10 @@ from k8slab.views.diagram.controlplane import (
     own_components,
     running_proxies,
 )
-from k8slab.views.diagram.owners import Places, owners_diagram
-from k8slab.views.panel import heading, panel
-from k8slab.views.steps import CSS, steps_html
-from k8slab.views.write_reason import reason_text
+from k8slab.explain.views.diagram.owners import Places, owners_diagram
+from k8slab.explain.views.panel import heading, panel
+from k8slab.explain.views.steps import CSS, steps_html
+from k8slab.explain.views.write_reason import reason_text
 from k8slab.widgets.connections import Connections
 from k8slab.widgets.options import BOARD, CONTROL_PLANE, OWNERS, TRAFFIC
 

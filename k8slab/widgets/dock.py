@@ -11,9 +11,9 @@ from collections.abc import Mapping
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
+from k8slab.base.i18n import _
+from k8slab.base.sim.clock import SECOND
 from k8slab.errors import K8sLabError
-from k8slab.i18n import _
-from k8slab.sim.clock import SECOND
 from k8slab.widgets.cell_versions import Cell, CellVersions
 from k8slab.widgets.options import CLOCK
 from k8slab.widgets.view_requests import HOSTS

@@ -8,11 +8,11 @@ from itertools import count, islice
 from operator import itemgetter
 from typing import Any
 
-from k8slab.etcd.renewal import is_renewal
-from k8slab.etcd.store import CompactedError
-from k8slab.views.board.cells import Requests, app_name, revision_of
-from k8slab.views.board.pod_index import Roster
-from k8slab.views.state import ABSENT, node_state, pod_state, roles
+from k8slab.explain.views.board.cells import Requests, app_name, revision_of
+from k8slab.explain.views.board.pod_index import Roster
+from k8slab.explain.views.state import ABSENT, node_state, pod_state, roles
+from k8slab.kube.etcd.renewal import is_renewal
+from k8slab.kube.etcd.store import CompactedError
 from k8slab.widgets.message import Frame, Message
 from k8slab.widgets.protocol import (
     CONTROL_PLANE,
@@ -335,7 +335,7 @@ class Feed:
         return f"{node.metadata.name}\t{', '.join(roles(node))}\t{taints}\n{shape}"
 
     def _write_node(self, out: Frame, slot: int, node: Any) -> None:
-        from k8slab.api.quantity import milli, value
+        from k8slab.kube.api.quantity import milli, value
 
         look = self._node_looks[slot] = self._look(node)
         line, _, shape = look.partition("\n")

@@ -10,13 +10,13 @@ import anywidget
 import ipywidgets
 import traitlets
 
-from k8slab.cluster.observation import observers_of
+from k8slab.base.i18n import N_, _, pgettext, translate_engine
+from k8slab.engine.cluster.observation import observers_of
 from k8slab.errors import K8sLabError
-from k8slab.i18n import N_, _, pgettext, translate_engine
-from k8slab.views.frame import esc
-from k8slab.views.panel import line, panel
-from k8slab.views.state import roles
-from k8slab.views.theme import theme_css
+from k8slab.explain.views.frame import esc
+from k8slab.explain.views.panel import line, panel
+from k8slab.explain.views.state import roles
+from k8slab.explain.views.theme import theme_css
 from k8slab.widgets.callback_errors import update_trait
 from k8slab.widgets.frontend_bundles import bundle, styles
 from k8slab.widgets.panel import Panel

@@ -11,12 +11,12 @@ from functools import cache
 from hashlib import sha256
 from typing import Any
 
-from k8slab import package_data
+from k8slab.base import package_data
+from k8slab.base.i18n import ENGLISH, language
 from k8slab.errors import K8sLabError
-from k8slab.i18n import ENGLISH, language
-from k8slab.views.icons import OVERLOAD, SIZE, layers, tokens
-from k8slab.views.state import STATES
-from k8slab.views.theme import COLOURS, FONT, MONO, theme_css
+from k8slab.explain.views.icons import OVERLOAD, SIZE, layers, tokens
+from k8slab.explain.views.state import STATES
+from k8slab.explain.views.theme import COLOURS, FONT, MONO, theme_css
 from k8slab.widgets.protocol import SCHEMA
 
 STATIC = package_data.locate(__package__, "static")
@@ -42,7 +42,7 @@ def _translated(script: str, code: str) -> str:
     """Return a script prefixed with its translations, which ``frontend/src/i18n.ts`` reads."""
     if code == ENGLISH:
         return script
-    from k8slab.i18n.catalogues import frontend
+    from k8slab.base.i18n.catalogues import frontend
 
     found = frontend(code).for_script(code)
     # The bundler changes quotes and escapes, so a message is recognized by its words.

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from typing import Any
 
-from k8slab.cluster.cluster import Cluster
-from k8slab.i18n import _
-from k8slab.network.load import Load
-from k8slab.network.tally import Loss, Second, Tally
-from k8slab.sim.clock import MILLISECOND
-from k8slab.views.charts.marks import marks_of
-from k8slab.views.charts.plot import plot_svg
-from k8slab.views.charts.requests import load_chart
-from k8slab.views.load import load_html, load_text
+from k8slab.base.i18n import _
+from k8slab.base.sim.clock import MILLISECOND
+from k8slab.engine.cluster.cluster import Cluster
+from k8slab.engine.network.load import Load
+from k8slab.engine.network.tally import Loss, Second, Tally
+from k8slab.explain.views.charts.marks import marks_of
+from k8slab.explain.views.charts.plot import plot_svg
+from k8slab.explain.views.charts.requests import load_chart
+from k8slab.explain.views.load import load_html, load_text
 
 
 class Traffic:

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections import deque
 from typing import Any, NamedTuple
 
-from k8slab.cluster.faults.names import is_marked_fault
-from k8slab.etcd.renewal import is_renewal
-from k8slab.i18n import N_, _
-from k8slab.sim.journal import Entry
-from k8slab.views.timeline_labels import fault_label, request_label
+from k8slab.base.i18n import N_, _
+from k8slab.base.sim.journal import Entry
+from k8slab.engine.cluster.faults.names import is_marked_fault
+from k8slab.explain.views.timeline_labels import fault_label, request_label
+from k8slab.kube.etcd.renewal import is_renewal
 from k8slab.widgets.feed import EVENTS, MAX_PAST
 
 #: The maximum number of marks from the journal, and from Events. The newest are kept.

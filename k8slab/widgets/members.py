@@ -7,9 +7,9 @@ from typing import Any
 
 import traitlets
 
-from k8slab.i18n import translate_engine
-from k8slab.sim.clock import SECOND
-from k8slab.views.theme import theme_css
+from k8slab.base.i18n import translate_engine
+from k8slab.base.sim.clock import SECOND
+from k8slab.explain.views.theme import theme_css
 from k8slab.widgets.frontend_bundles import bundle, styles
 from k8slab.widgets.panel import FLEXIBLE
 from k8slab.widgets.player import player_of

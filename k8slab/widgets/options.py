@@ -8,7 +8,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from k8slab.errors import K8sLabError
-from k8slab.views.interactive import CHOICES, INTERACTIVE
+from k8slab.explain.views.interactive import CHOICES, INTERACTIVE
 
 #: The options of a view, each with its default.
 OPTIONS: dict[str, Any] = {"mode": "board", "namespace": "", "system": True, "theme": "auto", "height": None}

@@ -12,14 +12,14 @@ from typing import Any
 import ipywidgets
 import traitlets
 
-from k8slab.cluster.observation import observers_of
+from k8slab.base.i18n import _
+from k8slab.base.sim.clock import SECOND
+from k8slab.engine.cluster.observation import observers_of
 from k8slab.errors import K8sLabError
-from k8slab.i18n import _
-from k8slab.sim.clock import SECOND
-from k8slab.views.charts.static import Charts
-from k8slab.views.diagnosis import DiagnosisDisplay
-from k8slab.views.display import Display
-from k8slab.views.panel import line, panel
+from k8slab.explain.views.charts.static import Charts
+from k8slab.explain.views.diagnosis import DiagnosisDisplay
+from k8slab.explain.views.display import Display
+from k8slab.explain.views.panel import line, panel
 from k8slab.widgets.callback_errors import update_trait
 from k8slab.widgets.decision import Decision
 from k8slab.widgets.load import Traffic

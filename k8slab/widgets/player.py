@@ -16,7 +16,7 @@ from collections.abc import Callable
 from typing import Any, Protocol
 from weakref import WeakSet, ref
 
-from k8slab.sim.clock import SECOND
+from k8slab.base.sim.clock import SECOND
 
 FRAME = 1 / 30
 IDLE = 1 / 10

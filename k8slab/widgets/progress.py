@@ -7,10 +7,10 @@ import time
 from collections.abc import Callable, Iterator
 from typing import Any
 
-from k8slab.i18n import _
-from k8slab.sim.clock import SECOND
-from k8slab.sim.duration import format_duration
-from k8slab.terminal_escaping import unescaped
+from k8slab.base.i18n import _
+from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.duration import format_duration
+from k8slab.base.terminal_escaping import unescaped
 
 PATIENCE = 1.0
 """Seconds until the bar appears."""

@@ -7,8 +7,8 @@ from typing import Any
 import anywidget
 import traitlets
 
-from k8slab.i18n import N_, _
-from k8slab.views.theme import theme_css
+from k8slab.base.i18n import N_, _
+from k8slab.explain.views.theme import theme_css
 from k8slab.widgets.frontend_bundles import bundle, styles
 
 ASKED = N_("Choose an answer, then continue.")

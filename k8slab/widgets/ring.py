@@ -7,10 +7,10 @@ from typing import Any
 
 import ipywidgets
 
+from k8slab.base.i18n import _, translate_engine
 from k8slab.errors import K8sLabError
-from k8slab.i18n import _, translate_engine
-from k8slab.views.frame import esc
-from k8slab.views.ring import ring_html
+from k8slab.explain.views.frame import esc
+from k8slab.explain.views.ring import ring_html
 from k8slab.widgets.panel import FLEXIBLE, Panel
 
 NARROW = {"width": "auto"}
@@ -20,7 +20,7 @@ class RingPanel(Panel):
     """A diagram of a Raft group, with buttons that depend on the messages in flight.
 
     Args:
-        ring: a `k8slab.lab.ring.Ring`.
+        ring: a `k8slab.notebook.lab.ring.Ring`.
     """
 
     def __init__(self, ring: Any, **traits: Any) -> None:

@@ -6,11 +6,11 @@ import sys
 from html import escape
 from typing import Any
 
+from k8slab.base.i18n import _
 from k8slab.errors import K8sLabError
-from k8slab.i18n import _
-from k8slab.views.board import board_html
-from k8slab.views.interactive import INTERACTIVE
-from k8slab.views.theme import colour
+from k8slab.explain.views.board import board_html
+from k8slab.explain.views.interactive import INTERACTIVE
+from k8slab.explain.views.theme import colour
 from k8slab.widgets.static_fallback import Kept
 
 #: A lab with more writes keeps only its still picture, because its replay would slow the kernel and bloat the notebook.

@@ -12,10 +12,10 @@ from typing import Any
 
 import traitlets
 
+from k8slab.base.i18n import _
+from k8slab.base.sim.clock import SECOND
 from k8slab.errors import K8sLabError
-from k8slab.i18n import _
-from k8slab.sim.clock import SECOND
-from k8slab.views.theme import colour
+from k8slab.explain.views.theme import colour
 from k8slab.widgets.frontend_bundles import loader_text, module_message
 from k8slab.widgets.player import player_of
 from k8slab.widgets.shell_tab import ShellTab

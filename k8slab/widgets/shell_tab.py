@@ -7,8 +7,8 @@ import time
 from collections.abc import Callable
 from typing import Any
 
+from k8slab.base.i18n import _
 from k8slab.errors import K8sLabError
-from k8slab.i18n import _
 
 #: The number of characters of output that the kernel keeps for each tab.
 MAX_SCROLLBACK = 100_000

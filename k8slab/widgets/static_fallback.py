@@ -8,8 +8,8 @@ from typing import Any
 import anywidget
 import traitlets
 
-from k8slab.sim.gc_tuning import undisturbed
-from k8slab.views.board import Board, board_model
+from k8slab.base.sim.gc_tuning import undisturbed
+from k8slab.explain.views.board import Board, board_model
 from k8slab.widgets.headless_runs import is_headless, save_after_cells
 
 #: The saved picture is updated after this many seconds without changes.

@@ -10,8 +10,8 @@ import anywidget
 import ipywidgets
 import traitlets
 
+from k8slab.base.i18n import _
 from k8slab.errors import K8sLabError
-from k8slab.i18n import _
 from k8slab.widgets.frontend_bundles import bundle
 from k8slab.widgets.static_fallback import saved_picture
 from k8slab.widgets.traits import checked_traits

@@ -12,7 +12,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from k8slab.cluster.metrics.usage_history import NODE, Change, Key
+from k8slab.engine.cluster.metrics.usage_history import NODE, Change, Key
 
 #: The steps in which the board shows usage: 10 millicores, and a tenth of a GiB.
 CPU_STEP, MEMORY_STEP = 10, 2**30 / 10

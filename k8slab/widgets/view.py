@@ -9,14 +9,14 @@ from typing import TYPE_CHECKING, Any
 
 import traitlets
 
-from k8slab.cluster.observation import observers_of
+from k8slab.base.i18n import _, translate_engine
+from k8slab.base.sim.clock import SECOND
+from k8slab.engine.cluster.observation import observers_of
 from k8slab.errors import K8sLabError
-from k8slab.i18n import _, translate_engine
-from k8slab.sim.clock import SECOND
-from k8slab.views.board import board_html, board_model, board_text
-from k8slab.views.board.pod_index import Roster
-from k8slab.views.display import Display
-from k8slab.views.interactive import CHOICES, INTERACTIVE
+from k8slab.explain.views.board import board_html, board_model, board_text
+from k8slab.explain.views.board.pod_index import Roster
+from k8slab.explain.views.display import Display
+from k8slab.explain.views.interactive import CHOICES, INTERACTIVE
 from k8slab.widgets.actions import perform
 from k8slab.widgets.branches import Branches
 from k8slab.widgets.callback_errors import update_trait

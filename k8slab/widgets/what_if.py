@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections import deque
 from typing import Any
 
-from k8slab.i18n import translate_engine
-from k8slab.sim.clock import SECOND
-from k8slab.sim.duration import parse_duration
+from k8slab.base.i18n import translate_engine
+from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.duration import parse_duration
 from k8slab.widgets.options import BOARD, OPTIONS
 from k8slab.widgets.player import IDLE, player_of
 from k8slab.widgets.view import ClusterView

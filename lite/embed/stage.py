@@ -56,7 +56,7 @@ def _keep(widget: Any) -> str:
 
 def _embedding() -> Any:
     """Import the module for authors' own files on first use, so that other pages start without it."""
-    from k8slab.sandbox import embedding
+    from k8slab.notebook.sandbox import embedding
 
     return embedding
 

@@ -11,8 +11,8 @@ from functools import cache
 from typing import Any
 
 from k8slab import Lab
+from k8slab.base.i18n import _
 from k8slab.errors import K8sLabError
-from k8slab.i18n import _
 from k8slab.widgets.view import ClusterView
 
 NODE, REPLICAS = "worker-1", 6
@@ -151,7 +151,7 @@ def _step(title: str, text: str, last: bool = False) -> Step:
 @cache
 def sandbox() -> Any:
     """Return the page's sandbox. It is imported on first use, so that the demo starts without it."""
-    from k8slab.sandbox.session import Sandbox
+    from k8slab.notebook.sandbox.session import Sandbox
 
     return Sandbox()
 

@@ -38,7 +38,7 @@ def resume() -> None:
 def preload(workers: int) -> None:
     """Boot a cluster, which the first `Lab` with the same arguments takes over."""
     from k8slab import Lab
-    from k8slab.cluster.cache import booted
+    from k8slab.engine.cluster.cache import booted
 
     booted.asked()
     cluster = Lab(workers=workers).cluster

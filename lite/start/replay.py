@@ -6,9 +6,9 @@ from collections.abc import Callable
 from pathlib import Path
 
 from k8slab import Lab
-from k8slab.export import replay_page
-from k8slab.i18n import _
-from k8slab.views.board import board_model, board_svg
+from k8slab.base.i18n import _
+from k8slab.explain.views.board import board_model, board_svg
+from k8slab.notebook.export import replay_page
 from lite.embed import start
 
 #: Seconds of lab time in one second of the replay.

@@ -27,17 +27,21 @@ def test_making_a_lab_imports_no_notebook_stack():
 
 
 def test_titles_of_processes_can_be_imported_before_the_shell():
-    assert output_of("from k8slab.runtime.titles import titles; print(titles(('sleep', '1')))") == "[[1, 'sleep 1']]"
+    assert (
+        output_of("from k8slab.programs.runtime.titles import titles; print(titles(('sleep', '1')))")
+        == "[[1, 'sleep 1']]"
+    )
 
 
 def test_grading_imports_no_cluster():
     # Notebooks and hidden checks run in processes of their own, which have imported one.
     program = """
 import sys
-from k8slab.grader import batch
-from k8slab.grader.grade import load_papermill
+from k8slab.classroom.grader import batch
+from k8slab.classroom.grader.grade import load_papermill
 load_papermill()
-heavy = ("k8slab.lab", "k8slab.cluster.cluster", "k8slab.apiserver", "k8slab.kubectl", "IPython")
+heavy = ("k8slab.notebook.lab", "k8slab.engine.cluster.cluster", "k8slab.kube.apiserver")
+heavy += ("k8slab.programs.kubectl", "IPython")
 print([name for name in heavy if name in sys.modules])
 """
     assert output_of(program) == "[]"

@@ -2,21 +2,22 @@
 
 import subprocess
 
-from tools.changed_tests import ROOT, cases, changed, folders
+from tools.changed_tests import GROUPS, ROOT, cases, changed, folders
 
 
 def test_every_package_has_a_test_folder_of_its_name():
-    packages = [path.parent.name for path in ROOT.glob("k8slab/*/__init__.py")]
+    files = [file for folder in (".", *GROUPS) for file in (ROOT / "k8slab" / folder).glob("*/__init__.py")]
+    packages = [file.parent.relative_to(ROOT / "k8slab") for file in files]
     assert [name for name in packages if not list((ROOT / "tests" / name).rglob("test_*.py"))] == []
 
 
 def test_files_select_their_test_folders():
-    assert folders(["k8slab/etcd/store.py", "./k8slab/etcd/members.py", "tests/sim/test_sim.py"]) == [
-        "tests/etcd",
-        "tests/sim",
+    assert folders(["k8slab/kube/etcd/store.py", "./k8slab/kube/etcd/members.py", "tests/base/sim/test_sim.py"]) == [
+        "tests/base/sim",
+        "tests/kube/etcd",
     ]
-    assert folders(["docs/index.md", "grading/keep-three/checks.py"]) == ["tests/docs", "tests/grader"]
-    assert folders(["k8slab/lazy.py", "pyproject.toml"]) == ["tests/architecture"]
+    assert folders(["docs/index.md", "grading/keep-three/checks.py"]) == ["tests/classroom/grader", "tests/docs"]
+    assert folders(["k8slab/base/lazy.py", "pyproject.toml"]) == ["tests/architecture"]
     assert folders([]) == []
 
 
@@ -24,7 +25,7 @@ def test_the_files_of_a_lesson_or_exercise_select_its_cases():
     lesson = ["notebooks/en/pods.ipynb", "notebooks/en/support/pods/tasks.yaml", "tests/notebooks/facts/pods.yaml"]
     assert {cases([file]) for file in lesson} == {"[pods]"}
     assert cases(["./exercises/quota", "grading/keep-three/wrong.yaml"]) == "[keep-three] or [quota]"
-    assert cases(["k8slab/etcd/store.py", "notebooks/course.yaml"]) == ""
+    assert cases(["k8slab/kube/etcd/store.py", "notebooks/course.yaml"]) == ""
 
 
 def test_committed_edited_and_untracked_files_count_as_changed(tmp_path):

@@ -6,23 +6,23 @@ from pathlib import Path
 import k8slab
 
 PACKAGE = Path(k8slab.__file__).parent
-ABOVE_THE_TERMINAL = {"cli", "kernel", "hub", "gradebook", "grader", "demo", "course", "lab"}
+ABOVE_THE_TERMINAL = ("cli", "kernel", "classroom", "course", "notebook/demo", "notebook/lab")
 # `os.path` is `ntpath` on Windows, while nodes and containers always have Linux paths.
 MAY_USE_OS_PATH = {
-    "terminal/host_disk.py",
-    "runtime/host_barrier.py",
-    "cluster/cache/disk.py",
-    "serve/metrics.py",
-    "storage/files.py",
-    "storage/folders.py",
-    "storage/work_file.py",
-    "plugins/apps/python/stdlib/modules.py",  # names the module that it simulates
+    "notebook/terminal/host_disk.py",
+    "programs/runtime/host_barrier.py",
+    "engine/cluster/cache/disk.py",
+    "engine/serve/metrics.py",
+    "base/storage/files.py",
+    "base/storage/folders.py",
+    "base/storage/work_file.py",
+    "programs/plugins/apps/python/stdlib/modules.py",  # names the module that it simulates
 }
 MAY_OPEN_FILES = {
-    "terminal/host_disk.py",
-    "terminal/editor.py",  # a temporary file for the user's own KUBE_EDITOR
-    "terminal/host_network.py",  # reads only the variable K8SLAB_DOWNLOADS
-    "helm/charts.py",  # the bundled charts
+    "notebook/terminal/host_disk.py",
+    "notebook/terminal/editor.py",  # a temporary file for the user's own KUBE_EDITOR
+    "notebook/terminal/host_network.py",  # reads only the variable K8SLAB_DOWNLOADS
+    "programs/helm/charts.py",  # the bundled charts
 }
 
 
@@ -33,10 +33,11 @@ def modules_with(pattern, packages):
 
 
 def test_only_modules_for_the_real_disk_use_os_path():
-    packages = {path.name for path in PACKAGE.iterdir() if path.is_dir()} - ABOVE_THE_TERMINAL
-    assert modules_with(r"\bos\.(path|sep)\b|^\s*from os import", packages) == MAY_USE_OS_PATH
+    found = modules_with(r"\bos\.(path|sep)\b|^\s*from os import", ["."])
+    assert {name for name in found if not name.startswith(ABOVE_THE_TERMINAL)} == MAY_USE_OS_PATH
 
 
 def test_command_lines_open_real_files_only_through_the_host_disk():
     pattern = r"\bpathlib\b|textfile\.read|(?<![\w.])(?<!def )open\(|\bos\.(?!strerror)[a-z]+\b|import (shutil|glob)"
-    assert modules_with(pattern, ("kubectl", "helm", "terminal", "hints")) == MAY_OPEN_FILES
+    packages = ("programs/kubectl", "programs/helm", "notebook/terminal", "explain/hints")
+    assert modules_with(pattern, packages) == MAY_OPEN_FILES

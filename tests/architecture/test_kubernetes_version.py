@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from k8slab.kubernetes_version import MINOR, RELEASE
+from k8slab.base.kubernetes_version import MINOR, RELEASE
 from tools.set_kubernetes_version import rewritten
 
 PACKAGE = Path(__file__).parents[2] / "k8slab"
@@ -20,13 +20,13 @@ VERSION = re.compile(
 BUSYBOX = re.compile(r"busybox(:| v)[\d.]+", re.IGNORECASE)
 #: Text that stays as it is when the lab's version changes, by file.
 FIXED = {
-    "kubernetes_version.py": "1.36.2",  # The version of files that state none.
-    "scheduler/plugins/balanced_allocation.py": "v1.36",  # The name of a scoring rule.
-    "containers/catalog/systems.yaml": "{1: 29-36}",  # BusyBox's tags.
-    "plugins/nodetools/minikube.py": "v1.37.0",  # minikube's own version.
+    "base/kubernetes_version.py": "1.36.2",  # The version of files that state none.
+    "engine/scheduler/plugins/balanced_allocation.py": "v1.36",  # The name of a scoring rule.
+    "programs/containers/catalog/systems.yaml": "{1: 29-36}",  # BusyBox's tags.
+    "programs/plugins/nodetools/minikube.py": "v1.37.0",  # minikube's own version.
     # The cluster autoscaler has its own releases, and submissions depend on an add-on's manifest.
-    "plugins/addons/images.yaml": "{1: 15-36}",
-    "plugins/addons/manifests/cluster-autoscaler.yaml": "cluster-autoscaler:v1.36.1",
+    "programs/plugins/addons/images.yaml": "{1: 15-36}",
+    "programs/plugins/addons/manifests/cluster-autoscaler.yaml": "cluster-autoscaler:v1.36.1",
     # Stored exams and incidents name the Pods of these images, and a Pod's name depends on its image.
     "course/exam_tasks/forbidden_requests.py": "alpine/k8s:1.36.2",
     "course/incidents/faults/rbac.yaml": "kubectl:v1.36.2",
@@ -51,10 +51,10 @@ def test_no_other_file_states_the_version():
     found = []
     for path in PACKAGE.rglob("*"):
         name = path.relative_to(PACKAGE).as_posix()
-        is_generated = re.search(r"^api/\w+_v\d\w*\.py|/(frozen|bundles)/", name)
+        is_generated = re.search(r"^kube/api/\w+_v\d\w*\.py|/(frozen|bundles)/", name)
         if path.suffix in (".py", ".yaml", ".tpl", ".txt", ".js") and not is_generated:
             found += mentions(name, path.read_text(encoding="utf-8"))
-    assert not found, "Derive these from k8slab.kubernetes_version, or add them to FIXED with a reason."
+    assert not found, "Derive these from k8slab.base.kubernetes_version, or add them to FIXED with a reason."
 
 
 @pytest.mark.parametrize(

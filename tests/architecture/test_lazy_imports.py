@@ -1,4 +1,4 @@
-"""Lazy imports (`k8slab.lazy`): they are used only where a placeholder works, and they keep `Lab()` small."""
+"""Lazy imports (`k8slab.base.lazy`): they are used only where a placeholder works, and they keep `Lab()` small."""
 
 from __future__ import annotations
 
@@ -15,23 +15,22 @@ from pathlib import Path
 
 import pytest
 
-from k8slab.api.base import type_name
-from k8slab.apiserver.admission import PLUGINS
-from k8slab.apiserver.admission.plugin import Plugin
-from k8slab.lazy import lazy_imports, load_all
-from k8slab.rules import defaults, features
-from k8slab.rules.validation import kinds
+from k8slab.base.lazy import lazy_imports, load_all
+from k8slab.kube.api.base import type_name
+from k8slab.kube.apiserver.admission import PLUGINS
+from k8slab.kube.apiserver.admission.plugin import Plugin
+from k8slab.kube.rules import defaults, features
+from k8slab.kube.rules.validation import kinds
 
 ROOT = Path(__file__).parents[2]
 #: The packages and libraries that `Lab()` must not load, because they would slow down every start.
-NOT_AT_START = (
-    *(
-        f"k8slab.{name}"
-        for name in "analysis chaos cli course demo diagnosis grader helm hints i18n kernel serve".split()
-    ),
-    *(f"k8slab.{name}" for name in "terminal widgets kubectl.verbs lab.real_cluster lab.scenario rules.cel".split()),
-    *"IPython anywidget babel cryptography ipywidgets nbformat networkx papermill".split(),
-)
+NOT_AT_START = """
+    k8slab.cli k8slab.kernel k8slab.classroom k8slab.course k8slab.widgets
+    k8slab.notebook.demo k8slab.notebook.terminal k8slab.notebook.lab.real_cluster k8slab.notebook.lab.scenario
+    k8slab.explain.analysis k8slab.explain.chaos k8slab.explain.diagnosis k8slab.explain.hints k8slab.engine.serve
+    k8slab.programs.helm k8slab.programs.kubectl.verbs k8slab.kube.rules.cel k8slab.base.i18n
+    IPython anywidget babel cryptography ipywidgets nbformat networkx papermill
+""".split()
 
 
 def output_of(program: str) -> str:
@@ -90,7 +89,8 @@ def test_a_new_lab_loads_no_package_that_it_does_not_need():
     loaded = output_of("import sys, k8slab; k8slab.Lab(); print(*sys.modules)").split()
     assert [name for name in NOT_AT_START if name in loaded] == []
     # Each application's manifest is read, but none of its code.
-    assert [name for name in loaded if re.match(r"k8slab\.(apps\.\w+|commands|nodetools)\.(?!plugin$)", name)] == []
+    modules = (re.fullmatch(r"k8slab\.programs\.plugins\.(apps\.\w+|commands|nodetools)\.(.+)", one) for one in loaded)
+    assert {module[2] for module in modules if module} == {"plugin"}
 
 
 def test_lazy_names_exist_and_are_used_only_where_a_placeholder_works():
@@ -118,7 +118,7 @@ def test_packages_export_the_real_objects():
         package = import_module(".".join(path.parent.parts))
         for name, value in lazy_names(tree, "lazy_exports").items():
             assert getattr(package, name) is value and name in dir(package)
-            assert not type(value).__module__.startswith("k8slab.lazy")
+            assert not type(value).__module__.startswith("k8slab.base.lazy")
         assert not hasattr(package, "nothing")
 
 
@@ -150,10 +150,10 @@ def test_admission_placeholders_see_every_write_that_their_plugins_want():
 def test_tables_by_type_name_name_real_types():
     for name in (*kinds._RULES, *features._RULES, *defaults._BY_TYPE):
         module, _, kind = name.partition(".")
-        cls = getattr(import_module(f"k8slab.api.{module}"), kind)
+        cls = getattr(import_module(f"k8slab.kube.api.{module}"), kind)
         assert type_name(cls) == name and (name not in kinds._RULES or kinds.rules_of(cls))
 
 
 def test_the_graders_template_loads_what_is_lazy():
-    program = "import sys; from k8slab.grader import warm; warm.up(); print('k8slab.rules.cel.program' in sys.modules)"
-    assert output_of(program) == "True"
+    program = "import sys; from k8slab.classroom.grader.jail import warm; warm.up(); print(*sys.modules)"
+    assert "k8slab.kube.rules.cel.program" in output_of(program).split()

@@ -5,7 +5,7 @@ from importlib import import_module
 
 import pytest
 
-from k8slab import moved
+from k8slab.base import moved
 
 
 def test_every_old_name_leads_to_its_contents():
@@ -20,15 +20,15 @@ def test_every_old_name_leads_to_its_contents():
 def test_a_module_that_moved_whole_is_the_same_object():
     from k8slab.cluster.keeping import savedlab as old
 
-    from k8slab.cluster.persistence import savedlab as new
+    from k8slab.engine.cluster.persistence import savedlab as new
 
     assert old is new
-    assert new.__name__ == new.__spec__.name == "k8slab.cluster.persistence.savedlab"
+    assert new.__name__ == new.__spec__.name == "k8slab.engine.cluster.persistence.savedlab"
 
 
 @pytest.mark.parametrize("name", ["addons", "apps.redis.plugin", "commands.unix.jq", "nodetools.minikube"])
 def test_a_plugin_is_the_same_object_under_its_old_name(name):
-    assert import_module(f"k8slab.{name}") is import_module(f"k8slab.plugins.{name}")
+    assert import_module(f"k8slab.{name}") is import_module(f"k8slab.programs.plugins.{name}")
     with pytest.raises(ModuleNotFoundError):
         import_module(f"k8slab.{name}.absent")
 
@@ -58,6 +58,6 @@ def test_an_old_module_does_not_replace_the_function_of_the_same_name():
 
 
 def test_a_pickle_that_names_an_old_module_loads():
-    from k8slab.runtime.program import Program
+    from k8slab.programs.runtime.program import Program
 
     assert pickle.loads(b"ck8slab.containers.program\nProgram\n.") is Program

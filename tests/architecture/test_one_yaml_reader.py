@@ -10,10 +10,10 @@ import pytest
 
 PACKAGE = Path(__file__).parents[2] / "k8slab"
 #: The reader, and the pure-Python parser that it uses in browsers.
-READER = ["api/libyaml.py", "api/yaml_reader.py"]
+READER = ["kube/api/libyaml.py", "kube/api/yaml_reader.py"]
 BANNED = re.compile(
     r"yaml\.(\w+\.)?((\w+_)?(load|compose|parse|scan)(_all)?|\w*(Loader|Parser|Composer|Scanner)|\*)"
-    r"|msgspec\.yaml\.decode|ruamel\b.*|k8slab\.api\.libyaml\.PythonParser"
+    r"|msgspec\.yaml\.decode|ruamel\b.*|k8slab\.kube\.api\.libyaml\.PythonParser"
 )
 
 
@@ -36,7 +36,7 @@ def test_no_other_module_parses_yaml():
     found = [
         name for name, code in texts.items() if "/frozen/" not in name and imports_yaml.search(code) and loaders(code)
     ]
-    assert sorted(found) == READER, "Use k8slab.api.yaml_reader, or k8slab.api.documents for manifests."
+    assert sorted(found) == READER, "Use k8slab.kube.api.yaml_reader, or k8slab.kube.api.documents for manifests."
 
 
 @pytest.mark.parametrize(

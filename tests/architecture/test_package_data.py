@@ -7,7 +7,7 @@ import sys
 
 import pytest
 
-from k8slab import package_data
+from k8slab.base import package_data
 
 PACKAGE = package_data.locate("k8slab")
 #: These modules use `__file__` in the text of a script that they write for the user.
@@ -27,7 +27,7 @@ def test_a_missing_file_is_named():
 
 def test_a_lab_does_not_start_without_the_images_of_a_plugin(tmp_path):
     shutil.copytree(PACKAGE, tmp_path / "k8slab", ignore=shutil.ignore_patterns("bundles", "labextensions"))
-    (tmp_path / "k8slab/plugins/apps/web/images.yaml").unlink()
+    (tmp_path / "k8slab/programs/plugins/apps/web/images.yaml").unlink()
     command = [sys.executable, "-m", "k8slab", "demo"]
     done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)
     assert done.returncode != 0

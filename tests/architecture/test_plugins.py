@@ -9,10 +9,10 @@ from pathlib import Path
 import pytest
 
 import k8slab
-from k8slab.containers.catalog import REPOSITORIES
-from k8slab.runtime.plugin import Later, Plugin, ServerSpec
-from k8slab.runtime.registry import PACKAGES, manifests, merged, plugins
-from k8slab.shell.builtin.table import BUILTINS
+from k8slab.programs.containers.catalog import REPOSITORIES
+from k8slab.programs.runtime.plugin import Later, Plugin, ServerSpec
+from k8slab.programs.runtime.registry import PACKAGES, manifests, merged, plugins
+from k8slab.programs.shell.builtin.table import BUILTINS
 
 PACKAGE = Path(k8slab.__file__).parent
 
@@ -27,8 +27,8 @@ def references(value):
 
 def test_every_manifest_is_registered():
     found = {".".join(path.relative_to(PACKAGE.parent).parent.parts) for path in PACKAGE.rglob("plugin.py")}
-    assert found - {"k8slab.runtime"} >= set(manifests()) == set(PACKAGES)
-    assert {name for name in found if name.startswith("k8slab.plugins.apps.")} <= set(PACKAGES)
+    assert found - {"k8slab.programs.runtime"} >= set(manifests()) == set(PACKAGES)
+    assert {name for name in found if name.startswith("k8slab.programs.plugins.apps.")} <= set(PACKAGES)
 
 
 def test_every_lazy_reference_leads_to_a_function():
@@ -57,12 +57,12 @@ def test_two_plugins_cannot_define_one_name():
 
 
 def test_a_busybox_pod_runs_without_the_applications(tmp_path):
-    left_out = {str(PACKAGE / "plugins"): ["apps"]}
+    left_out = {str(PACKAGE / "programs/plugins"): ["apps"]}
     shutil.copytree(PACKAGE, tmp_path / "k8slab", ignore=lambda folder, _: left_out.get(folder, []))
     program = """
 import importlib.util
 from k8slab import Lab
-assert importlib.util.find_spec("k8slab.plugins.apps") is None
+assert importlib.util.find_spec("k8slab.programs.plugins.apps") is None
 lab = Lab(workers=1)
 lab.kubectl("run bb --image=busybox:1.37 -- sh -c 'echo b a | tr a-z A-Z; sleep 1d'", echo=False)
 lab.run("30s")

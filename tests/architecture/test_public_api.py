@@ -78,18 +78,19 @@ def internal_names(code):
 
 def test_internal_names_are_found():
     code = """
-from k8slab import Lab, moved
-from k8slab.api.codec import to_dict
+from k8slab import Lab
+from k8slab.base import moved
+from k8slab.kube.api.codec import to_dict
 from k8slab.course import (
     observe,
 )
-import k8slab.cluster
+import k8slab.engine.cluster
 observe.pods(lab), observe.after_update(lab)
 """
     assert internal_names(code) == [
-        "from k8slab import moved",
-        "from k8slab.api.codec import to_dict",
-        "k8slab.cluster",
+        "from k8slab.base import moved",
+        "from k8slab.kube.api.codec import to_dict",
+        "k8slab.engine.cluster",
         "observe.after_update",
     ]
 

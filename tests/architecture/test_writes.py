@@ -1,4 +1,4 @@
-"""Users' files are written only through `k8slab.storage`."""
+"""Users' files are written only through `k8slab.base.storage`."""
 
 import ast
 import re
@@ -12,36 +12,36 @@ _SCRATCH = "writes into a private temporary folder"
 _STAGED = "fills the folder that `storage.writing_folder` yields"
 #: The functions that write directly, and why they may. A module's name alone stands for all of its functions.
 EXCEPTIONS = {
-    "storage/files.py": "is the one way",
-    "storage/locks.py exclusive": "opens a lock file",
-    "storage/work_file.py _link": "gives a file a second name",
-    "plugins/apps/python/stdlib/pathlib_module.py": "writes a simulated container's files",
-    "cluster/cache/disk.py find": "writes the same bytes again, to update a cache entry's time",
-    "cluster/persistence/conversion.py _convert": _STAGED,
-    "cluster/persistence/directory.py reserve": "takes up disk space, and has no content",
-    "cluster/persistence/frozen/engine.py": _SCRATCH,
-    "cluster/persistence/keeper.py restore": _SCRATCH,
-    "cluster/persistence/private_files.py lock": "opens a lock file, which must not be replaced",
-    "cluster/persistence/upgrade.py upgrade": "reads a temporary copy, and gives the old database a second name",
+    "base/storage/files.py": "is the one way",
+    "base/storage/locks.py exclusive": "opens a lock file",
+    "base/storage/work_file.py _link": "gives a file a second name",
+    "programs/plugins/apps/python/stdlib/pathlib_module.py": "writes a simulated container's files",
+    "engine/cluster/cache/disk.py find": "writes the same bytes again, to update a cache entry's time",
+    "engine/cluster/persistence/conversion.py _convert": _STAGED,
+    "engine/cluster/persistence/directory.py reserve": "takes up disk space, and has no content",
+    "engine/cluster/persistence/frozen/engine.py": _SCRATCH,
+    "engine/cluster/persistence/keeper.py restore": _SCRATCH,
+    "engine/cluster/persistence/private_files.py lock": "opens a lock file, which must not be replaced",
+    "engine/cluster/persistence/upgrade.py upgrade": "reads a temporary copy, and gives the old database a second name",
     "course/lessons/rehearsal.py rehearse": _SCRATCH,
     "course/translation/edition.py": f"{_SCRATCH}, or {_STAGED}",
-    "gradebook/jobs.py receive": _SCRATCH,
-    "gradebook/worker.py main": "opens its standard output",
-    "grader/backends/buckets.py read": _SCRATCH,
-    "grader/backends/dask_cluster.py _grade": _SCRATCH,
-    "grader/backends/dask_cluster.py _place": _SCRATCH,
-    "grader/backends/storage.py read": _SCRATCH,
-    "grader/grade.py run_notebook": _SCRATCH,
-    "grader/intake/entries.py _store": _SCRATCH,
-    "grader/jail/isolation.py enter_namespaces": "writes to /proc",
-    "grader/jail/session.py provide": _SCRATCH,
-    "grader/sources.py": _SCRATCH,
+    "classroom/gradebook/jobs.py receive": _SCRATCH,
+    "classroom/gradebook/worker.py main": "opens its standard output",
+    "classroom/grader/backends/buckets.py read": _SCRATCH,
+    "classroom/grader/backends/dask_cluster.py _grade": _SCRATCH,
+    "classroom/grader/backends/dask_cluster.py _place": _SCRATCH,
+    "classroom/grader/backends/storage.py read": _SCRATCH,
+    "classroom/grader/grade.py run_notebook": _SCRATCH,
+    "classroom/grader/intake/entries.py _store": _SCRATCH,
+    "classroom/grader/jail/isolation.py enter_namespaces": "writes to /proc",
+    "classroom/grader/jail/session.py provide": _SCRATCH,
+    "classroom/grader/sources.py": _SCRATCH,
     "kernel/browser_site.py build_site": _SCRATCH,
     "kernel/install.py install": _SCRATCH,
-    "lab/real_cluster/transport.py _tls": _SCRATCH,
-    "serve/auditing.py __init__": "appends to a log",
-    "serve/server.py _tls": _SCRATCH,
-    "terminal/editor.py keep": "creates a new temporary file, as kubectl edit does",
+    "notebook/lab/real_cluster/transport.py _tls": _SCRATCH,
+    "engine/serve/auditing.py __init__": "appends to a log",
+    "engine/serve/server.py _tls": _SCRATCH,
+    "notebook/terminal/editor.py keep": "creates a new temporary file, as kubectl edit does",
 }
 _METHODS = {"write_text", "write_bytes", "extractall"}
 _FUNCTIONS = re.compile(
@@ -93,7 +93,7 @@ def direct_writers():
 
 def test_only_the_listed_functions_write_directly():
     found = sorted(f"{name} {function}" for name, function in direct_writers() if name not in EXCEPTIONS)
-    assert [one for one in found if one not in EXCEPTIONS] == [], "write through k8slab.storage"
+    assert [one for one in found if one not in EXCEPTIONS] == [], "write through k8slab.base.storage"
 
 
 def test_every_exception_is_needed():

@@ -8,12 +8,12 @@ import json
 import pytest
 
 from k8slab import Lab
-from k8slab.cluster.persistence.formats import FormatError
-from k8slab.cluster.persistence.packing import pack, unpack
+from k8slab.engine.cluster.persistence.formats import FormatError
+from k8slab.engine.cluster.persistence.packing import pack, unpack
+from k8slab.engine.serve.protobuf import decode
 from k8slab.errors import ApiError
-from k8slab.serve.protobuf import decode
-from k8slab.shell import syntax, words
-from tests.serve.go_encoding import body, message
+from k8slab.programs.shell import syntax, words
+from tests.engine.serve.go_encoding import body, message
 
 NESTED = ["( ", "$( ", '"$( ', "{ ", "${a:-", "! ", "time ", "if ", "while ", "f() ", "coproc ", "cat <( ", "${a["]
 

@@ -92,6 +92,6 @@ def test_an_old_object_is_refused(web):
 
 
 def _json(obj: Any) -> str:
-    from k8slab.api.codec import encode_json
+    from k8slab.kube.api.codec import encode_json
 
     return encode_json(obj).decode()

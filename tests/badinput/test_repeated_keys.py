@@ -6,9 +6,9 @@ from pathlib import Path
 import pytest
 
 from k8slab import K8sLabError, Lab
-from k8slab.api import yaml_reader
+from k8slab.classroom.grader.authoring import course_check
 from k8slab.course.lessons.questions import load_questions
-from k8slab.grader.authoring import course_check
+from k8slab.kube.api import yaml_reader
 from tests.badinput.test_yaml_files import FILES
 
 ROOT = Path(__file__).parents[2]
@@ -68,6 +68,6 @@ def test_a_merge_may_override_a_key():
 
 def test_no_bundled_file_repeats_a_key():
     patterns = ("notebooks/course.yaml", "notebooks/en/support/*/questions.yaml", "notebooks/en/support/*/tasks.yaml")
-    patterns += ("grading/*/*.yaml", "k8slab/course/**/*.yaml", "k8slab/plugins/*/images.yaml")
+    patterns += ("grading/*/*.yaml", "k8slab/course/**/*.yaml", "k8slab/programs/plugins/*/images.yaml")
     for path in (path for pattern in patterns for path in ROOT.glob(pattern)):
         yaml_reader.load_all(path.read_text("utf-8"), str(path), as_text=True, on_repeat=yaml_reader.refuse)

@@ -9,23 +9,23 @@ import re
 import pytest
 
 from k8slab import cli
-from k8slab.api import yaml_reader
+from k8slab.classroom.grader.authoring.wrong_solutions import load_right, load_wrong
+from k8slab.classroom.grader.intake.systems import gradescope
+from k8slab.classroom.grader.mutation.run import load_accepted
 from k8slab.course.importer.scripts import Scripts
 from k8slab.course.incidents.catalogue import read_entries
 from k8slab.course.lessons.questions import load_questions
 from k8slab.course.lessons.short_tasks import load_tasks
 from k8slab.course.project.files import from_cell
 from k8slab.course.structure.syllabus import read_course
+from k8slab.engine.kubelet.config import configuration, startup
+from k8slab.engine.scheduler.configuration import load_configuration
 from k8slab.errors import K8sLabError
-from k8slab.grader.authoring.wrong_solutions import load_right, load_wrong
-from k8slab.grader.intake.systems import gradescope
-from k8slab.grader.mutation.run import load_accepted
-from k8slab.kubelet.config import configuration, startup
-from k8slab.lab.real_cluster import source
-from k8slab.lab.scenario import find
-from k8slab.plugins.addons.prometheus_operator import monitors
-from k8slab.plugins.apps.monitoring import prometheus
-from k8slab.scheduler.configuration import load_configuration
+from k8slab.kube.api import yaml_reader
+from k8slab.notebook.lab.real_cluster import source
+from k8slab.notebook.lab.scenario import find
+from k8slab.programs.plugins.addons.prometheus_operator import monitors
+from k8slab.programs.plugins.apps.monitoring import prometheus
 
 BOMB = "[&a0 [x], " + "".join(f"&a{n + 1} [{f'*a{n},' * 9}], " for n in range(12)) + "]"
 CHAIN = "[&a0 x, " + "".join(f"&a{n + 1} {'[' * 60}*a{n}{']' * 60}, " for n in range(30)) + "]"

@@ -7,8 +7,8 @@ from pathlib import Path
 
 from playwright.sync_api import expect
 
+from k8slab.classroom.grader.reports.result import read_all
 from k8slab.cli import main
-from k8slab.grader.reports.result import read_all
 from tests.browser.jupyter import PATIENCE
 
 ROOT = Path(__file__).parents[2]

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from k8slab.sim.clock import SECOND
+from k8slab.base.sim.clock import SECOND
 from k8slab.widgets.usage import usage_between
 from k8slab.widgets.view import ClusterView
 from tests.browser.live import LivePage

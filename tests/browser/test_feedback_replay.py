@@ -7,16 +7,16 @@ import zipfile
 
 import pytest
 
+from k8slab.classroom.grader.gradebook.return_replays import with_replays
+from k8slab.classroom.grader.origin import Origin
+from k8slab.classroom.grader.reports import replays
 from k8slab.course.checks.check import Case
-from k8slab.grader.gradebook.return_replays import with_replays
-from k8slab.grader.origin import Origin
-from k8slab.grader.reports import replays
 from tests.browser.test_hub import log_in
-from tests.gradebook.serving import served
-from tests.grader.replaying import NAME, grade_class
-from tests.grader.submitting import GOOD
-from tests.hub import real_hub
-from tests.hub.real_hub import INSTRUCTOR, RealHub
+from tests.classroom.gradebook.serving import served
+from tests.classroom.grader.replaying import NAME, grade_class
+from tests.classroom.grader.submitting import GOOD
+from tests.classroom.hub import real_hub
+from tests.classroom.hub.real_hub import INSTRUCTOR, RealHub
 
 expect = pytest.importorskip("playwright.sync_api").expect
 

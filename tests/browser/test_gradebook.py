@@ -7,14 +7,14 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from k8slab.gradebook.demo import FIRST, SECOND, moodle_download, work_for
-from k8slab.grader.jail import isolation
+from k8slab.classroom.gradebook.demo import FIRST, SECOND, moodle_download, work_for
+from k8slab.classroom.grader.jail import isolation
 from tests.browser.geometry import accessibility
 from tests.browser.jupyter import PATIENCE
 from tests.browser.test_hub import log_in
-from tests.gradebook.serving import served
-from tests.hub import mount_namespace, real_hub
-from tests.hub.real_hub import INSTRUCTOR, RealHub
+from tests.classroom.gradebook.serving import served
+from tests.classroom.hub import mount_namespace, real_hub
+from tests.classroom.hub.real_hub import INSTRUCTOR, RealHub
 
 expect = pytest.importorskip("playwright.sync_api").expect
 pytestmark = pytest.mark.skipif(not isolation.shuts_in(), reason="needs the jail")

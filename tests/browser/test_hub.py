@@ -7,11 +7,11 @@ import zipfile
 
 import pytest
 
-from k8slab.hub_client.protocol import AnswerReport
+from k8slab.base.hub_client.protocol import AnswerReport
 from tests.browser.geometry import accessibility
 from tests.browser.jupyter import PATIENCE
-from tests.hub import real_hub
-from tests.hub.real_hub import INSTRUCTOR, RealHub
+from tests.classroom.hub import real_hub
+from tests.classroom.hub.real_hub import INSTRUCTOR, RealHub
 
 pytestmark = pytest.mark.skipif(not real_hub.IS_INSTALLED, reason=real_hub.MISSING)
 

@@ -5,14 +5,14 @@ from __future__ import annotations
 import pytest
 
 from k8slab import Lab
-from k8slab.views.display import Display
-from k8slab.views.interactive import button, choose, field, menu
-from k8slab.views.panel import line, panel
+from k8slab.explain.views.display import Display
+from k8slab.explain.views.interactive import button, choose, field, menu
+from k8slab.explain.views.panel import line, panel
 from k8slab.widgets import interactive_sender
 from tests.browser.geometry import accessibility, faults, small_text
 from tests.browser.live import LivePage
-from tests.views.test_map import build_broken_shop, build_tall_shop
-from tests.views.troubled_labs import access_lab, network_lab, pod_lab
+from tests.explain.views.test_map import build_broken_shop, build_tall_shop
+from tests.explain.views.troubled_labs import access_lab, network_lab, pod_lab
 
 DOCK, FULL = 460, 1366
 

@@ -4,17 +4,17 @@ from __future__ import annotations
 
 import pytest
 
-from k8slab.sim.clock import SECOND
-from k8slab.views.board import board_html, board_model
-from k8slab.views.diagram import diagram_data
-from k8slab.views.diagram.controlplane import control_plane_diagram
-from k8slab.views.theme import COLOURS
+from k8slab.base.sim.clock import SECOND
+from k8slab.explain.views.board import board_html, board_model
+from k8slab.explain.views.diagram import diagram_data
+from k8slab.explain.views.diagram.controlplane import control_plane_diagram
+from k8slab.explain.views.theme import COLOURS
 from k8slab.widgets.feed import Feed
 from k8slab.widgets.message import Message
 from k8slab.widgets.protocol import SCHEMA
 from tests.browser.page import BYTES, MEMORY, Page
-from tests.views.sample import guestbook, healthy, node, pod
-from tests.views.test_theme import contrast
+from tests.explain.views.sample import guestbook, healthy, node, pod
+from tests.explain.views.test_theme import contrast
 from tests.widgets.sample import Cluster
 
 #: Frames get the same time until `isStopped` is cleared, so a slow test cannot miss a movement.

@@ -5,9 +5,9 @@ from __future__ import annotations
 import pytest
 
 from k8slab import Lab
-from k8slab.lab.scenario import Performance, read
-from k8slab.lab.scenario.script import find, names
-from k8slab.views.board import board_model
+from k8slab.explain.views.board import board_model
+from k8slab.notebook.lab.scenario import Performance, read
+from k8slab.notebook.lab.scenario.script import find, names
 from k8slab.widgets import diagram_sender, present
 from tests.browser import geometry
 from tests.browser.jupyter import SharedNotebook, write_notebook

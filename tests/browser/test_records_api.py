@@ -4,7 +4,7 @@ import base64
 
 import pytest
 
-from tests.hub.real_hub import new_session
+from tests.classroom.hub.real_hub import new_session
 
 HIDDEN = (".other/a.json", ".other/.k8slab/a.json", ".k8slab/.a.json", ".k8slab/course.yaml", ".k8slab/more/a.json")
 TEXT = {"type": "file", "format": "text", "content": "new"}

@@ -13,8 +13,8 @@ from k8slab.course.lessons.stored_files import in_cells
 from k8slab.course.structure.release import release
 from tests.browser.firefox import wait_for
 from tests.browser.jupyter import SharedNotebook
-from tests.grader.submitting import EXERCISES
-from tests.grader.test_rehearsal import JOB
+from tests.classroom.grader.submitting import EXERCISES
+from tests.classroom.grader.test_rehearsal import JOB
 
 RUN_CELL = """async id => { const { commands, shell } = window.jupyterapp, { content } = shell.currentWidget;
     content.activeCellIndex = content.widgets.findIndex(cell => cell.model.id === id);

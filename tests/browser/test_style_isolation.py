@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from k8slab.course import Alert
 from k8slab.course.lessons.short_tasks import TaskResult
-from k8slab.views.interactive import INTERACTIVE
+from k8slab.explain.views.interactive import INTERACTIVE
 from k8slab.widgets.options import MODES
 from tests.browser.live import LivePage
 from tests.browser.test_interactive import exchange
-from tests.views.test_map import build_broken_shop
+from tests.explain.views.test_map import build_broken_shop
 
 #: Lists the computed style of one element for each combination of a tag, its classes and its parent's classes.
 _STYLES = """root => {

@@ -5,12 +5,12 @@ from __future__ import annotations
 import pytest
 
 from k8slab import Lab
-from k8slab.lab.memberring import MemberRing
-from k8slab.views.causes import causes_html
-from k8slab.views.diagram import Box, Card, Diagram, Link, diagram_data
+from k8slab.explain.views.causes import causes_html
+from k8slab.explain.views.diagram import Box, Card, Diagram, Link, diagram_data
+from k8slab.notebook.lab.memberring import MemberRing
 from tests.browser.geometry import WIDTHS, accessibility, faults, small_text
 from tests.browser.live import LivePage
-from tests.views.test_diagram import routed_lab
+from tests.explain.views.test_diagram import routed_lab
 
 DOCK = 460
 HOSTILE = "<img src=x onerror=alert(1)>\"'</style></svg><script>alert(1)</script>$a$"

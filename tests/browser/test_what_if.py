@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from k8slab import Lab
-from k8slab.lab.scenario import Performance, read
+from k8slab.notebook.lab.scenario import Performance, read
 from k8slab.widgets import present
 from tests.browser import geometry
 from tests.browser.test_interactive import exchange

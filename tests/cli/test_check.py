@@ -1,8 +1,8 @@
-"""The output of `k8slab check`. `tests/grader/repository/` runs the command on real folders."""
+"""The output of `k8slab check`. `tests/classroom/grader/repository/` runs the command on real folders."""
 
+from k8slab.classroom.grader.reports.result import Result
+from k8slab.classroom.grader.repository import public_checks
 from k8slab.cli import main
-from k8slab.grader.reports.result import Result
-from k8slab.grader.repository import public_checks
 
 
 def test_a_shared_cause_is_stated_once(capsys, monkeypatch):

@@ -11,9 +11,9 @@ import pytest
 
 from k8slab import Lab, __version__
 from k8slab.cli import main
-from k8slab.demo.scenario_player import perform
-from k8slab.demo.story import tell
-from k8slab.lab.scenario import find
+from k8slab.notebook.demo.scenario_player import perform
+from k8slab.notebook.demo.story import tell
+from k8slab.notebook.lab.scenario import find
 from tests.shared_data import MISSING, SHARED
 
 MANIFESTS = SHARED / "manifests"

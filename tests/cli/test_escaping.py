@@ -6,10 +6,10 @@ import sys
 
 import pytest
 
+from k8slab.base.terminal_escaping import escape
+from k8slab.classroom.grader.batch import _progress
 from k8slab.cli import cluster, main
-from k8slab.grader.batch import _progress
-from k8slab.serve.auditing import FileLog
-from k8slab.terminal_escaping import escape
+from k8slab.engine.serve.auditing import FileLog
 from k8slab.widgets.progress import _TerminalBar
 
 TITLE, ESCAPED = "\x1b]0;title\x07\x9b2J\x7f\r", r"\x1b]0;title\x07\x9b2J\x7f\x0d"

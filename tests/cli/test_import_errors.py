@@ -20,7 +20,7 @@ def test_the_advice_fits_the_reason_why_an_import_failed(monkeypatch, capsys, er
     lab, original = Lab(workers=1), builtins.__import__
 
     def failing(name, *arguments, **options):
-        if name.startswith("k8slab.serve."):
+        if name.startswith("k8slab.engine.serve."):
             raise error
         return original(name, *arguments, **options)
 

@@ -9,7 +9,7 @@ import subprocess
 from functools import cache
 from pathlib import Path
 
-from k8slab.kubectl.access import USER_AGENT
+from k8slab.programs.kubectl.access import USER_AGENT
 
 MINOR = USER_AGENT.split(".")[1]
 HELM = "4.2.0"

@@ -6,11 +6,11 @@ import subprocess
 
 import pytest
 
-from k8slab.helm import program
-from k8slab.helm.commands import COMMANDS
-from k8slab.kubectl.command import find, parse
-from k8slab.kubectl.failure import CommandError
-from k8slab.kubectl.verbs import ROOT
+from k8slab.programs.helm import program
+from k8slab.programs.helm.commands import COMMANDS
+from k8slab.programs.kubectl.command import find, parse
+from k8slab.programs.kubectl.failure import CommandError
+from k8slab.programs.kubectl.verbs import ROOT
 from tests.comparison.client import real_helm, real_kubectl
 
 

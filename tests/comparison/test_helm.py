@@ -13,9 +13,9 @@ import yaml
 pytest.importorskip("uvicorn", reason="the extra `serve` is not installed")
 pytest.importorskip("cryptography", reason="the extra `serve` is not installed")
 
-from k8slab.helm import charts
-from k8slab.lab import Lab
-from k8slab.terminal.command_line import run_script
+from k8slab.notebook.lab import Lab
+from k8slab.notebook.terminal.command_line import run_script
+from k8slab.programs.helm import charts
 from tests.comparison.client import HELM, real_helm
 
 pytestmark = pytest.mark.skipif(real_helm() is None, reason=f"no Helm {HELM} here: tests/comparison/install brings it")

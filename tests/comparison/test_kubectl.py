@@ -12,7 +12,7 @@ import pytest
 pytest.importorskip("uvicorn", reason="the extra `serve` is not installed")
 pytest.importorskip("cryptography", reason="the extra `serve` is not installed")
 
-from k8slab.lab import Lab
+from k8slab.notebook.lab import Lab
 from tests.comparison.client import real_kubectl
 from tests.comparison.commands import MANIFESTS, steps
 from tests.comparison.twins import Said, Twins

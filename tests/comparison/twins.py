@@ -29,11 +29,11 @@ from functools import cached_property
 from pathlib import Path
 from typing import NamedTuple
 
-from k8slab.kubectl import run
-from k8slab.lab import Lab
-from k8slab.serve.server import Server
-from k8slab.sim.clock import SECOND
-from k8slab.terminal.editor import Editor
+from k8slab.base.sim.clock import SECOND
+from k8slab.engine.serve.server import Server
+from k8slab.notebook.lab import Lab
+from k8slab.notebook.terminal.editor import Editor
+from k8slab.programs.kubectl import run
 from tests.comparison.client import real_kubectl
 from tests.golden.kubectl import EMPTY, as_recorded
 

@@ -15,22 +15,22 @@ from typing import Any
 import yaml
 from msgspec.structs import replace
 
-from k8slab.api.core_v1 import Namespace, ServiceAccount
-from k8slab.api.meta_v1 import ObjectMeta
-from k8slab.api.request import ADMIN, ANONYMOUS, ListBody, Request, Response, UserInfo, WatchEvent
-from k8slab.api.wire import to_wire
-from k8slab.apiserver import APIServer
-from k8slab.apiserver.authorization import Attributes, refusal
-from k8slab.apiserver.discovery import discover
-from k8slab.apiserver.impersonation import claimed, impersonated
-from k8slab.apiserver.presentation import present
-from k8slab.apiserver.routes import locate, request_for
+from k8slab.base.sim.causes import Trace
+from k8slab.base.sim.clock import MILLISECOND, SECOND, Clock
+from k8slab.base.sim.seed import Streams
+from k8slab.engine.serve.openapi import OpenAPI
 from k8slab.errors import ApiError, unauthorized
-from k8slab.etcd.store import Store
-from k8slab.serve.openapi import OpenAPI
-from k8slab.sim.causes import Trace
-from k8slab.sim.clock import MILLISECOND, SECOND, Clock
-from k8slab.sim.seed import Streams
+from k8slab.kube.api.core_v1 import Namespace, ServiceAccount
+from k8slab.kube.api.meta_v1 import ObjectMeta
+from k8slab.kube.api.request import ADMIN, ANONYMOUS, ListBody, Request, Response, UserInfo, WatchEvent
+from k8slab.kube.api.wire import to_wire
+from k8slab.kube.apiserver import APIServer
+from k8slab.kube.apiserver.authorization import Attributes, refusal
+from k8slab.kube.apiserver.discovery import discover
+from k8slab.kube.apiserver.impersonation import claimed, impersonated
+from k8slab.kube.apiserver.presentation import present
+from k8slab.kube.apiserver.routes import locate, request_for
+from k8slab.kube.etcd.store import Store
 from tests.golden.files import read_lines, recordings_in
 from tests.golden.placeholders import Bindings, differences
 

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from typing import Any
 
-from k8slab.api.codec import from_dict
-from k8slab.client import Client, Informer
+from k8slab.base.sim.clock import SECOND
 from k8slab.errors import ApiError
-from k8slab.sim.clock import SECOND
+from k8slab.kube.api.codec import from_dict
+from k8slab.kube.client import Client, Informer
 
 CAPACITY = {"cpu": "8", "memory": "16Gi", "pods": "110"}
 SYSTEM = {

@@ -16,15 +16,15 @@ from itertools import groupby
 from pathlib import Path
 from typing import Any
 
-from k8slab.api.codec import from_dict
-from k8slab.api.request import UserInfo
-from k8slab.client import Client
-from k8slab.cluster.cluster import Cluster
-from k8slab.kubectl import run
-from k8slab.sim.clock import SECOND
-from k8slab.sim.deep_copy import twin
-from k8slab.terminal.host_disk import HostDisk
-from k8slab.terminal.typed_paths import in_command
+from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.deep_copy import twin
+from k8slab.engine.cluster.cluster import Cluster
+from k8slab.kube.api.codec import from_dict
+from k8slab.kube.api.request import UserInfo
+from k8slab.kube.client import Client
+from k8slab.notebook.terminal.host_disk import HostDisk
+from k8slab.notebook.terminal.typed_paths import in_command
+from k8slab.programs.kubectl import run
 from tests.golden.fakenodes import FakeNodes
 from tests.golden.files import read_lines, recordings_in
 

@@ -16,12 +16,12 @@ from urllib.parse import quote, urlencode
 
 import yaml
 
-from k8slab.api.request import Request, Response
-from k8slab.cluster.gate import Gate
-from k8slab.pki.x509 import cluster_authority
-from k8slab.serve.server import Server
-from k8slab.sim.clock import SECOND, Clock
-from k8slab.sim.journal import Journal
+from k8slab.base.pki.x509 import cluster_authority
+from k8slab.base.sim.clock import SECOND, Clock
+from k8slab.base.sim.journal import Journal
+from k8slab.engine.cluster.gate import Gate
+from k8slab.engine.serve.server import Server
+from k8slab.kube.api.request import Request, Response
 from tests.golden.api import ALICE, HASH, RECORDED_ADDRESS, Recorder
 
 TOKENS = {"alice": "alices-token", "<invalid token>": "invalid"}

@@ -12,16 +12,16 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from k8slab.api.request import UserInfo
-from k8slab.apiserver import APIServer
-from k8slab.apiserver.admission import PLUGINS
-from k8slab.client import Client
+from k8slab.base.sim.causes import Trace
+from k8slab.base.sim.clock import MILLISECOND, SECOND, Clock
+from k8slab.base.sim.seed import Streams
+from k8slab.engine.scheduler import Scheduler
 from k8slab.errors import ApiError
-from k8slab.etcd.store import Store
-from k8slab.scheduler import Scheduler
-from k8slab.sim.causes import Trace
-from k8slab.sim.clock import MILLISECOND, SECOND, Clock
-from k8slab.sim.seed import Streams
+from k8slab.kube.api.request import UserInfo
+from k8slab.kube.apiserver import APIServer
+from k8slab.kube.apiserver.admission import PLUGINS
+from k8slab.kube.client import Client
+from k8slab.kube.etcd.store import Store
 from tests.golden.files import read_lines, recordings_in
 
 ADMISSION_OFF = ("TaintNodesByCondition", "ServiceAccount", "StorageObjectInUseProtection")

@@ -14,15 +14,15 @@ from unittest.mock import patch
 import pytest
 import yaml
 
+from k8slab.classroom.grader.authoring import autograder
+from k8slab.classroom.grader.jail import isolation
 from k8slab.cli import main
-from k8slab.grader.authoring import autograder
-from k8slab.grader.jail import isolation
 from tests.browser.conftest import SHOTS
 from tests.browser.firefox import wait_for
 from tests.browser.jupyter import CHROMIUM, FLAGS, PATIENCE
+from tests.classroom.grader.test_rehearsal import JOB
+from tests.classroom.hub import real_hub
 from tests.cli.test_installed import secrets_in
-from tests.grader.test_rehearsal import JOB
-from tests.hub import real_hub
 from tests.installation.computer import Computer
 from tests.installation.download import NOTEBOOK, ROOT, WHEELS
 from tests.tiers import thorough_except

@@ -7,7 +7,7 @@ import pytest
 from k8slab import Lab
 from k8slab.kernel.completion import complete
 from k8slab.kernel.inspection import inspect
-from k8slab.runtime.program import Program
+from k8slab.programs.runtime.program import Program
 
 POD = "apiVersion: v1\nkind: Pod\nmetadata:\n  name: a\nspec:\n  containers:\n  - name: web\n    "
 

@@ -11,7 +11,7 @@ from importlib import metadata
 
 import pytest
 
-from k8slab import installer
+from k8slab.base import installer
 from k8slab.kernel import doctor, launch
 
 RUN = "import sys; from k8slab.kernel.launch import _until_it_ends; sys.exit(_until_it_ends(sys.argv[1:]))"

@@ -3,11 +3,11 @@
 import pytest
 
 from k8slab.kernel.launch import SETTINGS
-from tests.storage import faults
+from tests.base.storage import faults
 
 serverapp = pytest.importorskip("jupyter_server.serverapp")
 
-from tests.storage.kinds.notebooks import Server  # noqa: E402
+from tests.base.storage.kinds.notebooks import Server  # noqa: E402
 
 
 @pytest.mark.parametrize("free", [0, 200_000])

@@ -16,9 +16,9 @@ from k8slab.kernel.kernel_manager import Spare, SpareKernelManager
 
 REPORT = """
 names = sorted(globals())
-import comm, json, os, sys, ipywidgets, k8slab.i18n
+import comm, json, os, sys, ipywidgets, k8slab.base.i18n
 print(json.dumps({
-    "pid": os.getpid(), "cwd": os.getcwd(), "session": __session__, "language": k8slab.i18n.language(),
+    "pid": os.getpid(), "cwd": os.getcwd(), "session": __session__, "language": k8slab.base.i18n.language(),
     "names": names, "history": len(In), "path": sys.path, "environment": dict(os.environ), "program": sys.argv[0],
     "targets": sorted(comm.get_comm_manager().targets),
     "pods": Lab(workers=2).kubectl("get pods -A", echo=False).stdout,

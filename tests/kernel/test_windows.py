@@ -71,8 +71,8 @@ lab.run("10s")
 lab.save("lab.k8slab")
 print("kept", len(Lab.load("lab.k8slab").list("pods", namespace="default")))
 from k8slab.kernel import doctor, launch
-from k8slab.serve import command
-from k8slab.cluster.persistence.private_files import own_directory
+from k8slab.engine.serve import command
+from k8slab.engine.cluster.persistence.private_files import own_directory
 try:
     own_directory(Path("data"))
 except Exception as error:

@@ -12,16 +12,23 @@ from tests.lite.conftest import ROOT, SITE
 CORE = ROOT / ".venv-lite/lite/npm/node_modules/pyodide"
 #: Half a minute's worth, about what most depends on the Python that runs it: numbers, text, patterns, order.
 FEW = (
-    "tests/sim",
-    "tests/patterns",
-    *(f"tests/api/test_{part}.py" for part in ("quantity", "documents", "jsonpath", "cron", "errors")),
-    "tests/scheduler/test_formulas.py",
-    "tests/network/test_policy.py",
-    "tests/plugins/nodetools/test_docker_build.py::test_a_context_beside_the_notebook_is_saved_with_the_lab",
-    "tests/plugins/nodetools/test_docker_images.py::test_a_second_push_reaches_only_pods_that_pull",
+    "tests/base/sim",
+    "tests/base/patterns",
+    *(f"tests/kube/api/test_{part}.py" for part in ("quantity", "documents", "jsonpath", "cron", "errors")),
+    "tests/engine/scheduler/test_formulas.py",
+    "tests/engine/network/test_policy.py",
+    "tests/programs/plugins/nodetools/test_docker_build.py::test_a_context_beside_the_notebook_is_saved_with_the_lab",
+    "tests/programs/plugins/nodetools/test_docker_images.py::test_a_second_push_reaches_only_pods_that_pull",
 )
 #: A spread of them, which takes minutes.
-MANY = ("tests/api", "tests/sim", "tests/patterns", "tests/scheduler", "tests/views", "tests/network")
+MANY = (
+    "tests/kube/api",
+    "tests/base/sim",
+    "tests/base/patterns",
+    "tests/engine/scheduler",
+    "tests/explain/views",
+    "tests/engine/network",
+)
 #: What pytest is made of; all of it is plain Python.
 TOOLS = ("pytest", "pluggy", "iniconfig", "pygments")
 

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from k8slab.kubernetes_version import RELEASE
+from k8slab.base.kubernetes_version import RELEASE
 from tests.lite import snapshot
 from tests.lite.learner import Learner
 

@@ -40,12 +40,12 @@ def test_modules_that_are_used_come_with_their_data_and_the_rest_later(tmp_path)
 
 def test_languages_helm_and_practice_have_archives_of_their_own(tmp_path):
     parts = {
-        "locales.zh": "locales/zh/results.po",
-        "helm": "helm/__init__.pyc",
+        "locales.zh": "base/locales/zh/results.po",
+        "helm": "programs/helm/__init__.pyc",
         "practice": "course/incidents/dns.yaml",
     }
     files = {f"{SITE}k8slab/{name}": b"" for name in ("__init__.pyc", *parts.values())}
-    tree.write(files, {"k8slab", "k8slab.helm"}, tmp_path)
+    tree.write(files, {"k8slab", "k8slab.programs.helm"}, tmp_path)
     with tarfile.open(tmp_path / "k8slab.bin") as archive:
         assert archive.getnames() == [f"{SITE}k8slab/__init__.pyc"]
     for title, name in parts.items():

@@ -8,7 +8,7 @@ from types import SimpleNamespace
 
 from k8slab import Lab
 from k8slab.course import observe
-from k8slab.network.plugins import plugin_manifest
+from k8slab.engine.network.plugins import plugin_manifest
 
 
 def for_lesson(name):
@@ -33,7 +33,7 @@ def names(lab, selector=""):
 
 def type_in_terminal(lab, commands):
     """Type a lesson's terminal commands, and expect no error."""
-    from k8slab.terminal.shell_session import ShellSession
+    from k8slab.notebook.terminal.shell_session import ShellSession
 
     session = ShellSession(lab)
     for line in commands.strip().splitlines():

@@ -6,7 +6,7 @@ import re
 import pytest
 
 from k8slab.course.lessons.short_tasks import with_answer
-from k8slab.terminal.shell_session import ShellSession
+from k8slab.notebook.terminal.shell_session import ShellSession
 from tests.notebooks.lessons import COURSE, NAMES, STAGES, contradicted, facts, load, source, tags, task_of
 from tests.notebooks.trial import Learner, type_lines
 from tests.tiers import thorough_except

@@ -11,7 +11,7 @@ from k8slab.course.lessons.action_counts import FIND_OUT, run_share
 from k8slab.course.lessons.questions import load_questions
 from k8slab.course.lessons.short_tasks import load_tasks, solved
 from k8slab.course.review.items import check_review
-from k8slab.hints.repeated_command import HINT
+from k8slab.explain.hints.repeated_command import HINT
 from k8slab.kernel.cells import is_manifest
 from tests.notebooks.forked_kernel import ForkedKernel
 from tests.notebooks.lessons import COURSE, NAMES, ROOT, STAGES, cells, contradicted, facts, load, source, tags, task_of

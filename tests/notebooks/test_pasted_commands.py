@@ -5,7 +5,7 @@ import re
 import pytest
 
 from k8slab.kernel.cells import speak_kubernetes
-from k8slab.terminal.shell_session import ShellSession
+from k8slab.notebook.terminal.shell_session import ShellSession
 from tests.notebooks.lessons import NAMES, cells, source, tags
 from tests.tiers import thorough_except
 

@@ -16,9 +16,9 @@ import yaml
 pytest.importorskip("httpx2")
 
 from k8slab import Lab
-from k8slab.lab.real_cluster import transport
-from k8slab.lab.real_cluster.inventory import RealClusterError
-from k8slab.lab.real_cluster.opening import connect
+from k8slab.notebook.lab.real_cluster import transport
+from k8slab.notebook.lab.real_cluster.inventory import RealClusterError
+from k8slab.notebook.lab.real_cluster.opening import connect
 from tests.real_cluster.control_plane import eventually
 
 VERSION = "client.authentication.k8s.io/v1"

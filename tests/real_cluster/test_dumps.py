@@ -8,7 +8,7 @@ import pytest
 import yaml
 
 from k8slab import Lab
-from k8slab.lab.real_cluster.inventory import RealClusterError
+from k8slab.notebook.lab.real_cluster.inventory import RealClusterError
 
 DISK = """
 apiVersion: storage.k8s.io/v1

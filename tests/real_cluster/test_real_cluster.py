@@ -12,8 +12,8 @@ import pytest
 from k8slab import Lab
 from k8slab.cli import main
 from k8slab.errors import K8sLabError
-from k8slab.lab.real_cluster import connection, mirror
-from k8slab.lab.real_cluster.inventory import RealClusterError
+from k8slab.notebook.lab.real_cluster import connection, mirror
+from k8slab.notebook.lab.real_cluster.inventory import RealClusterError
 from k8slab.widgets.inspection import Inspection
 from tests.real_cluster.control_plane import MISSING, ControlPlane, eventually
 from tests.real_cluster.shop import NODES, PASSWORD, open_shop

@@ -8,7 +8,7 @@ import sys
 from unittest.mock import patch
 
 from k8slab import Lab
-from k8slab.lab.stress import plan
+from k8slab.notebook.lab.stress import plan
 from tests.stress.built_in import SCENARIOS
 from tests.stress.controllers import BUGS, CORRECT, stress
 

@@ -1,9 +1,9 @@
 """Correct controllers with their scenarios, and a variant with each bug of `typical_bugs.yaml`."""
 
 from k8slab import Lab
-from k8slab.api.ownership import controller_of
-from k8slab.api.quantity import milli
 from k8slab.errors import AlreadyExists, ApiError, Conflict, NotFound, Timeout
+from k8slab.kube.api.ownership import controller_of
+from k8slab.kube.api.quantity import milli
 
 REPLICA_SET = """
 apiVersion: apps/v1

@@ -6,8 +6,8 @@ import time
 import pytest
 
 from k8slab import K8sLabError, Lab
-from k8slab.cluster.extensions import disturbances
-from k8slab.lab.stress import plan
+from k8slab.engine.cluster.extensions import disturbances
+from k8slab.notebook.lab.stress import plan
 from k8slab.widgets.diagram_modes import stopped
 from tests.stress.controllers import FirstChild, Mirrors, Scheduler, lab_with
 
@@ -197,7 +197,7 @@ def test_a_heartbeat_is_rest_but_a_busy_loop_on_a_lease_is_not(only, monkeypatch
         return interval
 
     only("crash", "lag")
-    for module in ("k8slab.cluster.extensions.disturbances", "k8slab.lab.stress.runner"):
+    for module in ("k8slab.engine.cluster.extensions.disturbances", "k8slab.notebook.lab.stress.runner"):
         monkeypatch.setattr(f"{module}.MAX_WRITES", 20)
     report = lab_of(renew).stress(site)
     assert report.passed == passes

@@ -6,7 +6,7 @@ import pytest
 import yaml
 
 from k8slab import Lab
-from k8slab.lab.stress import plan
+from k8slab.notebook.lab.stress import plan
 from tests.stress import built_in
 from tests.stress.controllers import BUGS, CachedReplicaSets, DeletedMirrors, Scheduler, stress
 

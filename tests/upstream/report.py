@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Container, Mapping
 from pathlib import Path
 
-from k8slab.api import yaml_reader
+from k8slab.kube.api import yaml_reader
 from tests.upstream.suite import PASSED
 
 EXPECTED_FAILURES = Path(__file__).with_name("expected_failures.yaml")

@@ -8,7 +8,7 @@ import signal
 import subprocess
 from pathlib import Path
 
-from k8slab.api import yaml_reader
+from k8slab.kube.api import yaml_reader
 from tests.loopback import require_loopback
 
 FOLDER = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "k8slab" / "upstream" / "1.20.2"

@@ -6,11 +6,11 @@ import threading
 from types import SimpleNamespace
 from typing import Any
 
-from k8slab.containers.images import ImageRegistry
-from k8slab.diagnosis.help_policy import HelpPolicy
-from k8slab.etcd.store import Store
-from k8slab.sim.causes import Trace
-from k8slab.sim.clock import Clock
+from k8slab.base.sim.causes import Trace
+from k8slab.base.sim.clock import Clock
+from k8slab.explain.diagnosis.help_policy import HelpPolicy
+from k8slab.kube.etcd.store import Store
+from k8slab.programs.containers.images import ImageRegistry
 
 
 class Cluster:

@@ -12,7 +12,7 @@ from k8slab import Lab
 from k8slab.course import Exam, Incident
 from k8slab.course.exams.panel import ExamPanel
 from k8slab.course.incidents.panel import IncidentPanel
-from k8slab.lab.recorder import recorder_of
+from k8slab.notebook.lab.recorder import recorder_of
 from k8slab.widgets.dock import Dock
 from k8slab.widgets.player import Player, player_of
 

@@ -5,14 +5,14 @@ from __future__ import annotations
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from k8slab.api import core_v1 as core
-from k8slab.api.meta_v1 import ObjectMeta
-from k8slab.sim.clock import SECOND
-from k8slab.views.board import board_model
-from k8slab.views.state import STATES
+from k8slab.base.sim.clock import SECOND
+from k8slab.explain.views.board import board_model
+from k8slab.explain.views.state import STATES
+from k8slab.kube.api import core_v1 as core
+from k8slab.kube.api.meta_v1 import ObjectMeta
 from k8slab.widgets.feed import Feed
 from k8slab.widgets.protocol import CONTROL_PLANE, CORDONED, MAX_EVENTS, POWERED_OFF, RECORD
-from tests.views.sample import guestbook, node, pod
+from tests.explain.views.sample import guestbook, node, pod
 from tests.widgets.decode import Replica
 from tests.widgets.sample import Cluster
 

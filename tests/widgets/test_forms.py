@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from k8slab import Lab
-from k8slab.lab import CommandError
+from k8slab.notebook.lab import CommandError
 
 
 @pytest.fixture

@@ -9,7 +9,7 @@ from weakref import ref
 
 import pytest
 
-from k8slab.sim.clock import SECOND
+from k8slab.base.sim.clock import SECOND
 from k8slab.widgets.player import MAX_SPEED, MAX_STEP, Player, player_of
 from tests.widgets.sample import Lab
 

@@ -7,8 +7,8 @@ import time
 import pytest
 
 from k8slab import Lab
-from k8slab.lab.scenario import Performance, read
-from k8slab.lab.scenario.script import ScenarioError
+from k8slab.notebook.lab.scenario import Performance, read
+from k8slab.notebook.lab.scenario.script import ScenarioError
 from k8slab.widgets import present
 
 SCENARIO = """

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from k8slab import Lab
-from k8slab.sim.clock import SECOND
+from k8slab.base.sim.clock import SECOND
 from k8slab.widgets import progress
 
 

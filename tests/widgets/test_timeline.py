@@ -3,11 +3,11 @@
 import pytest
 
 from k8slab import K8sLabError, Lab
-from k8slab.cluster.faults.injection import VERBS
-from k8slab.i18n import using
-from k8slab.sim.clock import SECOND
-from k8slab.views.charts.marks import marks_of
-from k8slab.views.timeline_labels import fault_label
+from k8slab.base.i18n import using
+from k8slab.base.sim.clock import SECOND
+from k8slab.engine.cluster.faults.injection import VERBS
+from k8slab.explain.views.charts.marks import marks_of
+from k8slab.explain.views.timeline_labels import fault_label
 from k8slab.widgets.feed import Feed
 from k8slab.widgets.marks import Marks
 from k8slab.widgets.protocol import POWERED_OFF

@@ -13,7 +13,7 @@ from k8slab import Lab as RealLab
 from k8slab.errors import K8sLabError
 from k8slab.widgets import ClusterView
 from k8slab.widgets.frontend_bundles import module_message, module_text, style_text
-from tests.views.sample import guestbook, pod
+from tests.explain.views.sample import guestbook, pod
 from tests.widgets.decode import Replica
 from tests.widgets.sample import Lab
 

@@ -7,7 +7,7 @@ from types import SimpleNamespace
 import pytest
 
 from k8slab import Lab
-from k8slab.lab.scenario import Performance, read
+from k8slab.notebook.lab.scenario import Performance, read
 from k8slab.widgets import present
 from k8slab.widgets.player import player_of
 

@@ -72,8 +72,8 @@ def files():
 def serve():
     """Serve a cluster, import it through its kubeconfig, which has embedded certificates, and press Ctrl-C."""
     from k8slab import Lab
-    from k8slab.cluster.cluster import Cluster
-    from k8slab.serve import command
+    from k8slab.engine.cluster.cluster import Cluster
+    from k8slab.engine.serve import command
 
     def connect():
         try:
@@ -86,7 +86,7 @@ def serve():
             signal.raise_signal(signal.SIGINT)
 
     def second_server():
-        from k8slab.serve.server import ServeError, Server
+        from k8slab.engine.serve.server import ServeError, Server
 
         try:
             Server(Cluster(workers=1), port=port).stop()

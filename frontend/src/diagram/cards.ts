@@ -8,7 +8,7 @@ const GUTTER = 22;
 const TRACK = 11;
 const MAX_TRACKS = 77;
 const TYPICAL_GUTTER = 44;
-/** The state code of a running and ready Pod (`RUNNING` in `k8slab/views/state.py`). */
+/** The state code of a running and ready Pod (`RUNNING` in `k8slab/explain/views/state.py`). */
 const READY = 3;
 
 export interface Placed {

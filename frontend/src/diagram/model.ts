@@ -1,4 +1,4 @@
-// The messages that describe a diagram. `k8slab/views/diagram/model.py` documents the fields.
+// The messages that describe a diagram. `k8slab/explain/views/diagram/model.py` documents the fields.
 
 export interface Box {
   name: string;

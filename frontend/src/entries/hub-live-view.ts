@@ -1,4 +1,4 @@
-// Updates the hub's live view in place (`k8slab/hub/templates/live.html`), so that its controls keep the focus.
+// Updates the hub's live view in place (`k8slab/classroom/hub/templates/live.html`), so that its controls keep the focus.
 
 const TIMEOUT_MILLISECONDS = 10_000;
 

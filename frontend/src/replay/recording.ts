@@ -1,4 +1,4 @@
-// The data of a replay, as `k8slab/export/recording.py` writes it. Times are in microseconds.
+// The data of a replay, as `k8slab/notebook/export/recording.py` writes it. Times are in microseconds.
 
 import type { Mark } from "../board/timeline-slider";
 import type { Page } from "../presenter/content";
@@ -9,7 +9,7 @@ export type Message = { k: string } & Record<string, unknown>;
 /** A line of an object's summary. */
 type Row = [label: string, text: string];
 
-/** An object's summary, as `object_card` in `k8slab/views/object.py` makes it. */
+/** An object's summary, as `object_card` in `k8slab/explain/views/object.py` makes it. */
 export interface Card {
   rows: Row[];
   conditions: [type: string, status: string][];

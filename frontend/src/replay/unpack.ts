@@ -1,4 +1,4 @@
-// Reading of the compressed data in a replay's page. `k8slab/export/page.py` writes it.
+// Reading of the compressed data in a replay's page. `k8slab/notebook/export/page.py` writes it.
 
 export function bytesOf(base64: string): Uint8Array<ArrayBuffer> {
   const text = atob(base64);

@@ -1,4 +1,4 @@
-// **Add files** copies a folder or some files into the terminal. `k8slab/sandbox/added_files.py` has the rules.
+// **Add files** copies a folder or some files into the terminal. `k8slab/notebook/sandbox/added_files.py` has the rules.
 
 import { _ } from "../i18n";
 import type { KernelClient } from "../site/kernel-client";

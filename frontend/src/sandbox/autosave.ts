@@ -3,7 +3,7 @@
 /** If only the clock runs, the sandbox is saved at this interval. */
 const CLOCK_MILLISECONDS = 5000;
 
-/** The result of `Sandbox.status` in `k8slab/sandbox/session.py`, and the editor's text. */
+/** The result of `Sandbox.status` in `k8slab/notebook/sandbox/session.py`, and the editor's text. */
 export interface Status {
   models: Record<string, string>;
   version: string;

@@ -7,7 +7,7 @@ export type Choices = Record<"clusters" | "applications", Record<string, string>
 export type FaultMenu = { name: string; title: string; targets: string[] }[];
 export type Shared = { link: string; file: string; secrets: string[]; isTooLarge: boolean };
 
-/** The kernel has the same limit (`k8slab/sandbox/limits.py`). */
+/** The kernel has the same limit (`k8slab/notebook/sandbox/limits.py`). */
 const MAX_QUESTION = 500;
 const REPLAY_FILE = "replay.html";
 

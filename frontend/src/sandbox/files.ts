@@ -1,4 +1,4 @@
-// The sandbox's files. In JupyterLab the kernel keeps them (`k8slab/sandbox/folder.py`), and in the site the browser.
+// The sandbox's files. In JupyterLab the kernel keeps them (`k8slab/notebook/sandbox/folder.py`), and in the site the browser.
 
 export const FILE = "sandbox.k8slab";
 /** The sandbox from before the last reset. */

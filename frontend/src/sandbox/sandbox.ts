@@ -1,4 +1,4 @@
-// The sandbox of JupyterLab and of the site. Its Python side is `k8slab/sandbox/session.py`.
+// The sandbox of JupyterLab and of the site. Its Python side is `k8slab/notebook/sandbox/session.py`.
 //
 // It shows the learner's own cluster, which only the tab with the lock saves, or a shared one, which is never saved.
 
@@ -15,7 +15,7 @@ import { Panes } from "./panes";
 
 const POLL_MILLISECONDS = 250;
 const MAX_BACKOFF_MILLISECONDS = 1500;
-/** The kernel gives up a replay sooner (`k8slab/sandbox/limits.py`), unless it is stuck within one step. */
+/** The kernel gives up a replay sooner (`k8slab/notebook/sandbox/limits.py`), unless it is stuck within one step. */
 const OPEN_SECONDS = { shared: 45, own: 180 };
 const MAX_FILE_MEGABYTES = 50;
 

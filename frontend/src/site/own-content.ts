@@ -1,4 +1,4 @@
-// An author's own scenario or saved lab in an embedded cluster. Its Python side is `k8slab/sandbox/embedding.py`.
+// An author's own scenario or saved lab in an embedded cluster. Its Python side is `k8slab/notebook/sandbox/embedding.py`.
 
 import type { Kernel } from "./kernel";
 

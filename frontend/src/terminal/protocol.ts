@@ -1,6 +1,6 @@
 // The messages between the terminal widget and `k8slab/widgets/shell.py`.
 
-/** What the shell expects next. `k8slab/terminal/shell_session.py` describes each mode. */
+/** What the shell expects next. `k8slab/notebook/terminal/shell_session.py` describes each mode. */
 export type Mode = "line" | "busy" | "keys" | "edit" | "closed";
 
 export interface EditRequest {

@@ -9,16 +9,16 @@ import re
 import textwrap
 from dataclasses import dataclass
 
+from k8slab.base.i18n import _
+from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.duration import parse_duration
 from k8slab.course.alerts.metrics import ANSWERED, FAILED, INTERVAL, REQUESTS, STEP, WINDOW
 from k8slab.course.alerts.replays import LENGTH, REPLAYS, recorded
 from k8slab.course.alerts.signals import SIGNALS
 from k8slab.errors import CommandError
-from k8slab.i18n import _
-from k8slab.sim.clock import SECOND
-from k8slab.sim.duration import parse_duration
-from k8slab.views.alerts import FIRING, INACTIVE, PENDING, Evaluation, Outcome, alerts_html, alerts_text
-from k8slab.views.display import Display
-from k8slab.views.frame import esc
+from k8slab.explain.views.alerts import FIRING, INACTIVE, PENDING, Evaluation, Outcome, alerts_html, alerts_text
+from k8slab.explain.views.display import Display
+from k8slab.explain.views.frame import esc
 
 #: The durations that both Prometheus and the lab accept.
 _DURATION = re.compile(r"(?=.)([0-9]{1,5}h)?([0-9]{1,5}m)?([0-9]{1,5}s)?")

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections import defaultdict
 from typing import Any
 
-from k8slab.api import quantity
-from k8slab.sim.clock import SECOND
+from k8slab.base.sim.clock import SECOND
+from k8slab.kube.api import quantity
 
 INTERVAL, WINDOW = 15, 60
 """The seconds between scrapes and between evaluations of a rule, and the seconds over which a rate is taken."""

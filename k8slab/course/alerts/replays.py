@@ -5,12 +5,12 @@ from __future__ import annotations
 from functools import cache
 from typing import NamedTuple
 
+from k8slab.base.i18n import N_
 from k8slab.course.alerts.metrics import Metrics, Scraper
 from k8slab.errors import CommandError
-from k8slab.i18n import N_
-from k8slab.lab import Lab
-from k8slab.lab.scenario.lines import run_line
-from k8slab.runtime.program import Program
+from k8slab.notebook.lab import Lab
+from k8slab.notebook.lab.scenario.lines import run_line
+from k8slab.programs.runtime.program import Program
 
 LENGTH = 180
 """The seconds for which an event is followed."""

@@ -6,6 +6,7 @@ from collections.abc import Callable
 from statistics import fmean
 from typing import NamedTuple
 
+from k8slab.base.i18n import N_
 from k8slab.course.alerts.metrics import (
     CPU,
     FAILED,
@@ -18,7 +19,6 @@ from k8slab.course.alerts.metrics import (
     Metrics,
     increase,
 )
-from k8slab.i18n import N_
 
 
 class Signal(NamedTuple):

@@ -10,13 +10,13 @@ from ipaddress import ip_address, ip_network
 from itertools import islice, product
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from k8slab.api.core_v1 import Namespace, Pod, PodSpec, PodStatus
-from k8slab.api.meta_v1 import ObjectMeta
-from k8slab.api.podphase import is_terminal
+from k8slab.kube.api.core_v1 import Namespace, Pod, PodSpec, PodStatus
+from k8slab.kube.api.meta_v1 import ObjectMeta
+from k8slab.kube.api.podphase import is_terminal
 
 if TYPE_CHECKING:
-    from k8slab.lab import Lab
-    from k8slab.network.view import View
+    from k8slab.engine.network.view import View
+    from k8slab.notebook.lab import Lab
 
 #: Verbs that only RBAC knows, by API group and resource. Discovery does not list them.
 _SPECIAL_VERBS = {
@@ -61,10 +61,10 @@ def permissions(lab: Lab, user: str, groups: Iterable[str] = ()) -> list[Permiss
     ``system:serviceaccount:NAMESPACE:NAME``; its groups are added.
     """
     # These are imported late, because the grader loads checks without the API server.
-    from k8slab.analysis.behaviour.rbac import USER, Subject, requests_of
-    from k8slab.api.rbac_v1 import PolicyRule
-    from k8slab.apiserver.authorization import Attributes
-    from k8slab.apiserver.rbac.rules import allows
+    from k8slab.explain.analysis.behaviour.rbac import USER, Subject, requests_of
+    from k8slab.kube.api.rbac_v1 import PolicyRule
+    from k8slab.kube.apiserver.authorization import Attributes
+    from k8slab.kube.apiserver.rbac.rules import allows
 
     identity = Subject.of(USER, user).user(tuple(groups))
     operations = [
@@ -227,7 +227,7 @@ class _ViewWithNewNamespaces:
 
 def _matrix(lab: Lab, pod: Any, direction: str, future: bool, both_ends: bool) -> Iterator[tuple[Connection, bool]]:
     """Yield each connection of a Pod, and whether it is allowed. Without `both_ends`, only an isolated Pod has any."""
-    from k8slab.network.policy import EGRESS, INGRESS, Party, verdict
+    from k8slab.engine.network.policy import EGRESS, INGRESS, Party, verdict
 
     if direction not in (EGRESS, INGRESS):
         raise ValueError(f"direction must be {EGRESS!r} or {INGRESS!r}, not {direction!r}")

@@ -10,11 +10,11 @@ from collections.abc import Iterator
 from itertools import islice, product
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from k8slab.api.codec import to_dict
 from k8slab.course.checks.check import Case
+from k8slab.kube.api.codec import to_dict
 
 if TYPE_CHECKING:
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
 Manifest = dict[str, Any]
 

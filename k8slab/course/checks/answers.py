@@ -11,11 +11,11 @@ from collections.abc import Collection, Iterable, Mapping, MutableMapping, Seque
 from contextlib import suppress
 from typing import Any, NamedTuple
 
-from k8slab.api import codec, documents
 from k8slab.course.checks.desired_state import Declared, Key, Start, YamlCell, declared_on
 from k8slab.course.checks.earlier_attempts import left_out
-from k8slab.hints.manifest import field as field
-from k8slab.hints.manifest import objects_in as objects_in
+from k8slab.explain.hints.manifest import field as field
+from k8slab.explain.hints.manifest import objects_in as objects_in
+from k8slab.kube.api import codec, documents
 
 #: The name under which a notebook's namespace holds its ``YamlCells``.
 VARIABLE = "_k8slab_yaml_cells"
@@ -105,7 +105,7 @@ def pin(namespace: MutableMapping[str, Any], name: str, has_passed: bool) -> Non
 
 def _built(namespace: Mapping[str, Any], name: str, cells: YamlCells, until_cell: bool = False) -> Answer:
     """Return what the learner has built on the notebook's lab."""
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
     exercise, lab, latest = opened(namespace), namespace.get("lab"), cells.latest
     if exercise is not None and not exercise.is_graded:

@@ -12,21 +12,21 @@ import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, TypeVar, cast
 
+from k8slab.base.i18n import ENGLISH, using
+from k8slab.base.sim.gc_tuning import seldom
+from k8slab.base.sim.journal import Journal
 from k8slab.course.checks.answers import is_blank, is_manifest_name
 from k8slab.course.checks.prepared import FOREIGN, diagnosis_is_hint, prepare, since
 from k8slab.course.checks.shortcuts import replay_prepared, without_shortcuts
 from k8slab.errors import K8sLabError
-from k8slab.hints.manifest import for_rejection
-from k8slab.hints.state import WORKLOADS, for_cluster, for_finding
-from k8slab.i18n import ENGLISH, using
-from k8slab.sim.gc_tuning import seldom
-from k8slab.sim.journal import Journal
+from k8slab.explain.hints.manifest import for_rejection
+from k8slab.explain.hints.state import WORKLOADS, for_cluster, for_finding
 
 if TYPE_CHECKING:
-    from k8slab.chaos.measurement import Outcome
-    from k8slab.chaos.suite import Suite
-    from k8slab.lab import Lab
-    from k8slab.lab.chaos_report import ChaosReport
+    from k8slab.explain.chaos.measurement import Outcome
+    from k8slab.explain.chaos.suite import Suite
+    from k8slab.notebook.lab import Lab
+    from k8slab.notebook.lab.chaos_report import ChaosReport
 
 Value = TypeVar("Value")
 
@@ -170,7 +170,7 @@ class Case:
         Args:
             **setup: The arguments of ``Lab``. The seed defaults to that of the case.
         """
-        from k8slab.lab import Lab
+        from k8slab.notebook.lab import Lab
 
         setup.setdefault("seed", self.seed)
         lab = Lab(**setup)
@@ -213,8 +213,8 @@ class Case:
         Raises:
             Failed: An experiment failed or could not be run, or the application does not work to begin with.
         """
-        from k8slab.chaos.options import parse_options
-        from k8slab.lab.chaos_report import ChaosReport, prepared
+        from k8slab.explain.chaos.options import parse_options
+        from k8slab.notebook.lab.chaos_report import ChaosReport, prepared
 
         options.pop("fixes", None)
         with lab.lock:
@@ -223,8 +223,8 @@ class Case:
 
     def _expect_passed(self, lab: Lab, suite: Suite, experiments: Iterable[str]) -> list[Outcome]:
         """Run experiments on the application of a lab, and fail at the first run that does not pass."""
-        from k8slab.chaos.suite import execute
-        from k8slab.lab.chaos_report import ChaosReport
+        from k8slab.explain.chaos.suite import execute
+        from k8slab.notebook.lab.chaos_report import ChaosReport
 
         if suite.app.obstacle:
             self.labs.append(lab)
@@ -246,7 +246,7 @@ class Case:
         extensions = self._done_on.cluster.extensions if self._done_on is not None else None
         if extensions is None or not extensions.brought:
             raise Failed(NO_CODE)
-        from k8slab.cluster.extensions.components import CONTROLLER, PLUGIN
+        from k8slab.engine.cluster.extensions.components import CONTROLLER, PLUGIN
 
         controllers = extensions.controllers()
         # Only the latest code of each name is started, because replaced code would report its errors again.
@@ -290,7 +290,7 @@ class Case:
         Raises:
             K8sLabError: The manifest is missing or was rejected. This fails the check, with a hint if there is one.
         """
-        from k8slab.lab.naming import CommandError
+        from k8slab.notebook.lab.naming import CommandError
 
         manifest = self.manifest(name)
         try:
@@ -343,8 +343,8 @@ class Case:
         elif self.journal is None:
             raise Failed("nothing was done on a lab called `lab`")
         else:
-            from k8slab.cluster.cluster import replay
-            from k8slab.lab import Lab
+            from k8slab.engine.cluster.cluster import replay
+            from k8slab.notebook.lab import Lab
 
             lab = Lab._of(replay(self.journal))
         self.labs.append(lab)

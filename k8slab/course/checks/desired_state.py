@@ -11,21 +11,21 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from k8slab.api import codec
-from k8slab.api.request import JSON_PATCH, MERGE_PATCH
+from k8slab.base.lazy import lazy_imports
 from k8slab.errors import K8sLabError
-from k8slab.hints.manifest import field, objects_in
-from k8slab.lazy import lazy_imports
+from k8slab.explain.hints.manifest import field, objects_in
+from k8slab.kube.api import codec
+from k8slab.kube.api.request import JSON_PATCH, MERGE_PATCH
 
 # The grader's supervisor imports this module, but derives no answers.
 with lazy_imports(globals()):
-    from k8slab.kubectl.lastapplied import last_applied
-    from k8slab.rules.patch import json_patch, merge_patch, merge_three_way, strategic_merge, three_way
+    from k8slab.kube.rules.patch import json_patch, merge_patch, merge_three_way, strategic_merge, three_way
+    from k8slab.programs.kubectl.lastapplied import last_applied
 
 if TYPE_CHECKING:
-    from k8slab.api.scheme import Resource
-    from k8slab.lab import Lab
-    from k8slab.sim.journal import Entry
+    from k8slab.base.sim.journal import Entry
+    from k8slab.kube.api.scheme import Resource
+    from k8slab.notebook.lab import Lab
 
 Object = dict[str, Any]
 #: These kinds describe one cluster, so they cannot be applied to another.
@@ -184,8 +184,8 @@ class _State:
 
     def _generated_name(self, entry: Entry, key: Key, prefix: str) -> str:
         """Return the name that the API server generated for a request, which only the history has."""
-        from k8slab.apiserver.registry.endpoint import storage_prefix
-        from k8slab.apiserver.verbs.create import GENERATED_BASE
+        from k8slab.kube.apiserver.registry.endpoint import storage_prefix
+        from k8slab.kube.apiserver.verbs.create import GENERATED_BASE
 
         folder = storage_prefix(self._scheme.resource(key.kind)) + (f"{key.namespace}/" if key.namespace else "")
         for write in self._cluster.trace.writes.values():

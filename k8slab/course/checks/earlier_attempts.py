@@ -8,7 +8,7 @@ from itertools import combinations
 from typing import Any
 
 from k8slab.course.checks.desired_state import Declared
-from k8slab.hints.manifest import field
+from k8slab.explain.hints.manifest import field
 
 
 def left_out(objects: Sequence[Declared], checks: str) -> list[Declared]:

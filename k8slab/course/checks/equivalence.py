@@ -6,8 +6,8 @@ from collections.abc import Iterable
 from ipaddress import IPv4Network, collapse_addresses, ip_network
 from itertools import product
 
-from k8slab.api.cron import Schedule
-from k8slab.containers.images.reference import InvalidReference, image_id, parse_reference
+from k8slab.kube.api.cron import Schedule
+from k8slab.programs.containers.images.reference import InvalidReference, image_id, parse_reference
 
 
 def is_image(found: str, wanted: str, any_tag: bool = False) -> bool:

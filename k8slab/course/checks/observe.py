@@ -23,9 +23,6 @@ from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any
 
-from k8slab.analysis.behaviour import requests
-from k8slab.api.podphase import is_terminal
-from k8slab.api.resources import amounts, pod_requests
 from k8slab.course.checks.access import Connection as Connection
 from k8slab.course.checks.access import Permission as Permission
 from k8slab.course.checks.access import after_update as after_update
@@ -46,12 +43,15 @@ from k8slab.course.checks.equivalence import runs_all_year as runs_all_year
 from k8slab.course.checks.equivalence import same_schedule as same_schedule
 from k8slab.course.checks.time_limits import expect_restart_after_hang as expect_restart_after_hang
 from k8slab.course.checks.time_limits import longest_delay as longest_delay
-from k8slab.network import hops
-from k8slab.views.state import is_ready as is_ready
+from k8slab.engine.network import hops
+from k8slab.explain.analysis.behaviour import requests
+from k8slab.explain.views.state import is_ready as is_ready
+from k8slab.kube.api.podphase import is_terminal
+from k8slab.kube.api.resources import amounts, pod_requests
 
 if TYPE_CHECKING:
-    from k8slab.api.core_v1 import Pod
-    from k8slab.lab import Lab
+    from k8slab.kube.api.core_v1 import Pod
+    from k8slab.notebook.lab import Lab
 
 #: A browser does not show tags or the page's head.
 _TAG = re.compile(r"<head>.*?</head>|<[^>]*>", re.DOTALL)

@@ -9,13 +9,13 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from k8slab import textfile
-from k8slab.cluster.cache import booted
+from k8slab.base import textfile
+from k8slab.base.sim.journal import Entry, Journal
+from k8slab.engine.cluster.cache import booted
 from k8slab.errors import K8sLabError
-from k8slab.sim.journal import Entry, Journal
 
 if TYPE_CHECKING:
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
 FOREIGN = (
     "`lab` is not the lab that this exercise prepares, and only work on that lab counts: start with "

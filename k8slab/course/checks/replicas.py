@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from k8slab.course.checks import observe
 
 if TYPE_CHECKING:
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
 
 def application_pods(lab: Lab, image: str, namespace: str = "default", selector: str = "") -> list[Any]:

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from k8slab.course.checks.access import Permission, permissions
 
 if TYPE_CHECKING:
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
 _REFERENCE = "k8slab-reference"
 

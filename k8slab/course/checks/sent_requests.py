@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Sequence
 from typing import Any
 
-from k8slab.api.request import ListBody, Request, Response
-from k8slab.cluster.gate import READ_VERBS
-from k8slab.network.request_trace import PORTS, Journey, parse
-from k8slab.runtime import queries
-from k8slab.runtime.exchange import NO_ANSWER, NO_NAME, REFUSED
-from k8slab.sim.request_log import Entry
+from k8slab.base.sim.request_log import Entry
+from k8slab.engine.cluster.gate import READ_VERBS
+from k8slab.engine.network.request_trace import PORTS, Journey, parse
+from k8slab.kube.api.request import ListBody, Request, Response
+from k8slab.programs.runtime import queries
+from k8slab.programs.runtime.exchange import NO_ANSWER, NO_NAME, REFUSED
 
 _FAILURES = {NO_ANSWER: "timeout", NO_NAME: "unresolved", REFUSED: "refused"}
 

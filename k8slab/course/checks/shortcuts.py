@@ -11,13 +11,13 @@ from __future__ import annotations
 import contextlib
 from typing import TYPE_CHECKING
 
+from k8slab.base.sim.journal import Entry, Journal
 from k8slab.course.checks.prepared import new_inputs, prepare, since
 from k8slab.errors import K8sLabError
-from k8slab.sim.journal import Entry, Journal
 
 if TYPE_CHECKING:
     from k8slab.course.checks.check import Case
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
 #: The journal entry that the live view's Start button writes before restoring a static Pod.
 START_BUTTON = {"button": "Start"}
@@ -75,7 +75,7 @@ def without_shortcuts(scenario: str, journal: Journal) -> tuple[Journal, str]:
 
 def replay_prepared(scenario: str, journal: Journal) -> Lab:
     """Replay a journal from ``without_shortcuts`` on a new prepared lab, for the public checks."""
-    from k8slab.cluster.cluster import enter_recorded
+    from k8slab.engine.cluster.cluster import enter_recorded
 
     lab = prepare(scenario, journal.entries[0].data["seed"])
     for entry in new_inputs(since(scenario, journal) or []):

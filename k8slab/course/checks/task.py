@@ -18,13 +18,13 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING, Any, NamedTuple
 
+from k8slab.base.sim.journal import Journal
 from k8slab.course.checks.check import Check, Verdict, run_checks
 from k8slab.course.checks.prepared import prepare
 from k8slab.errors import K8sLabError
-from k8slab.sim.journal import Journal
 
 if TYPE_CHECKING:
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
 #: The lab time in seconds that one line of a solution may take.
 MAX_WAIT = 900
@@ -81,7 +81,7 @@ def type_lines(lab: Lab, lines: str) -> str:
     Raises:
         K8sLabError: A line does not end, or opens an editor or a pager.
     """
-    from k8slab.terminal.shell_session import ShellSession
+    from k8slab.notebook.terminal.shell_session import ShellSession
 
     session = ShellSession(lab, is_helpful=False)
     update, transcript = session.poll(), ""

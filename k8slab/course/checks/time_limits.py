@@ -13,7 +13,7 @@ from k8slab.course.checks.check import Case
 from k8slab.course.checks.equivalence import is_image
 
 if TYPE_CHECKING:
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
 #: The seconds in which a hung container must be restarted: a minute, and the time that it takes to stop.
 _RESTART_LIMIT = 63

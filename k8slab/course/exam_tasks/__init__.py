@@ -16,12 +16,12 @@ from functools import cache
 from typing import Any
 from urllib.parse import urljoin
 
-from k8slab import package_data
-from k8slab.api import yaml_reader
+from k8slab.base import package_data
+from k8slab.base.sim.seed import Streams
 from k8slab.course.checks.check import Check, checks_of
 from k8slab.course.checks.prepared import with_values
 from k8slab.course.checks.task import Task, filled
-from k8slab.sim.seed import Streams
+from k8slab.kube.api import yaml_reader
 
 DOCS = "https://kubernetes.io/docs/"
 

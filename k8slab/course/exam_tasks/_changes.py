@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from k8slab.api.codec import to_dict
+from k8slab.kube.api.codec import to_dict
 
 if TYPE_CHECKING:
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
 #: The kinds that cluster components write automatically.
 _MAINTAINED = ("Event", "Lease", "Endpoints", "EndpointSlice", "IPAddress", "CertificateSigningRequest")

@@ -9,7 +9,7 @@ from k8slab.course.checks.task import filled
 from k8slab.errors import K8sLabError
 
 if TYPE_CHECKING:
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
 #: The values of one variant.
 Own = dict[str, Any]
@@ -39,7 +39,7 @@ class Setup:
     """
 
     def __init__(self, seed: int, own: Own, workers: int = 1, **options: Any) -> None:
-        from k8slab.lab import Lab
+        from k8slab.notebook.lab import Lab
 
         self.lab = Lab(workers=workers, seed=seed, **options)
         self.own = own

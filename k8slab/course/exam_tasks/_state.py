@@ -8,18 +8,18 @@ from collections.abc import Callable, Iterable, Sequence
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
-from k8slab.api import yaml_reader
-from k8slab.api.resources import amounts
 from k8slab.course.checks import observe
 from k8slab.course.checks.task import filled
 from k8slab.course.exam_tasks._changes import Key, changes
 from k8slab.course.exam_tasks._setup import BUSYBOX, CONTROL_PLANE
-from k8slab.runtime.numbers_text import valid_utf8
+from k8slab.kube.api import yaml_reader
+from k8slab.kube.api.resources import amounts
+from k8slab.programs.runtime.numbers_text import valid_utf8
 
 if TYPE_CHECKING:
     from k8slab.course.checks.check import Case
-    from k8slab.kubectl.output import Output
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
+    from k8slab.programs.kubectl.output import Output
 
 #: A wait in seconds that exceeds the longest restart backoff, which a correct fix may have to wait for.
 BACKOFF = 330

@@ -5,7 +5,7 @@ from random import Random
 from k8slab.course.checks.check import Case, check
 from k8slab.course.exam_tasks._setup import Own, Setup, values
 from k8slab.course.exam_tasks._state import State, field
-from k8slab.lab import Lab
+from k8slab.notebook.lab import Lab
 
 TITLE = "A node for one team"
 DOMAINS = {"cka": "workloads"}

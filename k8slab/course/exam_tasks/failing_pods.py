@@ -3,13 +3,13 @@
 import re
 from random import Random
 
-from k8slab.api.resources import amounts
 from k8slab.course.checks import observe
 from k8slab.course.checks.check import Case, check
 from k8slab.course.exam_tasks._setup import Own, Setup, values
 from k8slab.course.exam_tasks._state import State, field
-from k8slab.lab import Lab
-from k8slab.runtime.program import Program
+from k8slab.kube.api.resources import amounts
+from k8slab.notebook.lab import Lab
+from k8slab.programs.runtime.program import Program
 
 TITLE = "Pods that do not start"
 DOMAINS = {"cka": "troubleshooting", "ckad": "observability"}

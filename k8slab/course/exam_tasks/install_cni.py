@@ -5,8 +5,8 @@ from random import Random
 from k8slab.course.checks.check import Case, check
 from k8slab.course.exam_tasks._setup import CONTROL_PLANE, Own, Setup, values
 from k8slab.course.exam_tasks._state import State
-from k8slab.lab import Lab
-from k8slab.network.plugins import plugin_manifest
+from k8slab.engine.network.plugins import plugin_manifest
+from k8slab.notebook.lab import Lab
 
 TITLE = "A cluster without a Pod network"
 DOMAINS = {"cka": "architecture"}

@@ -2,12 +2,12 @@
 
 from random import Random
 
-from k8slab.api.balancing import source_ranges
 from k8slab.course.checks.check import Case, check
 from k8slab.course.checks.equivalence import merged_ranges
 from k8slab.course.exam_tasks._setup import ECHO, Own, Setup, echo, values
 from k8slab.course.exam_tasks._state import State
-from k8slab.lab import Lab
+from k8slab.kube.api.balancing import source_ranges
+from k8slab.notebook.lab import Lab
 
 TITLE = "Publish through the cloud"
 DOMAINS = {"cka": "networking"}

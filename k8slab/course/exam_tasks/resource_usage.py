@@ -5,8 +5,8 @@ from random import Random
 from k8slab.course.checks.check import Case, check
 from k8slab.course.exam_tasks._setup import Own, Setup, values
 from k8slab.course.exam_tasks._state import State
-from k8slab.lab import Lab
-from k8slab.runtime.program import Program
+from k8slab.notebook.lab import Lab
+from k8slab.programs.runtime.program import Program
 
 TITLE = "Find the heaviest Pods"
 DOMAINS = {"cka": "troubleshooting", "ckad": "observability"}

@@ -6,7 +6,7 @@ from k8slab.course.checks import observe
 from k8slab.course.checks.check import Case, check
 from k8slab.course.exam_tasks._setup import Own, Setup, values
 from k8slab.course.exam_tasks._state import State
-from k8slab.lab import Lab
+from k8slab.notebook.lab import Lab
 
 TITLE = "Permissions for a pipeline"
 DOMAINS = {"cka": "architecture", "ckad": "configuration"}

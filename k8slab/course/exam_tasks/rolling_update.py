@@ -7,7 +7,7 @@ from typing import Any
 from k8slab.course.checks.check import Case, check
 from k8slab.course.exam_tasks._setup import NGINX, Own, Setup, values
 from k8slab.course.exam_tasks._state import State, field
-from k8slab.lab import Lab
+from k8slab.notebook.lab import Lab
 
 TITLE = "Update without losing capacity"
 DOMAINS = {"cka": "workloads", "ckad": "deployment"}

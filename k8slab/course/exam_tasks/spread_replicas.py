@@ -2,12 +2,12 @@
 
 from random import Random
 
-from k8slab.api.selector import from_label_selector
 from k8slab.course.checks import observe
 from k8slab.course.checks.check import Case, check
 from k8slab.course.exam_tasks._setup import Own, Setup, values
 from k8slab.course.exam_tasks._state import State
-from k8slab.lab import Lab
+from k8slab.kube.api.selector import from_label_selector
+from k8slab.notebook.lab import Lab
 
 TITLE = "Survive the loss of a node"
 DOMAINS = {"cka": "workloads"}

@@ -2,11 +2,11 @@
 
 from random import Random
 
+from k8slab.base.kubernetes_version import PATCH, RELEASE
 from k8slab.course.checks.check import Case, check
 from k8slab.course.exam_tasks._setup import CONTROL_PLANE, Own, Setup, values
 from k8slab.course.exam_tasks._state import State
-from k8slab.kubernetes_version import PATCH, RELEASE
-from k8slab.lab import Lab
+from k8slab.notebook.lab import Lab
 
 TITLE = "Upgrade the control plane"
 DOMAINS = {"cka": "architecture"}

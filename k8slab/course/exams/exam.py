@@ -10,6 +10,9 @@ from typing import TYPE_CHECKING
 
 import msgspec
 
+from k8slab.base.i18n import N_, _
+from k8slab.base.kubernetes_version import GIT_VERSION
+from k8slab.base.sim.journal import Journal
 from k8slab.course.checks.prepared import since
 from k8slab.course.checks.shortcuts import replay_prepared
 from k8slab.course.exam_tasks import templates
@@ -19,13 +22,10 @@ from k8slab.course.exams.result import ExamResult, outcomes_of, share_of
 from k8slab.course.lessons.assessment import parse
 from k8slab.course.records.practice_history import priorities, records_here
 from k8slab.course.records.results import Records
-from k8slab.i18n import N_, _
-from k8slab.kubernetes_version import GIT_VERSION
-from k8slab.runtime.crash import mistake
-from k8slab.sim.journal import Journal
+from k8slab.programs.runtime.crash import mistake
 
 if TYPE_CHECKING:
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
 NOT_CHECKED = N_("k8slab could not check this cluster ({error}). This is a bug in k8slab; please report it.")
 

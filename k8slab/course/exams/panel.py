@@ -6,15 +6,15 @@ import math
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
+from k8slab.base.i18n import N_, _, translate
 from k8slab.course.exams.exam import Exam
 from k8slab.course.exams.paper import DOMAINS, PASS_PERCENT, ExamTask
 from k8slab.course.exams.result import DISCLAIMER, ExamResult, clock, outcomes_html, solution_markdown
 from k8slab.course.lessons.task_pane import back_to_track, button
-from k8slab.i18n import N_, _, translate
 from k8slab.widgets.practice import Block, Page, StoredCell
 
 if TYPE_CHECKING:
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
 ENDED = N_("# The exam has ended\n\nDownload this notebook and hand it in. Your instructor gives you the result.")
 

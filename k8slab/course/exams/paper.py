@@ -6,12 +6,12 @@ from collections import Counter
 from collections.abc import Mapping
 from typing import NamedTuple
 
+from k8slab.base.i18n import N_, _
+from k8slab.base.sim.seed import Streams
 from k8slab.course.checks.task import Task
 from k8slab.course.exam_tasks import Template, templates
 from k8slab.course.lessons.assessment import Assessment
 from k8slab.errors import K8sLabError
-from k8slab.i18n import N_, _
-from k8slab.sim.seed import Streams
 
 TASKS, DRILL_TASKS = 17, 5
 MINUTES = 120

@@ -7,17 +7,17 @@ from functools import cached_property
 from html import escape
 from typing import TYPE_CHECKING
 
+from k8slab.base.i18n import N_, _, translate
 from k8slab.course.checks.check import Verdict
 from k8slab.course.exams.attempt import Outcome, Work
 from k8slab.course.exams.paper import DOMAINS, PASS_PERCENT, ExamTask
 from k8slab.course.lessons.predict import marked
 from k8slab.course.lessons.steps import lesson_links
-from k8slab.i18n import N_, _, translate
 
 if TYPE_CHECKING:
     from k8slab.course.checks.task import Task
     from k8slab.course.lessons.steps import Step
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
 NOT_OPENED = N_("You did not open this task.")
 DISCLAIMER = N_("k8slab is not affiliated with the CNCF. These are our own tasks, not real exam questions.")

@@ -13,8 +13,7 @@ from typing import TypeVar
 
 import yaml
 
-from k8slab import storage, textfile
-from k8slab.api import yaml_reader
+from k8slab.base import storage, textfile
 from k8slab.course.importer.copied_folder import read_publishable, start_with
 from k8slab.course.importer.killercoda import INDEX, read_scenario
 from k8slab.course.importer.limitations import (
@@ -31,6 +30,7 @@ from k8slab.course.importer.shell_code import changes_directory
 from k8slab.course.importer.time_limit import OutOfTime, limited
 from k8slab.course.importer.trial import Trial
 from k8slab.course.structure.syllabus import COURSE_FILE, LESSONS, SUPPORT, read_course
+from k8slab.kube.api import yaml_reader
 
 T = TypeVar("T")
 #: The seconds of CPU time for reading the material, and again for converting it.

@@ -6,9 +6,9 @@ import shlex
 from pathlib import Path
 
 from k8slab.course.importer.material import Material, MaterialError, is_shared
-from k8slab.lab.files.folder import FolderContents, read_folder
-from k8slab.runtime.image_queries import is_omitted
-from k8slab.terminal.host_disk import HOME
+from k8slab.notebook.lab.files.folder import FolderContents, read_folder
+from k8slab.notebook.terminal.host_disk import HOME
+from k8slab.programs.runtime.image_queries import is_omitted
 
 _PUBLIC_DOT_FILES = (".dockerignore", ".helmignore", ".gitignore")
 

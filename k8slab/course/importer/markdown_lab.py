@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from k8slab.api import yaml_reader
 from k8slab.course.importer.markdown_blocks import LessonPage
 from k8slab.course.importer.material import Folder, Material, MaterialError, Step
 from k8slab.course.importer.named_files import add_named_files, repository
 from k8slab.course.importer.scripts import StepScripts
+from k8slab.kube.api import yaml_reader
 
 NODES = ("control-plane-1", "worker-1", "worker-2")
 

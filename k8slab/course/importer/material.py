@@ -10,12 +10,12 @@ from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path
 
-from k8slab import textfile
+from k8slab.base import textfile
 from k8slab.course.importer.markdown_blocks import Block, LessonPage, Target
 from k8slab.course.importer.scripts import StepScripts
 from k8slab.course.structure.syllabus import SUPPORT
 from k8slab.errors import K8sLabError
-from k8slab.lab.files.folder import FolderContents
+from k8slab.notebook.lab.files.folder import FolderContents
 
 MAX_BYTES, MAX_FILES = 50_000_000, 5_000
 _PICTURES = (".png", ".jpg", ".jpeg", ".gif", ".svg", ".webp")

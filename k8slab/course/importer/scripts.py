@@ -9,14 +9,14 @@ from typing import TYPE_CHECKING, Any
 
 import msgspec
 
-from k8slab import textfile
-from k8slab.api import yaml_reader
+from k8slab.base import textfile
 from k8slab.course.checks.check import QUIET, SETTLING, Case, Check
 from k8slab.course.lessons.exercise import running_shell
 from k8slab.errors import K8sLabError
+from k8slab.kube.api import yaml_reader
 
 if TYPE_CHECKING:
-    from k8slab.lab import Lab, Output
+    from k8slab.notebook.lab import Lab, Output
 
 FILE = "scripts.yaml"
 #: The seconds of lab time that pass before each command cell. Authors count on the time that their readers take.

@@ -6,8 +6,8 @@ import re
 import textwrap
 from contextlib import suppress
 
-from k8slab.shell import syntax
-from k8slab.shell.syntax import BASH, ShellSyntaxError, UnfinishedScript, parse
+from k8slab.programs.shell import syntax
+from k8slab.programs.shell.syntax import BASH, ShellSyntaxError, UnfinishedScript, parse
 
 _SHELLS = frozenset("bash sh shell zsh console shell-session shellsession terminal".split())
 #: The prompts `$`, `[root@node dir]#`, `user@host:~/dir$`, that of macOS, and that of Oh My Zsh.

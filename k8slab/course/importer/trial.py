@@ -11,15 +11,15 @@ from typing import TypeVar
 
 import msgspec
 
+from k8slab.base.sim.clock import HOUR
 from k8slab.course.importer.markdown_blocks import Block
 from k8slab.course.importer.material import Material, Step
 from k8slab.course.importer.scripts import FILE, READING_TIME, StepScripts
 from k8slab.course.importer.shell_code import fenced
 from k8slab.course.importer.time_limit import OutOfTime, Stopwatch, limited
 from k8slab.course.lessons.command_errors import command_error
-from k8slab.lab import Lab, Output
-from k8slab.lab.files.adding import add_files
-from k8slab.sim.clock import HOUR
+from k8slab.notebook.lab import Lab, Output
+from k8slab.notebook.lab.files.adding import add_files
 
 T = TypeVar("T")
 #: The seconds of CPU time for the whole trial, and for one cell or script.

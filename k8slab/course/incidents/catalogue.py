@@ -11,13 +11,13 @@ from typing import Any
 
 import msgspec
 
-from k8slab import package_data, textfile
-from k8slab.api import yaml_reader
-from k8slab.api.documents import DocumentError, explain, load_all, load_own
+from k8slab.base import package_data, textfile
+from k8slab.base.sim.clock import MINUTE, SECOND
+from k8slab.base.sim.duration import parse_duration
+from k8slab.engine.network.load_schedule import parse_schedule
 from k8slab.errors import K8sLabError
-from k8slab.network.load_schedule import parse_schedule
-from k8slab.sim.clock import MINUTE, SECOND
-from k8slab.sim.duration import parse_duration
+from k8slab.kube.api import yaml_reader
+from k8slab.kube.api.documents import DocumentError, explain, load_all, load_own
 
 AREAS = (
     *("workloads", "scheduling", "configuration", "storage", "services", "dns"),

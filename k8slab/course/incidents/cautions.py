@@ -9,15 +9,15 @@ import contextlib
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from k8slab.analysis.behaviour.protections import ADMISSION_KINDS
-from k8slab.analysis.behaviour.requests import stop_loads
 from k8slab.course.checks.task import Task, type_lines
 from k8slab.course.incidents.effects import Effect, written
 from k8slab.course.incidents.plan import ENTRY_NODE, Plan
 from k8slab.errors import K8sLabError
+from k8slab.explain.analysis.behaviour.protections import ADMISSION_KINDS
+from k8slab.explain.analysis.behaviour.requests import stop_loads
 
 if TYPE_CHECKING:
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
 #: The systemd units without which a node does not become Ready.
 _UNITS = ("containerd", "kubelet")

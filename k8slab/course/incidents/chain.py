@@ -6,16 +6,16 @@ import textwrap
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, Any
 
-from k8slab.cluster.causes import summarise
-from k8slab.cluster.history import Change
+from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.journal import Entry
 from k8slab.course.incidents.effects import described, is_change, written
-from k8slab.network.tally import Loss
-from k8slab.sim.clock import SECOND
-from k8slab.sim.journal import Entry
-from k8slab.views.steps import Step
+from k8slab.engine.cluster.causes import summarise
+from k8slab.engine.cluster.history import Change
+from k8slab.engine.network.tally import Loss
+from k8slab.explain.views.steps import Step
 
 if TYPE_CHECKING:
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
 #: The actor of the steps that caused the incident. It has its own colour in `views.steps`.
 FAULT = "fault"

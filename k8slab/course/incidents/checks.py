@@ -5,14 +5,14 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
-from k8slab.analysis.behaviour.requests import stop_loads
 from k8slab.course.checks import observe
 from k8slab.course.checks.check import Case, Failed, check
 from k8slab.course.incidents import users
 from k8slab.course.incidents.plan import plan
+from k8slab.explain.analysis.behaviour.requests import stop_loads
 
 if TYPE_CHECKING:
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
 __all__ = ["keeps_serving", "no_data_lost", "users_are_served"]
 

@@ -7,11 +7,11 @@ from collections.abc import Iterator
 from contextlib import AbstractContextManager, contextmanager
 from typing import TYPE_CHECKING
 
+from k8slab.base.sim.journal import Entry
 from k8slab.course.incidents.plan import ENTRY_NODE
-from k8slab.sim.journal import Entry
 
 if TYPE_CHECKING:
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
 _PROMPT = re.compile(r"root@([\w.-]+):\S*# ")
 

@@ -9,7 +9,7 @@ from k8slab.course.checks.task import type_lines
 from k8slab.course.incidents.plan import ENTRY_NODE, Plan, Planned
 
 if TYPE_CHECKING:
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
 _NO_CONTAINER = re.compile(r"^(Error from server|error:)", re.MULTILINE)
 

@@ -8,22 +8,22 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from k8slab.analysis.behaviour.differences import differences
-from k8slab.analysis.behaviour.requests import stop_loads
-from k8slab.analysis.forks import internal_fork
-from k8slab.api.codec import encode_json
-from k8slab.cluster.cluster import enter
-from k8slab.cluster.faults.names import is_file_record
+from k8slab.base.sim.journal import Entry
 from k8slab.course.incidents import users
 from k8slab.course.incidents.commands import CommandLog
 from k8slab.course.incidents.plan import Plan
 from k8slab.course.incidents.state import State
+from k8slab.engine.cluster.cluster import enter
+from k8slab.engine.cluster.faults.names import is_file_record
 from k8slab.errors import K8sLabError
-from k8slab.sim.journal import Entry
-from k8slab.views.timeline_labels import fault_label
+from k8slab.explain.analysis.behaviour.differences import differences
+from k8slab.explain.analysis.behaviour.requests import stop_loads
+from k8slab.explain.analysis.forks import internal_fork
+from k8slab.explain.views.timeline_labels import fault_label
+from k8slab.kube.api.codec import encode_json
 
 if TYPE_CHECKING:
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
 HELPED, HARMED, NEUTRAL, UNMEASURED = "helped", "harmed", "neutral", "unmeasured"
 #: Measuring one change takes about a second, so only this many are measured: the last ones.

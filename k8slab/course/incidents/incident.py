@@ -9,6 +9,8 @@ from typing import TYPE_CHECKING, Any
 
 import msgspec
 
+from k8slab.base.i18n import _, translate
+from k8slab.base.sim.journal import Journal
 from k8slab.course.checks.check import Case, Failed
 from k8slab.course.checks.prepared import with_values
 from k8slab.course.checks.task import Task
@@ -25,8 +27,6 @@ from k8slab.course.lessons.path import CoursePath
 from k8slab.course.lessons.track_choice import chosen_track
 from k8slab.course.records.practice_history import priorities, records_here
 from k8slab.course.records.results import Records
-from k8slab.i18n import _, translate
-from k8slab.sim.journal import Journal
 
 if TYPE_CHECKING:
     from k8slab.course.incidents.postmortem import PostMortem

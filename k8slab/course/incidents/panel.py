@@ -6,13 +6,13 @@ from collections.abc import Callable
 from html import escape
 from typing import TYPE_CHECKING, Any
 
+from k8slab.base.i18n import _, translate
 from k8slab.course.lessons.task_pane import back_to_track, button
-from k8slab.i18n import _, translate
 from k8slab.widgets.practice import Block, Page, StoredCell
 
 if TYPE_CHECKING:
     from k8slab.course.incidents import Incident
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
 
 class IncidentPanel:

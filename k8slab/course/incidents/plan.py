@@ -12,12 +12,12 @@ from typing import Any, NamedTuple
 
 import msgspec
 
+from k8slab.base.i18n import _
+from k8slab.base.sim.seed import ALPHANUMS, Streams
 from k8slab.course.checks.task import filled
 from k8slab.course.incidents import base_catalogue, catalogue
 from k8slab.course.incidents.catalogue import AREAS, COMPONENTS, Distraction, Fault, IncidentError
 from k8slab.course.incidents.record import DAMAGED_LINK, Draw
-from k8slab.i18n import _
-from k8slab.sim.seed import ALPHANUMS, Streams
 
 LEVELS = (1, 2, 3)
 MAX_SEED = 2**53 - 1

@@ -7,7 +7,9 @@ from collections import Counter
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
-from k8slab.analysis.behaviour.requests import stop_loads
+from k8slab.base.i18n import _, ngettext, translate, translate_engine
+from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.duration import format_duration
 from k8slab.course.checks.task import Task, filled
 from k8slab.course.incidents import effects, users
 from k8slab.course.incidents.cautions import with_boot_cautions, with_cautions
@@ -20,20 +22,18 @@ from k8slab.course.incidents.scenario import NOTE
 from k8slab.course.lessons.predict import marked
 from k8slab.course.lessons.steps import lesson_titles
 from k8slab.course.lessons.track_choice import chosen_track
-from k8slab.i18n import _, ngettext, translate, translate_engine
-from k8slab.network.tally import Tally
-from k8slab.sim.clock import SECOND
-from k8slab.sim.duration import format_duration
-from k8slab.views import steps
-from k8slab.views.charts import plot
-from k8slab.views.charts.model import Chart, Mark, seconds
-from k8slab.views.charts.requests import load_chart
-from k8slab.views.frame import esc
-from k8slab.views.panel import bold, div, line, panel, span
-from k8slab.views.theme import MONO
+from k8slab.engine.network.tally import Tally
+from k8slab.explain.analysis.behaviour.requests import stop_loads
+from k8slab.explain.views import steps
+from k8slab.explain.views.charts import plot
+from k8slab.explain.views.charts.model import Chart, Mark, seconds
+from k8slab.explain.views.charts.requests import load_chart
+from k8slab.explain.views.frame import esc
+from k8slab.explain.views.panel import bold, div, line, panel, span
+from k8slab.explain.views.theme import MONO
 
 if TYPE_CHECKING:
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
 _MAX_CHANGES, _MAX_COMMAND = 4, 240
 _CSS = f"""

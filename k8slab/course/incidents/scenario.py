@@ -11,10 +11,10 @@ from k8slab.course.incidents import catalogue, users
 from k8slab.course.incidents.catalogue import IncidentError
 from k8slab.course.incidents.diagnosis import leave_logs
 from k8slab.course.incidents.plan import ENTRY_NODE, REGISTRY, Plan, Planned, plan
+from k8slab.engine.network.load import Load
 from k8slab.errors import K8sLabError
-from k8slab.lab import Lab
-from k8slab.network.load import Load
-from k8slab.runtime.program import EVERY_LIBRARY
+from k8slab.notebook.lab import Lab
+from k8slab.programs.runtime.program import EVERY_LIBRARY
 
 #: The text of a ``scenario.py`` for incidents.
 SOURCE = "from k8slab.course.incidents.scenario import scenario\n"

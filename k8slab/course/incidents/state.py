@@ -6,14 +6,14 @@ import contextlib
 from functools import cached_property
 from typing import TYPE_CHECKING
 
-from k8slab.analysis.forks import internal_fork
 from k8slab.course.checks.task import type_lines
 from k8slab.course.incidents import users
 from k8slab.course.incidents.plan import Plan
 from k8slab.errors import K8sLabError
+from k8slab.explain.analysis.forks import internal_fork
 
 if TYPE_CHECKING:
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
 
 class State:

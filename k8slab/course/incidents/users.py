@@ -5,17 +5,17 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
+from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.duration import parse_duration
 from k8slab.course.checks import observe
 from k8slab.course.incidents.plan import ENTRY_NODE
+from k8slab.engine.network.load_schedule import parse_schedule
 from k8slab.errors import K8sLabError
-from k8slab.network.load_schedule import parse_schedule
-from k8slab.sim.clock import SECOND
-from k8slab.sim.duration import parse_duration
 
 if TYPE_CHECKING:
-    from k8slab.lab import Lab
-    from k8slab.network.load import Load
-    from k8slab.network.tally import Tally
+    from k8slab.engine.network.load import Load
+    from k8slab.engine.network.tally import Tally
+    from k8slab.notebook.lab import Lab
 
 #: Requests per second.
 RATE = 20

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
-from k8slab.analysis.behaviour.requests import stop_loads
 from k8slab.course.checks.task import type_lines
 from k8slab.course.incidents import users
 from k8slab.course.incidents.diagnosis import diagnose
 from k8slab.course.incidents.plan import plan
+from k8slab.explain.analysis.behaviour.requests import stop_loads
 
 if TYPE_CHECKING:
     from k8slab.course.incidents.incident import Incident

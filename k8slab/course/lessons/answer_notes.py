@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any
 
+from k8slab.base.i18n import _
 from k8slab.course.checks.answers import Answer, field, is_manifest_name, objects_in
 from k8slab.course.lessons.shell import plain_answers
-from k8slab.i18n import _
 
 
 def checked_objects(manifests: Iterable[str]) -> list[str]:

@@ -14,7 +14,7 @@ from typing import Annotated, Any, Literal
 
 import msgspec
 
-from k8slab import storage, textfile
+from k8slab.base import storage, textfile
 from k8slab.errors import K8sLabError
 
 FILE = "assessment.json"

@@ -7,8 +7,8 @@ from collections.abc import Collection, Iterable
 from types import FrameType
 from typing import Any
 
+from k8slab.base.i18n import _
 from k8slab.course.lessons.errors import ExerciseError
-from k8slab.i18n import _
 
 
 def caller_variables(prepared: Collection[Any] = ()) -> dict[str, Any]:
@@ -16,7 +16,7 @@ def caller_variables(prepared: Collection[Any] = ()) -> dict[str, Any]:
 
     If that code has no variable ``lab``, the only one of the ``prepared`` labs takes its place.
     """
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
     frame: FrameType | None = sys._getframe()
     while frame is not None and str(frame.f_globals.get("__name__")).startswith("k8slab."):

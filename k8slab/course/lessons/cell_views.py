@@ -5,10 +5,10 @@ from __future__ import annotations
 import sys
 from typing import Any
 
+from k8slab.base.i18n import _
 from k8slab.course.lessons.checkpoints.cell_finder import CellFinder
 from k8slab.course.lessons.saved_lesson import Cell
 from k8slab.errors import K8sLabError
-from k8slab.i18n import _
 from k8slab.widgets.dock import dock_of
 from k8slab.widgets.options import split
 

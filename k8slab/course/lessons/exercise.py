@@ -14,7 +14,11 @@ from types import ModuleType
 from typing import TYPE_CHECKING, Any
 from weakref import WeakKeyDictionary
 
-from k8slab import textfile
+from k8slab.base import textfile
+from k8slab.base.hub_client.protocol import URL_VARIABLE, AnswerReport
+from k8slab.base.i18n import N_, _, set_language, translate
+from k8slab.base.installer import install_command
+from k8slab.base.sim.journal import Journal
 from k8slab.course.checks.answers import (
     VARIABLE,
     Answerable,
@@ -46,14 +50,10 @@ from k8slab.course.lessons.track_choice import chosen_track
 from k8slab.course.records import results
 from k8slab.course.records.progress import Progress, course_root
 from k8slab.course.structure.content import find, nearest
-from k8slab.hub_client.protocol import URL_VARIABLE, AnswerReport
-from k8slab.i18n import N_, _, set_language, translate
-from k8slab.installer import install_command
-from k8slab.sim.journal import Journal
 
 if TYPE_CHECKING:
     from k8slab.course.lessons.hand_in import HandIn
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
 SAVED = N_("This is the result of your saved notebook, run from the top. Grading may use further checks.")
 UNSAVED = N_(
@@ -151,7 +151,7 @@ class Exercise(Answerable):
         earlier = shell.user_ns.get("lab")
 
         def note_start(_result: object) -> None:
-            from k8slab.lab import Lab
+            from k8slab.notebook.lab import Lab
 
             shell.events.unregister("post_run_cell", note_start)
             if isinstance(lab := shell.user_ns.get("lab"), Lab) and lab is not earlier:
@@ -164,7 +164,7 @@ class Exercise(Answerable):
 
     def _limit_lab(self, namespace: dict[str, Any]) -> None:
         """Apply assessment mode to the notebook's ``lab``, which the learner may have created with ``Lab()``."""
-        from k8slab.lab import Lab
+        from k8slab.notebook.lab import Lab
 
         if opened(namespace) is self and isinstance(lab := namespace.get("lab"), Lab):
             help_log.limit_diagnosis(lab, self._assessment)
@@ -205,7 +205,7 @@ class Exercise(Answerable):
         if asked:
             chosen = [one for one in chosen if set(one.answers) <= asked]
         else:
-            from k8slab.lab import Lab
+            from k8slab.notebook.lab import Lab
 
             names = [name for one in chosen for name in one.answers]
             answers = {name: namespace.get(name) for name in names if name != "journal"}
@@ -341,8 +341,8 @@ class Exercise(Answerable):
         """
         if _runs_for_answers() or results.restoring:
             return Feedback([], {}, LATER)
+        from k8slab.base.hub_client.client import client_here
         from k8slab.course.lessons.hand_in import hand_in
-        from k8slab.hub_client.client import client_here
 
         if not self.is_graded:
             raise ExerciseError(_("a lesson is not handed in: only exercises are"))
@@ -587,7 +587,7 @@ class Lesson(Exercise, ExperimentMethods):
         def note(number: int, correct: bool | None) -> None:
             self._records.note_result(self.name, item, str(number), correct)
             if URL_VARIABLE in os.environ and not (asked.is_instant or results.restoring):
-                from k8slab.hub_client.client import report_later
+                from k8slab.base.hub_client.client import report_later
 
                 report_later(AnswerReport(self.name, item, number, is_final=correct is not None))
 

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from k8slab.base.i18n import _
 from k8slab.course.lessons.errors import ExerciseError
-from k8slab.i18n import _
 
 if TYPE_CHECKING:
     from k8slab.course.lessons.checkpoints.runner import Runner
-    from k8slab.views.display import Display
+    from k8slab.explain.views.display import Display
 
 
 class ExperimentMethods:

@@ -14,17 +14,17 @@ from pathlib import Path
 from types import FrameType
 from typing import TYPE_CHECKING, Any, ClassVar, NamedTuple
 
-from k8slab import package_data
+from k8slab.base import package_data
+from k8slab.base.i18n import _
 from k8slab.course.lessons import rehearsal, stored_files
 from k8slab.course.lessons.feedback import Feedback
 from k8slab.course.lessons.stored_files import CELL_ID, MAX_FILES, MAX_SIZE, Files, Store
-from k8slab.i18n import _
 
 if TYPE_CHECKING:
     from IPython.core.interactiveshell import ExecutionResult, InteractiveShell
 
 #: The modules that open only paths which the learner gave. Other modules use absolute paths for their own files.
-_LEARNERS = ("__main__", "k8slab.terminal.host_disk", "k8slab.lab.naming")
+_LEARNERS = ("__main__", "k8slab.notebook.terminal.host_disk", "k8slab.notebook.lab.naming")
 _WRITEFILE = "IPython.core.magics.osm"
 _LIBRARIES = (Path(sys.prefix), Path(sys.base_prefix), package_data.locate("k8slab"))
 #: The maximum number of files that one message names.
@@ -236,7 +236,7 @@ def _opener(frame: FrameType | None) -> str:
     while frame is not None:
         module = str(frame.f_globals.get("__name__"))
         if module == "__main__" or not (
-            module.partition(".")[0] in sys.stdlib_module_names or module == "k8slab.textfile"
+            module.partition(".")[0] in sys.stdlib_module_names or module == "k8slab.base.textfile"
         ):
             return module
         frame = frame.f_back

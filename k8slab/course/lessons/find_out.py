@@ -11,8 +11,8 @@ from collections.abc import Sequence
 
 import msgspec
 
-from k8slab.api import kinds, quantity
-from k8slab.i18n import _
+from k8slab.base.i18n import _
+from k8slab.kube.api import kinds, quantity
 
 #: The answer line of a question that has not been answered.
 UNANSWERED = "# Answer: ___"

@@ -12,13 +12,13 @@ from datetime import datetime, timedelta
 from html import escape
 from typing import TYPE_CHECKING, Any, NamedTuple
 
+from k8slab.base.hub_client.client import Client, Unavailable
+from k8slab.base.hub_client.protocol import MAX_NOTEBOOK_BYTES, Deadline, Receipt, Refused
+from k8slab.base.i18n import N_, _, translate
 from k8slab.course.lessons import rehearsal
 from k8slab.course.lessons.feedback import Feedback
 from k8slab.course.lessons.predict import marked
-from k8slab.hub_client.client import Client, Unavailable
-from k8slab.hub_client.protocol import MAX_NOTEBOOK_BYTES, Deadline, Receipt, Refused
-from k8slab.i18n import N_, _, translate
-from k8slab.views.result_box import block, result_box
+from k8slab.explain.views.result_box import block, result_box
 
 if TYPE_CHECKING:
     from k8slab.course.lessons.exercise import Exercise

@@ -12,10 +12,10 @@ from functools import cache
 from typing import TYPE_CHECKING, Any
 
 from k8slab.course.lessons.assessment import Assessment
-from k8slab.diagnosis.help_policy import HelpPolicy
+from k8slab.explain.diagnosis.help_policy import HelpPolicy
 
 if TYPE_CHECKING:
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
 CELL_PREFIX, VARIABLE = "help-", "k8slab_help_used"
 HINT, DIAGNOSIS, POSTMORTEM, REPAIR = "hint", "diagnosis", "postmortem", "repair"

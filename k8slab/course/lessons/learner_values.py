@@ -11,12 +11,12 @@ import re
 from pathlib import Path
 from typing import Any
 
-from k8slab import textfile
+from k8slab.base import textfile
+from k8slab.base.i18n import _
+from k8slab.base.sim.seed import Streams
 from k8slab.course.checks.task import filled
 from k8slab.course.lessons.assessment import KEY, assessment_of, sets_exam
 from k8slab.errors import K8sLabError
-from k8slab.i18n import _
-from k8slab.sim.seed import Streams
 
 #: The environment variables that name the learner: k8slab's own, and JupyterHub's.
 LEARNER, HUB_USER = "K8SLAB_LEARNER", "JUPYTERHUB_USER"

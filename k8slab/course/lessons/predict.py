@@ -7,9 +7,9 @@ from collections.abc import Callable, Sequence
 from html import escape
 from typing import Any
 
+from k8slab.base.i18n import N_, _
 from k8slab.errors import K8sLabError
-from k8slab.i18n import N_, _
-from k8slab.views.result_box import block, result_box
+from k8slab.explain.views.result_box import block, result_box
 
 #: The choices made since the kernel started, by question, so that running a question again keeps the choice.
 _CHOSEN: dict[tuple[str, ...], str] = {}

@@ -18,12 +18,12 @@ from typing import Any
 
 import msgspec
 
-from k8slab import textfile
-from k8slab.api import yaml_reader
+from k8slab.base import textfile
+from k8slab.base.i18n import translate
 from k8slab.course.lessons.predict import Prediction
 from k8slab.course.lessons.variants import Replay, mapped
 from k8slab.errors import K8sLabError
-from k8slab.i18n import translate
+from k8slab.kube.api import yaml_reader
 
 
 class QuestionError(K8sLabError):

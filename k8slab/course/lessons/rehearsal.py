@@ -1,7 +1,7 @@
 """The learner's side of a rehearsal: find the saved notebook, and have the grader check it in a new process.
 
 The running kernel may still hold variables from cells that were since changed or deleted, so only the saved bytes
-count. ``k8slab.grader.rehearsal`` grades them.
+count. ``k8slab.classroom.grader.rehearsal`` grades them.
 """
 
 # i18n: results
@@ -21,7 +21,7 @@ from typing import Any, NamedTuple
 
 import msgspec
 
-from k8slab import package_data
+from k8slab.base import package_data
 from k8slab.course.lessons.shell import is_skipped
 from k8slab.course.structure.content import is_handed_out
 from k8slab.errors import K8sLabError
@@ -110,7 +110,7 @@ def rehearse(submission: bytes, exercise: Path, learner: str = "") -> Rehearsed:
         arguments = [str(notebook), str(exercise.resolve()), learner, str(LIMIT), str(out)]
         try:
             notebook.write_bytes(submission)
-            command = [sys.executable, "-P", "-m", "k8slab.grader.rehearsal", *arguments]
+            command = [sys.executable, "-P", "-m", "k8slab.classroom.grader.rehearsal", *arguments]
             subprocess.run(command, env=environment, stdin=subprocess.DEVNULL, capture_output=True, check=False)
             return msgspec.json.decode(out.read_bytes(), type=Rehearsed)
         except (OSError, ValueError, msgspec.MsgspecError):

@@ -77,6 +77,6 @@ def learner_of(namespace: dict[str, Any]) -> str:
 
 def journal_of(lab: Any) -> str | None:
     """Return a lab's serialized journal, or None if the argument is not a Lab."""
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
     return lab.cluster.dump_journal() if isinstance(lab, Lab) else None

@@ -12,8 +12,12 @@ from typing import TYPE_CHECKING, Any, Literal, NamedTuple
 
 import msgspec
 
-from k8slab import textfile
-from k8slab.api import yaml_reader
+from k8slab.base import textfile
+from k8slab.base.i18n import N_, _, translate
+from k8slab.base.lazy import lazy_imports
+from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.duration import parse_duration
+from k8slab.base.sim.request_log import Entry, Kind
 from k8slab.course.checks import observe
 from k8slab.course.checks.check import QUIET, SETTLING
 from k8slab.course.checks.equivalence import is_image, same_schedule
@@ -21,20 +25,16 @@ from k8slab.course.lessons.find_out import Find, answer_in, is_command, with_ans
 from k8slab.course.lessons.predict import marked
 from k8slab.course.lessons.variants import Edit, Replay, edited
 from k8slab.errors import K8sLabError
-from k8slab.i18n import N_, _, translate
-from k8slab.lazy import lazy_imports
-from k8slab.sim.clock import SECOND
-from k8slab.sim.duration import parse_duration
-from k8slab.sim.request_log import Entry, Kind
-from k8slab.views.result_box import block, code_block, collapsed, result_box
+from k8slab.explain.views.result_box import block, code_block, collapsed, result_box
+from k8slab.kube.api import yaml_reader
 
 with lazy_imports(globals()):
     from k8slab.course.checks.role_comparison import compare_roles
     from k8slab.course.checks.sent_requests import as_text
 
 if TYPE_CHECKING:
-    from k8slab.kubectl.output import Output
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
+    from k8slab.programs.kubectl.output import Output
 
 FILE = "tasks.yaml"
 #: The fields of `tasks.yaml` that are translated.

@@ -11,7 +11,9 @@ from pathlib import Path
 from types import FunctionType
 from typing import TYPE_CHECKING, Any
 
-from k8slab import textfile
+from k8slab.base import textfile
+from k8slab.base.i18n import _
+from k8slab.base.sim.journal import Journal
 from k8slab.course.checks.check import Case, Check, Failed, Verdict
 from k8slab.course.lessons.exercise import CHECK_SEED, ExerciseError, Lesson
 from k8slab.course.lessons.feedback import Feedback
@@ -20,11 +22,9 @@ from k8slab.course.structure.content import CourseError, find
 from k8slab.course.structure.release import ReleaseError, read_notebook
 from k8slab.course.structure.syllabus import read_course
 from k8slab.errors import K8sLabError
-from k8slab.i18n import _
-from k8slab.sim.journal import Journal
 
 if TYPE_CHECKING:
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
 SOLUTION = "solution.py"
 
@@ -51,7 +51,7 @@ class Stage(Lesson):
         Raises:
             ExerciseError: There is no such stage, or the notebook has no ``lab``.
         """
-        from k8slab.lab import Lab
+        from k8slab.notebook.lab import Lab
 
         folder = find(name, self.folder)
         if folder is None or not (folder / SOLUTION).is_file():

@@ -20,13 +20,13 @@ from typing import TYPE_CHECKING
 import msgspec
 import yaml
 
-from k8slab import storage
-from k8slab.api import yaml_reader
+from k8slab.base import storage
+from k8slab.base.i18n import N_
 from k8slab.course.lessons import rehearsal
 from k8slab.course.structure.block_yaml import BlockDumper
 from k8slab.course.structure.release import FILES_CELL
 from k8slab.errors import K8sLabError
-from k8slab.i18n import N_
+from k8slab.kube.api import yaml_reader
 
 if TYPE_CHECKING:
     from IPython.core.interactiveshell import InteractiveShell

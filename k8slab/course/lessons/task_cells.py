@@ -14,13 +14,13 @@ from io import StringIO
 from typing import TYPE_CHECKING, Any
 from uuid import uuid4  # noqa: TID251 (an output's ID must differ between kernels, and is no part of a history)
 
+from k8slab.base.i18n import _
+from k8slab.base.sim import request_log
 from k8slab.course.checks.answers import field
 from k8slab.course.lessons.cell_views import CellViews
 from k8slab.course.lessons.short_tasks import BLANK, MARKER, Attempt, ShortTask, TaskResult, typed
 from k8slab.course.lessons.task_editor import stopping_at_edit, when_closed
 from k8slab.course.records.results import Records
-from k8slab.i18n import _
-from k8slab.sim import request_log
 from k8slab.widgets.editor import opened_editors
 
 if TYPE_CHECKING:

@@ -8,15 +8,15 @@ from __future__ import annotations
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
+from k8slab.base.i18n import _
 from k8slab.course.lessons.short_tasks import MARKER, Attempt, ShortTask, TaskResult
 from k8slab.course.lessons.task_cells import TaskCells, has_blank, moment, run_code
 from k8slab.course.records.results import Records
 from k8slab.errors import K8sLabError
-from k8slab.i18n import _
 
 if TYPE_CHECKING:
     from k8slab.course.lessons.saved_lesson import Cell
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
 
 class _Visit:

@@ -10,6 +10,7 @@ from collections.abc import Collection
 from contextlib import suppress
 from pathlib import Path
 
+from k8slab.base.i18n.editions import english_root
 from k8slab.course.lessons.questions import load_questions
 from k8slab.course.records.progress import FOLDER, Progress, course_root
 from k8slab.course.records.record_file import RecordFile
@@ -17,7 +18,6 @@ from k8slab.course.records.results import Records
 from k8slab.course.structure.content import CourseError
 from k8slab.course.structure.syllabus import Course, Entry, LessonEntry, read_course
 from k8slab.course.structure.tracks import Practice, Track
-from k8slab.i18n.editions import english_root
 
 FILE, KEY = "track.json", "track/chosen"
 

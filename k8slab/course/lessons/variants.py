@@ -8,7 +8,7 @@ from typing import Any
 
 import msgspec
 
-from k8slab.sim.seed import Streams
+from k8slab.base.sim.seed import Streams
 
 #: The names that `vary: {web: name}` draws from.
 NAMES = (

@@ -9,6 +9,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from k8slab.base.i18n import N_, _, translate
 from k8slab.course.checks import observe
 from k8slab.course.checks.check import Failed, Verdict
 from k8slab.course.lessons.exercise import CHECK_SEED, LATER, Exercise, ExerciseError, _runs_for_answers, running_shell
@@ -17,11 +18,10 @@ from k8slab.course.lessons.rehearsal import CannotRehearse, saved_notebook
 from k8slab.course.lessons.stored_files import Store, cell_source
 from k8slab.course.project import experiments, files, shop, views
 from k8slab.course.project.files import ANSWER, CELL_ID, CODE, MILESTONES, Files, ProjectError
-from k8slab.hints.manifest import field, objects_in
-from k8slab.i18n import N_, _, translate
+from k8slab.explain.hints.manifest import field, objects_in
 
 if TYPE_CHECKING:
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
 STORED = N_("This notebook now has a copy of the files that were checked. After any further edit, check again.")
 PASTE = N_(

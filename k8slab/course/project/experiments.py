@@ -5,14 +5,14 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
-from k8slab.chaos.options import OUTAGES, parse_options
+from k8slab.base.i18n import N_
 from k8slab.course.checks.check import Case
 from k8slab.course.project.shop import HOST, Shop
-from k8slab.i18n import N_
+from k8slab.explain.chaos.options import OUTAGES, parse_options
 
 if TYPE_CHECKING:
-    from k8slab.chaos.suite import Suite
-    from k8slab.lab import Lab
+    from k8slab.explain.chaos.suite import Suite
+    from k8slab.notebook.lab import Lab
 
 #: Each part gets its own requests, because the page fails for as long as the database may be down.
 TARGETS = ["http://web/healthz", "http://api/healthz", "svc/db"]
@@ -57,8 +57,8 @@ def expect_survival(shop: Shop, *experiments: str) -> None:
 
 def _prepared(shop: Shop, needs_page: bool) -> dict[bool, Suite]:
     """Place an order, and prepare the shop once for both sets of `targets`."""
-    from k8slab.chaos.suite import Suite
-    from k8slab.lab.chaos_report import prepared
+    from k8slab.explain.chaos.suite import Suite
+    from k8slab.notebook.lab.chaos_report import prepared
 
     shop.order(_CUSTOMER)
     shop.expect_visible(_CUSTOMER)

@@ -11,10 +11,10 @@ from itertools import count
 from pathlib import Path
 from typing import Any
 
-from k8slab import package_data, storage, textfile
+from k8slab.base import package_data, storage, textfile
+from k8slab.base.i18n import _
 from k8slab.course.lessons import stored_files
 from k8slab.errors import K8sLabError
-from k8slab.i18n import _
 
 #: The text of each file, by name.
 Files = dict[str, str]

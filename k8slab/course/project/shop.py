@@ -11,17 +11,17 @@ from collections.abc import Callable, Sequence
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from k8slab.analysis.behaviour.requests import ask
-from k8slab.api import documents
+from k8slab.base.sim.deep_copy import copier
 from k8slab.course.checks import observe
 from k8slab.course.checks.check import Case, Failed
 from k8slab.course.project.files import ANSWER, Files, validated
-from k8slab.hints.manifest import field, for_rejection, objects_in
-from k8slab.lab.naming import SelfApplying
-from k8slab.sim.deep_copy import copier
+from k8slab.explain.analysis.behaviour.requests import ask
+from k8slab.explain.hints.manifest import field, for_rejection, objects_in
+from k8slab.kube.api import documents
+from k8slab.notebook.lab.naming import SelfApplying
 
 if TYPE_CHECKING:
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
 HOST = "shop.example.com"
 #: The port of each of the shop's Services.
@@ -36,7 +36,7 @@ _KEPT: dict[str, tuple[str, Callable[[], Lab]]] = {}
 
 def new_lab(seed: int) -> Lab:
     """Create the project's cluster: four workers in three zones, and Traefik."""
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
     lab = Lab(workers=4, cloud=True, seed=seed)
     lab.install("traefik", echo=False)

@@ -24,7 +24,9 @@ from contextlib import ExitStack, contextmanager, nullcontext, suppress
 from pathlib import Path
 from typing import Any
 
-from k8slab import storage
+from k8slab.base import storage
+from k8slab.base.i18n import ENGLISH, N_, _, using
+from k8slab.base.i18n.editions import LANGUAGE, editions
 from k8slab.course.lessons import assessment
 from k8slab.course.lessons.path import CoursePath, former_notebooks
 from k8slab.course.records.progress import FOLDER
@@ -40,8 +42,6 @@ from k8slab.course.structure.release import (
 )
 from k8slab.course.structure.syllabus import COURSE_FILE, LESSONS, SUPPORT, Course, Entry, LessonEntry, read_course
 from k8slab.course.translation import edition
-from k8slab.i18n import ENGLISH, N_, _, using
-from k8slab.i18n.editions import LANGUAGE, editions
 
 __all__ = ["START", "CourseError", "fingerprint", "notebook_bytes", "prepare", "refresh", "released_files"]
 

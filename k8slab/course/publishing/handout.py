@@ -10,7 +10,9 @@ from contextlib import suppress
 from pathlib import Path, PurePosixPath
 from typing import Any
 
-from k8slab import storage
+from k8slab.base import storage
+from k8slab.base.i18n import language, using
+from k8slab.base.i18n.editions import LANGUAGE, editions
 from k8slab.course.publishing.folder import RELEASED, fingerprint, prepare, released_files
 from k8slab.course.publishing.stamp import STAMP
 from k8slab.course.records.progress import FOLDER
@@ -26,8 +28,6 @@ from k8slab.course.structure.release import (
 )
 from k8slab.course.structure.syllabus import COURSE_FILE, LESSONS, OUTLINE, SUPPORT, Course, read_course
 from k8slab.course.translation import edition
-from k8slab.i18n import language, using
-from k8slab.i18n.editions import LANGUAGE, editions
 
 #: A Markdown link to a local file.
 LINK = re.compile(r"(?<!!)\[(?P<text>[^\]]*)\]\((?P<path>[^):#\s]+)(?P<fragment>#[^)]*)?\)")

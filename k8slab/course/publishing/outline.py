@@ -10,15 +10,15 @@ from itertools import groupby
 from pathlib import Path
 from typing import Any
 
-from k8slab import storage
+from k8slab.base import storage
+from k8slab.base.i18n import ENGLISH, _
+from k8slab.base.i18n.editions import FOLDER, editions, english_root
 from k8slab.course.exams.paper import DOMAINS
 from k8slab.course.lessons.path import CoursePath
 from k8slab.course.project.files import MILESTONES
 from k8slab.course.review.items import review_items
 from k8slab.course.structure.syllabus import OUTLINE, Course, Entry, LessonEntry, read_course
 from k8slab.course.structure.tracks import Practice
-from k8slab.i18n import ENGLISH, _
-from k8slab.i18n.editions import FOLDER, editions, english_root
 
 
 def write_outline(overview: CoursePath) -> None:

@@ -15,15 +15,15 @@ from contextlib import suppress
 from functools import cached_property
 from pathlib import Path
 
-from k8slab import package_data, storage
+from k8slab.base import package_data, storage
+from k8slab.base.i18n import ENGLISH, _, language
+from k8slab.base.i18n.editions import FOLDER, LANGUAGE, editions
 from k8slab.course.lessons.path import CoursePath
 from k8slab.course.publishing.folder import HIDDEN, RELEASED, is_readable_notebook, prepare, refresh
 from k8slab.course.structure.content import content
 from k8slab.course.structure.links import START
 from k8slab.course.structure.syllabus import COURSE_FILE, LESSONS, OUTLINE, Entry
 from k8slab.errors import K8sLabError
-from k8slab.i18n import ENGLISH, _, language
-from k8slab.i18n.editions import FOLDER, LANGUAGE, editions
 
 STAMP = "stamp"
 PACKAGE = package_data.locate("k8slab")

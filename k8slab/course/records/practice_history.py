@@ -12,8 +12,8 @@ from __future__ import annotations
 
 from pathlib import Path
 
+from k8slab.base.i18n.editions import course_root
 from k8slab.course.records.results import Records
-from k8slab.i18n.editions import course_root
 
 
 def records_here() -> Records:

@@ -10,9 +10,9 @@ from __future__ import annotations
 from collections.abc import Iterable
 from pathlib import Path
 
+from k8slab.base.i18n.editions import FOLDER, course_root, english_root
 from k8slab.course.records.record_file import RecordFile
 from k8slab.course.records.results import Records
-from k8slab.i18n.editions import FOLDER, course_root, english_root
 
 __all__ = ["FILE", "FOLDER", "Progress", "course_root"]
 

@@ -9,8 +9,8 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from k8slab import storage
-from k8slab.i18n import N_, _
+from k8slab.base import storage
+from k8slab.base.i18n import N_, _
 
 DAMAGED = N_(
     "The file {file} was damaged, so it was renamed to {copy}. To get your records back, import an exported zip. "

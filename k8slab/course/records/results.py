@@ -12,8 +12,8 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from k8slab.base.i18n.editions import FOLDER, english_root
 from k8slab.course.records.record_file import RecordFile
-from k8slab.i18n.editions import FOLDER, english_root
 
 FILE = "records.json"
 #: True while the JupyterLab extension runs a lesson's cells again after a kernel restart.

@@ -8,6 +8,8 @@ from typing import Any
 
 import msgspec
 
+from k8slab.base.i18n import _, translate
+from k8slab.base.sim.seed import Streams
 from k8slab.course.checks.check import QUIET, SETTLING
 from k8slab.course.lessons.exercise import Lesson
 from k8slab.course.lessons.find_out import UNANSWERED
@@ -16,9 +18,7 @@ from k8slab.course.lessons.questions import Question, load_questions
 from k8slab.course.lessons.short_tasks import BLANK, Attempt, ShortTask, TaskError, TaskResult, load_tasks, typed
 from k8slab.course.lessons.task_cells import moment, run_code
 from k8slab.course.lessons.variants import Replay, cells_of, edited, mapped
-from k8slab.i18n import _, translate
-from k8slab.lab import Lab
-from k8slab.sim.seed import Streams
+from k8slab.notebook.lab import Lab
 
 
 def review_items(folder: Path) -> dict[str, Question | ShortTask]:

@@ -9,6 +9,7 @@ from html import escape
 from time import time  # noqa: TID251 (the test runs on the real clock, which never reaches a lab)
 from typing import Any
 
+from k8slab.base.i18n import _, ngettext
 from k8slab.course.lessons.path import CoursePath
 from k8slab.course.lessons.short_tasks import ShortTask
 from k8slab.course.records.progress import FOLDER
@@ -18,7 +19,6 @@ from k8slab.course.review.schedule import DueItem
 from k8slab.course.review.session import Review, button, html, result_list
 from k8slab.course.structure.syllabus import OUTLINE, LessonEntry
 from k8slab.course.structure.tracks import PLACEMENT_MINUTES
-from k8slab.i18n import _, ngettext
 
 
 class Placement(Review):

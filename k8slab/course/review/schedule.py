@@ -8,6 +8,7 @@ from functools import cached_property
 from pathlib import Path
 from typing import NamedTuple
 
+from k8slab.base.i18n import _
 from k8slab.course.lessons.path import CoursePath
 from k8slab.course.lessons.questions import Question
 from k8slab.course.lessons.short_tasks import ShortTask
@@ -15,7 +16,6 @@ from k8slab.course.records.results import Records
 from k8slab.course.review.items import review_items
 from k8slab.course.structure.syllabus import LessonEntry
 from k8slab.errors import K8sLabError
-from k8slab.i18n import _
 
 
 class DueItem(NamedTuple):

@@ -10,6 +10,7 @@ from typing import Any
 
 import ipywidgets
 
+from k8slab.base.i18n import _, ngettext
 from k8slab.course.lessons.exercise import running_shell
 from k8slab.course.lessons.predict import marked
 from k8slab.course.lessons.questions import Question
@@ -20,9 +21,8 @@ from k8slab.course.review.items import PredictionVariant, TaskVariant
 from k8slab.course.review.schedule import DueItem, Schedule
 from k8slab.course.structure.syllabus import LessonEntry
 from k8slab.errors import K8sLabError
-from k8slab.i18n import _, ngettext
-from k8slab.lab import Lab
-from k8slab.views.result_box import block, check_mark, code_block, result_box
+from k8slab.explain.views.result_box import block, check_mark, code_block, result_box
+from k8slab.notebook.lab import Lab
 from k8slab.widgets.answer_box import AnswerBox
 from k8slab.widgets.dock import dock_of
 

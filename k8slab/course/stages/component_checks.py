@@ -11,14 +11,14 @@ from contextlib import redirect_stdout
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
-from k8slab.cluster.extensions.disturbances import Disturbance, Written
+from k8slab.base.sim.clock import SECOND
 from k8slab.course.checks import observe
 from k8slab.course.checks.check import Case, Check, Failed, check, checks_of
 from k8slab.course.stages.bystanders import FINALIZER, add_bystanders, bystander_problem, is_bystander, own_changes
-from k8slab.sim.clock import SECOND
+from k8slab.engine.cluster.extensions.disturbances import Disturbance, Written
 
 if TYPE_CHECKING:
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
 
 def component_check(title: str, points: float = 1, hint: str = "") -> Callable[[Callable[[Case], None]], Check]:

@@ -7,7 +7,6 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any
 
-from k8slab.api.ownership import controller_of
 from k8slab.course.checks import observe
 from k8slab.course.checks.check import Case
 from k8slab.course.stages.bystanders import (
@@ -23,9 +22,10 @@ from k8slab.course.stages.component_checks import (
     new_lab,
     stress,
 )
+from k8slab.kube.api.ownership import controller_of
 
 if TYPE_CHECKING:
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
 NUMBER = 5
 DEPLOYMENT = """

@@ -6,7 +6,6 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from k8slab.cluster.extensions.disturbances import LAG
 from k8slab.course.checks import observe
 from k8slab.course.checks.check import Case
 from k8slab.course.stages.bystanders import (
@@ -19,6 +18,7 @@ from k8slab.course.stages.component_checks import (
     disturb,
 )
 from k8slab.course.stages.replicaset import scale, scenario, started
+from k8slab.engine.cluster.extensions.disturbances import LAG
 
 if TYPE_CHECKING:
     pass

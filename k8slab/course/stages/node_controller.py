@@ -7,6 +7,7 @@ from __future__ import annotations
 from datetime import datetime
 from typing import TYPE_CHECKING, Any
 
+from k8slab.base.sim.clock import SECOND
 from k8slab.course.checks import observe
 from k8slab.course.checks.check import Case
 from k8slab.course.stages.bystanders import (
@@ -21,10 +22,9 @@ from k8slab.course.stages.component_checks import (
     new_lab,
     stress,
 )
-from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
 NUMBER = 7
 UNREACHABLE = "node.kubernetes.io/unreachable"

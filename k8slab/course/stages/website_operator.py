@@ -23,7 +23,7 @@ from k8slab.course.stages.component_checks import (
 )
 
 if TYPE_CHECKING:
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
 NUMBER = 8
 DEFINITION = """

@@ -8,7 +8,7 @@ import tempfile
 from difflib import get_close_matches
 from pathlib import Path
 
-from k8slab import package_data
+from k8slab.base import package_data
 from k8slab.course.structure.release import ReleaseError, copy_extras, inline_checks, read_exercise
 from k8slab.errors import K8sLabError
 

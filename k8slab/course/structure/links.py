@@ -8,9 +8,9 @@ import re
 from pathlib import Path
 from typing import Any
 
+from k8slab.base.i18n import _
 from k8slab.course.structure.release import ORIGINAL
 from k8slab.course.structure.syllabus import LESSONS, Course, Entry, LessonEntry
-from k8slab.i18n import _
 
 START = "start.ipynb"
 GLOSSARY = "glossary.md"

@@ -10,9 +10,9 @@ import re
 from pathlib import Path
 from typing import Any
 
-from k8slab import storage
+from k8slab.base import storage
+from k8slab.base.kubernetes_version import GIT_VERSION
 from k8slab.errors import K8sLabError
-from k8slab.kubernetes_version import GIT_VERSION
 
 BEGIN, END = "### BEGIN SOLUTION", "### END SOLUTION"
 PLACEHOLDER, YAML_PLACEHOLDER = "# Write your answer here.", "# Write your YAML here."

@@ -42,12 +42,12 @@ from typing import NamedTuple
 
 import msgspec
 
-from k8slab import textfile
-from k8slab.api import yaml_reader
+from k8slab.base import textfile
 from k8slab.course.records.progress import FOLDER
 from k8slab.course.structure import content as bundled
 from k8slab.course.structure.content import CourseError
 from k8slab.course.structure.tracks import Name, Practice, Track
+from k8slab.kube.api import yaml_reader
 
 COURSE_FILE, OUTLINE = "course.yaml", "outline.json"
 #: The folder of lessons in an instructor's course and in a learner's copy.

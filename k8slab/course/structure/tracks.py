@@ -6,7 +6,7 @@ from typing import Annotated, Literal
 
 import msgspec
 
-from k8slab.i18n import _
+from k8slab.base.i18n import _
 
 #: The fields of a course file that are translated.
 TEXT_FIELDS = ("title", "summary", "afterwards")

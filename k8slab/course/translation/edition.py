@@ -13,8 +13,9 @@ from typing import Any
 
 import yaml
 
-from k8slab import textfile
-from k8slab.api import yaml_reader
+from k8slab.base import textfile
+from k8slab.base.i18n import ENGLISH, language_code, using
+from k8slab.base.i18n.catalogues import CONTEXT, Catalogue
 from k8slab.course.lessons.assessment import write_settings
 from k8slab.course.structure import release
 from k8slab.course.structure.content import CourseError, content
@@ -22,8 +23,7 @@ from k8slab.course.structure.links import GLOSSARY, START
 from k8slab.course.structure.syllabus import COURSE_FILE, LESSONS, SUPPORT, Course, Entry, LessonEntry
 from k8slab.course.structure.tracks import TEXT_FIELDS
 from k8slab.course.translation import formats
-from k8slab.i18n import ENGLISH, language_code, using
-from k8slab.i18n.catalogues import CONTEXT, Catalogue
+from k8slab.kube.api import yaml_reader
 
 #: The context of the message "English", whose translation is the name of the catalogue's language.
 LANGUAGE_NAME = "language name"

@@ -11,11 +11,11 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-from k8slab import textfile
+from k8slab.base import textfile
+from k8slab.base.i18n import NOTICE
+from k8slab.base.i18n.matching import PLACEHOLDER
 from k8slab.course.structure.content import CourseError
 from k8slab.course.translation import literals
-from k8slab.i18n import NOTICE
-from k8slab.i18n.matching import PLACEHOLDER
 
 _MARK = re.compile(r"^ *# i18n: (.*)", re.MULTILINE)
 #: The methods that take the reason for a write. Their arguments need no mark.
@@ -31,7 +31,7 @@ def messages(package: Path) -> Iterator[tuple[Path, str]]:
         if "frozen" not in path.relative_to(package).parts:
             yield from ((path, text) for text in _notices(path))
         # Applications have a method `say` too, but it prints the real program's output.
-        if path.relative_to(package).parts[:2] != ("plugins", "apps"):
+        if not path.is_relative_to(package / "programs/plugins/apps"):
             yield from ((path, text) for text in _texts(path))
 
 

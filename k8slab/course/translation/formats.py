@@ -11,8 +11,8 @@ import re
 from collections.abc import Collection
 from typing import Any
 
-from k8slab.i18n import _
-from k8slab.i18n.markdown import Convert, converted, has_words
+from k8slab.base.i18n import _
+from k8slab.base.i18n.markdown import Convert, converted, has_words
 
 _COMMENT = re.compile(r"""(?P<code>(?:(?:[^#"']|"[^"]*"|'[^']*')*\s)?# )(?P<text>\S.*)""")
 #: In these cells, a line that looks like a comment may be data.

@@ -12,8 +12,8 @@ import textwrap
 from collections.abc import Collection, Iterator
 from typing import Any, BinaryIO
 
-from k8slab.i18n.markdown import CODE_SPAN, Convert, converted
-from k8slab.i18n.matching import PLACEHOLDER
+from k8slab.base.i18n.markdown import CODE_SPAN, Convert, converted
+from k8slab.base.i18n.matching import PLACEHOLDER
 
 #: For each function name, the index of its first argument that is always translatable text.
 _MESSAGE_ARGUMENTS = {"check": 0, "Failed": 0, "expect": 1, "N_": 0}

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from k8slab.i18n.matching import PLACEHOLDER
+from k8slab.base.i18n.matching import PLACEHOLDER
 
 _THOUSANDS_SEPARATOR = re.compile(r"(?<=[0-9])[,.'\u00a0\u202f](?=[0-9]{3}(?![0-9]))")
 #: English words that a translation may write in digits. Each row starts with the number.

@@ -5,7 +5,8 @@
     an exercise with its public checks     zh.po next to its notebook
     an exercise's hidden checks            grading/NAME/zh.po, which learners never get
 
-k8slab's own repository also has the catalogues of the package (`k8slab/locales/zh/`) and of the manual (`docs/zh.po`).
+k8slab's own repository also has the catalogues of the package (`k8slab/base/locales/zh/`) and of the manual
+(`docs/zh.po`).
 """
 
 from __future__ import annotations
@@ -18,8 +19,9 @@ from typing import Any
 from babel.messages import extract
 from babel.messages.catalog import Catalog
 
-from k8slab import textfile
-from k8slab.api import yaml_reader
+from k8slab.base import textfile
+from k8slab.base.i18n import markdown
+from k8slab.base.i18n.catalogues import ENGINE, FRONTEND
 from k8slab.course import exam_tasks
 from k8slab.course.lessons import short_tasks
 from k8slab.course.structure import release
@@ -29,8 +31,7 @@ from k8slab.course.structure.syllabus import Course, Entry, LessonEntry, read_co
 from k8slab.course.structure.tracks import TEXT_FIELDS
 from k8slab.course.translation import engine, formats, literals
 from k8slab.course.translation.edition import LANGUAGE_NAME, glossary_of, start_of
-from k8slab.i18n import markdown
-from k8slab.i18n.catalogues import ENGINE, FRONTEND
+from k8slab.kube.api import yaml_reader
 
 #: The pages that have a translated copy, such as README.zh.md.
 PAGES = ("README.md", "docs/tutorial.md")
@@ -41,7 +42,7 @@ _PROSE_FIELDS = (
 )
 _KEYWORDS: dict[str, Any] = {"_": None, "N_": None, "gettext": None, "ngettext": (1, 2), "pgettext": ((1, "c"), 2)}
 #: The packages whose messages go into each `library-NAME.po`. All others are in library.po.
-_LIBRARIES = {"course": ("course", "grader"), "views": ("views",), "widgets": ("widgets",)}
+_LIBRARIES = {"course": ("course", "classroom/grader"), "views": ("explain/views",), "widgets": ("widgets",)}
 
 
 class Template(Catalog):
@@ -141,7 +142,7 @@ def _hidden(entry: Entry, folder: Path, public: Template) -> Template:
 
 def _package(root: Path, code: str) -> Iterator[tuple[Path, Template]]:
     package = root / "k8slab"
-    folder = package / "locales" / code
+    folder = package / "base/locales" / code
     yield from _library(root, folder)
 
     frontend = Template()
@@ -156,7 +157,7 @@ def _package(root: Path, code: str) -> Iterator[tuple[Path, Template]]:
 
     unmarked = {
         "results": engine.result_modules(package),
-        "scenarios": sorted(package.glob("lab/scenario/library/*.yaml")),
+        "scenarios": sorted(package.glob("notebook/lab/scenario/library/*.yaml")),
         "incidents": sorted([*package.glob("course/incidents/*.py"), *package.glob("course/incidents/*.yaml")]),
         **{f"incidents-{path.stem}": [path] for path in sorted(package.glob("course/incidents/faults/*.yaml"))},
         "exam": sorted(package.glob("course/exam_tasks/_[a-z]*.py")),
@@ -195,7 +196,8 @@ def _library(root: Path, folder: Path) -> Iterator[tuple[Path, Template]]:
     """
     remaining, earlier = {*root.glob("k8slab/**/*.py"), *root.glob("lite/**/*.py")}, Template()
     for name, packages in (*_LIBRARIES.items(), ("", ())):
-        paths = {path for path in remaining if not packages or path.relative_to(root).parts[1] in packages}
+        folders = [root / "k8slab" / package for package in packages] or [root]
+        paths = {path for path in remaining if any(map(path.is_relative_to, folders))}
         remaining -= paths
         template = Template()
         template.add_marked(paths, root)

@@ -3,14 +3,14 @@
 import pytest
 
 from k8slab import Lab
-from k8slab.analysis.findings import Finding
-from k8slab.analysis.graph import Key
+from k8slab.classroom.grader.run_cache import _read
 from k8slab.course.checks.answers import objects_in
 from k8slab.course.checks.check import Case, Failed
 from k8slab.course.lessons.shell import make_shell, plain_answers
-from k8slab.grader.run_cache import _read
-from k8slab.hints import state as hints
-from k8slab.hints.state import for_finding
+from k8slab.explain.analysis.findings import Finding
+from k8slab.explain.analysis.graph import Key
+from k8slab.explain.hints import state as hints
+from k8slab.explain.hints.state import for_finding
 
 CHECKS = """
 from k8slab.course import check

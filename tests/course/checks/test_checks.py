@@ -5,7 +5,7 @@ import pytest
 from k8slab import Lab
 from k8slab.course import Exercise, observe
 from k8slab.course.checks.check import Case, Failed
-from k8slab.kubelet.program import Program
+from k8slab.engine.kubelet.program import Program
 
 CHECKS = """
 from k8slab.course import check

@@ -3,11 +3,11 @@
 import pytest
 
 from k8slab import Lab
+from k8slab.base.sim.journal import Journal
+from k8slab.classroom.grader.checks.replay import relive
 from k8slab.course import Exercise
 from k8slab.course.checks.prepared import FOREIGN, prepare, since
 from k8slab.course.checks.shortcuts import replay_prepared
-from k8slab.grader.checks.replay import relive
-from k8slab.sim.journal import Journal
 
 SCENARIO = """
 from k8slab import Lab

@@ -2,14 +2,14 @@
 
 import pytest
 
+from k8slab.base.sim.journal import Journal
 from k8slab.course.checks.check import check, run_checks
 from k8slab.course.checks.prepared import prepare
 from k8slab.course.checks.shortcuts import START_BUTTON, replay_prepared, without_shortcuts
-from k8slab.sim.journal import Journal
 
 SCENARIO = """
 from k8slab import Lab
-from k8slab.kubelet.program import Program
+from k8slab.engine.kubelet.program import Program
 
 def scenario(seed):
     lab = Lab(workers=2, seed=seed)

@@ -7,9 +7,9 @@ from pathlib import Path
 import pytest
 import yaml
 
+from k8slab.classroom.grader.checks.replay import read_journal, relive
 from k8slab.course.checks.task import filled, type_lines
 from k8slab.course.exam_tasks import templates
-from k8slab.grader.checks.replay import read_journal, relive
 
 TEMPLATES = templates()
 ATTEMPTS = yaml.safe_load(Path(__file__).with_name("exam_task_attempts.yaml").read_text())

@@ -5,6 +5,8 @@ from collections import Counter
 
 import pytest
 
+from k8slab.base.i18n import translate, using
+from k8slab.classroom.grader.exam_checks import exam_checks
 from k8slab.course import Case, Exam
 from k8slab.course.checks.task import type_lines
 from k8slab.course.exams import exam as exam_module
@@ -12,8 +14,6 @@ from k8slab.course.exams.attempt import Outcome, Work
 from k8slab.course.exams.panel import ExamPanel
 from k8slab.course.exams.paper import DOMAINS, ExamError, draw
 from k8slab.course.exams.result import ExamResult
-from k8slab.grader.exam_checks import exam_checks
-from k8slab.i18n import translate, using
 
 #: The weights of the CNCF's curricula.
 WEIGHTS = {

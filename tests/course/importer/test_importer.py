@@ -8,14 +8,15 @@ from pathlib import Path
 import pytest
 from IPython.core.interactiveshell import InteractiveShell
 
-from k8slab import Lab, storage
+from k8slab import Lab
+from k8slab.base import storage
 from k8slab.cli import main
-from k8slab.cluster.topology import TopologyError
 from k8slab.course.importer import trial
 from k8slab.course.importer.markdown_blocks import split
 from k8slab.course.importer.scripts import StepScripts
 from k8slab.course.importer.time_limit import OutOfTime, limited
 from k8slab.course.structure.syllabus import read_course
+from k8slab.engine.cluster.topology import TopologyError
 
 INDEX = {
     "title": "Pin a Pod",

@@ -4,12 +4,12 @@ from types import SimpleNamespace
 
 import pytest
 
-from k8slab.analysis.behaviour.differences import differences
 from k8slab.course.checks.task import filled, type_lines
 from k8slab.course.incidents import Incident, effects, users
 from k8slab.course.incidents.cautions import with_boot_cautions
 from k8slab.course.incidents.plan import plan
 from k8slab.course.incidents.validation import problems
+from k8slab.explain.analysis.behaviour.differences import differences
 
 SEED = 2
 """Selects the shop, whose requests are the cheapest to simulate."""

@@ -4,11 +4,11 @@ import re
 
 import pytest
 
-from k8slab.analysis.behaviour.requests import stop_loads
 from k8slab.course.incidents import Incident
 from k8slab.course.incidents.catalogue import bundled_faults
 from k8slab.course.incidents.validation import problems
-from k8slab.diagnosis.engine import diagnose, find
+from k8slab.explain.analysis.behaviour.requests import stop_loads
+from k8slab.explain.diagnosis.engine import diagnose, find
 
 #: The kinds of object that the diagnosis names where the reference repair changes another one: it adds a second
 #: policy, lowers the namespace's protection, or restores etcd.

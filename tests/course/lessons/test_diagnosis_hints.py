@@ -2,12 +2,12 @@
 
 import pytest
 
+from k8slab.classroom.grader.checks import judge
 from k8slab.course import Exam, Exercise, check
 from k8slab.course.checks.check import Case
 from k8slab.course.checks.task import type_lines
 from k8slab.course.incidents import Incident
 from k8slab.errors import K8sLabError
-from k8slab.grader.checks import judge
 from k8slab.widgets.inspection import Inspection
 
 
@@ -30,7 +30,7 @@ def test_grading_gives_the_same_hint_and_survives_a_bug_in_the_diagnosis(monkeyp
 
     question = SimpleNamespace(evidence=SimpleNamespace(language="en"), pictures=False, diagnoses=True)
     assert judge._run(crashes, Case({}), question).hint == crashes.run(Case({})).hint
-    monkeypatch.setattr("k8slab.diagnosis.engine.find", lambda *_arguments: 1 / 0)
+    monkeypatch.setattr("k8slab.explain.diagnosis.engine.find", lambda *_arguments: 1 / 0)
     answer = judge._run(crashes, Case({}), question)
     assert (answer.output, answer.stumbled) == ("the Pod is not ready", False)
 

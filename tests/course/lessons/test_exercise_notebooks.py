@@ -7,7 +7,7 @@ import pytest
 
 from k8slab.course.lessons.shell import make_shell
 from k8slab.course.structure.release import release_notebook
-from k8slab.diagnosis.engine import diagnose
+from k8slab.explain.diagnosis.engine import diagnose
 
 NOTEBOOKS = sorted((Path(__file__).parents[3] / "exercises").glob("*/exercise.ipynb"))
 

@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pytest
 
+from k8slab.classroom.grader.mutation.mutants import mutants_of
 from k8slab.course import Case, ProjectExercise, observe
 from k8slab.course.lessons.rehearsal import Rehearsed
 from k8slab.course.lessons.shell import make_shell, plain_answers
@@ -13,7 +14,6 @@ from k8slab.course.project import files
 from k8slab.course.project.exercise import PASTE
 from k8slab.course.project.milestones import data, run
 from k8slab.course.structure.release import read_exercise, release_notebook
-from k8slab.grader.mutation.mutants import mutants_of
 
 EXERCISES = Path(__file__).parents[3] / "exercises"
 MINE = {**files.reference(0), "商店.yaml": "# 我的 {x} $y\n# \t \n\n", "empty.yml": "", "z.yaml": "# z\n\n\n"}

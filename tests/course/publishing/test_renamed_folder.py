@@ -2,9 +2,9 @@
 
 import pytest
 
+from k8slab.classroom.grader.authoring.skeleton import POD, new_exercise
 from k8slab.course.lessons.exercise import Exercise, ExerciseError
 from k8slab.course.structure.release import release
-from k8slab.grader.authoring.skeleton import POD, new_exercise
 
 
 def test_a_renamed_handout_keeps_its_checks_and_values(tmp_path):

@@ -6,12 +6,12 @@ import shutil
 
 import pytest
 
-from k8slab import i18n, storage
+from k8slab.base import i18n, storage
 from k8slab.course.publishing import stamp
 from k8slab.course.publishing.folder import prepare
 from k8slab.course.publishing.handout import release_course
 from k8slab.course.records.progress import Progress
-from tests.storage.kinds.course import notebook, visible_files, write_source
+from tests.base.storage.kinds.course import notebook, visible_files, write_source
 
 CHECKS = """
 from k8slab.course import check

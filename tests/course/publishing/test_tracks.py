@@ -9,6 +9,7 @@ from unittest.mock import Mock
 
 import pytest
 
+from k8slab.classroom.grader.authoring.course_check import check_course
 from k8slab.course import Incident, Lesson
 from k8slab.course.incidents.panel import IncidentPanel
 from k8slab.course.lessons.path import CoursePath
@@ -19,8 +20,7 @@ from k8slab.course.publishing.track_validation import missing_exam_lessons, trac
 from k8slab.course.records.results import Records
 from k8slab.course.review.items import review_items
 from k8slab.course.structure.syllabus import CourseError, read_course
-from k8slab.grader.authoring.course_check import check_course
-from k8slab.lab.lesson_links import lesson_link as diagnosis_link
+from k8slab.notebook.lab.lesson_links import lesson_link as diagnosis_link
 from tests.course.review.test_review import parts
 from tests.notebooks.conftest import run_cell, shell  # noqa: F401
 

@@ -8,7 +8,7 @@ import pytest
 
 from k8slab.course.publishing.folder import prepare
 from k8slab.course.records.progress import Progress
-from tests.storage import faults
+from tests.base.storage import faults
 
 BEFORE = "title: Test\nlessons: [{name: pods, exercises: [sidecar]}, services]\n"
 AFTER = BEFORE.replace("[{", "[manifests, {")

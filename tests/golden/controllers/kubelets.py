@@ -5,13 +5,13 @@ from __future__ import annotations
 import re
 from typing import Any
 
-from k8slab.api.codec import from_dict
-from k8slab.api.nodeselector import node_matches
-from k8slab.api.taints import untolerated
-from k8slab.client import Client, Informers
-from k8slab.controllers.persistentvolume.matching import best, reference_to
+from k8slab.base.sim.clock import MILLISECOND, SECOND
+from k8slab.engine.controllers.persistentvolume.matching import best, reference_to
 from k8slab.errors import ApiError
-from k8slab.sim.clock import MILLISECOND, SECOND
+from k8slab.kube.api.codec import from_dict
+from k8slab.kube.api.nodeselector import node_matches
+from k8slab.kube.api.taints import untolerated
+from k8slab.kube.client import Client, Informers
 
 GENERATED = re.compile(r"-\(\d+\)$")
 LEASES = "leases.coordination.k8s.io"

@@ -8,16 +8,16 @@ from abc import ABC, abstractmethod
 from math import exp
 from typing import Any
 
-from k8slab import kubectl
-from k8slab.api.codec import from_dict, to_dict
-from k8slab.apiserver import APIServer
-from k8slab.client import Client
-from k8slab.controllers import ControllerManager
+from k8slab.base.sim.causes import Trace
+from k8slab.base.sim.clock import EPOCH_US, SECOND, Clock
+from k8slab.base.sim.seed import Streams
+from k8slab.engine.controllers import ControllerManager
 from k8slab.errors import ApiError
-from k8slab.etcd.store import Store
-from k8slab.sim.causes import Trace
-from k8slab.sim.clock import EPOCH_US, SECOND, Clock
-from k8slab.sim.seed import Streams
+from k8slab.kube.api.codec import from_dict, to_dict
+from k8slab.kube.apiserver import APIServer
+from k8slab.kube.client import Client
+from k8slab.kube.etcd.store import Store
+from k8slab.programs import kubectl
 from tests.golden.controllers.actions import UnknownActionError, deleted, evicted, is_eviction, options, target
 from tests.golden.controllers.kubelets import Script, World
 from tests.golden.controllers.recording import Scenario, changes_between, flatten, trimmed

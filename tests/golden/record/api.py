@@ -8,8 +8,8 @@ import subprocess
 from collections.abc import Iterator
 from typing import Any
 
-from k8slab.api.request import Response
-from k8slab.sim.clock import MILLISECOND, SECOND
+from k8slab.base.sim.clock import MILLISECOND, SECOND
+from k8slab.kube.api.request import Response
 from tests.golden.api import INVALID_TOKEN, MANAGED_CASES, compare, filled, meanwhile, prepare
 from tests.golden.overhttp import TOKENS, OverHttps
 from tests.golden.placeholders import NUMBERED, Bindings

@@ -13,10 +13,10 @@ from typing import Any, Self
 import httpx2 as httpx
 import yaml
 
-from k8slab.client import Client
-from k8slab.kubectl import Result
-from k8slab.sim.causes import Trace
-from k8slab.sim.clock import SECOND
+from k8slab.base.sim.causes import Trace
+from k8slab.base.sim.clock import SECOND
+from k8slab.kube.client import Client
+from k8slab.programs.kubectl import Result
 from tests.golden.record.connection import Connection
 from tests.golden.record.wall_clock import WallClock
 from tests.loopback import require_loopback

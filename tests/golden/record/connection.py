@@ -10,9 +10,9 @@ from typing import Any
 
 import httpx2 as httpx
 
-from k8slab.api.codec import encode_json, from_dict
-from k8slab.api.request import ListBody, Request, Response, WatchEvent
-from k8slab.api.scheme import SCHEME
+from k8slab.kube.api.codec import encode_json, from_dict
+from k8slab.kube.api.request import ListBody, Request, Response, WatchEvent
+from k8slab.kube.api.scheme import SCHEME
 from tests.golden.record import RecordingError
 from tests.golden.record.wall_clock import WallClock
 

@@ -6,8 +6,8 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
-from k8slab.client import Client
-from k8slab.sim.clock import SECOND
+from k8slab.base.sim.clock import SECOND
+from k8slab.kube.client import Client
 from tests.golden.fakenodes import FakeNodes
 from tests.golden.kubectl import AFTER, AT_ONCE, EVENTS, MASKS, READING, SUFFIX
 from tests.golden.record import Case, Line, Settings

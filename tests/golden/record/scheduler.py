@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
-from k8slab.client import Client
-from k8slab.sim.clock import MILLISECOND, SECOND
+from k8slab.base.sim.clock import MILLISECOND, SECOND
+from k8slab.kube.client import Client
 from tests.golden.record import Case, Line, Settings
 from tests.golden.record.cluster import RealCluster
 from tests.golden.record.scheduler_log import FLAGS, SchedulerLog

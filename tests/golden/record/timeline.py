@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from operator import itemgetter
 from typing import Any, NamedTuple
 
-from k8slab.sim.clock import SECOND
+from k8slab.base.sim.clock import SECOND
 from tests.golden.controllers.recording import Scenario, changes_between, flatten, trimmed
 from tests.golden.controllers.replay import LEASE, NEVER_MADE, Names
 from tests.golden.placeholders import ANY

@@ -7,7 +7,7 @@ import time
 from collections.abc import Callable
 from typing import Any
 
-from k8slab.sim.clock import MILLISECOND, SECOND, Clock
+from k8slab.base.sim.clock import MILLISECOND, SECOND, Clock
 from tests.golden.record import RecordingError
 
 POLL = 20 * MILLISECOND

@@ -1,6 +1,6 @@
 """A plug-in with the programs that only the suite needs. They know a container's files and requests, not the tests."""
 
-from k8slab.runtime import registry
+from k8slab.programs.runtime import registry
 
 
 def install() -> None:

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from k8slab.plugins.apps.samples import agnhost as packaged
-from k8slab.runtime.context import JobContext
-from k8slab.runtime.numbers_text import duration
-from k8slab.runtime.origin import Origin, klog
-from k8slab.runtime.plugin import Files
-from k8slab.runtime.program import Program
+from k8slab.programs.plugins.apps.samples import agnhost as packaged
+from k8slab.programs.runtime.context import JobContext
+from k8slab.programs.runtime.numbers_text import duration
+from k8slab.programs.runtime.origin import Origin, klog
+from k8slab.programs.runtime.plugin import Files
+from k8slab.programs.runtime.program import Program
 from tests.upstream.images import guestbook, mounttest, nettest, webhook_server
 
 

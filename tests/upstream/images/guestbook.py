@@ -6,12 +6,12 @@ import json
 from dataclasses import dataclass
 from urllib.parse import parse_qsl, urlsplit
 
-from k8slab.runtime import queries
-from k8slab.runtime.context import JobContext
-from k8slab.runtime.exchange import Answer, HTTPRequest, Site
-from k8slab.runtime.origin import Origin, own_address
-from k8slab.runtime.program import Program
-from k8slab.sim.clock import SECOND
+from k8slab.base.sim.clock import SECOND
+from k8slab.programs.runtime import queries
+from k8slab.programs.runtime.context import JobContext
+from k8slab.programs.runtime.exchange import Answer, HTTPRequest, Site
+from k8slab.programs.runtime.origin import Origin, own_address
+from k8slab.programs.runtime.program import Program
 
 BACKENDS = {"set": "agnhost-primary", "get": "agnhost-replica"}
 """The Service to which the front end sends each command."""

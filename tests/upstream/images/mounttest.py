@@ -6,12 +6,12 @@ import stat
 from collections.abc import Callable
 from functools import partial
 
-from k8slab.runtime.context import JobContext
-from k8slab.runtime.filesystem import Attributes
-from k8slab.runtime.origin import Origin
-from k8slab.runtime.outcome import Refused
-from k8slab.runtime.system_files import kind_at
-from k8slab.sim.clock import SECOND
+from k8slab.base.sim.clock import SECOND
+from k8slab.programs.runtime.context import JobContext
+from k8slab.programs.runtime.filesystem import Attributes
+from k8slab.programs.runtime.origin import Origin
+from k8slab.programs.runtime.outcome import Refused
+from k8slab.programs.runtime.system_files import kind_at
 
 NEW_CONTENT = "mount-tester new file\n"
 RETRY_SECONDS = 2

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import json
 
-from k8slab.runtime.exchange import Answer, HTTPRequest, Site
-from k8slab.runtime.origin import Origin
-from k8slab.runtime.plugin import Files
-from k8slab.runtime.program import Program
+from k8slab.programs.runtime.exchange import Answer, HTTPRequest, Site
+from k8slab.programs.runtime.origin import Origin
+from k8slab.programs.runtime.plugin import Files
+from k8slab.programs.runtime.program import Program
 
 
 class Nettest:

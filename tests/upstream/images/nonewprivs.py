@@ -1,6 +1,6 @@
 """`nnp`, a setuid-root program that prints its effective user ID."""
 
-from k8slab.runtime.context import Context
+from k8slab.programs.runtime.context import Context
 
 
 def nnp(shell: Context, argv: list[str]) -> int:

@@ -1,8 +1,8 @@
 """The manifest of the suite's programs."""
 
-from k8slab.runtime.plugin import Loader, Plugin, ServerSpec
+from k8slab.programs.runtime.plugin import Loader, Plugin, ServerSpec
 
-load, samples = Loader("tests.upstream.images"), Loader("k8slab.plugins.apps.samples")
+load, samples = Loader("tests.upstream.images"), Loader("k8slab.programs.plugins.apps.samples")
 
 PLUGIN = Plugin(
     packages={

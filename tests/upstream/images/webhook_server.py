@@ -5,12 +5,12 @@ from __future__ import annotations
 import json
 from dataclasses import dataclass
 
-from k8slab.plugins.apps.samples.agnhost import subcommand
-from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Site
-from k8slab.runtime.origin import Origin
-from k8slab.runtime.plugin import Files
-from k8slab.runtime.program import Program
-from k8slab.runtime.servers import giving_up
+from k8slab.programs.plugins.apps.samples.agnhost import subcommand
+from k8slab.programs.runtime.exchange import OTHER, Answer, HTTPRequest, Site
+from k8slab.programs.runtime.origin import Origin
+from k8slab.programs.runtime.plugin import Files
+from k8slab.programs.runtime.program import Program
+from k8slab.programs.runtime.servers import giving_up
 from tests.upstream.images.webhooks import HANDLERS
 
 

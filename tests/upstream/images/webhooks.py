@@ -8,8 +8,8 @@ from collections.abc import Callable
 from functools import partial
 from typing import Any, NamedTuple
 
-from k8slab.runtime.servers import NEVER
-from k8slab.sim.clock import SECOND
+from k8slab.base.sim.clock import SECOND
+from k8slab.programs.runtime.servers import NEVER
 
 Data = dict[str, Any]
 KEY, DISALLOW = "webhook-e2e-test", "webhook-disallow"

@@ -1,4 +1,4 @@
-// Requests to the hub's service, which the learner's server forwards (`k8slab/hub/server_extension.py`).
+// Requests to the hub's service, which the learner's server forwards (`k8slab/classroom/hub/server_extension.py`).
 
 import { PageConfig, URLExt } from "@jupyterlab/coreutils";
 import { ServerConnection } from "@jupyterlab/services";
@@ -12,7 +12,7 @@ export interface Work {
   feedback?: { url: string; version: number };
 }
 
-// `k8slab/hub_client/protocol.py` describes the fields of the next five types.
+// `k8slab/base/hub_client/protocol.py` describes the fields of the next five types.
 export interface Receipt {
   login: string;
   version: number;

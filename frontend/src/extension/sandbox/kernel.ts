@@ -1,4 +1,4 @@
-// The sandbox's Jupyter kernel, which has no notebook. Its Python side is `k8slab/sandbox/jupyter_comm.py`.
+// The sandbox's Jupyter kernel, which has no notebook. Its Python side is `k8slab/notebook/sandbox/jupyter_comm.py`.
 
 import type { Kernel, KernelMessage, ServiceManager, Session } from "@jupyterlab/services";
 import { _, language } from "../../i18n";
@@ -30,7 +30,7 @@ export class SandboxKernel extends KernelClient {
     await kernel.info;
     // A broken websocket loses answers. The calls fail, and the next save tries again.
     kernel.connectionStatusChanged.connect(() => this.failCalls(_("The connection to the server was interrupted.")));
-    const code = `from k8slab.sandbox.jupyter_comm import register; register(${JSON.stringify(language())})`;
+    const code = `from k8slab.notebook.sandbox.jupyter_comm import register; register(${JSON.stringify(language())})`;
     const { content } = await kernel.requestExecute({ code, silent: true }).done;
     if (content.status === "error") throw new Error(`${content.ename}: ${content.evalue}`);
     this.comm = kernel.createComm(TARGET);

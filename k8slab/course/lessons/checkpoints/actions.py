@@ -9,13 +9,13 @@ from dataclasses import dataclass, field
 from threading import get_ident  # noqa: TID251 (no thread is started)
 from typing import TYPE_CHECKING, Any, Literal
 
-from k8slab.cluster.gate import SESSIONS
+from k8slab.base.sim import request_log
+from k8slab.base.sim.journal import Entry
 from k8slab.course.lessons.checkpoints.changes import describe
-from k8slab.sim import request_log
-from k8slab.sim.journal import Entry
+from k8slab.engine.cluster.gate import SESSIONS
 
 if TYPE_CHECKING:
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
 #: The limits on what is kept of a command that runs for long, such as `watch`.
 MAX_OUTPUT, MAX_REQUESTS = 100_000, 500

@@ -13,17 +13,17 @@ import textwrap
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING
 
+from k8slab.base.i18n import _, translate_engine
+from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.journal import Entry
 from k8slab.course.lessons.checkpoints.actions import Action
 from k8slab.course.lessons.checkpoints.own_files import is_own_file
 from k8slab.course.lessons.short_tasks import MARKER, with_answer
-from k8slab.i18n import _, translate_engine
-from k8slab.lab import recorded_cell
-from k8slab.runtime.filesystem import MARK
-from k8slab.sim.clock import SECOND
-from k8slab.sim.journal import Entry
+from k8slab.notebook.lab import recorded_cell
+from k8slab.programs.runtime.filesystem import MARK
 
 if TYPE_CHECKING:
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
 _PREFIX = "#> "
 #: A longer pause between two commands is time for thinking, which the lesson's later steps do not expect.

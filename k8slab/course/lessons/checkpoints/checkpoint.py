@@ -9,11 +9,11 @@ from copy import copy
 from types import ModuleType
 from typing import Any
 
+from k8slab.base.sim.deep_copy import Mould
 from k8slab.course.checks import answers
 from k8slab.errors import K8sLabError
-from k8slab.lab import Lab
-from k8slab.lab.composable import composable
-from k8slab.sim.deep_copy import Mould
+from k8slab.notebook.lab import Lab
+from k8slab.notebook.lab.composable import composable
 from k8slab.widgets.load import Traffic
 
 Variables = dict[str, Any]

@@ -6,15 +6,15 @@ from collections.abc import Callable
 from time import monotonic  # noqa: TID251 (the learner types in real time)
 from typing import Any
 
-from k8slab.cluster.persistence import savedlab
+from k8slab.base.i18n import _
+from k8slab.base.sim.clock import SECOND
 from k8slab.course.lessons.checkpoints.changes import summary
 from k8slab.course.lessons.checkpoints.runner import Runner
 from k8slab.course.lessons.saved_lesson import Cell
 from k8slab.course.lessons.task_cells import has_blank
 from k8slab.course.records import results
+from k8slab.engine.cluster.persistence import savedlab
 from k8slab.errors import K8sLabError
-from k8slab.i18n import _
-from k8slab.sim.clock import SECOND
 from k8slab.widgets.dock import Dock
 from k8slab.widgets.player import Player, player_of
 

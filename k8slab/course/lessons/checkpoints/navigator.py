@@ -8,11 +8,11 @@ from __future__ import annotations
 import sys
 from collections.abc import Callable, Sequence
 
+from k8slab.base.i18n import _
 from k8slab.course.lessons.checkpoints.actions import Action
 from k8slab.course.lessons.checkpoints.checkpoint import Checkpoint, CheckpointError, Variables
 from k8slab.course.lessons.checkpoints.workspace import Experiment, Workspace
 from k8slab.course.lessons.saved_lesson import Cell
-from k8slab.i18n import _
 
 
 class Navigator:

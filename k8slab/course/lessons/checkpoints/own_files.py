@@ -6,11 +6,11 @@ from collections.abc import Iterable
 from itertools import count
 from typing import TYPE_CHECKING
 
-from k8slab.runtime.filesystem import MARK
-from k8slab.sim.journal import Entry
+from k8slab.base.sim.journal import Entry
+from k8slab.programs.runtime.filesystem import MARK
 
 if TYPE_CHECKING:
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
 #: A file in these directories configures a node or one of its programs, so it is a part of the cluster.
 _SYSTEM = (

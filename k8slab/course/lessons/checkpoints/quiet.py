@@ -8,11 +8,11 @@ from contextlib import contextmanager, redirect_stderr
 from io import StringIO
 from typing import Any
 
+from k8slab.base.sim import request_log
 from k8slab.course.lessons.checkpoints.answer_source import replay_recording
 from k8slab.course.lessons.checkpoints.checkpoint import Variables, is_simulated
 from k8slab.course.lessons.short_tasks import Attempt
 from k8slab.course.lessons.task_cells import run_code
-from k8slab.sim import request_log
 
 
 def run_quietly(shell: Any, source: str) -> Attempt:

@@ -11,22 +11,22 @@ from collections.abc import Iterator
 from html import escape
 from typing import TYPE_CHECKING, NamedTuple
 
-from k8slab.cluster.causes import summarise
-from k8slab.cluster.gate import load_request
-from k8slab.cluster.history import Change
+from k8slab.base.i18n import _, translate_engine
+from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.duration import format_duration
 from k8slab.course.lessons.checkpoints.changes import summary
 from k8slab.course.lessons.checkpoints.checkpoint import is_simulated
 from k8slab.course.lessons.checkpoints.workspace import Experiment
-from k8slab.i18n import _, translate_engine
-from k8slab.sim.clock import SECOND
-from k8slab.sim.duration import format_duration
-from k8slab.views.display import Display
-from k8slab.views.frame import columns
-from k8slab.views.result_box import block
-from k8slab.views.write_reason import reason_text
+from k8slab.engine.cluster.causes import summarise
+from k8slab.engine.cluster.gate import load_request
+from k8slab.engine.cluster.history import Change
+from k8slab.explain.views.display import Display
+from k8slab.explain.views.frame import columns
+from k8slab.explain.views.result_box import block
+from k8slab.explain.views.write_reason import reason_text
 
 if TYPE_CHECKING:
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
 MAX_ROWS, MAX_MINUTES = 200, 30
 #: The beginnings of the summaries of a Pod's intermediate steps.

@@ -13,6 +13,9 @@ from html import escape
 from threading import RLock  # noqa: TID251 (no thread is started)
 from typing import Any, Literal
 
+from k8slab.base.i18n import N_, _
+from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.duration import format_duration
 from k8slab.course.lessons.checkpoints.actions import Action
 from k8slab.course.lessons.checkpoints.answer_source import replay_recording
 from k8slab.course.lessons.checkpoints.cell_finder import CellFinder
@@ -28,10 +31,7 @@ from k8slab.course.lessons.short_tasks import MARKER, Attempt, ShortTask, TaskRe
 from k8slab.course.lessons.task_cells import TaskCells, copying_errors, has_blank
 from k8slab.course.lessons.task_editor import replacing_cell
 from k8slab.course.records.results import Records
-from k8slab.i18n import N_, _
-from k8slab.sim.clock import SECOND
-from k8slab.sim.duration import format_duration
-from k8slab.views.result_box import result_box
+from k8slab.explain.views.result_box import result_box
 
 _KEEPS_OBJECTS = N_(
     "A challenge keeps the objects of your earlier attempts. To start without them, click Reset the cluster "

@@ -11,15 +11,15 @@ from typing import Any
 
 import msgspec
 
+from k8slab.base.i18n import N_, _
+from k8slab.base.sim.journal import Entry
 from k8slab.course.checks import answers
 from k8slab.course.lessons.checkpoints.changes import summary
 from k8slab.course.lessons.checkpoints.checkpoint import Checkpoint, Variables
 from k8slab.course.lessons.checkpoints.workspace import Workspace
 from k8slab.course.records import results
-from k8slab.i18n import N_, _
-from k8slab.lab import recorded_cell
-from k8slab.runtime.filesystem import MARK
-from k8slab.sim.journal import Entry
+from k8slab.notebook.lab import recorded_cell
+from k8slab.programs.runtime.filesystem import MARK
 
 METADATA = "k8slab_work"
 #: The most characters that are stored of the files together, and of the challenge's changes.

@@ -11,7 +11,7 @@ from copy import copy
 from functools import cached_property
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from k8slab.cluster.faults.names import is_attribute_change
+from k8slab.base.sim.journal import Entry
 from k8slab.course.lessons.checkpoints.actions import Action
 from k8slab.course.lessons.checkpoints.answer_source import Template, with_recording
 from k8slab.course.lessons.checkpoints.checkpoint import Checkpoint, is_simulated
@@ -19,10 +19,10 @@ from k8slab.course.lessons.checkpoints.own_files import OwnFiles
 from k8slab.course.lessons.checkpoints.quiet import run_trial
 from k8slab.course.lessons.saved_lesson import Cell
 from k8slab.course.lessons.short_tasks import Attempt, ShortTask, with_answer
-from k8slab.sim.journal import Entry
+from k8slab.engine.cluster.faults.names import is_attribute_change
 
 if TYPE_CHECKING:
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
 #: The number of latest commands that are tried as the answer to a task that asks for a look at the cluster.
 MAX_COMMANDS = 10

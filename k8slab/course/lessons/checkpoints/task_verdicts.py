@@ -5,14 +5,14 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
+from k8slab.base.i18n import N_, _
 from k8slab.course.lessons.checkpoints.checkpoint import Checkpoint, Variables, is_simulated
 from k8slab.course.lessons.checkpoints.navigator import Navigator
 from k8slab.course.lessons.checkpoints.task_trials import Answer, TaskTrials
 from k8slab.course.lessons.saved_lesson import Cell
 from k8slab.course.lessons.short_tasks import Attempt, ShortTask, TaskResult
 from k8slab.course.lessons.task_cells import has_blank
-from k8slab.i18n import N_, _
-from k8slab.views.state import pod_state
+from k8slab.explain.views.state import pod_state
 
 REBUILD = N_("Run `lesson.reset()` in a new cell. It rebuilds the cluster with the lesson's own answers.")
 _AHEAD = N_("The check let time pass on a copy of the cluster. Press Play to see the same on the board.")

@@ -7,15 +7,15 @@ from contextlib import nullcontext
 from copy import copy
 from typing import TYPE_CHECKING, NamedTuple
 
+from k8slab.base.i18n import _
 from k8slab.course.lessons.checkpoints.actions import Action, ActionLog
 from k8slab.course.lessons.checkpoints.changes import summary
 from k8slab.course.lessons.checkpoints.checkpoint import Checkpoint, CheckpointError, Variables, is_simulated
 from k8slab.course.lessons.checkpoints.own_files import OwnFiles
 from k8slab.course.lessons.task_cells import moment
-from k8slab.i18n import _
 
 if TYPE_CHECKING:
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
 
 class Experiment(NamedTuple):

@@ -8,11 +8,11 @@ import base64
 import json
 import re
 
-from k8slab.analysis.fields import field
 from k8slab.course.checks.check import Case, check
 from k8slab.course.project.files import ANSWER
 from k8slab.course.project.milestones.run import running, with_order
 from k8slab.course.project.shop import Shop
+from k8slab.explain.analysis.fields import field
 
 
 def _edit(shop: Shop, resource: str, old: str, new: str) -> None:

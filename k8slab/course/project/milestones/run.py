@@ -10,10 +10,10 @@ from typing import TYPE_CHECKING, Any
 from k8slab.course.checks.check import Case, check
 from k8slab.course.project.files import ANSWER, CODE, reference
 from k8slab.course.project.shop import Shop, files_of, kept, started
-from k8slab.hints.manifest import objects_in
+from k8slab.explain.hints.manifest import objects_in
 
 if TYPE_CHECKING:
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
 
 def running(case: Case) -> Shop:

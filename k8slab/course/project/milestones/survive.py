@@ -6,16 +6,16 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from k8slab.api import resources
 from k8slab.course.checks import observe
 from k8slab.course.checks.check import Case, check
 from k8slab.course.project.experiments import expect_survival
 from k8slab.course.project.files import ANSWER
 from k8slab.course.project.milestones.run import running
 from k8slab.course.project.shop import Shop, apply, empty, files_of, kept
+from k8slab.kube.api import resources
 
 if TYPE_CHECKING:
-    from k8slab.lab import Lab
+    from k8slab.notebook.lab import Lab
 
 _MI = 2**20
 #: The minimum requests of a Pod, and the budget of the shop, in millicores and MiB.

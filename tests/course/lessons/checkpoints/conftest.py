@@ -7,7 +7,7 @@ import pytest
 
 from k8slab.course.records.results import Records
 from k8slab.course.structure.release import with_original
-from k8slab.terminal.shell_session import ShellSession
+from k8slab.notebook.terminal.shell_session import ShellSession
 from tests.notebooks.conftest import shell  # noqa: F401
 from tests.notebooks.trial import type_lines
 

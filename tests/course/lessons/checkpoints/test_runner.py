@@ -2,7 +2,7 @@
 
 import pytest
 
-from k8slab.terminal.shell_session import ShellSession
+from k8slab.notebook.terminal.shell_session import ShellSession
 from k8slab.widgets.shell_tab import ShellTab
 from tests.course.lessons.checkpoints.conftest import CELLS, CREATE, LABEL, TASKS, USUAL
 from tests.notebooks.trial import type_lines

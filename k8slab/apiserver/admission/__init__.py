@@ -1,5 +1,0 @@
-"""Admission control: plugins that mutate or reject writes. One file per plugin, named as in Kubernetes."""
-
-from k8slab.apiserver.admission.chain import PLUGINS, Chain
-
-__all__ = ["PLUGINS", "Chain"]

@@ -1,0 +1,120 @@
+"""The gradebook on the instructor's computer: a server on the loopback interface that requires a token.
+
+The token is the first part of every path. A cookie would also be sent to other servers on this computer.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import json
+import os
+import secrets
+import threading
+import webbrowser
+from contextlib import suppress
+from html import escape
+from pathlib import Path
+
+from tornado import netutil, web
+from tornado.httpserver import HTTPServer
+
+from k8slab.base import storage
+from k8slab.classroom.gradebook import routes
+from k8slab.classroom.gradebook.course import Course
+from k8slab.classroom.gradebook.handler import GradebookHandler
+from k8slab.classroom.gradebook.runner import Options
+from k8slab.classroom.gradebook.web import Site, Visit
+from k8slab.classroom.grader import batch_options
+from k8slab.classroom.grader.record import returning, values
+from k8slab.classroom.grader.record.database import Gradebook, local_author, open_gradebook
+from k8slab.errors import K8sLabError
+
+Folders = tuple[Path | None, Path | None, Path | None]
+BUNDLED: Folders = None, None, None
+_COURSE = "course"
+_REFUSAL = (
+    "This address has no valid token. Open the one that `k8slab gradebook` has printed; it changes at each start."
+)
+
+
+class _Handler(GradebookHandler):
+    def prepare(self) -> None:
+        token = self.request.path.split("/")[1]
+        if not secrets.compare_digest(token.encode(), self.settings["token"].encode()):
+            self.set_status(403)
+            raise web.Finish(_REFUSAL)
+        self.admit(self.settings["site"], Visit(local_author(), {}))
+
+
+class _Elsewhere(web.RequestHandler):
+    def prepare(self) -> None:
+        self.set_status(403)
+        raise web.Finish(_REFUSAL)
+
+
+def open_site(
+    folder: Path, options: Options, given: Folders = BUNDLED, nearby: Folders = BUNDLED, kind: type[Site] = Site
+) -> Site:
+    """Open or create the gradebook in a folder. Raises K8sLabError.
+
+    Its course is the ``given`` one, or else the one that the folder was last used with, or else the ``nearby`` one.
+    """
+    folder.mkdir(parents=True, exist_ok=True)
+    with open_gradebook(folder) as book:
+        course = Course(*(next(filter(any, (given, _earlier_course(book), nearby)), BUNDLED)))
+        if any(given):
+            course.follow(book)
+        book.set_note(_COURSE, json.dumps([_places(one, folder) if one else [] for one in course.folders]))
+        book.set_note(returning.USED, "yes")
+    return kind(folder.resolve(), course, folder.resolve().name, options)
+
+
+def _places(path: Path, folder: Path) -> list[str]:
+    """Return a relative and an absolute path, so that a gradebook can move with its course or without it."""
+    with suppress(ValueError):  # Windows has no relative path to another drive.
+        return [os.path.relpath(path.resolve(), folder.resolve()), str(path.resolve())]
+    return [str(path.resolve())]
+
+
+def _earlier_course(book: Gradebook) -> Folders:
+    def locate(places: list[str]) -> Path | None:
+        paths = [(book.folder / place).resolve() for place in places]
+        return next((path for path in paths if path.exists()), paths[-1] if paths else None)
+
+    course, exercises, rubrics = map(locate, json.loads(book.note(_COURSE) or "[[], [], []]"))
+    if not (course or exercises or rubrics):
+        with suppress(K8sLabError):
+            return batch_options.course_of(book.folder)
+    return course, exercises, rubrics
+
+
+def serve(site: Site, port: int = 0, *, browser: bool = True, page: str = "") -> None:
+    """Serve a gradebook until the user presses Ctrl-C. Raises K8sLabError if the port is in use."""
+    with suppress(KeyboardInterrupt):
+        asyncio.run(_serve(site, port, browser, page))
+
+
+async def _serve(site: Site, port: int, browser: bool, page: str) -> None:
+    try:
+        sockets = netutil.bind_sockets(port, "127.0.0.1")
+    except (OSError, OverflowError) as error:
+        raise K8sLabError(f"cannot listen on port {port} ({error}): choose another one with --port") from None
+    token = secrets.token_hex(24)
+    application = web.Application(
+        [(rf"/[^/]+/{routes.PATTERN}", _Handler)],
+        default_handler_class=_Elsewhere,
+        log_function=lambda _: None,
+        site=site,
+        token=token,
+    )
+    HTTPServer(application, max_body_size=4096).add_sockets(sockets)
+    site.runner.resume()
+    url = f"http://127.0.0.1:{sockets[0].getsockname()[1]}/{token}/{page}"
+    print(f"The gradebook in {site.folder} is at\n\n    {url}\n\nPress Ctrl-C to stop it.", flush=True)
+    if browser:
+        # Other accounts can read a browser's command line, so it gets a private file that has the token.
+        link = site.folder / values.RUNS / "open.html"
+        link.parent.mkdir(exist_ok=True)
+        storage.write(link, f'<meta http-equiv="refresh" content="0;url={escape(url)}">', private=True)
+        threading.Thread(target=webbrowser.open, args=[link.as_uri()], daemon=True).start()
+    await asyncio.Event().wait()

@@ -1,0 +1,126 @@
+"""An assignment: its grading, its learners, their extensions and their groups."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter, defaultdict
+
+from k8slab.classroom.gradebook import inputs
+from k8slab.classroom.gradebook.advice import for_pages
+from k8slab.classroom.gradebook.pages.settings import read_time
+from k8slab.classroom.gradebook.rendering import time_text
+from k8slab.classroom.gradebook.web import Request, Response
+from k8slab.classroom.grader.gradebook.dates import ORDERS
+from k8slab.classroom.grader.origin import Terms
+from k8slab.classroom.grader.record import values
+from k8slab.classroom.grader.record.database import Key
+from k8slab.classroom.grader.record.standings import Standings
+from k8slab.classroom.grader.record.term_table import cell_of
+from k8slab.classroom.grader.reports.late_penalty import unknown_times
+from k8slab.classroom.grader.reports.manual_points import PLACE
+from k8slab.errors import K8sLabError
+
+#: The starts of the warnings that depend on marks and deadlines. The pages compute them anew.
+_COMPUTED = "No late penalty was applied", "by-hand.", PLACE
+
+
+def show(request: Request) -> Response:
+    """Show the assignment."""
+    book, standings = request.book, request.standings
+    everyone, subjects = standings.all(), standings.definition.subjects
+    groups = defaultdict(list)
+    for key, group in book.all(values.GROUP, subjects).items():
+        groups[group].append(key.learner)
+    return request.show(
+        "assignment",
+        everyone=everyone,
+        cell_of=cell_of,
+        counts=Counter(cell_of(one).state for one in everyone),
+        uploads=inputs.uploads_of(book, subjects),
+        has_new_uploads=inputs.has_new_uploads(book, standings),
+        date_order=book.note(inputs.DATE_ORDER),
+        warnings=warnings_of(standings),
+        has_report=any(run.report for run in standings.runs.values()),
+        extensions={key.learner: terms for key, terms in book.all(values.EXTENSION, subjects).items()},
+        groups="\n".join(f"{name}: {', '.join(dict.fromkeys(members))}" for name, members in sorted(groups.items())),
+    )
+
+
+def warnings_of(standings: Standings) -> list[str]:
+    """Return the warnings of the last grading, with advice for the pages, and one about unknown submission times."""
+    stored = dict.fromkeys(line for run in standings.runs.values() for line in run.warnings)
+    lines = [for_pages(line) for line in stored if not line.startswith(_COMPUTED)]
+    results = [one.result for one in standings.results.values()] if standings.late else []
+    if stale := dict.fromkeys(key.learner for key, one in standings.results.items() if one.has_old_time and results):
+        lines.append(
+            f"The work of {', '.join(stale)} seems newer than the worksheet. Add the current one, and grade again."
+        )
+    return lines + list(map(for_pages, unknown_times(results)))
+
+
+def grade(request: Request) -> Response:
+    """Start grading."""
+    if not request.site.course.has_checks:
+        raise K8sLabError("this hub does not have the hidden checks: grade on another computer")
+    if request.texts("date_order") and request.text("date_order") in ("", *ORDERS):
+        request.book.set_note(inputs.DATE_ORDER, request.text("date_order"))
+    request.site.runner.start(request.book, request.standings.assignment.name, request.visit.author)
+    return request.redirect("assignment", name=request.text("name"))
+
+
+def report(request: Request) -> Response:
+    """Show the class report of the last grading, without its links to files of a grades folder."""
+    reports = [run.report for run in request.standings.runs.values() if run.report]
+    if not reports:
+        raise K8sLabError("there is no report yet: press Grade first")
+    page = request.book.file(reports[-1]).decode()
+    return Response(for_pages(re.sub(r'<a href="feedback/[^"]*">', "<a>", page)), is_document=True)
+
+
+def extend(request: Request) -> Response:
+    """Give a learner a later deadline, or waive their penalty."""
+    standings, learner = request.standings, request.known_learner(request.text("whom"))
+    until, is_waived, late = request.text("until"), bool(request.text("waived")), standings.late
+    if late is None:
+        raise K8sLabError("an extension needs a deadline: set one first")
+    if not (until or is_waived):
+        raise K8sLabError("give the learner's new deadline, or waive their penalty")
+    own = late._replace(due=read_time(until)) if until else None
+    if own and own.due <= late.due:
+        raise K8sLabError(f"an extension must end after the deadline, {time_text(late.due, late)}")
+    terms = Terms(extensions=(own.moment.isoformat(" "),) if own else (), is_waived=is_waived)
+    what = f"an extension until {time_text(own.due, own)}" if own else "a waiver of the late penalty"
+    return _set_extension(request, learner, terms, f"Gave {learner} {what} for {standings.assignment.title}")
+
+
+def revoke(request: Request) -> Response:
+    """Remove a learner's extension."""
+    learner = request.known_learner(request.text("whom"))
+    summary = f"Removed the extension of {learner} for {request.standings.assignment.title}"
+    return _set_extension(request, learner, None, summary)
+
+
+def _set_extension(request: Request, learner: str, terms: Terms | None, summary: str) -> Response:
+    standings = request.standings
+    with request.change(summary):
+        for member in standings.team(learner):
+            request.book.remove(values.EXTENSION, standings.definition.subjects, member)
+            request.book.put(values.EXTENSION, Key(standings.assignment.name, member), terms)
+    return request.redirect("assignment", name=standings.assignment.name)
+
+
+def set_groups(request: Request) -> Response:
+    """Replace the groups with those of the form, which has a line such as `Team 1: ID, ID` for each."""
+    standings, groups = request.standings, dict[str, str]()
+    for line in filter(str.strip, request.text("members").splitlines()):
+        group, _, members = map(str.strip, line.replace("：", ":").partition(":"))
+        if not (group and members):
+            raise K8sLabError(f"{line!r} is not a group: write its name, a colon, and its members' IDs with commas")
+        for member in filter(None, map(str.strip, re.split("[,;，]", members))):
+            if groups.setdefault(request.known_learner(member), group) != group:
+                raise K8sLabError(f"{member} is in both {groups[member]} and {group}: remove them from one")
+    with request.change(f"Changed the groups of {standings.assignment.title}"):
+        request.book.remove(values.GROUP, standings.definition.subjects)
+        for member, group in groups.items():
+            request.book.put(values.GROUP, Key(standings.assignment.name, member), group)
+    return request.redirect("assignment", name=standings.assignment.name)

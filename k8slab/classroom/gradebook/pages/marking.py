@@ -1,0 +1,213 @@
+"""Marking one learner: their work beside each check, with decisions, points and comments."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import Any, NamedTuple
+
+from k8slab.classroom.gradebook import rendering
+from k8slab.classroom.gradebook.rendering import points
+from k8slab.classroom.gradebook.web import Request, Response, url
+from k8slab.classroom.grader.record import standings as states
+from k8slab.classroom.grader.record import values
+from k8slab.classroom.grader.record.database import Key
+from k8slab.classroom.grader.record.publication import details_of, feedback_of
+from k8slab.classroom.grader.record.standings import Part, Standing, Standings, submission_of
+from k8slab.classroom.grader.record.term_table import cell_of
+from k8slab.classroom.grader.record.values import Mark
+from k8slab.classroom.grader.reports import replays
+from k8slab.classroom.grader.reports.feedback import HEADINGS, safe_picture, with_replay_links
+from k8slab.classroom.grader.reports.manual_points import read_points
+from k8slab.classroom.grader.repository.report import PLUS
+from k8slab.errors import K8sLabError
+
+
+class Field(NamedTuple):
+    """What can be marked: a check or a criterion (``test``), or a total. A total takes an adjustment."""
+
+    key: Key
+    title: str
+    maximum: float
+    mark: Mark
+    test: dict[str, Any] | None = None
+
+    @property
+    def name(self) -> str:
+        """The end of the names of its inputs."""
+        return f"{self.key.subject}/{self.key.item}"
+
+    @property
+    def texts(self) -> tuple[str, str]:
+        """The stored points and comment, as the form shows them."""
+        return points(self.mark.points), self.mark.comment
+
+
+def fields_of(standings: Standings, one: Standing) -> Iterator[Field]:
+    """Yield the fields of each exercise, and then that of the assignment's total."""
+    marks = standings.marks.get(one.learner, {})
+
+    def field(subject: str, item: str, title: str, maximum: float, test: dict[str, Any] | None = None) -> Field:
+        key = Key(subject, one.learner, item)
+        return Field(key, title, maximum, marks.get(key) or Mark(), test)
+
+    # Points for work that the checks have not seen would later add to theirs.
+    if not marks and any(part.needs_grading and not part.automatic for part in one.parts):
+        return
+    for part in one.parts:
+        outline, tests = standings.outlines[part.exercise], list(part.automatic.result.tests if part.automatic else ())
+        # The criteria come first, because they wait for the marker.
+        tests[:0] = [item.without_points() | {"is_criterion": True} for item in outline.criteria if tests]
+        yield from (field(part.exercise, test["name"], test["title"], test["max_score"], test) for test in tests)
+        # A mark stays when its check has gone, so it needs a field in which it can be cleared.
+        others = {key.item for key in marks if key.subject == part.exercise} - {"", *(test["name"] for test in tests)}
+        yield from (field(part.exercise, name, f"The check {name}", outline.points) for name in sorted(others))
+        if outline.points:
+            yield field(part.exercise, "", outline.title, outline.points)
+    if standings.assignment.has_total and all(outline.points for outline in standings.outlines.values()):
+        yield field(standings.assignment.name, "", standings.assignment.title, standings.maximum)
+
+
+def show(request: Request) -> Response:
+    """Show the learner whom the URL names, or else the first one who needs attention."""
+    standings, book = request.standings, request.book
+    everyone = standings.all()
+    if not request.text("learner") and everyone:
+        first = min(everyone, key=lambda one: (one.state != states.WAITING, one.result is None))
+        return request.redirect("marking", name=standings.assignment.name, learner=first.learner)
+    at = [one.learner for one in everyone].index(request.known_learner(request.text("learner")))
+    one, later = everyone[at], [*everyone[at + 1 :], *everyone[:at]]
+    return request.show(
+        "marking",
+        one=one,
+        cell=cell_of(one),
+        position=f"{at + 1} of {len(everyone)}",
+        previous=everyone[at - 1] if at else None,
+        next=everyone[at + 1] if everyone[at + 1 :] else None,
+        undecided=next((other for other in later if other.state == states.WAITING), None),
+        fields=list(fields_of(standings, one)),
+        edited=lambda field: edited(request, field.name) if request.error else None,
+        details={part.exercise: details_of(book, part) for part in one.parts},
+        picture=lambda digest: picture_page(request, digest),
+        submission_of=submission_of,
+        headings=HEADINGS,
+        plus=PLUS,
+        changes=book.history(8, about=[Key(subject, one.learner) for subject in standings.definition.subjects]),
+    )
+
+
+def picture_page(request: Request, digest: str) -> str:
+    """Return the document of a frame that shows a stored picture."""
+    return rendering.render("picture", {"picture": safe_picture(request.book.file(digest).decode())})
+
+
+def edited(request: Request, name: str) -> tuple[str, str] | None:
+    """Return a field's points and comment if the marker has changed them. Others may have changed the other fields."""
+    typed = request.text(f"points:{name}"), request.text(f"comment:{name}")
+    shown = request.text(f"shown-points:{name}"), request.text(f"shown-comment:{name}")
+    return typed if typed != shown else None
+
+
+def read_mark(texts: tuple[str, str], title: str, lowest: float, highest: float, submission: str) -> Mark | None:
+    """Return the mark for typed points and a comment, or None if both are empty. Raises K8sLabError."""
+    number = read_points(texts[0], title)
+    if number is not None and not lowest <= number <= round(highest, 2):
+        raise K8sLabError(f"{title}: give from {points(lowest)} to {points(highest)} points, not {texts[0]}")
+    return Mark(number, texts[1], submission) if any(texts) else None
+
+
+def save(request: Request) -> Response:
+    """Store the fields that the marker has changed."""
+    standings, learner = request.standings, request.known_learner(request.text("learner"))
+    one, name = standings.of(learner), standings.assignment.name
+    marks, parts, fields = {}, [], list(fields_of(standings, one))
+    for field in fields:
+        if texts := edited(request, field.name):
+            lowest, seen = 0 if field.key.item else -field.maximum, request.text(f"submission:{field.key.subject}")
+            marks[field.key] = read_mark(texts, field.title, lowest, field.maximum, seen)
+            parts.append(f"{field.title}: {_described(field, texts)}")
+    sent = {key.removeprefix("points:") for key in request.visit.arguments if key.startswith("points:")}
+    if sent - {field.name for field in fields}:
+        raise K8sLabError("a regrade has changed the checks since you opened the page: look at them, and save again")
+    members = standings.team(learner) if request.text("team") else [learner]
+    with request.change(f"Marked {', '.join(members)} in {standings.assignment.title}. {'; '.join(parts)}"):
+        for key, mark in marks.items():
+            for member in members:
+                request.book.put(values.MARK, key._replace(learner=member), mark)
+    if request.texts("next") and not request.text("next"):
+        return request.redirect("assignment", name=name)
+    return request.redirect("marking", name=name, learner=request.text("next") or learner)
+
+
+def _described(field: Field, texts: tuple[str, str]) -> str:
+    number = texts[0] and (f"{texts[0]} of {points(field.maximum)}" if field.key.item else f"adjusted by {texts[0]}")
+    return ", ".join(filter(None, (number, texts[1] and "with a comment"))) or "cleared"
+
+
+def decide_paths(request: Request) -> Response:
+    """Store which paths of a repository are graded, and grade again. No path removes the decision."""
+    standings, learner, part = request.standings, request.text("learner"), _part(request)
+    offered = {PLUS.join(one.paths): one.paths for one in part.automatic.result.alternatives} if part.automatic else {}
+    text = request.text("own") or request.text("paths")
+    paths = offered.get(text) or [path.strip() for path in text.split(PLUS) if path.strip()]
+    if not paths and learner not in standings.instructions.paths[part.exercise]:
+        raise K8sLabError("choose what to grade, or enter a path")
+    with request.change(f"Chose {text or 'no path'} for {learner} in {standings.assignment.title}"):
+        for member in standings.team(learner):
+            request.book.put(values.PATHS, Key(part.exercise, member), paths or None)
+    return _grade_again(request)
+
+
+def decide_login(request: Request) -> Response:
+    """Store whether a login is the learner's, and grade again."""
+    learner, login = request.known_learner(request.text("learner")), request.text("login")
+    is_theirs = request.text("accept") == "yes"
+    if is_theirs and not login:
+        raise K8sLabError("enter the login with which the learner solved the exercise")
+    with request.change(f"{'Accepted' if is_theirs else 'Rejected'} the login {login!r} for {learner}"):
+        request.book.put(values.LOGIN, Key("", learner, login), is_theirs)
+    return _grade_again(request)
+
+
+def _part(request: Request) -> Part:
+    parts = request.standings.of(request.known_learner(request.text("learner"))).parts
+    if found := next((part for part in parts if part.exercise == request.text("exercise")), None):
+        return found
+    raise K8sLabError("this exercise is no longer in the assignment")
+
+
+def _grade_again(request: Request) -> Response:
+    request.site.runner.start(request.book, request.text("name"), request.visit.author)
+    return request.redirect("marking", name=request.text("name"), learner=request.text("learner"))
+
+
+def preview(request: Request) -> Response:
+    """Show the feedback that the learner would get now, or else what they were given."""
+    one = request.standings.of(request.known_learner(request.text("learner")))
+    if one.result:
+        page, files = feedback_of(request.book, request.standings, one)
+    elif one.published:
+        files = one.published.files
+        page = request.book.file(next(iter(files.values()))).decode(errors="replace")
+    else:
+        raise K8sLabError("this learner has no mark yet")
+
+    def link(name: str) -> str:
+        digest = files.get(replays.recording_name(name))
+        return f'href="{url("replay", recording=digest)}"' if digest else ""
+
+    return Response(re.sub(r'<a href="[^"]*\.k8slab">', "<a>", with_replay_links(page, link)), is_document=True)
+
+
+def replay(request: Request) -> Response:
+    """Play the stored recording of a failed check."""
+    if not (page := replays.page(request.book.file(request.text("recording")))):
+        raise K8sLabError("this release of k8slab cannot play this replay: grade again")
+    return Response(page, is_document=True, is_replay=True)
+
+
+def saved_lab(request: Request) -> Response:
+    """Download the cluster on which a check failed."""
+    if not (digest := details_of(request.book, _part(request)).labs.get(request.text("check"))):
+        raise K8sLabError("this check has no saved cluster")
+    return Response(request.book.file(digest), filename=f"{request.text('check')}.k8slab")

@@ -1,0 +1,106 @@
+"""The gradebook's pages and actions by name, and the function that answers a request with one of them."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable
+
+from k8slab.classroom.gradebook import rendering
+from k8slab.classroom.gradebook.advice import for_pages
+from k8slab.classroom.gradebook.pages import (
+    assignment,
+    exports,
+    failures,
+    history,
+    marking,
+    publishing,
+    settings,
+    term,
+    uploads,
+)
+from k8slab.classroom.gradebook.web import Request, Response, Site, Visit
+from k8slab.classroom.grader.record.database import Gradebook, open_gradebook
+from k8slab.classroom.grader.record.tables import unused_rows
+from k8slab.classroom.grader.reports.feedback import sentence
+from k8slab.errors import K8sLabError
+
+View = Callable[[Request], Response]
+PROGRESS, UPLOAD = "progress", "upload"
+PAGES: dict[str, View] = {
+    "": term.show,
+    "settings": settings.show,
+    "assignment": assignment.show,
+    "report": assignment.report,
+    "marking": marking.show,
+    "preview": marking.preview,
+    "lab": marking.saved_lab,
+    "replay": marking.replay,
+    "failures": failures.show,
+    "publish": publishing.show,
+    "history": history.show,
+    "export": exports.term,
+    "filled": exports.filled_list,
+    "returned": exports.returned_file,
+    "roster": exports.roster,
+}
+#: A form is sent to its own page, which can then show it again if it is refused.
+ACTIONS: dict[str, View] = {
+    "add-learner": term.add_learner,
+    "save-settings": settings.save,
+    "delete": settings.delete,
+    UPLOAD: uploads.add,
+    "remove-upload": uploads.remove,
+    "grade": assignment.grade,
+    "extend": assignment.extend,
+    "revoke": assignment.revoke,
+    "set-groups": assignment.set_groups,
+    "mark": marking.save,
+    "decide-paths": marking.decide_paths,
+    "decide-login": marking.decide_login,
+    "mark-failure": failures.save,
+    "publish": publishing.publish,
+    "undo": history.undo,
+}
+PATTERN = f"({'|'.join([*PAGES, PROGRESS])})"
+
+
+def respond(site: Site, page: str, visit: Visit, is_post: bool = False) -> Response:
+    """Answer a request of an instructor. It may take seconds, so a server calls it in a thread."""
+    # The progress is read before the gradebook, so that a page without a progress bar has the run's results.
+    progress = site.runner.progress(visit.arguments.get("name", [""])[-1])
+    if page == PROGRESS:
+        return Response(json.dumps(progress and [progress.done, progress.total]), filename="progress.json")
+    try:
+        with open_gradebook(site.folder) as book:
+            problems = _follow(site, book)
+            request = Request(site, book, visit, page, book.latest(), problems, progress)
+            return _act(request) if is_post else PAGES[page](request)
+    except (K8sLabError, OSError) as error:
+        return Response(rendering.render("error", {"site": site, "message": str(error)}), 400)
+
+
+def _follow(site: Site, book: Gradebook) -> list[str]:
+    """Bring the gradebook up to date with its files, and return their mistakes. The marks can be read all the same."""
+    problems = []
+    for follow in (site.follow, site.course.follow):
+        try:
+            follow(book)
+        except (K8sLabError, OSError) as error:
+            problems.append(str(error))
+    return problems + unused_rows(book)[:5]
+
+
+def _act(request: Request) -> Response:
+    name = request.text("action")
+    request.book.write_marker()
+    try:
+        if name not in ACTIONS:
+            raise K8sLabError("this form is outdated: reload the page")
+        response = ACTIONS[name](request)
+    except (K8sLabError, OSError) as error:
+        request.error = str(error)
+        if name != UPLOAD:
+            return PAGES[request.page](request)
+        return Response(sentence(for_pages(request.error)), 400, filename="error.txt")
+    # The page's script sends uploads, and goes to the next page itself after the last one.
+    return Response(response.location, filename="location.txt") if name == UPLOAD else response

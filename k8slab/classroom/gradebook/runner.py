@@ -1,0 +1,151 @@
+"""The queue of assignments that wait for grading. It is stored in the gradebook, so it survives a restart."""
+
+from __future__ import annotations
+
+import json
+import logging
+import os
+import subprocess
+import sys
+import threading
+from collections.abc import Callable, Mapping
+from contextlib import suppress
+from pathlib import Path
+from typing import Any, NamedTuple
+
+import msgspec
+
+from k8slab.classroom.gradebook import inputs, jobs
+from k8slab.classroom.gradebook.course import Course
+from k8slab.classroom.gradebook.jobs import Job, Report
+from k8slab.classroom.grader.record import values
+from k8slab.classroom.grader.record.database import Gradebook, open_gradebook
+from k8slab.classroom.grader.record.definitions import find_definition
+from k8slab.classroom.grader.record.instructions import read_recorded_ids
+from k8slab.classroom.grader.record.outcome import Outcome, store
+from k8slab.classroom.grader.record.standings import Standings, read_learners
+from k8slab.errors import K8sLabError
+
+#: The number of times that a job is started if its process dies.
+ATTEMPTS = 3
+_QUEUE = "grading queue"
+
+
+class Options(NamedTuple):
+    """The options of all runs. ``process`` returns the arguments of `subprocess.Popen` for a gradebook's folder."""
+
+    workers: int = max(1, min(8, (os.cpu_count() or 1) // 2))
+    timeout: float = 60
+    trust: bool = False
+    process: Callable[[Path], dict[str, Any]] | None = None
+
+
+class Runner:
+    """Grades one assignment at a time in a separate process. ``errors`` has the failure of each one's last run."""
+
+    def __init__(self, folder: Path, course: Course, options: Options, follow: Callable[[Gradebook], None]) -> None:
+        self._follow = follow
+        self._folder, self._course, self._options = folder, course, options
+        self._lock = threading.Lock()
+        #: The assignments with those who asked for their grading. The first one is being graded.
+        self._queue: list[list[str]] = []
+        self._report = Report()
+        self.errors: dict[str, str] = {}
+        #: The digests of uploads that k8slab made itself, which can be graded on a computer without the jail.
+        self.trusted: set[str] = set()
+        self.process: subprocess.Popen[bytes] | None = None
+
+    def resume(self) -> None:
+        """Go on with the runs that had not ended when the program stopped."""
+        with open_gradebook(self._folder) as book:
+            for name, author in [] if self._queue else json.loads(book.note(_QUEUE) or "[]"):
+                self.start(book, name, author)
+
+    def start(self, book: Gradebook, name: str, author: str) -> None:
+        """Have an assignment graded. If it is being graded, it runs once more, because its inputs may have changed."""
+        with self._lock:
+            if name in (waiting for waiting, _ in self._queue[1:]):
+                return
+            book.set_note(_QUEUE, json.dumps([*self._queue, [name, author]]))
+            self._queue.append([name, author])
+            self.errors.pop(name, None)
+            if len(self._queue) == 1:
+                threading.Thread(target=self._work, name="k8slab-grading", daemon=True).start()
+
+    def progress(self, name: str) -> Report | None:
+        """Return the progress of an assignment, or None if it is neither being graded nor waiting."""
+        names = [one for one, _ in list(self._queue)]
+        return None if name not in names else self._report if name == names[0] else Report()
+
+    def _work(self) -> None:
+        while True:
+            name, author = self._queue[0]
+            try:
+                self.grade(name, author)
+                self.errors.pop(name, None)
+            except (K8sLabError, OSError) as error:
+                self.errors[name] = str(error)
+            except Exception:
+                logging.exception("cannot grade %s", name)
+                self.errors[name] = "k8slab has failed: its log has the details"
+            with self._lock:
+                # If the note cannot be written, the run is only repeated after the next start.
+                with suppress(K8sLabError), open_gradebook(self._folder) as book:
+                    book.set_note(_QUEUE, json.dumps(self._queue[1:]))
+                self._queue, self._report = self._queue[1:], Report()
+                if not self._queue:
+                    return
+
+    def grade(self, name: str, author: str) -> None:
+        """Grade an assignment now, and store its results as one change. Raises K8sLabError or OSError."""
+        with open_gradebook(self._folder) as book, self._course.open() as sources:
+            self._follow(book)
+            self._course.follow(book, always=True)
+            standings = Standings(book, find_definition(book, name), read_learners(book))
+            order, files, names = inputs.gather(book, standings, sources)
+            if order:
+                order.timeout, order.trust = (
+                    self._options.timeout,
+                    self._options.trust or self.trusted.issuperset(names),
+                )
+            batches = list(map(str, inputs.batches_of(book, standings.definition)))
+            earlier = [key for key, one in standings.results.items() if one.source == values.PAGE]
+            if not (order or batches or earlier):
+                raise K8sLabError("there are no submissions yet")
+            standings.instructions.assignments = dict.fromkeys(standings.outlines, standings.assignment)
+            standings.instructions.recorded = read_recorded_ids(book)
+            outcome = self._run(Job(name, order, standings.instructions, batches, self._options.workers), files)
+            if order or earlier:
+                outcome.exercises, outcome.run.inputs = list(standings.outlines), names
+                with book.change(author, f"Graded {standings.assignment.title}"):
+                    store(book, outcome, values.PAGE, earlier)
+
+    def _run(self, job: Job, files: Mapping[str, Path | str]) -> Outcome:
+        for _ in range(ATTEMPTS):
+            if last := self._attempt(job, files):
+                if last.error:
+                    raise K8sLabError(last.error)
+                return last.outcome or Outcome()
+        raise K8sLabError(
+            f"the grader's process ended {ATTEMPTS} times before it had finished: see the log for the cause"
+        )
+
+    def _attempt(self, job: Job, files: Mapping[str, Path | str]) -> Report | None:
+        """Run the grader's process, and return its last report, or None if it has died."""
+        command = [sys.executable, "-P", "-m", "k8slab.classroom.gradebook.worker"]
+        options = (self._options.process or _own_process)(self._folder)
+        with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, **options) as process:
+            self.process = process
+            assert process.stdin and process.stdout
+            with suppress(BrokenPipeError), process.stdin:
+                jobs.send(job, files, process.stdin)
+            for line in (line for line in process.stdout if line.endswith(b"\n")):
+                if (report := msgspec.json.decode(line, type=Report)).is_last:
+                    return report
+                self._report = report
+        return None
+
+
+def _own_process(folder: Path) -> dict[str, Any]:
+    (folder / values.RUNS).mkdir(exist_ok=True)
+    return {"cwd": folder / values.RUNS}

@@ -1,0 +1,159 @@
+"""``k8slab exercise check``: grade an exercise's sample solutions to test its checks."""
+
+from __future__ import annotations
+
+import contextlib
+import tempfile
+from collections import Counter
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+from k8slab.classroom.grader.authoring.wrong_solutions import FILE, RIGHT_FILE, WrongSolution, load_right, load_wrong
+from k8slab.classroom.grader.checks.broken_checks import EXCUSED
+from k8slab.classroom.grader.checks.rubric import Rubric, load_rubrics
+from k8slab.classroom.grader.grade import Settings, grade_one
+from k8slab.classroom.grader.jail.session import Template
+from k8slab.classroom.grader.reports.result import Result
+from k8slab.classroom.grader.submission import Submission
+from k8slab.course.structure.release import read_exercise, release_notebook, with_version, write_notebook
+from k8slab.errors import K8sLabError
+
+#: The recommended number of right solutions. Fewer rarely reveal a check that is too strict.
+ENOUGH_RIGHT = 3
+#: The start of a line of advice. Advice does not change the exit code.
+NOTE = "note: "
+
+
+def check_exercise(
+    exercise: Path, rubrics: Path, say: Callable[[str], object], template: Template | None = None, public: bool = True
+) -> int:
+    """Grade the reference, the released notebook, and the right and wrong solutions of an exercise.
+
+    Pass a running ``template`` to check several exercises without warming up for each. With ``public``, the reference
+    and the right solutions must pass the public checks too.
+
+    Returns 0 if the reference and each right solution get all points, the untouched notebook gets none, and each wrong
+    solution gets the points and the feedback that its entry states, and no check raises an exception. Raises
+    K8sLabError if a file cannot be read.
+    """
+    exercise = exercise.resolve()
+    notebook = read_exercise(exercise)
+    right, wrong = load_right(rubrics / exercise.name), load_wrong(rubrics / exercise.name)
+    names = Counter(["reference", "untouched", *(one.name for one in right), *(one.name for one in wrong)])
+    if repeated := [name for name, count in names.items() if count > 1]:
+        raise K8sLabError(f"{rubrics / exercise.name}: give each solution its own name: {', '.join(repeated)}")
+    rubric = rubric_of(exercise, rubrics)
+    solved = {"reference": notebook} | {one.name: one.notebook(notebook) for one in right}
+    notebooks = {"reference": notebook, "untouched": release_notebook(notebook), **solved}
+    notebooks |= {one.name: one.notebook(notebook) for one in wrong}
+    with contextlib.nullcontext(template) if template else Template() as running:
+        results = grade_solutions(notebooks, exercise, rubric, running)
+        has_own = public and rubric.folder.resolve() != exercise
+        publicly = grade_solutions(solved, exercise, rubric._replace(folder=exercise), running) if has_own else {}
+    for result in results.values():
+        _report(result, say)
+    for note in _notes(results, len(right), wrong):
+        say(NOTE + note)
+    problems = [*dict.fromkeys(crashes(results) + crashes(publicly)), *_problems(results, list(solved), wrong)]
+    problems += [
+        f"{name} fails the public check {test['title']!r}: {test['output']}"
+        for name, result in publicly.items()
+        for test in failed(result)
+        if not test.get("stumbled")
+    ]
+    say("\n  ".join(["Problems found:", *problems]) if problems else "No problems found.")
+    return 1 if problems else 0
+
+
+def rubric_of(exercise: Path, rubrics: Path) -> Rubric:
+    """Return the rubric of the exercise in a folder. Raises K8sLabError if it has none."""
+    rubric = load_rubrics(rubrics, exercise.parent).get(exercise.name)
+    if rubric is None:
+        raise K8sLabError(f"{rubrics / 'course.toml'} has no table [exercises.{exercise.name}]")
+    return rubric
+
+
+def settings_for(exercise: Path, rubric: Rubric, out: Path) -> Settings:
+    """Return the settings for grading sample solutions, and prepare the empty folder ``out`` for the results."""
+    for part in ("feedback", "executed"):
+        (out / part).mkdir()
+    return Settings(exercise.parent, out, {exercise.name: rubric._replace(pictures=False)}, exercise.name, many=True)
+
+
+def submitted(notebooks: dict[str, Any], folder: Path) -> list[Submission]:
+    """Write notebooks to a folder, and return them as submissions under their names."""
+    for name, content in notebooks.items():
+        write_notebook({**content, "metadata": with_version(content.get("metadata", {}))}, folder / f"{name}.ipynb")
+    return [Submission(name, folder / f"{name}.ipynb") for name in notebooks]
+
+
+def crashes(results: dict[str, Result]) -> list[str]:
+    """Describe the exception of each check that raised one, with the first solution on which it did."""
+    found: dict[str, str] = {}
+    for name, result in results.items():
+        for test in result.tests:
+            if test.get("stumbled"):
+                found.setdefault(test["name"], f"the check {test['title']!r} crashes on {name}: {test['trouble']}")
+    return list(found.values())
+
+
+def grade_solutions(notebooks: dict[str, Any], exercise: Path, rubric: Rubric, template: Template) -> dict[str, Result]:
+    """Grade sample solutions, and return the results by the solutions' names."""
+    with tempfile.TemporaryDirectory(prefix="k8slab-") as folder:
+        settings = settings_for(exercise, rubric, Path(folder))
+        results = {one.learner: grade_one(one, settings, template) for one in submitted(notebooks, settings.out)}
+    # The grader gives learners the points of a broken check, which would hide the fault from its author.
+    for result in results.values():
+        for test in result.tests:
+            if test["output"] == EXCUSED:
+                result.score -= test["score"]
+                test.update(status="error", score=0, output=test["trouble"])
+    return results
+
+
+def _problems(results: dict[str, Result], right: list[str], wrong: list[WrongSolution]) -> list[str]:
+    problems = [
+        f"{'the reference' if name == 'reference' else f'{RIGHT_FILE}: {name}'} must get all points"
+        for name in right
+        if not results[name].score == results[name].max_score > 0
+    ]
+    if results["untouched"].score:
+        problems.append("the untouched notebook must get none")
+    for one in wrong:
+        result = results[one.name]
+        if result.score != one.points:
+            problems.append(f"{FILE}: {one.name} gets {result.score:g} points, not {one.points:g}")
+        if one.told not in " ".join(f"{test['output']} {test['hint']}" for test in failed(result)):
+            problems.append(f"{FILE}: {one.name} is not told {one.told!r}")
+    return problems
+
+
+def _notes(results: dict[str, Result], right: int, wrong: list[WrongSolution]) -> list[str]:
+    """Point out what the sample solutions leave untested."""
+    notes = []
+    if right < ENOUGH_RIGHT:
+        notes.append(
+            f"{RIGHT_FILE} has {right} of at least {ENOUGH_RIGHT} right solutions. Write different ones from the task "
+            f"text, beside {FILE}, to find checks that are too strict."
+        )
+    caught = {test["name"] for one in wrong for test in failed(results[one.name])}
+    return notes + [
+        f"no solution in {FILE} fails the check {test['title']!r}. Add one that breaks only this requirement."
+        for test in results["reference"].tests
+        if test["name"] not in caught
+    ]
+
+
+def failed(result: Result) -> list[dict[str, Any]]:
+    """Return the verdicts of a result's failed checks."""
+    return [test for test in result.tests if test["status"] != "passed"]
+
+
+def _report(result: Result, say: Callable[[str], object]) -> None:
+    say(f"{result.learner}: {result.score:g} of {result.max_score:g} ({result.verdict}) {result.message}".rstrip())
+    for flag in result.flags:
+        say(f"    note    {flag}")
+    for test in result.tests:
+        points = f"{test['score']:g}/{test['max_score']:g}"
+        say(f"    {test['status']:6}  {points}  {test['title']}  {test['output']}".rstrip())

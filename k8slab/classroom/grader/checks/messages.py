@@ -1,0 +1,74 @@
+"""Messages between the supervisor and the check server, as plain data."""
+
+from __future__ import annotations
+
+from typing import Annotated, Any, NamedTuple
+
+import msgspec
+
+from k8slab.base.i18n import ENGLISH
+from k8slab.classroom.grader.repository.report import Applied
+
+#: The wall-clock timeout as a multiple of the CPU time limit. It is generous because processes wait on a busy host.
+PATIENCE = 10
+#: The prefix for the name of an answer that a check only applied, so that its formatting cannot affect the verdict.
+APPLIED = "applied "
+#: The input name announced by a check that calls the learner's controllers or plugins. Such verdicts are not cached.
+CODE = "the code"
+
+
+class Evidence(NamedTuple):
+    """The data collected from a submission: its answers, the files that they name, and the journal of `lab`.
+
+    ``scenario`` is the source of the exercise's ``scenario.py``, if any. ``own`` holds the per-learner values, if any.
+    ``code`` describes the learner's controllers and plugins (``extension_host.py``). ``language`` is used for pictures
+    and affects no verdict. ``supply`` is None for a notebook, and for a repository it names what the grader may create.
+    """
+
+    answers: dict[str, Any]
+    files: dict[str, str]
+    journal: str | None
+    scenario: str = ""
+    own: dict[str, Any] = {}
+    code: Any = ()
+    language: str = ENGLISH
+    supply: tuple[str, ...] | None = None
+
+
+class Question(msgspec.Struct):
+    """A request to run the named checks in order (all if the list is empty), with the seed of their clusters.
+
+    ``seconds`` is the CPU time limit per check, and ``known`` holds earlier measurements. With ``pictures``, a failed
+    check comes with a picture, a saved lab and a replay, and with ``diagnoses`` its hint can include a diagnosis.
+    """
+
+    evidence: Evidence
+    seed: int
+    seconds: float
+    checks: list[str] = []
+    known: dict[str, Any] = {}
+    pictures: bool = True
+    diagnoses: bool = True
+
+
+class Answer(msgspec.Struct):
+    """The result of one check. It is untrusted, because the process that sends it has simulated a learner's input.
+
+    ``trouble`` is an unexpected error: a rejection by the cluster or, if ``stumbled`` is set, a Python exception.
+    ``cacheable`` is False if a limit or an error decided the verdict. ``measured`` (by name) and ``labs`` (by cache
+    key) are used only for the reference solution. ``replay`` is a recording (``reports/replays.py``).
+    """
+
+    passed: bool
+    output: str = ""
+    picture: str = ""
+    lab: bytes = b""
+    trouble: str = ""
+    stumbled: bool = False
+    cacheable: bool = False
+    measured: dict[str, Any] = {}
+    labs: dict[str, int] = {}
+    hint: str = ""
+    share: Annotated[float, msgspec.Meta(ge=0, le=1)] = 0
+    applied: Applied | None = None
+    replay: str = ""

@@ -1,0 +1,30 @@
+"""Moodle's "Download all submissions": `Ada Byron_1234567_assignsubmission_file/exercise.ipynb`.
+
+The number is the participant's in this one assignment, as in the grading worksheet's `Identifier`. Older versions have
+no folder, or one that ends with `_`; a group without a number is the default group.
+"""
+
+from __future__ import annotations
+
+import re
+
+from k8slab.classroom.grader.intake.systems.claim import ABOVE, Claim, System
+
+_PATH = re.compile(ABOVE + r"([^/]*?)(?:_(\d+))?_assignsubmission_([a-z]+)(?:_?/|_)(.+)")
+
+
+def _claim(path: str) -> Claim | None:
+    match = _PATH.fullmatch(path)
+    if not match:
+        return None
+    name, number, _plugin, file = match.groups()
+    return Claim(number or name, file, id=f"{name}_{number}" if number else name, name=name)
+
+
+def _back(place: str, file: str) -> str:
+    """Return the path of a feedback file. Moodle matches the learner by the submission's folder or file name prefix."""
+    match = _PATH.fullmatch(place)
+    return place[match.start(1) : match.start(4)] + file if match else ""
+
+
+SYSTEM = System("Moodle", _claim, back=_back, is_unmistakable=True)

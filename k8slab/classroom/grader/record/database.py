@@ -1,0 +1,300 @@
+"""The gradebook's database: typed values with their history, and the files that they refer to.
+
+All kinds of values share one table, so that authors, undo and the detection of conflicts need one rule each.
+"""
+
+from __future__ import annotations
+
+import getpass
+import hashlib
+import os
+import sqlite3
+import zlib
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from contextlib import closing, contextmanager, suppress
+from datetime import UTC, datetime
+from pathlib import Path
+from typing import Any, Generic, NamedTuple, TypeVar
+
+import msgspec
+
+from k8slab.base import storage
+from k8slab.base.storage import ConflictError
+from k8slab.errors import K8sLabError
+
+FILE = "gradebook.sqlite"
+#: The file which shows that pages have used the database, so that it may hold marks that no other file has.
+MARKER = ".has-gradebook"
+#: The patterns of the files that exist only beside a database. k8slab 1.2.0 wrote no marker.
+_COMPANIONS = MARKER, f"{FILE}-journal", f"uploads/{'[0-9a-f]' * 64}", "runs/open.html", "runs/assignments"
+FORMAT = 1
+#: The seconds for which a writer waits for another one.
+PATIENCE = 60
+T = TypeVar("T")
+
+_SCHEMA = f"""
+BEGIN IMMEDIATE;
+CREATE TABLE IF NOT EXISTS changes (
+    number INTEGER PRIMARY KEY, time TEXT NOT NULL, author TEXT NOT NULL, summary TEXT NOT NULL, is_fixed INTEGER);
+CREATE TABLE IF NOT EXISTS entries (
+    kind TEXT, subject TEXT, learner TEXT, item TEXT, change INTEGER NOT NULL, value TEXT,
+    PRIMARY KEY (kind, subject, learner, item));
+CREATE INDEX IF NOT EXISTS entries_of_learner ON entries (learner, kind);
+CREATE INDEX IF NOT EXISTS entries_of_subject ON entries (subject, change);
+CREATE TABLE IF NOT EXISTS history (
+    kind TEXT, subject TEXT, learner TEXT, item TEXT, change INTEGER NOT NULL, before TEXT, after TEXT);
+CREATE INDEX IF NOT EXISTS history_of_change ON history (change);
+CREATE INDEX IF NOT EXISTS history_of_learner ON history (learner, subject, change);
+CREATE TABLE IF NOT EXISTS files (digest TEXT PRIMARY KEY, compressed BLOB NOT NULL);
+CREATE TABLE IF NOT EXISTS notes (name TEXT PRIMARY KEY, text TEXT NOT NULL);
+PRAGMA user_version = {FORMAT};
+COMMIT;
+"""
+_KEY = "kind = ? AND subject = ? AND learner = ? AND item = ?"
+
+
+class Key(NamedTuple):
+    """The address of a value. ``subject`` is an exercise or an assignment, and the kind says what ``item`` is."""
+
+    subject: str = ""
+    learner: str = ""
+    item: str = ""
+
+
+class Kind(Generic[T]):
+    """A kind of value: its name in the database, and its type."""
+
+    def __init__(self, name: str, value_type: type[T]) -> None:
+        self.name, self.decoder = name, msgspec.json.Decoder(value_type)
+
+
+class Change(NamedTuple):
+    """An entry of the history. A fixed change records a fact from outside the gradebook, so it has no undo."""
+
+    number: int
+    time: str
+    author: str
+    summary: str
+    is_fixed: bool
+
+
+class Files(dict[str, bytes]):
+    """Compressed files by the SHA-256 of their content, on their way into a gradebook."""
+
+    def add(self, content: bytes) -> str:
+        """Add a file, and return its digest."""
+        digest = hashlib.sha256(content).hexdigest()
+        if digest not in self:
+            self[digest] = zlib.compress(content, 1)
+        return digest
+
+
+def local_author() -> str:
+    """Return the login of the person at this computer."""
+    with suppress(KeyError, OSError, ImportError):
+        return getpass.getuser()
+    return "instructor"
+
+
+def has_gradebook(folder: Path) -> bool:
+    """Return whether a folder has a gradebook, or has lost the database of one."""
+    return (folder / FILE).exists() or bool(_companions(folder))
+
+
+def _companions(folder: Path) -> list[str]:
+    """Return the names of a folder's entries which show that it has had a database."""
+    return list(dict.fromkeys(one.partition("/")[0] for one in _COMPANIONS if any(folder.glob(one))))
+
+
+def _create(folder: Path) -> None:
+    """Create the database atomically, so that a crash leaves no empty file. Raises K8sLabError if it was lost."""
+    path = folder / FILE
+    with storage.locked(path), storage.scratch_folder() as scratch:
+        if path.exists():
+            return
+        if companions := _companions(folder):
+            raise K8sLabError(
+                f"{path} is missing, but the folder has had a gradebook: restore the file from a backup. To start "
+                f"again without its marks, move {' and '.join(companions)} out of the folder"
+            )
+        with closing(sqlite3.connect(scratch / FILE, isolation_level=None)) as connection:
+            connection.executescript(_SCHEMA)
+        storage.write(path, (scratch / FILE).read_bytes())
+
+
+def _fill_if_new(folder: Path, connection: sqlite3.Connection) -> None:
+    """Create the tables in an empty file, as a crash of 1.2.0 could leave. Raises K8sLabError in a used folder."""
+    if any(not name.startswith(FILE) and (name == MARKER or name[0] != ".") for name in os.listdir(folder)):
+        raise K8sLabError(
+            f"{folder / FILE} is damaged (it is empty): restore it from a backup. To start again without its marks, "
+            "delete the file"
+        )
+    connection.executescript(_SCHEMA)
+
+
+@contextmanager
+def open_gradebook(folder: Path) -> Iterator[Gradebook]:
+    """Yield the gradebook in a folder, for one thread. It is created if there has been none. Raises K8sLabError."""
+    path = folder / FILE
+    try:
+        if not path.exists():
+            _create(folder)
+    except (OSError, sqlite3.Error) as error:
+        raise K8sLabError(f"cannot create {path} ({error}): check its permissions and the disk's free space") from None
+    try:
+        with closing(sqlite3.connect(path, timeout=PATIENCE, isolation_level=None)) as connection:
+            (found,) = connection.execute("PRAGMA user_version").fetchone()
+            if found > FORMAT:
+                raise K8sLabError(f"{path} was written by a newer release: upgrade k8slab to open it")
+            if not found:
+                _fill_if_new(folder, connection)
+            yield Gradebook(Path(os.path.abspath(folder)), connection)
+    except sqlite3.OperationalError as error:
+        raise K8sLabError(f"cannot use {path} ({error}): check its permissions and the disk's free space") from None
+    except sqlite3.DatabaseError as error:
+        raise K8sLabError(f"{path} is damaged ({error}): restore it from a backup") from None
+
+
+class Gradebook:
+    """An open gradebook. Values change only within `change`."""
+
+    def __init__(self, folder: Path, connection: sqlite3.Connection) -> None:
+        self.folder, self._sql = folder, connection
+        self._number = 0
+        self._seen: int | None = None
+
+    def write_marker(self) -> None:
+        """Make a later loss of the database noticeable. A folder that cannot be written still opens."""
+        with suppress(OSError):
+            storage.update(self.folder / MARKER, f"k8slab reports it if {FILE} is missing from this folder.\n")
+
+    def get(self, kind: Kind[T], key: Key) -> T | None:
+        """Return a value, or None."""
+        text = self._entry(kind.name, key)[0]
+        return None if text is None else kind.decoder.decode(text)
+
+    def all(self, kind: Kind[T], subjects: Iterable[str] | None = None, learner: str = "") -> dict[Key, T]:
+        """Return the values of a kind, of all or some subjects, and of all learners or one."""
+        query, values = "kind = ? AND value IS NOT NULL", [kind.name]
+        if subjects is not None:
+            values += (names := list(subjects))
+            query += f" AND subject IN ({', '.join('?' * len(names))})"
+        if learner:
+            query, values = f"{query} AND learner = ?", [*values, learner]
+        rows = self._sql.execute(f"SELECT subject, learner, item, value FROM entries WHERE {query}", values)
+        return {Key(subject, owner, item): kind.decoder.decode(text) for subject, owner, item, text in rows}
+
+    def subjects(self, kind: Kind[Any]) -> list[str]:
+        """Return the subjects that have a value of a kind."""
+        query = "SELECT DISTINCT subject FROM entries WHERE kind = ? AND value IS NOT NULL"
+        return [subject for (subject,) in self._sql.execute(query, [kind.name])]
+
+    def learners(self, kind: Kind[Any], subjects: Collection[str] | None = None) -> set[str]:
+        """Return the learners who have a value of a kind, in all or some subjects. This decodes no values."""
+        rows = self._sql.execute(
+            "SELECT subject, learner FROM entries WHERE kind = ? AND value IS NOT NULL", [kind.name]
+        )
+        return {learner for subject, learner in rows if subjects is None or subject in subjects}
+
+    def latest(self) -> int:
+        """Return the number of the newest change."""
+        return int(self._sql.execute("SELECT coalesce(max(number), 0) FROM changes").fetchone()[0])
+
+    def latest_of(self, subject: str) -> int:
+        """Return the number of the newest change to a value of a subject."""
+        query = "SELECT max(change) FROM entries WHERE subject = ?"
+        return int(self._sql.execute(query, [subject]).fetchone()[0] or 0)
+
+    @contextmanager
+    def change(self, author: str, summary: str, *, seen: int | None = None, is_fixed: bool = False) -> Iterator[None]:
+        """Store everything that the block writes, or nothing. A block that alters no value leaves no history.
+
+        ``seen`` is the newest change that the author knew. Replacing a newer value then raises ConflictError.
+        """
+        with self._sql:
+            self._sql.execute("BEGIN IMMEDIATE")
+            number = self.latest() + 1
+            self._number, self._seen = number, seen
+            try:
+                yield
+            finally:
+                self._number = 0
+            if self._sql.execute("SELECT 1 FROM history WHERE change = ?", [number]).fetchone():
+                row = number, datetime.now(UTC).isoformat(timespec="seconds"), author, summary, is_fixed
+                self._sql.execute("INSERT INTO changes VALUES (?, ?, ?, ?, ?)", row)
+
+    def put(self, kind: Kind[T], key: Key, value: T | None) -> None:
+        """Set a value, or remove it with None."""
+        self._put(kind.name, key, None if value is None else msgspec.json.encode(value).decode())
+
+    def remove(self, kind: Kind[Any], subjects: Iterable[str], learner: str = "") -> None:
+        """Remove the values that `all` returns."""
+        for key in self.all(kind, subjects, learner):
+            self.put(kind, key, None)
+
+    def _put(self, kind: str, key: Key, text: str | None) -> None:
+        assert self._number, "a value can change only within `change`"
+        before, number = self._entry(kind, key)
+        if before == text:
+            return
+        if self._seen is not None and self._seen < number < self._number:
+            other = self._change(number)
+            raise ConflictError(f"{other.author} has changed this since you opened the page ({other.summary})")
+        self._sql.execute("REPLACE INTO entries VALUES (?, ?, ?, ?, ?, ?)", (kind, *key, self._number, text))
+        self._sql.execute("INSERT INTO history VALUES (?, ?, ?, ?, ?, ?, ?)", (kind, *key, self._number, before, text))
+
+    def _entry(self, kind: str, key: Key) -> tuple[str | None, int]:
+        return self._sql.execute(f"SELECT value, change FROM entries WHERE {_KEY}", (kind, *key)).fetchone() or (
+            None,
+            0,
+        )
+
+    def _change(self, number: int) -> Change:
+        if not (row := self._sql.execute("SELECT * FROM changes WHERE number = ?", [number]).fetchone()):
+            raise K8sLabError(f"the history has no change {number}")
+        return Change(*row)
+
+    def history(self, count: int, newest: int | None = None, about: Iterable[Key] | None = None) -> list[Change]:
+        """Return changes, newest first. ``about`` limits them to some subjects and learners."""
+        if about is not None:
+            query = "SELECT change FROM history WHERE subject = ? AND learner = ?"
+            numbers = {number for key in about for (number,) in self._sql.execute(query, key[:2])}
+            return list(map(self._change, sorted(numbers, reverse=True)[:count]))
+        query = "SELECT * FROM changes WHERE number <= ? ORDER BY number DESC LIMIT ?"
+        return [Change(*row) for row in self._sql.execute(query, (newest or self.latest(), count))]
+
+    @contextmanager
+    def undoing(self, number: int, author: str) -> Iterator[None]:
+        """Restore the values before a change, as a new change that includes the block. Raises K8sLabError."""
+        undone = self._change(number)
+        if undone.is_fixed:
+            raise K8sLabError(f"change {number} records a hand-in or a file of the course, so it cannot be undone here")
+        query = "SELECT kind, subject, learner, item, before, after FROM history WHERE change = ? ORDER BY rowid DESC"
+        with self.change(author, f"Undid change {number}: {undone.summary}"):
+            for kind, subject, learner, item, before, after in self._sql.execute(query, [number]).fetchall():
+                current, later = self._entry(kind, key := Key(subject, learner, item))
+                if current != after:
+                    raise ConflictError(f"change {later} has replaced a value of change {number}: undo that one first")
+                self._put(kind, key, before)
+            yield
+
+    def add_files(self, files: Mapping[str, bytes]) -> None:
+        """Store `Files`. Files are never removed, because an undo may need them."""
+        self._sql.executemany("INSERT OR IGNORE INTO files VALUES (?, ?)", files.items())
+
+    def file(self, digest: str) -> bytes:
+        """Return the content of a stored file. Raises K8sLabError."""
+        row = self._sql.execute("SELECT compressed FROM files WHERE digest = ?", [digest]).fetchone()
+        if row is None:
+            raise K8sLabError("the gradebook has no such file")
+        return zlib.decompress(row[0])
+
+    def note(self, name: str) -> str:
+        """Return a note, or "". Notes are the program's own state, such as what it has imported, without history."""
+        row = self._sql.execute("SELECT text FROM notes WHERE name = ?", [name]).fetchone()
+        return row[0] if row else ""
+
+    def set_note(self, name: str, text: str) -> None:
+        """Write a note."""
+        if self.note(name) != text:
+            self._sql.execute("REPLACE INTO notes VALUES (?, ?)", (name, text))

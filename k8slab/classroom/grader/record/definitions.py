@@ -1,0 +1,88 @@
+"""The assignments of a gradebook. Each has one source: ``course.toml`` if that defines it, or else its page."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Collection, Iterable, Mapping
+from typing import Any
+
+from k8slab.classroom.grader.assignment_rules import Assignment
+from k8slab.classroom.grader.checks.rubric import Outline
+from k8slab.classroom.grader.record import values
+from k8slab.classroom.grader.record.database import Gradebook, Key, Kind
+from k8slab.classroom.grader.record.values import Definition
+from k8slab.errors import K8sLabError
+
+
+def read_definitions(book: Gradebook, with_work: Iterable[str] | None = None) -> list[Definition]:
+    """Return the assignments by deadline. An exercise ``with_work`` that is in none counts as an assignment too."""
+    found = list(book.all(values.ASSIGNMENT).values())
+    if with_work is None:
+        kinds = values.RUN, values.VERSION, values.PUBLISHED, values.UPLOAD, values.MARK
+        with_work = [subject for kind in kinds for subject in book.subjects(kind) if subject]
+    for name in set(with_work) - {subject for one in found for subject in one.subjects}:
+        found.append(Definition(Assignment(name, outline_of(book, name).title, {name: None})))
+    return sorted(found, key=_order)
+
+
+def find_definition(book: Gradebook, name: str) -> Definition:
+    """Return the assignment with a name. Raises K8sLabError."""
+    stored = book.get(values.ASSIGNMENT, Key(name))
+    if found := stored or next((one for one in read_definitions(book) if one.assignment.name == name), None):
+        return found
+    names = ", ".join(one.assignment.name for one in read_definitions(book))
+    raise K8sLabError(
+        f"the gradebook has no assignment {name!r}: {f'choose one of {names}' if names else 'create one'}"
+    )
+
+
+def _order(one: Definition) -> tuple[float, str, str]:
+    late = one.assignment.late
+    return late.moment.timestamp() if late else math.inf, one.assignment.title, one.assignment.name
+
+
+def outline_of(book: Gradebook, exercise: str) -> Outline:
+    """Return an exercise's outline. It has no checks if the gradebook has never seen them."""
+    return book.get(values.EXERCISE, Key(exercise)) or Outline(exercise)
+
+
+def follow_course(
+    book: Gradebook, assignments: Mapping[str, Assignment], outlines: Mapping[str, Outline], covered: Collection[str]
+) -> None:
+    """Copy the outlines and the assignments of a course, which replace all others that share an exercise or a name.
+
+    The course's earlier assignments are removed if they have one of the ``covered`` exercises.
+    """
+    current = {one.name: Definition(one, values.COURSE) for one in assignments.values()}
+    with book.change(values.COURSE, "Read the course's assignments and exercises", is_fixed=True):
+        for key, old in book.all(values.ASSIGNMENT).items():
+            replaced = {*assignments, *(covered if old.source == values.COURSE else ())}
+            if key.subject not in current and replaced.intersection(old.assignment.weights):
+                book.put(values.ASSIGNMENT, key, None)
+                _pass_on(book, old)
+                if successors := [assignments[name].name for name in old.assignment.weights if name in assignments]:
+                    _move_marks(book, old.assignment, successors[0])
+        for name, definition in current.items():
+            book.put(values.ASSIGNMENT, Key(name), definition)
+        for name, outline in outlines.items():
+            book.put(values.EXERCISE, Key(name), outline)
+
+
+def _pass_on(book: Gradebook, old: Definition) -> None:
+    """Give the extensions, groups and uploads of a replaced assignment to its exercises, where they still count."""
+    kinds: tuple[Kind[Any], ...] = values.EXTENSION, values.GROUP, values.UPLOAD
+    for kind in kinds if old.assignment.has_total else ():
+        for key, value in book.all(kind, [old.assignment.name]).items():
+            book.put(kind, key, None)
+            for exercise in old.assignment.weights:
+                book.put(kind, key._replace(subject=exercise), value)
+
+
+def _move_marks(book: Gradebook, old: Assignment, successor: str) -> None:
+    """Give the adjustments and published marks of a total to the assignment that takes its place."""
+    kinds: tuple[Kind[Any], ...] = values.MARK, values.PUBLISHED
+    for kind in kinds if old.has_total else ():
+        for key, value in book.all(kind, [old.name]).items():
+            if book.get(kind, moved := key._replace(subject=successor)) is None:
+                book.put(kind, moved, value)
+                book.put(kind, key, None)

@@ -1,0 +1,43 @@
+"""Versions in successive downloads. Only the gradebook remembers when an earlier one was handed in."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Sequence
+
+from msgspec.structs import replace
+
+from k8slab.classroom.grader.record.values import Automatic
+from k8slab.classroom.grader.reports.late_penalty import Rule
+from k8slab.classroom.grader.submission import HUB_SYSTEM
+
+
+def _timestamp(one: Automatic) -> float:
+    return one.time.timestamp() if one.time else 0
+
+
+def newest(found: Sequence[Automatic], stored: Automatic | None) -> Automatic:
+    """Return a learner's newest result with their earlier ones, given a run's results in the order of the downloads."""
+    current = max(reversed(found), key=_timestamp)
+    known = [*stored.earlier, stored] if stored and stored.result.origin.system != HUB_SYSTEM else []
+    regraded = {one.result.submission_sha256: one for one in found}
+    earlier = {_timestamp(one): one for one in found if one is not current}
+    for one in (one for one in known if not one.has_old_time):
+        # Moodle's worksheet gives the work of an old download the time of the new one.
+        again = regraded.get(one.result.submission_sha256, one)
+        origin = replace(one.result.origin, terms=current.result.origin.terms)
+        earlier[_timestamp(one)] = replace(again, result=replace(again.result, origin=origin), earlier=[])
+    if stored and current.time and current.time == stored.time and current.result.origin.system == "Moodle":
+        is_new = current.result.submission_sha256 != stored.result.submission_sha256
+        current.has_old_time = stored.has_old_time or (is_new and current.decided == stored.decided)
+    # If the time is outdated, it belongs to the version before this one.
+    end = _timestamp(current) + current.has_old_time if current.time else math.inf
+    current.earlier = [earlier[time] for time in sorted(earlier) if 0 < time < end]
+    return current
+
+
+def counted(stored: Automatic, late: Rule | None) -> Automatic:
+    """Return the newest result that can earn points under a learner's own deadline, or else the newest."""
+    if not (late and stored.earlier and late.takes_all(stored.time)):
+        return stored
+    return next((one for one in reversed(stored.earlier) if not late.takes_all(one.time)), stored)

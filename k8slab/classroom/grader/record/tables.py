@@ -1,0 +1,134 @@
+"""The tables that instructors edit in a grades folder. The gradebook follows them, so their edits still count.
+
+Between a table's row and a page's value for the same thing, the later one counts.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from pathlib import Path
+
+from k8slab.base import storage
+from k8slab.classroom.grader import decisions, identities
+from k8slab.classroom.grader.gradebook.roster import read_sheets
+from k8slab.classroom.grader.record import values
+from k8slab.classroom.grader.record.database import Files, Gradebook, Key
+from k8slab.classroom.grader.record.definitions import outline_of, read_definitions
+from k8slab.classroom.grader.record.values import Mark, Table
+from k8slab.classroom.grader.reports import manual_points
+from k8slab.classroom.grader.reports.manual_points import Entry
+from k8slab.classroom.grader.reports.result import Result
+from k8slab.classroom.grader.repository_ids import named_in, other_ids
+from k8slab.classroom.grader.submission import same_id
+from k8slab.course.lessons.learner_values import identity
+
+NAMES = manual_points.FILE, manual_points.WORKBOOK, identities.FILE, decisions.FILE
+#: The note with the exercises of the newest batch, to which rows without an assignment apply.
+NEWEST_BATCH = "newest batch"
+
+
+def follow_tables(book: Gradebook) -> None:
+    """Record the edits of the tables. Raises K8sLabError if one has a mistake."""
+    for name in NAMES:
+        path, files = book.folder / name, Files()
+        old = book.get(values.TABLE, Key(item=name)) or Table("")
+        digest = files.add(path.read_bytes()) if path.is_file() else ""
+        if digest == old.file:
+            continue
+        new = _read(path, digest) if digest else Table("")
+        if (new.marks, new.answers) == (old.marks, old.answers):
+            continue
+        with book.change(name, f"Read the edits of {name}"):
+            book.add_files(files)
+            book.put(values.TABLE, Key(item=name), new)
+            known = {row[1:5] for row in old.marks}
+            _replace_points(book, [row for row in new.marks if row[1:5] not in known])
+            _replace_answers(book, name, set(new.answers) - set(old.answers))
+
+
+def _read(path: Path, digest: str) -> Table:
+    if path.name == identities.FILE:
+        logins = (row for row in identities.rows_in(path) if row.accept)
+        return Table(digest, answers=[(same_id(row.student_id), identity(row.login), row.accept) for row in logins])
+    if path.name == decisions.FILE:
+        paths = (row for row in decisions.rows_in(path) if row.accept)
+        return Table(digest, answers=[(*row.subject, row.path, row.accept) for row in paths])
+    return Table(digest, manual_points.entries_in(read_sheets(path)[0]))
+
+
+def _replace_points(book: Gradebook, rows: list[Entry]) -> None:
+    rows = [row for row in rows if row.check and row.points is not None]
+    newest = book.note(NEWEST_BATCH).split("/")
+    totals = {name: key.subject for key, one in book.all(values.ASSIGNMENT).items() for name in one.subjects}
+    renamed: dict[str, list[Entry]] = {}
+    for key, mark in book.all(values.MARK).items() if rows else ():
+        outline, stored = outline_of(book, key.subject), book.get(values.RESULT, key._replace(item=""))
+        checks = {text for one in (*outline.checks, *outline.criteria) if one.name == key.item for text in one[:2]}
+        result = stored.result if stored else Result(exercise=key.subject, learner=key.learner, verdict="")
+        result.part_of = totals.get(key.subject, "")
+        if key.subject not in renamed:
+            ids = current_ids(book, [key.subject], [row.student for row in rows])
+            renamed[key.subject] = [row._replace(student=ids.get(row.student, row.student)) for row in rows]
+        if any(
+            row.check in checks and (row.assignment or key.subject in newest) and row.is_for(result)
+            for row in renamed[key.subject]
+        ):
+            book.put(values.MARK, key, Mark(None, mark.comment, mark.submission) if mark.comment else None)
+
+
+def _replace_answers(book: Gradebook, name: str, rows: set[tuple[str, ...]]) -> None:
+    def learners(typed: list[str], subjects: list[str] | None) -> set[str]:
+        return {*typed, *map(same_id, current_ids(book, subjects, typed).values())}
+
+    for key in book.all(values.LOGIN) if name == identities.FILE else ():
+        if same_id(key.learner) in learners([row[0] for row in rows if row[1] == identity(key.item)], None):
+            book.put(values.LOGIN, key, None)
+    for key in book.all(values.PATHS) if name == decisions.FILE else ():
+        if same_id(key.learner) in learners([row[1] for row in rows if row[0] == same_id(key.subject)], [key.subject]):
+            book.put(values.PATHS, key, None)
+
+
+def restore_tables(book: Gradebook, before: dict[Key, Table]) -> None:
+    """Write the tables whose values an undo has changed."""
+    for name in NAMES:
+        table = book.get(values.TABLE, Key(item=name))
+        if table == before.get(Key(item=name)):
+            continue
+        if table and table.file:
+            storage.write(book.folder / name, book.file(table.file))
+        else:
+            (book.folder / name).unlink(missing_ok=True)
+
+
+def unused_rows(book: Gradebook) -> list[str]:
+    """Return a warning for each row of manual points that names no assignment of the gradebook."""
+    rows = [row for table in book.all(values.TABLE).values() for row in table.marks]
+    names = [name for one in read_definitions(book) for name in one.subjects] if rows else []
+    known = {name.casefold() for name in names} | ({""} if book.note(NEWEST_BATCH) else set())
+    return [
+        f"{row.place} was not used: under assignment, write one of {', '.join(names)}"
+        for row in rows
+        if row.assignment.casefold() not in known
+    ]
+
+
+def manual_rows(book: Gradebook, subjects: list[str]) -> list[Entry]:
+    """Return the rows of manual points for an assignment and its exercises, with current IDs."""
+    names = {subject.casefold() for subject in subjects}
+    if set(subjects).intersection(book.note(NEWEST_BATCH).split("/")):
+        names.add("")
+    rows = [row for table in book.all(values.TABLE).values() for row in table.marks]
+    rows = [row for row in rows if row.assignment.casefold() in names]
+    ids = current_ids(book, subjects, [row.student for row in rows])
+    return [row._replace(student=ids.get(row.student, row.student)) for row in rows]
+
+
+def current_ids(book: Gradebook, subjects: list[str] | None, typed: Iterable[str]) -> dict[str, str]:
+    """Return the current ID for each typed one that another release gave to a learner, in some or all exercises."""
+    unknown = set(typed)
+    if not unknown or unknown <= book.learners(values.RESULT, subjects):
+        return {}
+    results = [one.result for one in book.all(values.RESULT, subjects).values()]
+    ids = {key.item: current for key, current in book.all(values.ALIAS).items()} | other_ids(named_in(results))
+    own = {one.student.casefold() for one in results}
+    return {one: ids[same_id(one)] for one in unknown if same_id(one) in ids and one.casefold() not in own}

@@ -1,0 +1,77 @@
+"""The state of the service, which its handlers share."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Callable, Collection
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
+from functools import partial
+from pathlib import Path
+from typing import TypeVar
+
+from tornado.log import app_log
+
+from k8slab.classroom.grader.record.database import open_gradebook
+from k8slab.classroom.grader.record.definitions import read_definitions
+from k8slab.classroom.grader.record.standings import read_learners
+from k8slab.classroom.hub.catalogue import Catalogue
+from k8slab.classroom.hub.class_gradebook import HubSite, require_total
+from k8slab.classroom.hub.feedback import FeedbackStore, Upload
+from k8slab.classroom.hub.learner_view import LearnerView
+from k8slab.classroom.hub.live import LiveReports
+from k8slab.classroom.hub.rate_limit import RateLimit
+from k8slab.classroom.hub.roster import Roster
+from k8slab.classroom.hub.submissions import Submissions
+from k8slab.errors import K8sLabError
+
+#: The numbers of submissions, and of all other requests, that one login may send in a minute.
+SUBMISSIONS_PER_MINUTE, REQUESTS_PER_MINUTE = 10, 240
+T = TypeVar("T")
+
+
+class Classroom:
+    """A course and its class. ``data`` is the private folder, and ``url`` is the service's URL for browsers."""
+
+    def __init__(self, course: Path, data: Path, roster: Roster, url: str) -> None:
+        self.catalogue = Catalogue(course)
+        self.roster = roster
+        self.url = url
+        self.submissions = Submissions(data / "submissions")
+        self.feedback = FeedbackStore(data / "feedback")
+        self.live = LiveReports(data / "live-view.txt")
+        self.submission_limit, self.request_limit = RateLimit(SUBMISSIONS_PER_MINUTE), RateLimit(REQUESTS_PER_MINUTE)
+        self.site = HubSite(data, self.catalogue)
+        # Readers may wait for the gradebook, and must not take the threads that store hand-ins. The
+        # warning before a late hand-in has its own thread, so that it does not wait behind the class's home pages.
+        self._readers, self._urgent = ThreadPoolExecutor(2), ThreadPoolExecutor(1)
+        try:
+            self.site.runner.resume()
+        except K8sLabError as error:
+            # Learners can hand in without the gradebook, and the class page shows the error too.
+            app_log.error("%s", error)
+
+    async def for_learner(self, login: str, read: Callable[[LearnerView], T], *, is_urgent: bool = False) -> T:
+        """Read from a learner's view of the gradebook, in a thread. Raises Refused or K8sLabError."""
+
+        def run() -> T:
+            with open_gradebook(self.site.folder) as book:
+                self.site.import_feedback(book)
+                # A mistake in the course is for the instructor's pages. Learners keep the last valid assignments.
+                with suppress(K8sLabError, OSError):
+                    if self.site.course.has_changed:
+                        self.site.course.follow(book)
+                return read(LearnerView(book, self.submissions, self.catalogue, login, self.url))
+
+        return await asyncio.get_running_loop().run_in_executor(self._urgent if is_urgent else self._readers, run)
+
+    def return_feedback(self, data: bytes, learners: Collection[str], author: str) -> Upload:
+        """Publish the feedback in a zip from another computer. Raises Refused, K8sLabError or OSError."""
+        versions, exercises = self.submissions.versions(), self.submissions.exercises()
+        with open_gradebook(self.site.folder) as book:
+            self.site.import_feedback(book)
+            others = [(login, exercise) for login in read_learners(book, learners) for exercise in exercises]
+            publish = partial(self.site.publish_uploaded, book, author=author)
+            return self.feedback.add(
+                data, versions, others, publish, partial(require_total, read_definitions(book, ()))
+            )

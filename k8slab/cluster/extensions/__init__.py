@@ -1,5 +1,0 @@
-"""Learners' own scheduler plugins, schedulers, controllers and webhooks."""
-
-from k8slab.moved import forward
-
-__getattr__ = forward(__name__)

@@ -1,5 +1,0 @@
-"""Resource metrics, custom metrics and traffic."""
-
-from k8slab.moved import forward
-
-__getattr__ = forward(__name__)

@@ -1,5 +1,0 @@
-"""Stand-ins for webhooks and operators that are not simulated."""
-
-from k8slab.moved import forward
-
-__getattr__ = forward(__name__)

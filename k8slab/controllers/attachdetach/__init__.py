@@ -1,5 +1,0 @@
-"""The attach/detach controller, which attaches volumes to the nodes whose Pods need them."""
-
-from k8slab.controllers.attachdetach.attachdetach import AttachDetachController
-
-__all__ = ["AttachDetachController"]

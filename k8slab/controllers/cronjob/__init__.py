@@ -1,5 +1,0 @@
-"""The CronJob controller, which creates a Job at each scheduled time."""
-
-from k8slab.controllers.cronjob.cronjob import CronJobController
-
-__all__ = ["CronJobController"]

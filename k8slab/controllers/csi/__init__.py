@@ -1,7 +1,0 @@
-"""Simulated storage drivers, which provision volumes for the StorageClasses that name them."""
-
-from k8slab.controllers.csi.component import StorageDrivers
-from k8slab.controllers.csi.drivers import DRIVERS, Driver
-from k8slab.controllers.csi.provisioner import VolumeProvisioner
-
-__all__ = ["DRIVERS", "Driver", "StorageDrivers", "VolumeProvisioner"]

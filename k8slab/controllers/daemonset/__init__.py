@@ -1,5 +1,0 @@
-"""The DaemonSet controller: runs one Pod on every eligible node."""
-
-from k8slab.controllers.daemonset.daemonset import DaemonSetController
-
-__all__ = ["DaemonSetController"]

@@ -1,5 +1,0 @@
-"""The Deployment controller: rolls out a new Pod template through ReplicaSets."""
-
-from k8slab.controllers.deployment.deployment import DeploymentController
-
-__all__ = ["DeploymentController"]

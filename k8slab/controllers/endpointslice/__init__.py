@@ -1,7 +1,0 @@
-"""Controllers for a Service's endpoints: EndpointSlices, legacy Endpoints and EndpointSlice mirroring."""
-
-from k8slab.controllers.endpointslice.endpoints import EndpointsController
-from k8slab.controllers.endpointslice.endpointslice import EndpointSliceController
-from k8slab.controllers.endpointslice.mirroring import EndpointSliceMirroringController
-
-__all__ = ["EndpointSliceController", "EndpointSliceMirroringController", "EndpointsController"]

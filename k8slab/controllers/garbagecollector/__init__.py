@@ -1,5 +1,0 @@
-"""The garbage collector, which deletes objects whose owners are gone."""
-
-from k8slab.controllers.garbagecollector.garbagecollector import GarbageCollector
-
-__all__ = ["GarbageCollector"]

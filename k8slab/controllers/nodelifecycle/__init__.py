@@ -1,5 +1,0 @@
-"""The node lifecycle controller, which detects and taints nodes that stop sending heartbeats."""
-
-from k8slab.controllers.nodelifecycle.nodelifecycle import NodeLifecycleController
-
-__all__ = ["NodeLifecycleController"]

@@ -1,6 +1,0 @@
-"""The HorizontalPodAutoscaler controller, which sets replica counts from metrics."""
-
-from k8slab.controllers.podautoscaler.horizontal import HorizontalPodAutoscalerController
-from k8slab.controllers.podautoscaler.metrics import Metrics, MetricsError, NoMetrics, Sample
-
-__all__ = ["HorizontalPodAutoscalerController", "Metrics", "MetricsError", "NoMetrics", "Sample"]

@@ -1,6 +1,0 @@
-"""The headless demo: runs an application, fails a worker node, and prints a timeline."""
-
-from k8slab.demo.report import report
-from k8slab.demo.story import Story, StuckError, tell
-
-__all__ = ["Story", "StuckError", "report", "tell"]

@@ -1,0 +1,275 @@
+"""The cause graph: the chain of writes that led to an object's state.
+
+Nodes are revisions, and edges lead from cause to effect. The data comes from ``sim/trace``, in which each write names
+its actor and the revisions that triggered it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from typing import TYPE_CHECKING, Any
+
+from k8slab.base.sim.journal import Entry
+from k8slab.engine.cluster.history import Change, History
+from k8slab.kube.api.differences import changes
+
+if TYPE_CHECKING:
+    import networkx
+
+# i18n: engine "containerd crashed"
+# i18n: engine "containerd stopped"
+# i18n: engine-words
+SILENCING = {
+    "fail_node": "power cut",
+    "crash": "kubelet crashed",
+    "stop": "kubelet stopped",
+    "shutdown_node": "shut down",
+    "stop_machine": "machine stopped",
+    "delete_machine": "machine deleted",
+}
+"""The faults that stop a node's heartbeats, with their descriptions."""
+CONFESSIONS = ("node is shutting down", "container runtime is down")
+"""The messages in which a kubelet itself reports why its node is not ready."""
+
+#: The maximum number of writes in a graph. A longer chain is no longer a useful explanation.
+MAX_WRITES = 400
+
+
+def cause_graph(
+    history: History, key: str, revision: int | None = None, inputs: Iterable[Entry] = ()
+) -> networkx.DiGraph:
+    """Return the graph of writes that led to the object under ``key`` at ``revision`` (default: now).
+
+    The result is a ``networkx.DiGraph`` of revisions with the attributes time (lab time, microseconds), actor, verb,
+    key, kind, name, note and summary. Edges go from cause to effect. The search starts at the object's own writes and
+    follows their causes back to external inputs. ``inputs`` is the cluster's journal, which links an unresponsive node
+    to the fault that caused it. A fault has no revision, so it gets a negative number in the graph.
+    """
+    import networkx
+
+    changes = {change.write.revision: change for change in history.changes(until=revision)}
+    own = [number for number, change in changes.items() if change.write.key == key]
+    graph = networkx.DiGraph()
+    frontier = list(own)
+    while frontier and len(graph) < MAX_WRITES:
+        number = frontier.pop(0)
+        if number in graph and "actor" in graph.nodes[number]:
+            continue
+        change = changes[number]
+        graph.add_node(number, **attributes(change), own=change.write.key == key)
+        for cause in change.write.causes:
+            if cause in changes and cause != number:
+                graph.add_edge(cause, number)
+                frontier.append(cause)
+    # If the limit ended the search, some edges refer to writes that were not visited.
+    graph.remove_nodes_from([number for number, data in graph.nodes(data=True) if "actor" not in data])
+    _add_faults(graph, changes, inputs)
+    return graph
+
+
+def shared_cause_graph(history: History, revisions: Iterable[int], inputs: Iterable[Entry]) -> networkx.DiGraph:
+    """Return one graph of many writes and all their causes, in the form of `cause_graph` but without its limit."""
+    import networkx
+
+    graph = networkx.DiGraph()
+    changes: dict[int, Change] = {}
+    frontier = list(revisions)
+    while frontier:
+        number = frontier.pop()
+        if number in changes:
+            continue
+        # A compacted revision has no change.
+        for change in history.changes(since=number - 1, until=number):
+            changes[number] = change
+            graph.add_node(number, **attributes(change))
+            frontier += change.write.causes
+    for number, change in changes.items():
+        graph.add_edges_from((cause, number) for cause in change.write.causes if cause in changes and cause != number)
+    _add_faults(graph, changes, inputs)
+    return graph
+
+
+def _add_faults(graph: networkx.DiGraph, changes: Mapping[int, Change], inputs: Iterable[Entry]) -> None:
+    faults = [(-place, entry) for place, entry in enumerate(inputs, 1) if entry.kind == "fault"]
+    for number in [number for number in graph if _fell_silent(changes[number])]:
+        _blame(graph, number, changes[number].object.metadata.name, faults)
+
+
+def _fell_silent(change: Change) -> bool:
+    """Return whether a change marks a node as unreachable, or as going down by its own report."""
+    before, after = change.before, change.after
+    return (
+        after is not None
+        and before is not None
+        and after.kind == "Node"
+        and _ready(after) != "True"
+        and _ready(after) != _ready(before)
+        and (_ready(after) == "Unknown" or _says(after, CONFESSIONS))
+    )
+
+
+def _ready(node: Any) -> str:
+    return next((one.status for one in _at(node, ("status", "conditions")) or () if one.type == "Ready"), "")
+
+
+def _says(node: Any, words: tuple[str, ...]) -> bool:
+    messages = [one.message or "" for one in _at(node, ("status", "conditions")) or () if one.type == "Ready"]
+    return any(word in message for word in words for message in messages)
+
+
+def _blame(graph: networkx.DiGraph, number: int, node: str, faults: list[tuple[int, Entry]]) -> None:
+    """Link a node's failure to the last fault injected into that node before it."""
+    time = graph.nodes[number]["time"]
+    of_node = {node, f"kubelet/{node}", f"containerd/{node}"}
+    known = [(place, one) for place, one in faults if one.time <= time and of_node & set(one.data["targets"])]
+    if not known or known[-1][1].data["verb"] not in SILENCING:
+        return
+    place, fault = known[-1]
+    verb, target = fault.data["verb"], fault.data["targets"][0]
+    graph.add_node(
+        place,
+        time=fault.time,
+        actor="fault",
+        verb=verb,
+        key="",
+        kind="Node",
+        name=node,
+        note=f"lab.faults.{verb}({target!r})",
+        summary=SILENCING[verb].replace("kubelet", target.partition("/")[0]),
+        own=False,
+    )
+    graph.add_edge(place, number)
+
+
+def attributes(change: Change) -> dict[str, Any]:
+    """Return the graph node attributes for a change."""
+    write, obj = change.write, change.object
+    kind = obj.kind if obj is not None else ""
+    return {
+        "time": write.time,
+        "actor": write.actor,
+        "verb": write.verb,
+        "key": write.key,
+        "kind": kind,
+        "name": obj.metadata.name if obj is not None else write.key,
+        "note": write.note,
+        "summary": summarise(change),
+    }
+
+
+# i18n: engine-words
+def summarise(change: Change) -> str:
+    """Summarize a change, as in ``created``, ``spec.nodeName = worker-1`` or ``phase Pending -> Running``."""
+    if change.before is None:
+        return "created"
+    if change.type == "DELETE":
+        return "removed"
+    before, after = change.before, change.after
+    if before.metadata.deletionTimestamp is None and after.metadata.deletionTimestamp is not None:
+        return "marked for deletion"
+    if after.kind == "Lease" and _at(before, _HOLDER) == _at(after, _HOLDER):
+        return "renewed"
+    parts = [text for text in (_part(before, after, path) for path in _TELLING) if text]
+    parts = parts or _conditions(before, after) or _containers(before, after) or _fields(before, after)
+    return ", ".join(parts) or "written again with the same content"
+
+
+_HOLDER = ("spec", "holderIdentity")
+#: The paths of the fields whose changes are the most informative.
+_TELLING = (
+    ("spec", "nodeName"),
+    ("spec", "replicas"),
+    ("spec", "unschedulable"),
+    ("spec", "taints"),
+    ("status", "phase"),
+    ("status", "replicas"),
+    ("status", "readyReplicas"),
+    ("status", "nominatedNodeName"),
+    ("endpoints",),
+    ("metadata", "finalizers"),
+)
+
+
+# i18n: engine-words
+def _conditions(before: Any, after: Any) -> list[str]:
+    """Describe changed conditions, as in ``Ready False -> True``. New conditions include their reason."""
+    old = {one.type: one.status for one in _at(before, ("status", "conditions")) or ()}
+    texts = []
+    # Ready is the most informative condition, so it comes first.
+    for one in sorted(_at(after, ("status", "conditions")) or (), key=_is_detail):
+        if one.type not in old:
+            texts.append(f"{one.type}={one.status}" + (f" ({one.reason})" if one.reason else ""))
+        elif old[one.type] != one.status:
+            texts.append(f"{one.type} {old[one.type]} -> {one.status}")
+    return texts if len(texts) <= 3 else [f"{', '.join(texts[:2])}, and {len(texts) - 2} more conditions"]
+
+
+# i18n: engine-words
+def _containers(before: Any, after: Any) -> list[str]:
+    """Describe the containers whose state has changed, as in ``container web: ImagePullBackOff``."""
+    old, new = _container_states(before), _container_states(after)
+    return [f"container {name}: {state}" for name, state in new.items() if state != old.get(name)][:2]
+
+
+# i18n: engine
+def _container_states(pod: Any) -> dict[str, str]:
+    states = {}
+    for kind in ("initContainerStatuses", "containerStatuses", "ephemeralContainerStatuses"):
+        for one in _at(pod, ("status", kind)) or ():
+            if ended := _at(one, ("state", "terminated")):
+                states[one.name] = f"{ended.reason or 'Error'} with exit code {ended.exitCode}"
+            elif _at(one, ("state", "running")):
+                states[one.name] = "Running"
+            else:
+                states[one.name] = _at(one, ("state", "waiting", "reason")) or "Waiting"
+            if one.restartCount and not _at(one, ("state", "waiting")):
+                states[one.name] = f"{states[one.name]} after restart {one.restartCount}"
+    return states
+
+
+# i18n: engine-words
+def _fields(before: Any, after: Any) -> list[str]:
+    """Name the first changed fields. Short values are included, unless they may be confidential."""
+    texts = []
+    named = (([one for one in steps if isinstance(one, str)], *pair) for steps, *pair in changes(before, after, True))
+    differences = [(path, old, new) for path, old, new in named if path and not {*path} & {*_BOOKKEEPING}]
+    for path, old, new in sorted(differences, key=lambda one: (one[0][0] == "metadata", one[0][-1].endswith("Time"))):
+        name = ".".join(path[-2:])
+        is_short = all(isinstance(one, str | int | None) and len(str(one)) <= 40 for one in (old, new))
+        if new is None:
+            texts.append(f"{name} removed")
+        elif name.endswith("Time"):
+            texts.append(f"{name} updated")
+        elif is_short and after.kind != "Secret" and "env" not in path:
+            texts.append(f"{name} = {new}" if old is None else f"{name} {old} -> {new}")
+        else:
+            texts.append(f"{name} added" if old is None else f"{name} changed")
+    return [*dict.fromkeys(texts)][:2]
+
+
+_BOOKKEEPING = ("resourceVersion", "generation", "managedFields")
+
+
+def _is_detail(condition: Any) -> bool:
+    return condition.type != "Ready"
+
+
+# i18n: engine-words
+def _part(before: Any, after: Any, path: tuple[str, ...]) -> str:
+    old, new = _at(before, path), _at(after, path)
+    if old == new:
+        return ""
+    name = path[-1]
+    if isinstance(old or new, tuple):
+        return (
+            f"{name}: {len(old or ())} -> {len(new or ())}" if len(old or ()) != len(new or ()) else f"{name} changed"
+        )
+    return f"{name} = {new}" if old is None else f"{name} {old} -> {new}"
+
+
+def _at(obj: Any, path: tuple[str, ...]) -> Any:
+    for name in path:
+        obj = getattr(obj, name, None)
+        if obj is None:
+            return None
+    return obj

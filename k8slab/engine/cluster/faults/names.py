@@ -1,0 +1,48 @@
+"""The names of faults: those that journals store, and those that users see."""
+
+from __future__ import annotations
+
+from k8slab.base.sim.journal import Entry
+from k8slab.programs.runtime.filesystem import ADDED_FILES, FOLDER_FILES, MARK
+
+#: The method names of faults that journals store under an older name. The older name is an alias.
+METHODS = {"mend_link": "restore_link", "mend_disk": "repair_disk", "take_route": "remove_route"}
+_FILE_VERBS = ("write_file", "remove_file")
+#: A longer target is a file's content or a backup, not a name.
+_MAX_NAME = 63
+
+
+def describe_fault(verb: str, targets: list[str]) -> tuple[str, str]:
+    """Describe a journalled fault as an action and its targets.
+
+    >>> describe_fault("take_route", ["worker-1", "worker-2"])
+    ('remove route', 'worker-1 worker-2')
+    """
+    action = METHODS.get(verb, verb).replace("_", " ")
+    if is_attribute_change(verb, targets):
+        action = "set attributes"
+    elif verb in _FILE_VERBS and targets[1].endswith("/"):
+        action = "create directory" if verb == "write_file" else "remove directory"
+    names = ("".join(filter(str.isprintable, one)) for one in targets[:2] if len(one) <= _MAX_NAME)
+    return action, " ".join(names)
+
+
+def is_marked_fault(entry: Entry) -> bool:
+    """Return whether a time axis marks a journal entry as a fault. The files with which a lab starts get no mark."""
+    if entry.kind != "fault" or is_file_record(entry):
+        return False
+    verb, targets = entry.data["verb"], entry.data["targets"]
+    if verb == "write_file" and entry.time == 0 and targets[1].startswith("/root/"):
+        return False
+    return not is_attribute_change(verb, targets)
+
+
+def is_file_record(entry: Entry) -> bool:
+    """Return whether a journal entry writes a record of `add_files` or `save_files`, which is not a user's change."""
+    is_write = entry.kind == "fault" and entry.data["verb"] == "write_file"
+    return is_write and entry.data["targets"][1] in (ADDED_FILES, FOLDER_FILES)
+
+
+def is_attribute_change(verb: str, targets: list[str]) -> bool:
+    """Return whether a journalled fault changes only a file's mode, owner or time, as many commands do in passing."""
+    return verb in _FILE_VERBS and targets[1].endswith(MARK)

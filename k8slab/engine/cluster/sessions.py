@@ -1,0 +1,159 @@
+"""Open exec and attach sessions, whose input is journaled as input to the lab.
+
+The request that opens a session is journaled like any other. Later input identifies the session by its sequence number,
+which is the same in a replay. A request through a forwarded port identifies the Pod instead.
+"""
+
+from __future__ import annotations
+
+from functools import partial
+from ipaddress import ip_address
+from typing import Any
+
+import msgspec
+
+from k8slab.engine.cluster.parts import System
+from k8slab.errors import ApiError
+from k8slab.programs.runtime.console import CLOSED, SAVED, SAVED_AS, SCREEN
+from k8slab.programs.runtime.exchange import REFUSED, Answer, HTTPRequest
+from k8slab.programs.runtime.queries import Exchange
+
+#: The actions that a session's client can send.
+ACTIONS = ("input", "close", "resize", "screen", "detach")
+FORWARDED = "forwarded"
+"""The action of a request that comes through a forwarded port."""
+BROWSED = "browsed"
+"""The action of a request from `lab.browser` to a node or a load balancer."""
+SENT = "sent"
+"""The action of a request from a node's shell, such as curl's."""
+
+
+class Sessions:
+    """The open sessions of a cluster, by number."""
+
+    def __init__(self, cluster: System) -> None:
+        self._cluster = cluster
+        self._sessions: dict[int, Any] = {}
+        self._count = 0
+
+    @property
+    def opened(self) -> int:
+        """The number of sessions opened so far, which is also the last session's number."""
+        return self._count
+
+    def open(self, kind: str, namespace: str, pod: str, options: dict[str, Any], sink: Any) -> Any:
+        """Open an exec, attach or port-forward session for the API server. Raise ApiError on failure."""
+        found = self._cluster.server.peek("pods", pod, namespace)
+        kubelet = self._cluster.kubelets[found.spec.nodeName]
+        if why := self._cluster.uplinks.refuses(kubelet):
+            raise ApiError(500, "", f"error dialing backend: {why}")
+        session = kubelet.stream(kind, namespace, pod, options, sink)
+        if kind == "portforward":
+            session.inlet = self.ask
+            return session
+        self._forget_ended()
+        self._count += 1
+        session.number, session.inlet = self._count, self.send
+        self._sessions[session.number] = session
+        return session
+
+    def ask(self, forward: Any, request: HTTPRequest) -> Answer:
+        """Pass a request on to a forwarded port."""
+        pod = forward.worker.pod.metadata
+        return self._forwarded({"pod": [pod.namespace, pod.name], "action": FORWARDED, "values": _dump(request)})
+
+    def browse(self, address: str, request: HTTPRequest) -> Answer:
+        """Journal a request from outside the cluster, and send it. Raise ValueError for an invalid IP address."""
+        from k8slab.engine.network.external_client import send
+
+        gate = self._cluster.gate
+        with gate.lock:
+            gate.record("stream", {"address": str(ip_address(address)), "action": BROWSED, "values": _dump(request)})
+            with gate.trace.acting("client", note="browser"):
+                return send(self._cluster.cni, address, request)
+
+    def send_from(self, node: str, query: Exchange, pod: list[str]) -> Answer:
+        """Journal a request from a node's shell, and send it. ``pod`` is the namespace and name of a port-forward."""
+        gate, kubelet = self._cluster.gate, self._cluster.kubelets[node]
+        with gate.lock:
+            forward = kubelet.stream("portforward", pod[0], pod[1], {}) if pod else None
+            ask = forward.worker.ask if pod else partial(kubelet.world.ask, None)
+            values = [query.host, query.port, list(query.request)]
+            gate.record("stream", {"node": node, "pod": pod, "action": SENT, "values": values})
+            answer: Answer = ask(query)
+            return answer
+
+    def send(self, session: Any, action: str, *values: Any) -> None:
+        """Pass on an action: `input` (text), `close`, `resize` (rows, columns), `screen` (kind, text) or `detach`."""
+        self.apply({"session": session.number, "action": action, "values": list(values)})
+
+    def apply(self, data: dict[str, Any]) -> None:
+        """Replay a journal entry. Raise KeyError, TypeError or ValueError if it is malformed."""
+        gate = self._cluster.gate
+        if data["action"] == FORWARDED:
+            self._forwarded(data)
+            return
+        if data["action"] == BROWSED:
+            self.browse(str(data["address"]), _load(data["values"]))
+            return
+        if data["action"] == SENT:
+            query = Exchange(*msgspec.convert(data["values"], tuple[str, int, HTTPRequest]))
+            self.send_from(data["node"], query, data["pod"])
+            return
+        if data["action"] not in ACTIONS:
+            raise ValueError(f"a session has no action {data['action']!r}")
+        with gate.lock:
+            session = self._sessions.get(data["session"])
+            if session is None or session.status is not None:
+                return
+            gate.record("stream", data)
+            with gate.trace.acting("client", note=f"session {session.number}"):
+                self._act(session, data["action"], data["values"])
+
+    def _act(self, session: Any, action: str, values: list[Any]) -> None:
+        if action == "input":
+            session.type(str(values[0]))
+        elif action == "close":
+            session.end_input()
+        elif action == "resize":
+            rows, columns = values
+            session.resize(int(rows), int(columns))
+        elif action == "screen":
+            kind, text = values
+            if kind in (SCREEN, SAVED, SAVED_AS, CLOSED):
+                session.tell_screen(kind, str(text))
+        else:
+            session.detach()
+
+    def _forwarded(self, data: dict[str, Any]) -> Answer:
+        """Journal a port-forwarded request, and deliver it to its Pod."""
+        gate, (namespace, name) = self._cluster.gate, data["pod"]
+        request = _load(data["values"])
+        with gate.lock:
+            found = self._cluster.server.peek("pods", name, namespace)
+            if found is None or found.spec.nodeName not in self._cluster.kubelets:
+                return Answer(REFUSED)
+            gate.record("stream", data)
+            with gate.trace.acting("client", note=f"port {request.port} of pod {name}"):
+                try:
+                    forward = self._cluster.kubelets[found.spec.nodeName].stream(
+                        "portforward", namespace, name, {}, None
+                    )
+                except ApiError:
+                    return Answer(REFUSED)
+                answer: Answer = forward.exchange(request)
+                return answer
+
+    def _forget_ended(self) -> None:
+        self._sessions = {number: each for number, each in self._sessions.items() if each.status is None}
+
+
+def _dump(request: HTTPRequest) -> list[Any]:
+    headers = list(map(list, request.headers))
+    return [request.port, request.method, request.path, headers, request.body, request.host, request.tls]
+
+
+def _load(values: list[Any]) -> HTTPRequest:
+    port, method, path, headers, body, host, tls = values
+    pairs = tuple((str(key), str(value)) for key, value in headers)
+    return HTTPRequest(str(path), str(method), pairs, str(body), host=str(host), port=int(port), tls=bool(tls))

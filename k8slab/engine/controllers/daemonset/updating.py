@@ -1,0 +1,130 @@
+"""A DaemonSet's rolling update (pkg/controller/daemon/update.go)."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from k8slab.engine.controllers import pods as podlib
+from k8slab.engine.controllers.deployment.arithmetic import scaled_value
+from k8slab.kube.api.apps_v1 import DaemonSet
+from k8slab.kube.api.core_v1 import Pod
+
+HASH_LABEL = "controller-revision-hash"
+
+
+def is_updated(owner: DaemonSet, pod: Pod, digest: str) -> bool:
+    """Return whether the Pod has the current template hash."""
+    return (pod.metadata.labels or {}).get(HASH_LABEL) == digest
+
+
+def allows_surge(owner: DaemonSet) -> bool:
+    """Return whether maxSurge lets a new Pod run beside the old one."""
+    return _surge(owner, 100) > 0
+
+
+def _surge(owner: DaemonSet, desired: int) -> int:
+    strategy = owner.spec.updateStrategy
+    if strategy.type != "RollingUpdate" or strategy.rollingUpdate is None:
+        return 0
+    return scaled_value(strategy.rollingUpdate.maxSurge, desired, up=True)
+
+
+def _limits(owner: DaemonSet, desired: int) -> tuple[int, int]:
+    """Return maxSurge and maxUnavailable as numbers of nodes."""
+    rolling = owner.spec.updateStrategy.rollingUpdate
+    unavailable = scaled_value(rolling.maxUnavailable, desired, up=True) if rolling is not None else 1
+    surge = _surge(owner, desired)
+    return (surge, unavailable) if surge or unavailable else (0, 1)
+
+
+def _available(controller: Any, owner: DaemonSet, pod: Pod) -> bool:
+    return podlib.is_available(pod, owner.spec.minReadySeconds or 0, controller.clock.unix_us)
+
+
+def _split(owner: DaemonSet, pods: list[Pod], digest: str) -> tuple[Pod | None, Pod | None, bool]:
+    """Return a node's new Pod, its old Pod, and whether there is at most one of each."""
+    new: list[Pod] = []
+    old: list[Pod] = []
+    for pod in pods:
+        if pod.metadata.deletionTimestamp is None:
+            (new if is_updated(owner, pod, digest) else old).append(pod)
+    return (new or [None])[0], (old or [None])[0], len(new) <= 1 and len(old) <= 1
+
+
+def changes(
+    controller: Any, owner: DaemonSet, places: dict[str, tuple[bool, bool]], by_node: dict[str, list[Pod]], digest: str
+) -> tuple[list[Pod], list[str]]:
+    """Return the outdated Pods to delete now, and the nodes on which to start a surge Pod.
+
+    `places` holds the `should_run` result for each node, and `by_node` the existing Pods.
+    """
+    wanted = dict.fromkeys(name for name, (run, _) in places.items() if run)
+    for name in wanted:
+        by_node.setdefault(name, [])
+    surge, most = _limits(owner, len(wanted))
+    if surge:
+        return _surging(controller, owner, wanted, by_node, digest, surge)
+    return _replacing(controller, owner, by_node, digest, most), []
+
+
+def _replacing(controller: Any, owner: DaemonSet, by_node: dict[str, list[Pod]], digest: str, most: int) -> list[Pod]:
+    """Return the old Pods to delete: all unavailable ones, and others within maxUnavailable."""
+    unavailable, broken, candidates = 0, [], []
+    for pods in by_node.values():
+        new, old, clear = _split(owner, pods, digest)
+        if not clear or (new is None) == (old is None):
+            unavailable += 1
+        elif new is not None:
+            unavailable += not _available(controller, owner, new)
+        elif not _available(controller, owner, old):
+            broken.append(old)
+        else:
+            candidates.append(old)
+    return broken + candidates[: max(0, most - unavailable - len(broken))]
+
+
+def _surging(
+    controller: Any, owner: DaemonSet, wanted: dict[str, None], by_node: dict[str, list[Pod]], digest: str, surge: int
+) -> tuple[list[Pod], list[str]]:
+    """Return the old Pods with an available replacement, and the nodes on which to surge within maxSurge."""
+    doomed: list[Pod] = []
+    leaving: list[Pod] = []
+    allowed: list[str] = []
+    candidates: list[str] = []
+    surging = available = 0
+    for name, pods in by_node.items():
+        new, old, clear = _split(owner, pods, digest)
+        if not clear:
+            surging += 1
+            continue
+        shown = old if old is not None else new
+        works = shown is not None and _available(controller, owner, shown)
+        available += works
+        if old is None:
+            continue
+        if new is None:
+            if name in wanted:
+                (candidates if works else allowed).append(name)
+            else:
+                (leaving if works else doomed).append(old)
+        elif _available(controller, owner, new):
+            doomed.append(old)
+        else:
+            surging += 1
+    # If Pods move to other nodes, available ones stay until their replacements are available.
+    doomed += leaving[: max(0, available - len(wanted))]
+    return doomed, allowed + candidates[: max(0, surge - surging)]
+
+
+def excess(controller: Any, owner: DaemonSet, running: list[Pod], digest: str) -> list[Pod]:
+    """Return a node's surplus Pods during a surge update.
+
+    `running` holds the node's Pods, oldest first. One new Pod is kept, and also one old Pod while it is ready and the
+    new one is not available.
+    """
+    new = next((pod for pod in running if is_updated(owner, pod, digest)), None)
+    old = next((pod for pod in running if not is_updated(owner, pod, digest)), None)
+    doomed = [pod for pod in running if pod is not new and pod is not old]
+    if new is not None and old is not None and (not podlib.is_ready(old) or _available(controller, owner, new)):
+        doomed.append(old)
+    return doomed

@@ -1,0 +1,375 @@
+"""Binds claims to volumes, and reclaims volumes whose claim is gone.
+
+Follows pkg/controller/volume/persistentvolume/pv_controller.go.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+
+from k8slab.base.lazy import lazy_imports
+from k8slab.engine.controllers.controller import Controller
+from k8slab.engine.controllers.pods import is_terminal
+from k8slab.errors import ApiError
+from k8slab.kube.api.core_v1 import PersistentVolume, PersistentVolumeClaim
+from k8slab.kube.api.storageclasses import default_class, has_class
+from k8slab.kube.api.volumes import PROVISIONED_BY
+from k8slab.kube.client import Request, Result
+
+with lazy_imports(globals()):
+    from k8slab.engine.controllers.persistentvolume import matching, recycler
+
+BIND_COMPLETED = "pv.kubernetes.io/bind-completed"
+BOUND_BY_CONTROLLER = "pv.kubernetes.io/bound-by-controller"
+PROVISIONER = "volume.kubernetes.io/storage-provisioner"
+BETA_PROVISIONER = "volume.beta.kubernetes.io/storage-provisioner"
+SELECTED_NODE = "volume.kubernetes.io/selected-node"
+NO_PROVISIONER = "kubernetes.io/no-provisioner"
+MIGRATED = {
+    "kubernetes.io/aws-ebs": "ebs.csi.aws.com",
+    "kubernetes.io/azure-disk": "disk.csi.azure.com",
+    "kubernetes.io/azure-file": "file.csi.azure.com",
+    "kubernetes.io/cinder": "cinder.csi.openstack.org",
+    "kubernetes.io/gce-pd": "pd.csi.storage.gke.io",
+    "kubernetes.io/portworx-volume": "pxd.portworx.com",
+    "kubernetes.io/vsphere-volume": "csi.vsphere.vmware.com",
+}
+"""In-tree provisioners and the CSI drivers that replaced them. StorageClasses may still use the old names."""
+WAITING = "waiting for first consumer to be created before binding"
+
+
+class PersistentVolumeBinder(Controller):
+    """Binds PersistentVolumeClaims to PersistentVolumes."""
+
+    name = "persistentvolume-binder-controller"
+    about = "binds PersistentVolumeClaims to fitting PersistentVolumes, and reclaims released volumes"
+    source = "persistentvolume-controller"
+
+    def setup(self) -> None:
+        """Watch claims, volumes, classes and Pods."""
+        self.volumes = self.informer("persistentvolumes")
+        self.volumes.add_handler(self.enqueue, self._volume_updated, self._volume_deleted)
+        self.claims = self.informer("persistentvolumeclaims")
+        self.claims.add_handler(self.enqueue, self.enqueue_new, self._claim_deleted)
+        self.classes = self.informer("storageclasses")
+        self.pods = self.informer("pods")
+        self.every(
+            self.options.pv_claim_binder_sync_period, self._look_at_all, self.options.pv_claim_binder_sync_period
+        )
+
+    def _volume_updated(self, old: PersistentVolume, new: PersistentVolume) -> None:
+        self.enqueue(new)
+
+    def _volume_deleted(self, volume: PersistentVolume) -> None:
+        if volume.spec.claimRef is not None:
+            self.queue.add(Request(volume.spec.claimRef.namespace, volume.spec.claimRef.name))
+
+    def _claim_deleted(self, claim: PersistentVolumeClaim) -> None:
+        if claim.spec.volumeName:
+            self.queue.add(Request("", claim.spec.volumeName))
+
+    def _look_at_all(self) -> None:
+        for volume in self.volumes.items():
+            if volume.status.phase != "Bound":
+                self.enqueue(volume)
+        for claim in self.claims.items():
+            if claim.status.phase != "Bound":
+                self.enqueue(claim)
+
+    def reconcile(self, request: Request) -> Result | None:
+        """Reconcile a claim if the request has a namespace, otherwise a volume."""
+        if request.namespace:
+            claim = self.claims.get(request.namespace, request.name)
+            if claim is not None:
+                return self._sync_claim(claim)
+        else:
+            volume = self.volumes.get("", request.name)
+            if volume is not None:
+                self._sync_volume(volume)
+        return None
+
+    # --- claims
+
+    def _sync_claim(self, claim: PersistentVolumeClaim) -> Result | None:
+        if BIND_COMPLETED in (claim.metadata.annotations or {}):
+            return self._sync_bound_claim(claim)
+        if claim.spec.volumeName:
+            return self._sync_chosen_claim(claim)
+        return self._sync_open_claim(claim)
+
+    def _sync_open_claim(self, claim: PersistentVolumeClaim) -> Result | None:
+        delayed = self._is_delayed(claim)
+        if not delayed and any(matching.is_new_match(volume, claim) for volume in self.volumes.items()):
+            # Requests of one kubectl command take no lab time. In a real cluster, the volume is Available by now.
+            return Result(requeue=True)
+        volume = matching.best(self.volumes.items(), claim, delayed)
+        if volume is not None:
+            return self._bind(volume, claim)
+        if not self._gets_default_class(claim):
+            self._explain(claim, delayed and SELECTED_NODE not in (claim.metadata.annotations or {}))
+        return None
+
+    def _gets_default_class(self, claim: PersistentVolumeClaim) -> bool:
+        """Assign the default StorageClass to a claim without a class, if one exists now (assignDefaultStorageClass)."""
+        found = None if has_class(claim) else default_class(self.classes.items())
+        if found is None:
+            return False
+        self.say(f"{found.metadata.name} is the default class now, and {claim.metadata.name} specifies no class")
+        self.client.update(claim.replace(spec=claim.spec.replace(storageClassName=found.metadata.name)))
+        return True
+
+    def _is_delayed(self, claim: PersistentVolumeClaim) -> bool:
+        """Return whether the claim's StorageClass uses WaitForFirstConsumer binding."""
+        found = self.classes.get("", matching.class_of(claim))
+        return found is not None and found.volumeBindingMode == "WaitForFirstConsumer"
+
+    def _explain(self, claim: PersistentVolumeClaim, delayed: bool) -> None:
+        name = matching.class_of(claim)
+        found = self.classes.get("", name)
+        if delayed:
+            self._tell_waiting(claim)
+        elif not name:
+            text = "no persistent volumes available for this claim and no storage class is set"
+            self.recorder.event(claim, "Normal", "FailedBinding", text)
+        elif found is None:
+            text = f'storageclass.storage.k8s.io "{name}" not found'
+            self.recorder.event(claim, "Warning", "ProvisioningFailed", text)
+        elif found.provisioner == NO_PROVISIONER:
+            text = "no volume plugin matched name: kubernetes.io/no-provisioner"
+            self.recorder.event(claim, "Warning", "ProvisioningFailed", text)
+        else:
+            self._ask_provisioner(claim, MIGRATED.get(found.provisioner, found.provisioner))
+
+    def _ask_provisioner(self, claim: PersistentVolumeClaim, driver: str) -> None:
+        """Annotate the claim with its external provisioner, and record an ExternalProvisioning event."""
+        notes = claim.metadata.annotations or {}
+        if notes.get(PROVISIONER) != driver:
+            self.say(f"{claim.metadata.namespace}/{claim.metadata.name} needs a new volume: {driver} must provision it")
+            named = {**notes, BETA_PROVISIONER: driver, PROVISIONER: driver}
+            claim = self.client.update(claim.replace(metadata=claim.metadata.replace(annotations=named)))
+        text = (
+            f"Waiting for a volume to be created either by the external provisioner '{driver}' or "
+            "manually by the system administrator. If volume creation is delayed, please verify that the "
+            "provisioner is running and correctly registered."
+        )
+        self.recorder.event(claim, "Normal", "ExternalProvisioning", text)
+
+    def _tell_waiting(self, claim: PersistentVolumeClaim) -> None:
+        pods = [pod for pod in self.pods.list(claim.metadata.namespace) if uses(pod, claim)]
+        waiting = [pod.metadata.name for pod in pods if not pod.spec.nodeName and not is_terminal(pod)]
+        if waiting:
+            noun = "pods" if len(waiting) > 1 else "pod"
+            text = f"waiting for {noun} {','.join(waiting)} to be scheduled"
+            self.recorder.event(claim, "Normal", "WaitForPodScheduled", text)
+        else:
+            self.recorder.event(claim, "Normal", "WaitForFirstConsumer", WAITING)
+
+    def _sync_chosen_claim(self, claim: PersistentVolumeClaim) -> Result | None:
+        volume = self.volumes.get("", claim.spec.volumeName)
+        if volume is None:
+            return None
+        name = volume.metadata.name
+        if volume.spec.claimRef is None:
+            why = matching.mismatch(volume, claim)
+            if not why:
+                return self._bind(volume, claim)
+            text = f'Cannot bind to requested volume "{name}": {why}'
+            self.recorder.event(claim, "Warning", "VolumeMismatch", text)
+        elif matching.is_reserved_for(volume, claim):
+            return self._bind(volume, claim)
+        else:
+            text = f'volume "{name}" already bound to a different claim.'
+            self.recorder.event(claim, "Warning", "FailedBinding", text)
+        return None
+
+    def _sync_bound_claim(self, claim: PersistentVolumeClaim) -> Result | None:
+        volume = self.volumes.get("", claim.spec.volumeName) if claim.spec.volumeName else None
+        if not claim.spec.volumeName:
+            text = "Bound claim has lost reference to PersistentVolume. Data on the volume is lost!"
+            self._lose(claim, "ClaimLost", text)
+        elif volume is None:
+            text = "Bound claim has lost its PersistentVolume. Data on the volume is lost!"
+            self._lose(claim, "ClaimLost", text)
+        elif volume.spec.claimRef is None or volume.spec.claimRef.uid == claim.metadata.uid:
+            return self._bind(volume, claim)
+        else:
+            text = "Two claims are bound to the same volume, this one is bound incorrectly"
+            self._lose(claim, "ClaimMisbound", text)
+        return None
+
+    def _lose(self, claim: PersistentVolumeClaim, reason: str, text: str) -> None:
+        if claim.status.phase == "Lost":
+            return
+        self.say(text)
+        status = claim.status.replace(phase="Lost", accessModes=None, capacity=None)
+        self.client.update_status(claim.replace(status=status))
+        self.recorder.event(claim, "Warning", reason, text)
+
+    # --- binding, in four writes that can each be the last one made
+
+    def _bind(self, volume: PersistentVolume, claim: PersistentVolumeClaim) -> Result | None:
+        self.say(f"{volume.metadata.name} fits {claim.metadata.namespace}/{claim.metadata.name} best: binding them")
+        return Result(then=(self._bind_volume, (self._point_volume(volume, claim), claim)))
+
+    def _bind_volume(self, volume: PersistentVolume, claim: PersistentVolumeClaim) -> Result | None:
+        self.say(f"{volume.metadata.name} is being bound to {claim.metadata.namespace}/{claim.metadata.name}")
+        return Result(then=(self._bind_claim, (self._phase(volume, "Bound"), claim)))
+
+    def _bind_claim(self, volume: PersistentVolume, claim: PersistentVolumeClaim) -> Result | None:
+        self.say(f"{claim.metadata.namespace}/{claim.metadata.name} has {volume.metadata.name}")
+        return Result(then=(self._complete, (volume, self._point_claim(claim, volume))))
+
+    def _complete(self, volume: PersistentVolume, claim: PersistentVolumeClaim) -> Result | None:
+        self.say(f"{claim.metadata.namespace}/{claim.metadata.name} is bound to {volume.metadata.name}")
+        status = claim.status.replace(phase="Bound", accessModes=volume.spec.accessModes)
+        if claim.status.phase != "Bound":  # Once the claim is bound, the resizer maintains its capacity.
+            attributes = volume.spec.volumeAttributesClassName
+            status = status.replace(capacity=_capacity(volume), currentVolumeAttributesClassName=attributes)
+        if status != claim.status:
+            self.client.update_status(claim.replace(status=status))
+        return None
+
+    def _point_volume(self, volume: PersistentVolume, claim: PersistentVolumeClaim) -> PersistentVolume:
+        reference = volume.spec.claimRef
+        if reference is not None and reference.uid == claim.metadata.uid:
+            return volume
+        metadata = volume.metadata
+        if reference is None:
+            metadata = metadata.replace(annotations={**(metadata.annotations or {}), BOUND_BY_CONTROLLER: "yes"})
+        spec = volume.spec.replace(claimRef=matching.reference_to(claim))
+        return self.client.update(volume.replace(metadata=metadata, spec=spec))
+
+    def _point_claim(self, claim: PersistentVolumeClaim, volume: PersistentVolume) -> PersistentVolumeClaim:
+        annotations = {**(claim.metadata.annotations or {}), BIND_COMPLETED: "yes"}
+        if not claim.spec.volumeName:
+            annotations[BOUND_BY_CONTROLLER] = "yes"
+        spec = claim.spec.replace(volumeName=volume.metadata.name)
+        if annotations == (claim.metadata.annotations or {}) and spec == claim.spec:
+            return claim
+        metadata = claim.metadata.replace(annotations=annotations)
+        return self.client.update(claim.replace(metadata=metadata, spec=spec))
+
+    def _phase(self, volume: PersistentVolume, phase: str, message: str | None = None) -> PersistentVolume:
+        if volume.status.phase == phase:
+            return volume
+        return self.client.update_status(
+            volume.replace(status=volume.status.replace(phase=phase, message=message, reason=None))
+        )
+
+    # --- volumes
+
+    def _sync_volume(self, volume: PersistentVolume) -> None:
+        reference = volume.spec.claimRef
+        name = volume.metadata.name
+        if reference is None or not reference.uid:
+            self.say(f"{name} is available" if reference is None else f"{name} is reserved for {reference.name}")
+            self._phase(volume, "Available")
+            return
+        claim = self.claims.get(reference.namespace, reference.name)
+        if claim is None or claim.metadata.uid != reference.uid:
+            self._release(volume)
+        elif not claim.spec.volumeName:
+            if matching.same_mode(volume, claim):
+                self.enqueue(claim)
+            else:
+                self._tell_mode_mismatch(volume, claim)
+        elif claim.spec.volumeName == name:
+            self._phase(volume, "Bound")
+        elif PROVISIONED_BY in (volume.metadata.annotations or {}) and _is_deleted_when_free(volume):
+            self._release(volume)
+        else:
+            self.say(f"the claim of {name} was bound to another volume meanwhile")
+            self._unbind(volume)
+
+    def _tell_mode_mismatch(self, volume: PersistentVolume, claim: PersistentVolumeClaim) -> None:
+        # i18n: engine
+        why = "due to incompatible volumeMode."
+        text = f'Cannot bind PersistentVolume to requested PersistentVolumeClaim "{claim.metadata.name}" {why}'
+        self.recorder.event(volume, "Warning", "VolumeMismatch", text)
+        text = f'Cannot bind PersistentVolume "{volume.metadata.name}" to requested PersistentVolumeClaim {why}'
+        self.recorder.event(claim, "Warning", "VolumeMismatch", text)
+
+    def _unbind(self, volume: PersistentVolume) -> None:
+        """Make a volume Available again. A volume that a user pre-bound keeps its claimRef."""
+        notes = volume.metadata.annotations or {}
+        reference = None if BOUND_BY_CONTROLLER in notes else volume.spec.claimRef.replace(uid=None)
+        kept = {key: value for key, value in notes.items() if key != BOUND_BY_CONTROLLER}
+        metadata = volume.metadata.replace(annotations=kept or None)
+        updated = self.client.update(volume.replace(metadata=metadata, spec=volume.spec.replace(claimRef=reference)))
+        self._phase(updated, "Available")
+
+    def _release(self, volume: PersistentVolume) -> None:
+        if volume.status.phase not in ("Released", "Failed"):
+            self.say(f"the claim of {volume.metadata.name} is gone")
+            volume = self._phase(volume, "Released")
+        if _is_deleted_when_free(volume) and volume.metadata.deletionTimestamp is None:
+            self._delete(volume)
+        elif volume.spec.persistentVolumeReclaimPolicy == "Recycle" and volume.status.phase != "Failed":
+            self._recycle(volume)
+
+    def _fail(self, volume: PersistentVolume, reason: str, message: str) -> None:
+        self._phase(volume, "Failed", message)
+        self.recorder.event(volume, "Warning", reason, message)
+
+    def _recycle(self, volume: PersistentVolume) -> None:
+        if not _is_recyclable(volume):
+            self._fail(volume, "VolumeFailedRecycle", "No recycler plugin found for the volume!")
+            return
+        empty = recycler.recycled(self.client, volume)
+        if empty is None:
+            self.queue.add_after(Request("", volume.metadata.name), recycler.LOOK)
+        elif empty:
+            self.say(f"{volume.metadata.name} has been recycled")
+            self.recorder.event(volume, "Normal", "VolumeRecycled", "Volume recycled")
+            self._unbind(volume)
+        else:
+            self._fail(volume, "VolumeFailedRecycle", "Recycle failed: recycler pod failed")
+
+    def _delete(self, volume: PersistentVolume) -> None:
+        why = self._why_not_deletable(volume)
+        if why == "":
+            self.say(f"{volume.metadata.name} is released and its policy is Delete")
+            try:
+                self.client.delete("persistentvolumes", volume.metadata.name)
+            except ApiError as error:
+                if error.code != 404:
+                    raise
+        elif why is not None and volume.status.phase != "Failed":
+            self._fail(volume, "VolumeFailedDelete", why)
+
+    def _why_not_deletable(self, volume: PersistentVolume) -> str | None:
+        """Return why a volume cannot be deleted: "" if it can, or None if an external provisioner must do it."""
+        if (volume.metadata.annotations or {}).get(PROVISIONED_BY) or volume.spec.csi is not None:
+            return None
+        source = volume.spec.hostPath
+        if source is None:
+            name = volume.metadata.name
+            return f'error getting deleter volume plugin for volume "{name}": no deletable volume plugin matched'
+        if source.path.startswith("/tmp/") and len(source.path) > len("/tmp/"):
+            return ""
+        return f"host_path deleter only supports /tmp/.+ but received provided {source.path}"
+
+
+def _is_deleted_when_free(volume: PersistentVolume) -> bool:
+    return volume.spec.persistentVolumeReclaimPolicy == "Delete"
+
+
+def _is_recyclable(volume: PersistentVolume) -> bool:
+    return volume.spec.hostPath is not None or volume.spec.nfs is not None
+
+
+def _capacity(volume: PersistentVolume) -> dict[str, Any]:
+    """Return a volume's usable capacity, which is the old size until its file system has been expanded."""
+    before = (volume.metadata.annotations or {}).get("volume.alpha.kubernetes.io/pre-resize-capacity")
+    return {**volume.spec.capacity, "storage": before} if before else volume.spec.capacity
+
+
+def uses(pod: Any, claim: PersistentVolumeClaim) -> bool:
+    """Return whether the Pod uses the claim, by name or as a generic ephemeral volume."""
+    name = claim.metadata.name
+    for volume in pod.spec.volumes or ():
+        if volume.persistentVolumeClaim is not None and volume.persistentVolumeClaim.claimName == name:
+            return True
+        if volume.ephemeral is not None and f"{pod.metadata.name}-{volume.name}" == name:
+            return True
+    return False

@@ -1,0 +1,105 @@
+"""Eviction of one Pod, and its message (pkg/kubelet/eviction/helpers.go, evictionMessage)."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from k8slab.base.sim.clock import SECOND
+from k8slab.engine.kubelet.eviction.thresholds import Observation, Threshold, amount
+from k8slab.engine.kubelet.pod.admission import is_critical
+from k8slab.engine.kubelet.pod.container import APP, EPHEMERAL, RUNNING, Container
+from k8slab.engine.kubelet.pod.stages import ACTIVE
+from k8slab.kube.api import quantity
+from k8slab.kube.api.resources import pod_limits
+
+if TYPE_CHECKING:
+    from k8slab.engine.kubelet.interfaces import Host, Worker
+
+GRACE = 1 * SECOND
+
+
+def evict(worker: Worker, text: str, grace: int, note: str, disrupted: bool = True) -> bool:
+    """Terminate a Pod as Evicted. Returns False for a critical Pod, which is never evicted.
+
+    Args:
+        worker: the Pod's worker.
+        text: the eviction message.
+        grace: the containers' grace period, in microseconds.
+        note: the note for the record of causes.
+        disrupted: whether to set the DisruptionTarget condition, as for node-pressure eviction.
+    """
+    if is_critical(worker.pod):
+        return False
+    kubelet = worker.kubelet
+    with kubelet.trace.acting(kubelet.actor, worker.cause, note):
+        worker.event("Warning", "Evicted", text)
+        if disrupted:
+            worker.disrupt("TerminationByKubelet", text)
+        worker.fail("Evicted", text, grace)
+    return True
+
+
+def message(worker: Worker, threshold: Threshold, seen: dict[str, Observation]) -> str:
+    """Return the eviction message: the starved resource, and the containers that exceed their requests."""
+    resource, there = threshold.resource, seen[threshold.signal]
+    form = quantity.DECIMAL if resource == "pids" else quantity.BINARY
+    wanted = quantity.from_value(amount(threshold.value, there.capacity), form)
+    left = quantity.from_value(max(there.available, 0) // _unit(resource) * _unit(resource), form)
+    text = f"The node was low on resource: {resource}. Threshold quantity: {wanted}, available: {left}. "
+    return text + "".join(_container_excess_message(worker, each, resource) for each in worker.containers)
+
+
+def _unit(resource: str) -> int:
+    """Return the unit to which an available amount is rounded: 1 for PIDs, otherwise one page in bytes."""
+    return 1 if resource == "pids" else 4096
+
+
+def _container_excess_message(worker: Worker, container: Container, resource: str) -> str:
+    now = worker.clock.now
+    if container.state != RUNNING or container.kind == EPHEMERAL or resource == "pids":
+        return ""
+    if resource == "memory":
+        used = container.process.memory(now)
+    else:
+        used = worker.kubelet.disk.of_container(worker, container, now)
+    resources = container.spec.resources
+    request = ((resources.requests if resources else None) or {}).get(resource, "0")
+    if used <= quantity.value(request):
+        return ""
+    told = quantity.from_value(used // 1024 * 1024, quantity.BINARY)
+    told = f"{used // 1024}Ki" if resource == "memory" else told
+    return f"Container {container.name} was using {told}, request is {request}, has larger consumption of {resource}. "
+
+
+def over_its_limits(kubelet: Host) -> bool:
+    """Evict Pods that exceed an emptyDir, Pod or container storage limit. Returns whether any was evicted."""
+    found = False
+    for worker in list(kubelet.workers.values()):
+        if worker.stage == ACTIVE and _may_exceed(worker):
+            text = excess(worker)
+            found = (bool(text) and evict(worker, text, GRACE, "exceeded its local storage limit", False)) or found
+    return found
+
+
+def _may_exceed(worker: Worker) -> bool:
+    fillers = worker.kubelet.disk.fillers
+    return any(container.id in fillers for container in worker.containers)
+
+
+def excess(worker: Worker) -> str:
+    """Return the kubelet's message for a local storage limit that a Pod exceeds, or ""."""
+    disk, now, spec = worker.kubelet.disk, worker.clock.now, worker.pod.spec
+    volumes = disk.of_volumes(worker, now)
+    for volume in spec.volumes or ():
+        limit = volume.emptyDir.sizeLimit if volume.emptyDir is not None else None
+        if limit is not None and 0 < quantity.value(limit) < volumes.get(volume.name, 0):
+            return f'Usage of EmptyDir volume "{volume.name}" exceeds the limit "{limit}". '
+    whole = pod_limits(worker.pod).get("ephemeral-storage")
+    if whole is not None and disk.of_pod(worker, now) > quantity.value(whole):
+        return f"Pod ephemeral local storage usage exceeds the total limit of containers {whole}. "
+    for container in worker.containers:
+        limits = (container.spec.resources.limits if container.spec.resources else None) or {}
+        limit = limits.get("ephemeral-storage") if container.kind == APP else None
+        if limit is not None and disk.of_container(worker, container, now) > quantity.value(limit):
+            return f'Container {container.name} exceeded its local ephemeral storage limit "{limit}". '
+    return ""

@@ -1,0 +1,130 @@
+"""Protocols through which the kubelet's parts use the kubelet and its Pod workers.
+
+Each part declares only what it needs, so it can be read and tested without the whole kubelet. A part that needs more
+extends these protocols in its own module.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any, Protocol
+
+from k8slab.base.sim.clock import Clock
+from k8slab.engine.kubelet.node import NodeSpec
+from k8slab.engine.kubelet.pod.container import Container
+from k8slab.kube.api import core_v1 as core
+from k8slab.kube.client import Client
+from k8slab.programs.containers.images import ImageStore
+from k8slab.programs.runtime.exchange import Answer, HTTPRequest
+from k8slab.programs.runtime.queries import Query
+
+
+class Host(Protocol):
+    """The kubelet as its parts see it: the node, clock, API client and Pod workers."""
+
+    node: NodeSpec
+    address: str
+    client: Client
+    clock: Clock
+    trace: Any
+    rng: Any
+    running: bool
+    powered: bool
+    usage_changes: int
+    caches: Client
+    images: ImageStore
+    heartbeat: Any
+    disk: Any
+    eviction: Any
+    files: Any
+    workers: Any
+    """The `Worker` of each Pod, by Pod UID."""
+
+    @property
+    def actor(self) -> str:
+        """The kubelet's actor name in the causal trace."""
+
+    @property
+    def configuration(self) -> str:
+        """The configuration file that the kubelet started with, or "" if it is unchanged since installation."""
+
+    def acting(self, note: str = "", causes: tuple[int, ...] = ()) -> Any:
+        """Return a context manager that attributes writes to the kubelet itself."""
+
+    def log(self, message: str, details: str = "", problem: bool = False, source: str = "kubelet.go:1") -> None:
+        """Write a line into the kubelet's own log."""
+
+    def node_event(self, type_: str, reason: str, message: str) -> None:
+        """Record an event about the node."""
+
+    def time_text(self, when: int) -> str:
+        """Format a lab time as an API timestamp."""
+
+
+class Worker(Protocol):
+    """A Pod worker, which runs one Pod, as its parts see it."""
+
+    kubelet: Any
+    clock: Clock
+    pod: core.Pod
+    uid: Any
+    stage: str
+    containers: list[Container]
+    sandbox: Any
+    stopper: Any
+    reporter: Any
+    static: bool
+    initialised: bool
+    start_time: str
+    cause: tuple[int, ...]
+
+    @property
+    def policy(self) -> str:
+        """The Pod's restartPolicy."""
+
+    @property
+    def deaf(self) -> bool:
+        """True while the kubelet is down; containers keep running unmonitored."""
+
+    @property
+    def ip(self) -> str:
+        """The Pod's IP address."""
+
+    def event(self, type_: str, reason: str, message: str, container: Container | None = None) -> None:
+        """Record an event about the Pod, or about one of its containers."""
+
+    def later(self, delay: int, method: Callable[..., Any], *args: Any) -> Any:
+        """Call a bound method after `delay` microseconds, attributing its writes to this Pod's worker."""
+
+    def at(self, when: int, method: Callable[..., Any], *args: Any) -> Any:
+        """Call a bound method at a lab time, attributing its writes to this Pod's worker."""
+
+    def grace(self) -> int:
+        """Return the Pod's termination grace period in microseconds."""
+
+    def request_sync(self, delay: int | None = None) -> None:
+        """Sync the Pod after `delay`, or at the next poll of the runtime if it is None."""
+
+    def publish(self) -> str:
+        """Write the Pod's status if it has changed, and return the phase."""
+
+    def terminate(self, grace: int) -> None:
+        """Stop all containers, write the final status, and remove the Pod if it was deleted."""
+
+    def disrupt(self, reason: str, message: str) -> None:
+        """Add a DisruptionTarget condition to the next status."""
+
+    def fail(self, reason: str, message: str, grace: int) -> None:
+        """Terminate the Pod with phase Failed."""
+
+    def answer(self, port: int, path: str) -> tuple[int, str]:
+        """Serve a request from the network, and return the status and body."""
+
+    def exchange(self, request: HTTPRequest) -> Answer:
+        """Serve a request from another application."""
+
+    def ask(self, query: Query[Any]) -> Any:
+        """Send a query from one of the Pod's applications to the outside."""
+
+    def watch_end(self, container: Container) -> None:
+        """Set a timer for the exit of the container's process."""

@@ -1,0 +1,190 @@
+"""Admission of a bound Pod by its node (pkg/kubelet/lifecycle/predicate.go)."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any, NamedTuple
+
+from k8slab.base.lazy import lazy_imports
+from k8slab.engine.kubelet.node import Amounts
+from k8slab.kube.api import core_v1 as core
+from k8slab.kube.api import quantity
+from k8slab.kube.api.hostports import Port, has_conflict, host_ports
+from k8slab.kube.api.nodeselector import node_matches
+from k8slab.kube.api.resources import amount, amounts, pod_requests
+from k8slab.kube.api.taints import NO_EXECUTE, untolerated
+
+with lazy_imports(globals()):
+    from k8slab.engine.kubelet.pod import sysctls
+
+Refusal = tuple[str, str]
+"""The reason and message with which a node rejects a Pod."""
+CRITICAL_PRIORITY = 2_000_000_000
+RESOURCES = (("cpu", quantity.milli), ("memory", quantity.value), ("ephemeral-storage", quantity.value))
+OS_LABEL = "kubernetes.io/os"
+
+
+class Shortage(NamedTuple):
+    """A resource of which a node has too little for a Pod."""
+
+    resource: str
+    requested: int
+    used: int
+    capacity: int
+
+    @property
+    def refusal(self) -> Refusal:
+        """The rejection of the Pod."""
+        figures = f"requested: {self.requested}, used: {self.used}, capacity: {self.capacity}"
+        return f"OutOf{self.resource}", f"Node didn't have enough resource: {self.resource}, {figures}"
+
+
+class Room:
+    """The resources and host ports that a node has allocated to its Pods.
+
+    Args:
+        allocatable: the allocatable resources in the node's status.
+    """
+
+    __slots__ = ("held", "limits", "pods", "ports", "used")
+
+    def __init__(self, allocatable: Amounts) -> None:
+        self.resize(allocatable)
+        self.used = dict.fromkeys(self.limits, 0)
+        self.held: dict[str, dict[str, int]] = {}
+        self.ports: dict[str, tuple[Port, ...]] = {}
+
+    def resize(self, allocatable: Amounts) -> None:
+        """Change the allocatable resources. Pods that are already admitted stay."""
+        self.limits = {name: unit(allocatable[name]) for name, unit in RESOURCES}
+        self.pods = int(allocatable["pods"])
+
+    def take(self, pod: core.Pod) -> Refusal | None:
+        """Allocate a Pod's requests, or return the rejection if they do not fit."""
+        wanted = amounts(pod_requests(pod))
+        if shortages := self.shortages(wanted):
+            return shortages[0].refusal
+        self.hold(pod, wanted)
+        return None
+
+    def hold(self, pod: core.Pod, wanted: dict[str, int]) -> None:
+        """Allocate resources and a Pod's host ports, without checks."""
+        for name, requested in wanted.items():
+            self.used[name] = self.used.get(name, 0) + requested
+        self.held[pod.metadata.uid] = wanted
+        if ports := host_ports(pod.spec):
+            self.ports[pod.metadata.uid] = ports
+
+    def shortages(self, wanted: dict[str, int], node: core.Node | None = None) -> list[Shortage]:
+        """List the requests that do not fit. Extended resources and huge pages count if `node` lists them."""
+        listed = (node.status.allocatable if node and node.status else None) or {}
+        others = {name: amount(name, listed[name]) for name in wanted if name not in self.limits and name in listed}
+        found = [Shortage("pods", 1, len(self.held), self.pods)] if len(self.held) >= self.pods else []
+        for name, limit in (self.limits | others).items():
+            if wanted.get(name) and self.used.get(name, 0) + wanted[name] > limit:
+                found.append(Shortage(name, wanted[name], self.used.get(name, 0), limit))
+        return found
+
+    def beyond(self, pod: core.Pod) -> str | None:
+        """Return a message if a Pod's requests exceed even an empty node's capacity, otherwise None."""
+        requests = pod_requests(pod)
+        for name, unit in (RESOURCES[1], RESOURCES[0]):
+            wanted = unit(requests.get(name) or 0)
+            if wanted > self.limits[name]:
+                return f"Node didn't have enough capacity: {name}, requested: {wanted}, capacity: {self.limits[name]}"
+        return None
+
+    def exchange(self, pod: core.Pod) -> Refusal | None:
+        """Resize an admitted Pod's allocation.
+
+        If the new requests do not fit, keep the old ones and return the rejection.
+        """
+        held = self.held.get(pod.metadata.uid)
+        self.release(pod.metadata.uid)
+        refusal = self.take(pod)
+        if refusal is not None and held is not None:
+            self.hold(pod, held)
+        return refusal
+
+    def release(self, uid: str) -> None:
+        """Release a Pod's allocation."""
+        self.ports.pop(uid, None)
+        for name, requested in self.held.pop(uid, {}).items():
+            self.used[name] -= requested
+
+
+def admit(
+    pod: core.Pod,
+    node: core.Node | None,
+    room: Room,
+    pressure: set[str],
+    configuration: str | None = None,
+    preempt: Callable[[core.Pod, list[Shortage]], Refusal | None] | None = None,
+) -> Refusal | None:
+    """Admit a Pod and allocate its requests, or return the reason and message of its rejection.
+
+    `configuration` is the kubelet's configuration file, if it was changed.
+    `preempt` frees resources for a critical Pod.
+    """
+    critical = is_critical(pod)
+    if pressure and not critical and not _tolerates_pressure(pod, pressure):
+        kinds = ", ".join(sorted(pressure))
+        return ("Evicted", f"The node had condition: [{kinds}]. ")
+    if forbidden := sysctls.refusal(pod, configuration) or _wrong_os(pod, node):
+        return forbidden
+    wanted = amounts(pod_requests(pod))
+    refusal = _failed_predicate(pod, node, room)
+    if shortages := room.shortages(wanted, node):
+        if not critical or preempt is None:
+            return shortages[0].refusal
+        refusal = refusal or preempt(pod, shortages)
+    if refusal is None:
+        room.hold(pod, wanted)
+    return refusal
+
+
+def _wrong_os(pod: core.Pod, node: core.Node | None) -> Refusal | None:
+    """Reject a Pod for another operating system. The node's label names its own, since imported nodes may differ."""
+    own = ((node.metadata.labels if node else None) or {}).get(OS_LABEL, "linux")
+    if (pod.metadata.labels or {}).get(OS_LABEL, own) != own:
+        message = f"Failed to admit pod as the `{OS_LABEL}` label doesn't match node label"
+        return "PodOSSelectorNodeLabelDoesNotMatch", message
+    if pod.spec.os is not None and pod.spec.os.name != own:
+        return "PodOSNotSupported", "Failed to admit pod as the OS field doesn't match node OS"
+    return None
+
+
+def _failed_predicate(pod: core.Pod, node: core.Node | None, room: Room) -> Refusal | None:
+    """Repeat the scheduler's checks of node affinity, host ports and NoExecute taints."""
+    if node is not None and not node_matches(pod.spec, node):
+        name, why = "NodeAffinity", "didn't match Pod's node affinity/selector"
+    elif any(has_conflict(host_ports(pod.spec), used) for used in room.ports.values()):
+        name, why = "NodePorts", "didn't have free ports for the requested pod ports"
+    elif node is not None and node.spec and untolerated(node.spec.taints, pod.spec.tolerations, (NO_EXECUTE,)):
+        name, why = "TaintToleration", "had taints that the pod didn't tolerate"
+    else:
+        return None
+    return name, f"Predicate {name} failed: node(s) {why}"
+
+
+def is_critical(pod: core.Pod) -> bool:
+    """Return whether a Pod is critical: static, a mirror Pod, or of system priority."""
+    annotations = pod.metadata.annotations or {}
+    return ("kubernetes.io/config.source" in annotations and annotations["kubernetes.io/config.source"] != "api") or (
+        pod.spec.priority or 0
+    ) >= CRITICAL_PRIORITY
+
+
+def _tolerates_pressure(pod: core.Pod, pressure: set[str]) -> bool:
+    if pressure != {"MemoryPressure"}:
+        return False
+    if (pod.status.qosClass if pod.status else "") != "BestEffort":
+        return True
+    taint = core.Taint(key="node.kubernetes.io/memory-pressure", effect="NoSchedule")
+    return untolerated((taint,), pod.spec.tolerations) is None
+
+
+def bytes_of(resources: Any, name: str) -> int | None:
+    """Return a container's limit for a resource in bytes, or None if it has none."""
+    limits = (resources.limits if resources else None) or {}
+    return quantity.value(limits[name]) if name in limits else None

@@ -1,0 +1,225 @@
+"""Environment variables of a container (kubelet_pods.go makeEnvironmentVariables)."""
+
+from __future__ import annotations
+
+import base64
+import binascii
+import re
+from contextlib import suppress
+from typing import Any
+
+from k8slab.engine.kubelet.pod.etc_files import host_name
+from k8slab.errors import ApiError
+from k8slab.kube.api import core_v1 as core
+from k8slab.kube.api import quantity
+from k8slab.programs.runtime.numbers_text import quoted
+
+_REFERENCE = re.compile(r"\$(\$)?\(([^)]*)\)")
+
+
+class ConfigError(Exception):
+    """Raised when a container cannot be configured, with the kubelet's message (CreateContainerConfigError)."""
+
+
+class Lookup:
+    """A cache of one namespace's ConfigMaps and Secrets, fetched on first use."""
+
+    def __init__(self, client: Any, namespace: str) -> None:
+        self.client = client
+        self.namespace = namespace
+        self._found: dict[tuple[str, str], Any] = {}
+
+    def get(self, resource: str, name: str) -> Any:
+        """Return the object, or None if it does not exist. Raise ConfigError for other API errors."""
+        key = (resource, name)
+        if key not in self._found:
+            try:
+                self._found[key] = self.client.get(resource, name, self.namespace)
+            except ApiError as error:
+                if error.code != 404:
+                    raise ConfigError(error.message) from None
+                self._found[key] = None
+        return self._found[key]
+
+    def data(self, resource: str, name: str, as_files: bool = False) -> dict[str, str] | None:
+        """Return the data of a ConfigMap or the decoded data of a Secret, or None if it does not exist.
+
+        Only volumes (`as_files`) get a ConfigMap's `binaryData`.
+        """
+        found = self.get(resource, name)
+        if found is None:
+            return None
+        if resource == "configmaps":
+            binary = (found.binaryData or {}) if as_files else {}
+            return {**(found.data or {}), **{key: _decoded(value) for key, value in binary.items()}}
+        return {key: _decoded(value) for key, value in (found.data or {}).items()}
+
+
+def environment(
+    pod: core.Pod,
+    container: core.Container,
+    lookup: Lookup,
+    facts: dict[str, str],
+    services: dict[str, str],
+    image: dict[str, str] | None = None,
+    volumes: dict[str, dict[str, str]] | None = None,
+) -> dict[str, str]:
+    """Return a container's environment variables. Raise ConfigError if a required source is missing.
+
+    Args:
+        pod: the Pod.
+        container: one of its containers.
+        lookup: reads ConfigMaps and Secrets.
+        facts: the downward API values that only the node knows, by field path (`status.podIP`, `spec.nodeName`, ...).
+        services: the Service variables, such as `KUBERNETES_SERVICE_HOST`.
+        image: the image's variables, including PATH.
+        volumes: the files in the Pod's volumes, for variables that come from files.
+    """
+    found: dict[str, str] = {}
+    for source in container.envFrom or ():
+        found.update(_from_env_from(source, lookup))
+    for variable in container.env or ():
+        if variable.valueFrom is not None and variable.valueFrom.fileKeyRef is not None:
+            value = _from_file(variable.valueFrom.fileKeyRef, volumes or {})
+        else:
+            value = _value(pod, container, variable, lookup, facts, {**services, **found})
+        if value is not None:
+            found[variable.name] = value
+    terminal = {"TERM": "xterm"} if container.tty else {}
+    first = {**({"PATH": ""} if image else {}), **terminal, "HOSTNAME": host_name(pod)}
+    return {**first, **(image or {}), **found, **{name: value for name, value in services.items() if name not in found}}
+
+
+def from_manifest(container: core.Container, env: dict[str, str], lookup: Lookup) -> dict[str, str]:
+    """Return the variables of a container's environment that its `env` and `envFrom` set."""
+    names: list[str] = []
+    for source in container.envFrom or ():
+        with suppress(ConfigError):  # The source can be deleted after the environment is built.
+            names.extend(_from_env_from(source, lookup))
+    return {name: env[name] for name in (*names, *(each.name for each in container.env or ())) if name in env}
+
+
+def expand(text: str, env: dict[str, str]) -> str:
+    """Replace `$(NAME)`; unknown names stay, `$$(NAME)` is an escape.
+
+    >>> expand("$(A) $$(A) $(B)", {"A": "1"})
+    '1 $(A) $(B)'
+    """
+
+    def one(found: re.Match[str]) -> str:
+        if found[1]:
+            return f"$({found[2]})"
+        return env.get(found[2], found[0])
+
+    return _REFERENCE.sub(one, text)
+
+
+def _from_env_from(source: core.EnvFromSource, lookup: Lookup) -> dict[str, str]:
+    resource, kind = "configmaps", "configmap"
+    reference: Any = source.configMapRef
+    if reference is None:
+        resource, kind, reference = "secrets", "secret", source.secretRef
+    if reference is None:
+        return {}
+    data = lookup.data(resource, reference.name)
+    if data is None:
+        if reference.optional:
+            return {}
+        raise ConfigError(f'{kind} "{reference.name}" not found')
+    prefix = source.prefix or ""
+    return {prefix + key: value for key, value in data.items()}
+
+
+def _value(
+    pod: core.Pod, container: core.Container, variable: core.EnvVar, lookup: Lookup, facts: dict, known: dict[str, str]
+) -> str | None:
+    source = variable.valueFrom
+    if source is None:
+        return expand(variable.value or "", known)
+    if source.fieldRef is not None:
+        return field_value(pod, source.fieldRef.fieldPath, facts)
+    if source.resourceFieldRef is not None:
+        return resource_value(pod, container, source.resourceFieldRef, facts)
+    if source.configMapKeyRef is not None:
+        return _keyed("configmaps", "configmap", "ConfigMap", source.configMapKeyRef, lookup)
+    if source.secretKeyRef is not None:
+        return _keyed("secrets", "secret", "Secret", source.secretKeyRef, lookup)
+    return None
+
+
+def _from_file(reference: core.FileKeySelector, volumes: dict[str, dict[str, str]]) -> str | None:
+    """Read a variable from an env file that an init container wrote, with lines such as `NAME='value'`."""
+    text = volumes.get(reference.volumeName, {}).get(reference.path.strip("/"))
+    if text is None:
+        if reference.optional:
+            return None
+        raise ConfigError(f"environment variable file {reference.path!r} not found in volume {reference.volumeName!r}")
+    for line in str(text).splitlines():
+        name, equals, value = line.strip().partition("=")
+        if equals and name.strip() == reference.key and not line.lstrip().startswith("#"):
+            quoted = re.fullmatch(r"\s*(['\"])(.*)\1\s*", value)
+            return quoted[2] if quoted else value.strip()
+    if reference.optional:
+        return None
+    raise ConfigError(f"environment variable key {reference.key!r} not found in file {reference.path!r}")
+
+
+def _keyed(resource: str, kind: str, title: str, reference: Any, lookup: Lookup) -> str | None:
+    data = lookup.data(resource, reference.name)
+    if data is None:
+        if reference.optional:
+            return None
+        raise ConfigError(f'{kind} "{reference.name}" not found')
+    if reference.key not in data:
+        if reference.optional:
+            return None
+        raise ConfigError(f"couldn't find key {reference.key} in {title} {lookup.namespace}/{reference.name}")
+    return data[reference.key]
+
+
+def field_value(pod: core.Pod, path: str, facts: dict[str, str]) -> str:
+    """Return the value of a downward API field."""
+    metadata = pod.metadata
+    keyed = re.fullmatch(r"metadata\.(labels|annotations)\['(.*)'\]", path)
+    if keyed:
+        return (getattr(metadata, keyed[1]) or {}).get(keyed[2], "")
+    if path in ("metadata.labels", "metadata.annotations"):
+        values = dict(getattr(metadata, path.removeprefix("metadata.")) or {})
+        # annotations that the kubelet adds
+        if path == "metadata.annotations" and "kubernetes.io/config.source" not in values:
+            seen = str(metadata.creationTimestamp).replace("Z", ".000000000Z")
+            values |= {"kubernetes.io/config.seen": seen, "kubernetes.io/config.source": "api"}
+        return "\n".join(f"{key}={quoted(value)}" for key, value in sorted(values.items()))
+    simple = {
+        "metadata.name": metadata.name,
+        "metadata.namespace": metadata.namespace,
+        "metadata.uid": metadata.uid,
+        "spec.serviceAccountName": pod.spec.serviceAccountName or "",
+    }
+    return simple.get(path) or facts.get(path, "")
+
+
+def resource_value(pod: core.Pod, container: core.Container, reference: Any, facts: dict[str, str]) -> str:
+    """Return a downward API resource amount, rounded up to the divisor.
+
+    A limit defaults to the Pod's, and then to the node's allocatable.
+    """
+    if reference.containerName:
+        every = (*(pod.spec.initContainers or ()), *pod.spec.containers)
+        container = next((c for c in every if c.name == reference.containerName), container)
+    group, _, name = reference.resource.partition(".")
+    resources = container.resources
+    amounts = (getattr(resources, group) if resources else None) or {}
+    amount = amounts.get(name)
+    if amount is None and group == "limits":
+        of_pod = (pod.spec.resources.limits if pod.spec.resources else None) or {}
+        amount = of_pod.get(name) or facts.get(f"allocatable.{name}")
+    divisor = quantity.milli(reference.divisor or "1") or 1000
+    return str(-(-quantity.milli(amount or "0") // divisor))
+
+
+def _decoded(value: str) -> str:
+    try:
+        return base64.b64decode(value).decode("utf-8", "surrogateescape")
+    except (binascii.Error, ValueError):
+        return value

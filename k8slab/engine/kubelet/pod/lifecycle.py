@@ -1,0 +1,76 @@
+"""Lifecycle hooks: postStart and preStop (pkg/kubelet/lifecycle)."""
+
+from __future__ import annotations
+
+import re
+from typing import Any, NamedTuple
+
+from k8slab.base.sim.clock import MILLISECOND, SECOND
+from k8slab.engine.kubelet.pod.container import Container
+from k8slab.engine.kubelet.prober.run import asked, fetch, port_number, url
+from k8slab.kube.api import core_v1 as core
+from k8slab.programs.containers.command_support import lacks_command
+from k8slab.programs.runtime.dialects import SHELLS
+from k8slab.programs.runtime.exchange import NO_ANSWER
+from k8slab.programs.runtime.numbers_text import quoted
+
+DIALS = 30 * SECOND
+"""The Go client's dial timeout for HTTP hooks, in microseconds; probes have their own timeout."""
+LASTS = re.compile(r"\b(sleep|until|while|p?kill|killall|service)\b|-s (quit|stop)|[^&>]&(?![&>])")
+
+
+class HookResult(NamedTuple):
+    """The duration of a hook in microseconds, and its error, if any."""
+
+    took: int
+    error: str
+
+
+def result_of(command: list[str], code: int, output: str, took: int) -> HookResult:
+    """Convert an exec hook's exit code and output to a HookResult."""
+    said = f", message: {quoted(output)}" if output else ', message: ""'
+    return HookResult(took + 50 * MILLISECOND, f"command '{' '.join(command)}' exited with {code}{said}" * bool(code))
+
+
+def cannot_start(command: list[str], container: Container) -> bool:
+    """Return whether a running container lacks the program of a hook or a probe."""
+    process = container.process
+    return process is not None and lacks_command(container.image, process, command, process.files_at(process.clock.now))
+
+
+def lasting(hook: core.LifecycleHandler, container: Container) -> list[str]:
+    """Return a hook's command if it waits or acts on processes, or an empty list if its result is known immediately."""
+    command = list(hook.exec.command or ()) if hook.exec is not None else []
+    process, name = container.process, "".join(command[:1]).rpartition("/")[2]
+    if name not in SHELLS or name not in (process.commands or ()) or process.program.stand_in:
+        return []
+    if cannot_start(command, container):
+        return []
+    script = command[-1].strip()
+    return command if LASTS.search(script) and not re.fullmatch(r"sleep \w+;?", script) else []
+
+
+def run_hook(hook: core.LifecycleHandler | None, container: Container, worker: Any, now: int) -> HookResult:
+    """Run a hook of a running container."""
+    if hook is None:
+        return HookResult(0, "")
+    if hook.sleep is not None:
+        return HookResult((hook.sleep.seconds or 0) * SECOND, "")
+    if hook.exec is not None:
+        command = list(hook.exec.command or ())
+        if cannot_start(command, container):
+            return HookResult(0, f"exec: {quoted(command[0])}: executable file not found")
+        return result_of(command, *container.process.execute(command, now, hook=True))
+    if hook.httpGet is not None:
+        get = hook.httpGet
+        asks = asked(core.Probe(httpGet=get), container, worker, now)
+        status, trouble = fetch(get, container, worker, now, asks)
+        took = 0
+        if status == NO_ANSWER:
+            took = DIALS
+            trouble = f"dial tcp {get.host or worker.ip}:{port_number(container.spec, get.port)}: i/o timeout"
+        if trouble:
+            return HookResult(took, f"Get {quoted(url(get, container, worker.ip))}: {trouble}")
+        failure = "" if 200 <= status < 400 else f"HTTP request failed with status code {status}"
+        return HookResult(10 * MILLISECOND, failure)
+    return HookResult(0, "")

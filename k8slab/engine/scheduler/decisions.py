@@ -1,0 +1,112 @@
+"""A record of the scheduler's decisions, so that every attempt can be explained later.
+
+An attempt holds only references and a position in the cache's journal. `explanation` recomputes verdicts and scores on
+demand, with the same plugins on the same state.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+
+from k8slab.base.lazy import lazy_imports
+from k8slab.engine.scheduler.cache import Entry
+from k8slab.kube.api.core_v1 import Pod
+
+with lazy_imports(globals()):
+    from k8slab.engine.scheduler.plugin_replay import Answers
+
+SCHEDULED, UNSCHEDULABLE, PREEMPTING, FAILED = "scheduled", "unschedulable", "preempting", "error"
+
+
+class Attempt:
+    """One attempt to schedule a Pod.
+
+    Attributes:
+        time: lab time in microseconds.
+        number: 1 for the Pod's first attempt.
+        pod: the Pod at the time of the attempt.
+        profile: the scheduler's name.
+        outcome: `scheduled`, `unschedulable`, `preempting` or `error`.
+        node: the node chosen ("" if none).
+        message: the reason why no node was chosen, as in the event.
+        nominated: the node nominated by preemption, with its `victims` as (namespace, name).
+        evaluated, feasible, tied: the numbers of nodes that were checked, that fit, and that shared the best score.
+        answers: the recorded results of custom plugins.
+        woken_by: the event that made the scheduler try again.
+        setting: the configuration and plugin classes used for the attempt.
+    """
+
+    __slots__ = (
+        "answers",
+        "evaluated",
+        "feasible",
+        "journal",
+        "message",
+        "node",
+        "nominated",
+        "number",
+        "outcome",
+        "pod",
+        "position",
+        "profile",
+        "setting",
+        "start",
+        "tied",
+        "time",
+        "victims",
+        "woken_by",
+    )
+
+    def __init__(self, time: int, number: int, pod: Pod, profile: str, start: int, woken_by: str) -> None:
+        self.time = time
+        self.number = number
+        self.pod = pod
+        self.profile = profile
+        self.start = start
+        self.woken_by = woken_by
+        self.outcome = ""
+        self.node = ""
+        self.message = ""
+        self.nominated = ""
+        self.victims: tuple[tuple[str, str], ...] = ()
+        self.evaluated = self.feasible = self.tied = 0
+        self.answers: dict[str, Answers] = {}
+        self.journal: list[Entry] = []
+        self.position = 0
+        self.setting: Any = None
+
+    def at(self, journal: list[Entry]) -> None:
+        """Record the journal position at which the attempt is made."""
+        self.journal = journal
+        self.position = len(journal)
+
+    def __repr__(self) -> str:
+        where = f" on {self.node or self.nominated}" if self.node or self.nominated else ""
+        return f"<Attempt {self.number} {self.outcome}{where}>"
+
+
+class Decisions:
+    """All scheduling attempts by Pod UID, and the latest UID for each Pod name."""
+
+    def __init__(self) -> None:
+        self.attempts: dict[str, list[Attempt]] = {}
+        self._uids: dict[tuple[str, str], str] = {}
+
+    def record(self, attempt: Attempt) -> None:
+        """Record an attempt."""
+        metadata = attempt.pod.metadata
+        made = self.attempts.setdefault(metadata.uid, [])
+        # Attempts are numbered here, because the queue's count resets when the scheduler restarts.
+        attempt.number = len(made) + 1
+        made.append(attempt)
+        self._uids[(metadata.namespace, metadata.name)] = metadata.uid
+
+    def of(self, namespace: str, name: str) -> list[Attempt]:
+        """Return the attempts for the latest Pod with this name, oldest first."""
+        return self.attempts.get(self._uids.get((namespace, name), ""), [])
+
+    def __getitem__(self, uid: str) -> list[Attempt]:
+        return self.attempts[uid]
+
+    def __len__(self) -> int:
+        return len(self.attempts)

@@ -1,0 +1,64 @@
+"""Access to objects' fields by paths such as ``spec.containers[0].image``, for typed and custom objects alike."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterator, Mapping
+from functools import lru_cache
+from typing import Any
+
+from k8slab.kube.api.unstructured import Unstructured
+
+
+@lru_cache(maxsize=2048)
+def steps(path: str) -> tuple[str | int, ...]:
+    """Split a path into field names and list indexes."""
+    return tuple(int(step) if step.isdigit() else step for step in re.findall(r"[^.\[\]]+", path))
+
+
+def field(value: Any, path: str, default: Any = None) -> Any:
+    """Return the value at a path, or ``default`` if any step is absent.
+
+    >>> field({"ports": [{"port": 80}]}, "ports[0].port"), field({}, "ports[0].port", 0)
+    (80, 0)
+    """
+    for step in steps(path):
+        if isinstance(step, int):
+            value = value[step] if isinstance(value, list | tuple) and step < len(value) else None
+        elif isinstance(value, Mapping) or (isinstance(value, Unstructured) and step in value.content):
+            value = value.get(step)
+        else:
+            value = getattr(value, step, None)
+        if value is None:
+            return default
+    return value
+
+
+def matches(value: Any, pattern: str, prefix: str = "") -> Iterator[tuple[str, Any]]:
+    """Yield the paths and values that a pattern selects. ``[]`` stands for every item of a list.
+
+    >>> list(matches({"ports": [{"port": 80}, {}]}, "ports[].port"))
+    [('ports[0].port', 80)]
+    """
+    head, is_list, rest = pattern.partition("[]")
+    found = field(value, head)
+    if is_list and isinstance(found, list | tuple):
+        for index, item in enumerate(found):
+            yield from matches(item, rest, f"{prefix}{head}[{index}]")
+    elif not is_list and found is not None:
+        yield prefix + head, found
+
+
+def condition(obj: Any, kind: str, status: str) -> Any:
+    """Return an object's condition of one type if it has this status, or else None."""
+    found = (one for _, one in matches(obj, "status.conditions[]"))
+    return next((one for one in found if (field(one, "type"), field(one, "status")) == (kind, status)), None)
+
+
+def last_applied(obj: Any) -> Any:
+    """Return the manifest that `kubectl apply` has recorded in an object, or None."""
+    try:
+        return json.loads((obj.metadata.annotations or {})["kubectl.kubernetes.io/last-applied-configuration"])
+    except (KeyError, ValueError):
+        return None

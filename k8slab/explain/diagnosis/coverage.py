@@ -1,0 +1,70 @@
+"""The sentences with which a diagnosis without findings says what it has tested, and what it could not test."""
+
+from __future__ import annotations
+
+from collections import Counter
+from typing import Any
+
+from k8slab.base.i18n import _
+from k8slab.explain.analysis.behaviour.table import CALL, HOST_PORT, READY, ROUTE, SERVICE, Table
+from k8slab.explain.analysis.findings import Finding
+from k8slab.explain.analysis.graph import POD_SPECS, Key, key_of
+from k8slab.explain.analysis.near_misses import listed
+from k8slab.explain.diagnosis.ignored_settings import ignored_settings
+
+_API = Key("Service", "default", "kubernetes")
+
+
+def coverage(table: Table, namespace: str | None) -> tuple[str, ...]:
+    """Count the passed tests of the target, the namespace or the cluster, and name what no test reaches."""
+    view, keys = table.view, _examined(table, namespace)
+    rows = [(row, result) for key in keys for row, result in table.rows_of(key)]
+    counts = Counter(row.kind for row, result in rows if result.works)
+    names = {
+        READY: _("ready workloads: {count}"),
+        SERVICE: _("Service ports that answer: {count}"),
+        ROUTE: _("routes that answer: {count}"),
+        HOST_PORT: _("host ports that answer: {count}"),
+        CALL: _("configured addresses that can be reached: {count}"),
+    }
+    passed = _("; ").join(text.format(count=counts[kind]) for kind, text in names.items() if counts[kind])
+    found = [_("Tested: {tests}.").format(tests=passed) if passed else _("Tested: only the objects and their status.")]
+    if not view.is_live:
+        return (*found, _("Not tested: requests, logs and open ports, because the real programs do not run here."))
+    if images := table.placeholders(keys):
+        text = _("Not tested: the programs of {images}, which give fixed answers here and call nothing.")
+        found.append(text.format(images=listed(images)))
+    if ignored := ignored_settings(view, keys):
+        found.append(_("Not tested: {names}, which k8slab does not simulate.").format(names=listed(ignored)))
+    text = _("Not tested: other paths of `{name}`, which answers `/` with the status {status}.")
+    refusing = {row.key: result.status for row, result in rows if result.status in (401, 403, 404)}
+    proxies = {key_of(one) for one in view.proxies}
+    found += [text.format(name=key, status=status) for key, status in refusing.items() if key not in proxies][:3]
+    tested = {row.key for row, _result in rows}
+    if others := [
+        key for key in keys if key.kind in ("Service", "Ingress", "HTTPRoute", "GRPCRoute") and key not in tested
+    ]:
+        found.append(_("Not tested: requests to {objects}.").format(objects=listed(others)))
+    return tuple(found)
+
+
+def failed_tests(table: Table, namespace: str | None) -> list[Finding]:
+    """Return a note for each object that fails a test, so that an all-clear never rests on the rules alone."""
+    view, found = table.view, list[Finding]()
+    for key in _examined(table, namespace):
+        if failed := [row.detail or "Ready" for row, result in table.rows_of(key) if not result.works]:
+            text = _("`{name}` fails the test for {tests}, and no rule explains why").format(
+                name=key, tests=listed(failed)
+            )
+            own = [one for one in view.examine(view.graph.objects[key]) if one.is_failure]
+            found += [one.note() for one in own or [Finding(key, "", (text,))]]
+    return found
+
+
+def _examined(table: Table, namespace: str | None) -> list[Key]:
+    """Return the objects that the rules have looked at, except the cluster's own."""
+    view, graph = table.view, table.view.graph
+    objects: list[Any] = [graph.objects[key] for key in view.examined if key in graph.objects]
+    keys = dict.fromkeys(key_of(graph.workload(one) if one.kind in POD_SPECS else one) for one in objects)
+    is_system = "kube-system" in (namespace, view.target and view.target.namespace)
+    return [key for key in keys if (is_system or key.namespace != "kube-system") and key != _API]

@@ -1,0 +1,157 @@
+"""The data model of the board, the view of nodes and their Pods, built from a cluster snapshot."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Iterable
+from typing import Any, NamedTuple
+
+from k8slab.base.i18n import _, ngettext
+from k8slab.engine.cluster.metrics.usage_history import Sample, Usage
+from k8slab.explain.views.board.cells import SYSTEM_NAMESPACES, Cells, PodCell, Requests, add_counts
+from k8slab.explain.views.board.pod_index import Place, Roster
+from k8slab.explain.views.state import NODE_READY, STATES, node_state, roles
+from k8slab.explain.views.usage import usage_at
+from k8slab.kube.api.quantity import milli, value
+
+
+class NodeBox(NamedTuple):
+    """One node with its Pods.
+
+    ``cpu`` (millicores) and ``memory`` (bytes) are allocatable amounts. ``*_requested`` are the sums of its Pods'
+    requests. ``usage`` is what `kubectl top` shows for the node, or None if that is unknown. ``hidden`` counts its
+    Pods that a filter leaves out.
+    """
+
+    name: str
+    roles: tuple[str, ...]
+    ready: int
+    cordoned: bool
+    taints: tuple[str, ...]
+    cpu: int
+    memory: int
+    capacity: int
+    pods: Cells
+    cpu_requested: int
+    memory_requested: int
+    version: str
+    usage: Usage | None = None
+    hidden: int = 0
+
+
+class Board(NamedTuple):
+    """The data of the nodes-and-Pods view at one moment.
+
+    ``time`` is the lab time in microseconds, and ``waiting`` holds the Pods without a node.
+    """
+
+    time: int
+    revision: int
+    nodes: tuple[NodeBox, ...]
+    waiting: Cells
+    show_system: bool = True
+
+    @property
+    def places(self) -> tuple[Cells, ...]:
+        """The groups of Pods: one per node, then the unscheduled Pods."""
+        return (*(node.pods for node in self.nodes), self.waiting)
+
+    def pods(self) -> Iterable[PodCell]:
+        """Yield all shown Pods: the learner's by node, then the unscheduled ones, then the system Pods."""
+        for place in self.places:
+            yield from place.learners
+        for place in self.places:
+            yield from place.clusters
+
+    def counts(self) -> dict[int, int]:
+        """Return the number of non-system Pods in each state that occurs."""
+        return add_counts(place.own for place in self.places)
+
+    @property
+    def overloaded(self) -> int:
+        """The number of shown Pods that are overloaded."""
+        return sum(len(node.pods.overloaded) for node in self.nodes)
+
+    def summary(self) -> str:
+        """Summarize the board in one line: ``3 of 4 nodes Ready; 12 Pods: 10 Running, 2 Pending``."""
+        ready = sum(node.ready == NODE_READY for node in self.nodes)
+        counts = self.counts()
+        total = sum(counts.values())
+        parts = ", ".join(f"{number} {STATES[state].name}" for state, number in counts.items())
+        if self.overloaded:
+            overloaded = _("{n} overloaded").format(n=self.overloaded)
+            parts += f" ({overloaded})"
+        nodes = _("{ready} of {n} nodes Ready").format(ready=ready, n=len(self.nodes))
+        pods = ngettext("{n} Pod", "{n} Pods", total).format(n=total)
+        return f"{nodes}; {pods}: {parts}" if parts else f"{nodes}; {pods}"
+
+
+def board_model(
+    snapshot: Any,
+    namespaces: Iterable[str] | None = None,
+    selector: str = "",
+    show_system: bool = True,
+    roster: Roster | None = None,
+) -> Board:
+    """Build the data of the nodes-and-Pods view from a cluster snapshot.
+
+    A snapshot is any object with ``time``, ``revision`` and ``list(resource)``. That of a simulated cluster also
+    gives the usage and the overloaded Pods of its time.
+
+    ``namespaces`` and ``selector`` (a label selector, as in kubectl) filter the Pods, and ``show_system`` includes
+    kube-system. The nodes' bars count all their Pods regardless of the filter. ``roster`` holds the snapshot's Pods, if
+    they are already indexed.
+    """
+    roster = roster or Roster(snapshot.list("pods"))
+    nodes = snapshot.list("nodes")
+    places = roster.places({node.metadata.name: node for node in nodes}, _choice(namespaces, selector, show_system))
+    requests, sample = Requests(), usage_at(snapshot)
+    boxes = tuple(_box(node, places[node.metadata.name], requests, sample) for node in nodes)
+    totals = Counter(roster.nodes)
+    boxes = tuple(box._replace(hidden=totals[box.name] - len(box.pods)) for box in boxes)
+    return Board(snapshot.time, snapshot.revision, boxes, _cells(places[""], requests), show_system)
+
+
+def _choice(namespaces: Iterable[str] | None, selector: str, show_system: bool) -> Callable[[Any], bool] | None:
+    """Return a filter for the Pods to show, or None to show all."""
+    chosen = None if namespaces is None else frozenset(namespaces)
+    matches = None
+    if selector:
+        from k8slab.kube.api.selector import parse_labels
+
+        matches = parse_labels(selector).matches
+    if chosen is None and show_system and matches is None:
+        return None
+
+    def takes(pod: Any) -> bool:
+        namespace = pod.metadata.namespace
+        if (chosen is not None and namespace not in chosen) or (not show_system and namespace in SYSTEM_NAMESPACES):
+            return False
+        return matches is None or matches(pod.metadata.labels or {})
+
+    return takes
+
+
+def _cells(place: Place, requests: Requests, overloaded: frozenset[str] = frozenset()) -> Cells:
+    return Cells(place.pods, place.own, place.system, requests, overloaded)
+
+
+def _box(node: Any, place: Place, requests: Requests, sample: Sample) -> NodeBox:
+    ready, cordoned = node_state(node)
+    allocatable = (node.status.allocatable or node.status.capacity or {}) if node.status else {}
+    cpu_requested, memory_requested = place.requested
+    return NodeBox(
+        name=node.metadata.name,
+        roles=roles(node),
+        ready=ready,
+        cordoned=cordoned,
+        taints=tuple(f"{t.key}{'=' + t.value if t.value else ''}:{t.effect}" for t in (node.spec.taints or ())),
+        cpu=milli(allocatable.get("cpu", 0)),
+        memory=value(allocatable.get("memory", 0)),
+        capacity=value(allocatable.get("pods", 0)),
+        pods=_cells(place, requests, sample.overloaded),
+        cpu_requested=cpu_requested,
+        memory_requested=memory_requested,
+        version=(node.status.nodeInfo.kubeletVersion if node.status and node.status.nodeInfo else "") or "",
+        usage=sample.nodes.get(node.metadata.name),
+    )

@@ -1,0 +1,158 @@
+"""The charts of `lab.charts`, computed from a cluster's history."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from typing import Any
+
+from k8slab.base.i18n import _
+from k8slab.engine.cluster.cluster import Cluster
+from k8slab.explain.views.charts.marks import marks_of
+from k8slab.explain.views.charts.model import BARS, DOTS, LINES, PALETTE, STEP, Chart, Line, end_of, seconds, thin
+from k8slab.explain.views.charts.requests import load_chart, requests_chart
+from k8slab.explain.views.scores import plugin_colours, weights
+from k8slab.kube.api.podphase import is_terminal
+from k8slab.kube.api.quantity import milli
+from k8slab.kube.api.resources import pod_requests
+
+_SYSTEM = "kube-system"
+#: The number of the newest `lab.traffic` loads that each get a chart.
+MAX_LOADS = 4
+
+
+def charts_of(cluster: Cluster, names: tuple[str, ...] = (), namespace: str = "") -> list[Chart]:
+    """Return the named charts (default: all) that have data, optionally for one namespace only."""
+    marks, found = marks_of(cluster), []
+    for name in dict.fromkeys(ALIASES.get(name, name) for name in names or CHARTS):
+        for chart in CHARTS[name](cluster, namespace):
+            lines = tuple(line for line in chart.lines if line.points)
+            if lines:
+                found.append(chart._replace(lines=lines, marks=() if chart.kind == BARS else marks))
+    return found
+
+
+def _included(obj: Any, namespace: str) -> bool:
+    return bool(obj.metadata.namespace == namespace if namespace else obj.metadata.namespace != _SYSTEM)
+
+
+def _replicas(cluster: Cluster, namespace: str) -> Iterator[Chart]:
+    """Chart the desired and ready replicas of Deployments and StatefulSets."""
+    desired: dict[str, list[tuple[float, float]]] = {}
+    ready: dict[str, list[tuple[float, float]]] = {}
+    for change in cluster.history.changes():
+        obj = change.object
+        if obj is None or obj.kind not in ("Deployment", "StatefulSet") or not _included(obj, namespace):
+            continue
+        there, meta, time = change.after is not None, obj.metadata, seconds(change.write.time)
+        name = meta.name if meta.namespace in ("default", namespace) else f"{meta.namespace}/{meta.name}"
+        _add(desired.setdefault(name, []), time, (1 if obj.spec.replicas is None else obj.spec.replicas) * there)
+        _add(ready.setdefault(name, []), time, ((obj.status and obj.status.readyReplicas) or 0) * there)
+    # If there are many workloads, show those that changed most often.
+    busiest = set(sorted(desired, key=lambda name: -len(desired[name]) - len(ready[name]))[: LINES // 2])
+    lines = []
+    for name, colour in zip((name for name in desired if name in busiest), PALETTE, strict=False):
+        lines += [
+            Line(_("{name} desired").format(name=name), thin(desired[name]), True, colour),
+            Line(_("{name} ready").format(name=name), thin(ready[name]), False, colour),
+        ]
+    some = (
+        _(" ({n} of {total} workloads)").format(n=len(busiest), total=len(desired))
+        if len(busiest) < len(desired)
+        else ""
+    )
+    yield Chart(
+        _("Desired and ready replicas{some}").format(some=some), "replicas", STEP, tuple(lines), end_of(cluster)
+    )
+
+
+def _requests(cluster: Cluster, namespace: str) -> Iterator[Chart]:
+    """Yield a chart for each recent `lab.traffic` run, then one of the requests that Pods send."""
+    for load in cluster.senders.loads[-MAX_LOADS:]:
+        chart = load_chart(
+            load.result(), _("Traffic to {url}").format(url=load.target.geturl()), load.ended or cluster.clock.now
+        )
+        yield chart._replace(begin=0.0, end=end_of(cluster))
+    yield requests_chart(cluster, namespace)
+
+
+def _nodes(cluster: Cluster, _namespace: str) -> Iterator[Chart]:
+    """Chart each node's CPU requests as a share of its allocatable CPU."""
+    rooms = {node.metadata.name: milli(node.status.allocatable["cpu"]) for node in cluster.snapshot().list("nodes")}
+    asked = dict.fromkeys(rooms, 0)
+    points: dict[str, list[tuple[float, float]]] = {name: [(0.0, 0.0)] for name in rooms}
+    held: dict[str, tuple[str, int]] = {}
+    for change in cluster.history.changes():
+        pod = change.object
+        if pod is None or pod.kind != "Pod":
+            continue
+        uid, ended = pod.metadata.uid, is_terminal(pod)
+        here = change.after is not None and not ended and pod.spec.nodeName in rooms
+        if here == (uid in held):
+            continue
+        node, amount = (pod.spec.nodeName, milli(pod_requests(pod).get("cpu", 0))) if here else held.pop(uid)
+        if here:
+            held[uid] = (node, amount)
+        asked[node] += amount if here else -amount
+        _add(points[node], seconds(change.write.time), round(100 * asked[node] / max(rooms[node], 1), 1))
+    busiest = sorted(points, key=lambda name: (-max(y for _, y in points[name]), name))
+    lines = tuple(Line(name, thin(points[name]), False, colour) for name, colour in zip(busiest, PALETTE, strict=False))
+    some = _(" ({n} busiest nodes)").format(n=len(lines)) if len(lines) < len(busiest) else ""
+    yield Chart(_("CPU requests per node{some}").format(some=some), "% of allocatable", STEP, lines, end_of(cluster))
+
+
+def _pending(cluster: Cluster, namespace: str) -> Iterator[Chart]:
+    """Chart how long each Pod was Pending, as one dot at its creation time."""
+    created: dict[str, int] = {}
+    started: dict[str, int] = {}
+    for change in cluster.history.changes():
+        pod = change.object
+        if pod is None or pod.kind != "Pod" or not _included(pod, namespace):
+            continue
+        created.setdefault(pod.metadata.uid, change.write.time)
+        if change.after is None or (pod.status is not None and pod.status.phase not in (None, "Pending")):
+            started.setdefault(pod.metadata.uid, change.write.time)
+    now = cluster.clock.now
+    done = [(seconds(at), seconds(started[uid] - at)) for uid, at in created.items() if uid in started]
+    still = [(seconds(at), seconds(now - at)) for uid, at in created.items() if uid not in started]
+    lines = (Line(_("started"), thin(done)), Line(_("still Pending"), thin(still), True, "vermillion"))
+    yield Chart(_("Time that Pods spent Pending"), "seconds", DOTS, lines, end_of(cluster))
+
+
+def _scores(cluster: Cluster, namespace: str) -> Iterator[Chart]:
+    """Chart the scheduler plugins' scores per node, for the newest Pod that had a choice of nodes."""
+    pods = [pod for pod in cluster.snapshot().list("pods") if _included(pod, namespace) and pod.spec.nodeName]
+    for pod in sorted(pods, key=lambda pod: (pod.metadata.creationTimestamp, pod.metadata.name), reverse=True)[:20]:
+        try:
+            found = cluster.scheduler.explain(pod.metadata.namespace, pod.metadata.name, -1, pod.metadata.uid)
+        except (LookupError, AttributeError):  # The Pod had a nodeName, or another scheduler placed it.
+            continue
+        nodes = sorted((one for one in found.nodes if one.scores), key=lambda one: (-(one.total or 0), one.name))
+        lines = tuple(
+            Line(name, tuple((one.name, one.scores[name].weighted) for one in nodes[:LINES]), False, colour)
+            for name, colour in plugin_colours(weights(found)).items()
+        )
+        if lines:
+            yield Chart(
+                _("Node scores for {name}").format(name=pod.metadata.name), "score", BARS, lines, end_of(cluster)
+            )
+            return
+
+
+CHARTS: dict[str, Callable[[Cluster, str], Iterator[Chart]]] = {
+    "replicas": _replicas,
+    "requests": _requests,
+    "nodes": _nodes,
+    "pending": _pending,
+    "scores": _scores,
+}
+"""The charts by name."""
+ALIASES = {"copies": "replicas"}
+"""Names from earlier releases."""
+
+
+def _add(points: list[tuple[float, float]], time: float, value: float) -> None:
+    """Append a point if the value has changed. Of several points at the same time, the last one counts."""
+    if points and points[-1][0] == time:
+        points.pop()
+    if not points or points[-1][1] != value:
+        points.append((time, value))

@@ -1,8 +1,0 @@
-"""Export of a lab or a scenario as a replay, which is one HTML page that needs no Python, or as a still picture."""
-
-from k8slab.export.files import export_lab, export_scenario
-from k8slab.export.options import ExportError
-from k8slab.export.replay import replay_page
-from k8slab.export.slides import scenario_page
-
-__all__ = ["ExportError", "export_lab", "export_scenario", "replay_page", "scenario_page"]

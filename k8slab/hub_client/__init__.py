@@ -1,1 +1,0 @@
-"""The client of the JupyterHub service, and the protocol that it shares with `k8slab.hub`."""

@@ -1,0 +1,5 @@
+"""Admission control: plugins that mutate or reject writes. One file per plugin, named as in Kubernetes."""
+
+from k8slab.kube.apiserver.admission.chain import PLUGINS, Chain
+
+__all__ = ["PLUGINS", "Chain"]

@@ -1,8 +1,0 @@
-"""The node: kubelet, container runtime, images, probes, and the simulated applications in containers."""
-
-from k8slab.containers.images import Image, ImageRegistry
-from k8slab.kubelet.kubelet import Kubelet
-from k8slab.kubelet.node import Machine, NodeSpec
-from k8slab.runtime.program import Program
-
-__all__ = ["Image", "ImageRegistry", "Kubelet", "Machine", "NodeSpec", "Program"]

@@ -1,3 +1,0 @@
-"""Compatibility module; the program model is in `k8slab.runtime.program`."""
-
-from k8slab.runtime.program import Program as Program

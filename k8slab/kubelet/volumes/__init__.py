@@ -1,5 +1,0 @@
-"""Volumes on a node: set-up, mounts and their data."""
-
-from k8slab.moved import forward
-
-__getattr__ = forward(__name__)

@@ -1,7 +1,0 @@
-"""Scenarios: step-by-step demonstrations, written in YAML, for an audience or for self-study."""
-
-from k8slab.lab.scenario.lab_setup import lab_for
-from k8slab.lab.scenario.playback import Page, Performance, missed, rehearse
-from k8slab.lab.scenario.script import Scenario, ScenarioError, find, names, read
-
-__all__ = ["Page", "Performance", "Scenario", "ScenarioError", "find", "lab_for", "missed", "names", "read", "rehearse"]

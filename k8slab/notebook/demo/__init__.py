@@ -1,0 +1,6 @@
+"""The headless demo: runs an application, fails a worker node, and prints a timeline."""
+
+from k8slab.notebook.demo.report import report
+from k8slab.notebook.demo.story import Story, StuckError, tell
+
+__all__ = ["Story", "StuckError", "report", "tell"]

@@ -1,0 +1,68 @@
+"""The causes that a replay shows for an object: the writes that led to its state, and its diagnosed problems."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Mapping
+from typing import TYPE_CHECKING, Any
+
+from k8slab.engine.cluster.causes import shared_cause_graph
+from k8slab.explain.views.causes import step_of
+from k8slab.explain.views.diagnosis import cause_lines, prose
+from k8slab.explain.views.object import find_object
+from k8slab.explain.views.state import RUNNING, SUCCEEDED, pod_state
+from k8slab.explain.views.steps import LANES, actor_label, lane_of
+from k8slab.notebook.export.findings import PublicFindings
+from k8slab.notebook.export.moment import Moment, inputs_of
+from k8slab.notebook.export.objects import target_of
+
+if TYPE_CHECKING:
+    from k8slab.engine.cluster.cluster import Cluster
+    from k8slab.explain.analysis.findings import Finding
+    from k8slab.notebook.export.masking import ReplayMask
+    from k8slab.notebook.lab import Lab
+
+#: So many broken objects get their own diagnosis, as in the live inspector. Each reads the whole cluster, so the others
+#: get the cluster's findings that name them.
+MAX_DIAGNOSED = 30
+
+
+def recorded_causes(cluster: Cluster, keys: Mapping[str, str], end: Moment, mask: ReplayMask) -> dict[str, Any]:
+    """Return each object's ``own`` revisions, and the ``writes`` of those revisions and of all their causes.
+
+    The front end follows the causes itself, because a chain for each object would repeat most writes many times.
+    """
+    own = {
+        target: [version.mod_revision for version in cluster.store.versions(key, end.revision)]
+        for target, key in keys.items()
+    }
+    revisions = [revision for each in own.values() for revision in each]
+    graph = shared_cause_graph(cluster.history, revisions, inputs_of(cluster)[: end.inputs])
+    graph.remove_nodes_from([revision for revision, key in graph.nodes(data="key") if not mask.scope.includes_key(key)])
+    writes = {}
+    for revision, data in graph.nodes(data=True):
+        quoting = {name: mask.text(data[name]) for name in ("summary", "note")}
+        step = step_of(revision, data | quoting, tuple(graph.predecessors(revision)))
+        texts = [mask.scope.text(actor_label(step.actor)), mask.scope.text(step.title), step.detail, step.why]
+        writes[revision] = [step.time, LANES[lane_of(step.actor)], *texts, step.causes]
+    return {"own": own, "writes": writes}
+
+
+def present_problems(lab: Lab, namespace: str = "") -> dict[str, list[str]]:
+    """Return the causes of each broken object as HTML, if the help policy shows them. The rules have no past."""
+    diagnosis = lab._help.find(lab) if lab.hints_enabled else None
+    if diagnosis is None or not diagnosis.findings:
+        return {}
+    found: dict[str, list[Finding]] = defaultdict(list)
+    public = PublicFindings(lab.cluster, namespace)
+    for finding in public(diagnosis.findings):
+        for key in dict.fromkeys((finding.key, *finding.affected)):
+            found[target_of(key.kind, key.namespace, key.name)].append(finding)
+    snapshot = lab.cluster.snapshot()
+    # A finding names a workload, but a reader clicks its Pods.
+    pods = (pod.metadata for pod in snapshot.list("pods", namespace) if pod_state(pod)[0] not in (RUNNING, SUCCEEDED))
+    targets = dict.fromkeys((*found, *(target_of("Pod", one.namespace, one.name) for one in pods)))
+    ranked = sorted(targets, key=lambda one: (not one.startswith("node/"), "/kube-system/" in one))
+    for target in ranked[:MAX_DIAGNOSED]:
+        found[target] = public(lab._present_causes(find_object(snapshot, target)))
+    return {target: [prose(text) for text in cause_lines(findings)] for target, findings in found.items() if findings}

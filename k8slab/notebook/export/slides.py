@@ -1,0 +1,134 @@
+"""The replay of a scenario, whose captions, commands and predictions become steps."""
+
+# i18n: engine-errors
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from k8slab.base.i18n import translate
+from k8slab.notebook.export.causes import present_problems
+from k8slab.notebook.export.commands import output_within
+from k8slab.notebook.export.drawings import RECORDED_MODES, Drawer, Drawing, masked, mentions_other
+from k8slab.notebook.export.masking import ReplayMask, mapped
+from k8slab.notebook.export.moment import Moment, moment_at
+from k8slab.notebook.export.options import ExportError, board_options, check_namespace
+from k8slab.notebook.export.page import page_html
+from k8slab.notebook.export.recording import Recorder
+from k8slab.notebook.terminal.typed_paths import commands
+from k8slab.programs.kubectl import seen_secrets
+
+if TYPE_CHECKING:
+    from k8slab.notebook.lab import Lab
+    from k8slab.notebook.lab.scenario import Page, Performance, Scenario
+
+#: The options that a scenario's replay takes. Its steps decide the others.
+_OPTIONS = ("namespace", "system", "theme", "height")
+
+
+class _Slide(NamedTuple):
+    """A slide, the moment at which it ends, and what only the present of that moment can tell."""
+
+    page: Page
+    end: Moment
+    view: dict[str, Any]
+    drawings: list[Drawing]
+    problems: dict[str, list[str]]
+    #: kubectl's default namespace before each command of the step, and after the last one.
+    contexts: list[str]
+
+
+def scenario_page(scenario: str | Path, title: str = "", **options: Any) -> str:
+    """Return the HTML page that presents a bundled scenario or a scenario file, without the presenter's notes.
+
+    Raises ScenarioError if the scenario is invalid or one of its expectations fails.
+    """
+    from k8slab.notebook.lab import Lab
+    from k8slab.notebook.lab.scenario import find, lab_for
+
+    found = find(scenario)
+    return slides_page(lab_for(found, Lab), found, title, **options)
+
+
+def slides_page(lab: Lab, scenario: Scenario, title: str = "", **options: Any) -> str:
+    """Play a scenario in a lab, and return the HTML page of its slides."""
+    from k8slab.notebook.lab.scenario import Performance
+
+    if options.keys() - set(_OPTIONS):
+        known = ", ".join(("title", *_OPTIONS))
+        raise ExportError(f"a scenario's replay takes only the options {known}: its steps decide the rest")
+    opening = board_options(options)
+    with lab.lock:
+        with seen_secrets.collecting() as secrets:
+            slides = list(_play(Performance(lab, scenario), options))
+        check_namespace(lab.cluster, opening["namespace"])
+        mask = ReplayMask(lab.cluster, opening["namespace"], [*secrets, *_typed_patches(slides)])
+        recorder = Recorder(lab, slides[0].end, mask)
+        recorder.check_size(slides[-1].end)
+        parts = [recorder.begin(), *(recorder.advance(slide.end) for slide in slides[1:])]
+        for part, slide in zip(parts, slides, strict=True):
+            view, drawings = (opening, []) if _shows_other(slide, mask) else (slide.view, slide.drawings)
+            part["page"] = _masked_page(lab, slide, mask)
+            part["view"] = {name: view[name] for name in ("mode", "namespace", "system", "selected")}
+            part["drawings"] = [masked(drawing, mask) for drawing in drawings]
+            part["problems"] = recorder.problems(slide.problems)
+        recording = {"parts": parts, "drawings": [], "options": opening, **recorder.details()}
+    return page_html(str(title) or translate(scenario.title), recording)
+
+
+def _typed_patches(slides: list[_Slide]) -> Iterator[str]:
+    """Yield the JSON and YAML in the commands about Secrets. kubectl drops a patch whose object it cannot find."""
+    for line in (line.command for slide in slides for line in slide.page.lines if "secret" in line.command.lower()):
+        words = (word for command in commands(line, {}, {}) for word in command)
+        yield from (re.sub(r"^(-p|--patch)=?", "", word) for word in words if ":" in word)
+
+
+def _shows_other(slide: _Slide, mask: ReplayMask) -> bool:
+    """Return whether a slide's view reaches beyond the exported namespace. The modes of a lab's replay stay in it."""
+    scope, view = mask.scope, slide.view
+    if not scope.namespace:
+        return False
+    if view["namespace"] != scope.namespace or scope.mentions_other(view["selected"]):
+        return True
+    return view["mode"] not in RECORDED_MODES and any(mentions_other(one, scope) for one in slide.drawings)
+
+
+def _masked_page(lab: Lab, slide: _Slide, mask: ReplayMask) -> dict[str, Any]:
+    """Return a slide without notes, Secrets' values and the commands of other namespaces."""
+    from k8slab.widgets.present import plain
+
+    page, lines = plain(slide.page._replace(notes="")), []
+    for number, (command, output, spans) in enumerate(page["lines"]):
+        contexts = slide.contexts[number : number + 2] or slide.contexts[-1:]
+        shown = output_within(mask.scope, lab.cluster.server.scheme, command, output, contexts)
+        if shown is not None:
+            # The positions of the highlights fit only the whole output.
+            lines.append((command, shown, spans if mask.secrets(shown) == output else []))
+    return mapped({**page, "lines": lines}, mask.secrets)
+
+
+def _play(performance: Performance, options: Mapping[str, Any]) -> Iterator[_Slide]:
+    """Yield each slide after it has been played. As in a presentation, a slide's view opens before its step runs."""
+    from k8slab.notebook.lab.scenario import ScenarioError, missed
+
+    lab: Any = performance.lab
+    contexts: list[str] = []
+    for number in range(performance.page.last + 1):
+        view = board_options({**options, **performance.view_options(number)})
+        drawer = Drawer(lab, view)
+        contexts.clear()
+        try:
+            page = performance.next(lambda _page: contexts.append(lab.namespace)) if number else performance.page
+            drawings = drawer.draw_present()
+        finally:
+            drawer.close()
+        for check in page.checks:
+            if not check.holds:
+                raise ScenarioError(missed(check, page.lines))
+        # The causes of a problem could give away the answer to an open question.
+        problems = {} if page.asks else present_problems(lab, options.get("namespace", ""))
+        end = moment_at(lab.cluster, lab.cluster.clock.now)
+        yield _Slide(page, end, view, drawings, problems, [*contexts])

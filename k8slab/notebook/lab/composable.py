@@ -1,0 +1,64 @@
+"""Conversion of charts and explanations to ipywidgets, so that they can be used in a dashboard."""
+
+# i18n: engine-errors
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Callable, Mapping
+from importlib import import_module
+from typing import Any, TypeVar
+
+from k8slab.notebook.lab.naming import CommandError, missing_extra
+
+T = TypeVar("T")
+#: Importing ipywidgets is slow, so scripts that have loaded none of these modules get plain objects.
+_NOTEBOOK = ("ipywidgets", "ipykernel", "pyodide_kernel")
+
+
+def composable(view: str, lab: Any, shown: T, **traits: Any) -> T:
+    """Wrap a static chart or explanation in a widget, or return it unchanged without ipywidgets.
+
+    ``view`` is the name of the widget class in `widgets.pictures`.
+    """
+    if not any(sys.modules.get(name) for name in _NOTEBOOK):
+        return shown
+    try:
+        from k8slab.widgets import pictures
+    except ImportError:
+        return shown
+    widget: T = getattr(pictures, view)(lab, shown, **traits)
+    return widget
+
+
+def with_traits(view: str, lab: Any, draw: Callable[[], T], traits: Mapping[str, Any], **arguments: Any) -> T:
+    """Return a chart or explanation as `composable` does, with the traits that the user has passed.
+
+    ``arguments`` are the traits that the method's own arguments set, and ``draw`` draws the picture for them.
+    """
+    if not traits:
+        return composable(view, lab, draw(), **arguments)
+    widget = check_traits(view, traits)
+    for name in traits:
+        if arguments.get(name):
+            raise CommandError(f"{name} is given twice, also by another argument: leave one of them out")
+    changes_picture = not traits.keys().isdisjoint(widget.class_trait_names(option=True))
+    made: T = widget(lab, None if changes_picture else draw(), **{**arguments, **traits})
+    return made
+
+
+def check_traits(view: str, traits: Mapping[str, Any]) -> Any:
+    """Validate the traits for a class of `k8slab.widgets`, and return that class. Without traits, return None.
+
+    Raises OptionError, or CommandError if the widgets are not installed.
+    """
+    if not traits:
+        return None
+    try:
+        from k8slab.widgets.traits import checked_traits
+
+        widget = getattr(import_module("k8slab.widgets"), view)
+    except ImportError:
+        raise missing_extra(f"{next(iter(traits))}=", "widgets") from None
+    checked_traits(widget, traits)
+    return widget

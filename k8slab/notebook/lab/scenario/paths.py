@@ -1,0 +1,29 @@
+"""The folder in which a scenario's relative paths are resolved."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Sequence
+
+from k8slab.notebook.terminal.host_disk import KUSTOMIZATIONS
+
+#: The files that make a directory a kustomization, a chart or a build context.
+_PROJECT_FILES = (*KUSTOMIZATIONS, "Chart.yaml", "Dockerfile")
+
+
+def folder_of(paths: Sequence[str], scenario_folder: str) -> str:
+    """Return the scenario's folder if a command's paths are there, and otherwise "" for the current folder.
+
+    Up to 1.2.0, commands looked only in the current folder, and scenarios that rely on that must keep working.
+    """
+    relative = [path for path in paths if not os.path.isabs(path)]
+    beside, current = (sum(_is_in(folder, path) for path in relative) for folder in (scenario_folder, ""))
+    return scenario_folder if beside and beside >= current else ""
+
+
+def _is_in(folder: str, path: str) -> bool:
+    found = os.path.join(folder, path)
+    # Every folder has "." and "..", so only their content tells which one is meant.
+    if os.path.basename(os.path.normpath(path)) in (".", ".."):
+        return any(os.path.isfile(os.path.join(found, name)) for name in _PROJECT_FILES)
+    return os.path.exists(found)

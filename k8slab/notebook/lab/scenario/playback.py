@@ -1,0 +1,183 @@
+"""Playback of a scenario in a lab, slide by slide, forward and backward."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+from typing import TYPE_CHECKING, Any, NamedTuple, cast
+
+from k8slab.base.i18n import translate
+from k8slab.notebook.lab.naming import stream
+from k8slab.notebook.lab.scenario.experiment import Experiment
+from k8slab.notebook.lab.scenario.highlights import Span, highlights, named_values
+from k8slab.notebook.lab.scenario.lines import Line, printed, run_line
+from k8slab.notebook.lab.scenario.paths import folder_of
+from k8slab.notebook.lab.scenario.script import Question, Scenario, ScenarioError, Step
+from k8slab.notebook.terminal.host_disk import relative_to
+from k8slab.notebook.terminal.typed_paths import in_script
+
+if TYPE_CHECKING:
+    from k8slab.notebook.lab.explanation import Explanation
+    from k8slab.notebook.lab.lab import Lab
+
+
+class Check(NamedTuple):
+    """The result of a scenario's check: the command, the expected text, and whether and where it was found."""
+
+    command: str
+    text: str
+    holds: bool
+    output: str
+    highlights: tuple[Span, ...] = ()
+
+
+class Page(NamedTuple):
+    """One slide. Page 0 is the title, and ``asks`` is true while a question is still unanswered."""
+
+    number: int
+    last: int
+    say: str = ""
+    notes: str = ""
+    question: Question | None = None
+    asks: bool = False
+    lines: tuple[Line, ...] = ()
+    checks: tuple[Check, ...] = ()
+
+
+class Performance:
+    """A scenario that is being presented in its lab (see `lab_for`), one slide at a time.
+
+    ``wait`` is the function that advances lab time. By default, time passes without any delay.
+    """
+
+    def __init__(self, lab: Explanation, scenario: Scenario, wait: Callable[[str], object] | None = None) -> None:
+        self.lab, self.scenario = lab, scenario
+        self.wait = wait or lab.run
+        # A question takes one slide, and its outcome another.
+        self._slides_of = [(step, asks) for step in scenario.steps for asks in _slides_of(step)]
+        self._shown = [Page(0, len(self._slides_of), f"{scenario.title}\n\n{scenario.about}".strip())]
+        self._before: list[Explanation] = []
+
+    @property
+    def page(self) -> Page:
+        """The current slide."""
+        return self._shown[-1]
+
+    @property
+    def ended(self) -> bool:
+        """Whether the current slide is the last one."""
+        return self.page.number == self.page.last
+
+    def view_options(self, number: int) -> dict[str, Any]:
+        """Return the options of the live view on a slide. They are empty until a step has a ``view``."""
+        return next((step.view_options for step, _ in reversed(self._slides_of[:number]) if step.view), {})
+
+    def text(self) -> str:
+        """Return all slides as plain text."""
+        lines = [translate(self.scenario.title), translate(self.scenario.about).strip()]
+        for number, step in enumerate(self.scenario.steps, 1):
+            text = translate(step.predict.question) if step.predict else " ".join(translate(step.say).split())
+            lines.append(f"{number}. {text}")
+        return "\n".join(filter(None, lines))
+
+    def next(self, show: Callable[[Page], object] = lambda page: None) -> Page:
+        """Play the next slide. On the last slide, do nothing.
+
+        ``show`` gets the unfinished slide when its step starts, and after each command.
+        """
+        if not self.ended:
+            step, asks = self._slides_of[self.page.number]
+            kept = self.lab.fork()
+            page = Page(self.page.number + 1, self.page.last, step.say, step.notes, step.predict, asks)
+            if asks:
+                page = page._replace(say="")
+            else:
+                show(page)
+                for line in self._play(step):
+                    page = page._replace(lines=(*page.lines, line))
+                    show(page)
+                page = page._replace(checks=tuple(self._check(step)))
+            self._before.append(kept)
+            self._shown.append(page)
+        return self.page
+
+    def back(self) -> Page:
+        """Go back one slide, and undo the current slide's changes to the cluster."""
+        if self._before:
+            self.lab.become(self._before[-1])
+            self._before.pop()
+            self._shown.pop()
+        return self.page
+
+    def reset(self) -> Page:
+        """Restore the cluster to its state before the first slide."""
+        del self._before[1:], self._shown[2:]
+        return self.back()
+
+    def experiment(self) -> Experiment:
+        """Start an experiment on the current slide's cluster. Undo it before you change the slide."""
+        return Experiment(self.lab)
+
+    def _play(self, step: Step) -> Iterator[Line]:
+        for name, program in step.programs.items():
+            self.lab.images[name] = program
+        if step.install:
+            cast("Lab", self.lab).install(step.install, echo=False)
+            self.lab.run(-self.lab.now % 1)  # slides show times and rates in whole seconds
+            yield Line(f'lab.install("{step.install}")', "")
+        if step.apply:
+            yield self._apply(step)
+        for line in step.lines:
+            yield self._run(line)
+        if step.wait:
+            self.wait(step.wait)
+            yield Line(f'lab.run("{step.wait}")', "")
+
+    def _apply(self, step: Step) -> Line:
+        with relative_to(folder_of([step.applied_path], self.scenario.folder)):
+            text = stream(step.apply)
+        output = self.lab.kubectl("apply -f -", text, echo=False)
+        return Line(f"kubectl apply -f {step.applied_path or '-'}", printed(output))
+
+    def _run(self, line: str) -> Line:
+        with relative_to(folder_of(in_script(line).readable, self.scenario.folder)):
+            return run_line(self.lab, line, self.wait)
+
+    def _check(self, step: Step) -> list[Check]:
+        found = []
+        for command, expected in step.expect.items():
+            output = self._run(command).output
+            if isinstance(expected, dict):
+                for name, value in expected.items():
+                    spans = named_values(output, name, value)
+                    found.append(Check(command, f"{name}: {value}", bool(spans), output, spans))
+            else:
+                for text in (expected,) if isinstance(expected, str) else expected:
+                    found.append(Check(command, text, _flat(text) in _flat(output), output, highlights(output, text)))
+        return found
+
+
+def rehearse(lab: Explanation, scenario: Scenario) -> list[Page]:
+    """Play a scenario from beginning to end. Raises ScenarioError if an expectation fails."""
+    performance = Performance(lab, scenario)
+    pages = [performance.page]
+    while not performance.ended:
+        pages.append(performance.next())
+        for check in pages[-1].checks:
+            if not check.holds:
+                raise ScenarioError(missed(check, pages[-1].lines))
+    return pages
+
+
+def missed(check: Check, lines: Sequence[Line] = ()) -> str:
+    """Format a failed expectation, with the commands that preceded it."""
+    before = "".join(f"\n$ {line.command}\n{line.output}" for line in lines)
+    return f"{check.command}: {check.text!r} was expected, not:\n{check.output}{before}"
+
+
+def _slides_of(step: Step) -> tuple[bool, ...]:
+    return (False,) if step.predict is None else (True, False)
+
+
+def _flat(text: str) -> str:
+    """Collapse whitespace, so that column widths do not matter."""
+    return " ".join(text.split())

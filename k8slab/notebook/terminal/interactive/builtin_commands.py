@@ -1,0 +1,85 @@
+"""The commands that only a terminal's shell has: `help`, `history` and `why`."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import TYPE_CHECKING, Any
+
+from k8slab.base.i18n import N_, _, translate_engine
+from k8slab.errors import K8sLabError
+from k8slab.notebook.terminal.caller import Caller
+from k8slab.notebook.terminal.node_session import NodeSession
+from k8slab.programs.runtime import pflag
+from k8slab.programs.runtime.host_barrier import unconfined
+
+if TYPE_CHECKING:
+    from k8slab.notebook.terminal.interactive.live_shell import LiveShell
+
+WHY_USAGE = N_("usage: why [KIND/NAME] [-n NAMESPACE], for example: why deployment/web")
+_WHY = "why KIND/NAME"
+_COMMANDS = {
+    "kubectl, k": N_("work with the cluster; `kubectl --help` lists the commands"),
+    _WHY: N_("explain why an object does not work; `why` alone checks the cluster"),
+    "ssh NODE": N_("log in to another node; `exit` returns"),
+    "vi, nano, less": N_("edit and read files"),
+    "systemctl": N_("manage this node's services; `journalctl` shows their logs"),
+    "crictl": N_("inspect this node's containers"),
+    "helm": N_("install charts"),
+}
+_KEYS = {
+    "Tab": N_("complete a command, a path or an object's name"),
+    "Up, Ctrl-R": N_("repeat or search for an earlier command"),
+    "Ctrl-C": N_("stop the running command"),
+}
+
+
+def show_help(shell: LiveShell, argv: list[str]) -> int:
+    """`help`: list the main commands and keys."""
+    shell.write(shell.cursor.next("help", partial(_help_text, shell.owner.console.lab._help.gives_hints)))
+    return 0
+
+
+@unconfined
+def _help_text(has_why: bool) -> str:
+    commands = {name: text for name, text in _COMMANDS.items() if has_why or name != _WHY}
+    tables = ("".join(f"  {name:<16}{_(text)}\n" for name, text in rows.items()) for rows in (commands, _KEYS))
+    title = _("This is a root shell on a simulated node. Nothing here reaches your computer.")
+    return "\n".join([title + "\n", *tables])
+
+
+def history(shell: LiveShell, argv: list[str]) -> int:
+    """`history [COUNT]`, and `history -c`."""
+    typed = shell.owner.console.history
+    if argv[1:] == ["-c"]:
+        shell.cursor.next("history", typed.clear)
+        return 0
+    lines = shell.cursor.next("history", lambda: list(typed))
+    count = int(argv[1][:9]) if argv[1:] and argv[1].isdecimal() else len(lines)
+    shell.write("".join(f"{number:5}  {line}\n" for number, line in lines[max(0, len(lines) - count) :]))
+    return 0
+
+
+def why(shell: LiveShell, argv: list[str]) -> int:
+    """`why [KIND/NAME] [-n NAMESPACE]`: print `lab.diagnose`."""
+    code, text = shell.cursor.next("why", partial(_diagnose, shell, argv[1:]))
+    shell.write(text.rstrip("\n") + "\n", 2 if code else 1)
+    return int(code)
+
+
+@unconfined
+def _diagnose(shell: LiveShell, words: list[str]) -> tuple[int, str]:
+    lab: Any = shell.owner.console.lab
+    flags, names = pflag.split(words, ("-n", "--namespace"))
+    namespace = flags.pop("-n", flags.pop("--namespace", None))
+    target = "/".join(names)
+    if namespace == "" or target.count("/") != bool(names) or flags:
+        return (0 if {"-h", "--help"} & set(flags) else 2), _(WHY_USAGE)
+    if target and namespace is None:
+        namespace = NodeSession(lab, shell, Caller(is_live=True)).for_reading().namespace
+    try:
+        return 0, str(lab.diagnose(target or None, namespace))
+    except K8sLabError as error:
+        return 1, f"why: {translate_engine(str(error))}"
+
+
+BUILTIN_COMMANDS = {"help": show_help, "history": history, "why": why}

@@ -1,0 +1,57 @@
+"""The kubectl commands, one per module, and their tree. Each module is imported on first use."""
+
+from __future__ import annotations
+
+from k8slab.programs.kubectl.command import Command, Modules
+
+ROOT = Command(
+    "kubectl",
+    commands=Modules(
+        __name__,
+        {
+            "create": "create.COMMAND",
+            "expose": "expose.COMMAND",
+            "run": "expose.RUN",
+            "set": "set.COMMAND",
+            "explain": "explain.COMMAND",
+            "get": "get.COMMAND",
+            "edit": "edit.COMMAND",
+            "delete": "delete.COMMAND",
+            "rollout": "rollout.COMMAND",
+            "scale": "scale.COMMAND",
+            "autoscale": "scale.AUTOSCALE",
+            "certificate": "certificate.COMMAND",
+            "cluster-info": "discovery.CLUSTER_INFO",
+            "top": "top.COMMAND",
+            "cordon": "drain.CORDON",
+            "uncordon": "drain.UNCORDON",
+            "drain": "drain.COMMAND",
+            "taint": "taint.COMMAND",
+            "describe": "describe.COMMAND",
+            "logs": "logs.COMMAND",
+            "attach": "attach.COMMAND",
+            "exec": "exec.COMMAND",
+            "port-forward": "portforward.COMMAND",
+            "proxy": "proxy.COMMAND",
+            "cp": "cp.COMMAND",
+            "auth": "auth.COMMAND",
+            "debug": "debug.COMMAND",
+            "events": "events.COMMAND",
+            "diff": "diff.COMMAND",
+            "apply": "apply.COMMAND",
+            "patch": "patch.COMMAND",
+            "replace": "replace.COMMAND",
+            "wait": "wait.COMMAND",
+            "kustomize": "kustomize.COMMAND",
+            "alpha": "unsupported.ALPHA",
+            "completion": "completing.COMMAND",
+            "plugin": "unsupported.PLUGIN",
+            "label": "label.LABEL",
+            "annotate": "label.ANNOTATE",
+            "api-resources": "discovery.API_RESOURCES",
+            "api-versions": "discovery.API_VERSIONS",
+            "config": "config.COMMAND",
+            "version": "discovery.VERSION",
+        },
+    ),
+)

@@ -1,0 +1,96 @@
+"""Status updates of a Gateway API controller: acceptance and addresses of Gateways and routes."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from k8slab.base.sim.clock import MILLISECOND
+from k8slab.base.sim.timestamps import rfc3339
+from k8slab.errors import ApiError
+from k8slab.kube.api.core_v1 import Namespace, Service
+from k8slab.kube.client import Informer
+from k8slab.programs.plugins.addons.ingress.attachment import CLASSES, GATEWAYS, GRANTS, ROUTES
+from k8slab.programs.plugins.addons.ingress.conditions import Reporter
+from k8slab.programs.plugins.addons.ingress.controller import Controller
+from k8slab.programs.runtime.api_client import Task
+
+PAUSE = 200 * MILLISECOND
+"""The delay after a change, in microseconds, so that related changes are handled together."""
+
+
+class GatewayReports:
+    """The status updater for GatewayClasses, Gateways and HTTPRoutes.
+
+    Args:
+        task: the controller's task.
+        settings: the controller's settings from its command line.
+    """
+
+    def __init__(self, task: Task, settings: Controller) -> None:
+        self.client, self.clock, self.settings = task.client, task.client.clock, settings
+        self._due: Any = None
+        kinds = (CLASSES, GATEWAYS, ROUTES, GRANTS, "services", "namespaces")
+        self._informers = {kind: Informer(self.client, self.clock, kind) for kind in kinds}
+        for informer in self._informers.values():
+            informer.add_handler(self._changed, self._updated, self._changed)
+
+    def start(self) -> None:
+        """Start the informers."""
+        for informer in self._informers.values():
+            informer.start()
+
+    def stop(self) -> None:
+        """Stop the informers and the timer when the container exits."""
+        self.clock.cancel(self._due)
+        for informer in self._informers.values():
+            informer.stop()
+
+    # -- object lookup ------------------------------------------------------------------------------------------------
+
+    def objects(self, kind: str) -> tuple[Any, ...]:
+        """Return the cached objects of a kind."""
+        return tuple(self._informers[kind].items())
+
+    def service(self, namespace: str, name: str) -> Service | None:
+        """Return a Service by name, or None."""
+        found: Service | None = self._informers["services"].get(namespace, name)
+        return found
+
+    def namespace(self, name: str) -> Namespace | None:
+        """Return a namespace by name, or None."""
+        found: Namespace | None = self._informers["namespaces"].get(None, name)
+        return found
+
+    # -- event handling -----------------------------------------------------------------------------------------------
+
+    def _updated(self, old: Any, new: Any) -> None:
+        self._changed(new)
+
+    def _changed(self, obj: Any) -> None:
+        if self._due is None:
+            self._due = self.clock.call_after(PAUSE, self._look)
+
+    def _look(self) -> None:
+        self._due = None
+        now, settings = rfc3339(self.clock.unix_us), self.settings
+        reporter = Reporter(self, settings.gateways, settings.ports, self._addresses(), now)
+        for obj, status in list(reporter.reports()):
+            wanted = {**(obj.status or {}), **status}
+            if wanted != obj.status:
+                try:
+                    self.client.update_status(obj.with_fields(status=wanted))
+                except ApiError:
+                    continue  # another writer updated the object first, and its change triggers a new pass
+
+    def _addresses(self) -> list[dict[str, str]]:
+        """Return the Gateways' addresses: the one on the command line, or those of the Service that it names."""
+        if self.settings.gateway_address:
+            return [{"type": "IPAddress", "value": self.settings.gateway_address}]
+        namespace, _, name = self.settings.gateway_service.partition("/")
+        service = self.service(namespace, name) if name else None
+        balancer = service.status.loadBalancer if service is not None and service.status is not None else None
+        given = (balancer.ingress if balancer is not None else None) or ()
+        return [
+            {"type": "IPAddress", "value": each.ip} if each.ip else {"type": "Hostname", "value": each.hostname or ""}
+            for each in given
+        ]

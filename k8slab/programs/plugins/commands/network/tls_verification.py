@@ -1,0 +1,69 @@
+"""Certificate verification of `curl` and `wget`."""
+
+from __future__ import annotations
+
+import re
+from typing import TYPE_CHECKING
+
+from k8slab.base.pki import certificates, distinguished_names
+from k8slab.base.pki.certificate_checks import has_expired, matches_host
+from k8slab.base.pki.certificates import Certificate
+from k8slab.base.sim.clock import SECOND
+from k8slab.programs.plugins.commands.network.openssl.issuing import is_signed
+from k8slab.programs.runtime import queries
+from k8slab.programs.runtime.exchange import UNTRUSTED, Answer, HTTPRequest
+
+if TYPE_CHECKING:
+    from k8slab.programs.plugins.commands.network.http_client import Url
+    from k8slab.programs.runtime.context import Context
+
+OWN_JUDGE = "kube-apiserver"
+"""The common name of the API server, which decides by itself whether a client trusts its certificate."""
+PUBLIC = "R11"
+"""The name of the CA that represents public CAs. Clients trust it unless they are given their own CAs."""
+END = "-----END CERTIFICATE-----"
+
+
+def refused(shell: Context, url: Url, request: HTTPRequest) -> Answer | None:
+    """Return the handshake failure if the client does not trust the server's certificate.
+
+    Returns None if the certificate is trusted or the server presents none.
+
+    The body of the result gives the reason, and its `Issuer` header names the certificate's issuer.
+    """
+    ask = request._replace(protocol="tls", port=url.port)
+    shown = Answer(*shell.ask(queries.Exchange(url.host, url.port, ask)))
+    found = certificates.read(shown.body) if shown.status == 200 else None
+    if found is None or found.issuer is None:
+        return None
+    if OWN_JUDGE in distinguished_names.shown(found.subject):
+        why = "certificate has expired" if has_expired(shown.body, shell.wall + shell.now) else ""
+    else:
+        why = doubt(found, request.trusts or "", shell.wall + shell.now) or misnamed(found, request.host)
+    return Answer(UNTRUSTED, why, (("Issuer", distinguished_names.shown(found.issuer, "{}={}", ",")),)) if why else None
+
+
+def doubt(found: Certificate, trusted: str, wall: int) -> str:
+    """Verify a certificate against trusted CAs (PEM) at a given time. Return the error, or "" if it is valid."""
+    assert found.issuer is not None
+    known = [each for part in trusted.split(END)[:-1] if (each := certificates.read(part + END))]
+    authority = next((each for each in known if each.subject.raw == found.issuer.raw), None)
+    is_public = not trusted and distinguished_names.shown(found.issuer).endswith(f"CN = {PUBLIC}")
+    if not is_public and (authority is None or not is_signed(found, authority.spki)):
+        itself = found.issuer.raw == found.subject.raw
+        return "self-signed certificate" if itself else "unable to get local issuer certificate"
+    return "certificate has expired" if certificates.moment(found.end).timestamp() < wall / SECOND else ""
+
+
+def misnamed(found: Certificate, host: str) -> str:
+    """Return the error if a certificate does not match a host name, or else "".
+
+    The common name counts only if there are no subject alternative names.
+    """
+    others = certificates.alternative_names(found)
+    names = others or re.findall(r"CN = ([^,]+)", distinguished_names.shown(found.subject))
+    if matches_host(names, host):
+        return ""
+    if names and not others:
+        return f"certificate subject name '{names[0]}' does not match target hostname '{host}'"
+    return f"no alternative certificate subject name matches target hostname '{host}'"

@@ -1,0 +1,15 @@
+"""The template process as it is on a machine without Linux' ways to shut a process in."""
+
+import resource
+
+from k8slab.classroom.grader.jail import isolation, template
+
+
+def refuse(which, limits):
+    raise ValueError("current limit exceeds maximum limit")
+
+
+def main(fd):
+    isolation.LINUX = False
+    resource.setrlimit = refuse
+    template.main(fd)

@@ -1,1 +1,0 @@
-from tests.i18n.conftest import learners_copy  # noqa: F401

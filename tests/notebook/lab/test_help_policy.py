@@ -1,0 +1,314 @@
+"""Every public view and explanation follows the lab's help policy."""
+
+import copy
+import dataclasses
+import pickle
+import re
+from pathlib import Path
+
+import msgspec
+import networkx
+import pytest
+
+import k8slab
+from k8slab import K8sLabError, Lab
+from k8slab.base.sim.deep_copy import Mould
+from k8slab.course import Exam
+from k8slab.course.lessons.shell import make_shell
+from k8slab.explain.views.display import Display
+from k8slab.explain.views.interactive import INTERACTIVE
+from k8slab.notebook.export import replay_page
+from k8slab.widgets import object_details
+from k8slab.widgets.branches import Branches
+from k8slab.widgets.diagram_sender import Projector
+from k8slab.widgets.inspection import Inspection
+from k8slab.widgets.options import MODES
+from k8slab.widgets.pictures import DiagnosisView
+from tests.notebook.export.unpacking import all_text
+from tests.notebook.terminal.terminal_user import User
+
+MISTAKES = """
+create configmap settings --from-literal=MODE=old
+create deployment web --image=nginx:1.29 --port=8080
+set env deployment web --from=configmap/settings
+expose deployment web --port=80 --target-port=8080
+run big --image=nginx:1.29 --overrides={"spec":{"nodeSelector":{"disk":"ssd"}}}
+create serviceaccount app
+create -f role
+create rolebinding reader --role=reader --serviceaccount=default:app
+create rolebinding namesake --role=reader --user=app
+create configmap stuck
+patch configmap stuck -p {"metadata":{"finalizers":["example.com/hold"]}}
+"""
+ROLE = """{"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "Role", "metadata": {"name": "reader"},
+"rules": [{"apiGroups": [""], "resources": ["deployments"], "verbs": ["get"]}]}"""
+#: Words of the advice on these mistakes, and of the headings that introduce advice.
+ADVICE = {
+    "scheduler": r"label the node|HOW TO FIX|Fix: ",
+    "packet": r"set the Service.{1,6}s targetPort|What to do",
+    "diagnosis": r"which no available node has|but the Pods listen on|The fix|Fix \(",
+    "access": r"which this rule does not list",
+    "namesake": r"Other subjects with this name",
+    "pod": r"gets the new value when it restarts",
+    "deletion": r"until its finalizers are removed",
+    "typo": r"[Dd]id you mean pods",
+    "yaml": r"(?i)did you mean .?containers",
+    "repeat": r"already run this command",
+}
+#: The hints about the learner's own typing, which are no advice on a fault.
+TYPING = {"typo", "yaml", "repeat"}
+TYPO = "apiVersion: v1\nkind: Pod\nmetadata: {name: typo}\nspec:\n  contaners: []\n"
+
+
+def with_mistakes(lab):
+    lab.namespace = "default"
+    for line in MISTAKES.strip().splitlines():
+        words = line.replace("-f role", "-f -").split()
+        assert not lab.kubectl(words, ROLE, echo=False).exit_code, line
+    lab.run("20s")
+    lab.kubectl("""patch configmap settings -p '{"data":{"MODE":"new"}}'""", echo=False)
+    lab.run("2s")
+    return lab
+
+
+@pytest.fixture(scope="module")
+def exam_lab():
+    exam = Exam("cka", seed=7, assessment={"minutes": 60, "tasks": 8})
+    exam.go(next(one.number for one in exam.tasks if one.domain == "storage"))
+    return with_mistakes(exam.lab)
+
+
+@pytest.fixture(scope="module")
+def ordinary():
+    return with_mistakes(Lab(workers=2))
+
+
+def web(lab):
+    return f"pod/default/{lab.list('pods', 'default', selector='app=web')[0].metadata.name}"
+
+
+def contents(value):
+    """Return all text in a result: its forms, its widget state and the data behind it."""
+    if isinstance(value, networkx.Graph):
+        parts = [value.graph, *value.nodes(data=True), *value.edges(data=True)]
+    elif isinstance(value, dict):
+        parts = value.values()
+    elif isinstance(value, list | tuple):
+        parts = value
+    elif isinstance(value, str | int | float | msgspec.Struct | None) or dataclasses.is_dataclass(value):
+        return str(value)
+    else:
+        names = ("text", "html", "svg", "graph", "asked", "findings", "value", "children")
+        parts = [repr(value), *(getattr(value, name, "") for name in names)]
+        parts += [getattr(value, name)() for name in ("get_state", "still") if hasattr(value, name)]
+        if hasattr(value, "close") and not isinstance(value, Display):
+            text = "\n".join(map(contents, parts))
+            value.close()
+            return text
+    return "\n".join(map(contents, parts))
+
+
+def attempt(function, *arguments, **options):
+    try:
+        return function(*arguments, **options)
+    except K8sLabError as error:
+        return str(error)
+
+
+def live_view(lab, mode):
+    """Return a mode's still picture, and its live drawing at the present and in the past."""
+    view = lab.view(mode=mode, selected=web(lab), subject="serviceaccount/app")
+    times = (None, lab.clock.now - 1) if mode in INTERACTIVE else ()
+    sent = []
+    with lab.lock:
+        projector = Projector(lab, sent.append)
+        projector.enter(mode, "", None)
+        projector.leave()
+        assert sent or times or mode == "board"
+        return [sent, *(view._interactive.draw(past, is_live=True) for past in times), view]
+
+
+def inspector(lab):
+    panel, targets = Inspection(lab), ("pod/default/big", "service/default/web")
+    tabs = [value for name, value in vars(object_details).items() if name.isupper() and isinstance(value, str)]
+    assert {"why", "scheduler", "diagnosis"} < set(tabs)
+    tabs.remove(object_details.DIAGNOSIS)
+    with lab.lock:
+        cards = [panel.card(target, None) for target in targets]
+        return cards + [panel.answer({"target": targets[0], "what": tab, "typed": "ls"}) for tab in tabs]
+
+
+def explain(lab):
+    decision = lab.explain("pod/big", node="worker-1")
+    return decision, decision.source.explain(), decision.source.ask(-1, "worker-1"), decision.live()
+
+
+def terminal(lab):
+    user = User(lab.fork())
+    lines = ("help", "kubectl get pdos", "kubectl delete configmap stuck --timeout=4s")
+    return [user.type(line) for line in lines]
+
+
+def cells(lab):
+    from IPython.utils.capture import capture_output
+
+    shell = make_shell()
+    shell.user_ns["lab"] = lab.fork()
+    with capture_output(display=False) as output:
+        for cell in ("kubectl get pdos", "kubectl delete configmap stuck --timeout=1s", TYPO):
+            shell.run_cell(cell)
+        for cell in ("kubectl create namespace twice", "helm create chart", "helm install twice ./chart") * 2:
+            shell.run_cell(cell)
+    return output.stdout, output.stderr
+
+
+#: The advice that each mode of the live view gives on an ordinary lab.
+BY_MODE = {
+    **dict.fromkeys(("board", "traffic", "owners", "control-plane", "request-path"), ""),
+    **{"map": "diagnosis", "pod": "pod", "access": "access namesake", "reachability": "packet"},
+}
+#: The members of `Lab` that show something, each with a call and the advice that it gives on an ordinary lab.
+VIEWS = {
+    "access": (lambda lab: lab.access("serviceaccount/app"), "access namesake"),
+    "at": (lambda lab: lab.at()._repr_mimebundle_(), ""),
+    "browser": (lambda lab: lab.fork().browser("svc/web").page, "packet"),
+    "chaos": (lambda lab: attempt(lab.chaos, "svc/web", fixes=False), "diagnosis"),
+    "charts": (lambda lab: lab.charts().html, ""),
+    "compare": (lambda lab: lab.compare(lab.fork()), ""),
+    "compare_profiles": (lambda lab: lab.compare_profiles(ROLE, None, "MostAllocated", 1, timeout="1s"), ""),
+    "diff": (lambda lab: lab.diff(lab.now - 22), ""),
+    "explain": (explain, "scheduler"),
+    "export": (lambda lab: all_text(replay_page(lab)), "diagnosis"),
+    "kubectl": (cells, "typo yaml repeat deletion"),
+    "layers": (lambda lab: attempt(lab.layers), ""),
+    "map": (lambda lab: lab.map(), "diagnosis"),
+    "packet": (lambda lab: lab.packet("pod/web", "http://web:80"), "packet"),
+    "picture": (lambda lab: lab.picture(), ""),
+    "reachability": (lambda lab: lab.reachability("default"), "packet"),
+    "recovery": (lambda lab: lab.recovery("deployment/web"), ""),
+    "request_path": (lambda lab: lab.request_path(), ""),
+    "shell": (terminal, "typo deletion"),
+    "traffic": (lambda lab: lab.fork().traffic("svc/web", duration="1s"), ""),
+    "view": (inspector, "diagnosis scheduler"),
+    "why": (lambda lab: lab.why("pod/big"), "diagnosis"),
+    **{f"mode {mode}": (lambda lab, mode=mode: live_view(lab, mode), kinds) for mode, kinds in BY_MODE.items()},
+}
+#: The ways to request a diagnosis.
+REQUESTS = {
+    "diagnose": lambda lab: attempt(lab.diagnose, "pod/big", verify=False),
+    "why in the terminal": lambda lab: User(lab).type("why pod/big"),
+    "the inspector's tab": lambda lab: Inspection(lab).answer({"target": "pod/default/big", "what": "diagnosis"}),
+}
+#: The members that show one of the views above, or that make copies, which a test below covers.
+INDIRECT = "become dock fork loads present stress sweep"
+#: The members that explain nothing: they act, give raw data, or create an unrelated lab.
+OTHERS = """
+apply audit client clock cloud controller controllers delete downloads etcd fail_node faults form from_cluster get
+hints_enabled history images install keyboard list load lock metrics node now observe palette patch pause play plugin
+recover_node restore run run_until run_until_ready save scheduler serve session settle shutdown_node sliders submit
+terminal watch webhook add_files save_files
+"""
+
+
+def advice_in(result):
+    text = contents(result)
+    return {kind for kind, pattern in ADVICE.items() if re.search(pattern, text)}
+
+
+def test_every_member_and_mode_is_classified():
+    members = {name for name in dir(Lab) if not name.startswith("_")} | {f"mode {mode}" for mode in MODES}
+    assert members == {*VIEWS, "diagnose", *INDIRECT.split(), *OTHERS.split()}
+
+
+@pytest.mark.parametrize("name", VIEWS)
+def test_a_view_gives_advice_only_on_an_ordinary_lab(name, ordinary, exam_lab):
+    show, expected = VIEWS[name][0], set(VIEWS[name][1].split())
+    assert advice_in(show(ordinary)) == expected
+    assert advice_in(show(exam_lab)) == set()
+    if expected:
+        counted, requests = ordinary.fork(), []
+        counted._help = counted._help.counted(requests.append)
+        assert (advice_in(show(counted)), requests) == (expected & TYPING, [])
+
+
+@pytest.mark.parametrize("name", REQUESTS)
+def test_a_requested_diagnosis_is_counted_once_or_refused(name, ordinary, exam_lab):
+    counted, requests = ordinary.fork(), []
+    counted._help = counted._help.counted(requests.append)
+    assert "diagnosis" in advice_in(REQUESTS[name](counted)) and requests == ["Pod/big"]
+    refusal = contents(REQUESTS[name](exam_lab.fork()))
+    assert "off during an exam" in refusal and not advice_in(refusal)
+
+
+def test_an_exam_keeps_the_observations(exam_lab):
+    decision = exam_lab.explain("pod/big")
+    assert "didn't match Pod's node affinity/selector" in decision.text and "REJECTED BY" in decision.text
+    assert "nothing is listening on port 8080" in exam_lab.packet("pod/web", "http://web:80").text
+
+
+def test_an_exam_does_not_say_which_weight_would_win(ordinary):
+    lab = ordinary.fork()
+    lab.kubectl("taint node worker-1 slow:PreferNoSchedule", echo=False)
+    lab.kubectl("taint node worker-2 slow:PreferNoSchedule", echo=False)
+    busy = lab.get(web(lab).replace("/default", "")).spec.nodeName
+    lab.kubectl(f"taint node {busy} slow-", echo=False)
+    lab.kubectl("run small --image=nginx:1.29", echo=False)
+    lab.run("1s")
+    other = next(name for name in ("worker-1", "worker-2") if name != lab.get("pod/small").spec.nodeName)
+    for is_enabled in (True, False):
+        lab.hints_enabled = is_enabled
+        text = contents(lab.explain("pod/small", node=other))
+        assert "behind" in text and ("Weight to win" in text) == ("it would win" in text) == is_enabled
+
+
+def copies(lab):
+    yield from (lab.fork(), lab.fork(at="1s"), copy.copy(lab), copy.deepcopy(lab), Mould(lab).cast())
+    branches, seen, other = Branches(lab), [], Lab(workers=1)
+    yield branches[branches.fork(1)]
+    yield lab.sweep(lambda fork, n: seen.append(fork), n=[1]).lab(0)
+    yield lab.stress(lambda fork: seen.append(fork) or fork.kubectl("create deploy a --image=nginx"), **STRESS).lab
+    yield from seen
+    other.become(lab.fork())
+    yield other
+
+
+STRESS = {"components": "replicaset", "max_runs": 1}
+
+
+def test_every_copy_keeps_the_policy_and_counts_in_the_same_record():
+    class Record(list):
+        def note(self, target):
+            self.append(target)
+
+    lab, requests = Lab(workers=1), Record()
+    lab.run("2s")
+    lab._help = lab._help.counted(requests.note)
+    for number, each in enumerate(copies(lab), 1):
+        each._help.count("")
+        assert len(requests) == number
+    assert pickle.loads(pickle.dumps(lab))._help.mode == "counted"
+    lab.hints_enabled = False
+    assert not any(each.hints_enabled for each in (lab.fork(), lab.fork(at="1s"), pickle.loads(pickle.dumps(lab))))
+    lab.become(Lab(workers=1))
+    assert not lab.hints_enabled
+    lab.hints_enabled = True
+    assert lab._help.mode == "counted"
+
+
+def test_a_diagnosis_that_refreshes_counts_once(ordinary):
+    lab, requests = ordinary.fork(), []
+    lab._help = lab._help.counted(requests.append)
+    view = lab.diagnose("pod/web", verify=False)
+    assert isinstance(view, DiagnosisView)
+    lab.kubectl("rollout restart deployment web", echo=False)
+    lab.run("10s")
+    view.update()
+    assert len(requests) == 1 and view.target != requests[0]
+    view.selected = "pod/big"
+    assert requests[1:] == ["Pod/big"]
+
+
+def test_only_the_policy_runs_the_diagnosis():
+    root = Path(k8slab.__file__).parent
+    pattern = re.compile(rb"k8slab\.explain\.diagnosis(\.engine| import .*\bengine)")
+    assert [one.name for one in root.rglob("*.py") if pattern.search(one.read_bytes())] == ["help_policy.py"]

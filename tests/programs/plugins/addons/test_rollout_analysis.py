@@ -1,0 +1,95 @@
+"""Analyses of Argo Rollouts judge a new version by Jobs."""
+
+import json
+
+import pytest
+
+from k8slab import Lab
+from k8slab.notebook.demo.operators import OPERATORS
+from tests.programs.plugins.addons.test_operators import ROLLOUT, YELLOW, phase, versions
+
+TEMPLATE = """
+apiVersion: argoproj.io/v1alpha1
+kind: AnalysisTemplate
+metadata: {name: check}
+spec:
+  args: [{name: code}, {name: word, value: judged}]
+  metrics:
+  - name: answers
+    count: 2
+    interval: 10s
+    provider:
+      job:
+        spec:
+          backoffLimit: 0
+          template:
+            spec:
+              restartPolicy: Never
+              containers: [{name: c, image: busybox, command: [sh, -c, "echo {{args.word}}; exit {{ args.code }}"]}]
+---
+apiVersion: argoproj.io/v1alpha1
+kind: AnalysisTemplate
+metadata: {name: rate}
+spec: {metrics: [{name: rate, provider: {prometheus: {query: up}}}]}
+"""
+
+
+@pytest.fixture(scope="module")
+def argo():
+    lab = Lab(workers=1)
+    for manifest in (OPERATORS[0].definitions, OPERATORS[0].manifest, TEMPLATE):
+        lab.apply(manifest, echo=False)
+        lab.run("30s")
+    return lab
+
+
+def step(analysis):
+    return {"canary": {"steps": [{"setWeight": 20}, {"analysis": analysis}]}}
+
+
+def beside(analysis):
+    return {"canary": {"analysis": analysis, "steps": [{"setWeight": 20}, {"pause": {"duration": 60}}]}}
+
+
+def before(analysis):
+    return {"blueGreen": {"activeService": "web", "prePromotionAnalysis": analysis}}
+
+
+def updated(argo, strategy, template="check", code="0"):
+    lab = argo.fork()
+    analysis = {"templates": [{"templateName": template}], "args": [{"name": "code", "value": code}]}
+    lab.apply(ROLLOUT % ("web", "web", "web", json.dumps(strategy(analysis)), "web", "web"), echo=False)
+    lab.run("60s")
+    lab.kubectl(YELLOW % "web", echo=False)
+    lab.run("200s")
+    return lab
+
+
+@pytest.mark.parametrize("strategy", [step, beside, before])
+def test_a_version_whose_jobs_succeed_goes_on(argo, strategy):
+    lab = updated(argo, strategy)
+    assert (versions(lab, "web"), phase(lab, "web")) == ({"yellow": 5}, "Healthy")
+    assert [run.status["phase"] for run in lab.list("analysisruns")] == ["Successful"]
+    logs = [lab.kubectl(f"logs job/{job.metadata.name}", echo=False).stdout for job in lab.list("jobs")]
+    assert logs == ["judged\n"] * 2
+
+
+@pytest.mark.parametrize("strategy", [step, beside, before])
+def test_a_version_whose_job_fails_gets_no_requests(argo, strategy):
+    lab = updated(argo, strategy, code="1")
+    status = lab.get("rollout/web").status
+    assert (status["phase"], len(lab.list("jobs"))) == ("Degraded", 1)
+    assert status["message"].endswith('Metric "answers" assessed Failed due to failed (1) > failureLimit (0)')
+    asked = "run curl --image=curlimages/curl --rm -i --restart=Never -- -s web/color"
+    assert "blue" in lab.kubectl(asked, echo=False).stdout
+    assert versions(lab, "web") == ({"blue": 5, "yellow": 5} if strategy is before else {"blue": 5})
+
+
+def test_what_is_not_measured_says_so(argo):
+    lab = updated(argo, step, template="rate")
+    assert phase(lab, "web") == "Healthy"
+    assert 'Metric "rate" passes without being measured' in lab.kubectl("describe rollout web", echo=False).stdout
+
+
+def test_a_template_that_is_missing_stops_the_update(argo):
+    assert "AnalysisTemplate 'other' not found" in updated(argo, step, "other").get("rollout/web").status["message"]
