@@ -212,7 +212,7 @@ def _lesson(exercise: Path) -> str:
     return name
 
 
-class Task(NamedTuple):
+class GradingTask(NamedTuple):
     """A submission to run: its notebook as JSON data, the file's SHA-256, and the result's cache key."""
 
     one: Submission
@@ -222,7 +222,7 @@ class Task(NamedTuple):
     key: str
 
 
-def look(one: Submission, settings: Settings) -> Task | Result:
+def look(one: Submission, settings: Settings) -> GradingTask | Result:
     """Return the task for a submission, or its result if that is already known. Raises Unreadable."""
     if one.missing.endswith(UNSUPPORTED):
         raise NeedsDecision(one.missing)
@@ -238,12 +238,12 @@ def look(one: Submission, settings: Settings) -> Task | Result:
         raise NeedsDecision(f"the submission names {named}: the instructor can regrade with --exercise NAME")
     rubric = settings.rubrics[wanted]
     if not settings.many:
-        return Task(one, notebook, digest, rubric, key="")
+        return GradingTask(one, notebook, digest, rubric, key="")
     key = result_cache.key(one, digest, rubric, settings.exercises / wanted, (settings.timeout, settings.check_seconds))
-    return result_cache.load(settings.home or settings.out, key) or Task(one, notebook, digest, rubric, key)
+    return result_cache.load(settings.home or settings.out, key) or GradingTask(one, notebook, digest, rubric, key)
 
 
-def run(task: Task, settings: Settings, template: Template) -> Result:
+def run(task: GradingTask, settings: Settings, template: Template) -> Result:
     """Run a submission's notebook and check its answers."""
     exercise = settings.exercises / task.rubric.exercise
     if settings.many:
@@ -271,7 +271,7 @@ def run(task: Task, settings: Settings, template: Template) -> Result:
     return _cleaned(best[0])
 
 
-def _run_for(learner: str, task: Task, settings: Settings, template: Template) -> tuple[Result, bool]:
+def _run_for(learner: str, task: GradingTask, settings: Settings, template: Template) -> tuple[Result, bool]:
     """Run a notebook as this learner. Return the result, and whether the notebook names another learner."""
     one, rubric = task.one, task.rubric
     exercise = settings.exercises / rubric.exercise
@@ -341,7 +341,7 @@ def _run_for(learner: str, task: Task, settings: Settings, template: Template) -
     return result, identity(found.learner) != identity(learner)
 
 
-def _execute(session: Session | Player, task: Task, settings: Settings) -> tuple[list[str], str]:
+def _execute(session: Session | Player, task: GradingTask, settings: Settings) -> tuple[list[str], str]:
     """Run the notebook in a worker with papermill. Return notes on skipped files and the executed copy's path."""
     if session.tier == isolation.TIERS[-1] and not settings.trust:
         raise K8sLabError(isolation.WEAK)

@@ -16,7 +16,7 @@ from k8slab.course.lessons.steps import lesson_links
 
 if TYPE_CHECKING:
     from k8slab.course.checks.task import Task
-    from k8slab.course.lessons.steps import Step
+    from k8slab.course.lessons.steps import LessonLink
     from k8slab.notebook.lab import Lab
 
 NOT_OPENED = N_("You did not open this task.")
@@ -58,7 +58,7 @@ def outcomes_html(outcomes: Sequence[Outcome], points: float) -> str:
     return f'<ul class="k8slab-outcomes">{"".join(rows)}</ul>'
 
 
-def solution_markdown(one: ExamTask, known: Mapping[str, Step] | None = None) -> str:
+def solution_markdown(one: ExamTask, known: Mapping[str, LessonLink] | None = None) -> str:
     """Return a task's worked solution, and the lessons that teach it. `known` may have their links already."""
     steps = known or lesson_links(one.template.lessons)
     links = " · ".join(steps[name].markdown() for name in one.template.lessons)
@@ -107,14 +107,14 @@ class ExamResult:
         return name if share < 1 else None
 
     @property
-    def lessons(self) -> list[Step]:
+    def lessons(self) -> list[LessonLink]:
         """The lessons to review: those for the failed tasks in the learner's weakest domain."""
         pairs = zip(self.tasks, self.outcomes, strict=True)
         missed = (one for one, outcomes in pairs if one.domain == self.weakest and not all(o.passed for o in outcomes))
         return [self._links[name] for name in dict.fromkeys(name for one in missed for name in one.template.lessons)]
 
     @cached_property
-    def _links(self) -> dict[str, Step]:
+    def _links(self) -> dict[str, LessonLink]:
         return lesson_links([name for one in self.tasks for name in one.template.lessons])
 
     def headline(self) -> str:

@@ -11,7 +11,7 @@ from pathlib import Path
 import msgspec
 
 from k8slab.course.importer.markdown_blocks import LessonPage
-from k8slab.course.importer.material import Folder, Material, MaterialError, Step
+from k8slab.course.importer.material import Folder, Material, MaterialError, MaterialPage
 from k8slab.course.importer.scripts import StepScripts
 
 INDEX = "index.json"
@@ -90,11 +90,11 @@ def read_scenario(root: Path, name: str) -> Material:
     return material
 
 
-def _step(folder: Folder, page: _Page) -> Step:
+def _step(folder: Folder, page: _Page) -> MaterialPage:
     names = (page.background or page.course_data, page.foreground or page.code, page.verify)
     background, foreground, verify = (folder.read(name) if name else "" for name in names)
     scripts = StepScripts(" ".join(page.title.split()), background=background, foreground=foreground, verify=verify)
-    return Step(page.text or INDEX, [], scripts)
+    return MaterialPage(page.text or INDEX, [], scripts)
 
 
 def _add_asset(material: Material, asset: _Asset) -> None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from k8slab.course.importer.material import Material, Step
+from k8slab.course.importer.material import Material, MaterialPage
 
 _START = r"(?:^|[;&|(]|\b(?:sudo|if|then|do) )[ !]{0,20}"
 _PUBLIC_URL = r"https?://[\w.-]+\.(com|io|org|net|sh|dev)\b"
@@ -44,7 +44,7 @@ def has_nothing_to_run(material: Material) -> bool:
     return not any(step.scripts.verify or any(one.is_command for one in step.blocks) for step in material.steps)
 
 
-def _in_text(step: Step) -> Iterator[str]:
+def _in_text(step: MaterialPage) -> Iterator[str]:
     """Search the scripts, the commands and the solutions in the text. Each reason is reported once."""
     scripts = step.scripts
     texts = (scripts.background, scripts.foreground, scripts.verify, *(block.text for block in step.blocks))

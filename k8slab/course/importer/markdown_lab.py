@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 from k8slab.course.importer.markdown_blocks import LessonPage
-from k8slab.course.importer.material import Folder, Material, MaterialError, Step
+from k8slab.course.importer.material import Folder, Material, MaterialError, MaterialPage
 from k8slab.course.importer.named_files import add_named_files, repository
 from k8slab.course.importer.scripts import StepScripts
 from k8slab.kube.api import yaml_reader
@@ -21,7 +21,7 @@ def read_lab(path: Path, name: str, workdir: Path | None = None) -> Material:
     if not text.strip():
         raise MaterialError(f"{path} is empty")
     title, text = _without_front_matter(text)
-    page, step = LessonPage(text), Step(path.name, [], StepScripts())
+    page, step = LessonPage(text), MaterialPage(path.name, [], StepScripts())
     material = Material(folder, name, page.take_title() or title or name, [step], list(NODES))
     bases = [workdir.resolve()] if workdir else [place, *place.parents]
     add_named_files(material, page.commands, bases)

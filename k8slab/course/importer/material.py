@@ -95,7 +95,7 @@ class Folder:
 
 
 @dataclass
-class Step:
+class MaterialPage:
     """One page of the material. `source` is the name of its Markdown file."""
 
     source: str
@@ -112,7 +112,7 @@ class Material:
     folder: Folder
     name: str
     title: str
-    steps: list[Step]
+    steps: list[MaterialPage]
     nodes: list[str]
     minutes: int = 0
     desktop: bool = False
@@ -136,7 +136,7 @@ class Material:
         self.warnings.append(f"{name}: left out, because it is hidden, not text, or outside the folder")
         return False
 
-    def fill(self, step: Step, page: LessonPage) -> None:
+    def fill(self, step: MaterialPage, page: LessonPage) -> None:
         """Add a page's blocks to a step, and take its pictures along. Add the node's files before this."""
         step.blocks += page.blocks(partial(self._relink, step.source))
         step.folded_lines += page.folded_lines

@@ -13,7 +13,7 @@ import msgspec
 
 from k8slab.base.sim.clock import HOUR
 from k8slab.course.importer.markdown_blocks import Block
-from k8slab.course.importer.material import Material, Step
+from k8slab.course.importer.material import Material, MaterialPage
 from k8slab.course.importer.scripts import FILE, READING_TIME, StepScripts
 from k8slab.course.importer.shell_code import fenced
 from k8slab.course.importer.time_limit import OutOfTime, Stopwatch, limited
@@ -75,7 +75,7 @@ class Trial:
                 "reached. Try it with: k8slab course check"
             )
 
-    def _try_scripts(self, step: Step) -> None:
+    def _try_scripts(self, step: MaterialPage) -> None:
         scripts = step.scripts
         if scripts.has_set_up:
             self._try_set_up(step)
@@ -90,7 +90,7 @@ class Trial:
         except OutOfTime:
             self._disable(scripts, "verify")
 
-    def _try_set_up(self, step: Step) -> None:
+    def _try_set_up(self, step: MaterialPage) -> None:
         scripts = step.scripts
         own = [name for name in ("background", "foreground") if getattr(scripts, name)]
         self._begin(f"{step.source}: the set-up {' '.join(_excerpt(getattr(scripts, name)) for name in own)}".strip())
@@ -103,7 +103,7 @@ class Trial:
             with suppress(OutOfTime):  # The later cells need the files.
                 self._attempt(msgspec.structs.replace(scripts, background="", foreground="").set_up)
 
-    def _try_command(self, block: Block, step: Step) -> Block:
+    def _try_command(self, block: Block, step: MaterialPage) -> Block:
         """Run a command cell, and return the block that the lesson gets for it."""
         self._tried += 1
         self._begin(f"{step.source}, line {block.line}: {_excerpt(block.text)}", f"[{self._tried}/{self.total}] ")

@@ -12,7 +12,7 @@ from k8slab.course.incidents.effects import described, is_change, written
 from k8slab.engine.cluster.causes import summarise
 from k8slab.engine.cluster.history import Change
 from k8slab.engine.network.tally import Loss
-from k8slab.explain.views.steps import Step
+from k8slab.explain.views.steps import TimelineRow
 
 if TYPE_CHECKING:
     from k8slab.notebook.lab import Lab
@@ -26,7 +26,7 @@ _MAX_ENDS = 2
 _MAX_MESSAGE, _TENTH = 200, SECOND // 10
 
 
-def chain(lab: Lab, entries: Sequence[Entry], since: int, until: int, first_loss: Loss | None) -> list[Step]:
+def chain(lab: Lab, entries: Sequence[Entry], since: int, until: int, first_loss: Loss | None) -> list[TimelineRow]:
     """Return the events that led from one fault to the first failed request, in time order.
 
     They are the fault's own changes, the writes that led from there to the loss of a Service's endpoints and to the
@@ -57,11 +57,13 @@ def chain(lab: Lab, entries: Sequence[Entry], since: int, until: int, first_loss
             chosen.add(number)
             number = parents.get(number) or next((one for one in changes[number].write.causes if one in changes), None)
     steps = [
-        Step(-place, one.time, FAULT, described(one), "") for place, one in enumerate(entries, 2) if is_change(one)
+        TimelineRow(-place, one.time, FAULT, described(one), "")
+        for place, one in enumerate(entries, 2)
+        if is_change(one)
     ]
     steps += _merged(_step(lab, changes[number], number in roots, chosen) for number in sorted(chosen))
     if first_loss is not None:
-        steps.append(Step(-1, first_loss.first, USERS, "First failed request", first_loss.why, own=True))
+        steps.append(TimelineRow(-1, first_loss.first, USERS, "First failed request", first_loss.why, own=True))
     # A request that fails at the instant of a change comes after it.
     steps.sort(key=lambda step: (step.time, step.own))
     return [step._replace(time=step.time - step.time % _TENTH) for step in steps]
@@ -109,7 +111,7 @@ def _warnings(lab: Lab, changes: list[Change], since: int) -> list[Change]:
     return list(first.values())[:_MAX_ENDS]
 
 
-def _step(lab: Lab, change: Change, is_root: bool, chosen: set[int]) -> Step:
+def _step(lab: Lab, change: Change, is_root: bool, chosen: set[int]) -> TimelineRow:
     write, one = change.write, change.object
     title, detail = f"{one.kind} {one.metadata.name}", summarise(change)
     if is_root and change.before is not None and change.after is not None and not one.metadata.deletionTimestamp:
@@ -122,12 +124,12 @@ def _step(lab: Lab, change: Change, is_root: bool, chosen: set[int]) -> Step:
     elif one.kind == "EndpointSlice":
         detail = ", ".join(f"port {port.port}/{port.protocol}" for port in one.ports or ())
     causes = tuple(cause for cause in write.causes if cause in chosen)
-    return Step(write.revision, write.time, FAULT if is_root else write.actor, title, detail, causes=causes)
+    return TimelineRow(write.revision, write.time, FAULT if is_root else write.actor, title, detail, causes=causes)
 
 
-def _merged(steps: Iterator[Step]) -> list[Step]:
+def _merged(steps: Iterator[TimelineRow]) -> list[TimelineRow]:
     """Merge consecutive steps in which one actor does the same to several objects of a kind."""
-    found: list[Step] = []
+    found: list[TimelineRow] = []
     into: dict[int, int] = {}
     for step in steps:
         last, kind = found[-1] if found else None, step.title.split()[0]

@@ -56,7 +56,7 @@ class Cause(NamedTuple):
 
     fault: Planned
     time: int
-    steps: list[steps.Step]
+    steps: list[steps.TimelineRow]
     lesson: str
 
 
@@ -142,7 +142,7 @@ def _usual_error(tally: Tally) -> str:
     return next((why for why, _count in counts.most_common(1) if why != tally.losses[0].why), "")
 
 
-def _translated(step: steps.Step) -> steps.Step:
+def _translated(step: steps.TimelineRow) -> steps.TimelineRow:
     """Translate k8slab's own text in a timeline step. Messages of Kubernetes stay English."""
     if step.title.startswith("Warning for"):
         return step._replace(title=translate(step.title))

@@ -41,7 +41,7 @@ from k8slab.course.lessons.experiment_methods import ExperimentMethods
 from k8slab.course.lessons.feedback import START_AGAIN
 from k8slab.course.lessons.feedback import Feedback as Feedback
 from k8slab.course.lessons.file_tracker import tracker_of
-from k8slab.course.lessons.learner_values import Task, learner_here, own_values
+from k8slab.course.lessons.learner_values import TaskText, learner_here, own_values
 from k8slab.course.lessons.predict import Prediction, Reveal
 from k8slab.course.lessons.questions import Question, load_questions
 from k8slab.course.lessons.short_tasks import load_tasks
@@ -290,7 +290,7 @@ class Exercise(Answerable):
         self.diagnosed.add(target or "*")
         self._progress.note(f"{self.name}/hints", self.diagnosed)
 
-    def task(self) -> Task:
+    def task(self) -> TaskText:
         """Show the task with this learner's values filled in.
 
         Raises:
@@ -299,7 +299,7 @@ class Exercise(Answerable):
         path = self.folder / "task.md"
         if not path.is_file():
             raise ExerciseError(f"{self.name} has the same task for all learners: read it in the notebook")
-        return Task(translate(textfile.read(path), self.folder), self.own, self.learner)
+        return TaskText(translate(textfile.read(path), self.folder), self.own, self.learner)
 
     def _scenario(self) -> str:
         return scenario_of(self.folder, self.own)

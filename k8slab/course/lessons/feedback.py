@@ -13,7 +13,7 @@ from k8slab.base.i18n import N_, _, translate
 from k8slab.base.kubernetes_version import GIT_VERSION
 from k8slab.course.checks.check import Verdict
 from k8slab.course.lessons.predict import marked
-from k8slab.course.lessons.steps import Step as NextStep
+from k8slab.course.lessons.steps import LessonLink
 from k8slab.explain.views.result_box import block, check_mark, code_block, collapsed, result_box
 
 START_AGAIN = N_("To start again with a new cluster, run the first code cell of this notebook.")
@@ -52,7 +52,7 @@ class Feedback:
         hints: dict[str, str],
         footer: str,
         notes: Sequence[str] = (),
-        next_step: NextStep | None = None,
+        next_step: LessonLink | None = None,
         warning: str = "",
         graded: bool = False,
         folder: Path | None = None,

@@ -65,7 +65,7 @@ def values_note(learner: str) -> str:
     return _("(These are the values for {name}.)").format(name=learner)
 
 
-class Task:
+class TaskText:
     """A task's text with a learner's own values in it; notebooks show it as Markdown."""
 
     def __init__(self, text: str, values: dict[str, Any], learner: str) -> None:

@@ -18,7 +18,7 @@ from k8slab.course.structure.syllabus import read_course
 from k8slab.course.structure.tracks import Practice
 
 
-class Step(NamedTuple):
+class LessonLink(NamedTuple):
     """A lesson's title, and its link relative to the notebook. The link is empty if there is no copy to open."""
 
     title: str
@@ -29,12 +29,12 @@ class Step(NamedTuple):
         return f"[{self.title}]({self.link})" if self.link else self.title.replace(". ", "\\. ", 1)
 
 
-def lesson_link(name: str) -> Step:
+def lesson_link(name: str) -> LessonLink:
     """Return a lesson's title and link, or only its title if the learner has no copy of it."""
     return lesson_links([name])[name]
 
 
-def lesson_links(names: Collection[str]) -> dict[str, Step]:
+def lesson_links(names: Collection[str]) -> dict[str, LessonLink]:
     """Return `lesson_link` for each name. The course is read once for all, because that opens every notebook."""
     found = {}
     with suppress(CourseError):
@@ -49,17 +49,19 @@ def lesson_links(names: Collection[str]) -> dict[str, Step]:
         if rest := [name for name in names if name not in found]:
             course = read_course()
             found |= {
-                name: Step(translate(one.title.partition(". ")[2])) for name in rest if (one := course.entry(name))
+                name: LessonLink(translate(one.title.partition(". ")[2]))
+                for name in rest
+                if (one := course.entry(name))
             }
-    return {name: found.get(name, Step(name)) for name in names}
+    return {name: found.get(name, LessonLink(name)) for name in names}
 
 
-def step_after(name: str) -> Step | None:
+def step_after(name: str) -> LessonLink | None:
     """Return the step that follows ``name`` in the track or the course, or None if the learner has no copy of it."""
     if chosen := chosen_track():
         step = chosen.after(name)
         if isinstance(step, Practice):
-            return Step(step.title, f"#{urlencode(step.query)}")
+            return LessonLink(step.title, f"#{urlencode(step.query)}")
         return home_link() if step is None else _step(chosen.title(step), step.path)
     with suppress(CourseError):
         following = read_course(course_root(Path.cwd())).after(name)
@@ -68,15 +70,15 @@ def step_after(name: str) -> Step | None:
     return None
 
 
-def home_link() -> Step | None:
+def home_link() -> LessonLink | None:
     """Return the link to the home page, or None outside a learner's copy of a course."""
     root = course_root(Path.cwd())
     return _step(_("Course overview and your progress"), root / START) if root else None
 
 
-def _step(title: str, path: Path) -> Step | None:
+def _step(title: str, path: Path) -> LessonLink | None:
     try:
-        return Step(title, quote(Path(os.path.relpath(path, Path.cwd())).as_posix()))
+        return LessonLink(title, quote(Path(os.path.relpath(path, Path.cwd())).as_posix()))
     except ValueError:
         # On Windows, there is no relative path to another drive.
         return None

@@ -28,7 +28,7 @@ from k8slab.engine.kubelet.pod.container import Container
 from k8slab.engine.kubelet.pod.etc_files import USUAL
 from k8slab.engine.kubelet.pod.stages import TERMINATED
 from k8slab.engine.kubelet.pod.static_pods import Manifests, StaticPods, is_mirror
-from k8slab.engine.kubelet.pod.steps import Step
+from k8slab.engine.kubelet.pod.steps import LifecycleStep
 from k8slab.engine.kubelet.pod.worker import PodWorker
 from k8slab.engine.kubelet.processes.launcher import Launcher
 from k8slab.engine.kubelet.volumes.attachments import Attachments
@@ -191,7 +191,7 @@ class Kubelet:
         self.complete = True
         self.senders: dict[str, tuple[PodWorker, Any]] = {}
         self.usage_changes = 0  # counts the requests and exec commands that change usage without a write
-        self.steps: list[Step] = []
+        self.steps: list[LifecycleStep] = []
         self.boots: int = 0
         self.relist_phase = int(self.rng.random() * RELIST)
         self._boot_timer: Any = None

@@ -14,7 +14,7 @@ from k8slab.base.sim.duration import format_duration
 from k8slab.explain.views.diagnosis import CAUSE_CSS, cause_html
 from k8slab.explain.views.frame import columns, table
 from k8slab.explain.views.panel import line, panel, tables
-from k8slab.explain.views.steps import CSS, Step, steps_html
+from k8slab.explain.views.steps import CSS, TimelineRow, steps_html
 from k8slab.explain.views.theme import Theme
 from k8slab.explain.views.write_reason import reason_text
 
@@ -57,12 +57,12 @@ def causes_html(graph: Any, theme: Theme = "auto", present: Sequence[str] = ()) 
     )
 
 
-def cause_steps(graph: Any) -> list[Step]:
+def cause_steps(graph: Any) -> list[TimelineRow]:
     """Convert a graph of writes to a list of steps in time order.
 
     Similar writes by one actor at the same time become one step.
     """
-    steps: list[Step] = []
+    steps: list[TimelineRow] = []
     merged: dict[int, int] = {}  # revision -> the revision of the step it went into
     groups: dict[tuple[Any, ...], int] = {}
     for revision in _in_order(graph):
@@ -82,11 +82,11 @@ def cause_steps(graph: Any) -> list[Step]:
     return steps
 
 
-def step_of(revision: int, data: dict[str, Any], causes: tuple[int, ...]) -> Step:
+def step_of(revision: int, data: dict[str, Any], causes: tuple[int, ...]) -> TimelineRow:
     """Convert one write of a cause graph to a step, in the user's language."""
     title = f"{data['kind']} {data['name']}".strip()
     what, own = data.get("summary") or data["verb"], bool(data.get("own"))
-    return Step(
+    return TimelineRow(
         revision,
         data["time"],
         data["actor"],

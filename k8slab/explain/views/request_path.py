@@ -75,7 +75,7 @@ class Note(NamedTuple):
     fields: tuple[str, ...] = ()
 
 
-class Step(NamedTuple):
+class RequestStage(NamedTuple):
     """One stage of a request. ``mark`` is `PASSED`, `REFUSED` or `SKIPPED`."""
 
     stage: str
@@ -161,16 +161,16 @@ def _warnings(trace: RequestTrace) -> list[str]:
     return [] if _is_secret(trace) else [f"Warning: {text}" for text in trace.response.warnings]
 
 
-def _steps(trace: RequestTrace, view: ViewInput) -> list[Step]:
+def _steps(trace: RequestTrace, view: ViewInput) -> list[RequestStage]:
     steps = []
     for stage in STAGES:
         if stage not in trace.stages:
-            steps.append(Step(stage, SKIPPED, []))
+            steps.append(RequestStage(stage, SKIPPED, []))
         elif stage == trace.stages[-1] and trace.is_refused:
             earlier = list(_mutations(trace)) if stage == "mutation" else []
-            steps.append(Step(stage, REFUSED, [*earlier, _refusal(trace, stage)]))
+            steps.append(RequestStage(stage, REFUSED, [*earlier, _refusal(trace, stage)]))
         else:
-            steps.append(Step(stage, PASSED, list(_notes(trace, stage, view))))
+            steps.append(RequestStage(stage, PASSED, list(_notes(trace, stage, view))))
     return steps
 
 
@@ -278,7 +278,7 @@ def _short(value: Any) -> str:
     return text if len(text) <= _VALUE else f"{text[:_VALUE]} …"
 
 
-def _step_html(step: Step) -> str:
+def _step_html(step: RequestStage) -> str:
     tone, word = {PASSED: ("good", _("passed")), REFUSED: ("bad", _("refused")), SKIPPED: ("muted", _("skipped"))}[
         step.mark
     ]

@@ -13,7 +13,7 @@ from k8slab.explain.views.frame import cell_width, details, esc, text_width
 from k8slab.explain.views.panel import bold, div, legend, line, span, swatch
 
 
-class Step(NamedTuple):
+class TimelineRow(NamedTuple):
     """One row of the timeline: an API write, or several similar writes (``times``) shown as one.
 
     ``revision`` identifies it, ``causes`` are the revisions that triggered it, ``why`` is the actor's reason, ``time``
@@ -87,7 +87,7 @@ def lane_of(actor: str) -> str:
     return "Controllers"
 
 
-def steps_html(steps: Sequence[Step], height: float = inf) -> str:
+def steps_html(steps: Sequence[TimelineRow], height: float = inf) -> str:
     """Render a timeline of API writes as HTML, oldest first. The enclosing `panel` must include `CSS`.
 
     The oldest steps are folded, so that the others take about ``height`` pixels at most.
@@ -105,13 +105,13 @@ def steps_html(steps: Sequence[Step], height: float = inf) -> str:
     return key + earlier + div("", *rows[folded:], role="list")
 
 
-def _height(step: Step) -> int:
+def _height(step: TimelineRow) -> int:
     """Estimate the height of a step's row in pixels."""
     texts = (step.detail if cell_width(step.detail) > _SHORT else "", step.why and _("Reason: ") + step.why)
     return _MARGINS + _LINE * (1 + sum(ceil(text_width(text, 13) / _WIDTH) for text in texts))
 
 
-def tracks(steps: Sequence[Step]) -> list[tuple[int, int]]:
+def tracks(steps: Sequence[TimelineRow]) -> list[tuple[int, int]]:
     """Return each step's column in the cause graph, and the row of its last effect.
 
     The column is reserved down to that row.
@@ -127,7 +127,7 @@ def tracks(steps: Sequence[Step]) -> list[tuple[int, int]]:
     return found
 
 
-def _card(step: Step) -> str:
+def _card(step: TimelineRow) -> str:
     name = f"{step.title} ×{step.times}" if step.times > 1 else step.title
     detail = step.detail.replace(" -> ", " → ")
     short = cell_width(detail) <= _SHORT
@@ -136,7 +136,7 @@ def _card(step: Step) -> str:
     return div("card own" if step.own else "card", what, line("", "" if short else detail), why)
 
 
-def _graphs(steps: Sequence[Step]) -> list[str]:
+def _graphs(steps: Sequence[TimelineRow]) -> list[str]:
     """Return the cause graph as one SVG slice per row. Only the browser knows the height of a row's wrapped text."""
     places = tracks(steps)
     number = max((track for track, _ in places), default=0) + 1

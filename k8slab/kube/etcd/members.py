@@ -17,7 +17,7 @@ from k8slab.kube.etcd.links import PERFECT, Link, Links
 from k8slab.kube.etcd.raft_driver import TICK, Talk
 from k8slab.kube.etcd.store import CompareFailed
 from k8slab.kube.etcd.transport import Post
-from k8slab.kube.raft import Change, Dropped, Entry, Node, Snapshot, Step
+from k8slab.kube.raft import Change, Dropped, Entry, Node, SingleChange, Snapshot
 from k8slab.kube.raft.group import Group
 from k8slab.kube.raft.membership import ADD, ADD_LEARNER, REMOVE
 from k8slab.kube.raft.quorum import majority
@@ -357,7 +357,7 @@ class Members(Talk):
     def remove(self, name: str) -> None:
         """Remove a member through a configuration change, and discard its data."""
         self.catch_up()
-        self._agree_on(Step(REMOVE, name))
+        self._agree_on(SingleChange(REMOVE, name))
         self.group.remove(name)
         self.lost.pop(name, None)
         self.gone[name] = None
@@ -366,7 +366,7 @@ class Members(Talk):
     def add(self, name: str, learner: bool = False) -> None:
         """Add a member through a configuration change. It has no data when its process starts."""
         self.catch_up()
-        self._agree_on(Step(ADD_LEARNER if learner else ADD, name))
+        self._agree_on(SingleChange(ADD_LEARNER if learner else ADD, name))
         leader = self.group.leader
         self.gone.pop(name, None)
         self.joining[name] = None
@@ -378,10 +378,10 @@ class Members(Talk):
     def promote(self, name: str) -> None:
         """Promote a learner to a voting member."""
         self.catch_up()
-        self._agree_on(Step(ADD, name))
+        self._agree_on(SingleChange(ADD, name))
         self.disturb()
 
-    def _agree_on(self, step: Step) -> None:
+    def _agree_on(self, step: SingleChange) -> None:
         leader = self.group.leader
         if leader is not None:
             leader.propose_change(Change((step,)))

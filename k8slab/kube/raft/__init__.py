@@ -7,7 +7,7 @@ confirms it with `advance`. In this package terms, indexes and ticks are plain n
 its name.
 """
 
-from k8slab.kube.raft.membership import Change, Step
+from k8slab.kube.raft.membership import Change, SingleChange
 from k8slab.kube.raft.messages import Configuration, Dropped, Entry, HardState, Message, Read, Ready, Snapshot
 from k8slab.kube.raft.node import Node
 
@@ -21,6 +21,6 @@ __all__ = [
     "Node",
     "Read",
     "Ready",
+    "SingleChange",
     "Snapshot",
-    "Step",
 ]

@@ -16,11 +16,14 @@ from k8slab.kube.raft.messages import Configuration
 ADD, ADD_LEARNER, REMOVE = "ConfChangeAddNode", "ConfChangeAddLearnerNode", "ConfChangeRemoveNode"
 
 
-class Step(Struct, frozen=True):
+class SingleChange(Struct, frozen=True):
     """The addition (`ADD`, `ADD_LEARNER`) or removal (`REMOVE`) of one member."""
 
     type: str
     member: str
+
+
+Step = SingleChange  # Pickles of earlier releases have this name.
 
 
 class Change(Struct, frozen=True):
@@ -30,7 +33,7 @@ class Change(Struct, frozen=True):
     automatically. ``context`` is opaque data for the owner.
     """
 
-    steps: tuple[Step, ...] = ()
+    steps: tuple[SingleChange, ...] = ()
     joint: bool = False
     auto_leave: bool = True
     context: Any = None
@@ -65,7 +68,7 @@ def _left(now: Configuration) -> Configuration:
     return Configuration(voters=now.voters, learners=now.learners | now.learners_next)
 
 
-def _stepped(now: Configuration, step: Step) -> Configuration:
+def _stepped(now: Configuration, step: SingleChange) -> Configuration:
     member = frozenset((step.member,))
     voters, learners, following = now.voters - member, now.learners - member, now.learners_next - member
     if step.type == ADD:

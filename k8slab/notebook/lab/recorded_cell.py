@@ -43,7 +43,7 @@ class RecordingError(K8sLabError):
     """A `%%recorded` cell cannot be read; the message names the line."""
 
 
-class Step(NamedTuple):
+class RecordedLine(NamedTuple):
     """One line of a cell: its line number and its journal entry."""
 
     number: int
@@ -96,9 +96,9 @@ def _formatted(entry: Entry) -> str:
     return f"{seconds(time)} {kind} {fields if fields.isprintable() else json.dumps(data)}".rstrip()
 
 
-def parse(body: str) -> list[Step]:
+def parse(body: str) -> list[RecordedLine]:
     """Parse the body of a `%%recorded` cell into steps. Raises RecordingError."""
-    steps: list[Step] = []
+    steps: list[RecordedLine] = []
     client: dict[str, Any] = {}
     for number, line in enumerate(body.replace("\r\n", "\n").split("\n"), 2):
         line = line.lstrip()
@@ -106,7 +106,7 @@ def parse(body: str) -> list[Step]:
             steps[-1].entry.data["rows"].append(line[2:] + "\n")
         elif line and not line.startswith(COMMENT):
             try:
-                steps.append(Step(number, _entry(line.rstrip(), client)))
+                steps.append(RecordedLine(number, _entry(line.rstrip(), client)))
             except (ValueError, TypeError) as error:
                 raise RecordingError(
                     f"line {number} of this recorded cell cannot be read ({error}), so nothing was replayed. "
@@ -132,7 +132,7 @@ def _entry(line: str, client: dict[str, Any]) -> Entry:
     return Entry(time, kind, data | {"rows": []} if kind == FILE else data)
 
 
-def replay(lab: Core, steps: list[Step]) -> list[str]:
+def replay(lab: Core, steps: list[RecordedLine]) -> list[str]:
     """Replay a `%%recorded` cell's steps on a lab, and return a message for each step that failed.
 
     If the lab is already past the start of the recording, all times are shifted by the difference.

@@ -37,7 +37,7 @@ class Failed(Exception):
         self.text, self.code = text, code
 
 
-class Task(Disk):
+class AdminCommand(Disk):
     """One command line that a server is processing.
 
     Attributes:
@@ -67,6 +67,9 @@ class Task(Disk):
         self.write(path, json.dumps(data, ensure_ascii=False))
 
 
+Task = AdminCommand  # Pickles of earlier releases have this name.
+
+
 @dataclass(frozen=True)
 class Administered:
     """A server that is managed through a command-line tool, such as `nodetool`.
@@ -90,7 +93,7 @@ class Administered:
             return Answer(200, site.files.get(path, ""), files=((path, given),) if given else ())
         if request.protocol != self.name:
             return part.wire(request, site, self.origin) if hasattr(part, "wire") else Answer(OTHER)
-        task = Task(self.origin, request, site)
+        task = AdminCommand(self.origin, request, site)
         try:
             code = part.serve(task) or 0
         except Failed as failure:
@@ -113,7 +116,7 @@ class Ensemble:
         port: the port for peer connections.
     """
 
-    def __init__(self, task: Task, module: str, members: Sequence[str], port: int) -> None:
+    def __init__(self, task: AdminCommand, module: str, members: Sequence[str], port: int) -> None:
         self.task, self.kept = task, str(import_module(server_spec(module).administered).kept(task.site))
         self.module, self.port = module, port
         self.copies = {member: self._exchange(member, "") for member in members if not self._is_own(member)}

@@ -44,7 +44,7 @@ class Both(NamedTuple):
         self.other.stop()
 
 
-class Task(NamedTuple):
+class ClientInput(NamedTuple):
     """The input of an API client program that has just started.
 
     Attributes:
@@ -63,6 +63,9 @@ class Task(NamedTuple):
     seed: int
     log: Log | None = None
     files: Mapping[str, str] = {}
+
+
+Task = ClientInput  # Pickles of earlier releases have this name.
 
 
 class Work(NamedTuple):

@@ -13,7 +13,7 @@ from importlib import import_module
 from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
 
 if TYPE_CHECKING:
-    from k8slab.programs.runtime.api_client import Task, Work
+    from k8slab.programs.runtime.api_client import ClientInput, Work
     from k8slab.programs.runtime.exchange import Answer, HTTPRequest, Server
     from k8slab.programs.runtime.identity import Identity
     from k8slab.programs.runtime.mounts import Mount
@@ -210,7 +210,7 @@ class Plugin:
     image_ports: dict[int, str] = field(default_factory=dict)
     related_packages: dict[str, tuple[str, ...]] = field(default_factory=dict)
     servers: dict[str, ServerSpec] = field(default_factory=dict)
-    clients: dict[str, Callable[[Task], Work]] = field(default_factory=dict)
+    clients: dict[str, Callable[[ClientInput], Work]] = field(default_factory=dict)
     processes: dict[str, ProcessSpec] = field(default_factory=dict)
     accounts: dict[str, User] = field(default_factory=dict)
     alpine_accounts: dict[str, User] = field(default_factory=dict)

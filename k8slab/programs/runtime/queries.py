@@ -153,7 +153,7 @@ class Processes(ProcessQuery[Sequence[Sequence[Any]]], frozen=True):
 
 
 class Tasks(ProcessQuery[Any], frozen=True):
-    """Query for a `titles.Task` for each visible process, by PID."""
+    """Query for a `titles.ProcessDetails` for each visible process, by PID."""
 
 
 class Ports(ProcessQuery[Sequence[Any]], frozen=True):

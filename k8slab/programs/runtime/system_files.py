@@ -173,7 +173,7 @@ def mount_table(shell: Context) -> str:
     return "".join(line + "\n" for line in lines)
 
 
-def tasks_of(shell: Context) -> Mapping[int, titles.Task]:
+def tasks_of(shell: Context) -> Mapping[int, titles.ProcessDetails]:
     """Return the details of a container's processes by PID; empty on a node, which reports them differently."""
     found = None if shell.is_machine else shell.ask(queries.Tasks())
     return found if isinstance(found, dict) else {}
@@ -204,7 +204,7 @@ _SIZES = {
 
 def _status(shell: Context, is_self: bool = False) -> str:
     """Return /proc/1/status, or with `is_self` the same file with the reader's user and privileges."""
-    who = shell.identity if is_self else tasks_of(shell).get(1, titles.Task()).identity or shell.identity
+    who = shell.identity if is_self else tasks_of(shell).get(1, titles.ProcessDetails()).identity or shell.identity
     uid, gid, groups = who[:3]
     if not uid and not is_self and (server := user(shell, titles.owner(1, _first(shell)))):
         uid, gid = server.uid, server.gid

@@ -46,7 +46,7 @@ LASTING = (
 """Long-running commands that a script starts in the background or waits for."""
 
 
-class Task(NamedTuple):
+class ProcessDetails(NamedTuple):
     """The details of a process for `ps`: parent, user, terminal, age and resource usage.
 
     Attributes:
@@ -71,6 +71,9 @@ class Task(NamedTuple):
     line: str = ""
     identity: Any = None
     served: tuple[int, int] = (0, 0)
+
+
+Task = ProcessDetails  # Pickles of earlier releases have this name.
 
 
 def owner(pid: int, title: str) -> str:

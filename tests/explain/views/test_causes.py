@@ -9,7 +9,7 @@ import networkx
 import pytest
 
 from k8slab.explain.views.causes import cause_steps, causes_html, causes_text
-from k8slab.explain.views.steps import Step, lane_of, steps_html, tracks
+from k8slab.explain.views.steps import TimelineRow, lane_of, steps_html, tracks
 
 CHAIN: list[tuple[Any, ...]] = [
     (100, 0, "kubernetes-admin", "Deployment", "web", "created", "kubectl", ()),
@@ -115,7 +115,7 @@ def test_long_chains_keep_the_newest_and_say_what_is_missing():
 
 
 def test_the_oldest_steps_of_a_long_chain_are_folded():
-    steps = [Step(number, number, "x", f"Pod p{number}", "created") for number in range(20)]
+    steps = [TimelineRow(number, number, "x", f"Pod p{number}", "created") for number in range(20)]
     folded, _end, visible = steps_html(steps, 300).partition("</details>")
     assert "10 earlier steps" in folded and "Pod p9" in folded
     assert "Pod p10" in visible and "Pod p19" in visible and "Pod p9" not in visible
@@ -124,7 +124,7 @@ def test_the_oldest_steps_of_a_long_chain_are_folded():
 
 def test_a_line_never_runs_through_an_unrelated_step():
     causes = {1: (), 2: (1,), 3: (), 4: (1, 3), 5: (4,)}
-    steps = [Step(revision, revision, "x", "Pod p", "d", "", its) for revision, its in causes.items()]
+    steps = [TimelineRow(revision, revision, "x", "Pod p", "d", "", its) for revision, its in causes.items()]
     # Step 1 holds the first track until step 4, so steps 2 and 3 go beside it.
     assert tracks(steps) == [(0, 3), (1, 1), (1, 3), (0, 4), (0, 4)]
 

@@ -6,7 +6,7 @@ from random import Random
 
 import pytest
 
-from k8slab.kube.raft import Change, Dropped, HardState, Message, Node, Step
+from k8slab.kube.raft import Change, Dropped, HardState, Message, Node, SingleChange
 from k8slab.kube.raft.membership import ADD, ADD_LEARNER, REMOVE
 from k8slab.kube.raft.messages import APPEND, APPENDED, HEARTBEAT, TIMEOUT_NOW, VOTE, VOTED
 from k8slab.kube.raft.node import CANDIDATE, FOLLOWER, LEADER
@@ -200,21 +200,21 @@ def test_members_come_and_go_one_by_one():
     watched = Watched()
     watched.elect("a")
     watched.propose("x")
-    watched.change(Change((Step(ADD_LEARNER, "d"),)))
+    watched.change(Change((SingleChange(ADD_LEARNER, "d"),)))
     watched.group.add("d")
     watched.tick()
     assert watched.applied["d"][:2] == (None, "x")
     assert watched.group.leader.configuration.learners == {"d"}
-    watched.change(Change((Step(ADD, "d"),)))
-    watched.change(Change((Step(REMOVE, "c"),)))
+    watched.change(Change((SingleChange(ADD, "d"),)))
+    watched.change(Change((SingleChange(REMOVE, "c"),)))
     assert watched.group.nodes["b"].configuration.voters == {"a", "b", "d"}
 
 
 def test_a_second_change_waits_for_the_first():
     watched = Watched()
     leader = watched.elect("a")
-    leader.propose_change(Change((Step(ADD, "d"),)))
-    leader.propose_change(Change((Step(ADD, "e"),)))
+    leader.propose_change(Change((SingleChange(ADD, "d"),)))
+    leader.propose_change(Change((SingleChange(ADD, "e"),)))
     watched.group.work("a")
     watched.settle()
     assert leader.configuration.voters == set("abcd")
@@ -225,7 +225,9 @@ def test_a_joint_change_needs_both_majorities_and_ends_by_itself():
     leader = watched.elect("a")
     for name in "de":
         watched.group.add(name)
-    leader.propose_change(Change((Step(REMOVE, "b"), Step(REMOVE, "c"), Step(ADD, "d"), Step(ADD, "e"))))
+    leader.propose_change(
+        Change((SingleChange(REMOVE, "b"), SingleChange(REMOVE, "c"), SingleChange(ADD, "d"), SingleChange(ADD, "e")))
+    )
     watched.cut = {frozenset("ad"), frozenset("ae")}
     watched.group.work("a")
     watched.settle()
@@ -239,7 +241,7 @@ def test_a_joint_change_needs_both_majorities_and_ends_by_itself():
 def test_a_removed_leader_steps_down():
     watched = Watched()
     leader = watched.elect("a")
-    watched.change(Change((Step(REMOVE, "a"),)))
+    watched.change(Change((SingleChange(REMOVE, "a"),)))
     assert leader.role == FOLLOWER
     watched.tick(40)
     assert watched.group.leader.name in "bc"

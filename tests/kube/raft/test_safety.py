@@ -7,7 +7,7 @@ from random import Random
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from k8slab.kube.raft import Change, Dropped, Step
+from k8slab.kube.raft import Change, Dropped, SingleChange
 from k8slab.kube.raft.membership import ADD, REMOVE
 from k8slab.kube.raft.node import LEADER
 from tests.kube.raft.histories import Call, is_linearizable
@@ -115,7 +115,7 @@ class World(Watched):
         new = f"{name}'"
         if new in self.group.disks or name not in leader.configuration.voters:
             return
-        leader.propose_change(Change((Step(REMOVE, name), Step(ADD, new))))
+        leader.propose_change(Change((SingleChange(REMOVE, name), SingleChange(ADD, new))))
         self.group.work(leader.name)
         self.group.remove(name)
         self.group.add(new)

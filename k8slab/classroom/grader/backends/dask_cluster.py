@@ -19,7 +19,7 @@ import msgspec
 
 from k8slab.base.installer import install_command
 from k8slab.classroom.grader.backends.papermill_import import load_papermill
-from k8slab.classroom.grader.grade import Settings, Task, attempt, finish, look, run, save_executed
+from k8slab.classroom.grader.grade import GradingTask, Settings, attempt, finish, look, run, save_executed
 from k8slab.classroom.grader.jail.session import Template
 from k8slab.classroom.grader.reports.result import Result
 from k8slab.classroom.grader.result_cache import keep
@@ -65,7 +65,7 @@ def grade_afar(address: str, found: Sequence[Submission], settings: Settings) ->
         # Sending the course as a task also works on a cluster that starts its workers on demand.
         course = client.submit(_itself, _course(settings), pure=False)
         room = AHEAD * max(sum(client.nthreads().values()), 1)
-        asked: dict[Any, Task] = {}
+        asked: dict[Any, GradingTask] = {}
         coming = distributed.as_completed(loop=client.loop)
         for one in found:
             task = attempt(partial(look, one, settings), one, settings)
@@ -93,7 +93,7 @@ def _files(folder: Path) -> Files:
     return {path.name: path.read_bytes() for path in sorted(folder.glob("*")) if path.is_file()}
 
 
-def _received(future: Any, asked: dict[Any, Task], settings: Settings) -> Result:
+def _received(future: Any, asked: dict[Any, GradingTask], settings: Settings) -> Result:
     """Unpack a finished future, write its output files locally, and return its result."""
     task = asked.pop(future)
 
@@ -118,7 +118,7 @@ def _itself(course: Course) -> Course:
     return course
 
 
-def _grade(course: Course, task: Task, handed: list[tuple[str, bytes | str]]) -> tuple[bytes, bytes]:
+def _grade(course: Course, task: GradingTask, handed: list[tuple[str, bytes | str]]) -> tuple[bytes, bytes]:
     """Grade a submission on a Dask worker. Return the result as JSON, and the executed notebook."""
     if course.release != version():
         raise K8sLabError(f"a worker of the Dask cluster has a different release of k8slab: {version()}")

@@ -32,7 +32,7 @@ from k8slab.programs.runtime.filesystem import MARK, Attributes
 from k8slab.programs.runtime.identity import Identity
 from k8slab.programs.runtime.program import Program
 from k8slab.programs.runtime.resolver import Lookup
-from k8slab.programs.runtime.titles import Task
+from k8slab.programs.runtime.titles import ProcessDetails
 from k8slab.programs.shell.endless import only_asks
 
 Record = dict[str, Any]
@@ -198,7 +198,7 @@ def _typed(answer: Any) -> Any:
         return Unanswered(answer[_UNANSWERED])
     if isinstance(answer, dict):
         with contextlib.suppress(msgspec.ValidationError):
-            tasks = msgspec.convert(answer, dict[int, Task], str_keys=True).items()
+            tasks = msgspec.convert(answer, dict[int, ProcessDetails], str_keys=True).items()
             return {pid: one._replace(identity=msgspec.convert(one.identity, Identity | None)) for pid, one in tasks}
         return answer
     for kind in (Answer, Lookup, list[Listener]) if len(answer) > LONGEST_TUPLE else (list[Listener],):

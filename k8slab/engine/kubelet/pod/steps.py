@@ -14,7 +14,7 @@ EVENTS = (UNHEALTHY, KILLING)
 KEPT = 500
 
 
-class Step(NamedTuple):
+class LifecycleStep(NamedTuple):
     """One step in a container's lifecycle, at a lab time in microseconds.
 
     ``number`` is the exit code for EXITED, and the end of the grace period for SIGTERM.
@@ -28,9 +28,12 @@ class Step(NamedTuple):
     uid: str = ""
 
 
+Step = LifecycleStep  # Pickles of earlier releases have this name.
+
+
 def record(worker: Any, container: Any, kind: str, text: str = "", number: int = 0) -> None:
     """Add a step of one of a Pod worker's containers to the record of its node."""
     steps = worker.kubelet.steps
-    steps.append(Step(worker.clock.now, container.name, kind, text[:300], number, worker.uid))
+    steps.append(LifecycleStep(worker.clock.now, container.name, kind, text[:300], number, worker.uid))
     if len(steps) > 2 * KEPT:
         del steps[:KEPT]

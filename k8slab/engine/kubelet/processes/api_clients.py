@@ -65,12 +65,14 @@ def worked(
         argv, env, files: its command line, its environment variables and the files of its volumes.
         addon_began: receives each `AddonSettings` that the program declares.
     """
-    from k8slab.programs.runtime.api_client import Task
+    from k8slab.programs.runtime.api_client import ClientInput
 
     own = client_of(client, pod, program.client, (files or {}).get(TOKEN))
     seed = int.from_bytes(hashlib.sha256(pod.metadata.uid.encode()).digest()[:8], "big")
     log = _Log(container)
-    work = plugins().clients[program.client](Task(own, pod.metadata.namespace, argv, env, seed, log, files or {}))
+    work = plugins().clients[program.client](
+        ClientInput(own, pod.metadata.namespace, argv, env, seed, log, files or {})
+    )
     if addon_began is not None:
         for settings in work.reads:
             addon_began(settings)

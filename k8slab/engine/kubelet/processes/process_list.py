@@ -12,7 +12,7 @@ from k8slab.engine.kubelet.pod.container import EPHEMERAL, RUNNING, Container
 from k8slab.engine.kubelet.processes.listeners import Listener
 from k8slab.programs.runtime import node_queries
 from k8slab.programs.runtime.filesystem import BINARY, MARK, Attributes
-from k8slab.programs.runtime.titles import Task
+from k8slab.programs.runtime.titles import ProcessDetails
 
 PAUSE = [1, "/pause"]
 PAUSE_USER = 65535
@@ -28,15 +28,17 @@ def seen(worker: Worker, process: Any) -> list[list[object]]:
     return [*pause, *([pid, title] for pid, title, _ in _numbered(worker, process))]
 
 
-def tasks(worker: Worker, process: Any) -> dict[int, Task]:
+def tasks(worker: Worker, process: Any) -> dict[int, ProcessDetails]:
     """Return the details of the visible processes by PID, or nothing with hostPID."""
     if worker.pod.spec.hostPID:
         return {}
     now, rows = worker.clock.now, _numbered(worker, process)
-    found: dict[int, Task] = {}
+    found: dict[int, ProcessDetails] = {}
     for theirs, group in groupby(rows, key=itemgetter(2)):
         first, *others = [(pid, str(title)) for pid, title, _ in group]
-        task = Task(0, theirs.identity.uid, -1 if theirs.terminal is None else 0, now - theirs.started, front=True)
+        task = ProcessDetails(
+            0, theirs.identity.uid, -1 if theirs.terminal is None else 0, now - theirs.started, front=True
+        )
         line = " ".join(theirs.argv) if theirs is process and theirs.running else ""
         queue = next((each.queue for each in worker.containers if each.process is theirs is process), None)
         served = (round(queue.used), round(queue.throttled)) if queue is not None else (0, 0)
@@ -47,7 +49,7 @@ def tasks(worker: Worker, process: Any) -> dict[int, Task]:
         cpu, memory = theirs.uses(now)[0]
         found |= {pid: found[pid]._replace(cpu=cpu // len(busy), memory=memory // len(busy)) for pid in busy}
     if worker.pod.spec.shareProcessNamespace:
-        found[1] = Task(uid=PAUSE_USER, age=max((task.age for task in found.values()), default=0))
+        found[1] = ProcessDetails(uid=PAUSE_USER, age=max((task.age for task in found.values()), default=0))
     return found
 
 

@@ -36,7 +36,7 @@ from k8slab.programs.runtime.program import Program
 from k8slab.programs.runtime.queries import Query
 from k8slab.programs.runtime.registry import plugins
 from k8slab.programs.runtime.system_files import VIRTUAL
-from k8slab.programs.runtime.titles import Task
+from k8slab.programs.runtime.titles import ProcessDetails
 from k8slab.programs.shell.commandline import command_node
 from k8slab.programs.shell.endless import endless
 
@@ -201,16 +201,18 @@ class Exec(Session):
         there = [*others, *((number, each) for number, each in self._guests() if number != self._own(each))]
         return [*seen(self.worker, main), *([number, " ".join(title_of(each))] for number, each in there)]
 
-    def _tasks(self) -> dict[int, Task]:
+    def _tasks(self) -> dict[int, ProcessDetails]:
         """Return the task details of the container's exec commands and of the servers that they started."""
         main, now = self.container.process, self.clock.now
         uses, terminals = main.uses(now), count(int(main.terminal is not None))
-        found = {pid: Task(1, main.identity.uid, age=now - each.started) for pid, each in self._guests()}
+        found = {pid: ProcessDetails(1, main.identity.uid, age=now - each.started) for pid, each in self._guests()}
         for each in self.container.sessions:
             if isinstance(each, Exec):
                 cpu, memory = uses.get(each.pid, (0, 0))
                 terminal, age = next(terminals) if each.tty else -1, now - each.process.started
-                found[each.pid] = Task(int(isinstance(each, Leftover)), main.identity.uid, terminal, age, cpu, memory)
+                found[each.pid] = ProcessDetails(
+                    int(isinstance(each, Leftover)), main.identity.uid, terminal, age, cpu, memory
+                )
         return found
 
     def _own(self, guest: Process) -> int:

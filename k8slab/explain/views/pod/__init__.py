@@ -9,7 +9,7 @@ from typing import Any
 from k8slab.base.i18n import _, ngettext
 from k8slab.base.sim.clock import SECOND
 from k8slab.engine.kubelet.pod.container import INIT
-from k8slab.engine.kubelet.pod.steps import EXITED, KILLING, UNHEALTHY, Step
+from k8slab.engine.kubelet.pod.steps import EXITED, KILLING, UNHEALTHY, LifecycleStep
 from k8slab.explain.analysis.fields import condition, field
 from k8slab.explain.analysis.secret_masking import without_output
 from k8slab.explain.views.diagram.traffic import workload_of
@@ -180,9 +180,9 @@ def _symptoms(life: Lifecycle, name: str, status: Any) -> list[str]:
     return texts
 
 
-def _latest(life: Lifecycle) -> list[tuple[Step, str]]:
+def _latest(life: Lifecycle) -> list[tuple[LifecycleStep, str]]:
     """Return the newest steps with their sentences. Repeated failures of a probe are listed once."""
-    found: list[tuple[Step, str]] = []
+    found: list[tuple[LifecycleStep, str]] = []
     for step in life.steps:
         if step.kind == WAITING or (step.kind == KILLING and step.text.startswith("Stopping")):
             continue

@@ -10,7 +10,7 @@ from k8slab.base.i18n import _
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.duration import format_duration
 from k8slab.engine.kubelet.pod.container import APP, EPHEMERAL, INIT, SIDECAR
-from k8slab.engine.kubelet.pod.steps import EXITED, PRE_STOP, SIGTERM, UNHEALTHY, Step
+from k8slab.engine.kubelet.pod.steps import EXITED, PRE_STOP, SIGTERM, UNHEALTHY, LifecycleStep
 from k8slab.explain.views.frame import text_width
 from k8slab.explain.views.panel import bold, div, legend, line, span
 from k8slab.explain.views.pod import lifecycle
@@ -54,7 +54,7 @@ def seconds(time: int) -> str:
     return format_duration(time // SECOND * SECOND) if time // SECOND else "0s"
 
 
-def sentence(step: Step) -> str:
+def sentence(step: LifecycleStep) -> str:
     """Describe a step, without its container."""
     match step.kind:
         case lifecycle.CREATED:
@@ -166,7 +166,7 @@ def chart(life: Lifecycle, width: int) -> str:
     return div("card narrow" if width < NARROW else "card", *lanes, axis, symbols, note)
 
 
-def _mark(step: Step) -> tuple[str, str, str]:
+def _mark(step: LifecycleStep) -> tuple[str, str, str]:
     """Return the class, colour style and name of the mark for an exit or a failed probe."""
     if step.kind == UNHEALTHY:
         return "failure", "", _("probe failed")

@@ -10,7 +10,7 @@ from k8slab.base.i18n import _
 from k8slab.engine.kubelet.pod.container import RUNNING
 from k8slab.engine.kubelet.pod.environment import Lookup
 from k8slab.engine.kubelet.pod.security_context import capabilities
-from k8slab.engine.kubelet.pod.steps import UNHEALTHY, Step
+from k8slab.engine.kubelet.pod.steps import UNHEALTHY, LifecycleStep
 from k8slab.engine.kubelet.processes.cpu_shares import processors
 from k8slab.engine.kubelet.processes.listeners import hears
 from k8slab.explain.analysis.fields import field
@@ -72,7 +72,7 @@ class Facts:
         """Return an object of the snapshot, or None. `Lookup` calls this in place of an API client."""
         return self._snapshot.get(resource, namespace, name)
 
-    def masked(self, step: Step) -> Step:
+    def masked(self, step: LifecycleStep) -> LifecycleStep:
         """Return a step without the output of a probe's command if the Pod uses Secrets, which it may quote."""
         if self._is_exported:
             return step._replace(text=without_output(step.text))

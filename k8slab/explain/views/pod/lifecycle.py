@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 from k8slab.base.sim.clock import SECOND
 from k8slab.engine.kubelet.pod.container import APP, EPHEMERAL, INIT, SIDECAR
-from k8slab.engine.kubelet.pod.steps import EVENTS, EXITED, PRE_STOP, SIGTERM, Step
+from k8slab.engine.kubelet.pod.steps import EVENTS, EXITED, PRE_STOP, SIGTERM, LifecycleStep
 from k8slab.kube.api import timestamps
 
 #: Further kinds of steps, which the Pod's status reveals. All but UNREADY are also the states of a `Span`.
@@ -65,8 +65,12 @@ class Lifecycle:
         if (stamped := self._time(self.pod.metadata.creationTimestamp)) < created - SECOND:
             self.start = created = stamped
         recorded = self._recorded(snapshot)
-        steps = [Step(created, "", CREATED), *self._of_pod(own), *self._of_statuses(own[-MAX_VERSIONS:], recorded)]
-        steps += [*recorded, *[Step(self.end, "", REMOVED)] * self.is_removed]
+        steps = [
+            LifecycleStep(created, "", CREATED),
+            *self._of_pod(own),
+            *self._of_statuses(own[-MAX_VERSIONS:], recorded),
+        ]
+        steps += [*recorded, *[LifecycleStep(self.end, "", REMOVED)] * self.is_removed]
         if len(own) > MAX_VERSIONS:
             self.start = self._written(own[-MAX_VERSIONS])
         self.steps = sorted(steps, key=lambda step: step.time)
@@ -79,12 +83,14 @@ class Lifecycle:
         """Convert a timestamp of the API, which has whole seconds, to a lab time."""
         return min(timestamps.parse(timestamp) - self._cluster.clock.epoch, self.end) if timestamp else self.start
 
-    def _recorded(self, snapshot: Any) -> list[Step]:
+    def _recorded(self, snapshot: Any) -> list[LifecycleStep]:
         """Return the steps that the node has recorded. Without any, as on a mirror, Events take their place."""
         meta, kubelet = self.pod.metadata, self._cluster.kubelets.get(self.pod.spec.nodeName)
         found = [one for one in (kubelet.steps if kubelet else ()) if one.uid == meta.uid and one.time <= self.end]
         return found or [
-            Step(self._time(time), one.involvedObject.fieldPath.partition("{")[2][:-1], one.reason, one.message or "")
+            LifecycleStep(
+                self._time(time), one.involvedObject.fieldPath.partition("{")[2][:-1], one.reason, one.message or ""
+            )
             for one in self.events(snapshot)
             if one.reason in EVENTS and one.involvedObject.fieldPath
             for time in dict.fromkeys((one.firstTimestamp, one.lastTimestamp))
@@ -97,16 +103,16 @@ class Lifecycle:
         ordered = (one.value for one in sorted(stored, key=lambda one: one.mod_revision))
         return [one for one in ordered if one.involvedObject and one.involvedObject.uid == meta.uid]
 
-    def _of_pod(self, versions: list[Any]) -> Iterator[Step]:
+    def _of_pod(self, versions: list[Any]) -> Iterator[LifecycleStep]:
         if bound := next((one for one in versions if one.value.spec.nodeName), None):
             time = self.start if bound is versions[0] else self._written(bound)
-            yield Step(time, "", SCHEDULED, bound.value.spec.nodeName)
+            yield LifecycleStep(time, "", SCHEDULED, bound.value.spec.nodeName)
         if marked := next((one for one in versions if one.value.metadata.deletionTimestamp), None):
-            yield Step(
+            yield LifecycleStep(
                 self._written(marked), "", DELETING, number=marked.value.metadata.deletionGracePeriodSeconds or 0
             )
 
-    def _of_statuses(self, versions: list[Any], recorded: list[Step]) -> Iterator[Step]:
+    def _of_statuses(self, versions: list[Any], recorded: list[LifecycleStep]) -> Iterator[LifecycleStep]:
         """Yield the steps that the containers' statuses report, except for the exits that the node has recorded."""
         exits = [one for one in recorded if one.kind == EXITED]
         reports: dict[str, list[tuple[int, str, Any]]] = {}
@@ -130,7 +136,7 @@ class Lifecycle:
                 if not exact:
                     yield step._replace(time=earliest)
 
-    def _of_container(self, reports: list[tuple[int, str, Any]]) -> Iterator[Step]:
+    def _of_container(self, reports: list[tuple[int, str, Any]]) -> Iterator[LifecycleStep]:
         """Yield each start, exit, waiting reason and change of readiness in one container's statuses once."""
         seen: set[tuple[str, str]] = set()
         last_reason, ready_run = None, None
@@ -141,17 +147,17 @@ class Lifecycle:
                 identity = getattr(run, "containerID", status.containerID) or run.startedAt
                 if (STARTED, identity) not in seen:
                     restart = count - 1 if run is previous and not state.waiting else count
-                    yield Step(self._time(run.startedAt), name, STARTED, number=restart)
+                    yield LifecycleStep(self._time(run.startedAt), name, STARTED, number=restart)
                     seen.add((STARTED, identity))
                 if run is not state.running and (EXITED, identity) not in seen:
-                    yield Step(self._time(run.finishedAt), name, EXITED, run.reason or "", run.exitCode or 0)
+                    yield LifecycleStep(self._time(run.finishedAt), name, EXITED, run.reason or "", run.exitCode or 0)
                     seen.add((EXITED, identity))
             if state.waiting and last_reason != ((reason := state.waiting.reason or ""), count):
                 step = WAITING if reason in _HARMLESS else BACK_OFF if reason.endswith("BackOff") else BLOCKED
-                yield Step(time, name, step, reason)
+                yield LifecycleStep(time, name, step, reason)
                 last_reason = reason, count
             elif state.running and kind != INIT and bool(status.ready) != (ready_run == count):
-                yield Step(time, name, READY if status.ready else UNREADY)
+                yield LifecycleStep(time, name, READY if status.ready else UNREADY)
                 ready_run = count if status.ready else None
 
     def spans(self, container: str) -> list[Span]:

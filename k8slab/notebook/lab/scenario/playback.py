@@ -11,7 +11,7 @@ from k8slab.notebook.lab.scenario.experiment import Experiment
 from k8slab.notebook.lab.scenario.highlights import Span, highlights, named_values
 from k8slab.notebook.lab.scenario.lines import Line, printed, run_line
 from k8slab.notebook.lab.scenario.paths import folder_of
-from k8slab.notebook.lab.scenario.script import Question, Scenario, ScenarioError, Step
+from k8slab.notebook.lab.scenario.script import Question, Scenario, ScenarioError, ScenarioStep
 from k8slab.notebook.terminal.host_disk import relative_to
 from k8slab.notebook.terminal.typed_paths import in_script
 
@@ -117,7 +117,7 @@ class Performance:
         """Start an experiment on the current slide's cluster. Undo it before you change the slide."""
         return Experiment(self.lab)
 
-    def _play(self, step: Step) -> Iterator[Line]:
+    def _play(self, step: ScenarioStep) -> Iterator[Line]:
         for name, program in step.programs.items():
             self.lab.images[name] = program
         if step.install:
@@ -132,7 +132,7 @@ class Performance:
             self.wait(step.wait)
             yield Line(f'lab.run("{step.wait}")', "")
 
-    def _apply(self, step: Step) -> Line:
+    def _apply(self, step: ScenarioStep) -> Line:
         with relative_to(folder_of([step.applied_path], self.scenario.folder)):
             text = stream(step.apply)
         output = self.lab.kubectl("apply -f -", text, echo=False)
@@ -142,7 +142,7 @@ class Performance:
         with relative_to(folder_of(in_script(line).readable, self.scenario.folder)):
             return run_line(self.lab, line, self.wait)
 
-    def _check(self, step: Step) -> list[Check]:
+    def _check(self, step: ScenarioStep) -> list[Check]:
         found = []
         for command, expected in step.expect.items():
             output = self._run(command).output
@@ -174,7 +174,7 @@ def missed(check: Check, lines: Sequence[Line] = ()) -> str:
     return f"{check.command}: {check.text!r} was expected, not:\n{check.output}{before}"
 
 
-def _slides_of(step: Step) -> tuple[bool, ...]:
+def _slides_of(step: ScenarioStep) -> tuple[bool, ...]:
     return (False,) if step.predict is None else (True, False)
 
 

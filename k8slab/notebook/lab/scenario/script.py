@@ -106,7 +106,7 @@ class Question(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
         return next(number for number, choice in enumerate(self.choices, 1) if choice.right)
 
 
-class Step(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
+class ScenarioStep(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """A step of a scenario: its narration, question, actions, wait time and expected output."""
 
     say: str = ""
@@ -148,7 +148,7 @@ class Scenario(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """A scenario: its title, the lab settings that it needs, and its steps."""
 
     title: str
-    steps: tuple[Step, ...]
+    steps: tuple[ScenarioStep, ...]
     about: str = ""
     lab: dict[str, Any] = {}
     folder: str = ""
@@ -210,7 +210,7 @@ def _check_settings(settings: dict[str, Any]) -> None:
             raise ScenarioError(f"{advice}: {name}: {error}") from None
 
 
-def _check(step: Step, number: int) -> None:
+def _check(step: ScenarioStep, number: int) -> None:
     """Validate a step now, so that it does not fail later in front of an audience."""
     try:
         _check_lines(step)
@@ -222,7 +222,7 @@ def _check(step: Step, number: int) -> None:
         raise ScenarioError(f"step {number}: {error}") from None
 
 
-def _check_lines(step: Step) -> None:
+def _check_lines(step: ScenarioStep) -> None:
     if step.predict is not None and sum(choice.right for choice in step.predict.choices) != 1:
         raise ScenarioError("exactly one choice must have `right: true`")
     for line in step.lines:

@@ -9,13 +9,13 @@ from k8slab.errors import ApiError
 from k8slab.kube.api.core_v1 import Secret
 from k8slab.kube.api.meta_v1 import ObjectMeta
 from k8slab.programs.plugins.addons.settings import ARGO
-from k8slab.programs.runtime.api_client import Task, Work
+from k8slab.programs.runtime.api_client import ClientInput, Work
 
 REDIS_SECRET = "argocd-redis"
 ADMIN_SECRET = "argocd-initial-admin-secret"
 
 
-def argocd(task: Task) -> Work:
+def argocd(task: ClientInput) -> Work:
     """Create the Secret for the Redis password or the initial admin password, depending on the command.
 
     Follows `argocd admin redis-initial-password` (cmd/argocd/commands/admin/redis_initial_password.go) and the server's
@@ -28,12 +28,12 @@ def argocd(task: Task) -> Work:
     return Work()
 
 
-def shared_key(task: Task, name: str) -> Work:
+def shared_key(task: ClientInput, name: str) -> Work:
     """Create the Secret with the memberlist key of MetalLB's speakers (internal/k8s/k8s.go, CreateMlSecret)."""
     return _make(task, name, "secretkey")
 
 
-def _make(task: Task, name: str, key: str, length: int = 44) -> Work:
+def _make(task: ClientInput, name: str, key: str, length: int = 44) -> Work:
     """Create a Secret with a random value of the given length, unless it exists."""
     try:
         task.client.get("secrets", name, task.namespace)

@@ -16,7 +16,7 @@ from k8slab.errors import ApiError
 from k8slab.kube.api.core_v1 import Secret
 from k8slab.kube.api.meta_v1 import ObjectMeta
 from k8slab.kube.client import Client
-from k8slab.programs.runtime.api_client import Task, Work
+from k8slab.programs.runtime.api_client import ClientInput, Work
 
 DEFAULTS = {"cert-name": "cert", "key-name": "key", "patch-mutating": "true", "patch-validating": "true"}
 CONFIGURATIONS = {
@@ -26,7 +26,7 @@ CONFIGURATIONS = {
 CENTURY = 100 * 365 * 24 * 3600
 
 
-def certgen(task: Task) -> Work:
+def certgen(task: ClientInput) -> Work:
     """Run the subcommand `create` or `patch`."""
     client, options = task.client, {**DEFAULTS, **_options(task.argv)}
     verb = next((word for word in task.argv[1:] if not word.startswith("-")), "")

@@ -19,7 +19,7 @@ from k8slab.kube.client import Informer
 from k8slab.kube.client.recorder import Recorder
 from k8slab.programs.plugins.addons.argocd import shared_key
 from k8slab.programs.plugins.addons.settings import METALLB
-from k8slab.programs.runtime.api_client import Task, Work
+from k8slab.programs.runtime.api_client import ClientInput, Work
 
 GROUP = "metallb.io"
 NOTES = (f"{GROUP}/", "metallb.universe.tf/")
@@ -31,7 +31,7 @@ MOST = 1 << 16
 """The maximum number of addresses to search in one range of a pool."""
 
 
-def metallb(task: Task) -> Work:
+def metallb(task: ClientInput) -> Work:
     """Return the MetalLB controller's work, which runs for as long as its container does."""
     name = task.env.get("METALLB_ML_SECRET_NAME")
     lines = shared_key(task, name).lines if name else ()
@@ -69,7 +69,7 @@ class Controller:
         task: the controller's task.
     """
 
-    def __init__(self, task: Task) -> None:
+    def __init__(self, task: ClientInput) -> None:
         client = self.client = task.client
         self.clock, self.namespace = client.clock, task.namespace
         self._recorder = Recorder(client, client.clock, client.trace, "metallb-controller")

@@ -6,10 +6,10 @@ from k8slab.base.sim.clock import SECOND
 from k8slab.errors import ApiError
 from k8slab.kube.api.core_v1 import LoadBalancerIngress, LoadBalancerStatus, Service, ServiceStatus
 from k8slab.kube.client import Informer
-from k8slab.programs.runtime.api_client import Task, Work
+from k8slab.programs.runtime.api_client import ClientInput, Work
 
 
-def tunnel(task: Task) -> Work:
+def tunnel(task: ClientInput) -> Work:
     """Return the controller's work, which runs for as long as its container does."""
     return Work(stays=Tunnel(task))
 
@@ -17,7 +17,7 @@ def tunnel(task: Task) -> Work:
 class Tunnel:
     """A controller that watches Services, and updates the status of pending load balancers."""
 
-    def __init__(self, task: Task) -> None:
+    def __init__(self, task: ClientInput) -> None:
         self._client, self._is_running = task.client, False
         self._services = Informer(task.client, task.client.clock, "services")
         self._services.add_handler(self._changed, self._changed, self._changed)

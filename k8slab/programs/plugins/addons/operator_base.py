@@ -11,7 +11,7 @@ from k8slab.kube.api.codec import from_dict
 from k8slab.kube.api.ownership import controller_of, controller_reference
 from k8slab.kube.api.scheme import NoMatch
 from k8slab.kube.client import Informer, Loop, RateLimiter, Recorder, Result, WorkQueue
-from k8slab.programs.runtime.api_client import Task
+from k8slab.programs.runtime.api_client import ClientInput
 
 UNFIT = (K8sLabError, ArithmeticError, AttributeError, LookupError, TypeError, ValueError)
 """The errors from a rejected API request, or from a malformed object that a schemaless CRD accepted."""
@@ -46,7 +46,12 @@ class Operator:
     """
 
     def __init__(
-        self, task: Task, name: str, kinds: Mapping[str, Sync], owned: Iterable[str] = (), also: Iterable[str] = ()
+        self,
+        task: ClientInput,
+        name: str,
+        kinds: Mapping[str, Sync],
+        owned: Iterable[str] = (),
+        also: Iterable[str] = (),
     ) -> None:
         client = self.client = task.client
         self.clock, self.kinds = client.clock, dict(kinds)

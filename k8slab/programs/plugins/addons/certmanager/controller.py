@@ -20,7 +20,7 @@ from k8slab.kube.client.recorder import Recorder
 from k8slab.programs.plugins.addons.certmanager.ingress_shim import GROUP, CertificateShim
 from k8slab.programs.plugins.addons.certmanager.issuing import Authority, has_names, issue, public
 from k8slab.programs.plugins.addons.settings import CERT_MANAGER
-from k8slab.programs.runtime.api_client import Task, Work
+from k8slab.programs.runtime.api_client import ClientInput, Work
 
 ISSUERS = {"Issuer": f"issuers.{GROUP}", "ClusterIssuer": f"clusterissuers.{GROUP}"}
 CERTIFICATES = f"certificates.{GROUP}"
@@ -38,7 +38,7 @@ READY = {
 MISSING = ("DoesNotExist", "Issuing certificate as Secret does not exist")
 
 
-def certmanager(task: Task) -> Work:
+def certmanager(task: ClientInput) -> Work:
     """Start the controller, which runs as long as its container."""
     return Work(stays=CertManager(task.client, task.seed, task.namespace), reads=(CERT_MANAGER,))
 

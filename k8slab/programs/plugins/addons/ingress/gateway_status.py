@@ -12,7 +12,7 @@ from k8slab.kube.client import Informer
 from k8slab.programs.plugins.addons.ingress.attachment import CLASSES, GATEWAYS, GRANTS, ROUTES
 from k8slab.programs.plugins.addons.ingress.conditions import Reporter
 from k8slab.programs.plugins.addons.ingress.controller import Controller
-from k8slab.programs.runtime.api_client import Task
+from k8slab.programs.runtime.api_client import ClientInput
 
 PAUSE = 200 * MILLISECOND
 """The delay after a change, in microseconds, so that related changes are handled together."""
@@ -26,7 +26,7 @@ class GatewayReports:
         settings: the controller's settings from its command line.
     """
 
-    def __init__(self, task: Task, settings: Controller) -> None:
+    def __init__(self, task: ClientInput, settings: Controller) -> None:
         self.client, self.clock, self.settings = task.client, task.client.clock, settings
         self._due: Any = None
         kinds = (CLASSES, GATEWAYS, ROUTES, GRANTS, "services", "namespaces")

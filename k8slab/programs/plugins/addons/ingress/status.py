@@ -14,14 +14,14 @@ from k8slab.programs.plugins.addons.ingress.controller import of_command
 from k8slab.programs.plugins.addons.ingress.gateway_status import GatewayReports
 from k8slab.programs.plugins.addons.ingress.routing import CLASS, is_governed
 from k8slab.programs.plugins.addons.settings import GATEWAY, INGRESS_NGINX, TRAEFIK
-from k8slab.programs.runtime.api_client import Both, Task, Work
+from k8slab.programs.runtime.api_client import Both, ClientInput, Work
 from k8slab.programs.runtime.origin import Origin, klog
 
 PERIOD = 60 * SECOND
 """The interval between two updates of the Ingress addresses, in microseconds."""
 
 
-def ingress(task: Task) -> Work:
+def ingress(task: ClientInput) -> Work:
     """Return the Ingress controller's work, which runs for as long as its container does."""
     settings, publisher = of_command(task.argv), Publisher(task)
     if settings.is_nginx:
@@ -39,7 +39,7 @@ class Publisher:
         task: the controller's task. Its command line names the Service whose address is published.
     """
 
-    def __init__(self, task: Task) -> None:
+    def __init__(self, task: ClientInput) -> None:
         client = self.client = task.client
         self.clock, self.log = client.clock, task.log
         self.settings = of_command(task.argv)

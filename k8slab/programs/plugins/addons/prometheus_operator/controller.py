@@ -13,7 +13,7 @@ from k8slab.programs.plugins.addons.prometheus_operator.monitors import configur
 from k8slab.programs.plugins.addons.prometheus_operator.statefulsets import CONFIG, alertmanager, prometheus
 from k8slab.programs.plugins.addons.settings import PROMETHEUS_OPERATOR
 from k8slab.programs.runtime import portable_gzip
-from k8slab.programs.runtime.api_client import Task, Work
+from k8slab.programs.runtime.api_client import ClientInput, Work
 
 GROUP = "monitoring.coreos.com"
 SERVERS, MANAGERS = f"prometheuses.{GROUP}", f"alertmanagers.{GROUP}"
@@ -29,7 +29,7 @@ PORTS = {
 }
 
 
-def prometheusoperator(task: Task) -> Work:
+def prometheusoperator(task: ClientInput) -> Work:
     """Return the operator's work, which runs for as long as its container does."""
     return Work(stays=PrometheusOperator(task), reads=(PROMETHEUS_OPERATOR,))
 
@@ -41,7 +41,7 @@ class PrometheusOperator(Operator):
         task: the operator's task.
     """
 
-    def __init__(self, task: Task) -> None:
+    def __init__(self, task: ClientInput) -> None:
         kinds = {SERVERS: self._server, MANAGERS: self._manager}
         super().__init__(
             task, "prometheus-operator", kinds, owned=(SETS,), also=(*MONITORS.values(), "namespaces", "nodes")

@@ -15,7 +15,7 @@ from k8slab.programs.plugins.addons.operator_base import Operator
 from k8slab.programs.plugins.addons.rollouts.analysis import RUNNING, Analysis
 from k8slab.programs.plugins.addons.rollouts.replicasets import HASH, SETS, Data, Versions
 from k8slab.programs.plugins.addons.settings import ARGO
-from k8slab.programs.runtime.api_client import Task, Work
+from k8slab.programs.runtime.api_client import ClientInput, Work
 
 RESOURCE = "rollouts.argoproj.io"
 KEPT = ("stableRS", "conditions", "blueGreen")
@@ -27,7 +27,7 @@ MEASURING = Result(requeue_after=2 * SECOND)
 """The requeue interval while an analysis is running."""
 
 
-def argorollouts(task: Task) -> Work:
+def argorollouts(task: ClientInput) -> Work:
     """Return the Rollouts controller's work, which runs for as long as its container does."""
     return Work(stays=Rollouts(task), reads=(ARGO,))
 
@@ -39,7 +39,7 @@ class Rollouts(Operator):
         task: the controller's task.
     """
 
-    def __init__(self, task: Task) -> None:
+    def __init__(self, task: ClientInput) -> None:
         super().__init__(task, "rollouts-controller", {RESOURCE: self._rollout}, owned=(SETS,))
 
     def _rollout(self, obj: Any) -> Result | None:

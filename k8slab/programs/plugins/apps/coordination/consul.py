@@ -10,7 +10,7 @@ from urllib.parse import quote
 
 from k8slab.programs.plugins.apps.sql.engine import identifier
 from k8slab.programs.runtime import queries
-from k8slab.programs.runtime.admin_protocol import Ensemble, Failed, Task, handed, neighbours
+from k8slab.programs.runtime.admin_protocol import AdminCommand, Ensemble, Failed, handed, neighbours
 from k8slab.programs.runtime.exchange import Answer, HTTPRequest, Site, not_implemented
 from k8slab.programs.runtime.origin import Origin, own_address
 
@@ -52,7 +52,7 @@ def _read(text: str) -> dict[str, Any]:
     return data if isinstance(data, dict) else {}
 
 
-def _ensemble(task: Task) -> Ensemble:
+def _ensemble(task: AdminCommand) -> Ensemble:
     joins = [word.partition("=")[2] for word in task.origin.argv if word.startswith(("-retry-join=", "-join="))]
     given = configured(task.site, task.origin)
     joins += [name for key in ("retry_join", "start_join") for name in given.get(key, ()) if isinstance(name, str)]
@@ -60,7 +60,7 @@ def _ensemble(task: Task) -> Ensemble:
     return Ensemble(task, "consul", neighbours(task.site, *found), 8300)
 
 
-def _by_label(task: Task, join: str) -> list[str]:
+def _by_label(task: AdminCommand, join: str) -> list[str]:
     """Return the IP addresses of the Pods that match `provider=k8s label_selector="app=consul"`.
 
     The ServiceAccount needs permission to list them.
@@ -85,7 +85,7 @@ def _name(site: Site, address: str) -> str:
     return str(json.loads(answer.body)["Config"]["NodeName"]) if answer.status == 200 else address
 
 
-def _servers(task: Task, ensemble: Ensemble) -> dict[str, str]:
+def _servers(task: AdminCommand, ensemble: Ensemble) -> dict[str, str]:
     """Return the IP addresses of the reachable servers, by name."""
     others = {_name(task.site, each): each for each, copy in ensemble.copies.items() if copy is not None}
     return dict(sorted({task.site.hostname: own_address(task.site.files), **others}.items()))
@@ -96,7 +96,7 @@ def _aligned(rows: list[list[str]]) -> list[str]:
     return ["  ".join(map(str.ljust, row, widths)).rstrip() for row in rows]
 
 
-def _peers(task: Task, ensemble: Ensemble, version: str) -> list[str]:
+def _peers(task: AdminCommand, ensemble: Ensemble, version: str) -> list[str]:
     """Return the output of `consul operator raft list-peers`. The first server is the leader."""
     rows = [["Node", "ID", "Address", "State", "Voter", "RaftProtocol", "Commit Index", "Trails Leader By"]]
     index = str(20 + ensemble.load()["version"])
@@ -107,7 +107,7 @@ def _peers(task: Task, ensemble: Ensemble, version: str) -> list[str]:
     return _aligned([row[:6] for row in rows] if older else rows)
 
 
-def _members(task: Task, ensemble: Ensemble, version: str) -> list[str]:
+def _members(task: AdminCommand, ensemble: Ensemble, version: str) -> list[str]:
     """Return the output of `consul members`."""
     centre, wide = configured(task.site, task.origin).get("datacenter", "dc1"), "-wan" in task.argv
     parted = tuple(map(int, version.split(".")[:2])) >= PARTITIONS_SINCE
@@ -120,7 +120,7 @@ def _members(task: Task, ensemble: Ensemble, version: str) -> list[str]:
     return _aligned(rows)
 
 
-def serve(task: Task) -> int:
+def serve(task: AdminCommand) -> int:
     """Handle a request from the `consul` command."""
     ensemble, words = _ensemble(task), [word for word in task.argv[1:] if not word.startswith("-")]
     data = ensemble.load()
@@ -156,7 +156,7 @@ def serve(task: Task) -> int:
     return 0
 
 
-def _keys(task: Task, keys: dict[str, str], verb: str, key: str, value: str) -> None:
+def _keys(task: AdminCommand, keys: dict[str, str], verb: str, key: str, value: str) -> None:
     if verb == "put":
         keys[key] = value
         task.say(f"Success! Data written to: {key}")
@@ -175,7 +175,7 @@ def web(request: HTTPRequest, site: Site, origin: Origin) -> Answer:
     """Serve the HTTP API: `/v1/status`, `/v1/kv`, `/v1/catalog` and `/v1/agent`."""
     if request.port != 8500:
         return Answer(-3)
-    task, json_ = Task(origin, request._replace(body=""), site), (("Content-Type", "application/json"),)
+    task, json_ = AdminCommand(origin, request._replace(body=""), site), (("Content-Type", "application/json"),)
     centre = configured(site, origin).get("datacenter", "dc1")
     if request.route == "/v1/agent/self":
         own_self = {"Config": {"Datacenter": centre, "NodeName": site.hostname, "Server": True}}

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.timestamps import rfc3339_micro
 from k8slab.programs.plugins.apps.sql.engine import identifier
-from k8slab.programs.runtime.admin_protocol import Failed, Task
+from k8slab.programs.runtime.admin_protocol import AdminCommand, Failed
 from k8slab.programs.runtime.exchange import Answer, HTTPRequest, Site, not_implemented
 from k8slab.programs.runtime.origin import Origin
 
@@ -49,7 +49,7 @@ def _secret(text: str, length: int = 32) -> str:
 class Vault:
     """The Vault server's handler for one command."""
 
-    def __init__(self, task: Task) -> None:
+    def __init__(self, task: AdminCommand) -> None:
         self.task, site = task, task.site
         self.dev = "-dev" in " ".join(task.origin.argv).split()
         self.root = root_token(site.env, site.hostname)
@@ -393,7 +393,7 @@ class Vault:
         self.table(self.data["written"][path])
 
 
-def serve(task: Task) -> int:
+def serve(task: AdminCommand) -> int:
     """Handle a request from the `vault` command."""
     try:
         return Vault(task).run()
@@ -403,7 +403,7 @@ def serve(task: Task) -> int:
 
 def web(request: HTTPRequest, site: Site, origin: Origin) -> Answer:
     """Serve `/v1/sys/health`, `/v1/sys/seal-status` and, to clients with the token, secrets."""
-    vault = Vault(Task(origin, request._replace(body=""), site))
+    vault = Vault(AdminCommand(origin, request._replace(body=""), site))
     kind = (("Content-Type", "application/json"),)
     if request.route in ("/v1/sys/health", "/v1/sys/seal-status"):
         ready, sealed = bool(vault.data["keys"]), not vault.data["open"]

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.timestamps import rfc3339
 from k8slab.programs.runtime import queries
-from k8slab.programs.runtime.admin_protocol import Administered, Ensemble, Failed, Task, domain, handed
+from k8slab.programs.runtime.admin_protocol import AdminCommand, Administered, Ensemble, Failed, domain, handed
 from k8slab.programs.runtime.exchange import OTHER, Answer, HTTPRequest, Site
 from k8slab.programs.runtime.interaction import at_terminal
 from k8slab.programs.runtime.origin import MONTHS, Origin, weekday
@@ -57,13 +57,13 @@ def _config(files: Any) -> dict[str, str]:
     return dict(line.split("=", 1) for line in text.splitlines() if "=" in line)
 
 
-def _ensemble(task: Task) -> Ensemble:
+def _ensemble(task: AdminCommand) -> Ensemble:
     config = _config(task.files)
     servers = [value.partition(":")[0] for key, value in config.items() if key.startswith("server.")]
     return Ensemble(task, "zookeeper", servers if len(servers) > 1 else [], 2888)
 
 
-def serve(task: Task) -> int:
+def serve(task: AdminCommand) -> int:
     """Handle a client request: `create`, `get`, `set`, `ls`, `delete`, `stat` or a four-letter command."""
     ensemble = _ensemble(task)
     if task.argv[0] == "word":
@@ -87,7 +87,7 @@ def serve(task: Task) -> int:
 class Tree:
     """The znodes of an ensemble, by path."""
 
-    def __init__(self, task: Task, data: dict[str, Any]) -> None:
+    def __init__(self, task: AdminCommand, data: dict[str, Any]) -> None:
         self.task, self.data, self.changed = task, data, False
         self.nodes: dict[str, Any] = data.setdefault("nodes", {"/": self._new(""), "/zookeeper": self._new("")})
         self.old = "3.4" in task.origin.tag
@@ -176,7 +176,7 @@ def _date(wall: int) -> str:
     return f"{weekday(wall)} {MONTHS[int(now[5:7]) - 1]} {now[8:10]} {now[11:19]} UTC {now[:4]}"
 
 
-def _word(task: Task, ensemble: Ensemble, word: str) -> int:
+def _word(task: AdminCommand, ensemble: Ensemble, word: str) -> int:
     """Answer a four-letter command such as `ruok`."""
     mode = _mode(task, ensemble)
     if word == "ruok":
@@ -205,7 +205,7 @@ def _release(origin: Origin) -> str:
     return (found[0] if found else "3.9.4") + "-39d3a4f269333c922ed3db283be479f9deacaa0f"
 
 
-def _mode(task: Task, ensemble: Ensemble) -> str:
+def _mode(task: AdminCommand, ensemble: Ensemble) -> str:
     """Return the server's mode: standalone, leader or follower, or "" if there is no quorum."""
     if ensemble.size == 1:
         return "standalone"
@@ -221,7 +221,7 @@ def wire(request: HTTPRequest, site: Site, origin: Origin) -> Answer:
     """Answer a four-letter command from a plain TCP client such as `nc`."""
     if request.protocol != "text":
         return Answer(OTHER)
-    task = Task(origin, request._replace(body=""), site)
+    task = AdminCommand(origin, request._replace(body=""), site)
     _word(task, _ensemble(task), request.body.strip()[:4])
     return Answer(200, task.out)
 

@@ -16,7 +16,7 @@ from k8slab.base.sim.timestamps import rfc3339
 from k8slab.kube.api import yaml_reader
 from k8slab.programs.plugins.apps.monitoring.service_discovery import discovered, permitted, relabelled
 from k8slab.programs.runtime import queries
-from k8slab.programs.runtime.api_client import Task, Work, list_refusal
+from k8slab.programs.runtime.api_client import ClientInput, Work, list_refusal
 from k8slab.programs.runtime.exchange import Answer, HTTPRequest, Server, Site, not_implemented
 from k8slab.programs.runtime.options import refuse
 from k8slab.programs.runtime.origin import Origin, javascript_date
@@ -233,7 +233,7 @@ def command(shell: Context, argv: Argv) -> int:
     return code
 
 
-def check_permissions(task: Task) -> Work:
+def check_permissions(task: ClientInput) -> Work:
     """Log at start-up what service discovery needs to list, and the ServiceAccount may not."""
     text = task.files.get(Origin("", tuple(task.argv)).option("config.file") or CONFIG, "")
     refusals: list[str] = []

@@ -28,7 +28,7 @@ from k8slab.programs.runtime.program import Program
 
 if TYPE_CHECKING:
     from k8slab.programs.plugins.apps.python.evaluator import Walker
-    from k8slab.programs.plugins.apps.python.stdlib.threading_module import Task
+    from k8slab.programs.plugins.apps.python.stdlib.threading_module import ConcurrentTask
     from k8slab.programs.runtime.context import JobContext
 
 MOMENT = 100 * MILLISECOND
@@ -75,7 +75,7 @@ class Session:
         self.env = tuple((name, value) for name, value in shell.vars.items() if name in shell.exported)
         """The environment variables at the start."""
         self.began, self._asked, self._cwd = shell.now, shell.answered, shell.cwd
-        self.tasks: list[Task] = []
+        self.tasks: list[ConcurrentTask] = []
         """The script's background threads and tasks."""
         self.watch = Watch(shell)
         self.timely = False

@@ -10,12 +10,15 @@ from typing import NamedTuple
 from k8slab.programs.plugins.apps.sql.statements import masked, pieces, unmasked
 
 
-class Step(NamedTuple):
+class RoutineStatement(NamedTuple):
     """A parsed statement: its kind, its text operands, and its nested statements."""
 
     kind: str
     texts: tuple[str, ...] = ()
-    inside: tuple[tuple[Step, ...], ...] = ()
+    inside: tuple[tuple[RoutineStatement, ...], ...] = ()
+
+
+Step = RoutineStatement  # Pickles of earlier releases have this name.
 
 
 _END = r"end(?:\s+(?:if|loop|while|repeat|case)\b)?(?:\s+\w+)?"
@@ -51,12 +54,12 @@ class Reader:
         """Return a text with its masked quoted parts restored."""
         return unmasked(text or "", self.held).strip()
 
-    def body(self, *ends: str) -> tuple[tuple[Step, ...], str]:
+    def body(self, *ends: str) -> tuple[tuple[RoutineStatement, ...], str]:
         """Parse statements up to one of these end patterns, and return them with the end.
 
         `DECLARE` counts as a statement.
         """
-        found: list[Step] = []
+        found: list[RoutineStatement] = []
         while True:
             self.rest = self.rest.lstrip(" \t\r\n;")
             for end in ends:
@@ -66,25 +69,25 @@ class Reader:
                 return tuple(found), ""
             found.extend(self._sentence())
 
-    def _sentence(self) -> Iterator[Step]:
+    def _sentence(self) -> Iterator[RoutineStatement]:
         label = ""
         if hit := _LABEL.match(self.rest):
             label, self.rest = hit[1] or hit[2], self.rest[hit.end() :]
         if self._take(r"declare\b(?=.*\bbegin\b)"):
             for each in self._declared():
-                yield Step("declare", (each,))
+                yield RoutineStatement("declare", (each,))
             return
         if self._take(r"begin\b"):
             inside, end = self.body(r"exception\b", _END)
             handler = self._handler() if end.startswith("exception") else ()
-            yield Step("block", (label,), (inside, handler))
+            yield RoutineStatement("block", (label,), (inside, handler))
             return
         for kind, pattern in _OPENING:
             if hit := self._take(pattern):
                 yield self._compound(kind, label, tuple(map(self.whole, hit.groups())))
                 return
         text, _, self.rest = self.rest.partition(";")
-        yield Step("plain", (self.whole(text),))
+        yield RoutineStatement("plain", (self.whole(text),))
 
     def _declared(self) -> Iterator[str]:
         """Yield variable declarations. MySQL has a DECLARE for each, and PostgreSQL one section before `BEGIN`."""
@@ -94,17 +97,17 @@ class Reader:
             if not sign or not _FURTHER.match(self.rest):
                 return
 
-    def _handler(self) -> tuple[Step, ...]:
+    def _handler(self) -> tuple[RoutineStatement, ...]:
         self._take(r"\s*when\s+.*?\s+then\b")
         return self.body(_END)[0]
 
-    def _compound(self, kind: str, label: str, texts: tuple[str, ...]) -> Step:
+    def _compound(self, kind: str, label: str, texts: tuple[str, ...]) -> RoutineStatement:
         if kind == "repeat":
             inside, _ = self.body(r"until\b")
             until = self._take(r"(.*?)\s+end\s+repeat\b(?:\s+\w+)?")
-            return Step("repeat", (label, self.whole(until[1]) if until else "true"), (inside,))
+            return RoutineStatement("repeat", (label, self.whole(until[1]) if until else "true"), (inside,))
         if kind != "if":
-            return Step(kind, (label, *texts), (self.body(_END)[0],))
+            return RoutineStatement(kind, (label, *texts), (self.body(_END)[0],))
         tests, branches = [texts[0]], []
         while True:
             inside, end = self.body(r"els(?:e\s*)?if\b", r"else\b", _END)
@@ -115,11 +118,11 @@ class Reader:
             tests.append(self.whole(test[1]) if test else "false")
         if end.strip() == "else":
             branches.append(self.body(_END)[0])
-        return Step("if", tuple(tests), tuple(branches))
+        return RoutineStatement("if", tuple(tests), tuple(branches))
 
 
 @lru_cache(maxsize=256)
-def read(text: str) -> tuple[Step, ...]:
+def read(text: str) -> tuple[RoutineStatement, ...]:
     """Parse a routine's body into statements.
 
     >>> [step.kind for step in read("declare i int default 1; while i < 3 do set i = i + 1; end while;")]

@@ -11,7 +11,7 @@ from collections.abc import Callable
 from typing import Any
 
 from k8slab.base.sim.not_simulated import collecting
-from k8slab.programs.plugins.apps.sql.routine_parser import Step
+from k8slab.programs.plugins.apps.sql.routine_parser import RoutineStatement
 from k8slab.programs.plugins.apps.sql.statements import masked, parts, quoted, unmasked
 from k8slab.programs.runtime.budget import Budget
 
@@ -55,7 +55,7 @@ class Call:
         self.changed = 0
         """The number of rows that the last statement changed."""
 
-    def all(self, body: tuple[Step, ...]) -> Any:
+    def all(self, body: tuple[RoutineStatement, ...]) -> Any:
         """Run a routine's body, and return its return value."""
         try:
             self.body(body)
@@ -63,7 +63,7 @@ class Call:
             return leave.value
         return None
 
-    def body(self, steps: tuple[Step, ...]) -> None:
+    def body(self, steps: tuple[RoutineStatement, ...]) -> None:
         """Run a list of statements. Raises Leave, Raised, and the errors of SQL statements."""
         self.budget.spend(5 + 10 * len(steps))
         for step in steps:
@@ -101,7 +101,7 @@ class Call:
 
     # -- statements -------------------------------------------------------------------------------------------------
 
-    def _declare(self, step: Step) -> None:
+    def _declare(self, step: RoutineStatement) -> None:
         found = re.match(
             r"((?:\w+\s*,\s*)*\w+)\s+(?:constant\s+)?(.*?)(?:(?:\bdefault\b|:=|=)\s*(.*))?$",
             step.texts[0],
@@ -112,7 +112,7 @@ class Call:
             for name in found[1].split(","):
                 self.set(name, value)
 
-    def _block(self, step: Step) -> None:
+    def _block(self, step: RoutineStatement) -> None:
         try:
             with collecting() as results:
                 self.body(step.inside[0])
@@ -127,13 +127,13 @@ class Call:
             self.set("sqlerrm", str(raised))
             self.body(step.inside[1])
 
-    def _if(self, step: Step) -> None:
+    def _if(self, step: RoutineStatement) -> None:
         for at, inside in enumerate(step.inside):
             if at >= len(step.texts) or self.true(step.texts[at]):
                 self.body(inside)
                 return
 
-    def _turn(self, step: Step) -> bool:
+    def _turn(self, step: RoutineStatement) -> bool:
         """Run one iteration of a loop, and return whether the loop continues."""
         try:
             self.body(step.inside[0])
@@ -143,19 +143,19 @@ class Call:
             return leave.kind == "again"
         return True
 
-    def _while(self, step: Step) -> None:
+    def _while(self, step: RoutineStatement) -> None:
         while self.true(step.texts[1]) and self._turn(step):
             pass
 
-    def _loop(self, step: Step) -> None:
+    def _loop(self, step: RoutineStatement) -> None:
         while self._turn(step):
             pass
 
-    def _repeat(self, step: Step) -> None:
+    def _repeat(self, step: RoutineStatement) -> None:
         while self._turn(step) and not self.true(step.texts[1]):
             pass
 
-    def _range(self, step: Step) -> None:
+    def _range(self, step: RoutineStatement) -> None:
         _, name, backwards, first, last = step.texts
         last, _, by = re.sub(r"\s+by\s+", "\0", last, flags=re.IGNORECASE).partition("\0")
         low, high, width = int(self.value(first)), int(self.value(last)), int(self.value(by) if by else 1)
@@ -164,7 +164,7 @@ class Call:
             if not self._turn(step):
                 return
 
-    def _rows(self, step: Step) -> None:
+    def _rows(self, step: RoutineStatement) -> None:
         columns, rows = self.run(self.filled(step.texts[2]))
         for row in rows:
             for column, value in zip(columns, row, strict=True):
@@ -172,7 +172,7 @@ class Call:
             if not self._turn(step):
                 return
 
-    def _plain(self, step: Step) -> None:
+    def _plain(self, step: RoutineStatement) -> None:
         text = step.texts[0]
         for pattern, action in _PLAIN:
             if found := pattern.fullmatch(text):
@@ -244,7 +244,7 @@ def _sentence(pattern: str) -> re.Pattern[str]:
 
 _PLAIN: tuple[tuple[re.Pattern[str], Callable[[Call, re.Match[str]], None]], ...] = (
     (_sentence(r"declare\s+(?:\w+\s+handler|\w+\s+cursor)\b.*|null"), Call._nothing),
-    (_sentence(r"declare\s+(.*)"), lambda call, found: call._declare(Step("declare", (found[1],)))),
+    (_sentence(r"declare\s+(.*)"), lambda call, found: call._declare(RoutineStatement("declare", (found[1],)))),
     (_sentence(r"([a-z_][\w.]*)\s*:?=\s*(.*)"), Call._assign),
     (_sentence(r"set\s+(?!session\b|global\b|names\b)(.*)"), Call._assign_all),
     (_sentence(r"(select\b.*?)\s+into\s+(?:strict\s+)?([\w.]+(?:\s*,\s*[\w.]+)*)(\s+from\b.*)?"), Call._into),

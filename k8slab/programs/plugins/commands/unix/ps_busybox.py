@@ -13,7 +13,7 @@ from k8slab.programs.plugins.commands.unix.ps_procps import Load, load_of, value
 from k8slab.programs.runtime.jobs import written
 from k8slab.programs.runtime.options import accept_only
 from k8slab.programs.runtime.system_files import memory_of, tasks_of
-from k8slab.programs.runtime.titles import Task
+from k8slab.programs.runtime.titles import ProcessDetails
 
 if TYPE_CHECKING:
     from k8slab.programs.runtime.context import Context, JobContext
@@ -36,8 +36,8 @@ def census(shell: JobContext, argv: Argv) -> tuple[Rows, dict[int, Load]]:
     rows, tasks = dict(table(shell)), dict(tasks_of(shell))
     # In a shared PID namespace, the container's main process is not PID 1.
     mine = next((pid for pid, task in tasks.items() if task.line), shell.pid)
-    own = tasks.get(mine, Task())
-    asking = Task(mine, shell.identity.uid, own.terminal, front=True)
+    own = tasks.get(mine, ProcessDetails())
+    asking = ProcessDetails(mine, shell.identity.uid, own.terminal, front=True)
     for job in (*shell.inherited, *shell.jobs):
         used = [(kind, amount) for at, kind, amount, _ in job.effects if at <= shell.now]
         cpu, memory = (sum(amount for kind, amount in used if kind == wanted) for wanted in ("cpu", "memory"))

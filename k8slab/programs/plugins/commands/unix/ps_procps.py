@@ -38,7 +38,7 @@ class Load(NamedTuple):
     cpu: float = 0.0
     share: float = 0.1
     size: int = 3584
-    task: titles.Task | None = None
+    task: titles.ProcessDetails | None = None
     runs: bool = False
 
     @property
@@ -74,13 +74,13 @@ FORMS = {
 """The columns of `ps aux`, `ps -f`, `ps ax` and `ps`."""
 
 
-def load_of(task: titles.Task, total: int, runs: bool) -> Load:
+def load_of(task: titles.ProcessDetails, total: int, runs: bool) -> Load:
     """Return the resource usage of a container's process on a node with `total` bytes of memory."""
     size = max(SLIGHT.size, task.memory // 1024)
     return Load(task.cpu // 10 * 1.0, 100 * size * 1024 / total, size, task, runs or task.cpu >= 100)
 
 
-def uid_of(shell: Context, pid: int, command: str, task: titles.Task | None = None) -> int:
+def uid_of(shell: Context, pid: int, command: str, task: titles.ProcessDetails | None = None) -> int:
     """Return the UID of a process. Servers that start as root switch to their own users."""
     name = titles.owner(pid, command)
     numbers = {each[0]: each[1] for each in (*plugins().accounts.values(), ("www-data", 33))} | {
@@ -89,7 +89,7 @@ def uid_of(shell: Context, pid: int, command: str, task: titles.Task | None = No
     return (task or shell.identity).uid or int(numbers.get(name, 0))
 
 
-def user_of(shell: Context, pid: int, command: str, task: titles.Task | None = None) -> str:
+def user_of(shell: Context, pid: int, command: str, task: titles.ProcessDetails | None = None) -> str:
     """Return the user name of a process, or its UID if the container has no name for it."""
     uid = uid_of(shell, pid, command, task)
     return user_names(shell).get(uid, str(uid) if uid else "root")[:8]
@@ -106,7 +106,7 @@ def parent(shell: Context, pid: int) -> int:
 def values_of(shell: Context, pid: int, command: str, loads: Mapping[int, Load]) -> dict[str, str]:
     """Return the value of each column for a process."""
     load, now = loads.get(pid, SLIGHT), shell.wall + shell.now
-    task = load.task or titles.Task(
+    task = load.task or titles.ProcessDetails(
         parent(shell, pid), shell.identity.uid, age=(now - shell.files.begun) * (pid == 1 or pid > FIRST_OF_PROGRAM)
     )
     user, uid = user_of(shell, pid, command, task), uid_of(shell, pid, command, task)

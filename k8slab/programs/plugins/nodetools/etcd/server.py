@@ -13,7 +13,7 @@ from k8slab.kube.etcd.leases import NO_LEASE, expire
 from k8slab.kube.etcd.leases import serve as serve_lease
 from k8slab.kube.etcd.requests import NO_KEY, facts, holds, leased, refusal, version, with_leases
 from k8slab.kube.etcd.transactions import transact
-from k8slab.programs.runtime.admin_protocol import Task
+from k8slab.programs.runtime.admin_protocol import AdminCommand
 from k8slab.programs.runtime.exchange import Answer, HTTPRequest, Site
 from k8slab.programs.runtime.origin import Origin
 
@@ -23,7 +23,7 @@ def kept(site: Site) -> str:
     return "/default.etcd/member/snap/db"
 
 
-def serve(task: Task) -> int:
+def serve(task: AdminCommand) -> int:
     """Handle one request to a standalone etcd server."""
     data: dict[str, Any] = {"revision": 1, "keys": {}, "log": [], "compacted": 0} | (task.load(kept(task.site)) or {})
     verb, asked = task.argv[0], task.more

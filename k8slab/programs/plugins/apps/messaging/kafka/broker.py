@@ -9,7 +9,7 @@ import re
 from typing import Any
 
 from k8slab.base.sim.clock import MILLISECOND
-from k8slab.programs.runtime.admin_protocol import Ensemble, Failed, Task, neighbours
+from k8slab.programs.runtime.admin_protocol import AdminCommand, Ensemble, Failed, neighbours
 from k8slab.programs.runtime.exchange import Site
 
 Argv = list[str]
@@ -39,7 +39,7 @@ def identity(name: str) -> str:
 class Broker:
     """A broker that handles one command. All brokers share the same state."""
 
-    def __init__(self, task: Task) -> None:
+    def __init__(self, task: AdminCommand) -> None:
         self.task, self.options = task, dict[str, str](task.more["options"])
         members = neighbours(task.site)
         self.ensemble = Ensemble(task, "kafka", members if len(members) > 1 else [], 9092)

@@ -11,7 +11,7 @@ from k8slab.base.sim.clock import MILLISECOND, SECOND
 from k8slab.base.sim.not_simulated import not_simulated
 from k8slab.programs.plugins.apps.messaging.kafka.broker import Broker, identity, kept
 from k8slab.programs.runtime import queries
-from k8slab.programs.runtime.admin_protocol import Failed, Task, handed
+from k8slab.programs.runtime.admin_protocol import AdminCommand, Failed, handed
 from k8slab.programs.runtime.exchange import Answer, HTTPRequest
 from k8slab.programs.runtime.interaction import at_terminal
 from k8slab.programs.runtime.outcome import Interrupted
@@ -32,7 +32,7 @@ NUMBERS = (
 """Options whose argument is a number."""
 
 
-def serve(task: Task) -> int:
+def serve(task: AdminCommand) -> int:
     """Handle a request from one of Kafka's scripts."""
     broker = Broker(task)
     action = getattr(broker, "do_" + task.argv[0].removeprefix("kafka-").replace("-", "_"), None)

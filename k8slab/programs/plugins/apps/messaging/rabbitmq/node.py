@@ -8,7 +8,7 @@ from typing import Any
 
 from k8slab.base.sim.clock import SECOND
 from k8slab.programs.plugins.apps.messaging.rabbitmq.plugins import FILE, MANAGEMENT, change, chosen, listed, running
-from k8slab.programs.runtime.admin_protocol import Ensemble, Failed, Task, domain, neighbours
+from k8slab.programs.runtime.admin_protocol import AdminCommand, Ensemble, Failed, domain, neighbours
 from k8slab.programs.runtime.exchange import Site
 from k8slab.programs.runtime.origin import Origin
 
@@ -42,18 +42,18 @@ def discovers(site: Site) -> bool:
     return bool(re.search(r"^\s*cluster_formation\.peer_discovery_backend\s*=", text, re.MULTILINE))
 
 
-def joined(task: Task) -> list[str]:
+def joined(task: AdminCommand) -> list[str]:
     """Return the members of a cluster that was formed with `join_cluster`."""
     return list(task.load(kept(task.site)).get("members", []))
 
 
-def ensemble(task: Task) -> Ensemble:
+def ensemble(task: AdminCommand) -> Ensemble:
     """Return the cluster members that this node discovered or joined."""
     members = neighbours(task.site) if discovers(task.site) else [name.partition("@")[2] for name in joined(task)]
     return Ensemble(task, "rabbitmq", members if len(members) > 1 else [], 25672)
 
 
-def broker_data(task: Task) -> dict[str, Any]:
+def broker_data(task: AdminCommand) -> dict[str, Any]:
     """Load the broker's users, virtual hosts, queues and permissions, or their defaults."""
     env, found = task.site.env, ensemble(task).load()
     user, password = env.get("RABBITMQ_DEFAULT_USER") or "guest", env.get("RABBITMQ_DEFAULT_PASS") or "guest"
@@ -76,7 +76,7 @@ def release(site: Site) -> str:
 class Node:
     """The server's handler for one CLI command, with the commands about the node itself."""
 
-    def __init__(self, task: Task) -> None:
+    def __init__(self, task: AdminCommand) -> None:
         self.task, self.data, self.node = task, broker_data(task), node_name(task.site)
         words = [part for word in task.argv[1:] for part in (word.split("=", 1) if word.startswith("--") else [word])]
         self.quiet = any(word in ("-q", "--quiet", "-s", "--silent") for word in words)

@@ -9,14 +9,14 @@ from urllib.parse import unquote
 from k8slab.programs.plugins.apps.messaging.rabbitmq.broker import Broker
 from k8slab.programs.plugins.apps.messaging.rabbitmq.node import kept, managed, release
 from k8slab.programs.plugins.apps.messaging.rabbitmq.rabbitmqctl import command
-from k8slab.programs.runtime.admin_protocol import Failed, Task
+from k8slab.programs.runtime.admin_protocol import AdminCommand, Failed
 from k8slab.programs.runtime.exchange import Answer, HTTPRequest, Site, not_implemented
 from k8slab.programs.runtime.origin import Origin
 
 __all__ = ["command", "kept", "serve", "web"]
 
 
-def serve(task: Task) -> int:
+def serve(task: AdminCommand) -> int:
     """Handle a request from a CLI tool."""
     broker = Broker(task)
     name = broker.words[0] if broker.words else ""
@@ -38,7 +38,7 @@ def web(request: HTTPRequest, site: Site, origin: Origin) -> Answer:
         return Answer(-3)
     if not request.route.startswith("/api"):
         return Answer(200, "<!DOCTYPE html>\n<html>\n<head><title>RabbitMQ Management</title></head>\n</html>\n")
-    broker = Broker(Task(origin, request._replace(body=""), site))
+    broker = Broker(AdminCommand(origin, request._replace(body=""), site))
     user, _, password = request.login.partition(":")
     if broker.data["users"].get(user, {}).get("password") != password:
         return Answer(401, '{"error":"not_authorized","reason":"Login failed"}')

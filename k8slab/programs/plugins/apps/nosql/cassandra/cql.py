@@ -8,7 +8,7 @@ from typing import Any
 from k8slab.programs.plugins.apps.nosql.cassandra.server import SYSTEM, place, release
 from k8slab.programs.plugins.apps.sql.engine import CHANGING, Engine, SqlError, identifiers
 from k8slab.programs.plugins.apps.sql.statements import outside_quotes, pieces, split
-from k8slab.programs.runtime.admin_protocol import Ensemble, Failed, Task
+from k8slab.programs.runtime.admin_protocol import AdminCommand, Ensemble, Failed
 
 Argv = list[str]
 SPOKEN = {
@@ -28,7 +28,7 @@ SCHEMA = re.compile(r"from\s+system_schema\.(keyspaces|tables)\b", re.IGNORECASE
 REPLICATION = "{'class': 'org.apache.cassandra.locator.SimpleStrategy', 'replication_factor': '1'}"
 
 
-def run(task: Task, ensemble: Ensemble, text: str) -> int:
+def run(task: AdminCommand, ensemble: Ensemble, text: str) -> int:
     """Run statements; returns the exit code. Raises Failed."""
     data = ensemble.load()
     spaces: dict[str, str] = data.setdefault("keyspaces", {})
@@ -67,7 +67,7 @@ def _written(options: str) -> str:
     return "{" + ", ".join(f"'{name}': '{value.strip()}'" for name, value in pairs) + "}"
 
 
-def _one(task: Task, data: dict[str, Any], current: str, text: str, number: int) -> bool:
+def _one(task: AdminCommand, data: dict[str, Any], current: str, text: str, number: int) -> bool:
     """Run a statement; returns whether it changed something."""
     spaces: dict[str, str] = data["keyspaces"]
     if re.match(r"desc(ribe)?\b", text, re.IGNORECASE):
@@ -164,7 +164,7 @@ def _translated(text: str) -> str:
     return re.sub(r"^\s*truncate\s+(?:table\s+)?", "delete from ", text, flags=re.IGNORECASE)
 
 
-def _system(task: Task, text: str, name: str) -> None:
+def _system(task: AdminCommand, text: str, name: str) -> None:
     center, rack = place(task)
     known = {"cluster_name": task.site.env.get("CASSANDRA_CLUSTER_NAME") or "Test Cluster", "data_center": center,
              "rack": rack, "release_version": release(task.site), "key": "local",
@@ -175,7 +175,7 @@ def _system(task: Task, text: str, name: str) -> None:
     task.out += table(names, [tuple(known.get(each) for each in names)] if name == "local" else [])
 
 
-def _schema(task: Task, spaces: dict[str, str], text: str, what: str) -> None:
+def _schema(task: AdminCommand, spaces: dict[str, str], text: str, what: str) -> None:
     """Answer a query of `system_schema.keyspaces` or `system_schema.tables`."""
     about = {"durable_writes": True, "replication": REPLICATION}
     rows = [{"keyspace_name": name, **about} for name in (*SYSTEM, *spaces)]
@@ -232,7 +232,7 @@ def _made(engine: Engine, space: str, name: str) -> str:
     return f"CREATE TABLE {space}.{name} (\n" + ",\n".join(lines) + f"\n) WITH {options};"
 
 
-def _describe(task: Task, data: dict[str, Any], current: str, words: Argv) -> None:
+def _describe(task: AdminCommand, data: dict[str, Any], current: str, words: Argv) -> None:
     spaces: dict[str, str] = data["keyspaces"]
     what = words[0].lower() if words else "keyspaces"
     if what in ("keyspaces", "schemas"):

@@ -10,7 +10,7 @@ from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.timestamps import rfc3339
 from k8slab.programs.plugins.apps.nosql.cassandra import copy_command
 from k8slab.programs.plugins.apps.sql.engine import identifier
-from k8slab.programs.runtime.admin_protocol import Ensemble, Failed, Task, handed, neighbours
+from k8slab.programs.runtime.admin_protocol import AdminCommand, Ensemble, Failed, handed, neighbours
 from k8slab.programs.runtime.exchange import Site
 from k8slab.programs.runtime.interaction import at_terminal, typed
 
@@ -42,7 +42,7 @@ def kept(site: Site) -> str:
     return f"{'/cassandra_data' if own else '/var/lib/cassandra'}/data/keyspaces.json"
 
 
-def serve(task: Task) -> int:
+def serve(task: AdminCommand) -> int:
     """Handle a request from `nodetool` or `cqlsh`."""
     env = task.site.env
     ring = neighbours(task.site, *(env.get("CASSANDRA_SEEDS") or "").split(","))
@@ -84,7 +84,7 @@ def _share(ring: list[str], address: str) -> float:
     return 100.0 if len(ring) < 3 else 200 * weights[address] / sum(weights.values())
 
 
-def _version(task: Task, ring: list[str]) -> None:
+def _version(task: AdminCommand, ring: list[str]) -> None:
     task.say(f"ReleaseVersion: {release(task.site)}")
 
 
@@ -93,7 +93,7 @@ def release(site: Site) -> str:
     return site.env.get("CASSANDRA_VERSION") or "3.11.2"
 
 
-def place(task: Task) -> tuple[str, str]:
+def place(task: AdminCommand) -> tuple[str, str]:
     """Return a node's data center and rack."""
     env = task.site.env
     return env.get("CASSANDRA_DC") or "datacenter1", env.get("CASSANDRA_RACK") or "rack1"
@@ -103,7 +103,7 @@ def _load(address: str) -> str:
     return f"{70 + int(_identity(address)[:6], 16) % 4000 / 100:.2f} KiB"
 
 
-def _status(task: Task, ring: list[str]) -> None:
+def _status(task: AdminCommand, ring: list[str]) -> None:
     center, rack = place(task)
     tokens = "32" if "CASSANDRA_AUTO_BOOTSTRAP" in task.site.env or release(task.site)[0] == "3" else "16"
     rows = [HEADS] + [
@@ -115,7 +115,7 @@ def _status(task: Task, ring: list[str]) -> None:
     task.say(*("  ".join(map(str.ljust, row, widths)).rstrip() for row in rows), "")
 
 
-def _ring(task: Task, ring: list[str]) -> None:
+def _ring(task: AdminCommand, ring: list[str]) -> None:
     center, rack = place(task)
     tokens = sorted(
         (int.from_bytes(hashlib.md5(f"{each} {at}".encode()).digest()[:8], "big", signed=True), each)
@@ -129,7 +129,7 @@ def _ring(task: Task, ring: list[str]) -> None:
                for token, each in tokens), "")  # fmt: skip
 
 
-def _info(task: Task, ring: list[str]) -> None:
+def _info(task: AdminCommand, ring: list[str]) -> None:
     center, rack = place(task)
     own = ring[0]
     pairs = (
@@ -141,14 +141,14 @@ def _info(task: Task, ring: list[str]) -> None:
     task.say(*(f"{name:<23}: {value}" for name, value in pairs))
 
 
-def _cluster(task: Task, ring: list[str]) -> None:
+def _cluster(task: AdminCommand, ring: list[str]) -> None:
     name = task.site.env.get("CASSANDRA_CLUSTER_NAME") or "Test Cluster"
     task.say("Cluster Information:", f"\tName: {name}", "\tSnitch: org.apache.cassandra.locator.SimpleSnitch",
              "\tDynamicEndPointSnitch: enabled", "\tPartitioner: org.apache.cassandra.dht.Murmur3Partitioner",
              "\tSchema versions:", f"\t\t{_identity('schema')}: [{', '.join(ring)}]", "")  # fmt: skip
 
 
-def _gossip(task: Task, ring: list[str]) -> None:
+def _gossip(task: AdminCommand, ring: list[str]) -> None:
     center, rack = place(task)
     for each in ring:
         task.say(f"/{each}", f"  STATUS:14:NORMAL,{int(_identity(each)[:8], 16)}", f"  DC:8:{center}",
@@ -156,15 +156,15 @@ def _gossip(task: Task, ring: list[str]) -> None:
                  f"  RELEASE_VERSION:4:{release(task.site)}", f"  HOST_ID:2:{_identity(each)}")  # fmt: skip
 
 
-def _compactions(task: Task, ring: list[str]) -> None:
+def _compactions(task: AdminCommand, ring: list[str]) -> None:
     task.say("pending tasks: 0")
 
 
-def _snapshots(task: Task, ring: list[str]) -> None:
+def _snapshots(task: AdminCommand, ring: list[str]) -> None:
     task.say("Snapshot Details: ", "There are no snapshots")
 
 
-def _pools(task: Task, ring: list[str]) -> None:
+def _pools(task: AdminCommand, ring: list[str]) -> None:
     form = "{:<30}{:>10}{:>10}{:>15}{:>10}{:>18}"
     names = "ReadStage MutationStage CompactionExecutor MemtableFlushWriter GossipStage Native-Transport-Requests"
     task.say(form.format("Pool Name", "Active", "Pending", "Completed", "Blocked", "All time blocked"))
@@ -172,7 +172,7 @@ def _pools(task: Task, ring: list[str]) -> None:
     task.say("Message type           Dropped", *(f"{name:<23}{0:>7}" for name in ("READ", "MUTATION")))
 
 
-def _netstats(task: Task, ring: list[str]) -> None:
+def _netstats(task: AdminCommand, ring: list[str]) -> None:
     task.say("Mode: NORMAL", "Not sending any streams.", "Read Repair Statistics:", "Attempted: 0")
 
 

@@ -14,7 +14,7 @@ from k8slab.base.sim.clock import MILLISECOND, SECOND
 from k8slab.programs.plugins.apps.nosql.elasticsearch import security
 from k8slab.programs.plugins.apps.nosql.elasticsearch.queries import aggregated, fits, mapping, ordered, unknown
 from k8slab.programs.runtime import queries
-from k8slab.programs.runtime.admin_protocol import Ensemble, Task, neighbours
+from k8slab.programs.runtime.admin_protocol import AdminCommand, Ensemble, neighbours
 from k8slab.programs.runtime.exchange import Answer, HTTPRequest, Site, not_implemented
 from k8slab.programs.runtime.origin import Origin, versions
 
@@ -101,7 +101,7 @@ def web(request: HTTPRequest, site: Site, origin: Origin) -> Answer:
     if request.port != 9200:
         return Answer(-3)
     query = {name: each[0] for name, each in parse_qs(request.path.partition("?")[2], keep_blank_values=True).items()}
-    node = Node(Task(origin, request._replace(body=""), site), request, query)
+    node = Node(AdminCommand(origin, request._replace(body=""), site), request, query)
     try:
         parts = [unquote(part) for part in request.route.strip("/").split("/") if part]
         status, found = security.refused(site, request) or node.answer(parts)
@@ -124,7 +124,7 @@ def web(request: HTTPRequest, site: Site, origin: Origin) -> Answer:
 class Node:
     """An Elasticsearch node's handler for one request."""
 
-    def __init__(self, task: Task, request: HTTPRequest, query: dict[str, str]) -> None:
+    def __init__(self, task: AdminCommand, request: HTTPRequest, query: dict[str, str]) -> None:
         self.task, self.request, self.query, env = task, request, query, task.site.env
         self.name = env.get("node.name") or task.site.hostname
         self.cluster = env.get("cluster.name") or "docker-cluster"

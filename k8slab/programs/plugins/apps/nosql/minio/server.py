@@ -7,7 +7,7 @@ import json
 from collections.abc import Callable
 from typing import Any
 
-from k8slab.programs.runtime.admin_protocol import Failed, Task
+from k8slab.programs.runtime.admin_protocol import AdminCommand, Failed
 from k8slab.programs.runtime.exchange import Answer, HTTPRequest, Site
 from k8slab.programs.runtime.origin import Origin, web_date
 
@@ -27,7 +27,7 @@ def _folder(origin: Origin) -> str:
 class Store:
     """A server's storage: the files in its data directory, and its metadata on users and buckets."""
 
-    def __init__(self, task: Task) -> None:
+    def __init__(self, task: AdminCommand) -> None:
         self.task, self.folder = task, _folder(task.origin)
         self.path = f"{self.folder}/{SYSTEM}/config.json"
         self.known: dict[str, Any] = {"users": {}, "policies": {}, "public": {}, "made": {}, **task.load(self.path)}
@@ -53,7 +53,7 @@ class Store:
         return f"{self.folder}/{bucket}/{name}"
 
 
-def _admit(task: Task, store: Store) -> None:
+def _admit(task: AdminCommand, store: Store) -> None:
     """Authenticate and authorize the client. Raises Failed."""
     env, user, secret = task.site.env, task.more.get("user", ""), task.more.get("secret", "")
     root = env.get("MINIO_ROOT_USER") or env.get("MINIO_ACCESS_KEY") or "minioadmin"
@@ -175,7 +175,7 @@ ACTIONS: dict[str, Callable[..., Any]] = {
 }  # fmt: skip
 
 
-def serve(task: Task) -> int:
+def serve(task: AdminCommand) -> int:
     """Handle a request from `mc`."""
     store = Store(task)
     _admit(task, store)

@@ -10,7 +10,7 @@ from k8slab.base.sim.clock import MILLISECOND, SECOND
 from k8slab.programs.plugins.apps.common import init_scripts
 from k8slab.programs.plugins.apps.nosql.mongodb.operators import MISSING, at, change, matches, ordered, summed
 from k8slab.programs.plugins.apps.sql.engine import identifier
-from k8slab.programs.runtime.admin_protocol import Administered, Ensemble, Failed, Task
+from k8slab.programs.runtime.admin_protocol import AdminCommand, Administered, Ensemble, Failed
 from k8slab.programs.runtime.bitnami import NAMED
 from k8slab.programs.runtime.exchange import Site
 
@@ -35,7 +35,7 @@ def kept(site: Site) -> str:
     return f"{folder(site)}/collection.json"
 
 
-def _begin(task: Task) -> None:
+def _begin(task: AdminCommand) -> None:
     """Initialize an empty data directory and run the init scripts, as the image's entrypoint does."""
     if f"{folder(task.site)}/WiredTiger" not in task.files:
         for name in LAYOUT:
@@ -52,7 +52,7 @@ def _begin(task: Task) -> None:
         init_scripts.run([*(client if path.endswith(".js") else ["bash"]), path], task, task.site, server, "mongo")
 
 
-def serve(task: Task) -> int:
+def serve(task: AdminCommand) -> int:
     """Execute a command document such as `{"ping": 1}`, and output the reply document."""
     _begin(task)
     task.out = json.dumps(Conversation(task).run(task.more["command"]), ensure_ascii=False)
@@ -70,7 +70,7 @@ class Wrong(Exception):
 class Conversation:
     """The server's handler for one command."""
 
-    def __init__(self, task: Task) -> None:
+    def __init__(self, task: AdminCommand) -> None:
         self.task, self.site = task, task.site
         argv = task.origin.argv
         self.set = next((argv[at + 1] for at, word in enumerate(argv[:-1]) if word == "--replSet"), "")

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from typing import TYPE_CHECKING, Any
 
-from k8slab.programs.plugins.apps.python.stdlib.threading_module import Task
+from k8slab.programs.plugins.apps.python.stdlib.threading_module import ConcurrentTask
 from k8slab.programs.plugins.apps.python.values import Module
 from k8slab.programs.runtime.exchange import Answer, HTTPRequest
 
@@ -158,7 +158,7 @@ class Book:
 
     def serve(self, port: int, *more: Any, **options: Any) -> None:
         """Serve the metrics in a background thread, like `start_http_server`."""
-        Task(self.session, lambda: self.session.listen(int(port), self), daemon=True).begin()
+        ConcurrentTask(self.session, lambda: self.session.listen(int(port), self), daemon=True).begin()
 
 
 def _module(session: Session) -> Module:

@@ -7,7 +7,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from k8slab.base.sim.not_simulated import not_simulated
-from k8slab.programs.plugins.apps.python.stdlib.threading_module import Event, Lock, Queue, Task
+from k8slab.programs.plugins.apps.python.stdlib.threading_module import ConcurrentTask, Event, Lock, Queue
 from k8slab.programs.plugins.apps.python.values import CancelledError, Module
 
 if TYPE_CHECKING:
@@ -36,7 +36,7 @@ class Awaited:
 
     ATTRIBUTES = frozenset("result done cancel exception add_done_callback cancelled".split())
 
-    def __init__(self, task: Task, runs_script: bool = True) -> None:
+    def __init__(self, task: ConcurrentTask, runs_script: bool = True) -> None:
         self._runs_script = runs_script
         self.task, self.result, self._is_cancelled = task, task.result, False
 
@@ -95,7 +95,7 @@ def _asyncio(session: Session) -> Module:
 
     def start(value: Any, **_: Any) -> Awaited:
         return value if isinstance(value, Awaited) else Awaited(
-            Task(session, lambda: done(value), daemon=True).begin(), getattr(value, "name", "") != "call"
+            ConcurrentTask(session, lambda: done(value), daemon=True).begin(), getattr(value, "name", "") != "call"
         )  # fmt: skip
 
     def gather(*values: Any, return_exceptions: bool = False) -> list[Any]:

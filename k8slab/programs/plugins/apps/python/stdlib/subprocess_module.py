@@ -9,7 +9,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from k8slab.base.sim.clock import SECOND
-from k8slab.programs.plugins.apps.python.stdlib.threading_module import Task
+from k8slab.programs.plugins.apps.python.stdlib.threading_module import ConcurrentTask
 from k8slab.programs.plugins.apps.python.values import Module
 
 if TYPE_CHECKING:
@@ -103,7 +103,7 @@ class Popen:
     def __init__(self, session: Session, args: Any, **options: Any) -> None:
         self.args, self.plain = args, any(options.get(name) for name in ("text", "universal_newlines", "encoding"))
         self.captured, self.stderr = options.get("stdout") == -1, None
-        self.task = Task(session, lambda: run(session, args, self.captured), daemon=True).begin()
+        self.task = ConcurrentTask(session, lambda: run(session, args, self.captured), daemon=True).begin()
         if isinstance(self.task.error, FileNotFoundError):
             raise self.task.error
         self.pid = self.task.job.pid if self.task.job is not None else 0
@@ -158,7 +158,7 @@ def _subprocess(session: Session) -> Module:
         action = partial(run, session, line, out in (PIPE, DEVNULL), **options)
         # Signal handlers can run while Python waits for a command.
         waits = session.signals.actions and errors not in (PIPE, DEVNULL) and not session.answers
-        code, text = Task(session, action, daemon=True).begin().result() if waits else action()
+        code, text = ConcurrentTask(session, action, daemon=True).begin().result() if waits else action()
         wrong = complaints(session, count) if errors in (PIPE, DEVNULL) else ""
         plain = options.get("text") or options.get("universal_newlines") or options.get("encoding")
         said = [(each if plain else each.encode()) if kind == PIPE else None

@@ -36,7 +36,7 @@ class Early(Exception):
     """Raised when a task needs something that the main script has not produced yet."""
 
 
-class Task:
+class ConcurrentTask:
     """A unit of work that runs concurrently with the script.
 
     Args:
@@ -59,7 +59,7 @@ class Task:
         self.tried = False
         session.tasks.append(self)
 
-    def begin(self) -> Task:
+    def begin(self) -> ConcurrentTask:
         """Start the task."""
         shell, now = self.session.shell, self.session.shell.now
         shell.budget.spend(TASK_STEPS + len(self.session.tasks) // 8)
@@ -133,6 +133,9 @@ class Task:
         return self.value
 
 
+Task = ConcurrentTask  # Pickles of earlier releases have this name.
+
+
 class Thread(Walked):
     """`threading.Thread` and `multiprocessing.Process`. A script's subclass can override `run`."""
 
@@ -145,7 +148,7 @@ class Thread(Walked):
         about = f" ({target.__name__})" if hasattr(target, "__name__") else ""
         self.name, self.daemon = name or f"{self.kind}-{type(self).made[0]}{about}", bool(daemon)
         self.ident = self.native_id = self.pid = type(self).made[0]
-        self._task: Task | None = None
+        self._task: ConcurrentTask | None = None
 
     session: Any = None
     made: list[int]
@@ -158,7 +161,7 @@ class Thread(Walked):
 
     def start(self) -> None:
         """Start the thread."""
-        self._task = Task(self.session, self._named, self.name, self.daemon).begin()
+        self._task = ConcurrentTask(self.session, self._named, self.name, self.daemon).begin()
 
     def _named(self) -> None:
         self.session.thread, held = self, self.session.thread
@@ -329,7 +332,7 @@ class Future:
 
     ATTRIBUTES = frozenset("result done exception cancel running add_done_callback get ready wait".split())
 
-    def __init__(self, task: Task) -> None:
+    def __init__(self, task: ConcurrentTask) -> None:
         self.task = task
         self.result = self.get = task.result
         self.wait = task.join
@@ -366,12 +369,12 @@ class Pool:
     def __init__(self, session: Session, max_workers: int | None = None, *more: Any, **options: Any) -> None:
         self.session = session
         self.free = [session.shell.now] * (max_workers or options.get("processes") or 6)
-        self.tasks: list[Task] = []
+        self.tasks: list[ConcurrentTask] = []
 
     def submit(self, action: Any, *args: Any, **named: Any) -> Future:
         """Schedule a call on the next free worker, and return its future."""
         worker = min(range(len(self.free)), key=self.free.__getitem__)
-        task = Task(self.session, lambda: action(*args, **named), at=self.free[worker]).begin()
+        task = ConcurrentTask(self.session, lambda: action(*args, **named), at=self.free[worker]).begin()
         self.free[worker] = task.end
         self.tasks.append(task)
         return Future(task)
