@@ -38,12 +38,6 @@ def _joined(names: Sequence[str]) -> str:
     return ", ".join(names[:MAX_NAMES]) + (", …" if names[MAX_NAMES:] else "")
 
 
-def with_notices(program: Program, image: Image, variables: Mapping[str, str], argv: Iterable[str]) -> Program:
-    """Return a program whose log starts with the notices for some variables and a command line that may use them."""
-    lines = notice_lines(image, unread_variables(program, image, variables, argv))
-    return program.but(logs=(*((0, line) for line in lines), *program.logs))
-
-
 def unread_variables(program: Program, image: Image, variables: Mapping[str, str], texts: Iterable[str]) -> list[str]:
     """Return the names of the variables that have no effect in the simulation.
 
