@@ -12,16 +12,14 @@ import threading
 import traceback
 import weakref
 from functools import cache, wraps
-from pathlib import Path
 
-import k8slab
+from k8slab.base import package_data
 from k8slab.engine.cluster.cluster import Cluster
 from k8slab.widgets.player import Player
 
-PACKAGE = Path(k8slab.__file__).parent
 #: The packages through which a cell reaches a cluster. Tests may look into a cluster directly, on their own thread.
 _ENTRIES = ("notebook/lab", "notebook/terminal", "widgets", "kernel", "course", "engine/serve", "explain/hints")
-ENTRIES = tuple(str(PACKAGE / name) for name in _ENTRIES)
+ENTRIES = tuple(str(package_data.locate("k8slab", name)) for name in _ENTRIES)
 #: The parts of a cluster that another thread may fetch without the lock: they lead to the lock, or take it themselves.
 UNLOCKED = frozenset(("gate", "clock", "client", "reader", "history", "advance", "snapshot", "journal", "seed"))
 #: The mirror's own state, which is no part of the simulation.

@@ -88,6 +88,8 @@ def sources(block: str) -> Iterator[tuple[Path, ast.Module]]:
 def test_a_new_lab_loads_no_package_that_it_does_not_need():
     loaded = output_of("import sys, k8slab; k8slab.Lab(); print(*sys.modules)").split()
     assert [name for name in NOT_AT_START if name in loaded] == []
+    # A name that a move has outdated would never be among the loaded ones.
+    assert [name for name in NOT_AT_START if "." in name and not (ROOT / name.replace(".", "/")).is_dir()] == []
     # Each application's manifest is read, but none of its code.
     modules = (re.fullmatch(r"k8slab\.programs\.plugins\.(apps\.\w+|commands|nodetools)\.(.+)", one) for one in loaded)
     assert {module[2] for module in modules if module} == {"plugin"}
