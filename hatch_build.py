@@ -71,7 +71,8 @@ class CourseHook(BuildHookInterface):
                     _copy(release, path, out / path.relative_to(root))
             build_data["force_include"][str(out / part)] = prefix + part
         # Only the manual's text is packed, because its pictures would make every download larger.
-        for page in (root / "CHANGELOG.md", root / "SECURITY.md", *(root / "docs").rglob("*.md")):
+        manual = (page for page in (root / "docs").rglob("*.md") if page.parent.name != "development")
+        for page in (root / "CHANGELOG.md", root / "SECURITY.md", *manual):
             build_data["force_include"][str(page)] = prefix + page.relative_to(root).as_posix()
 
     def finalize(self, version: str, build_data: dict[str, Any], artifact_path: str) -> None:

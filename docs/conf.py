@@ -14,6 +14,8 @@ extensions = ["myst_parser", "sphinx_manual", "sphinx_replays"]
 gallery_replays = ["board", "owners", "map", "present"]
 myst_heading_anchors = 3
 
+# These pages are for contributors, who read them in the repository, and link to its files.
+exclude_patterns = ["development"]
 templates_path = ["_templates"]
 html_theme = "furo"
 html_title = f"k8slab {release}"

@@ -6,4 +6,4 @@ from pathlib import Path
 SETTING = "K8SLAB_SHARED"
 #: Without the setting this folder does not exist, and the tests that need it are skipped.
 SHARED = Path(os.environ.get(SETTING) or Path(__file__).parent / f"{SETTING}-is-not-set").resolve()
-MISSING = f"needs published manifests: set {SETTING} (see CONTRIBUTING.md)"
+MISSING = f"needs published manifests: set {SETTING} (see docs/development/testing.md)"

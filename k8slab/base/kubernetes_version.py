@@ -1,4 +1,4 @@
-"""The version of Kubernetes that the lab simulates. CONTRIBUTING.md describes how to upgrade it."""
+"""The version of Kubernetes that the lab simulates. To raise it, see docs/development/upgrading-kubernetes.md."""
 
 from __future__ import annotations
 

@@ -82,11 +82,12 @@ def test_exam_coverage_is_generated(pages):
 
 
 def test_links_of_the_repository_pages_exist():
-    for page in ROOT.glob("*.md"):
+    patterns = ("*.md", "docs/development/*.md", "k8slab/**/README.md", "frontend/README.md", "lite/README.md")
+    for page in (page for pattern in patterns for page in ROOT.glob(pattern)):
         for path, anchor in re.findall(r"\]\((?!\w+:)([^)#]+)#?([^)]*)\)", page.read_text("utf-8")):
-            assert (ROOT / path).exists(), f"{page.name}: {path}"
+            assert (page.parent / path).exists(), f"{page}: {path}"
             if anchor:
-                titles = re.findall(r"^#+ (.*)", (ROOT / path).read_text("utf-8"), re.M)
+                titles = re.findall(r"^#+ (.*)", (page.parent / path).read_text("utf-8"), re.M)
                 assert anchor in {re.sub(r"[^\w -]", "", title.lower()).replace(" ", "-") for title in titles}
 
 
