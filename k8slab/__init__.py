@@ -3,8 +3,10 @@
 >>> from k8slab import Lab
 >>> lab = Lab(workers=3)
 
-The public API is what this module, `k8slab.objects`, `k8slab.widgets` and `k8slab.course` export. All other modules
-are internal. Importing this package is fast, because the engine and the widgets are imported on first use.
+The public API is what these modules export: `k8slab`, `k8slab.widgets`, `k8slab.objects`, `k8slab.course`,
+`k8slab.course.stages` and `k8slab.kernel.hub`. All other modules are internal.
+
+Importing this package is fast, because the engine and the widgets are imported on first use.
 """
 
 from __future__ import annotations

@@ -1,4 +1,8 @@
-"""Running a class: the grader, the gradebook and the JupyterHub service.
+"""Running a class. What an instructor does with many learners' work belongs here.
 
-What an instructor does with many learners' work belongs here. It may import `course` and every folder below that.
+- `hub`: the JupyterHub service
+- `gradebook`: the web application for deadlines, grading, marking and publishing
+- `grader`: grading, and the class's record in SQLite
+
+It may import `course` and every folder below that.
 """

@@ -1,4 +1,8 @@
-"""A running cluster: the scheduler, controllers, kubelets and network, their composition, and its HTTPS server.
+"""A running cluster. A component that watches the API server and acts on it belongs here.
 
-A component that watches the API server and acts on it belongs here. It may import `programs`, `kube` and `base`.
+- `serve`: HTTPS for real clients
+- `cluster`: the composition root, the only package that knows all components; faults, history, persistence
+- `scheduler`, `controllers`, `kubelet`, `network`: the components
+
+It may import `programs`, `kube` and `base`.
 """

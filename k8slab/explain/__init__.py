@@ -1,5 +1,9 @@
-"""Explanations of a cluster: analysis, diagnosis, chaos experiments, pictures and hints.
+"""Explanations of a cluster. What reads a cluster or experiments on a fork, and needs no browser, belongs here.
 
-Code here reads a cluster or experiments on a fork, and needs no browser. It may import `engine`, `programs`, `kube`
-and `base`.
+- `hints`: help with mistakes in commands and manifests
+- `views`: pure pictures: data in, SVG and HTML out
+- `diagnosis`, `chaos`: rules that trace a symptom to its cause, and the help policy; chaos experiments
+- `analysis`: what those two share: the graph of references, findings and fixes, and the table of observed behaviour
+
+It may import `engine`, `programs`, `kube` and `base`.
 """

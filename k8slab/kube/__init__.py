@@ -1,4 +1,9 @@
-"""The Kubernetes API: object types, their rules, the API server, its client library, etcd and Raft.
+"""The Kubernetes API. What describes, stores or serves objects, without acting on them, belongs here.
 
-What stores or serves objects, without acting on them, belongs here. It may import only `base`.
+- `apiserver`, `client`: the request pipeline; informers, work queues, leader election
+- `rules`: defaults, validation, patch, apply, CEL
+- `api`, `etcd`: the object types, which `tools/generate_api.py` generates; the store and its members
+- `raft`: the consensus algorithm of etcd
+
+It may import only `base`.
 """

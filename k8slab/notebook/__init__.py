@@ -1,5 +1,8 @@
-"""The ways to drive a cluster: `Lab`, command lines, exports, the demo and the sandbox.
+"""The ways to drive a cluster. What a notebook or a command calls, and what needs no course, belongs here.
 
-What a notebook calls, and what does not depend on the course, belongs here. It may import `widgets`, `explain`,
-`engine`, `programs`, `kube` and `base`.
+- `sandbox`, `demo`: the sandbox's file and share links; `k8slab demo`
+- `lab`, `export`: `Lab`, a `Cluster` with what a notebook needs; replays and pictures. The two import each other
+- `terminal`: the one way to run a command line: kubectl in a cell, a script on a node, the interactive shell
+
+It may import `widgets` and every folder below that.
 """

@@ -1,4 +1,10 @@
-"""The programs that run in containers and on nodes: the shell, kubectl, Helm and the plug-ins, with their runtime.
+"""The programs that run in containers and on nodes. What has a command line, a process or an image belongs here.
 
-What has a command line, a process or an image belongs here. It may import `kube` and `base`.
+- `plugins`: imitations of programs outside Kubernetes
+- `helm`, `kubectl`: Helm and kubectl in Python
+- `containers`: images, the catalogue, processes
+- `shell`, `machine`: the shell interpreter; facts about a node's operating system
+- `runtime`: what a program may use: `Context`, queries, files, the budget; the plug-in registry
+
+It may import `kube` and `base`.
 """

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import subprocess
 import sys
 from pathlib import Path
@@ -53,6 +54,13 @@ def test_no_module_hides_one_of_the_standard_library():
         path for path in PACKAGE.rglob("*") if path.suffix in (".py", "") and path.stem in sys.stdlib_module_names
     ]
     assert [str(path.relative_to(ROOT)) for path in hidden] == []
+
+
+def test_the_top_level_has_at_most_twelve_packages_and_the_architecture_lists_them():
+    packages = {path.parent.name for path in PACKAGE.glob("*/__init__.py")}
+    table = (ROOT / "ARCHITECTURE.md").read_text(encoding="utf-8")
+    assert packages == set(re.findall(r"^\| \[`(\w+)`\]\(k8slab/\1/", table, re.MULTILINE))
+    assert len(packages) <= 12
 
 
 def test_no_file_knows_everything():

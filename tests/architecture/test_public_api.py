@@ -60,6 +60,13 @@ def test_the_reference_documents_exactly_the_exports():
     assert {name.rpartition(".")[2] for name in others} == RETURNED
 
 
+def test_the_package_and_the_manual_name_the_same_public_modules():
+    manual = (ROOT / "docs/reference/compatibility.md").read_text("utf-8")
+    listed = re.findall(r"^\| `(k8slab[\w.]*)` \|", manual, re.M)
+    assert listed == re.findall(r"`(k8slab[\w.]*)`", import_module("k8slab").__doc__)
+    assert set(MODULES) <= set(listed)
+
+
 def internal_names(code):
     """Return the names in code that are not public: imports, and members of the modules that `k8slab.course` offers."""
     used, modules = [], []

@@ -2,4 +2,7 @@
 
 `program.py` reads the command line. Helm reaches the API server through kubectl's client, so the journal records its
 requests like any others. docs/reference/helm.md lists what is supported.
+
+Helm uses kubectl's Go templates, and runs in a node's shell. A chart passes `charts.py`, `dependencies.py`,
+`rendering.py` and `actions.py`.
 """
