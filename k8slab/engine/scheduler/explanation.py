@@ -162,7 +162,7 @@ def _verdicts(cycle: Cycle) -> list[NodeVerdict]:
     for slot, node in enumerate(cycle.state.cache.nodes):
         status = statuses.get(slot)
         if status is None and slot not in places:
-            status = cycle.rejection or cycle.absent
+            status = cycle.absent if cycle.rejection is None else cycle.rejection
         verdict = _verdict(cycle, node, status, slot in places)
         if slot in places and cycle.totals:
             _add_scores(verdict, cycle, places[slot])

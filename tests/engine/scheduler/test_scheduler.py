@@ -10,7 +10,7 @@ import pytest
 from k8slab.base.sim.clock import SECOND
 from k8slab.engine.scheduler import Code, Plugin, Status, unschedulable
 from k8slab.engine.scheduler.counterfactual import counterfactual
-from tests.engine.scheduler.objects import Lab, node_dict, pod_dict
+from tests.engine.scheduler.objects import Lab, node_dict, pod_dict, using
 
 
 def test_a_pod_is_bound_and_reported():
@@ -290,3 +290,10 @@ def test_advice_tells_a_full_node_from_one_that_was_never_big_enough():
     text += "lower the request, or add a larger node"
     assert [verdict.advice for verdict in giant.nodes] == [text, text]
     assert big.of("b").advice == "free up 8 of cpu (the Pod requests 10, and 2 of 12 is free)"
+
+
+def test_a_pod_that_is_rejected_before_the_filters_can_be_explained():
+    lab = Lab(node_dict("a"))
+    lab.create(pod_dict("p", volumes=using("absent")))
+    lab.run()
+    assert lab.scheduler.explain("default", "p").of("a").reasons == ('persistentvolumeclaim "absent" not found',)
