@@ -12,7 +12,8 @@ from typing import Any, ClassVar
 
 from msgspec import Struct
 
-from k8slab.base.sim.clock import Clock
+from k8slab.base.sim.activity import END, WAIT, Activity, ActivityLog, Subject, is_running
+from k8slab.base.sim.clock import SECOND, Clock
 
 
 class Write(Struct, frozen=True, gc=False):
@@ -38,7 +39,7 @@ class Trace:
     ('deployment-controller', (4,), '')
     """
 
-    __slots__ = ("actor", "causes", "clock", "note", "renewal_at", "writes")
+    __slots__ = ("actor", "causes", "clock", "log", "note", "renewal_at", "writes")
 
     def __init__(self, clock: Clock) -> None:
         """Create an empty trace that takes its timestamps from ``clock``.
@@ -50,8 +51,19 @@ class Trace:
         self.causes: tuple[int, ...] = ()
         self.note = ""
         self.writes: dict[int, Write] = {}
+        self.log = ActivityLog()
         #: Looks up the renewal that created a revision (``etcd.store.Store.renewal_at``); None without a store.
         self.renewal_at: Callable[[int], Any] | None = None
+
+    def __setstate__(self, state: tuple[None, dict[str, Any]]) -> None:
+        # A lab that an earlier release pickled has no log.
+        for name, value in ({"log": ActivityLog()} | state[1]).items():
+            setattr(self, name, value)
+
+    @property
+    def revision(self) -> int:
+        """The revision of the newest write, without automatic renewals."""
+        return next(reversed(self.writes), 0)
 
     def write(self, revision: int) -> Write | None:
         """Return the write that created a revision, or None if it is unknown."""
@@ -78,6 +90,37 @@ class Trace:
     def record(self, revision: int, key: str, verb: str) -> None:
         """Record the write that made ``revision`` (called by the API server after its commit)."""
         self.writes[revision] = Write(revision, self.clock.now, self.actor, self.causes, verb, key, self.note)
+
+    def report(self, kind: str, what: str, subject: Subject, **details: Any) -> None:
+        """Record an action of the current actor that is not a write, or a refusal."""
+        self.log.add(self._activity(self.clock.now, kind, what, subject, None, details))
+
+    def wait(self, what: str, subject: Subject, until: int | None, since: int | None = None, **details: Any) -> None:
+        """Record that the current actor waits until a lab time, from now or from an earlier time.
+
+        A component may report a running wait again at each sync. One with another end replaces the earlier one.
+        """
+        wait = self._activity(self.clock.now if since is None else since, WAIT, what, subject, until, details)
+        known = self.log.waits.get(wait.wait_key)
+        if known is None or not is_running(known, self.clock.now) or abs((known.until or 0) - (until or 0)) >= SECOND:
+            self.log.waits[wait.wait_key] = wait
+            self.log.add(wait)
+
+    def end_wait(self, what: str, subject: Subject, container: str = "") -> None:
+        """Record that a wait has ended early, if one is running."""
+        wait = self.log.waits.pop((what, subject, container), None)
+        if wait is not None and is_running(wait, self.clock.now):
+            self.log.add(self._activity(self.clock.now, END, what, subject, None, wait.details))
+
+    def end_waits_of(self, actor: str) -> None:
+        """Record that a component has stopped, and with it all its timers."""
+        for key in [key for key, wait in self.log.waits.items() if wait.actor == actor]:
+            self.end_wait(*key)
+
+    def _activity(
+        self, time: int, kind: str, what: str, subject: Subject, until: int | None, details: dict[str, Any]
+    ) -> Activity:
+        return Activity(time, self.revision, self.actor, self.causes, kind, what, subject, until, details)
 
 
 class Acting:

@@ -17,14 +17,16 @@ from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar, cast
 import msgspec
 
 from k8slab.base.lazy import lazy_imports
+from k8slab.base.sim.activity import Input
 from k8slab.base.sim.causes import Trace
 from k8slab.base.sim.clock import SECOND, Clock
 from k8slab.base.sim.gc_tuning import seldom
-from k8slab.base.sim.journal import Journal
+from k8slab.base.sim.journal import Entry, Journal
 from k8slab.engine.cluster.standins.stored_kinds import with_warning
 from k8slab.errors import K8sLabError
 from k8slab.kube.api.codec import to_dict
 from k8slab.kube.api.request import KNOCK, Options, Request, Response
+from k8slab.kube.apiserver.refusals import note_refusal
 from k8slab.programs.runtime.numbers_text import valid_utf8
 
 with lazy_imports(globals()):
@@ -44,7 +46,7 @@ MAX_REFUSALS = 20
 #: Read-only verbs, which are not journalled.
 READ_VERBS = frozenset({"get", "list", "watch", KNOCK})
 #: Request fields that are not journalled, because a replay recomputes them.
-UNWRITTEN = frozenset({"sink", "note", "outside", "token"})
+UNWRITTEN = frozenset({"sink", "note", "outside", "token", "command"})
 #: Subresources that have side effects with any verb, because a WebSocket is opened with GET.
 SESSIONS = frozenset({"exec", "attach"})
 _UNOBSERVED = contextlib.nullcontext()
@@ -53,6 +55,14 @@ _UNOBSERVED = contextlib.nullcontext()
 def _is_proxied_to_pod(request: Request) -> bool:
     """Return whether a request is proxied to a Pod, where it may have side effects whatever the response."""
     return request.subresource == "proxy" and request.resource != "nodes"
+
+
+def _is_refused(request: Request, response: Response) -> bool:
+    """Return whether the cluster denied a request. A missing object, or a Pod's own error, is no denial."""
+    if response.code < 400 or response.code == 404 or request.options.dry_run or request.subresource == "proxy":
+        return False
+    is_outage = response.code >= 500 and not request.subresource
+    return request.verb not in READ_VERBS or response.code in (401, 403) or is_outage
 
 
 #: The gates of all clusters in this process, by `id`.
@@ -136,7 +146,7 @@ class Gate:
             if self.server.is_passing:
                 self._await_store()
             if request.verb in READ_VERBS and not self._has_side_effects(request):
-                response = self._pass(request)
+                response = self._pass(request, None)
                 if response.code == 403:
                     self._note_refusal(dump_request(request))
                 return response
@@ -185,13 +195,24 @@ class Gate:
     def _has_store(self) -> bool:
         return not self.server.is_passing
 
-    def _pass(self, request: Request) -> Response:
+    def _pass(self, request: Request, entry: Entry | None) -> Response:
+        """Send a request, and record it as an input if it changed something or was refused."""
+        trace = self.trace
+        time, revision, number = self.clock.now, trace.revision, trace.log.count
         if self.server.store.numbering is not None:
             request = request.replace(outside=True)
-        with self.trace.acting(request.user.name, note=request.user_agent):
+        with trace.acting(request.user.name, note=request.user_agent):
             way = self.way if not request.server else self.way.to(request.server)
             response: Response = way.handle(request)
-            return response
+            is_refused = _is_refused(request, response)
+            # The API server has recorded most refusals itself, but none while it is down.
+            if is_refused and trace.log.count == number:
+                note_refusal(self.server, request, response.code, response.body)
+        if is_refused or (entry is not None and trace.revision != revision):
+            trace.log.inputs.append(
+                Input(time, revision, trace.revision, number, entry, request.user.name, request.command)
+            )
+        return response
 
     def _pass_journalled(self, request: Request, plain: dict[str, Any]) -> Response:
         """Send a journalled request, and remove it from the journal if it was rejected without side effects."""
@@ -200,7 +221,7 @@ class Gate:
         # Saving a stream's state is slow, and only a Service draws from the allocators' streams.
         server.streams.mark(*(("clusterip", "nodeport") if request.resource == "services" else ()))
         try:
-            response = self._pass(request)
+            response = self._pass(request, self.journal.entries[-1])
             refused = not response.is_success and not _is_proxied_to_pod(request)
         except Exception:
             refused = True
@@ -247,6 +268,9 @@ class Gate:
         self.require_writable()
         self.account()
         self.journal.append(self.clock.now, kind, data)
+        if kind in ("fault", "metric", "traffic"):
+            trace, entry = self.trace, self.journal.entries[-1]
+            trace.log.inputs.append(Input(entry.time, trace.revision, trace.revision, trace.log.count, entry))
 
     def account(self) -> None:
         """Journal the time that has passed since the last entry, and apply the renewals that are due.
@@ -326,7 +350,7 @@ def dump_request(request: Request) -> dict[str, Any]:
 
 def load_request(plain: dict[str, Any]) -> Request:
     """Rebuild a request from ``dump_request`` data. Raises msgspec.ValidationError if it is invalid."""
-    return msgspec.convert({**plain, "options": plain.get("options", {}), "token": None}, Request)
+    return msgspec.convert({**plain, "options": plain.get("options", {}), "token": None, "command": None}, Request)
 
 
 def _plain_body(body: Any) -> Any:

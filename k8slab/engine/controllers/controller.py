@@ -192,6 +192,8 @@ class Controller:
 
     def stop(self) -> None:
         """Stop the controller, and discard its in-memory state."""
+        if self.running:
+            self.trace.end_waits_of(self.name)
         self.running = False
         self.loop.stop()
         for periodic in self._periodic:

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from k8slab.base.sim.activity import subject_of
 from k8slab.base.sim.clock import SECOND
 from k8slab.engine.controllers import pods as podlib
 from k8slab.engine.controllers.controller import Controller
@@ -64,6 +65,7 @@ class TaintEvictionController(Controller):
         plan = self.plans.pop(Request(pod.metadata.namespace, pod.metadata.name), None)
         if plan is not None:
             self.clock.cancel(plan[1])
+            self.trace.end_wait("toleration", subject_of(pod))
 
     def _taints_of(self, pod: Pod) -> list[Taint]:
         node = self.nodes.get("", pod.spec.nodeName)
@@ -94,6 +96,9 @@ class TaintEvictionController(Controller):
                 return None
             self._cancel(request, pod)
         self._plan(request, started, seconds)
+        if seconds:
+            taint = min(zip(taints, used, strict=True), key=lambda pair: pair[1].tolerationSeconds != seconds)[0]
+            self.trace.wait("toleration", subject_of(pod), started + seconds * SECOND, taint=taint.key, seconds=seconds)
         return None
 
     def _plan(self, request: Request, started: int, seconds: int) -> None:
@@ -104,6 +109,7 @@ class TaintEvictionController(Controller):
         plan = self.plans.pop(request, None)
         if plan is not None:
             self.clock.cancel(plan[1])
+            self.trace.end_wait("toleration", subject_of(pod))
             text = f"Cancelling deletion of Pod {request}"
             self.recorder.event(pod, "Normal", "TaintManagerEviction", text)
 

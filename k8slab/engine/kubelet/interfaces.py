@@ -93,6 +93,17 @@ class Worker(Protocol):
     def event(self, type_: str, reason: str, message: str, container: Container | None = None) -> None:
         """Record an event about the Pod, or about one of its containers."""
 
+    def report(self, what: str, container: Container, **details: Any) -> None:
+        """Record what the kubelet does with a container, for a walkthrough."""
+
+    def wait(
+        self, what: str, container: Container, until: int | None, since: int | None = None, **details: Any
+    ) -> None:
+        """Record that the kubelet waits for a container until a lab time, for a walkthrough."""
+
+    def end_waits(self, container: Container, *whats: str) -> None:
+        """Record that these waits for a container are over."""
+
     def later(self, delay: int, method: Callable[..., Any], *args: Any) -> Any:
         """Call a bound method after `delay` microseconds, attributing its writes to this Pod's worker."""
 

@@ -12,6 +12,7 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from k8slab.base.lazy import lazy_imports
+from k8slab.base.sim.activity import REFUSAL, subject_of
 from k8slab.base.sim.clock import MILLISECOND
 from k8slab.base.sim.not_simulated import EVENT_REASON
 from k8slab.engine.scheduler import decisions as outcomes
@@ -341,6 +342,7 @@ class Scheduler(Candidate):
         """Requeue the Pod, and report the failure in an event and in its condition."""
         attempt.message = message
         pod = queued.pod
+        self.trace.report(REFUSAL, "unschedulable", subject_of(pod), message=message, uid=pod.metadata.uid)
         queued.rejected_by = rejectors
         if nominated:
             self.nominator.add(queued.info, nominated)

@@ -28,6 +28,7 @@ from k8slab.kube.apiserver.crd.registration import CustomResources
 from k8slab.kube.apiserver.impersonation import acting_as
 from k8slab.kube.apiserver.localservices import LocalServices
 from k8slab.kube.apiserver.rbac import RBAC
+from k8slab.kube.apiserver.refusals import NO_QUORUM, NO_SERVER, is_routine, note_refusal
 from k8slab.kube.apiserver.registry.allocator import ServiceAllocators
 from k8slab.kube.apiserver.registry.endpoint import Endpoint
 from k8slab.kube.apiserver.registry.registry import endpoint_for
@@ -203,18 +204,21 @@ class APIServer:
             if self.trouble is None:
                 self.watch_floor = self.store.revision
             self.running, self.trouble, self.is_passing = True, None, False
+            self.trace.log.note_outage(self.clock.now, "")
             self.upkeep.resume()
 
-    def stop(self) -> None:
-        """Stop the API server process. Stored data is kept."""
+    def stop(self, cause: str = NO_SERVER) -> None:
+        """Stop the API server process. Stored data is kept. ``cause`` is recorded as the cause of the outage."""
+        self.trace.log.note_outage(self.clock.now, cause)
         if self.running or self.trouble is not None:
             self.running, self.trouble, self.is_passing = False, None, False
             hang_up(self)
 
-    def suspend(self, trouble: ApiError, passing: bool) -> None:
+    def suspend(self, trouble: ApiError, passing: bool, cause: str = NO_QUORUM) -> None:
         """Simulate an unresponsive etcd: requests fail, and open watches receive no events."""
         was_running, self.running = self.running, False
         self.trouble, self.is_passing = trouble, passing
+        self.trace.log.note_outage(self.clock.now, cause)
         if was_running:
             interrupt(self)
 
@@ -260,6 +264,8 @@ class APIServer:
                 call.warn(endpoint.deprecation)
             response = answer(call)
         except ApiError as error:
+            if self.running and not is_routine(request, error.code):
+                note_refusal(self, request, error.code, error.status())
             # Warnings issued before the failure are still returned.
             return Response(error.code, error.status(), warnings=tuple(call.warnings) if call is not None else ())
         if numbering is not None:

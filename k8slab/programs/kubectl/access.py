@@ -8,6 +8,7 @@ from typing import Any
 from k8slab.base.kubernetes_version import GIT_VERSION
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim import request_log
+from k8slab.base.sim.activity import Command
 from k8slab.base.sim.not_simulated import not_simulated
 from k8slab.errors import ApiError, ConnectionRefused
 from k8slab.kube.api.kinds import SERVER_VERSION
@@ -50,6 +51,8 @@ class Access:
         """The error message if no server is reachable."""
         self.refusal = ""
         """The error message if the server is reachable but rejects all requests."""
+        self.command: Command | None = None
+        """The run of the command that sends the requests, by which a walkthrough and the timeline name them."""
         self.managed_fields = False
         """True to request managedFields, which costs the server extra work."""
 
@@ -76,6 +79,7 @@ class Access:
             impersonate=self.impersonate,
             user_agent=USER_AGENT,
             server=self.server,
+            command=self.command,
             **fields,
         )
         if self.talk is not None:
@@ -99,7 +103,9 @@ class Access:
         """Return the server's version. Raise CommandError or ApiError if no server responds at the address."""
         if self.obstacle:
             raise CommandError(self.obstacle, plain=True)
-        response = self.client.request(Request(verb=KNOCK, resource="", user=self.user, server=self.server))
+        response = self.client.request(
+            Request(verb=KNOCK, resource="", user=self.user, server=self.server, command=self.command)
+        )
         if response.code >= 400:
             error = ApiError.from_answer(response.code, response.body)
             if is_lost(error):

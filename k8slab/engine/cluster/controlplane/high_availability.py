@@ -19,6 +19,7 @@ from k8slab.engine.cluster.controlplane.processes import API_SERVER, ETCD, insta
 from k8slab.engine.cluster.parts import System
 from k8slab.errors import ApiError, connection_refused, unexpected
 from k8slab.kube.api.request import Request, Response
+from k8slab.kube.apiserver import refusals
 from k8slab.kube.apiserver.bootstrap import ADVERTISE_ADDRESSES, SECURE_PORT, readvertise
 from k8slab.kube.etcd.members import TIMED_OUT, Members
 
@@ -204,6 +205,11 @@ class Masters:
         server.upkeep.renew_leases()
         self.changed()
 
+    def _outage_cause(self) -> str:
+        if self.members.serving:
+            return refusals.NO_SERVER
+        return refusals.NO_LEADER if self.members.may_elect else refusals.NO_QUORUM
+
     def changed(self) -> None:
         """Recompute which API servers are healthy, and notify the affected components."""
         cluster, serving = self.cluster, self.members.serving
@@ -212,9 +218,9 @@ class Masters:
         if self.open:
             server.start()
         elif self.servers:
-            server.suspend(unexpected(TIMED_OUT), passing=self.members.may_elect)
+            server.suspend(unexpected(TIMED_OUT), self.members.may_elect, self._outage_cause())
         else:
-            server.stop()
+            server.stop(self._outage_cause())
         for host, door in self.doors.items():
             if host in before and host not in self.open:
                 door.interrupt()

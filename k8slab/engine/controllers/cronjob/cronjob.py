@@ -7,6 +7,7 @@ from datetime import UTC, datetime
 from typing import Any
 
 from k8slab.base.lazy import lazy_imports
+from k8slab.base.sim.activity import subject_of
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.timestamps import rfc3339
 from k8slab.engine.controllers.controller import Controller
@@ -182,8 +183,12 @@ class Sync:
         return self._wait(schedule) if self._create(due) else None
 
     def _wait(self, schedule: Schedule) -> Result:
-        now = self.controller.clock.unix_us
-        return Result(requeue_after=until_next(self.cron.replace(status=self.status), schedule, now))
+        clock = self.controller.clock
+        delay = until_next(self.cron.replace(status=self.status), schedule, clock.unix_us)
+        self.controller.trace.wait(
+            "schedule", subject_of(self.cron), clock.now + delay, schedule=self.cron.spec.schedule
+        )
+        return Result(requeue_after=delay)
 
     def _schedule(self) -> Schedule | None:
         spec = self.cron.spec

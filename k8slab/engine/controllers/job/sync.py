@@ -6,6 +6,7 @@ from itertools import islice
 from typing import Any
 
 from k8slab.base.lazy import lazy_imports
+from k8slab.base.sim.activity import subject_of
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.timestamps import parse_rfc3339
 from k8slab.engine.controllers import conditions
@@ -245,6 +246,9 @@ class Sync:
         wait = 0 if self.per_index else backoff.remaining(self.now)
         if wait > 0:
             self._requeue_after(wait)
+            self.controller.trace.wait(
+                "job-back-off", subject_of(self.job), self.controller.clock.now + max(wait, BATCH_PERIOD)
+            )
             return 0, None  # v1.36.2 reports 0 even if other Pods run, which the API server then rejects
         return self._create(missing)
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from k8slab.base.lazy import lazy_imports
+from k8slab.base.sim.activity import subject_of
 from k8slab.base.sim.clock import MILLISECOND, SECOND
 from k8slab.base.sim.timestamps import parse_rfc3339
 from k8slab.engine.controllers.controller import Controller
@@ -45,6 +46,7 @@ class TTLAfterFinishedController(Controller):
         finished = next(c for c in job.status.conditions if c.type in ("Complete", "Failed") and c.status == "True")
         end = parse_rfc3339(finished.lastTransitionTime) + job.spec.ttlSecondsAfterFinished * SECOND
         if end > self.clock.unix_us:
+            self.trace.wait("ttl", subject_of(job), end - self.clock.epoch, seconds=job.spec.ttlSecondsAfterFinished)
             return Result(requeue_after=end - self.clock.unix_us)
         self.say(f"{request.name} finished more than {job.spec.ttlSecondsAfterFinished} s ago")
         try:

@@ -22,6 +22,8 @@ class Health(Struct):
     probed_at: int
     marked: int = 0
     """The revision at which the node was marked Unknown, or 0 while it sends heartbeats."""
+    has_lapsed: bool = False
+    """Whether the automatic renewal of the node's Lease has ended. Only the record of waits reads this."""
 
 
 def ready_of(node: Node) -> NodeCondition | None:

@@ -7,7 +7,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from k8slab.base.sim.clock import MILLISECOND
+from k8slab.base.sim.activity import subject_of
+from k8slab.base.sim.clock import MILLISECOND, SECOND
 from k8slab.engine.controllers import pods as podlib
 from k8slab.engine.controllers.controller import Controller
 from k8slab.engine.controllers.nodelifecycle import health as healthlib
@@ -23,6 +24,8 @@ from k8slab.kube.client.informer import revision_of
 
 TAINTING_PERIOD = 100 * MILLISECOND
 MARKING_DELAY = 20 * MILLISECOND
+#: A kubelet renews its Lease every 10 seconds, so a longer silence is no longer the gap between two heartbeats.
+OVERDUE = 10 * SECOND
 EXCLUDED = "node.kubernetes.io/exclude-disruption"
 COPIED_LABELS = (
     ("kubernetes.io/os", "beta.kubernetes.io/os"),
@@ -190,6 +193,8 @@ class NodeLifecycleController(Controller):
         before = healthlib.ready_of(node)
         if healthlib.is_silent(health, node, now, self.options):
             node = self._mark_unknown(node, health)
+        elif before is not None and before.status != "Unknown":
+            self._report_silence(node, health)
         after = healthlib.ready_of(node)
         if after is None or EXCLUDED in (node.metadata.labels or {}):
             self.census.drop(name)
@@ -209,6 +214,18 @@ class NodeLifecycleController(Controller):
             self.watchlist.relax(name, lease)
         elif after.status == "Unknown" and name not in self.retries and not turned and self._is_tainted(node):
             self.watchlist.give_up(name)
+
+    def _report_silence(self, node: Node, health: Health) -> None:
+        """Record the wait for a node whose Lease is no longer renewed, up to the round that will mark it."""
+        lease, now = self.leases.held(LEASES, node.metadata.name), self.clock.now
+        grace, period = self.options.node_monitor_grace_period, self.options.node_monitor_period
+        if lease is not None and self.leases.pace(lease) is not None:
+            health.has_lapsed = False
+            self.trace.end_wait("heartbeat", subject_of(node))
+        elif health.has_lapsed or now - health.probed_at > OVERDUE:
+            until = now + ((health.probed_at + grace - now) // period + 1) * period
+            settings = {"seconds": grace // SECOND, "period": period // SECOND}
+            self.trace.wait("heartbeat", subject_of(node), until, health.probed_at - period, **settings)
 
     def _is_tainted(self, node: Node) -> bool:
         """Return whether an unreachable node already has its NoExecute taint and is not queued for another."""
@@ -231,7 +248,7 @@ class NodeLifecycleController(Controller):
         finally:
             self.trace.causes = causes
         health.conditions = changed
-        health.marked = revision_of(updated)
+        health.marked, health.has_lapsed = revision_of(updated), False
         return updated
 
     def _last_heartbeat_cause(self, node: Node) -> tuple[int, ...]:

@@ -78,6 +78,8 @@ class Watchlist:
         for name, calm in self._calm.items():
             if calm.pace.closed:
                 self._restless[name] = None
+                if name in health:
+                    health[name].has_lapsed = True
         for name, lease in self._given_up.items():
             if self.leases.held(LEASES, name) is not lease:
                 self._restless[name] = None

@@ -62,6 +62,18 @@ def stabilize(
     return Verdict(stable, "ScaleDownStabilized", HIGHER)
 
 
+def held_until(
+    scaler: HorizontalPodAutoscaler, memory: Memory, current: int, desired: int, window: int
+) -> tuple[int, int]:
+    """Return when the last recommendation that holds the replicas at `current` leaves its window, and that window."""
+    is_up = desired > current
+    length = _windows(scaler, window)[0 if is_up else 1]
+    holding = (
+        time for time, replicas in memory.recommendations if (replicas <= current if is_up else replicas >= current)
+    )
+    return max(holding, default=0) + length, length
+
+
 def _windows(scaler: HorizontalPodAutoscaler, window: int) -> tuple[int, int]:
     behavior = scaler.spec.behavior
     if behavior is None:

@@ -12,6 +12,8 @@ from typing import Any
 from msgspec import Struct
 
 from k8slab.base.lazy import lazy_imports
+from k8slab.base.sim.activity import subject_of
+from k8slab.base.sim.clock import SECOND
 from k8slab.engine.controllers.conditions import find
 from k8slab.engine.controllers.controller import Context, Controller
 from k8slab.engine.controllers.podautoscaler.metrics import Metrics, NoMetrics
@@ -186,6 +188,7 @@ class Look:
         why = f"{metric} above target" if wanted > current else "All metrics below target" if wanted < current else ""
         window = self.controller.options.horizontal_pod_autoscaler_downscale_stabilization
         stable = behaviour.stabilize(self.scaler, memory, current, wanted, self.now, window)
+        self._report_window(memory, current, wanted, stable.replicas)
         if stable.replicas != wanted:
             self._set("AbleToScale", "True", stable.reason, stable.message)
         else:
@@ -194,6 +197,21 @@ class Look:
         status = "False" if limited.replicas == stable.replicas else "True"
         self._set("ScalingLimited", status, limited.reason, limited.message)
         return Choice(limited.replicas, why, limited.replicas != current)
+
+    def _report_window(self, memory: Memory, current: int, wanted: int, stable: int) -> None:
+        """Record until which sync a stabilization window holds back a change of the replicas."""
+        trace, options, subject = self.controller.trace, self.controller.options, subject_of(self.scaler)
+        is_at_limit = current == (self.scaler.spec.maxReplicas if wanted > current else behaviour.minimum(self.scaler))
+        if is_at_limit or not (wanted < current <= stable or stable <= current < wanted):
+            trace.end_wait("stabilization", subject)
+            return
+        default, period = (
+            options.horizontal_pod_autoscaler_downscale_stabilization,
+            options.horizontal_pod_autoscaler_sync_period,
+        )
+        end, window = behaviour.held_until(self.scaler, memory, current, wanted, default)
+        until = self.now - (self.now - end) // period * period
+        trace.wait("stabilization", subject, until, current=current, wanted=wanted, seconds=window // SECOND)
 
     def _measure(self, target: Target) -> tuple[int, str]:
         """Return the highest replica count that any metric proposes, and that metric's name. Raises Stop."""

@@ -187,6 +187,7 @@ class Starter:
     def _crash_looping(self, container: Container, delay: int, wait: int) -> bool:
         worker = self.worker
         self._expires(wait)
+        worker.wait("crash-back-off", container, worker.clock.now + wait, container.finished_at)
         if self._should_report_backoff(container):
             text = f"Back-off restarting failed container {container.name} in pod {worker.full_name}"
             worker.event("Warning", "BackOff", text, container)
@@ -225,6 +226,7 @@ class Starter:
         return image
 
     def _failed(self, container: Container, reason: str, message: str) -> bool:
+        self.worker.report("start-failed", container, reason=reason, message=message, image=container.spec.image)
         said = message if reason.startswith("CreateContainer") else reason
         self.worker.event("Warning", "Failed", f"Error: {said}", container)
         return self._trouble(container, reason, message)
@@ -244,6 +246,7 @@ class Starter:
             why = f": ErrImagePull: {failed[-1][1]}" if failed else ""
             return self._trouble(container, "ImagePullBackOff", text + why)
         worker.event("Normal", "Pulling", f"Pulling image {quoted(name)}", container)
+        worker.report("pull", container, image=name, policy=container.spec.imagePullPolicy)
         pull = kubelet.images.pull(name, now, self._credentials())
         return self._wait(pull.ends - now, self._pulled, container, name, pull)
 
@@ -270,11 +273,12 @@ class Starter:
         kubelet = worker.kubelet
         if isinstance(result, PullError):
             worker.event("Warning", "Failed", f"Failed to pull image {quoted(name)}: {result.message}", container)
-            kubelet.image_backoff.advance(f"{worker.uid}_{name}", worker.clock.now)
+            delay = kubelet.image_backoff.advance(f"{worker.uid}_{name}", worker.clock.now)
             failure = worker.clock.now, result.message
             self.pulls_failed[name] = [*self.pulls_failed.get(name, []), failure][-MOST_TOLD:]
             self.reported.pop(container.name, None)
             self._failed(container, "ErrImagePull", result.message)
+            worker.wait("pull-back-off", container, worker.clock.now + delay)
             self.proceed()
             return
         self.pulls_failed.pop(name, None)
@@ -329,13 +333,17 @@ class Starter:
             container.begin(None, identity, canonical, digest_reference(canonical, image), now)
             container.finish(now, 128, "StartError", str(error))
             worker.event("Warning", "Failed", f"Error: {error}", container)
+            worker.report("start-failed", container, reason="StartError", message=str(error))
             # A container that will not be restarted stays terminated with this error.
             if restarts(container, worker.policy):
                 self._trouble(container, "RunContainerError", str(error))
             self.proceed()
             return
+        obstacle = {"message": container.trouble[1]} if container.trouble and not container.starts else {}
         container.begin(process, identity, canonical, digest_reference(canonical, image), now)
         worker.event("Normal", "Started", "Container started", container)
+        what = "restart" if container.starts > 1 else "start"
+        worker.report(what, container, policy=worker.policy, **obstacle)
         worker.watch_end(container)
         worker.sharing.joined(container)
         for variable, start_hook in plugins().start_hooks.items():

@@ -85,6 +85,7 @@ class Stopper:
         worker, now = self.worker, self.worker.clock.now
         steps.record(worker, container, steps.PRE_STOP)
         if command := lasting(lifecycle.preStop, container):
+            worker.wait("pre-stop", container, now + grace)
             container.stop_timer = worker.later(grace, self._signal, container, container.starts, LEAST_GRACE)
             then = partial(self._hook_ended, container, container.stop_timer, now + grace)
             worker.kubelet.launcher.hook(worker, container, command, then)
@@ -102,6 +103,8 @@ class Stopper:
         if result.error:
             worker.event("Warning", "FailedPreStopHook", "PreStopHook failed", container)
         took = min(result.took, grace)
+        if took >= SECOND:
+            worker.wait("pre-stop", container, worker.clock.now + took)
         container.stop_timer = worker.later(
             took, self._signal, container, container.starts, max(grace - took, LEAST_GRACE)
         )
@@ -117,6 +120,10 @@ class Stopper:
         for other in (answer, container.ending):
             if other is not None and other.at < ending.at:
                 ending = other
+        self.worker.end_waits(container, "pre-stop")
+        self.worker.report("stop", container, is_deleted=self.worker.pod.metadata.deletionTimestamp is not None)
+        if ending.at > now + SECOND:
+            self.worker.wait("grace", container, now + grace, seconds=round(grace / SECOND))
         self._end(container, ending)
 
     def _terminated(self, container: Container) -> Ending | None:

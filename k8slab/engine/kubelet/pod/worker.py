@@ -11,6 +11,7 @@ from collections.abc import Callable
 from typing import Any, Protocol
 
 from k8slab.base.lazy import lazy_imports
+from k8slab.base.sim.activity import ACTION, Subject
 from k8slab.base.sim.clock import MILLISECOND, SECOND
 from k8slab.engine.kubelet.host.containerd import RETRY, Containerd
 from k8slab.engine.kubelet.interfaces import Host
@@ -33,8 +34,8 @@ from k8slab.engine.kubelet.pod.sandbox import SETUP_SPREAD, SETUP_TIME, Sandbox
 from k8slab.engine.kubelet.pod.stages import ACTIVE, STARTING, TERMINATED, TERMINATING
 from k8slab.engine.kubelet.pod.starting import Starter
 from k8slab.engine.kubelet.pod.status_manager import SYNC_RETRY, Reporter
-from k8slab.engine.kubelet.pod.stopping import Stopper
-from k8slab.engine.kubelet.prober.probes import LIVENESS, READINESS, STARTUP, Probe, probes_of
+from k8slab.engine.kubelet.pod.stopping import KILLED, Stopper
+from k8slab.engine.kubelet.prober.probes import LIVENESS, PROBE_WAITS, READINESS, STARTUP, Probe, probes_of
 from k8slab.engine.kubelet.processes.incoming_requests import Callers
 from k8slab.engine.kubelet.processes.pod_queries import ask, is_own
 from k8slab.engine.kubelet.volumes.sharing import Sharing
@@ -282,6 +283,28 @@ class PodWorker:
                 steps.record(self, container, reason, message)
         self.kubelet.event(self.pod, type_, reason, message, path)
 
+    @property
+    def subject(self) -> Subject:
+        """The Pod, as the record of activities names it."""
+        return "Pod", self.pod.metadata.namespace or "", self.pod.metadata.name
+
+    def report(self, what: str, container: Container, **details: Any) -> None:
+        """Record what the kubelet does with a container, for a walkthrough."""
+        with self.kubelet.trace.acting(self.kubelet.actor, self.cause):
+            self.kubelet.trace.report(ACTION, what, self.subject, container=container.name, **details)
+
+    def wait(
+        self, what: str, container: Container, until: int | None, since: int | None = None, **details: Any
+    ) -> None:
+        """Record that the kubelet waits for a container until a lab time, for a walkthrough."""
+        with self.kubelet.trace.acting(self.kubelet.actor, self.cause):
+            self.kubelet.trace.wait(what, self.subject, until, since, container=container.name, **details)
+
+    def end_waits(self, container: Container, *whats: str) -> None:
+        """Record that these waits for a container are over."""
+        for what in whats:
+            self.kubelet.trace.end_wait(what, self.subject, container.name)
+
     def grace(self) -> int:
         """Return the Pod's termination grace period, in microseconds."""
         metadata, spec = self.pod.metadata, self.pod.spec
@@ -403,6 +426,11 @@ class PodWorker:
         container.timer = None
         if container.stopping:
             steps.record(self, container, steps.EXITED, ending.reason, ending.code)
+            if ending.code == KILLED:
+                self.report("kill", container)
+        else:
+            self.report("exit", container, code=ending.code, reason=ending.reason)
+        self.end_waits(container, "pre-stop", "grace", *PROBE_WAITS)
         self.kubelet.launcher.ended(container)
         message = termination_message.read(container.spec, container.process, ending.code, now, len(self.containers))
         container.finish(now, ending.code, ending.reason, message)
@@ -455,6 +483,7 @@ class PodWorker:
         if self.pod.spec.restartPolicy != "Never":
             text += ", will be restarted"
         self.event("Normal", "Killing", text, container)
+        self.report("unhealthy", container, probe=kind, failures=spec.failureThreshold or 3)
         self.stopper.stop(container, grace)
 
     def probe(self, container: Container, kind: str) -> Probe | None:
@@ -546,6 +575,8 @@ class PodWorker:
             self.clock.cancel(timer)
         self.step = self.sync_timer = None
         self.starter.abandon()
+        for container in self.containers:
+            self.end_waits(container, "crash-back-off", "pull-back-off", *PROBE_WAITS)
 
     def publish(self) -> str:
         """Write the status if it differs from what was written last; returns the phase."""

@@ -16,6 +16,8 @@ from k8slab.engine.kubelet.processes.standin import imported
 from k8slab.kube.api import core_v1 as core
 
 STARTUP, READINESS, LIVENESS = "Startup", "Readiness", "Liveness"
+#: The names under which a walkthrough knows the waits for probes.
+PROBE_WAITS = ("probe-delay", "Startup-failing", "Readiness-failing", "Liveness-failing")
 
 
 class Probe:
@@ -73,6 +75,26 @@ class Probe:
         """Start probing at the next period. Liveness and readiness probes begin once the container has started."""
         if self.timer is None and not self.held:
             self._next(self.worker.clock.now)
+            self._report_delay()
+
+    def _report_delay(self) -> None:
+        """Record the wait for the first run of a probe that keeps the container from being ready."""
+        delay = self.spec.initialDelaySeconds or 0
+        earliest = self.container.started_at + delay * SECOND
+        if self.kind != LIVENESS and earliest > self.worker.clock.now:
+            self.worker.wait("probe-delay", self.container, self._turn(earliest), probe=self.kind, seconds=delay)
+
+    def _report_result(self, outcome: Outcome, now: int) -> None:
+        """Record that the probe begins to fail, and until when it may, or that it succeeds again."""
+        if outcome.success:
+            self.worker.end_waits(self.container, f"{self.kind}-failing")
+            return
+        limit = self.spec.failureThreshold or 3
+        details = {"probe": self.kind, "output": outcome.output[:300], "period": self.period // SECOND}
+        # A container that is not ready yet is probed for as long as it runs.
+        until = None if self.result is False else self._turn(now + 1) + (limit - 2) * self.period
+        if until is None or until > now:
+            self.worker.wait(f"{self.kind}-failing", self.container, until, failures=limit, **details)
 
     def trigger(self) -> None:
         """Run the probe now, as the kubelet does for an unready container on each Pod sync."""
@@ -133,6 +155,9 @@ class Probe:
             self.runs += 1
         else:
             self.last, self.runs = outcome.success, 1
+            if self.kind != LIVENESS:
+                self.worker.end_waits(self.container, "probe-delay")
+            self._report_result(outcome, now)
         if not outcome.success:
             self.worker.event("Warning", "Unhealthy", f"{self.kind} probe failed: {outcome.output}", self.container)
         wanted = (self.spec.successThreshold or 1) if outcome.success else (self.spec.failureThreshold or 3)

@@ -1,0 +1,125 @@
+"""The record of what components do besides writing: steps on a node, refusals and waits, and the inputs that start it.
+
+A walkthrough reads this record together with the history. Nothing in the simulation reads it, so it changes no history.
+It is not saved with a lab. A replay records it again, without refused requests and without the names of commands.
+"""
+
+from __future__ import annotations
+
+from collections import deque
+from typing import Any, ClassVar
+
+from msgspec import Struct
+
+from k8slab.base.sim.journal import Entry
+
+ACTION, REFUSAL, WAIT = "action", "refusal", "wait"
+#: The kind of the record with which a wait ends before its timer does.
+END = "end"
+#: The numbers of records and of inputs that are kept. Older ones are dropped.
+MAX_ACTIVITIES, MAX_INPUTS = 20_000, 2_000
+
+#: An object's kind, namespace and name.
+Subject = tuple[str, str, str]
+#: What identifies a running wait: its cause, its object, and the container if there is one.
+WaitKey = tuple[str, Subject, str]
+
+
+class Activity(Struct, frozen=True, gc=False):
+    """One action, refusal or wait. Times are lab times in microseconds.
+
+    Attributes:
+        revision: the newest write at the time, which orders the record among the writes.
+        what: a fixed word for what happened, such as ``pull``. `explain/walkthrough/sentences.py` has its sentence.
+        until: when a wait's timer runs out, or None if it has no timer.
+        details: the numbers and names that the sentence needs.
+    """
+
+    unchanging: ClassVar[bool] = True
+    time: int
+    revision: int
+    actor: str
+    causes: tuple[int, ...]
+    kind: str
+    what: str
+    subject: Subject
+    until: int | None
+    details: dict[str, Any]
+
+    @property
+    def wait_key(self) -> WaitKey:
+        """What a wait shares with the record that ends it, and with a later wait that replaces it."""
+        return self.what, self.subject, self.details.get("container", "")
+
+
+class Command:
+    """One run of a command, such as ``kubectl drain``. All its requests refer to this same object.
+
+    Its name has no arguments, because they may contain confidential values.
+    """
+
+    def __init__(self, name: str) -> None:
+        self.name = name
+
+
+class Input(Struct, frozen=True):
+    """An input from outside that changed something or was refused.
+
+    Attributes:
+        revision, last: the newest write before it, and after it.
+        number: the number of activities that had been recorded before it.
+        entry: its journal entry, or None for a request that the journal does not keep.
+        actor, command: the user who sent a request, and the command if it is known.
+    """
+
+    unchanging: ClassVar[bool] = True
+    time: int
+    revision: int
+    last: int
+    number: int
+    entry: Entry | None
+    actor: str = ""
+    command: Command | None = None
+
+
+class ActivityLog:
+    """The newest activities and inputs of a cluster.
+
+    Attributes:
+        count: the number of activities so far, with those that were dropped.
+        waits: the waits that no record has ended. Their timers may have run out.
+        outages: the times at which the API server stopped or began to accept writes, each with the cause or "".
+    """
+
+    def __init__(self) -> None:
+        self.activities: deque[Activity] = deque(maxlen=MAX_ACTIVITIES)
+        self.inputs: deque[Input] = deque(maxlen=MAX_INPUTS)
+        self.count = 0
+        self.waits: dict[WaitKey, Activity] = {}
+        self.outages: list[tuple[int, str]] = []
+
+    def add(self, activity: Activity) -> None:
+        """Keep an activity. Waits whose timers have run out are dropped from time to time."""
+        self.activities.append(activity)
+        self.count += 1
+        if not self.count % MAX_ACTIVITIES:
+            self.waits = {key: one for key, one in self.waits.items() if is_running(one, activity.time)}
+
+    def note_outage(self, time: int, cause: str) -> None:
+        """Record why the API server accepts no writes from now on, or with "" that it accepts them again."""
+        if cause != (self.outages[-1][1] if self.outages else ""):
+            self.outages.append((time, cause))
+
+    def outage_at(self, time: int) -> tuple[int, str]:
+        """Return the last change of `outages` up to a lab time. Its cause is "" if writes were accepted."""
+        return next((one for one in reversed(self.outages) if one[0] <= time), (0, ""))
+
+
+def is_running(wait: Activity, time: int) -> bool:
+    """Return whether a wait's timer has not run out at a lab time."""
+    return wait.until is None or wait.until > time
+
+
+def subject_of(obj: Any) -> Subject:
+    """Return the kind, namespace and name of an API object."""
+    return obj.kind, obj.metadata.namespace or "", obj.metadata.name

@@ -1,0 +1,43 @@
+"""The record of refused requests, which a walkthrough shows."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from k8slab.base.sim.activity import REFUSAL
+
+if TYPE_CHECKING:
+    from k8slab.kube.api.request import Request
+    from k8slab.kube.apiserver.server import APIServer
+
+#: The causes of `ActivityLog.outages`: etcd has lost its quorum or elects a leader, or no API server works.
+NO_QUORUM, NO_LEADER, NO_SERVER = "quorum", "leader", "server"
+_READS = ("get", "list", "watch")
+
+
+def is_routine(request: Request, code: int) -> bool:
+    """Return whether components get this error in normal operation, or because of an outage that is recorded itself."""
+    is_background = request.resource in ("events", "leases") or request.subresource == "status"
+    return is_background or code in (404, 409) or (request.verb in _READS and code != 403)
+
+
+def note_refusal(server: APIServer, request: Request, code: int, status: Any) -> None:
+    """Record that a request got an error, with the message of its Status and of the causes in it."""
+    if request.options.dry_run:
+        return
+    status = status if isinstance(status, dict) else {}
+    message = str(status.get("message") or "")
+    causes = (str(one.get("message") or "") for one in (status.get("details") or {}).get("causes") or ())
+    message = " ".join([message, *(one for one in causes if one not in message)])
+    served = server.scheme.served(request.group, request.version, request.resource)
+    subject = served.kind if served else request.resource, request.namespace or "", request.name or _name(request.body)
+    verb = "evict" if request.subresource == "eviction" else request.verb
+    server.trace.report(REFUSAL, "request", subject, verb=verb, code=code, message=message[:1000])
+
+
+def _name(body: Any) -> str:
+    """Return the name in the body of a create request, or "" if the server was to generate it."""
+    if isinstance(body, dict):
+        metadata = body.get("metadata")
+        return str(metadata.get("name") or "") if isinstance(metadata, dict) else ""
+    return getattr(getattr(body, "metadata", None), "name", None) or ""
