@@ -32,12 +32,19 @@ class Output:
     def __init__(self, stdout: str, stderr: str, exit_code: int) -> None:
         self.stdout, self.stderr, self.exit_code = stdout, stderr, exit_code
         self.not_simulated: tuple[NotSimulated, ...] = ()
+        self._chunks: list[str] = []  # The texts of both streams in the order in which they were written, if known.
         self._texts: dict[str, str] = {}  # The files that the command has read, by name, for hints.
 
     @property
     def text(self) -> str:
         """The standard output, followed by the standard error."""
         return self.stdout + self.stderr
+
+    @property
+    def _in_order(self) -> str:
+        """Both streams as a terminal would show them, or else `text`. What was added later is at the end."""
+        written = "".join(self._chunks)
+        return written + self.text[len(written) :]
 
     def __str__(self) -> str:
         return translate_notices(self.text)

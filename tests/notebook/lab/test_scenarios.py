@@ -188,3 +188,17 @@ def test_an_expectation_can_name_a_column(fresh):
     assert len(rehearse(fresh.fork(), read(text % "STATUS"))[1].checks[0].highlights) == 4
     with pytest.raises(ScenarioError, match="'ROLES: Ready' was expected"):
         rehearse(fresh.fork(), read(text % "ROLES"))
+
+
+def test_a_line_has_its_output_and_errors_in_the_order_in_which_they_were_written():
+    lab = Lab(workers=1)
+    lab.kubectl("create deployment web --image=nginx:1.29", echo=False)
+    lab.kubectl("create pdb web --selector=app=web --min-available=1", echo=False)
+    lab.run("20s")
+    line = run_line(lab, "kubectl drain worker-1 --ignore-daemonsets --timeout=8s")
+    assert re.findall("Warning|^evicting|Cannot evict", line[1], re.M)[:4] == [
+        "Warning",
+        "evicting",
+        "Cannot evict",
+        "evicting",
+    ]

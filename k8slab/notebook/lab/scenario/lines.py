@@ -74,8 +74,8 @@ def run_line(lab: Any, line: str, wait: Callable[[str], object] | None = None, t
 
 
 def printed(output: Output) -> str:
-    """Return everything that a command wrote."""
-    return (output.stdout + output.stderr).rstrip()
+    """Return everything that a command wrote, in that order."""
+    return output._in_order.rstrip()
 
 
 def _recent_requests(lab: Any) -> str:
