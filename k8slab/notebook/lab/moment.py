@@ -14,7 +14,7 @@ class Moment(Snapshot):
     def of(cls, snapshot: Snapshot) -> Self:
         """Create a Moment from a snapshot."""
         moment = cls(snapshot._store, snapshot._scheme, snapshot.time, snapshot.revision, snapshot._gate)
-        moment._usage = snapshot._usage
+        moment._usage, moment._powered_off = snapshot._usage, snapshot._powered_off
         return moment
 
     def _repr_mimebundle_(self, **_: Any) -> dict[str, str]:

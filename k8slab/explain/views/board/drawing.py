@@ -143,11 +143,11 @@ def _draw_card(svg: Svg, node: NodeBox, layout: Layout, x: float, y: float, heig
 
 def _draw_small(svg: Svg, node: NodeBox, layout: Layout, x: float, y: float) -> None:
     """Draw a node's compact box for a large cluster: its name, Pod count and a bar of Pod states."""
-    down = node.ready != NODE_READY
+    down = node.ready != NODE_READY or node.is_off
     svg.open(_node_title(node))
     ink = "vermillion-line" if down else "orange-line" if node.cordoned else "line"
     svg.rect(x, y, layout.card, SMALL, "card", ink, 6, "5 3" if down else "", 1, 1.5 if ink != "line" else 1)
-    mark = "NotReady" if down else _("cordoned") if node.cordoned else ""
+    mark = _("Powered off") if node.is_off else "NotReady" if down else _("cordoned") if node.cordoned else ""
     svg.text(x + 8, y + 20, shorten_name(node.name, layout.names, layout.card - 16, 11.5), 11.5, weight=600)
     svg.flow(
         x + 8,
@@ -173,7 +173,10 @@ def _draw_head(svg: Svg, node: NodeBox, layout: Layout, x: float, y: float) -> N
         svg.text(right, y + 25, word, 11.5, ink, 600 if ink != "muted" else 400, "end")
     svg.text(x, y + 25, shorten_name(node.name, layout.names, (inner - side) / 1.12, 14), 14, weight=600)
     taints = [_short_taint(taint) for taint in node.taints if not taint.startswith(_STATUS_TAINTS)]
-    if narrow and ink != "muted":
+    if node.is_off:
+        off = f"{word}, {_('Powered off')}" if narrow and ink != "muted" else _("Powered off")
+        svg.text(x, y + 42, fit(off, inner, 11), 11, "vermillion-line", 600)
+    elif narrow and ink != "muted":
         svg.text(x, y + 42, fit(word, inner, 11), 11, ink, 600)
     else:
         role = ", ".join(node.roles) or "worker"

@@ -100,4 +100,5 @@ def _shown(board: Board) -> tuple[NodeBox, ...]:
 
 def _is_healthy(node: NodeBox) -> bool:
     are_running = node.pods.own.keys() | node.pods.system.keys() <= {RUNNING}
-    return node.ready == NODE_READY and not node.cordoned and are_running and not node.pods.overloaded
+    is_up = node.ready == NODE_READY and not node.is_off
+    return is_up and not node.cordoned and are_running and not node.pods.overloaded

@@ -20,7 +20,7 @@ class NodeBox(NamedTuple):
 
     ``cpu`` (millicores) and ``memory`` (bytes) are allocatable amounts. ``*_requested`` are the sums of its Pods'
     requests. ``usage`` is what `kubectl top` shows for the node, or None if that is unknown. ``hidden`` counts its
-    Pods that a filter leaves out.
+    Pods that a filter leaves out. ``is_off`` says that it has no power, whatever its status still reports.
     """
 
     name: str
@@ -37,6 +37,7 @@ class NodeBox(NamedTuple):
     version: str
     usage: Usage | None = None
     hidden: int = 0
+    is_off: bool = False
 
 
 class Board(NamedTuple):
@@ -108,7 +109,9 @@ def board_model(
     requests, sample = Requests(), usage_at(snapshot)
     boxes = tuple(_box(node, places[node.metadata.name], requests, sample) for node in nodes)
     totals = Counter(roster.nodes)
-    boxes = tuple(box._replace(hidden=totals[box.name] - len(box.pods)) for box in boxes)
+    powered_off = getattr(snapshot, "_powered_off", None)
+    off = powered_off(snapshot.time) if powered_off else ()
+    boxes = tuple(box._replace(hidden=totals[box.name] - len(box.pods), is_off=box.name in off) for box in boxes)
     return Board(snapshot.time, snapshot.revision, boxes, _cells(places[""], requests), show_system)
 
 
