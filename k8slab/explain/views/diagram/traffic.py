@@ -11,6 +11,7 @@ from typing import Any
 
 from k8slab.base.i18n import _, ngettext
 from k8slab.explain.analysis.graph import workload_of as workload_of
+from k8slab.explain.views.board.cells import Requests, pod_cell, revision_labels, revision_of
 from k8slab.explain.views.diagram.model import (
     BAD,
     OFF,
@@ -134,12 +135,16 @@ def _workload_box(name: str, pod: Any) -> Box:
 
 
 def _pod_boxes(card: str, pods: list[Any], down: set[str], switches: Switches) -> Iterator[Box]:
+    versions = (
+        revision_labels(pod_cell(pod, Requests()) for pod in pods) if len(set(map(revision_of, pods))) > 1 else {}
+    )
     # If not all Pods fit, those that are not ready matter most.
     for pod in in_order(sorted(pods, key=is_ready)[:MAX_PODS]):
         state, word = pod_state(pod)
         node = pod.spec.nodeName or ""
         status = "" if state == RUNNING else _("not ready") if word == "Running" else word
         note = _("{node} is NotReady").format(node=node) if node in down else ", ".join(filter(None, (node, status)))
+        note = ", ".join(filter(None, (versions.get(revision_of(pod)), note)))
         status = status or word
         about = f"Pod {pod.metadata.name}\n" + (
             _("{status} on {node}").format(status=status, node=node) if node else status
