@@ -3,7 +3,8 @@
 - `hints`: help with mistakes in commands and manifests
 - `views`: pure pictures: data in, SVG and HTML out
 - `diagnosis`, `chaos`: rules that trace a symptom to its cause, and the help policy; chaos experiments
-- `analysis`: what those two share: the graph of references, findings and fixes, and the table of observed behaviour
+- `walkthrough`: who acted after a command, and why
+- `analysis`: what those three share: the graph of references, findings and fixes, and the table of observed behaviour
 
 It may import `engine`, `programs`, `kube` and `base`.
 """

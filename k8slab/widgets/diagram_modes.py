@@ -9,8 +9,9 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from k8slab.base.i18n import _, translate_engine
-from k8slab.engine.cluster.causes import attributes, summarise
-from k8slab.explain.views.causes import cause_steps
+from k8slab.base.sim.clock import MINUTE
+from k8slab.engine.cluster.causes import summarise
+from k8slab.explain.analysis.write_reason import reason_text
 from k8slab.explain.views.diagram import Diagram, diagram_data
 from k8slab.explain.views.diagram.controlplane import (
     API_SERVER,
@@ -24,16 +25,16 @@ from k8slab.explain.views.diagram.controlplane import (
     running_proxies,
 )
 from k8slab.explain.views.diagram.owners import Places, owners_diagram
-from k8slab.explain.views.panel import heading, panel
-from k8slab.explain.views.steps import CSS, steps_html
-from k8slab.explain.views.write_reason import reason_text
+from k8slab.explain.views.walkthrough import walkthrough_html
+from k8slab.explain.walkthrough import walkthrough
+from k8slab.explain.walkthrough.model import FAULT
 from k8slab.widgets.connections import Connections
 from k8slab.widgets.options import BOARD, CONTROL_PLANE, OWNERS, TRAFFIC
 
 #: At most this many requests or writes are animated at once.
 MOST = 60
-#: The number of writes listed beside the control plane, and the number of revisions searched for them.
-LANES, LOOK_BACK = 14, 400
+#: The list beside the control plane is made again for each drawing, so it covers at most this many writes.
+MAX_WRITES = 3000
 #: The period before a past moment whose writes are animated, in microseconds.
 ECHO = 3_000_000
 
@@ -42,7 +43,7 @@ class Stage:
     """The source of a live view's diagrams, such as traffic and control plane, and their animations."""
 
     def __init__(self, lab: Any) -> None:
-        self._cluster = lab.cluster
+        self._lab, self._cluster = lab, lab.cluster
         self.connections = Connections(lab.cluster)
         self._places = Places()
         self._mode = BOARD
@@ -105,29 +106,21 @@ class Stage:
         history = self._cluster.history
         first, last = history.revision_at(max(0, time - ECHO)), history.revision_at(time)
         flights = self._writes(first, last)[-MOST:]
-        return _message(self._mode, flights, time - ECHO, time, len(flights), self._lanes(last))
+        return _message(self._mode, flights, time - ECHO, time, len(flights), self._lanes(time))
 
     def _lanes(self, until: int | None) -> str:
-        """Return HTML that lists the API writes caused by the last command, or else the newest writes."""
-        import networkx
-
-        graph = networkx.DiGraph()
-        last = until or self._cluster.store.revision
-        own = own_components(self._cluster.components)
-        begin, commanded = 0, -1  # the revision and time of the last command's first write
-        for change in self._cluster.history.changes(max(1, last - LOOK_BACK), until):
-            write, obj = change.write, change.object
-            if obj is None or obj.kind in ("Event", "Lease") or not _is_shown(write, own):
-                continue
-            graph.add_node(write.revision, **attributes(change))
-            graph.add_edges_from((cause, write.revision) for cause in write.causes if cause in graph)
-            if part_of(write.actor, own) == YOU and write.time != commanded:
-                begin, commanded = write.revision, write.time
-        if begin:
-            graph = _command_effects(graph, begin, commanded, own)
-        steps = cause_steps(graph)
-        shown, title = (steps[:LANES], _("Your last command")) if begin else (steps[-LANES:], _("Latest changes"))
-        return panel(heading(title), steps_html(shown), css=CSS) if steps else ""
+        """Return HTML that lists the walkthrough of the last command up to a lab time, or else of the last minute."""
+        title, found = _("Your last command"), walkthrough(self._cluster, None, until, MAX_WRITES)
+        if not found.entries:
+            since = max((self._cluster.clock.now if until is None else until) - MINUTE, 0)
+            title, found = _("Latest changes"), walkthrough(self._cluster, since, until, MAX_WRITES)
+        # An exported replay has this list too, so it quotes no messages, which may hold values of a manifest.
+        entries = [
+            entry._replace(reason="") if {"message", "output"} & group[0].details.keys() else entry
+            for entry, group in zip(found.entries, found.groups, strict=True)
+        ]
+        entries = self._lab._help.advice(entries, [entry for entry in entries if entry.actor != FAULT])
+        return walkthrough_html(entries, title) if entries else ""
 
     def _writes(self, since: int, until: int | None) -> list[dict[str, Any]]:
         """Return the animations for writes: the watch event to the actor, its request, and the API server's write to
@@ -163,18 +156,6 @@ class Stage:
                 event = {"way": [API_SERVER, PROXY], "title": f"kube-proxy: {obj.kind} {obj.metadata.name}"}
                 found.append({**found[-1], **event, "detail": _("updates its forwarding rules")})
         return found
-
-
-def _command_effects(graph: Any, begin: int, time: int, own: Mapping[str, str]) -> Any:
-    """Return the subgraph of a command's writes (from revision ``begin``, at a lab time) and all their effects."""
-    import networkx
-
-    roots = [
-        revision
-        for revision, data in graph.nodes(data=True)
-        if revision >= begin and data["time"] == time and part_of(data["actor"], own) == YOU
-    ]
-    return graph.subgraph({*roots, *(one for root in roots for one in networkx.descendants(graph, root))})
 
 
 def _is_shown(write: Any, own: Mapping[str, str]) -> bool:

@@ -17,8 +17,8 @@ SNAPSHOT = read()
 IMPORT = re.compile(r"^(?:>>> | *)(?:from (k8slab[\w.]*) import (\([^)]*\)|.*)|import (k8slab\.[\w.]+))", re.M)
 #: The reference documents these classes, because a lab returns their instances. Programs do not import them.
 RETURNED = {
-    "Adapter", "AuditLog", "Change", "ChaosReport", "Console", "Display", "Etcd", "Faults", "History", "Machine",
-    "ObjectChange", "Observation", "Output", "Registry", "Snapshot", "StressReport", "Sweep", "Traffic",
+    "Adapter", "AuditLog", "Change", "ChaosReport", "Console", "Display", "Entry", "Etcd", "Faults", "History",
+    "Machine", "ObjectChange", "Observation", "Output", "Registry", "Snapshot", "StressReport", "Sweep", "Traffic",
 }  # fmt: skip
 
 

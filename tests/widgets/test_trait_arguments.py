@@ -72,8 +72,8 @@ def test_the_table_has_every_method_that_returns_a_widget():
     returns = re.compile("|".join([*widgets.__all__, "Display", "Charts", "Decision", "Traffic"]))
     methods = inspect.getmembers(Lab, inspect.isfunction)
     found = {name for name, one in methods if name[0] != "_" and returns.search(one.__annotations__.get("return", ""))}
-    # `picture` is not a widget, and `test_dock.py` has the arguments of `dock`.
-    assert found - {"picture", "dock"} == {name for name in VIEWS if "." not in name}
+    # `picture` and `walkthrough` return no widget, and `test_dock.py` has the arguments of `dock`.
+    assert found - {"picture", "walkthrough", "dock"} == {name for name in VIEWS if "." not in name}
 
 
 @pytest.mark.parametrize("name", [pytest.param(name, marks=SLOW.get(name, ())) for name in VIEWS])

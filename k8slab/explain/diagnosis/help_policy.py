@@ -119,6 +119,14 @@ class HelpPolicy:
             self.count(found.target)
         return found
 
+    def request_walkthrough(self) -> None:
+        """Count a walkthrough, which may name the fault of an incident. Raises K8sLabError if help is off."""
+        if not self.gives_hints:
+            raise K8sLabError(
+                _("The walkthrough is off during an exam, and where your instructor has turned help off.")
+            )
+        self.count("")
+
     def count(self, target: str) -> None:
         """Record that the learner has requested the diagnosis of an object, or with "" of the cluster."""
         if self.counts and self.counter:

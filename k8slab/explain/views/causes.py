@@ -11,12 +11,12 @@ from typing import Any
 
 from k8slab.base.i18n import N_, _, ngettext, translate_engine
 from k8slab.base.sim.duration import format_duration
+from k8slab.explain.analysis.write_reason import reason_text
 from k8slab.explain.views.diagnosis import CAUSE_CSS, cause_html
 from k8slab.explain.views.frame import columns, table
 from k8slab.explain.views.panel import line, panel, tables
 from k8slab.explain.views.steps import CSS, TimelineRow, steps_html
 from k8slab.explain.views.theme import Theme
-from k8slab.explain.views.write_reason import reason_text
 
 #: The picture shows at most this many steps, the newest ones.
 MAX_STEPS = 36

@@ -13,12 +13,12 @@ from k8slab.base.i18n import N_, _
 from k8slab.base.sim.duration import format_duration
 from k8slab.engine.cluster.api_trace import STAGES, RequestTrace, Tracer
 from k8slab.errors import K8sLabError
+from k8slab.explain.analysis.write_reason import reason_text
 from k8slab.explain.views.diagram.controlplane import PROXY_WATCHES, running_proxies
 from k8slab.explain.views.display import Display
 from k8slab.explain.views.frame import details, esc
 from k8slab.explain.views.interactive import ViewInput, menu
 from k8slab.explain.views.panel import bold, div, line, panel, span
-from k8slab.explain.views.write_reason import reason_text
 from k8slab.kube.api.base import KubeStruct
 from k8slab.kube.api.codec import to_dict
 from k8slab.kube.api.differences import changed_fields

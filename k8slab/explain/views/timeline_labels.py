@@ -28,8 +28,13 @@ MESSAGES = (
 )  # fmt: skip
 
 
-def request_label(request: Mapping[str, Any], target: str) -> str:
-    """Return the label of a journalled API request, such as `scale web`."""
+def request_label(request: Mapping[str, Any], target: str, command: str = "") -> str:
+    """Return the label of a journalled API request, such as `scale web`.
+
+    `patch` and `update` do not say what the user did, so the verb of the ``command`` replaces them: `drain worker-1`.
+    """
+    if command.startswith("kubectl ") and request.get("verb") in ("patch", "update"):
+        return _label(command.removeprefix("kubectl "), target)
     return _label(_SUBRESOURCE_VERBS.get(request.get("subresource", ""), request.get("verb", "")), target)
 
 

@@ -32,6 +32,8 @@ with lazy_imports(globals()):
 if TYPE_CHECKING:
     from k8slab.explain.analysis.findings import Finding
     from k8slab.explain.views.diagnosis import DiagnosisDisplay
+    from k8slab.explain.views.walkthrough import WalkthroughDisplay
+    from k8slab.explain.walkthrough import Walkthrough
     from k8slab.notebook.lab.stress.report import StressReport
 
 #: Seconds within which an imported cluster's pending Pods restart and fail as in the original.
@@ -149,6 +151,49 @@ class Explanation(Networked, Travel):
         # Every diagnosis includes the outages of the control plane, which do not make a healthy object broken.
         causes = [one for one in found.findings if found.target and (key == one.key or key in one.affected)]
         return causes or [one for one in found.notes if one.level == EXPECTED and key in one.affected]
+
+    @locked
+    def walkthrough(self, since: Duration | None = None) -> WalkthroughDisplay:
+        """Explain who acted, and why, from the last command or fault up to now. The lab does not change.
+
+        The last command is the last one that changed something or was refused. Bookkeeping is left out, and so is what
+        was already repeating before it, such as another Pod's crash loop. In an incident, and in an exercise whose task
+        is to find the cause, a walkthrough counts as a hint.
+
+        Args:
+            since: An earlier lab time, as a string or in seconds, from which to explain all commands instead.
+
+        Returns:
+            A sequence of entries. It prints as a numbered list, and a notebook steps through it on the board.
+
+        Raises:
+            K8sLabError: The time is in the future, or the lab belongs to a running exam.
+
+        Examples:
+            >>> lab = Lab()
+            >>> _ = lab.kubectl("run web --image=nginx", echo=False)
+            >>> lab.run("10s")
+            >>> [entry.actor for entry in lab.walkthrough()]
+            ['kubectl', 'kube-scheduler', 'kubelet', 'kubelet', 'kubelet']
+        """
+        from k8slab.explain.views.walkthrough import WalkthroughDisplay
+        from k8slab.explain.walkthrough import walkthrough
+
+        start = None if since is None else self._past(since)
+        self._help.request_walkthrough()
+        found = walkthrough(self.cluster, start)
+        if self._help.counts:
+            found.remarks.append(_("This walkthrough counts as a hint."))
+        return WalkthroughDisplay(found, self._step_through)
+
+    def _step_through(self, found: Walkthrough) -> bool:
+        """Display a board that steps through a walkthrough, and return whether the widgets are installed."""
+        try:
+            from k8slab.widgets.view import ClusterView
+        except ImportError:
+            return False
+        ClusterView(self, system=False)._display_steps(found)
+        return True
 
     def why(self, target: str = "", namespace: str | None = None, at: Duration | None = None, **traits: Any) -> Display:
         """Show the chain of writes that led to an object's state. If it is broken now, the cause comes first.

@@ -176,3 +176,16 @@ def test_the_still_board_has_image_tags_during_a_rollout(lab):
 
 def test_a_route_to_a_missing_service_can_be_diagnosed():
     assert "wbe" in routed_lab().diagnose("httproute/typo", verify=False).text
+
+
+def test_traffic_names_the_versions_while_there_are_two():
+    def notes():
+        boxes = (box for card in traffic_diagram(lab.at()).cards for box in card.boxes)
+        return sorted(box.note.partition(",")[0] for box in boxes if box.name.startswith("pod/"))
+
+    lab = Lab(workers=1)
+    lab.kubectl("create deployment web --image=nginx:1.28", echo=False)
+    lab.run("20s")
+    assert notes() == ["worker-1"]
+    lab.kubectl("set image deployment/web nginx=nginx:1.29", echo=False)
+    assert notes() == ["1.28", "1.29"]

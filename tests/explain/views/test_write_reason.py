@@ -2,7 +2,7 @@
 
 import pytest
 
-from k8slab.explain.views.write_reason import reason_text
+from k8slab.explain.analysis.write_reason import reason_text
 
 
 @pytest.mark.parametrize(

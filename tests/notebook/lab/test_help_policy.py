@@ -217,7 +217,7 @@ def advice_in(result):
 
 def test_every_member_and_mode_is_classified():
     members = {name for name in dir(Lab) if not name.startswith("_")} | {f"mode {mode}" for mode in MODES}
-    assert members == {*VIEWS, "diagnose", *INDIRECT.split(), *OTHERS.split()}
+    assert members == {*VIEWS, "diagnose", "walkthrough", *INDIRECT.split(), *OTHERS.split()}
 
 
 @pytest.mark.parametrize("name", VIEWS)
@@ -238,6 +238,21 @@ def test_a_requested_diagnosis_is_counted_once_or_refused(name, ordinary, exam_l
     assert "diagnosis" in advice_in(REQUESTS[name](counted)) and requests == ["Pod/big"]
     refusal = contents(REQUESTS[name](exam_lab.fork()))
     assert "off during an exam" in refusal and not advice_in(refusal)
+
+
+def test_a_walkthrough_is_counted_or_refused(ordinary, exam_lab):
+    counted, requests = ordinary.fork(), []
+    counted._help = counted._help.counted(requests.append)
+    assert "counts as a hint" in counted.walkthrough().text and requests == [""]
+    assert "off during an exam" in attempt(exam_lab.walkthrough)
+
+
+def test_the_control_plane_view_names_a_fault_only_on_an_ordinary_lab(ordinary):
+    lab = ordinary.fork()
+    lab.faults.stop("kube-scheduler")
+    for is_enabled in (True, False):
+        lab.hints_enabled = is_enabled
+        assert ("is stopped" in contents(live_view(lab, "control-plane"))) is is_enabled
 
 
 def test_an_exam_keeps_the_observations(exam_lab):

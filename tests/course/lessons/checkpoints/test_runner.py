@@ -142,11 +142,12 @@ def test_what_happened_leaves_out_what_would_have_happened_anyway(page):
     page.play("handles")
     page.type("kubectl delete pods -l app=web", "sleep 60")
     shown = page.shell.user_ns["lesson"].what_happened()
-    created = next(at for at, one in enumerate(shown.graph) if one.what.endswith("created"))
+    created = next(at for at, one in enumerate(shown.graph) if "creates Pod" in one.what)
     assert shown.graph[created].actor == "replicaset-controller" and "crashing" not in shown.text
-    assert {"kube-scheduler", "kubelet/worker-1"} <= {one.actor for one in shown.graph[created:]}
+    assert {"kube-scheduler", "kubelet"} <= {one.actor for one in shown.graph[created:]}
     page.run("own", 'lesson.back()\nlab.fail_node("worker-1")\nlab.run("1m")')
-    noticed = page.shell.user_ns["lesson"].what_happened().graph[1]
+    waited, noticed = page.shell.user_ns["lesson"].what_happened().graph[1:3]
+    assert "for a heartbeat" in waited.what
     # The grace period is 50 s after the last heartbeat, which is up to 10 s old, and nodes are checked every 5 s.
     assert noticed.actor == "node-lifecycle-controller" and 40 <= noticed.second <= 55
 

@@ -1,0 +1,49 @@
+"""The assembly of a walkthrough."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from k8slab.base.i18n import _, ngettext
+from k8slab.explain.walkthrough.folding import fold
+from k8slab.explain.walkthrough.model import Walkthrough
+from k8slab.explain.walkthrough.span import span_of
+from k8slab.explain.walkthrough.stopped import outages, unattended
+from k8slab.explain.walkthrough.timeline import Timeline, without_system
+from k8slab.explain.walkthrough.wording import Wording
+
+if TYPE_CHECKING:
+    from k8slab.engine.cluster.cluster import Cluster
+
+
+def walkthrough(
+    cluster: Cluster, since: int | None = None, until: int | None = None, most_writes: int | None = None
+) -> Walkthrough:
+    """Explain the last command or fault, or everything from a lab time. The caller holds the lab's lock.
+
+    Args:
+        cluster: the cluster, which does not change.
+        since, until: lab times in microseconds. The default end is now.
+        most_writes: the number of revisions after which to stop, for a view that redraws often.
+    """
+    span = span_of(cluster, since, until)
+    if span is None:
+        return Walkthrough([], [], [_("No command or fault has changed this lab yet.")])
+    remarks = []
+    log, store = cluster.trace.log, cluster.store
+    if span.after < store.compacted or span.number < log.count - len(log.activities):
+        remarks.append(_("Some of the first steps are missing, because the lab no longer keeps them."))
+    if most_writes is not None and span.last > span.after + most_writes:
+        write = cluster.trace.write(span.after + most_writes)
+        span = span._replace(last=span.after + most_writes, end=write.time if write else span.end)
+    occurrences = without_system(Timeline(cluster, span).occurrences)
+    if span.end == cluster.clock.now:
+        occurrences += list(unattended(cluster, occurrences))
+    occurrences += outages(cluster, span)
+    groups, omitted = fold(occurrences)
+    if omitted:
+        text = ngettext("{n} minor step is left out.", "{n} minor steps are left out.", omitted)
+        remarks.append(text.format(n=omitted))
+    if not groups:
+        remarks.append(_("Nothing has happened in this time."))
+    return Walkthrough(list(map(Wording(cluster, span.end).entry, groups)), groups, remarks)

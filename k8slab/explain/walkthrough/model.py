@@ -1,0 +1,92 @@
+"""The data of a walkthrough: single occurrences, and the entries that describe groups of them."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from typing import Any, NamedTuple
+
+from k8slab.base.sim.activity import Subject
+
+#: The actors that are not components: the user's commands, and injected faults.
+USER, FAULT = "kubectl", "fault"
+API_SERVER, SCHEDULER, KUBELET = "kube-apiserver", "kube-scheduler", "kubelet"
+
+
+@dataclass(slots=True)
+class Occurrence:
+    """One action, refusal or wait that concerns one object. Times are lab times in microseconds.
+
+    Attributes:
+        actor: as in the history, so a kubelet has its node's name.
+        what: the key of its sentence.
+        variant: what must also be equal for two occurrences to share an entry.
+        revision: the newest write when it had happened.
+        note: the reason that the actor recorded, in English.
+        cause: the object whose change the actor reacted to, if that is within the walkthrough.
+        until: when a wait ended or will end, or None if that is unknown.
+        command: the number of the last command or fault before it.
+        round: 1, or the pass through a cycle of causes that it belongs to, as in a rollout.
+        repeat: 1, or how often the same thing has happened to this object.
+    """
+
+    time: int
+    kind: str
+    actor: str
+    what: str
+    subject: Subject
+    revision: int
+    details: dict[str, Any] = field(default_factory=dict)
+    variant: str = ""
+    note: str = ""
+    cause: Subject | None = None
+    until: int | None = None
+    command: int = 0
+    round: int = 1
+    repeat: int = 1
+
+    @property
+    def component(self) -> str:
+        """The actor without its node."""
+        return KUBELET if self.actor.startswith("kubelet/") else self.actor
+
+    @property
+    def key(self) -> tuple[str, ...]:
+        """What the occurrences of one entry have in common. A command's objects may be of any kinds."""
+        kind = "" if self.actor == USER else self.subject[0]
+        return self.kind, self.component, self.what, kind, self.variant
+
+
+class Entry(NamedTuple):
+    """One step of a walkthrough.
+
+    Attributes:
+        kind: ``"action"``, ``"refusal"`` or ``"wait"``.
+        actor: The component as Kubernetes calls it, such as ``"kube-scheduler"``, ``"replicaset-controller"`` or
+            ``"kubelet"``. It is ``"kubectl"`` for your own requests, and ``"fault"`` for an injected fault.
+        time: The lab time in seconds at which it first happened.
+        text: A sentence that names the actor and the objects.
+        reason: Why it happened, or the setting that decides a wait. It is empty if the actor recorded no reason.
+        duration: The seconds from ``time`` to the end of a wait, which may be in the future. It is None if the wait has
+            no timer and has not ended, and for other kinds.
+        objects: The kind, namespace and name of each object.
+        rounds: How often it happened, one time after another.
+        revision: The revision at the end of its first round, for ``lab.at``.
+    """
+
+    kind: str
+    actor: str
+    time: float
+    text: str
+    reason: str
+    duration: float | None = None
+    objects: tuple[Subject, ...] = ()
+    rounds: int = 1
+    revision: int = 0
+
+
+class Walkthrough(NamedTuple):
+    """The entries of a walkthrough, each with its occurrences, and remarks on what is missing from them."""
+
+    entries: list[Entry]
+    groups: list[list[Occurrence]]
+    remarks: list[str]

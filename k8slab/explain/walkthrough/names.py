@@ -1,0 +1,92 @@
+"""The names of actors, objects and durations in a walkthrough's sentences, in the current language."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterable
+
+from k8slab.base.i18n import N_, _, pgettext
+from k8slab.base.sim.activity import Subject
+from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.duration import format_duration
+from k8slab.explain.walkthrough.model import API_SERVER, KUBELET, SCHEDULER, USER
+
+#: A list has at most this many names.
+MAX_NAMES = 3
+_ACTORS = {
+    API_SERVER: N_("the API server"),
+    SCHEDULER: N_("the scheduler"),
+    KUBELET: N_("the kubelet"),
+    USER: N_("you"),
+    "kube-controller-manager": N_("the controller manager"),
+    "garbage-collector-controller": N_("the garbage collector"),
+    "horizontal-pod-autoscaler-controller": N_("the autoscaler"),
+}
+_KINDS = "Deployment ReplicaSet StatefulSet DaemonSet Job CronJob EndpointSlice PersistentVolume ServiceAccount"
+_SPELLINGS = {kind.lower(): kind for kind in _KINDS.split()}
+
+
+def actor_name(actor: str, is_learners: bool = False) -> str:
+    """Return an actor as the subject of a sentence.
+
+    >>> actor_name("replicaset-controller"), actor_name("node-lifecycle-controller"), actor_name("website", True)
+    ('the ReplicaSet controller', 'the node lifecycle controller', 'your component website')
+    """
+    if is_learners:
+        return _("your component {name}").format(name=actor)
+    if actor in _ACTORS:
+        return _(_ACTORS[actor])
+    if actor.startswith("kubelet/"):
+        return _("the kubelet on {node}").format(node=actor.partition("/")[2])
+    if not actor.endswith("-controller"):
+        return actor
+    return _("the {name} controller").format(name=short_name(actor))
+
+
+def short_name(controller: str) -> str:
+    """Return a controller's name without the word "controller", with kinds in their usual spelling."""
+    if not controller.endswith("-controller"):
+        return controller
+    return " ".join(_SPELLINGS.get(word, word) for word in controller.split("-")[:-1])
+
+
+def listed(names: Iterable[str]) -> str:
+    """Return the first different names, and the number of the others.
+
+    >>> listed("aab"), listed("abcde")
+    ('a, b', 'a, b, c and 2 more')
+    """
+    known = list(dict.fromkeys(names))
+    first = pgettext("list", ", ").join(known[:MAX_NAMES])
+    return _("{names} and {n} more").format(names=first, n=len(known) - MAX_NAMES) if known[MAX_NAMES:] else first
+
+
+def objects_name(subjects: Collection[Subject]) -> str:
+    """Return objects by kind and name.
+
+    >>> objects_name([("Ingress", "", "a"), ("Ingress", "", "b"), ("Pod", "", "c"), ("Job", "", "")])
+    '2 Ingresses (a, b), Pod c, a new Job'
+    """
+    by_kind: dict[str, list[str]] = {}
+    for kind, _namespace, name in subjects:
+        by_kind.setdefault(kind, []).append(name)
+    return listed(_of_kind(kind, names) for kind, names in by_kind.items())
+
+
+def _of_kind(kind: str, names: list[str]) -> str:
+    if not any(names):
+        return _("a new {kind}").format(kind=kind)
+    if len(names) == 1:
+        return f"{kind} {names[0]}"
+    return _("{n} {kinds} ({names})").format(n=len(names), kinds=plural(kind), names=listed(names))
+
+
+def plural(kind: str) -> str:
+    """Return the plural of a kind where the language has one."""
+    english = kind + "es" if kind.endswith("s") else re.sub(r"(?<=[^aeiou])y$", "ie", kind) + "s"
+    return english if _("{kind}s") == "{kind}s" else _("{kind}s").format(kind=kind)
+
+
+def duration_name(microseconds: int) -> str:
+    """Return a duration in whole seconds, as kubectl writes it: ``5m20s``."""
+    return format_duration(max(round(microseconds / SECOND), 1) * SECOND)

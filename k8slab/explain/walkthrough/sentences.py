@@ -1,0 +1,161 @@
+"""The sentence and the usual reason for each thing that can happen. A reason that the actor recorded replaces that.
+
+`wording.py` fills in the placeholders. `actor` and `objects` name all of an entry's actors and objects, and any other
+placeholder lists the values of that detail. A reason is a clause without a capital letter, as the recorded ones are.
+"""
+
+from __future__ import annotations
+
+from k8slab.base.i18n import N_
+
+_FAILING = N_("{actor} finds that the {probe} probe of {objects} fails, and goes on probing.")
+_THRESHOLD = N_("{output}; it acts after {failures} failures in a row (failureThreshold), {period}s apart")
+
+SENTENCES: dict[str, tuple[str, str]] = {
+    # Inputs
+    "metric": (N_("You change a metric."), ""),
+    "traffic": (N_("You change the load."), ""),
+    # Writes
+    "create": (N_("{actor} creates {objects}."), ""),
+    "update": (N_("{actor} changes {objects}: {change}."), ""),
+    "scale": (N_("{actor} scales {objects} from {old} to {new}."), ""),
+    "delete": (N_("{actor} deletes {objects}."), ""),
+    "evict": (N_("{actor} evicts {objects}."), ""),
+    "remove": (N_("{actor} completes the deletion of {objects}."), N_("nothing is left to clean up")),
+    "adopt": (N_("{actor} adopts {objects}."), ""),
+    "release": (N_("{actor} releases {objects} by removing the owner reference."), ""),
+    "bind": (N_("{actor} assigns {objects} to {node}."), ""),
+    "ready": (
+        N_("{actor} reports {objects} as Running and ready."),
+        N_("the containers run, and have no readiness probe"),
+    ),
+    "not-ready": (N_("{actor} reports {objects} as not ready."), N_("a container has stopped or fails its probe")),
+    "finish": (
+        N_("{actor} reports {objects} as {phase}."),
+        N_("the containers have ended, and restartPolicy is {policy}"),
+    ),
+    "add-endpoint": (
+        N_("{actor} adds {objects} to the endpoints of Service {service}."),
+        N_("a Service sends requests to the ready Pods that match its selector"),
+    ),
+    "remove-endpoint": (
+        N_("{actor} removes {objects} from the ready endpoints of Service {service}."),
+        N_("a Service sends no requests to a Pod that is not ready, is being deleted or does not match its selector"),
+    ),
+    "cordon": (N_("{actor} cordons {objects}, so that no new Pod is scheduled there."), ""),
+    "uncordon": (N_("{actor} uncordons {objects}."), ""),
+    "node-ready": (N_("{actor} reports {objects} as Ready."), "{message}"),
+    "node-not-ready": (N_("{actor} marks {objects} as NotReady."), "{message}"),
+    "taint": (N_("{actor} taints {objects} with {taint}."), ""),
+    "untaint": (N_("{actor} removes the taint {taint} from {objects}."), ""),
+    "condition": (N_("{actor} marks {objects} as {condition}."), "{message}"),
+    "bind-claim": (N_("{actor} binds {objects} to PersistentVolume {volume}."), ""),
+    "address": (N_("{actor} gives {objects} the address {address}."), ""),
+    "lead": (N_("{actor} on {host} becomes the leader."), N_("the previous leader no longer holds the Lease")),
+    "warning": (N_("{actor} reports {reason} for {objects}."), "{message}"),
+    "waiting": (N_("{actor} leaves {objects} pending."), "{message}"),
+    # Steps on a node
+    "pull": (N_("{actor} pulls the image {image} for {objects}."), N_("the node does not have this image yet")),
+    "start": (N_("{actor} starts the container {container} of {objects}."), N_("the Pod is assigned to its node")),
+    "restart": (N_("{actor} restarts the container {container} of {objects}."), N_("restartPolicy is {policy}")),
+    "exit": (
+        N_("{actor} sees the container {container} of {objects} exit with code {code} ({reason})."),
+        N_("its process has ended"),
+    ),
+    "start-failed": (N_("{actor} cannot start the container {container} of {objects}: {reason}."), "{message}"),
+    "unhealthy": (
+        N_("{actor} decides to stop the container {container} of {objects}."),
+        N_("its {probe} probe has failed {failures} times in a row (failureThreshold)"),
+    ),
+    "stop": (
+        N_("{actor} sends SIGTERM to the container {container} of {objects}."),
+        N_("a container first gets the chance to shut down cleanly"),
+    ),
+    "kill": (N_("{actor} kills the container {container} of {objects}."), N_("it did not exit in its grace period")),
+    # Refusals
+    "request": (N_("{actor} refuses a request from {sender} to {verb} {objects}."), "{message}"),
+    "no-answer": (N_("{actor} does not answer {sender}."), "{message}"),
+    "unschedulable": (N_("{actor} finds no node for {objects}."), "{message}"),
+    # Timers
+    "heartbeat": (
+        N_("{actor} waits {duration} for a heartbeat from {objects}."),
+        N_("a node may be silent for {seconds}s (node-monitor-grace-period), and nodes are checked every {period}s"),
+    ),
+    "toleration": (
+        N_("{actor} waits {duration} before it deletes {objects}."),
+        N_("the Pod tolerates the taint {taint} for {seconds}s (tolerationSeconds)"),
+    ),
+    "crash-back-off": (
+        N_("{actor} waits {duration} before it restarts the container {container} of {objects}."),
+        N_("the restart back-off (CrashLoopBackOff) doubles after each exit, up to its limit"),
+    ),
+    "pull-back-off": (
+        N_("{actor} waits {duration} before it pulls the image of {objects} again."),
+        N_("the pull back-off (ImagePullBackOff) doubles after each failure, up to its limit"),
+    ),
+    "probe-delay": (
+        N_("{actor} waits up to {duration} for the first {probe} probe of {objects}."),
+        N_("initialDelaySeconds is {seconds}, and the Pod is not ready before the probe succeeds"),
+    ),
+    "Readiness-failing": (_FAILING, N_("{output}; it probes every {period}s (periodSeconds)")),
+    "Liveness-failing": (_FAILING, _THRESHOLD),
+    "Startup-failing": (_FAILING, _THRESHOLD),
+    "pre-stop": (
+        N_("{actor} waits {duration} for the preStop hook of {objects}."),
+        N_("lifecycle.preStop runs before SIGTERM, within terminationGracePeriodSeconds"),
+    ),
+    "grace": (
+        N_("{actor} waits {duration} for the container {container} of {objects} to exit."),
+        N_("it has {seconds}s between SIGTERM and SIGKILL (terminationGracePeriodSeconds)"),
+    ),
+    "stabilization": (
+        N_("{actor} waits {duration} before {objects} scales from {current} to {wanted} replicas."),
+        N_("the recommendations of the last {seconds}s count (stabilizationWindowSeconds)"),
+    ),
+    "job-back-off": (
+        N_("{actor} waits {duration} before it creates another Pod for {objects}."),
+        N_("the back-off doubles after each failed Pod, until backoffLimit is reached"),
+    ),
+    "ttl": (N_("{actor} waits {duration} before it deletes {objects}."), N_("ttlSecondsAfterFinished is {seconds}")),
+    "schedule": (N_("{actor} waits {duration} for the next run of {objects}."), N_("its schedule is {schedule}")),
+    "min-ready": (
+        N_("{actor} waits {duration} before a ready Pod of {objects} counts as available."),
+        N_("minReadySeconds is {seconds}"),
+    ),
+    # Components that are not running
+    "outage-quorum": (
+        N_("etcd has no quorum, so the cluster accepts no writes."),
+        N_("every write needs a majority of etcd's members; running Pods go on, but no controller can act"),
+    ),
+    "outage-leader": (N_("etcd elects a new leader, and writes wait."), N_("every write passes through the leader")),
+    "outage-server": (
+        N_("The API server is unavailable, so the cluster accepts no requests."),
+        N_("all components act through it; running Pods go on, but nothing changes"),
+    ),
+    "stopped-controller": (
+        N_("{actor} is not running, so nothing happens to {objects}."),
+        N_("the desired state is stored, and the controller acts on it when it runs again"),
+    ),
+    "stopped-scheduler": (
+        N_("{actor} is not running, so no node is chosen for {objects}."),
+        N_("a Pod stays Pending until a scheduler assigns it"),
+    ),
+    "stopped-kubelet": (
+        N_("{actor} is not running, so it does not start {objects}."),
+        N_("only the kubelet of a Pod's node starts its containers"),
+    ),
+    "stopped-kubelet-deleting": (
+        N_("{actor} is not running, so it cannot confirm the deletion of {objects}."),
+        N_("a Pod stays Terminating until its kubelet reports that the containers have stopped"),
+    ),
+}
+#: The verbs of requests, as they follow "a request to".
+VERBS = (N_("create"), N_("update"), N_("patch"), N_("delete"), N_("evict"), N_("get"), N_("list"), N_("watch"))
+FAULTS = {
+    "fail_node": N_("Node {target} loses power."),
+    "shutdown_node": N_("Node {target} shuts down."),
+    "recover_node": N_("Node {target} is powered on again."),
+    "crash": N_("The component {target} crashes."),
+    "stop": N_("The component {target} is stopped."),
+    "start": N_("The component {target} is started."),
+}

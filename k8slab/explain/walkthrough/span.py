@@ -1,0 +1,69 @@
+"""The part of a cluster's history that a walkthrough explains: from a command or a fault, or from a time."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, NamedTuple
+
+from k8slab.base.sim.activity import Input
+from k8slab.engine.cluster.faults.names import is_marked_fault
+
+if TYPE_CHECKING:
+    from k8slab.engine.cluster.cluster import Cluster
+
+#: No component reads the files in these directories of a node.
+_USER_FILES = ("/root/", "/home/", "/tmp/")
+
+
+class Span(NamedTuple):
+    """The lab times from `start` to `end`, and the revisions after `after` up to `last`.
+
+    Attributes:
+        number: the number of activities that were recorded before it.
+        commands: its inputs. Each inner list has those of one command, or those of one instant.
+    """
+
+    start: int
+    end: int
+    after: int
+    last: int
+    number: int
+    commands: list[list[Input]]
+
+
+def span_of(cluster: Cluster, since: int | None, until: int | None) -> Span | None:
+    """Return the span from a lab time, or else from the last command, or None if there is no command."""
+    end = cluster.clock.now if until is None else until
+    last = cluster.store.revision if until is None else cluster.history.revision_at(until)
+    log = cluster.trace.log
+    commands = _commands([one for one in log.inputs if (since or 0) <= one.time <= end and _counts(cluster, one)])
+    if since is None:
+        if not commands:
+            return None
+        first = commands[-1][0]
+        return Span(first.time, end, first.revision, last, first.number, commands[-1:])
+    # The cluster's own start ends at time 0, so only an input marks where that instant begins to count.
+    if commands and commands[0][0].time == since:
+        return Span(since, end, commands[0][0].revision, last, commands[0][0].number, commands)
+    after = cluster.history.revision_at(max(since - 1, 0))
+    later = sum(one.time >= max(since, 1) for one in log.activities)
+    return Span(since, end, after, last, log.count - later, commands)
+
+
+def _counts(cluster: Cluster, one: Input) -> bool:
+    """Return whether components may react to an input."""
+    if one.entry is None or one.entry.kind == "request":
+        return True
+    if one.entry.kind != "fault":
+        return bool(cluster.server.peek_all("horizontalpodautoscalers", group="autoscaling", version="v2"))
+    verb, targets = one.entry.data["verb"], one.entry.data["targets"]
+    return is_marked_fault(one.entry) and not (verb.endswith("_file") and targets[1].startswith(_USER_FILES))
+
+
+def _commands(inputs: list[Input]) -> list[list[Input]]:
+    commands: list[list[Input]] = []
+    for one in inputs:
+        previous = commands[-1][-1] if commands else None
+        if previous is None or not (previous.time == one.time or (one.command and one.command is previous.command)):
+            commands.append([])
+        commands[-1].append(one)
+    return commands

@@ -1,0 +1,170 @@
+"""The entry for a group of occurrences: its sentence and its reason, in the current language."""
+
+from __future__ import annotations
+
+from string import Formatter
+from typing import TYPE_CHECKING
+
+from k8slab.base.i18n import N_, _, translate_engine
+from k8slab.base.sim.activity import WAIT
+from k8slab.base.sim.clock import SECOND
+from k8slab.engine.cluster.faults.names import describe_fault
+from k8slab.explain.analysis.secret_masking import SecretMask, without_output
+from k8slab.explain.analysis.write_reason import reason_text
+from k8slab.explain.walkthrough.folding import first_round
+from k8slab.explain.walkthrough.model import FAULT, SCHEDULER, USER, Entry, Occurrence
+from k8slab.explain.walkthrough.names import actor_name, duration_name, listed, objects_name, plural
+from k8slab.explain.walkthrough.sentences import FAULTS, SENTENCES
+
+if TYPE_CHECKING:
+    from k8slab.engine.cluster.cluster import Cluster
+
+#: The longest message of a component that a reason quotes.
+MAX_MESSAGE = 400
+#: These describe a state, however often a component notices it.
+_STATES = ("waiting", "unschedulable")
+
+
+class Wording:
+    """The writer of one walkthrough's entries. ``end`` is the lab time up to which it explains."""
+
+    def __init__(self, cluster: Cluster, end: int) -> None:
+        self._cluster, self._end = cluster, end
+        self._mask = SecretMask(cluster)
+        own = (name.partition("/") for name in cluster.components)
+        self._learners = {name for kind, _slash, name in own if kind in ("controller", "scheduler")}
+
+    def entry(self, group: list[Occurrence]) -> Entry:
+        """Return the entry for occurrences that are alike."""
+        first = group[0]
+        objects = tuple(dict.fromkeys(one.subject for one in group if one.subject[0]))
+        rounds = max(len({one.round for one in group}), *(one.repeat for one in group))
+        text = _fault_text(first) if first.actor == FAULT else self._filled(_sentence(first), group)
+        if rounds > 1 and first.what not in _STATES:
+            is_gradual = len(objects) > 1 or first.what == "scale"
+            more = _("{sentence} This takes {n} rounds.") if is_gradual else _("{sentence} This happens {n} times.")
+            text = more.format(sentence=text, n=rounds)
+        reason = self._reason(group)
+        if first.kind == WAIT and (left := max(one.until or 0 for one in group) - self._end) > 0:
+            reason = _("{reason}; {duration} to go").format(reason=reason, duration=duration_name(left))
+        duration = None if first.until is None else (first.until - first.time) / SECOND
+        revision = first_round(group)[-1].revision
+        text = text[0].upper() + text[1:] if text.startswith(("the ", "your ")) else text
+        return Entry(
+            first.kind, first.component, first.time / SECOND, text, reason, duration, objects, rounds, revision
+        )
+
+    def _filled(self, template: str, group: list[Occurrence]) -> str:
+        if not template:
+            return ""
+        template = _(template)
+        names = {name for _text, name, _spec, _conversion in Formatter().parse(template) if name}
+        return template.format(**{name: self._value(name, group) for name in names})
+
+    def _value(self, name: str, group: list[Occurrence]) -> str:
+        first, last = group[0], group[-1]
+        if name == "actor":
+            return self._actor(group)
+        if name == "objects":
+            return _objects(group)
+        if name == "duration":
+            lengths = (one.until - one.time for one in group if one.until is not None and one.subject == first.subject)
+            return listed(map(duration_name, lengths))
+        if name in ("message", "output"):
+            return self._quoted(first.details[name] if name == "message" else _probe_output(first))
+        if name == "sender":
+            return actor_name(first.details[name], first.details[name] in self._learners)
+        if name in ("old", "new", "current", "wanted"):
+            own = [one for one in group if one.subject == first.subject]
+            return str((own[-1] if name == "new" else first if name in ("old", "current") else last).details[name])
+        translate = {"verb": _, "change": translate_engine, "probe": str.lower}.get(name, str)
+        return listed(translate(str(one.details[name])) for one in group)
+
+    def _actor(self, group: list[Occurrence]) -> str:
+        first = group[0]
+        if first.actor == USER:
+            command = first.details.get("command")
+            return _("your command ({command})").format(command=command) if command else _("your request")
+        if len({one.actor for one in group}) > 1:
+            return _("the kubelet of each node")
+        return actor_name(first.actor, first.actor in self._learners)
+
+    def _quoted(self, message: str) -> str:
+        text = " ".join(self._mask.log(without_output(message)).split())
+        return translate_engine(text if len(text) <= MAX_MESSAGE else text[:MAX_MESSAGE] + "…")
+
+    def _reason(self, group: list[Occurrence]) -> str:
+        first = group[0]
+        if first.actor == FAULT or first.actor == USER:
+            is_request = first.what not in ("fault", "metric", "traffic")
+            return _("you asked for it, and the API server stores the change in etcd") if is_request else ""
+        if (first.actor, first.what) == (SCHEDULER, "bind"):
+            return self._decision(first)
+        if (first.actor, first.what) == (SCHEDULER, "delete"):
+            return _("preemption: a Pod with a higher priority needs the room")
+        if special := _special_reason(first):
+            return special
+        if first.what == "start" and "message" in first.details:
+            return self._filled(N_("it has tried again, and this error is gone: {message}"), group)
+        if first.details.get("message") and not first.what.startswith("node-"):
+            return self._quoted(first.details["message"])
+        # A note of one word is the client's user agent. The notes on endpoints and Leases only repeat the write.
+        if " " in first.note and first.actor != SCHEDULER and not first.what.endswith(("-endpoint", "lead")):
+            return reason_text(first.note)
+        usual = self._filled(SENTENCES[first.what][1], group)
+        if usual or first.cause is None:
+            return usual
+        return _("it reacts to a change of {objects}").format(objects=objects_name([first.cause]))
+
+    def _decision(self, binding: Occurrence) -> str:
+        """Return why the scheduler chose a Pod's node, from its record of the attempt."""
+        scheduler = self._cluster.scheduler
+        attempts = scheduler.decisions.attempts.get(binding.details["uid"]) if scheduler else None
+        if not attempts:
+            return ""
+        attempt = attempts[-1]
+        values = {"pod": binding.subject[2], "node": attempt.node, "fit": attempt.feasible, "tied": attempt.tied}
+        if attempt.feasible == 1:
+            return _("{node} is the only node that fits {pod}").format(**values)
+        if attempt.tied > 1:
+            return _("{fit} nodes fit {pod}, and {node} is one of {tied} with the highest score").format(**values)
+        return _("{fit} nodes fit {pod}, and {node} has the highest score").format(**values)
+
+
+def _special_reason(one: Occurrence) -> str:
+    """Return the reason for a kubelet's step if its details tell more than the usual one, or else ""."""
+    if one.what == "pull" and one.details["policy"] == "Always":
+        return _("imagePullPolicy is Always")
+    if one.what == "ready" and one.details["is_probed"]:
+        return _("the probes of its containers succeed")
+    if one.what == "exit" and one.details["reason"] == "OOMKilled":
+        return _("the kernel killed it, because it used more memory than its limit or its node allows")
+    if one.what == "stop" and one.details["is_deleted"]:
+        return _("the Pod is being deleted")
+    return ""
+
+
+def _sentence(first: Occurrence) -> str:
+    if first.what == "request" and first.details["verb"] == "knock":
+        return SENTENCES["no-answer"][0]
+    return SENTENCES[first.what][0]
+
+
+def _objects(group: list[Occurrence]) -> str:
+    first = group[0]
+    if first.what == "request" and first.details["verb"] in ("list", "watch", "deletecollection"):
+        return plural(first.subject[0])
+    return objects_name(dict.fromkeys(one.subject for one in group))
+
+
+def _probe_output(one: Occurrence) -> str:
+    """Return a probe's result as its Event words it, which is the form that the masking knows."""
+    return f"{one.details['probe']} probe failed: {one.details['output']}"
+
+
+def _fault_text(fault: Occurrence) -> str:
+    verb, targets = fault.details["verb"], fault.details["targets"]
+    action, target = describe_fault(verb, targets)
+    if verb in FAULTS:
+        return _(FAULTS[verb]).format(target=target)
+    return _("You change the cluster from outside its API: {action}.").format(action=f"{action} {target}".strip())

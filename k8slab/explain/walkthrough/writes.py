@@ -1,0 +1,186 @@
+"""What a write means to a reader: a creation, a binding, a new endpoint. Bookkeeping means nothing."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any, NamedTuple
+
+from k8slab.base.sim.activity import ACTION, REFUSAL, WAIT, Subject, subject_of
+from k8slab.engine.cluster.causes import summarise
+from k8slab.engine.cluster.history import Change
+from k8slab.kube.api.ownership import controller_of
+
+#: These objects only repeat what another object says.
+_COPIES = ("Endpoints", "IPAddress", "ControllerRevision", "CSINode")
+#: The reasons of the warning Events whose cause the component records itself, or which follow from another entry.
+_RECORDED = frozenset(
+    """
+    BackOff BackoffLimitExceeded DeadlineExceeded ErrImageNeverPull Evicted Failed FailedComputeMetricsReplicas
+    FailedCreate FailedDelete FailedScheduling FailedToUpdateEndpoint InspectFailed InvalidDiskCapacity NodeNotReady
+    Rebooted Unhealthy
+    """.split()
+)
+#: The reasons of the normal Events with which a controller says that it waits.
+_WAITING = ("WaitForFirstConsumer", "FailedBinding", "ExternalProvisioning")
+
+
+class Meaning(NamedTuple):
+    """The parts of an occurrence that a write decides."""
+
+    what: str
+    subject: Subject
+    details: dict[str, Any]
+    variant: str = ""
+    kind: str = ACTION
+
+
+def meanings(change: Change, keeps_all: bool) -> list[Meaning]:
+    """Return what a write means. With ``keeps_all``, for a user or a learner's controller, no write is bookkeeping."""
+    obj = change.object
+    if not hasattr(obj, "metadata"):  # `etcdctl put` may write any bytes
+        return []
+    if obj.kind == "Event" and change.write.causes:
+        return list(_event(obj)) if change.after is not None else []
+    found = [] if obj.kind in _COPIES and not keeps_all else list(_meanings(change, keeps_all))
+    if found or change.before is None or change.after is None:
+        return found
+    is_spec = obj.metadata.generation != change.before.metadata.generation and obj.kind != "EndpointSlice"
+    is_label = obj.metadata.labels != change.before.metadata.labels and obj.kind != "Node"
+    if keeps_all or ((is_spec or is_label) and obj.metadata.deletionTimestamp is None):
+        return [Meaning("update", subject_of(obj), {"change": summarise(change)})]
+    return []
+
+
+def _meanings(change: Change, keeps_all: bool) -> Iterator[Meaning]:
+    before, after, subject = change.before, change.after, subject_of(change.object)
+    kind = subject[0]
+    if kind == "Event" and not keeps_all:
+        yield from _event(after) if before is None else ()
+    elif kind == "Lease" and not keeps_all:
+        yield from _lease(before, after)
+    elif kind == "EndpointSlice" and not keeps_all:
+        yield from _endpoints(before, after)
+    elif before is None:
+        yield Meaning("create", subject, {})
+    elif before.metadata.deletionTimestamp is not None:
+        yield from [Meaning("remove", subject, {})] if after is None else ()
+    elif after is None or after.metadata.deletionTimestamp is not None:
+        yield Meaning("evict" if change.write.verb == "evict" else "delete", subject, {"pod": before})
+    elif (old := _at(before, "spec", "replicas")) != (new := _at(after, "spec", "replicas")):
+        if isinstance(old, int) and isinstance(new, int):
+            yield Meaning("scale", subject, {"old": old, "new": new}, "up" if new > old else "down")
+    elif kind in _BY_KIND and type(after).__module__.startswith("k8slab.kube.api.") and after.status is not None:
+        for what, details, *variant in _BY_KIND[kind](before, after):
+            yield Meaning(what, subject, details, *variant)
+
+
+def _event(event: Any) -> Iterator[Meaning]:
+    about = getattr(event, "involvedObject", None)
+    if about is None or not about.name:
+        return
+    subject, details = (about.kind, about.namespace or "", about.name), {"message": event.message or ""}
+    if event.reason in _WAITING:
+        yield Meaning("waiting", subject, details, event.reason, WAIT)
+    elif event.type == "Warning" and event.reason not in _RECORDED:
+        kind = REFUSAL if "Failed" in (event.reason or "") else ACTION
+        yield Meaning("warning", subject, details | {"reason": event.reason}, event.reason, kind)
+
+
+def _lease(before: Any, after: Any) -> Iterator[Meaning]:
+    old, new = _at(before, "spec", "holderIdentity"), _at(after, "spec", "holderIdentity")
+    if before is not None and new and new != old and after.metadata.namespace != "kube-node-lease":
+        yield Meaning("lead", subject_of(after), {"host": new.partition("_")[0]})
+
+
+def _endpoints(before: Any, after: Any) -> Iterator[Meaning]:
+    """Yield the Pods that a Service begins or ceases to send requests to."""
+    metadata = (after or before).metadata
+    service = (metadata.labels or {}).get("kubernetes.io/service-name", metadata.name)
+    old, new = _ready_targets(before), _ready_targets(after)
+    for what, names in (("add-endpoint", new - old), ("remove-endpoint", old - new)):
+        for name in sorted(names):
+            yield Meaning(what, ("Pod", metadata.namespace, name), {"service": service})
+
+
+def _ready_targets(piece: Any) -> set[str]:
+    endpoints = _at(piece, "endpoints") or ()
+    return {one.targetRef.name for one in endpoints if one.targetRef and _at(one, "conditions", "ready") is not False}
+
+
+def _pod(before: Any, after: Any) -> Iterator[tuple[Any, ...]]:
+    if after.spec.nodeName and not before.spec.nodeName:
+        yield "bind", {"node": after.spec.nodeName, "uid": after.metadata.uid}
+    elif (controller_of(before) is None) != (is_orphan := controller_of(after) is None):
+        yield "release" if is_orphan else "adopt", {}
+    elif after.status.phase != before.status.phase and after.status.phase in ("Succeeded", "Failed"):
+        details = {"phase": after.status.phase, "message": after.status.message or ""}
+        yield "finish", details | {"policy": after.spec.restartPolicy}, after.status.phase
+    elif (_condition(before, "Ready") == "True") != (is_ready := _condition(after, "Ready") == "True"):
+        is_probed = any(one.readinessProbe or one.startupProbe for one in after.spec.containers)
+        yield "ready" if is_ready else "not-ready", {"is_probed": is_probed}
+
+
+def _node(before: Any, after: Any) -> Iterator[tuple[Any, ...]]:
+    if (before.spec.unschedulable or False) != (after.spec.unschedulable or False):
+        yield "cordon" if after.spec.unschedulable else "uncordon", {}
+    if _condition(before, "Ready") != (status := _condition(after, "Ready")):
+        yield "node-ready" if status == "True" else "node-not-ready", {"message": _message(after, "Ready")}
+    for name in ("MemoryPressure", "DiskPressure", "PIDPressure"):
+        if _condition(after, name) == "True" != _condition(before, name):
+            yield "condition", {"condition": name, "message": _message(after, name)}, name
+    old, new = _taints(before), _taints(after)
+    yield from (("taint", {"taint": one}) for one in new if one not in old)
+    yield from (("untaint", {"taint": one}) for one in old if one not in new)
+
+
+def _taints(node: Any) -> list[str]:
+    """Return a node's taints, without the one that only repeats that it is cordoned."""
+    taints = node.spec.taints or ()
+    return [f"{one.key}:{one.effect}" for one in taints if one.key != "node.kubernetes.io/unschedulable"]
+
+
+def _job(before: Any, after: Any) -> Iterator[tuple[Any, ...]]:
+    for name in ("Complete", "Failed"):
+        if _condition(after, name) == "True" != _condition(before, name):
+            yield "condition", {"condition": name, "message": _message(after, name)}, name
+
+
+def _deployment(before: Any, after: Any) -> Iterator[tuple[Any, ...]]:
+    if _condition(after, "Progressing") == "False" != _condition(before, "Progressing"):
+        yield "condition", {"condition": "ProgressDeadlineExceeded", "message": _message(after, "Progressing")}
+
+
+def _claim(before: Any, after: Any) -> Iterator[tuple[Any, ...]]:
+    if after.spec.volumeName and not before.spec.volumeName:
+        yield "bind-claim", {"volume": after.spec.volumeName}
+
+
+def _service(before: Any, after: Any) -> Iterator[tuple[Any, ...]]:
+    old, new = (_at(one, "status", "loadBalancer", "ingress") for one in (before, after))
+    if new and not old:
+        yield "address", {"address": new[0].ip or new[0].hostname}
+
+
+_BY_KIND = {
+    "Pod": _pod,
+    "Node": _node,
+    "Job": _job,
+    "Deployment": _deployment,
+    "PersistentVolumeClaim": _claim,
+    "Service": _service,
+    "Ingress": _service,
+}
+
+
+def _condition(obj: Any, name: str) -> str:
+    return next((one.status for one in _at(obj, "status", "conditions") or () if one.type == name), "")
+
+
+def _message(obj: Any, name: str) -> str:
+    return next((one.message or "" for one in obj.status.conditions if one.type == name), "")
+
+
+def _at(obj: Any, *path: str) -> Any:
+    for name in path:
+        obj = getattr(obj, name, None)
+    return obj

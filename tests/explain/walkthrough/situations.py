@@ -1,0 +1,38 @@
+"""Labs for the tests of walkthroughs."""
+
+import json
+
+from k8slab import Lab
+
+WEB = "create deployment web --image=nginx:1.29 --replicas=2 --port=80"
+EXPOSE = "expose deployment web --port=80"
+
+
+def played(*lines, **options):
+    """Return a lab after these lines: kubectl commands, manifests, durations, and functions of the lab."""
+    lab = Lab(**{"workers": 2, **options})
+    for line in lines:
+        if callable(line):
+            line(lab)
+        elif isinstance(line, dict):
+            lab.kubectl("apply -f -", json.dumps(line), echo=False)
+        elif line[0].isdigit():
+            lab.run(line)
+        else:
+            lab.kubectl(line, echo=False)
+    return lab
+
+
+def pod(container=None, **spec):
+    containers = [{"name": "app", "image": "nginx:1.29", **(container or {})}]
+    return {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "app"}, "spec": {"containers": containers, **spec}}
+
+
+def fail(*nodes):
+    return lambda lab: [lab.fail_node(node) for node in nodes]
+
+
+def one(entries, words):
+    """Return the only entry whose text has these words."""
+    (found,) = [entry for entry in entries if words in entry.text]
+    return found
