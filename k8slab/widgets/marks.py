@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from collections import deque
+from collections.abc import Iterable
 from typing import Any, NamedTuple
 
 from k8slab.base.i18n import N_, _
 from k8slab.base.sim.journal import Entry
 from k8slab.engine.cluster.faults.names import is_marked_fault
 from k8slab.explain.views.timeline_labels import fault_label, request_label
+from k8slab.kube.apiserver.refusals import NO_QUORUM, NO_SERVER
 from k8slab.kube.etcd.renewal import is_renewal
 from k8slab.widgets.feed import EVENTS, MAX_PAST
 
@@ -33,7 +35,11 @@ _EVENTS = {
 
 
 class Mark(NamedTuple):
-    """A ``command``, ``fault`` or ``event`` at a lab time in microseconds, with a tooltip and a shorter label."""
+    """Something at a lab time in microseconds, with a tooltip and a shorter label.
+
+    Its kind is ``command``, ``fault`` or ``event``, or ``outage`` or ``recovery`` for the API server. The board shows
+    the text of an outage until the next recovery.
+    """
 
     time: int
     kind: str
@@ -46,11 +52,11 @@ class Marks:
 
     def __init__(self, lab: Any) -> None:
         self._lab = lab
-        self._revision = 0
+        self._revision = self._outages = 0
         self._events: deque[Mark] = deque(maxlen=MOST)
 
-    def read_events(self) -> bool:
-        """Read the Events since the last call, and return whether one of them got a mark."""
+    def read_changes(self) -> bool:
+        """Read the Events and outages since the last call, and return whether one of them got a mark."""
         store, trace = self._lab.cluster.store, self._lab.cluster.trace
         start, self._revision = max(self._revision, store.revision - MAX_PAST, store.compacted), store.revision
         found = []
@@ -60,19 +66,49 @@ class Marks:
                 if write and write.time > 0 and (mark := event_mark(write.time, change.kv.value)):
                     found.append(mark)
         self._events.extend(found)
-        return bool(found)
+        outages, self._outages = self._outages, len(trace.log.outages)
+        return bool(found) or outages != self._outages
 
     def all(self) -> list[Mark]:
         """Return the marks in time order."""
-        self.read_events()
+        self.read_changes()
         entries = [*self._lab.cluster.told, *self._lab.cluster.journal][-3 * MOST :]
-        inputs = list(filter(None, map(input_mark, entries)))[-MOST:]
+        inputs = input_marks(self._lab.cluster, entries)[-MOST:]
         # The journal of an incident or an exam includes the cause, which a label would show without a request.
         inputs = self._lab._help.advice(inputs, [mark._replace(label="") for mark in inputs])
-        return sorted([*inputs, *self._events], key=lambda mark: mark.time)
+        return sorted([*inputs, *self._events, *outage_marks(self._lab)[-MOST:]], key=lambda mark: mark.time)
 
 
-def input_mark(entry: Entry) -> Mark | None:
+def input_marks(cluster: Any, entries: Iterable[Entry]) -> list[Mark]:
+    """Return the marks of the commands and faults among a cluster's journal entries."""
+    named = (one for one in cluster.trace.log.inputs if one.command and one.entry)
+    commands = {_identity(one.entry): one.command.name for one in named}
+    return list(filter(None, (input_mark(entry, commands.get(_identity(entry), "")) for entry in entries)))
+
+
+def _identity(entry: Entry) -> tuple[int, str, str]:
+    """Return what tells a request apart. A fork has copies of the entries, so their identities would not."""
+    return entry.time, str(entry.data.get("resource")), entry.name
+
+
+def outage_marks(lab: Any) -> list[Mark]:
+    """Return the marks of the times at which the API server stopped accepting writes, or began again."""
+    down = _("The API server is unavailable. The board shows the last known state."), _("API down")
+    quorum = (
+        _("etcd has no quorum, so the cluster accepts no writes. The board shows the last known state."),
+        _("no quorum"),
+    )
+    texts = {NO_SERVER: down, NO_QUORUM: lab._help.advice(quorum, down)}
+    marks: list[Mark] = []
+    for time, cause in lab.cluster.trace.log.outages:
+        if cause in texts:
+            marks.append(Mark(time, "outage", *texts[cause]))
+        elif not cause and marks and marks[-1].kind == "outage":
+            marks.append(Mark(time, "recovery", _("The API server accepts writes again."), _("API up")))
+    return marks
+
+
+def input_mark(entry: Entry, command: str = "") -> Mark | None:
     """Return the mark of a journal entry, or None if it is neither a command nor a fault."""
     data = entry.data
     if is_marked_fault(entry):
@@ -87,10 +123,9 @@ def input_mark(entry: Entry) -> Mark | None:
     # Dry runs and reviews, such as `kubectl auth can-i`, change nothing.
     if data.get("options", {}).get("dry_run") or (resource.endswith("reviews") and not entry.name):
         return None
-    text = request_label(data, f"{resource}/{entry.name}".rstrip("/"))
-    return Mark(
-        entry.time, "command", text, request_label(data, "Pod" if resource == "pods" else entry.name or resource)
-    )
+    text = request_label(data, f"{resource}/{entry.name}".rstrip("/"), command)
+    label = request_label(data, "Pod" if resource == "pods" else entry.name or resource, command)
+    return Mark(entry.time, "command", text, label)
 
 
 def event_mark(time: int, event: Any) -> Mark | None:

@@ -34,6 +34,7 @@ from k8slab.widgets.static_fallback import Kept, KeptWidget
 from k8slab.widgets.traits import checked_traits
 
 if TYPE_CHECKING:
+    from k8slab.explain.walkthrough import Walkthrough
     from k8slab.widgets.inspection import Inspection
 
 #: The minimum number of seconds between messages that update only the time.
@@ -73,6 +74,10 @@ class ClusterView(KeptWidget):
     _esm = loader_text()
 
     _opens_at: int | None = None
+    #: The still picture of a view that was made for a walkthrough: its list.
+    _listed: Display | None = None
+    #: The lab time and the journal's length when **Step through** was pressed.
+    _stepped_at: tuple[int, int] | None = None
     #: A function that may take the lab itself back to a time in place of a new branch, and returns whether it has.
     _rewinds: Callable[[int], bool] | None = None
 
@@ -101,6 +106,8 @@ class ClusterView(KeptWidget):
     branch = traitlets.Dict().tag(sync=True)
     #: Empty for a simulated lab. For `Lab.watch`, the state of the connection and why actions and views are disabled.
     mirror = traitlets.Dict().tag(sync=True)
+    #: The steps of the walkthrough that is open. It is empty if none is, and None if the board offers none.
+    walkthrough = traitlets.Dict(allow_none=True).tag(sync=True)
 
     def __init__(self, lab: Any, **options: Any) -> None:
         options, traits = split(options)
@@ -163,8 +170,25 @@ class ClusterView(KeptWidget):
         """Show an earlier lab time, in seconds, after a pending ``follow`` or ``show_branch`` has taken effect."""
         self._player.ask(self, self._rewind, round(time * SECOND))
 
+    def _display_steps(self, found: Walkthrough) -> None:
+        """Display this view with a walkthrough open. A notebook saves its list, instead of a picture of the board."""
+        from k8slab.explain.views.walkthrough import walkthrough_html, walkthrough_text
+
+        self._listed = Display(walkthrough_text(found), walkthrough_html(found.entries, remarks=found.remarks))
+        self._kept = Kept(self)
+        self._open(found)
+        self._ipython_display_()
+
+    def _open(self, found: Walkthrough) -> None:
+        from k8slab.widgets.step_through import steps_data
+
+        with self._lab.lock:
+            self.walkthrough = steps_data(self._lab.cluster, found)
+
     def still(self) -> Display:
         """Return the still picture: an interactive mode as it is shown, or else the board."""
+        if self._listed is not None:
+            return self._listed
         with self._lab.lock:
             if self.mode in INTERACTIVE:
                 return self._interactive.draw(self._past)
@@ -295,6 +319,7 @@ class ClusterView(KeptWidget):
     def _welcome(self) -> None:
         """Send a newly connected front end the current state and the history that it can rewind through."""
         self._live = True
+        self._offer_walkthrough()
         for message in self._feed.story():
             self._pass_on(message)
         self._player.attach(self)
@@ -393,6 +418,7 @@ class ClusterView(KeptWidget):
         observers_of(self._lab).unfollow(self)
         self._take(lab, self._feed.seq)
         self._opens_at = None
+        self.walkthrough = {}
         self.branch = self.branches.data()
         self._show_mirror()
         self._player.ask(self, self._follow_new_lab)
@@ -412,6 +438,8 @@ class ClusterView(KeptWidget):
             self._player.play(_speed(args.get("speed", self._lab.speed)))
         elif verb == "pause":
             self._player.pause()
+        elif verb == "walkthrough":
+            self._step_through()
         elif verb == "branch":
             self._choose(int(args.get("at", 0)))
         elif isinstance(args.get("past"), int):
@@ -421,12 +449,30 @@ class ClusterView(KeptWidget):
             with self._lab._acting(f"board: {verb} {target}"):
                 self._say(perform(self._lab, verb, target, args), "info")
 
+    def _step_through(self) -> None:
+        """Pause the clock, and open the walkthrough of the last command or fault."""
+        found = self._lab.walkthrough()._found
+        if found.entries:
+            self._player.pause()
+            self._stepped_at = self._lab.cluster.clock.now, len(self._lab.cluster.journal)
+            self._open(found)
+        else:
+            self._say(" ".join(found.remarks), "info")
+
+    def _offer_walkthrough(self) -> None:
+        """Close the button's walkthrough when the lab goes on, and offer the button only where help is free."""
+        cluster = self._lab.cluster
+        is_outdated = self._stepped_at not in (None, (cluster.clock.now, len(cluster.journal)))
+        if is_outdated or not self.walkthrough:
+            self._stepped_at, self.walkthrough = None, self._lab._help.advice({}, None)
+
     def refresh(self) -> None:
         """Send the lab's changes to the front end. The player calls this method."""
         if not self._live:
             return
         self._show_mirror()
         self._copy_clock()
+        self._offer_walkthrough()
         if not self._feed.follows(self._lab.cluster):
             return self._restart()
         if len(self._lab.cluster.journal) != self._marked:
@@ -436,7 +482,7 @@ class ClusterView(KeptWidget):
             self._show_details(changed_only=True)
         elif self.selected and self._inspection.is_outdated:
             self._show_details(changed_only=True)
-        if self._marks.read_events():
+        if self._marks.read_changes():
             self._show_marks()
         self._projector.follow(self.namespace, self._past)
         self._show_interactive()
@@ -496,6 +542,7 @@ class ClusterView(KeptWidget):
         """Restart the view after `lab.become` has replaced the lab's state. Sequence numbers continue."""
         self._projector.leave()
         self._take(self._lab, self._feed.seq)
+        self.walkthrough = {}
         self._welcome()
 
     def report(self, error: BaseException) -> None:

@@ -95,3 +95,12 @@ def test_labels_do_not_reveal_the_cause_if_help_is_counted_or_off(labs, is_enabl
 def test_compare_refuses_invalid_arguments(labs, wrong):
     with pytest.raises(K8sLabError, match=next(iter(wrong))):
         labs[0].compare(**{"fork": labs[1], **wrong})
+
+
+def test_a_patch_is_named_by_its_command_in_forks_too():
+    lab = Lab(workers=1)
+    lab.kubectl("create deployment web --image=nginx:1.29", echo=False)
+    lab.kubectl("set image deployment/web nginx=nginx:1.28", echo=False)
+    lab.kubectl("drain worker-1 --ignore-daemonsets --dry-run=server", echo=False)
+    lab.node("control-plane-1").run("kubectl cordon worker-1")
+    assert list(labels(lab))[:3] == list(labels(lab.fork()))[:3] == ["create web", "set image web", "cordon worker-1"]

@@ -8,6 +8,10 @@ import { BADGE_INSET, type Card, type CardPlan, CHIP_INSET, NAME_SIZE, NOT_SCHED
 import type { Cluster, Look, Rect } from "./types";
 import { BAR_COLOURS, OVERLOADED, paintOverloadMark } from "./usage";
 
+/** In `found`, the mark of a Pod that a step is not about. A search marks Pods with 1, and the others with 0. */
+export const ASIDE = 2;
+const OPACITIES = [0.2, 1, 0.5];
+
 declare const LOOK: Look;
 
 // Durations in milliseconds.
@@ -116,7 +120,7 @@ export class Cards {
     for (const moving of [false, true]) {
       for (const [slot, pod] of this.pods) {
         if (progress(pod.start, now, MOVE) < 1 !== moving || !painter.seen(pod.to)) continue;
-        this.paintPod(replica, plan, slot, pod, scene, progress(pod.born, now, FADE) * (found?.[slot] === 0 ? 0.2 : 1));
+        this.paintPod(replica, plan, slot, pod, scene, progress(pod.born, now, FADE) * OPACITIES[found?.[slot] ?? 1]);
       }
     }
     return now < this.restsAt;

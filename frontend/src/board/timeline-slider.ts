@@ -14,6 +14,8 @@ const STEP = 100_000;
 const SAME_TICK = 4;
 const LABEL_GAP = 3;
 const TOOLTIP_LINES = 8;
+/** The kinds of marks above the slider. The cluster's reactions are below it. */
+const INPUTS = ["command", "fault"];
 
 const isFault = (mark: Mark) => mark[1] === "fault";
 
@@ -117,7 +119,7 @@ export class TimelineSlider {
     [this.layout, this.marks] = [layout, marks];
     const position = (at: number) => (width * (Math.min(at, end) - start)) / Math.max(end - start, 1);
     for (const [index, row] of this.rows.entries()) {
-      const belongs = ([at, kind]: Mark) => at >= start && (kind === "event") === (index % 2 === 1);
+      const belongs = ([at, kind]: Mark) => at >= start && INPUTS.includes(kind) === (index % 2 === 0);
       row.show(marks[Math.floor(index / 2)].filter(belongs), position, width);
     }
   }

@@ -13,15 +13,19 @@ import { Search } from "../../../k8slab/widgets/static/search.js";
 import { Session } from "../../../k8slab/widgets/static/session.js";
 import { Tip } from "../../../k8slab/widgets/static/tip.js";
 import { Stage } from "../diagram/stage";
+import { _ } from "../i18n";
 import { onRestartNotice, restartNotice } from "../restart-notice";
 import { Board, type Space } from "./board";
+import { ASIDE } from "./cards";
 import { CatchUp } from "./catch-up";
+import { outageAt } from "./control-plane";
 import { downloader } from "./download";
 import { EventList } from "./events";
 import { INTERACTIVE, Interactive } from "./interactive";
 import { MapTools } from "./map";
 import { MOMENT_EVENT, type Moment } from "./moment";
 import { SlideZoom, slideWidth } from "./slide-zoom";
+import { type Step, StepThrough } from "./step-through";
 import { type Mirror, Toolbar } from "./toolbar";
 import type { ClusterNode, Thing } from "./types";
 
@@ -95,6 +99,14 @@ export class View {
   private readonly message: HTMLElement = el("div", { class: "k8slab-toast", role: "status", hidden: true });
   private readonly speaker: HTMLElement = el("div", { class: "k8slab-hidden", "aria-live": "polite" });
   private readonly loss: HTMLElement = el("p", { class: "k8slab-loss", role: "alert", hidden: true });
+  private readonly outage: HTMLElement = el("p", { class: "k8slab-outage", role: "status", hidden: true });
+  private readonly steps: StepThrough;
+  private readonly stepper: HTMLElement = el(
+    "button",
+    { type: "button", class: "k8slab-step-through", title: _("Show who acted after the last command, and why") },
+    _("Step through"),
+  );
+  private stepPods: { step?: Step; pods: number; found: Uint8Array | null } = { pods: 0, found: null };
   private readonly still = matchMedia("(prefers-reduced-motion: reduce)");
   private readonly slideZoom = new SlideZoom();
   private readonly closing = new AbortController();
@@ -153,7 +165,10 @@ export class View {
       this.save("mode", "board");
       this.board.choose({ kind: "node", slot: node.slot });
     });
-    this.legend.element.append(this.replay.pill);
+    this.steps = new StepThrough({ seekTime: actions.seekTime, close: () => this.closeSteps() });
+    this.stepper.addEventListener("click", () => session.intend("walkthrough"));
+    this.model.on("change:walkthrough", actions.refresh);
+    this.legend.element.append(this.stepper, this.replay.pill);
     this.creator = createDialog(actions.act, actions.create);
     const modes = [this.board.element, this.stage.element, this.interactive.element];
     this.picture = el("div", { class: "k8slab-board", tabindex: -1 }, ...modes, this.tip.element);
@@ -161,7 +176,8 @@ export class View {
     const anchor = el("div", { class: "k8slab-toast-anchor" }, this.message);
     this.body = el("div", { class: "k8slab-body" }, this.picture, this.legend.element, anchor, this.panel);
     this.root.dataset.lmSuppressShortcuts = "true";
-    this.root.append(this.loss, this.toolbar.element, this.body, this.help, this.creator, this.speaker);
+    const above = [this.loss, this.toolbar.element, this.outage, this.steps.element];
+    this.root.append(...above, this.body, this.help, this.creator, this.speaker);
     element.classList.add("k8slab-view-host");
     element.append(this.root);
     this.applyTheme();
@@ -228,6 +244,7 @@ export class View {
     cancelAnimationFrame(this.timers.frame);
     clearTimeout(this.timers.speech);
     clearTimeout(this.timers.toast);
+    this.steps.pause();
     this.board.close();
     try {
       this.session.remove(this);
@@ -285,6 +302,7 @@ export class View {
     }
     this.replay.step(now, this.model.get("speed"));
     this.keepFocus();
+    this.updateSteps();
     this.updateParts();
     const isBoard = this.model.get("mode") === "board";
     const isInteractive = INTERACTIVE.includes(this.model.get("mode"));
@@ -306,6 +324,37 @@ export class View {
     if (this.body.matches(":focus-within")) this.picture.focus({ preventScroll: true });
   }
 
+  /** Show the walkthrough if one is open, and otherwise why the cluster accepts no writes. */
+  private updateSteps(): void {
+    const isBoard = this.model.get("mode") === "board";
+    const hadFocus = this.steps.element.matches(":focus-within");
+    this.steps.update(isBoard ? this.model.get("walkthrough") : undefined, this.stepper.matches(":focus"));
+    this.root.classList.toggle("is-stepping", Boolean(this.steps.step));
+    // A recording has no such trait, and a real cluster has no record of causes.
+    this.stepper.hidden = !isBoard || !this.model.get("walkthrough") || Boolean(this.model.get("mirror")?.label);
+    if (hadFocus && !this.steps.step) this.picture.focus({ preventScroll: true });
+    const outage = outageAt(this.session.marks, this.session.timeline.time);
+    this.outage.hidden = !outage;
+    if (this.outage.textContent !== outage) this.outage.textContent = outage;
+  }
+
+  private closeSteps(): void {
+    this.save("walkthrough", {});
+  }
+
+  /** Return which Pods the step is about, by slot, or null if it is about none. The board dims the others. */
+  private podsOfStep(): Uint8Array | null {
+    const [{ step }, { replica }] = [this.steps, this.session];
+    if (step !== this.stepPods.step || replica.pods !== this.stepPods.pods) {
+      const named = new Set(step?.pods);
+      const mark = (_each: unknown, slot: number) =>
+        named.has(`${replica.spaceOf(slot)}/${replica.names?.[slot]}`) ? 1 : ASIDE;
+      const found = named.size && !replica.unnamed ? Uint8Array.from({ length: replica.pods }, mark) : null;
+      this.stepPods = { step, pods: replica.pods, found };
+    }
+    return this.stepPods.found;
+  }
+
   private place(): Place {
     const stage = this.root.closest(".k8slab-stage");
     if (stage && stage === document.fullscreenElement) return "screen";
@@ -316,7 +365,9 @@ export class View {
   private arrange(isBoard: boolean): Space {
     const place = this.place();
     const inspecting = !this.inspector.element.hidden;
-    const eventsBeside = isBoard && (place === "inline" || place === "dock") && this.session.replica.total() <= CROWDED;
+    const hasEvents = isBoard && !this.steps.step;
+    const eventsBeside =
+      hasEvents && (place === "inline" || place === "dock") && this.session.replica.total() <= CROWDED;
     if (this.root.dataset.place !== place) this.root.dataset.place = place;
     const width = this.root.clientWidth;
     const side = inspecting ? width >= this.parts.inspectorBeside : eventsBeside && width >= SIDE_BY_SIDE;
@@ -326,7 +377,8 @@ export class View {
     const shared = inspecting && !side;
     const taken = shared ? this.panel.offsetHeight : 0;
     if (place === "inline" || place === "slide") {
-      const inWindow = place === "inline" ? Math.max(MIN_HEIGHT, innerHeight - ROOM_AROUND - taken) : Infinity;
+      const around = ROOM_AROUND + taken + this.steps.element.offsetHeight;
+      const inWindow = place === "inline" ? Math.max(MIN_HEIGHT, innerHeight - around) : Infinity;
       const limit: number | null = this.model.get("height");
       const height = Math.min(limit ?? USUAL_HEIGHT, inWindow);
       return { height, fit: place === "slide" || !limit ? "grow" : "scroll", scales: [1], shared };
@@ -343,7 +395,8 @@ export class View {
   }
 
   private paintBoard(now: number, space: Space): boolean {
-    const scene = { still: this.still.matches, found: this.search.matches(), changes: this.catchUp.changes() };
+    const found = this.podsOfStep() ?? this.search.matches();
+    const scene = { still: this.still.matches, found, changes: this.catchUp.changes() };
     return this.board.paint(now, space, scene);
   }
 
@@ -470,6 +523,7 @@ export class View {
   escape(): void {
     if (!this.help.hidden) this.toggleHelp();
     else if (!this.creator.hidden) this.toggleCreate();
+    else if (this.steps.step && !this.model.get("selected")) this.closeSteps();
     else if (this.model.get("mode") === "pod") this.save("mode", "board");
     else if (this.model.get("detail")) this.save("detail", "");
     else this.session.select("");

@@ -16,7 +16,7 @@ from k8slab.notebook.export.moment import Moment, changes_between, inputs_of
 from k8slab.notebook.export.objects import ObjectHistory
 from k8slab.notebook.export.options import ExportError
 from k8slab.widgets.feed import EVENTS, event_row
-from k8slab.widgets.marks import Mark, event_mark, input_mark
+from k8slab.widgets.marks import Mark, event_mark, input_marks, outage_marks
 
 if TYPE_CHECKING:
     from k8slab.kube.etcd.store import Event
@@ -70,6 +70,7 @@ class Recorder:
         earlier = self._inputs[: self._start.inputs]
         self._objects.begin(self._start)
         marks = self._marks([entry for entry in earlier if entry.time == self._start.time], [])
+        marks = [mark for mark in outage_marks(self._lab) if mark.time <= self._start.time][-1:] + marks
         return self._part(self._feed.begin(self._start, earlier), [], marks)
 
     def advance(self, end: Moment) -> Part:
@@ -78,8 +79,10 @@ class Recorder:
         inputs = self._inputs[self._end.inputs : end.inputs]
         events = self._events(changes)
         self._objects.advance(changes)
+        outages = [mark for mark in outage_marks(self._lab) if self._end.time <= mark.time <= end.time]
+        marks = sorted([*self._marks(inputs, events), *outages], key=lambda mark: mark.time)
         self._end = end
-        return self._part(self._feed.advance(changes, inputs, end.time), events, self._marks(inputs, events))
+        return self._part(self._feed.advance(changes, inputs, end.time), events, marks)
 
     def problems(self, found: Mapping[str, list[str]]) -> dict[str, list[str]]:
         """Return the diagnosed causes of the recorded objects, masked."""
@@ -107,7 +110,7 @@ class Recorder:
         shown = filter(self.mask.scope.includes_input, self._lab._help.advice(inputs, []))
         marks = [
             mark._replace(text=self.mask.text(mark.text), label=self.mask.text(mark.label))
-            for mark in filter(None, map(input_mark, shown))
+            for mark in input_marks(self._cluster, shown)
         ]
         marks += filter(None, (event_mark(time, event) for time, event in events))
         return sorted(marks, key=lambda mark: mark.time)

@@ -1,0 +1,175 @@
+// **Step through**: a walkthrough on the board, one entry at a time. `k8slab/widgets/step_through.py` sends its steps.
+
+import { button, el } from "../../../k8slab/widgets/static/elements.js";
+import { _ } from "../i18n";
+import { ControlPlane, type Scene } from "./control-plane";
+import css from "./step-through.css";
+
+interface Workload {
+  kind: string;
+  name: string;
+  desired: number;
+  present: number;
+  ready: number;
+}
+
+interface NodeVerdict {
+  name: string;
+  /** The node's score, or why it was filtered out. */
+  verdict: string;
+  fits: boolean;
+  isChosen: boolean;
+}
+
+export interface Step extends Scene {
+  /** The lab time in microseconds that the board shows. */
+  time: number;
+  /** The time since the first step, as text. */
+  offset: string;
+  text: string;
+  reason: string;
+  /** Why the board may differ from the sentence. */
+  notes: string[];
+  hasTimer: boolean;
+  /** The Pods that the step is about, as `namespace/name`. */
+  pods: string[];
+  workloads: Workload[];
+  /** In a step of the scheduler: its first Pod, and the verdict on each node for that Pod. */
+  scored: string;
+  nodes: NodeVerdict[];
+}
+
+/** The view's trait. It has no steps while no walkthrough is open. */
+export interface Walkthrough {
+  steps?: Step[];
+  remarks?: string[];
+}
+
+interface StepActions {
+  seekTime(time: number): void;
+  close(): void;
+}
+
+/** Playing gives a step this many milliseconds, and more for each character, at about 200 words a minute. */
+const PAUSE = 1500;
+const PER_CHARACTER = 50;
+/** A workload with more replicas than this gets only numbers. */
+const MAX_SQUARES = 12;
+
+function workloadRow({ kind, name, desired, present, ready }: Workload): HTMLElement {
+  const count = Math.max(desired, present);
+  const state = (index: number) => (index < ready ? "is-ready" : index < present ? "is-present" : "");
+  const squares = Array.from({ length: count > MAX_SQUARES ? 0 : count }, (_each, index) =>
+    el("i", { class: state(index) }),
+  );
+  const summary = _("{desired} desired, {ready} ready", { desired, ready });
+  return el("span", { class: "k8slab-workload" }, `${kind} `, el("b", {}, name), ...squares, el("span", {}, summary));
+}
+
+function verdictChip({ name, verdict, fits, isChosen }: NodeVerdict): HTMLElement {
+  const state = isChosen ? "is-chosen" : fits ? "" : "is-filtered";
+  return el("span", { class: `k8slab-verdict ${state}` }, el("b", {}, name), ` ${verdict}`);
+}
+
+export class StepThrough {
+  readonly element: HTMLElement;
+  private readonly controlPlane = new ControlPlane();
+  private readonly text: HTMLElement = el("p", { class: "k8slab-sentence" });
+  private readonly reason: HTMLElement = el("p", { class: "k8slab-reason" });
+  private readonly notes: HTMLElement = el("i", { class: "k8slab-reason" });
+  private readonly facts: HTMLElement = el("div", { class: "k8slab-facts" });
+  private readonly position: HTMLElement = el("span", { class: "k8slab-position" });
+  private readonly back = button(_("Back"), _("Previous step (Left arrow)"), () => this.turn(-1), undefined);
+  private readonly next = button(_("Next"), _("Next step (Right arrow)"), () => this.turn(1), undefined);
+  private readonly player = button(_("Play"), _("Show the steps by themselves"), () => this.toggle(), undefined);
+  private walkthrough: Walkthrough | undefined;
+  private index = 0;
+  private timer = 0;
+
+  constructor(private readonly actions: StepActions) {
+    const close = button(_("Close"), _("Close (Esc)"), actions.close, undefined);
+    this.next.classList.add("k8slab-next");
+    this.element = el(
+      "section",
+      { class: "k8slab-steps", "aria-label": _("Step through"), hidden: true },
+      el("style", {}, css),
+      el("div", { class: "k8slab-step-bar" }, this.back, this.next, this.player, this.position, close),
+      el("div", { class: "k8slab-narration", "aria-live": "polite" }, this.text, this.reason),
+      this.controlPlane.element,
+      this.facts,
+    );
+    this.element.addEventListener("keydown", (event) => {
+      const direction = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
+      if (direction && this.steps[this.index + direction]) this.turn(direction);
+    });
+  }
+
+  private get steps(): Step[] {
+    return this.walkthrough?.steps ?? [];
+  }
+
+  /** The step that is shown, if a walkthrough is open. */
+  get step(): Step | undefined {
+    return this.steps[this.index];
+  }
+
+  /** Open the walkthrough at its first step if it is another one. With `takesFocus`, the keyboard moves into it. */
+  update(walkthrough: Walkthrough | undefined, takesFocus: boolean): void {
+    if (walkthrough === this.walkthrough) return;
+    const isSame = JSON.stringify(walkthrough) === JSON.stringify(this.walkthrough);
+    const wasOpen = Boolean(this.step);
+    this.walkthrough = walkthrough;
+    if (isSame) return;
+    this.pause();
+    this.element.hidden = !this.steps.length;
+    if (this.steps.length) this.show(0);
+    else if (wasOpen) this.actions.seekTime(Infinity);
+    if (takesFocus && this.step) this.next.focus({ preventScroll: true });
+  }
+
+  pause(): void {
+    clearTimeout(this.timer);
+    this.timer = 0;
+    this.player.textContent = _("Play");
+  }
+
+  private turn(direction: number): void {
+    this.pause();
+    if (this.index + direction === this.steps.length) this.actions.close();
+    else this.show(this.index + direction);
+  }
+
+  private toggle(): void {
+    if (this.timer) this.pause();
+    else this.play((this.index + 1) % this.steps.length);
+  }
+
+  private play(index: number): void {
+    this.pause();
+    this.show(index);
+    if (index === this.steps.length - 1) return;
+    const { text, reason } = this.steps[index];
+    this.timer = window.setTimeout(() => this.play(index + 1), PAUSE + PER_CHARACTER * (text.length + reason.length));
+    this.player.textContent = _("Pause");
+  }
+
+  private show(index: number): void {
+    this.index = index;
+    const step = this.steps[index];
+    const isLast = index === this.steps.length - 1;
+    this.element.dataset.kind = step.kind;
+    this.text.textContent = step.text;
+    this.reason.textContent = step.reason && _("Why: {reason}", { reason: step.reason });
+    this.notes.textContent = [...step.notes, ...((isLast && this.walkthrough?.remarks) || [])].join(" ");
+    const position = _("{number} of {total}", { number: index + 1, total: this.steps.length });
+    this.position.textContent = `${position} · ${step.offset}`;
+    // A disabled button would drop the keyboard focus.
+    if (!index && this.back.matches(":focus")) this.next.focus({ preventScroll: true });
+    this.back.disabled = !index;
+    this.next.textContent = isLast ? _("Done") : step.hasTimer ? _("Skip the wait") : _("Next");
+    const scores = [el("b", {}, step.scored), ...step.nodes.map(verdictChip)];
+    this.facts.replaceChildren(...(step.nodes.length ? scores : step.workloads.map(workloadRow)), this.notes);
+    this.controlPlane.show(step);
+    this.actions.seekTime(step.time);
+  }
+}

@@ -1,0 +1,83 @@
+"""Step through: a walkthrough on the board, and the board's notice while the cluster accepts no writes."""
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.browser.live import LivePage
+from tests.explain.walkthrough.situations import WEB, fail, played
+
+DOCK = '<div id=here class=k8slab-docked style="height:100vh"></div>'
+
+
+@pytest.fixture
+def live(chromium):
+    made = LivePage(chromium, viewport={"width": 460, "height": 400}, reduced_motion="reduce")
+    yield made
+    made.page.close()
+    assert made.errors == []
+
+
+def opened(live, lab):
+    live.show(DOCK, board=lab.view(system=False))
+    live.page.get_by_role("button", name="Step through").click()
+    live.sync()
+    return live.view.locator(".k8slab-steps")
+
+
+def test_each_step_lights_up_its_actor_and_shows_the_board_of_that_moment(live):
+    lab = played(WEB, "20s")
+    digest, steps = lab.history.digest(), opened(live, lab)
+    actor, legend = steps.locator(".is-acting"), live.view.locator(".k8slab-legend")
+    expect(actor).to_contain_text("You")
+    expect(steps.get_by_role("button", name="Next")).to_be_focused()
+    for _ in range(2):
+        live.page.keyboard.press("ArrowRight")
+    expect(actor).to_have_text("ControllersReplicaSet")
+    expect(legend).to_contain_text("2Pending")
+    expect(steps).to_contain_text("2 desired, 0 ready")
+    steps.get_by_role("button", name="Next").click()
+    expect(actor).to_have_text("Scheduler")
+    expect(steps.locator(".is-filtered")).to_contain_text("control-plane-1 had untolerated taint")
+    expect(steps.locator(".is-chosen")).to_contain_text("score")
+    box = legend.bounding_box()
+    assert box["y"] + box["height"] <= 400 and live.view.locator("canvas").bounding_box()["height"] > 80
+    steps.get_by_role("button", name="Back").click()
+    expect(steps).to_contain_text("3 of 7")
+    live.page.keyboard.press("Escape")
+    live.sync()
+    expect(steps).to_be_hidden()
+    expect(legend).to_contain_text("2Running")
+    assert lab.history.digest() == digest
+
+
+def test_the_steps_play_by_themselves_and_close_when_the_lab_goes_on(live):
+    lab = played("run app --image=nginx:1.29", "20s")
+    steps = opened(live, lab)
+    steps.get_by_role("button", name="Play").click()
+    expect(steps).to_contain_text("3 of 5", timeout=30_000)
+    lab.run("1s")
+    live.sync()
+    expect(steps).to_be_hidden()
+
+
+def test_a_lab_whose_help_is_limited_offers_no_steps(live):
+    lab = played(WEB, "1s")
+    lab.hints_enabled = False
+    live.show(DOCK, board=lab.view())
+    expect(live.view.locator(".k8slab-legend")).to_contain_text("nodes Ready")
+    expect(live.page.get_by_role("button", name="Step through")).to_be_hidden()
+
+
+def test_the_board_says_while_etcd_has_no_quorum(live):
+    lab = played("20s", fail("control-plane-2", "control-plane-3"), "20s", control_planes=3, workers=1)
+    live.show(DOCK, board=(view := lab.view()))
+    notice = live.view.locator(".k8slab-outage")
+    expect(notice).to_contain_text("no quorum")
+    for time, is_shown in ((10, False), (40, True)):
+        view.time = time
+        live.sync()
+        expect(notice).to_be_visible(visible=is_shown)
+    lab.recover_node("control-plane-2")
+    lab.run("1m")
+    live.sync()
+    expect(notice).to_be_hidden()
