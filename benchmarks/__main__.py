@@ -11,11 +11,12 @@ import sys
 import benchmarks
 from benchmarks.measure import show
 
-HELPERS = {"__main__", "homework", "measure", "httpload"}
+HELPERS = {"__main__", "homework", "measure", "httpload", "release"}
 #: The modules of the table in README.md, in its order. The others help with profiling, and run only by name.
 PUBLISHED = (
     "control_plane startup scale network keeping real_cluster diagnosis stress chaos chaos_release practice serve map "
-    "view terminal next_lesson checkpoints site_start replay grading gradebook hub scheduler lab_start make_demo"
+    "view terminal next_lesson checkpoints site_start replay grading gradebook hub scheduler lab_start make_demo "
+    "walkthrough"
 ).split()
 MODULES = [module.name for module in pkgutil.iter_modules(benchmarks.__path__) if module.name not in HELPERS]
 

@@ -6,21 +6,17 @@ The applications have the images, replicas, probes and volumes of Online Boutiqu
 from __future__ import annotations
 
 import json
-import os
 import resource
-import subprocess
 import sys
 import tempfile
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from pathlib import Path
-from statistics import median
 from typing import Any
 
-from benchmarks.measure import Figure, number, with_bytecode
+from benchmarks.measure import Figure
+from benchmarks.release import ROOT, Release, python
 
-ROOT = Path(__file__).parents[1]
 VERSION, COMMIT = "1.0.0", "07b70900"
-REPEATS = 3
 _BOUTIQUE = "us-central1-docker.pkg.dev/google-samples/microservices-demo/{}:v0.10.3"
 _PORTS = {
     **{"ad": 9555, "cart": 7070, "checkout": 5050, "currency": 7000, "email": 8080, "payment": 50051},
@@ -48,40 +44,23 @@ def figures() -> Iterator[Figure]:
     with tempfile.TemporaryDirectory() as name:
         # An exercise is loaded from the folder that has its name.
         (folder := Path(name, "project-survive")).mkdir()
-        (old := folder / "release").mkdir()
-        archive = subprocess.run(["git", "archive", COMMIT, "k8slab"], cwd=ROOT, capture_output=True, check=True)
-        subprocess.run(["tar", "x"], cwd=old, input=archive.stdout, check=True)
-        for tree in (ROOT, old):
-            _python(tree, folder, "-m", "compileall", "-q", str(tree / "k8slab"))
+        release = Release(VERSION, COMMIT, folder)
         for title, objects in (("Online Boutique", _boutique()), ("the voting application", _voting())):
             (folder / "app.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": objects}))
-            yield _compared(f"`k8slab chaos` with fixes, on {title}", _chaos, old, folder)
+            yield release.compare(f"`k8slab chaos` with fixes, on {title}", _chaos)
         (folder / "solution.json").write_text(json.dumps(_solution()))
-        yield _compared("checking `project-survive`", _check, old, folder)
-
-
-def _compared(name: str, measure: Callable[[Path, Path], float], old: Path, folder: Path) -> Figure:
-    """Measure both trees in turn, and compare their medians."""
-    pairs = [(measure(ROOT, folder), measure(old, folder)) for _ in range(REPEATS)]
-    now, then = map(median, zip(*pairs, strict=True))
-    return Figure(name, now, "s CPU", f"k8slab {VERSION}: {number(then)} s CPU, a ratio of {now / then:.2f}")
-
-
-def _python(tree: Path, folder: Path, *arguments: str) -> str:
-    environment = with_bytecode(str(folder / "bytecode")) | {"PYTHONPATH": os.fspath(tree)}
-    command = [sys.executable, *arguments]
-    return subprocess.run(command, cwd=folder, env=environment, capture_output=True, text=True, check=False).stdout
+        yield release.compare("checking `project-survive`", _check)
 
 
 def _chaos(tree: Path, folder: Path) -> float:
     before = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2])
-    if "+  replicas: 2" not in (report := _python(tree, folder, "-m", "k8slab", "chaos", "-f", "app.json")):
+    if "+  replicas: 2" not in (report := python(tree, folder, "-m", "k8slab", "chaos", "-f", "app.json")):
         sys.exit(f"error: the report has no fix:\n{report}")
     return sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2]) - before
 
 
 def _check(tree: Path, folder: Path) -> float:
-    return float(_python(tree, folder, "-c", _CHECK).split()[-1])
+    return float(python(tree, folder, "-c", _CHECK).split()[-1])
 
 
 def _solution() -> dict[str, str]:
