@@ -105,6 +105,13 @@ def test_a_stabilization_window(seed):
     assert_ends_in_time(lab, "from 2 to 1", setting, lambda lab: lab.get("deployment/web").spec.replicas == 1, 0.05)
 
 
+def test_an_autoscaler_waits_for_no_fewer_replicas_than_its_minimum():
+    deployment = "create deployment web --image=nginx:1.29 --replicas=3"
+    autoscaler = "autoscale deployment web --cpu=50% --min=2 --max=3"
+    lab = played(deployment, "set resources deployment web --requests=cpu=100m", "1m", autoscaler, "40s")
+    assert "from 3 to 2 replicas" in lab.walkthrough()[-1].text
+
+
 def test_a_wait_that_ends_early_has_its_real_length():
     lab = played(pod(nodeName="worker-1"), "20s")
     start = lab.now

@@ -201,8 +201,8 @@ class Look:
     def _report_window(self, memory: Memory, current: int, wanted: int, stable: int) -> None:
         """Record until which sync a stabilization window holds back a change of the replicas."""
         trace, options, subject = self.controller.trace, self.controller.options, subject_of(self.scaler)
-        is_at_limit = current == (self.scaler.spec.maxReplicas if wanted > current else behaviour.minimum(self.scaler))
-        if is_at_limit or not (wanted < current <= stable or stable <= current < wanted):
+        wanted = min(max(wanted, behaviour.minimum(self.scaler)), self.scaler.spec.maxReplicas)
+        if not (wanted < current <= stable or stable <= current < wanted):
             trace.end_wait("stabilization", subject)
             return
         default, period = (
