@@ -11,13 +11,17 @@ from types import TracebackType
 from typing import Any, ClassVar
 
 from msgspec import Struct
+from msgspec.structs import replace
 
 from k8slab.base.sim.activity import END, WAIT, Activity, ActivityLog, Subject, is_running
 from k8slab.base.sim.clock import SECOND, Clock
 
 
 class Write(Struct, frozen=True, gc=False):
-    """One committed write: its revision, time (lab time, microseconds), actor and causes."""
+    """One committed write: its revision, time (lab time, microseconds), actor and causes.
+
+    ``sender`` names the client that sent the request if ``actor`` does not, as for a process in a Pod.
+    """
 
     unchanging: ClassVar[bool] = True
     revision: int
@@ -27,6 +31,7 @@ class Write(Struct, frozen=True, gc=False):
     verb: str
     key: str
     note: str
+    sender: str = ""
 
 
 class Trace:
@@ -90,6 +95,10 @@ class Trace:
     def record(self, revision: int, key: str, verb: str) -> None:
         """Record the write that made ``revision`` (called by the API server after its commit)."""
         self.writes[revision] = Write(revision, self.clock.now, self.actor, self.causes, verb, key, self.note)
+
+    def credit(self, sender: str) -> None:
+        """Name the sender of the newest write."""
+        self.writes[self.revision] = replace(self.writes[self.revision], sender=sender)
 
     def report(self, kind: str, what: str, subject: Subject, **details: Any) -> None:
         """Record an action of the current actor that is not a write, or a refusal."""

@@ -63,6 +63,7 @@ class Entry(NamedTuple):
         kind: ``"action"``, ``"refusal"`` or ``"wait"``.
         actor: The component as Kubernetes calls it, such as ``"kube-scheduler"``, ``"replicaset-controller"`` or
             ``"kubelet"``. It is ``"kubectl"`` for your own requests, and ``"fault"`` for an injected fault.
+            A process in a Pod has the user name of its ServiceAccount, or ``"pod/NAME"`` if it is kubectl.
         time: The lab time in seconds at which it first happened.
         text: A sentence that names the actor and the objects.
         reason: Why it happened, or the setting that decides a wait. It is empty if the actor recorded no reason.

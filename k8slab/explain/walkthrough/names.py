@@ -18,12 +18,16 @@ _ACTORS = {
     SCHEDULER: N_("the scheduler"),
     KUBELET: N_("the kubelet"),
     USER: N_("you"),
+    "": N_("a client"),
     "kube-controller-manager": N_("the controller manager"),
     "garbage-collector-controller": N_("the garbage collector"),
     "horizontal-pod-autoscaler-controller": N_("the autoscaler"),
 }
-_KINDS = "Deployment ReplicaSet StatefulSet DaemonSet Job CronJob EndpointSlice PersistentVolume ServiceAccount"
-_SPELLINGS = {kind.lower(): kind for kind in _KINDS.split()}
+_WORDS = """
+    CA CIDR CronJob DaemonSet Deployment EndpointSlice Job LB PersistentVolume PersistentVolumeClaim Pod ReplicaSet
+    ReplicationController ResourceClaim Service ServiceAccount StatefulSet TTL
+"""
+_SPELLINGS = {word.lower(): word for word in _WORDS.split()}
 
 
 def actor_name(actor: str, is_learners: bool = False) -> str:
@@ -38,6 +42,10 @@ def actor_name(actor: str, is_learners: bool = False) -> str:
         return _(_ACTORS[actor])
     if actor.startswith("kubelet/"):
         return _("the kubelet on {node}").format(node=actor.partition("/")[2])
+    if actor.startswith("system:serviceaccount:"):
+        return _("the ServiceAccount {name}").format(name=actor.rpartition(":")[2])
+    if actor.startswith("pod/"):
+        return f"Pod {actor.partition('/')[2]}"
     if not actor.endswith("-controller"):
         return actor
     return _("the {name} controller").format(name=short_name(actor))
@@ -46,7 +54,7 @@ def actor_name(actor: str, is_learners: bool = False) -> str:
 def short_name(controller: str) -> str:
     """Return a controller's name without the word "controller", with kinds in their usual spelling."""
     if not controller.endswith("-controller"):
-        return controller
+        return controller.rpartition(":")[2]
     return " ".join(_SPELLINGS.get(word, word) for word in controller.split("-")[:-1])
 
 

@@ -74,6 +74,10 @@ SENTENCES: dict[str, tuple[str, str]] = {
     "kill": (N_("{actor} kills the container {container} of {objects}."), N_("it did not exit in its grace period")),
     # Refusals
     "request": (N_("{actor} refuses a request from {sender} to {verb} {objects}."), "{message}"),
+    "subresource": (
+        N_("{actor} refuses a request from {sender} to {verb} the subresource {subresource} of {objects}."),
+        "{message}",
+    ),
     "no-answer": (N_("{actor} does not answer {sender}."), "{message}"),
     "unschedulable": (N_("{actor} finds no node for {objects}."), "{message}"),
     # Timers

@@ -10,10 +10,12 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.base.sim.activity import ACTION, END, REFUSAL, WAIT, Activity, Input, Subject, WaitKey, subject_of
 from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.not_simulated import EVENT_REASON
 from k8slab.engine.cluster.history import Change
 from k8slab.explain.walkthrough.model import API_SERVER, FAULT, USER, Occurrence
 from k8slab.explain.walkthrough.span import Span
 from k8slab.explain.walkthrough.writes import meanings
+from k8slab.kube.api.request import ADMIN
 from k8slab.kube.etcd.store import Event
 
 if TYPE_CHECKING:
@@ -27,7 +29,7 @@ _RECURRING = frozenset(
     """.split()
 )
 #: The details of an activity that must be equal for two of them to share an entry.
-_VARIANTS = ("verb", "code", "reason", "probe", "seconds")
+_VARIANTS = ("verb", "subresource", "code", "reason", "probe", "seconds")
 SYSTEM = "kube-system"
 #: The same thing within this time is part of the same round, even if one write caused the next.
 _BURST = SECOND // 2
@@ -110,11 +112,13 @@ class Timeline:
         if not lineage.is_background:
             # Admission may update another object before the request's own write, which is the last one.
             keeps_all = (is_own and sent is not None and write.revision == sent.last) or write.actor in self._learners
+            is_notice = getattr(change.object, "reason", None) == EVENT_REASON
+            actor = "k8slab" if is_notice else _known_as(write.sender or write.actor)
             for what, subject, details, variant, kind in meanings(change, keeps_all):
-                one = Occurrence(write.time, kind, write.actor, what, subject, write.revision, details, variant)
+                one = Occurrence(write.time, kind, actor, what, subject, write.revision, details, variant)
                 if is_own:
                     self._credit_user(one)
-                else:
+                elif not write.sender:
                     one.note, one.cause = write.note, self._subjects.get(max(write.causes, default=0))
                 self._add(one, lineage)
                 lineage = _Lineage(False, lineage.rounds | {one.key: (one.round, one.time)})
@@ -139,7 +143,8 @@ class Timeline:
         )
         one.variant, one.until = details["message"] if one.what == "unschedulable" else variant, activity.until
         if (one.kind, one.what) == (REFUSAL, "request"):
-            one.actor, one.details = API_SERVER, details | {"sender": USER if is_own else activity.actor}
+            sender = USER if is_own else _known_as(details["sender"] or activity.actor)
+            one.actor, one.details = API_SERVER, details | {"sender": sender}
         if one.kind == WAIT:
             self._waits[activity.wait_key] = one
         self._add(one, lineage)
@@ -169,6 +174,11 @@ class Timeline:
         latest = max((number for number, _ in lineage.rounds.values()), default=1)
         one.round = max(latest, own + (one.time - time >= _BURST))
         self.occurrences.append(one)
+
+
+def _known_as(name: str) -> str:
+    """Return the actor for a user or a component. A lab that was opened from its state has no record of inputs."""
+    return USER if name == ADMIN.name else name.replace("system:node:", "kubelet/")
 
 
 def _family(obj: Any) -> Iterator[Subject]:

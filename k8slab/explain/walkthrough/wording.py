@@ -49,7 +49,7 @@ class Wording:
             reason = _("{reason}; {duration} to go").format(reason=reason, duration=duration_name(left))
         duration = None if first.until is None else (first.until - first.time) / SECOND
         revision = first_round(group)[-1].revision
-        text = text[0].upper() + text[1:] if text.startswith(("the ", "your ")) else text
+        text = text[0].upper() + text[1:] if text.startswith(("the ", "your ", "a ")) else text
         return Entry(
             first.kind, first.component, first.time / SECOND, text, reason, duration, objects, rounds, revision
         )
@@ -147,6 +147,8 @@ def _special_reason(one: Occurrence) -> str:
 def _sentence(first: Occurrence) -> str:
     if first.what == "request" and first.details["verb"] == "knock":
         return SENTENCES["no-answer"][0]
+    if first.what == "request" and first.details["subresource"]:
+        return SENTENCES["subresource"][0]
     return SENTENCES[first.what][0]
 
 

@@ -1,10 +1,11 @@
-"""The record of refused requests, which a walkthrough shows."""
+"""The record of refused requests and of their senders, which a walkthrough shows."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
 from k8slab.base.sim.activity import REFUSAL
+from k8slab.kube.api.request import KNOCK
 
 if TYPE_CHECKING:
     from k8slab.kube.api.request import Request
@@ -13,6 +14,15 @@ if TYPE_CHECKING:
 #: The causes of `ActivityLog.outages`: etcd has lost its quorum or elects a leader, or no API server works.
 NO_QUORUM, NO_LEADER, NO_SERVER = "quorum", "leader", "server"
 _READS = ("get", "list", "watch")
+
+
+def other_sender(actor: str, request: Request) -> str:
+    """Return the user of a request that the current actor has not sent itself, or else "".
+
+    The processes in a Pod run either within its kubelet's work or on their own timers, which have no actor.
+    """
+    user = request.user.name
+    return user if not actor or (actor.startswith("kubelet/") and user.startswith("system:serviceaccount:")) else ""
 
 
 def is_routine(request: Request, code: int) -> bool:
@@ -31,8 +41,11 @@ def note_refusal(server: APIServer, request: Request, code: int, status: Any) ->
     message = " ".join([message, *(one for one in causes if one not in message)])
     served = server.scheme.served(request.group, request.version, request.resource)
     subject = served.kind if served else request.resource, request.namespace or "", request.name or _name(request.body)
-    verb = "evict" if request.subresource == "eviction" else request.verb
-    server.trace.report(REFUSAL, "request", subject, verb=verb, code=code, message=message[:1000])
+    verb, subresource = ("evict", "") if request.subresource == "eviction" else (request.verb, request.subresource)
+    if status.get("reason") == "ConnectionRefused":
+        verb = KNOCK
+    details = {"verb": verb, "subresource": subresource, "sender": other_sender(server.trace.actor, request)}
+    server.trace.report(REFUSAL, "request", subject, code=code, message=message[:1000], **details)
 
 
 def _name(body: Any) -> str:

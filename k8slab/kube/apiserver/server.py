@@ -28,7 +28,7 @@ from k8slab.kube.apiserver.crd.registration import CustomResources
 from k8slab.kube.apiserver.impersonation import acting_as
 from k8slab.kube.apiserver.localservices import LocalServices
 from k8slab.kube.apiserver.rbac import RBAC
-from k8slab.kube.apiserver.refusals import NO_QUORUM, NO_SERVER, is_routine, note_refusal
+from k8slab.kube.apiserver.refusals import NO_QUORUM, NO_SERVER, is_routine, note_refusal, other_sender
 from k8slab.kube.apiserver.registry.allocator import ServiceAllocators
 from k8slab.kube.apiserver.registry.endpoint import Endpoint
 from k8slab.kube.apiserver.registry.registry import endpoint_for
@@ -262,7 +262,11 @@ class APIServer:
             answer = self._verb(request, endpoint)
             if endpoint.deprecation:
                 call.warn(endpoint.deprecation)
+            sender = other_sender(self.trace.actor, request)
+            revision = self.trace.revision if sender else 0
             response = answer(call)
+            if sender and self.trace.revision != revision:
+                self.trace.credit(sender)
         except ApiError as error:
             if self.running and not is_routine(request, error.code):
                 note_refusal(self, request, error.code, error.status())

@@ -57,6 +57,7 @@ def test_an_event_says_that_nothing_acts_on_an_object(first):
     said = described(lab)
     assert said.count("NotSimulated") == 1
     assert "k8slab does not simulate its operator, and a placeholder runs in pod default/operator" in said
+    assert "k8slab reports NotSimulated for Kafka events." in lab.walkthrough(since=0).text
 
 
 def test_without_an_operator_there_is_nothing_to_say():

@@ -178,6 +178,26 @@ def test_a_learners_controller_gets_a_sentence_and_a_reason():
     assert entry.reason == "it reacts to a change of ConfigMap site"
 
 
+def test_a_request_from_a_pod_is_not_credited_to_its_kubelet():
+    image = "registry.k8s.io/ingress-nginx/kube-webhook-certgen:v1.6.9"
+    args = ["create", "--host=gate", "--namespace=default", "--secret-name=gate"]
+    lab = played(pod({"image": image, "args": args}), "10s")
+    assert "from the ServiceAccount default to get Secret gate" in lab.walkthrough().text
+    lab.kubectl("create clusterrolebinding all --clusterrole=admin --serviceaccount=default:default", echo=False)
+    lab.run("1m")
+    entry = one(lab.walkthrough(since=0), "creates Secret gate")
+    assert entry.actor == "system:serviceaccount:default:default"
+
+
+def test_a_refusal_names_the_subresource_and_a_stopped_server_refuses_nothing():
+    lab = played(pod(nodeSelector={"disk": "ssd"}), "1s", "exec app -- date")
+    assert "the subresource exec of Pod app" in lab.walkthrough().text
+    lab.faults.stop("kube-apiserver")
+    lab.run("1s")
+    lab.kubectl("get pods", echo=False)
+    assert lab.walkthrough()[0].text == "The API server does not answer you."
+
+
 def test_no_value_of_a_secret_and_no_output_of_a_probe_is_shown():
     probe = {"exec": {"command": ["sh", "-c", "echo $WORD private-output; false"]}}
     container = {"envFrom": [{"secretRef": {"name": "key"}}], "readinessProbe": probe}
