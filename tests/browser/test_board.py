@@ -109,7 +109,7 @@ def test_step_lets_time_pass(notebook, view):
     after = notebook.ask("lab.clock.now") + 1_000_000
     minutes, tenths = divmod(after // 100_000, 600)
     text = f"{minutes}m{tenths // 10:02}s" if minutes else f"{tenths / 10:.1f}s"
-    view.get_by_role("button", name="Step").click()
+    view.get_by_role("button", name="Step", exact=True).click()
     notebook.page.wait_for_function("text => document.querySelector('.k8slab-clock').textContent === text", arg=text)
     assert notebook.ask("lab.clock.now") == after
 

@@ -70,7 +70,7 @@ def test_shift_enter_runs_the_next_cell(notebook, what):
     run_cell(notebook, 1)
     page.locator(".k8slab-view canvas").wait_for()
     if what == "a button":
-        page.get_by_role("button", name="Step").click()
+        page.get_by_role("button", name="Step", exact=True).click()
     elif what == "the board":
         page.locator(".k8slab-view canvas").click(position={"x": 60, "y": 110})
     else:
