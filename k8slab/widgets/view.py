@@ -450,10 +450,10 @@ class ClusterView(KeptWidget):
                 self._say(perform(self._lab, verb, target, args), "info")
 
     def _step_through(self) -> None:
-        """Pause the clock, and open the walkthrough of the last command or fault."""
+        """Open the walkthrough of the last command or fault, and stop the clock until Play or terminal input."""
         found = self._lab.walkthrough()._found
         if found.entries:
-            self._player.pause()
+            self._player.stop()
             self._stepped_at = self._lab.cluster.clock.now, len(self._lab.cluster.journal)
             self._open(found)
         else:

@@ -91,6 +91,18 @@ def test_the_terminal_opens_below_the_board_and_follows_it_to_a_fork(notebook, s
     toggle.click()
 
 
+def test_a_walkthrough_borrows_height_from_the_terminal(notebook):
+    dock = notebook.page.locator("#k8slab-dock")
+    dock.locator(".k8slab-dock-toggle").click()
+    height = "document.querySelector('#k8slab-dock .k8slab-view').offsetHeight"
+    notebook.page.wait_for_function(f"{height} < 450")
+    dock.get_by_role("button", name="Step through").click()
+    notebook.page.wait_for_function(f"{height} > 500")
+    dock.locator(".k8slab-steps").get_by_role("button", name="Close").click()
+    notebook.page.wait_for_function(f"{height} < 450")
+    dock.locator(".k8slab-dock-toggle").click()
+
+
 def test_the_dock_closes_while_another_tab_is_in_front(notebook):
     command(notebook, "launcher:create")
     notebook.page.locator("#k8slab-dock").wait_for(state="hidden")

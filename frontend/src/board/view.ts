@@ -328,8 +328,10 @@ export class View {
   private updateSteps(): void {
     const isBoard = this.model.get("mode") === "board";
     const hadFocus = this.steps.element.matches(":focus-within");
+    const wasOpen = Boolean(this.steps.step);
     this.steps.update(isBoard ? this.model.get("walkthrough") : undefined, this.stepper.matches(":focus"));
     this.root.classList.toggle("is-stepping", Boolean(this.steps.step));
+    if (wasOpen !== Boolean(this.steps.step)) this.askForHeight();
     // A recording has no such trait, and a real cluster has no record of causes.
     this.stepper.hidden = !isBoard || !this.model.get("walkthrough") || Boolean(this.model.get("mirror")?.label);
     if (hadFocus && !this.steps.step) this.picture.focus({ preventScroll: true });
@@ -478,10 +480,16 @@ export class View {
     if (inspected === this.inspected) return;
     this.inspected = inspected;
     if (inspected && !this.root.matches(":hover, :focus-within")) return;
-    this.root.dispatchEvent(new CustomEvent("k8slab-inspect", { bubbles: true, detail: Boolean(inspected) }));
+    this.askForHeight();
     if (!inspected) return;
     const part = this.root.classList.contains("is-side") ? this.inspector.element.firstElementChild : this.panel;
     part?.scrollIntoView({ block: "nearest" });
+  }
+
+  /** Tell the dock whether the inspector or a walkthrough is open, and so needs some of the terminal's height. */
+  private askForHeight(): void {
+    const detail = Boolean(this.inspected || this.steps.step);
+    this.root.dispatchEvent(new CustomEvent("k8slab-inspect", { bubbles: true, detail }));
   }
 
   /** Tell screen readers the summary, at most every two seconds so that it can be heard to the end. */

@@ -23,7 +23,7 @@ export class NotebookDock extends SplitPanel {
   private readonly toggle = document.createElement("button");
   private terminalOpen = false;
   private terminalUsed = false;
-  /** The sizes to return to while the inspector has some of the terminal's height. */
+  /** The sizes to return to while the board has some of the terminal's height. */
   private usualSizes: number[] | null = null;
 
   constructor(notebook: NotebookPanel) {
@@ -104,7 +104,7 @@ export class NotebookDock extends SplitPanel {
     this.refresh();
   }
 
-  /** Give the inspector some of the terminal's height, until it closes or the learner returns to the terminal. */
+  /** Give the inspector or a walkthrough more height, until it closes or the learner returns to the terminal. */
   private shrinkTerminal(): void {
     if (!this.terminalOpen || this.board.node.offsetHeight >= INSPECTING_HEIGHT) return;
     this.usualSizes ??= this.relativeSizes();
