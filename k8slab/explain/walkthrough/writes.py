@@ -65,13 +65,19 @@ def _meanings(change: Change, keeps_all: bool) -> Iterator[Meaning]:
     elif before.metadata.deletionTimestamp is not None:
         yield from [Meaning("remove", subject, {})] if after is None else ()
     elif after is None or after.metadata.deletionTimestamp is not None:
-        yield Meaning("evict" if change.write.verb == "evict" else "delete", subject, {"pod": before})
+        yield Meaning("evict" if _is_evicted(before) else "delete", subject, {"pod": before})
     elif (old := _at(before, "spec", "replicas")) != (new := _at(after, "spec", "replicas")):
         if isinstance(old, int) and isinstance(new, int):
             yield Meaning("scale", subject, {"old": old, "new": new}, "up" if new > old else "down")
     elif kind in _BY_KIND and type(after).__module__.startswith("k8slab.kube.api.") and after.status is not None:
         for what, details, *variant in _BY_KIND[kind](before, after):
             yield Meaning(what, subject, details, *variant)
+
+
+def _is_evicted(obj: Any) -> bool:
+    """Return whether the Eviction API has marked a Pod, which it does just before it deletes the Pod."""
+    conditions = (obj.kind == "Pod" and _at(obj, "status", "conditions")) or ()
+    return any(one.reason == "EvictionByEvictionAPI" and one.status == "True" for one in conditions)
 
 
 def _event(event: Any) -> Iterator[Meaning]:
@@ -134,9 +140,7 @@ def _node(before: Any, after: Any) -> Iterator[tuple[Any, ...]]:
 
 
 def _taints(node: Any) -> list[str]:
-    """Return a node's taints, without the one that only repeats that it is cordoned."""
-    taints = node.spec.taints or ()
-    return [f"{one.key}:{one.effect}" for one in taints if one.key != "node.kubernetes.io/unschedulable"]
+    return [f"{one.key}:{one.effect}" for one in node.spec.taints or ()]
 
 
 def _job(before: Any, after: Any) -> Iterator[tuple[Any, ...]]:

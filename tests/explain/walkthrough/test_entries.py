@@ -73,6 +73,11 @@ SITUATIONS = {
         [*RUNNING, BUDGET, "5s", "drain worker-1 --ignore-daemonsets --timeout=12s", "1s"],
         "action kubectl: (kubectl drain) cordons Node worker-1 | refusal kube-apiserver: to evict Pod web-",
     ),
+    "drain": (
+        [*RUNNING, "drain worker-1 --ignore-daemonsets", "10s"],
+        """action kubectl: evicts Pod web- | action node-lifecycle-controller: node.kubernetes.io/unschedulable
+        | action replicaset-controller: creates Pod web- | action kube-scheduler: to worker-2""",
+    ),
     "autoscaler": (
         [*AUTOSCALED, lambda lab: lab.traffic("svc/web", rps=2000, duration="1m"), "7m"],
         """wait horizontal-pod-autoscaler-controller: from 2 to 1 replicas
@@ -127,7 +132,7 @@ def test_a_lost_quorum_is_a_wait_and_refuses_the_next_command():
 
 def test_a_refusal_quotes_its_cause():
     lab = played(*SITUATIONS["blocked drain"][0])
-    assert "The disruption budget web needs 2 healthy pods" in lab.walkthrough()[-1].reason
+    assert "The disruption budget web needs 2 healthy pods" in one(lab.walkthrough(), "to evict").reason
     lab.kubectl("get pods --as=nobody", echo=False)
     (entry,) = lab.walkthrough()
     assert entry.kind == "refusal" and 'User "nobody" cannot list resource "pods"' in entry.reason
