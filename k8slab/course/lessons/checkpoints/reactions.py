@@ -14,6 +14,7 @@ from k8slab.course.lessons.checkpoints.workspace import Experiment
 from k8slab.explain.views.display import Display
 from k8slab.explain.views.frame import columns
 from k8slab.explain.views.result_box import block
+from k8slab.explain.views.walkthrough import without_hashes
 from k8slab.explain.walkthrough import walkthrough
 from k8slab.explain.walkthrough.model import FAULT, USER
 
@@ -41,7 +42,7 @@ def what_happened(experiment: Experiment) -> Display:
     own = [Reaction((one.entries[0].time - first) // SECOND, _("You"), summary(one.changes), "") for one in actions]
     others = [
         Reaction(int(entry.time - first / SECOND), entry.actor, entry.text, entry.reason)
-        for entry in found.entries
+        for entry in without_hashes(found.entries)
         if entry.actor not in (USER, FAULT)
     ]
     rows = sorted([*own, *others], key=lambda one: one.second)
