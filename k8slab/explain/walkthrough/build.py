@@ -28,7 +28,7 @@ def walkthrough(
     """
     span = span_of(cluster, since, until)
     if span is None:
-        return Walkthrough([], [], [_("No command or fault has changed this lab yet.")])
+        return Walkthrough([], [], [_("There is no command or fault to explain yet.")])
     remarks = []
     log, store = cluster.trace.log, cluster.store
     if span.after < store.compacted or span.number < log.count - len(log.activities):
