@@ -18,7 +18,9 @@ from k8slab.engine.cluster.cluster import Cluster
 from k8slab.widgets.player import Player
 
 #: The packages through which a cell reaches a cluster. Tests may look into a cluster directly, on their own thread.
-_ENTRIES = ("notebook/lab", "notebook/terminal", "widgets", "kernel", "course", "engine/serve", "explain/hints")
+_ENTRIES = ("notebook/lab", "notebook/terminal", "widgets", "kernel", "course", "explain/hints")
+# The browser site's package has no server.
+_ENTRIES += () if sys.platform == "emscripten" else ("engine/serve",)
 ENTRIES = tuple(str(package_data.locate("k8slab", name)) for name in _ENTRIES)
 #: The parts of a cluster that another thread may fetch without the lock: they lead to the lock, or take it themselves.
 UNLOCKED = frozenset(("gate", "clock", "client", "reader", "history", "advance", "snapshot", "journal", "seed"))
