@@ -21,7 +21,7 @@ from k8slab.errors import K8sLabError
 from k8slab.kernel import locales, real_shells
 from k8slab.kernel.install import NAME, install, spec_text
 
-SETTINGS = package_data.locate(__package__, "settings")
+SETTINGS = package_data.locate(__package__) / "settings"  # The browser site's package leaves this folder out.
 #: A file of the JupyterLab extension, which is missing in a checkout after `make demo`.
 EXTENSION = SETTINGS / "labextensions/k8slab/package.json"
 BUILD_FRONTEND = "run `make lab`, or `python frontend/build.py`"
