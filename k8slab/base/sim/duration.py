@@ -42,6 +42,15 @@ def parse_duration(value: str | float) -> int:
     return round(sum(float(number) * _UNITS[unit] for number, unit in parts))
 
 
+def format_seconds(seconds: int) -> str:
+    """Format whole seconds as a readable duration.
+
+    >>> format_seconds(0), format_seconds(303)
+    ('0s', '5m3s')
+    """
+    return format_duration(seconds * SECOND) if seconds else "0s"
+
+
 def format_duration(us: int) -> str:
     """Format microseconds as a readable duration: ``300ms``, ``12.5s``, ``5m3s``, ``1h2m``.
 

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from k8slab.base.i18n import _
 from k8slab.base.sim.clock import SECOND
-from k8slab.base.sim.duration import format_duration
+from k8slab.base.sim.duration import format_seconds
 from k8slab.course.lessons.checkpoints.changes import summary
 from k8slab.course.lessons.checkpoints.checkpoint import is_simulated
 from k8slab.course.lessons.checkpoints.workspace import Experiment
@@ -53,17 +53,13 @@ def what_happened(experiment: Experiment) -> Display:
         text = _(
             "Lab time since your first change: {time}. Some reactions take minutes, so let more time pass to see them."
         )
-        remarks.append(text.format(time=_duration((lab.clock.now - first) // SECOND)))
+        remarks.append(text.format(time=format_seconds((lab.clock.now - first) // SECOND)))
     return _display(rows[:MAX_ROWS], remarks)
-
-
-def _duration(seconds: int) -> str:
-    return format_duration(seconds * SECOND) if seconds else "0s"
 
 
 def _display(reactions: list[Reaction], remarks: list[str]) -> Display:
     head = (_("TIME"), _("WHO"), _("WHAT"), _("WHY"))
-    rows = [(f"+{_duration(one.second)}", *one[1:]) for one in reactions]
+    rows = [(f"+{format_seconds(one.second)}", *one[1:]) for one in reactions]
     style = 'style="text-align:left;vertical-align:top;padding:3px 12px 3px 0"'
     own = '<tr class="k8slab-own-change">'
     body = "".join(
