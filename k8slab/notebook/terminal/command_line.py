@@ -92,7 +92,7 @@ def run_kubectl(lab: Lab, command: str | list[str], stdin: str = "", server: str
             session.may_download = not isinstance(command, Composed)
             result = run(command, session, stdin)
             output = Output(result.stdout, result.stderr, result.exit_code)
-            output._texts, output._chunks = session.texts, [text for _stream, text in result.chunks]
+            output._texts, output._chunks = session.texts, list(result.chunks)
             if has_copy(lab) and not isinstance(command, Composed):
                 words = _words(command) if isinstance(command, str) else map(str, command)
                 output.stderr += FileHints(lab, shlex.join(["kubectl", *words]), "cell").text()

@@ -6,6 +6,7 @@ import sys
 
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.not_simulated import NotSimulated
+from k8slab.programs.runtime.console import ERR, OUT
 
 with lazy_imports(globals()):
     from k8slab.base.i18n import translate_notices
@@ -32,7 +33,7 @@ class Output:
     def __init__(self, stdout: str, stderr: str, exit_code: int) -> None:
         self.stdout, self.stderr, self.exit_code = stdout, stderr, exit_code
         self.not_simulated: tuple[NotSimulated, ...] = ()
-        self._chunks: list[str] = []  # The texts of both streams in the order in which they were written, if known.
+        self._chunks: list[tuple[str, str]] = []  # Each stream and text in the order of writing, if that is known.
         self._texts: dict[str, str] = {}  # The files that the command has read, by name, for hints.
 
     @property
@@ -43,8 +44,11 @@ class Output:
     @property
     def _in_order(self) -> str:
         """Both streams as a terminal would show them, or else `text`. What was added later is at the end."""
-        written = "".join(self._chunks)
-        return written + self.text[len(written) :]
+        stdout, stderr = ("".join(text for stream, text in self._chunks if stream == own) for own in (OUT, ERR))
+        if not (self.stdout.startswith(stdout) and self.stderr.startswith(stderr)):
+            return self.text
+        added = self.stdout[len(stdout) :] + self.stderr[len(stderr) :]
+        return "".join(text for _stream, text in self._chunks) + added
 
     def __str__(self) -> str:
         return translate_notices(self.text)
