@@ -11,6 +11,7 @@ from typing import Any
 from k8slab.base.i18n import _, translate_engine
 from k8slab.base.sim.clock import MINUTE
 from k8slab.engine.cluster.causes import summarise
+from k8slab.engine.cluster.faults.stopped import stopped
 from k8slab.explain.analysis.write_reason import reason_text
 from k8slab.explain.views.diagram import Diagram, diagram_data
 from k8slab.explain.views.diagram.controlplane import (
@@ -178,41 +179,6 @@ def part_of(actor: str, own: Mapping[str, str] | None = None) -> str:
     if actor in ("kube-apiserver", "kube-scheduler", "metrics-server", "csi-drivers", "cloud-controller-manager"):
         return f"component/{actor}"
     return MANAGER if actor.endswith(("-controller", "-manager", "-publisher", "controller-manager")) else YOU
-
-
-def stopped(cluster: Any, time: int) -> set[str]:
-    """Return the components that were down at a lab time because of injected faults."""
-    found: set[str] = set()
-    for entry in (*cluster.told, *cluster.journal):
-        if entry.kind != "fault" or entry.time > time:
-            continue
-        verb, targets = entry.data["verb"], entry.data["targets"]
-        if verb in ("crash", "stop"):
-            found.add(targets[0])
-        elif verb == "start":
-            found.discard(targets[0])
-        elif verb in ("fail_node", "shutdown_node"):
-            found |= {f"kubelet/{targets[0]}", *_of_control_plane_node(cluster, targets[0])}
-        elif verb == "recover_node":
-            found -= {f"kubelet/{targets[0]}", *_of_control_plane_node(cluster, targets[0])}
-        elif verb == "remove_manifest":
-            found |= _placed(cluster, targets[0], targets[1].removesuffix(".yaml"))
-        elif verb == "write_manifest":
-            found -= _placed(cluster, targets[0], targets[1].removesuffix(".yaml"))
-        elif verb == "heal":
-            found.clear()
-    test = cluster.extensions.stress_test
-    return found if test is None else found | test.down(time)
-
-
-def _of_control_plane_node(cluster: Any, machine: str) -> set[str]:
-    """Return the names of the components on a control plane node of a highly available cluster."""
-    return {name for name, (host, _) in cluster.places.items() if host == machine} if cluster.masters else set()
-
-
-def _placed(cluster: Any, machine: str, program: str) -> set[str]:
-    """Return the set of component names under which a program on a node appears in the diagram."""
-    return {name for name, place in cluster.places.items() if place == (machine, program)} or {program}
 
 
 def _message(

@@ -6,11 +6,11 @@ from time import monotonic
 from typing import Any
 
 from k8slab.base.i18n import translate_engine
+from k8slab.engine.cluster.faults.stopped import stopped
 from k8slab.errors import K8sLabError
 from k8slab.explain.views.diagnosis import cause_lines, prose
 from k8slab.explain.views.diagram.controlplane import about_part
 from k8slab.explain.views.object import find_object, object_card, usage_rows
-from k8slab.widgets.diagram_modes import stopped
 from k8slab.widgets.object_details import tell
 from k8slab.widgets.past_details import tell_then
 
@@ -52,7 +52,7 @@ class Inspection:
         """
         snapshot = self._lab.cluster.snapshot(time)
         found = find_object(snapshot, selected)
-        made = _component_card(self._lab, selected) if found is None else None
+        made = _component_card(self._lab, selected, time) if found is None else None
         revision = found.metadata.resourceVersion if found is not None else repr(made)
         if found is not None:
             revision = f"{revision} {usage_rows(found, snapshot)}"
@@ -87,12 +87,12 @@ class Inspection:
         return {"k": "told", "target": target, "what": what, "typed": typed, **told}
 
 
-def _component_card(lab: Any, selected: str) -> Any:
+def _component_card(lab: Any, selected: str, time: int | None) -> Any:
     """Return the summary of the selected control plane component, or None for other selections."""
     kind, _, name = selected.partition("/")
     name = selected if kind == "kubelet" else name
     if kind not in ("component", "kubelet") or name not in (*lab.cluster.components, "kube-apiserver", "etcd"):
         return None
-    down = name in stopped(lab.cluster, lab.cluster.clock.now)
+    down = name in stopped(lab.cluster, lab.cluster.clock.now if time is None else time)
     lines = list(getattr(lab.cluster.components.get(name), "lines", ()))[-5:]
     return about_part(selected, name, down, [str(line).strip() for line in lines], lab._has_cells)

@@ -8,10 +8,10 @@ from typing import Any
 
 from k8slab.base.i18n import _
 from k8slab.base.sim.duration import format_duration
+from k8slab.engine.cluster.faults.stopped import stopped
 from k8slab.errors import K8sLabError
 from k8slab.explain.views.changes import Difference, differences
 from k8slab.explain.views.frame import frame, table
-from k8slab.widgets.diagram_modes import stopped
 
 #: The maximum number of characters shown of a log or an object. Longer output needs a terminal.
 MAX_TEXT = 60_000

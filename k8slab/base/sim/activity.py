@@ -7,7 +7,7 @@ It is not saved with a lab. A replay records it again, without refused requests 
 from __future__ import annotations
 
 from collections import deque
-from typing import Any, ClassVar
+from typing import Any, ClassVar, NamedTuple
 
 from msgspec import Struct
 
@@ -33,6 +33,7 @@ class Activity(Struct, frozen=True, gc=False):
         what: a fixed word for what happened, such as ``pull``. `explain/walkthrough/sentences.py` has its sentence.
         until: when a wait's timer runs out, or None if it has no timer.
         details: the numbers and names that the sentence needs.
+        recorded: when it was recorded. A wait may have begun earlier, as at a node's last heartbeat.
     """
 
     unchanging: ClassVar[bool] = True
@@ -45,6 +46,7 @@ class Activity(Struct, frozen=True, gc=False):
     subject: Subject
     until: int | None
     details: dict[str, Any]
+    recorded: int = 0
 
     @property
     def wait_key(self) -> WaitKey:
@@ -82,6 +84,14 @@ class Input(Struct, frozen=True):
     command: Command | None = None
 
 
+class Sizes(NamedTuple):
+    """The numbers of activities, stops and outages in an `ActivityLog`."""
+
+    activities: int
+    stops: int
+    outages: int
+
+
 class ActivityLog:
     """The newest activities and inputs of a cluster.
 
@@ -89,6 +99,8 @@ class ActivityLog:
         count: the number of activities so far, with those that were dropped.
         waits: the waits that no record has ended. Their timers may have run out.
         outages: the times at which the API server stopped or began to accept writes, each with the cause or "".
+        stops: the times at which a component stopped or started again, each with its name and whether it stopped.
+        stopped: the components that are stopped now.
     """
 
     def __init__(self) -> None:
@@ -97,6 +109,13 @@ class ActivityLog:
         self.count = 0
         self.waits: dict[WaitKey, Activity] = {}
         self.outages: list[tuple[int, str]] = []
+        self.stops: list[tuple[int, str, bool]] = []
+        self.stopped: dict[str, None] = {}
+
+    @property
+    def sizes(self) -> Sizes:
+        """The numbers of records so far, which tell apart what was recorded at the same lab time."""
+        return Sizes(self.count, len(self.stops), len(self.outages))
 
     def add(self, activity: Activity) -> None:
         """Keep an activity. Waits whose timers have run out are dropped from time to time."""
@@ -109,6 +128,16 @@ class ActivityLog:
         """Record why the API server accepts no writes from now on, or with "" that it accepts them again."""
         if cause != (self.outages[-1][1] if self.outages else ""):
             self.outages.append((time, cause))
+
+    def note_stopped(self, time: int, component: str, is_stopped: bool) -> None:
+        """Record whether a component is stopped from now on."""
+        if is_stopped == (component in self.stopped):
+            return
+        self.stops.append((time, component, is_stopped))
+        if is_stopped:
+            self.stopped[component] = None
+        else:
+            del self.stopped[component]
 
     def outage_at(self, time: int) -> tuple[int, str]:
         """Return the last change of `outages` up to a lab time. Its cause is "" if writes were accepted."""

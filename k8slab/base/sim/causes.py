@@ -129,7 +129,9 @@ class Trace:
     def _activity(
         self, time: int, kind: str, what: str, subject: Subject, until: int | None, details: dict[str, Any]
     ) -> Activity:
-        return Activity(time, self.revision, self.actor, self.causes, kind, what, subject, until, details)
+        return Activity(
+            time, self.revision, self.actor, self.causes, kind, what, subject, until, details, self.clock.now
+        )
 
 
 class Acting:

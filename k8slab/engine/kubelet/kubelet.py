@@ -211,6 +211,7 @@ class Kubelet:
             return
         self.running = True
         self.since = self.begun = self.clock.now
+        self.trace.log.note_stopped(self.clock.now, self.name, False)
         self.begin_work()
 
     def begin_work(self) -> None:
@@ -308,6 +309,8 @@ class Kubelet:
             return
         self.running = self.registered = False
         self.since = self.clock.now
+        self.trace.log.note_stopped(self.clock.now, self.name, True)
+        self.trace.end_waits_of(self.actor)
         self.heartbeat.stop()
         self.informer.stop()
         self.refresher.stop()

@@ -52,6 +52,7 @@ from k8slab.engine.cluster.controlplane.processes import API_SERVER, ETCD, SCHED
 from k8slab.engine.cluster.controlplane.quorum_log import QuorumLog
 from k8slab.engine.cluster.controlplane.secure_port import Companion, Frontend
 from k8slab.engine.cluster.controlplane.unsimulated_flags import of_static_pod
+from k8slab.engine.cluster.faults.stopped import record_stopped
 from k8slab.engine.cluster.parts import System
 from k8slab.engine.controllers import ControllerManager
 from k8slab.engine.controllers.controller import Options
@@ -201,6 +202,7 @@ class ControlPlane:
         if name == ETCD and (refusal := self._open_data(kubelet.node.name, running)):
             return self._failing(own, 100 * MILLISECOND, refusal)
         self.containers[place] = running
+        record_stopped(self._cluster, ())
         clock = self._cluster.clock
         self._starting[place] = clock.call_after(own.ready_after, self._ready, place)
         begun = beginning(name, container.spec.image or "", kubelet.address, clock.unix_us)
@@ -258,6 +260,7 @@ class ControlPlane:
                 self._resumed.discard(place)
                 self._cluster.clock.cancel(self._starting.pop(place, None))
                 self._end(place, container.stopping)
+                record_stopped(self._cluster, self._cluster.places)
 
     # -- what faults and components tell --------------------------------------------------------------------------
 

@@ -19,6 +19,7 @@ from k8slab.engine.cluster.faults.links import (
 )
 from k8slab.engine.cluster.faults.names import METHODS
 from k8slab.engine.cluster.faults.network import Outages
+from k8slab.engine.cluster.faults.stopped import record_stopped
 from k8slab.engine.cluster.parts import System
 from k8slab.engine.controllers import ControllerManager
 from k8slab.engine.controllers.cloud import APIS, Cloud
@@ -231,7 +232,9 @@ class Faults(ConnectionFaults, Outages):
         return list(self._cluster.components) if verb in PROCESS_VERBS else []
 
     def _enter(self, verb: str, *targets: str) -> None:
-        self._cluster.gate.fault(getattr(self, f"_{verb}"), verb, *targets)
+        with self._cluster.gate.lock:
+            self._cluster.gate.fault(getattr(self, f"_{verb}"), verb, *targets)
+            record_stopped(self._cluster, (*self.crashed, *self.paused))
 
     def _fail_node(self, name: str) -> None:
         if name not in self.failed_nodes:

@@ -16,6 +16,7 @@ from typing import Any, NamedTuple
 from k8slab.base.i18n import _
 from k8slab.base.sim.clock import SECOND
 from k8slab.engine.cluster.cluster import Cluster
+from k8slab.engine.cluster.faults.power import power_changes
 from k8slab.engine.cluster.metrics.traffic import Flight, Traffic
 from k8slab.engine.network.tally import Tally
 from k8slab.explain.views.charts.model import AREA, DOTS, POINTS, Chart, Line, end_of, seconds, thin
@@ -120,20 +121,13 @@ class _Past:
             elif obj is not None and obj.kind == "EndpointSlice":
                 self._learn(change.write.time, obj if change.after is not None else None, obj.metadata)
         for entry in (*cluster.told, *cluster.journal):
-            if entry.kind == "fault":
-                self._switch(entry.time, entry.data["verb"], entry.data["targets"])
+            for node, is_off in power_changes(entry, self._power).items():
+                self._power.setdefault(node, []).append((entry.time, not is_off))
 
     def _learn(self, time: int, piece: Any, meta: Any) -> None:
         name = f"service/{meta.namespace}/{(meta.labels or {}).get(_SERVICE)}"
         ready = [one for one in (piece.endpoints or () if piece else ()) if not one.conditions or one.conditions.ready]
         self._nodes.setdefault(name, []).append((time, tuple(one.nodeName or "" for one in ready)))
-
-    def _switch(self, time: int, verb: str, targets: list[str]) -> None:
-        if verb in ("fail_node", "shutdown_node", "recover_node"):
-            self._power.setdefault(targets[0], []).append((time, verb == "recover_node"))
-        elif verb == "heal":
-            for changes in self._power.values():
-                changes.append((time, True))
 
     def running_since(self, pod: str) -> int:
         """Return the lab time at which a Pod started running."""
