@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from k8slab.base.sim.activity import subject_of
+from k8slab.base.sim.activity import ACTION, subject_of
 from k8slab.base.sim.clock import SECOND
 from k8slab.engine.controllers import pods as podlib
 from k8slab.engine.controllers.controller import Controller
@@ -78,6 +78,8 @@ class TaintEvictionController(Controller):
             return None
         taints = self._taints_of(pod)
         if not taints:
+            if request in self.plans:
+                self.trace.report(ACTION, "cancel-eviction", subject_of(pod))
             self._cancel(request, pod)
             return None
         used = matching(taints, pod.spec.tolerations or ())

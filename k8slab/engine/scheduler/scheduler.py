@@ -342,7 +342,8 @@ class Scheduler(Candidate):
         """Requeue the Pod, and report the failure in an event and in its condition."""
         attempt.message = message
         pod = queued.pod
-        self.trace.report(REFUSAL, "unschedulable", subject_of(pod), message=message, uid=pod.metadata.uid)
+        what = "unschedulable" if reason == "Unschedulable" else "scheduler-error"
+        self.trace.report(REFUSAL, what, subject_of(pod), message=message, uid=pod.metadata.uid)
         queued.rejected_by = rejectors
         if nominated:
             self.nominator.add(queued.info, nominated)

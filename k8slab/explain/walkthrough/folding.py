@@ -18,8 +18,11 @@ _MINOR = ("remove", "stop", "pull", "ready", "not-ready", "kill", "add-endpoint"
 def fold(occurrences: list[Occurrence]) -> tuple[list[list[Occurrence]], int]:
     """Return the groups in the order of their first occurrences, and the number of minor ones that are left out."""
     commands: dict[int, dict[tuple[str, ...], list[Occurrence]]] = {}
-    # A wait that another one replaced at once took no time.
-    for one in sorted((one for one in occurrences if one.until != one.time), key=lambda one: one.time):
+    deleted = {(one.actor, one.subject, one.time) for one in occurrences if one.what == "delete"}
+    for one in sorted(occurrences, key=lambda one: one.time):
+        # A wait that another one replaced at once took no time, and one request may delete and remove an object.
+        if one.until == one.time or (one.what == "remove" and (one.actor, one.subject, one.time) in deleted):
+            continue
         commands.setdefault(one.command, {}).setdefault(one.key, []).append(one)
     shortened = [_shortened(list(groups.values())) for groups in commands.values()]
     kept = [group for groups, _ in shortened for group in groups]

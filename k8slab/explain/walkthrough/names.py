@@ -20,6 +20,7 @@ _ACTORS = {
     USER: N_("you"),
     "": N_("a client"),
     "kube-controller-manager": N_("the controller manager"),
+    "ttl-after-finished-controller": N_("the TTL-after-finished controller"),
     "garbage-collector-controller": N_("the garbage collector"),
     "horizontal-pod-autoscaler-controller": N_("the autoscaler"),
 }

@@ -48,6 +48,10 @@ SENTENCES: dict[str, tuple[str, str]] = {
     "node-not-ready": (N_("{actor} marks {objects} as NotReady."), "{message}"),
     "taint": (N_("{actor} taints {objects} with {taint}."), ""),
     "untaint": (N_("{actor} removes the taint {taint} from {objects}."), ""),
+    "cancel-eviction": (
+        N_("{actor} cancels the eviction of {objects}."),
+        N_("its node has no NoExecute taint any more"),
+    ),
     "condition": (N_("{actor} marks {objects} as {condition}."), "{message}"),
     "bind-claim": (N_("{actor} binds {objects} to PersistentVolume {volume}."), ""),
     "address": (N_("{actor} gives {objects} the address {address}."), ""),
@@ -57,6 +61,7 @@ SENTENCES: dict[str, tuple[str, str]] = {
     # Steps on a node
     "pull": (N_("{actor} pulls the image {image} for {objects}."), N_("the node does not have this image yet")),
     "start": (N_("{actor} starts the container {container} of {objects}."), N_("the Pod is assigned to its node")),
+    "start-init": (N_("{actor} starts the init container {container} of {objects}."), ""),
     "restart": (N_("{actor} restarts the container {container} of {objects}."), N_("restartPolicy is {policy}")),
     "exit": (
         N_("{actor} sees the container {container} of {objects} exit with code {code} ({reason})."),
@@ -80,6 +85,7 @@ SENTENCES: dict[str, tuple[str, str]] = {
     ),
     "no-answer": (N_("{actor} does not answer {sender}."), "{message}"),
     "unschedulable": (N_("{actor} finds no node for {objects}."), "{message}"),
+    "scheduler-error": (N_("{actor} fails to assign {objects} to a node."), "{message}"),
     # Timers
     "heartbeat": (
         N_("{actor} waits {duration} for a heartbeat from {objects}."),
@@ -119,6 +125,10 @@ SENTENCES: dict[str, tuple[str, str]] = {
     "job-back-off": (
         N_("{actor} waits {duration} before it creates another Pod for {objects}."),
         N_("the back-off doubles after each failed Pod, until backoffLimit is reached"),
+    ),
+    "deadline": (
+        N_("{actor} lets {objects} run for {duration}."),
+        N_("a Job fails if it is active for more than {seconds}s (activeDeadlineSeconds)"),
     ),
     "ttl": (N_("{actor} waits {duration} before it deletes {objects}."), N_("ttlSecondsAfterFinished is {seconds}")),
     "schedule": (N_("{actor} waits {duration} for the next run of {objects}."), N_("its schedule is {schedule}")),
@@ -162,4 +172,9 @@ FAULTS = {
     "crash": N_("The component {target} crashes."),
     "stop": N_("The component {target} is stopped."),
     "start": N_("The component {target} is started."),
+    "pause": N_("The controller {target} is paused."),
+    "resume": N_("The controller {target} is resumed."),
+    "fail_probe": N_("You make a probe fail: {target}."),
+    "pass_probe": N_("You let a probe succeed again: {target}."),
+    "heal": N_("You undo all faults."),
 }

@@ -58,7 +58,7 @@ def _needs(cluster: Cluster, last: Occurrence) -> Iterator[tuple[str, Any, str]]
     elif last.what not in ("create", "update", "scale") or kind == "Node":
         return
     controller = _CONTROLLERS.get(subject[0])
-    if controller and not _is_running(cluster, controller):
+    if controller and not _is_running(cluster, controller) and not _has_own(cluster, subject[0]):
         yield controller, subject, "stopped-controller"
 
 
@@ -79,8 +79,13 @@ def _needs_of_pod(cluster: Cluster, last: Occurrence) -> Iterator[tuple[str, Any
 
 
 def _is_running(cluster: Cluster, name: str) -> bool:
-    """Return whether a built-in controller runs. A learner's own controller may have taken its place."""
     manager = cluster.manager
     controller = manager.controllers.get(name) if manager is not None and manager.leading else None
-    has_own = any(one.startswith("controller/") for one in cluster.components)
-    return has_own or (controller is not None and not controller.paused)
+    return controller is not None and not controller.paused
+
+
+def _has_own(cluster: Cluster, kind: str) -> bool:
+    """Return whether a learner's controller for a kind runs, which may have taken the built-in one's place."""
+    own: list[Any] = [one for name, one in cluster.components.items() if name.startswith("controller/")]
+    names = cluster.server.scheme.resource(kind).names()
+    return any(one.running and one.watching.watch.lower().partition(".")[0] in names for one in own)

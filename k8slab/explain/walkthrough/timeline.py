@@ -25,11 +25,11 @@ if TYPE_CHECKING:
 _RECURRING = frozenset(
     """
     exit restart crash-back-off pull-back-off start-failed unhealthy Liveness-failing Readiness-failing Startup-failing
-    request unschedulable job-back-off schedule
+    request unschedulable scheduler-error job-back-off schedule
     """.split()
 )
 #: The details of an activity that must be equal for two of them to share an entry.
-_VARIANTS = ("verb", "subresource", "code", "reason", "probe", "seconds")
+_VARIANTS = ("verb", "subresource", "code", "reason", "probe", "seconds", "role")
 SYSTEM = "kube-system"
 #: The same thing within this time is part of the same round, even if one write caused the next.
 _BURST = SECOND // 2
@@ -72,9 +72,15 @@ class Timeline:
 
     def _repeated(self, earlier: Iterable[Activity]) -> set[Subject]:
         """Return the objects that go on doing what they did before the span, for no reason within it."""
-        known = {(one.what, one.subject) for one in earlier if one.what in _RECURRING}
+        last = {(one.what, one.subject): one.kind for one in earlier if one.what in _RECURRING}
+        known = {key for key, kind in last.items() if kind != END}
         uncaused = (one for one in self._activities if max(one.causes, default=0) <= self._span.after)
-        return {one.subject for one in uncaused if (one.what, one.subject) in known}
+        # A fault on a probe makes no write that its effects could name as their cause.
+        entries = (one.entry for inputs in self._span.commands for one in inputs if one.entry)
+        probed = {
+            ("Pod", *one.data["targets"][0].split("/")) for one in entries if one.data.get("verb") == "fail_probe"
+        }
+        return {one.subject for one in uncaused if (one.what, one.subject) in known} - probed
 
     # Each of these three yields its items with a sort key: a revision, and a position among those of that revision.
 

@@ -12,8 +12,9 @@ from k8slab.engine.cluster.faults.names import describe_fault
 from k8slab.explain.analysis.secret_masking import SecretMask, without_output
 from k8slab.explain.analysis.write_reason import reason_text
 from k8slab.explain.walkthrough.folding import first_round
-from k8slab.explain.walkthrough.model import FAULT, SCHEDULER, USER, Entry, Occurrence
+from k8slab.explain.walkthrough.model import FAULT, KUBELET, SCHEDULER, USER, Entry, Occurrence
 from k8slab.explain.walkthrough.names import actor_name, duration_name, listed, objects_name, plural
+from k8slab.explain.walkthrough.reasons import reason_from_objects, requests_of
 from k8slab.explain.walkthrough.sentences import FAULTS, SENTENCES
 
 if TYPE_CHECKING:
@@ -22,7 +23,7 @@ if TYPE_CHECKING:
 #: The longest message of a component that a reason quotes.
 MAX_MESSAGE = 400
 #: These describe a state, however often a component notices it.
-_STATES = ("waiting", "unschedulable")
+_STATES = ("waiting", "unschedulable", "scheduler-error")
 
 
 class Wording:
@@ -44,7 +45,7 @@ class Wording:
             is_gradual = len(objects) > 1 or first.what == "scale"
             more = _("{sentence} This takes {n} rounds.") if is_gradual else _("{sentence} This happens {n} times.")
             text = more.format(sentence=text, n=rounds)
-        reason = self._reason(group)
+        reason = self.reason(group)
         if first.kind == WAIT and (left := max(one.until or 0 for one in group) - self._end) > 0:
             reason = _("{reason}; {duration} to go").format(reason=reason, duration=duration_name(left))
         duration = None if first.until is None else (first.until - first.time) / SECOND
@@ -93,7 +94,8 @@ class Wording:
         text = " ".join(self._mask.log(without_output(message)).split())
         return translate_engine(text if len(text) <= MAX_MESSAGE else text[:MAX_MESSAGE] + "…")
 
-    def _reason(self, group: list[Occurrence]) -> str:
+    def reason(self, group: list[Occurrence]) -> str:
+        """Return why occurrences happened, without the time that is left of a wait."""
         first = group[0]
         if first.actor == FAULT or first.actor == USER:
             is_request = first.what not in ("fault", "metric", "traffic")
@@ -102,15 +104,26 @@ class Wording:
             return self._decision(first)
         if (first.actor, first.what) == (SCHEDULER, "delete"):
             return _("preemption: a Pod with a higher priority needs the room")
-        if special := _special_reason(first):
+        if special := _special_reason(first) or reason_from_objects(self._cluster, first):
             return special
         if first.what == "start" and "message" in first.details:
             return self._filled(N_("it has tried again, and this error is gone: {message}"), group)
+        if first.what == "unschedulable":
+            # The rest of the message is about the plugins that look for room afterwards.
+            message = self._quoted(first.details["message"].partition(". ")[0])
+            requests = requests_of(self._cluster, first)
+            return (
+                _("{reason}; the Pod requests {amounts}").format(reason=message, amounts=requests)
+                if requests
+                else message
+            )
         if first.details.get("message") and not first.what.startswith("node-"):
             return self._quoted(first.details["message"])
         # A note of one word is the client's user agent. The notes on endpoints and Leases only repeat the write.
         if " " in first.note and first.actor != SCHEDULER and not first.what.endswith(("-endpoint", "lead")):
-            return reason_text(first.note)
+            # A note has the numbers of one moment, while the sentence may cover several rounds.
+            is_first = any(one.note != first.note and one.round != first.round for one in group)
+            return (_("at first, {reason}") if is_first else "{reason}").format(reason=reason_text(first.note))
         usual = self._filled(SENTENCES[first.what][1], group)
         if usual or first.cause is None:
             return usual
@@ -135,6 +148,11 @@ def _special_reason(one: Occurrence) -> str:
     """Return the reason for a kubelet's step if its details tell more than the usual one, or else ""."""
     if one.what == "pull" and one.details["policy"] == "Always":
         return _("imagePullPolicy is Always")
+    if one.what == "start" and "message" not in one.details and one.details["role"]:
+        is_init = one.details["role"] == "init"
+        return _("init containers run first, one after another") if is_init else _("its init containers are done")
+    if (one.what, one.component) == ("node-ready", KUBELET):
+        return _("the kubelet and its container runtime work, and it reaches the API server")
     if one.what == "ready" and one.details["is_probed"]:
         return _("the probes of its containers succeed")
     if one.what == "exit" and one.details["reason"] == "OOMKilled":
@@ -149,6 +167,8 @@ def _sentence(first: Occurrence) -> str:
         return SENTENCES["no-answer"][0]
     if first.what == "request" and first.details["subresource"]:
         return SENTENCES["subresource"][0]
+    if first.what == "start" and first.details["role"] == "init":
+        return SENTENCES["start-init"][0]
     return SENTENCES[first.what][0]
 
 

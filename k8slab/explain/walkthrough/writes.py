@@ -8,6 +8,8 @@ from typing import Any, NamedTuple
 from k8slab.base.sim.activity import ACTION, REFUSAL, WAIT, Subject, subject_of
 from k8slab.engine.cluster.causes import summarise
 from k8slab.engine.cluster.history import Change
+from k8slab.explain.analysis.fields import field
+from k8slab.kube.api.conditions import find
 from k8slab.kube.api.ownership import controller_of
 
 #: These objects only repeat what another object says.
@@ -66,9 +68,11 @@ def _meanings(change: Change, keeps_all: bool) -> Iterator[Meaning]:
         yield from [Meaning("remove", subject, {})] if after is None else ()
     elif after is None or after.metadata.deletionTimestamp is not None:
         yield Meaning("evict" if _is_evicted(before) else "delete", subject, {"pod": before})
-    elif (old := _at(before, "spec", "replicas")) != (new := _at(after, "spec", "replicas")):
+    elif (old := field(before, "spec.replicas")) != (new := field(after, "spec.replicas")):
         if isinstance(old, int) and isinstance(new, int):
             yield Meaning("scale", subject, {"old": old, "new": new}, "up" if new > old else "down")
+    elif (controller_of(before) is None) != (is_orphan := controller_of(after) is None):
+        yield Meaning("release" if is_orphan else "adopt", subject, {})
     elif kind in _BY_KIND and type(after).__module__.startswith("k8slab.kube.api.") and after.status is not None:
         for what, details, *variant in _BY_KIND[kind](before, after):
             yield Meaning(what, subject, details, *variant)
@@ -76,7 +80,7 @@ def _meanings(change: Change, keeps_all: bool) -> Iterator[Meaning]:
 
 def _is_evicted(obj: Any) -> bool:
     """Return whether the Eviction API has marked a Pod, which it does just before it deletes the Pod."""
-    conditions = (obj.kind == "Pod" and _at(obj, "status", "conditions")) or ()
+    conditions = (obj.kind == "Pod" and field(obj, "status.conditions")) or ()
     return any(one.reason == "EvictionByEvictionAPI" and one.status == "True" for one in conditions)
 
 
@@ -93,7 +97,7 @@ def _event(event: Any) -> Iterator[Meaning]:
 
 
 def _lease(before: Any, after: Any) -> Iterator[Meaning]:
-    old, new = _at(before, "spec", "holderIdentity"), _at(after, "spec", "holderIdentity")
+    old, new = field(before, "spec.holderIdentity"), field(after, "spec.holderIdentity")
     if before is not None and new and new != old and after.metadata.namespace != "kube-node-lease":
         yield Meaning("lead", subject_of(after), {"host": new.partition("_")[0]})
 
@@ -109,15 +113,13 @@ def _endpoints(before: Any, after: Any) -> Iterator[Meaning]:
 
 
 def _ready_targets(piece: Any) -> set[str]:
-    endpoints = _at(piece, "endpoints") or ()
-    return {one.targetRef.name for one in endpoints if one.targetRef and _at(one, "conditions", "ready") is not False}
+    endpoints = field(piece, "endpoints") or ()
+    return {one.targetRef.name for one in endpoints if one.targetRef and field(one, "conditions.ready") is not False}
 
 
 def _pod(before: Any, after: Any) -> Iterator[tuple[Any, ...]]:
     if after.spec.nodeName and not before.spec.nodeName:
         yield "bind", {"node": after.spec.nodeName, "uid": after.metadata.uid}
-    elif (controller_of(before) is None) != (is_orphan := controller_of(after) is None):
-        yield "release" if is_orphan else "adopt", {}
     elif after.status.phase != before.status.phase and after.status.phase in ("Succeeded", "Failed"):
         details = {"phase": after.status.phase, "message": after.status.message or ""}
         yield "finish", details | {"policy": after.spec.restartPolicy}, after.status.phase
@@ -130,13 +132,13 @@ def _node(before: Any, after: Any) -> Iterator[tuple[Any, ...]]:
     if (before.spec.unschedulable or False) != (after.spec.unschedulable or False):
         yield "cordon" if after.spec.unschedulable else "uncordon", {}
     if _condition(before, "Ready") != (status := _condition(after, "Ready")):
-        yield "node-ready" if status == "True" else "node-not-ready", {"message": _message(after, "Ready")}
+        yield "node-ready" if status == "True" else "node-not-ready", {"message": _condition(after, "Ready", "message")}
     for name in ("MemoryPressure", "DiskPressure", "PIDPressure"):
         if _condition(after, name) == "True" != _condition(before, name):
-            yield "condition", {"condition": name, "message": _message(after, name)}, name
+            yield "condition", {"condition": name, "message": _condition(after, name, "message")}, name
     old, new = _taints(before), _taints(after)
     yield from (("taint", {"taint": one}) for one in new if one not in old)
-    yield from (("untaint", {"taint": one}) for one in old if one not in new)
+    yield from (("untaint", {"taint": one}, one.rpartition(":")[2]) for one in old if one not in new)
 
 
 def _taints(node: Any) -> list[str]:
@@ -146,12 +148,15 @@ def _taints(node: Any) -> list[str]:
 def _job(before: Any, after: Any) -> Iterator[tuple[Any, ...]]:
     for name in ("Complete", "Failed"):
         if _condition(after, name) == "True" != _condition(before, name):
-            yield "condition", {"condition": name, "message": _message(after, name)}, name
+            yield "condition", {"condition": name, "message": _condition(after, name, "message")}, name
 
 
 def _deployment(before: Any, after: Any) -> Iterator[tuple[Any, ...]]:
     if _condition(after, "Progressing") == "False" != _condition(before, "Progressing"):
-        yield "condition", {"condition": "ProgressDeadlineExceeded", "message": _message(after, "Progressing")}
+        yield (
+            "condition",
+            {"condition": "ProgressDeadlineExceeded", "message": _condition(after, "Progressing", "message")},
+        )
 
 
 def _claim(before: Any, after: Any) -> Iterator[tuple[Any, ...]]:
@@ -160,7 +165,7 @@ def _claim(before: Any, after: Any) -> Iterator[tuple[Any, ...]]:
 
 
 def _service(before: Any, after: Any) -> Iterator[tuple[Any, ...]]:
-    old, new = (_at(one, "status", "loadBalancer", "ingress") for one in (before, after))
+    old, new = (field(one, "status.loadBalancer.ingress") for one in (before, after))
     if new and not old:
         yield "address", {"address": new[0].ip or new[0].hostname}
 
@@ -176,15 +181,6 @@ _BY_KIND = {
 }
 
 
-def _condition(obj: Any, name: str) -> str:
-    return next((one.status for one in _at(obj, "status", "conditions") or () if one.type == name), "")
-
-
-def _message(obj: Any, name: str) -> str:
-    return next((one.message or "" for one in obj.status.conditions if one.type == name), "")
-
-
-def _at(obj: Any, *path: str) -> Any:
-    for name in path:
-        obj = getattr(obj, name, None)
-    return obj
+def _condition(obj: Any, name: str, part: str = "status") -> str:
+    """Return the status or the message of an object's condition, or "" if it has none."""
+    return str(field(find(field(obj, "status.conditions"), name), part, ""))

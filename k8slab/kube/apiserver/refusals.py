@@ -38,7 +38,8 @@ def note_refusal(server: APIServer, request: Request, code: int, status: Any) ->
     status = status if isinstance(status, dict) else {}
     message = str(status.get("message") or "")
     causes = (str(one.get("message") or "") for one in (status.get("details") or {}).get("causes") or ())
-    message = " ".join([message, *(one for one in causes if one not in message)])
+    for cause in causes:
+        message += "" if cause in message else f" {cause}" if message.endswith(".") else f" ({cause})"
     served = server.scheme.served(request.group, request.version, request.resource)
     subject = served.kind if served else request.resource, request.namespace or "", request.name or _name(request.body)
     verb, subresource = ("evict", "") if request.subresource == "eviction" else (request.verb, request.subresource)

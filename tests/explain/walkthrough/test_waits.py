@@ -121,5 +121,5 @@ def test_a_wait_that_ends_early_has_its_real_length():
     lab.run("1m")
     entries = lab.walkthrough(since=start)
     wait = one(entries, "before it deletes")
-    assert wait.time + wait.duration == pytest.approx(one(entries, "removes the taint").time, abs=5.1)
+    assert wait.time + wait.duration == pytest.approx(one(entries, "cancels the eviction").time)
     assert "to go" not in wait.reason

@@ -8,6 +8,8 @@ from k8slab.programs.runtime.filesystem import ADDED_FILES, FOLDER_FILES, MARK
 #: The method names of faults that journals store under an older name. The older name is an alias.
 METHODS = {"mend_link": "restore_link", "mend_disk": "repair_disk", "take_route": "remove_route"}
 _FILE_VERBS = ("write_file", "remove_file")
+#: systemd keeps its own state here, beside the fault that starts or stops a service.
+_SYSTEMD_RECORDS = "/run/systemd/units/"
 #: A longer target is a file's content or a backup, not a name.
 _MAX_NAME = 63
 
@@ -33,6 +35,8 @@ def is_marked_fault(entry: Entry) -> bool:
         return False
     verb, targets = entry.data["verb"], entry.data["targets"]
     if verb == "write_file" and entry.time == 0 and targets[1].startswith("/root/"):
+        return False
+    if verb in _FILE_VERBS and targets[1].startswith(_SYSTEMD_RECORDS):
         return False
     return not is_attribute_change(verb, targets)
 

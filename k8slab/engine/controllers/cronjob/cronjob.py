@@ -74,6 +74,8 @@ class CronJobController(Controller):
         cron = self.crons.get(request.namespace, request.name)
         if cron is None:
             return None
+        if cron.spec.suspend:
+            self.trace.end_wait("schedule", subject_of(cron))
         return Sync(self, cron, self.jobs.by_index(OWNER_INDEX, cron.metadata.uid)).run()
 
 

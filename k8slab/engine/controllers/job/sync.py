@@ -127,6 +127,7 @@ class Sync:
             active, failure = self._stop_all()
         else:
             active, failure = self._manage_running_job(backoff)
+        self._report_timers()
         ready = sum(podlib.is_ready(pod) for pod in self.active)
         self.status = self.status.replace(active=active or None, ready=ready, terminating=self.terminating)
         return Result(then=(self._track, (backoff, failure)))
@@ -210,6 +211,17 @@ class Sync:
         if limit is None or self.job.spec.suspend or self.status.startTime is None:
             return None
         return parse_rfc3339(self.status.startTime) + limit * SECOND - self.now
+
+    def _report_timers(self) -> None:
+        """Record the wait for activeDeadlineSeconds, and end the Job's waits when it is no longer active."""
+        trace, left = self.controller.trace, self._time_left()
+        if self.finish is not None or self.job.spec.suspend:
+            trace.end_wait("job-back-off", subject_of(self.job))
+        if left is None or self.finish is not None:
+            trace.end_wait("deadline", subject_of(self.job))
+        else:
+            until = self.controller.clock.now + left
+            trace.wait("deadline", subject_of(self.job), until, seconds=self.job.spec.activeDeadlineSeconds)
 
     def _fail(self, reason: str, message: str) -> None:
         self.finish = self._condition("FailureTarget", reason, message)

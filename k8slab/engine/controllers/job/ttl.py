@@ -34,6 +34,8 @@ class TTLAfterFinishedController(Controller):
             self.queue.add_after(Request(job.metadata.namespace or "", job.metadata.name), PAUSE)
 
     def _updated(self, old: Job, new: Job) -> None:
+        if new.spec.ttlSecondsAfterFinished is None:
+            self.trace.end_wait("ttl", subject_of(new))
         self._changed(new)
 
     def reconcile(self, request: Request) -> Result | None:

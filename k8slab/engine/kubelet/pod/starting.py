@@ -8,7 +8,7 @@ from typing import Any, Protocol
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.clock import MILLISECOND, SECOND
 from k8slab.engine.kubelet.interfaces import Worker
-from k8slab.engine.kubelet.pod.container import EXITED, RUNNING, Container
+from k8slab.engine.kubelet.pod.container import APP, EXITED, INIT, RUNNING, SIDECAR, Container
 from k8slab.engine.kubelet.pod.environment import ConfigError
 from k8slab.engine.kubelet.pod.security_context import UnknownUser, home_of, identity, machine_of, oom_score
 from k8slab.engine.kubelet.pod.status import restarts
@@ -246,7 +246,9 @@ class Starter:
             why = f": ErrImagePull: {failed[-1][1]}" if failed else ""
             return self._trouble(container, "ImagePullBackOff", text + why)
         worker.event("Normal", "Pulling", f"Pulling image {quoted(name)}", container)
-        worker.report("pull", container, image=name, policy=container.spec.imagePullPolicy)
+        worker.report(
+            "pull", container, image=name, policy=container.spec.imagePullPolicy, role=_role(worker, container)
+        )
         pull = kubelet.images.pull(name, now, self._credentials())
         return self._wait(pull.ends - now, self._pulled, container, name, pull)
 
@@ -343,7 +345,7 @@ class Starter:
         container.begin(process, identity, canonical, digest_reference(canonical, image), now)
         worker.event("Normal", "Started", "Container started", container)
         what = "restart" if container.starts > 1 else "start"
-        worker.report(what, container, policy=worker.policy, **obstacle)
+        worker.report(what, container, policy=worker.policy, role=_role(worker, container), **obstacle)
         worker.watch_end(container)
         worker.sharing.joined(container)
         for variable, start_hook in plugins().start_hooks.items():
@@ -397,3 +399,10 @@ def runs_as(worker: Worker, spec: Any, image: Image) -> Identity:
     who = identity(worker.pod, spec, user(image, worker.pod, spec), image)
     score = oom_score(worker.pod, spec, worker.kubelet.memory_capacity)
     return who._replace(oom_score=score, machine=machine_of(worker.kubelet))
+
+
+def _role(worker: Worker, container: Container) -> str:
+    """Return "init" for an init container or a sidecar, "after-init" for a container that waits for one, or else ""."""
+    if container.kind in (INIT, SIDECAR):
+        return "init"
+    return "after-init" if container.kind == APP and worker.pod.spec.initContainers else ""
