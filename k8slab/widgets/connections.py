@@ -10,8 +10,9 @@ from typing import Any
 from k8slab.base.i18n import _, translate_engine
 from k8slab.base.sim.clock import SECOND
 from k8slab.engine.cluster.metrics.traffic import Flight, Traffic
+from k8slab.explain.views.board.services import service_of
 from k8slab.explain.views.diagram import Box, Diagram
-from k8slab.explain.views.diagram.traffic import service_at, traffic_diagram, workload_of
+from k8slab.explain.views.diagram.traffic import traffic_diagram, workload_of
 
 #: The sample size and the recent period (microseconds) of the requests in which the diagram finds its initial
 #: connections.
@@ -89,17 +90,9 @@ class Connections:
                 yield f"label/load/{number}", load
 
     def _service_of(self, load: Any) -> str:
-        """Return the diagram ID of the Service that a load generator targets, or "".
-
-        The target is matched by name or cluster IP.
-        """
-        host, pod = load.target.hostname or "", load.source.pod
-        named = service_at(host, pod.metadata.namespace if pod is not None else "default")
-        for service in self._cluster.snapshot().list("services"):
-            name = f"service/{service.metadata.namespace}/{service.metadata.name}"
-            if name == named or service.spec.clusterIP == host:
-                return name
-        return ""
+        """Return the diagram ID of the Service that a load generator targets, or ""."""
+        service = service_of(self._cluster, load)
+        return "/".join(("service", *service)) if service else ""
 
     def _sample(self, name: str, load: Any, new: dict[tuple[str, str], int], since: int, until: int) -> list[Flight]:
         outcomes, limits = list(new), list(accumulate(new.values()))

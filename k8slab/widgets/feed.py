@@ -8,7 +8,12 @@ from itertools import count, islice
 from operator import itemgetter
 from typing import Any
 
+import msgspec
+
+from k8slab.base.sim.activity import Sizes
+from k8slab.engine.cluster.faults.power import off_after
 from k8slab.explain.views.board.cells import Requests, app_name, revision_of
+from k8slab.explain.views.board.overview import PREFIXES, FactChange, Overview
 from k8slab.explain.views.board.pod_index import Roster
 from k8slab.explain.views.state import ABSENT, node_state, pod_state, roles
 from k8slab.kube.etcd.renewal import is_renewal
@@ -45,14 +50,13 @@ U32 = 0xFFFF_FFFF
 class Feed:
     """A stream of a cluster's changes, encoded as messages for one live view.
 
-    It reads the cluster's ``store``, ``trace``, ``clock``, ``journal``, ``faults`` and ``usage``.
-
     It reads the store's log on demand and keeps no state in the cluster, so a copied or saved cluster has no references
-    to its viewers. The caller holds the lab's lock.
+    to its viewers. The caller holds the lab's lock. ``shows_causes`` is that of the lab's help policy.
     """
 
-    def __init__(self, cluster: Any, seq: int = 0) -> None:
-        self._cluster = cluster
+    def __init__(self, cluster: Any, seq: int = 0, shows_causes: bool = False) -> None:
+        self._cluster, self.shows_causes = cluster, shows_causes
+        self._overview: Overview | None = None  # until the first snapshot
         self._requests = Requests()
         self._roster: tuple[int, list[str], Roster] | None = None  # revision, the Pods' keys, and the roster
         self._usage = UsageFeed(cluster, cluster.clock.now)
@@ -79,7 +83,8 @@ class Feed:
         """True if something has changed since the last message."""
         cluster = self._cluster
         moved = cluster.store.revision != self._revision or cluster.clock.now != self._time
-        return moved or cluster.faults.failed_nodes.keys() != self._off.keys() or self._usage.behind
+        is_switched = cluster.faults.failed_nodes.keys() != self._off.keys()
+        return moved or is_switched or self._usage.behind or self._overview is None or self._overview.behind
 
     def follows(self, cluster: Any) -> bool:
         """Return whether this feed follows the given cluster."""
@@ -114,7 +119,7 @@ class Feed:
         cluster = self._cluster
         return self._snapshot(cluster.store.revision, cluster.clock.now, cluster.faults.failed_nodes)
 
-    def _snapshot(self, revision: int, time: int, off: dict[str, None]) -> Message:
+    def _snapshot(self, revision: int, time: int, off: dict[str, None], records: Sizes | None = None) -> Message:
         self._begin()
         store = self._cluster.store
         self._off = dict.fromkeys(off)
@@ -132,8 +137,15 @@ class Feed:
         self._unnamed = self.seq + 1, () if is_named else roster.pods
         self._revision, self._time = revision, time
         self._usage = UsageFeed(self._cluster, time)
-        extra = {**self._words((1, 0, 0)), "t": time}
+        self._overview = Overview(self._cluster, revision, time, roster, self.shows_causes, records)
+        facts = self._encoded((time, key, fact) for key, fact in self._overview.facts.items())
+        extra = {**self._words((1, 0, 0)), "t": time, **facts}
         return self._message("snap", [out.nodes, out.columns(), out.strings()], extra)
+
+    def _encoded(self, changes: Iterable[FactChange]) -> dict[str, Any]:
+        """Return a message's field with changes of the overview's facts, or no field if there are none."""
+        encoded = msgspec.to_builtins(list(changes))
+        return {"facts": encoded} if encoded else {}
 
     def roster(self) -> Roster:
         """Return the table of current Pods and their states, and cache it for the next snapshot."""
@@ -174,7 +186,9 @@ class Feed:
 
         Returns a snapshot instead if that is smaller, or if the changes were compacted.
         """
-        store = self._cluster.store
+        store, overview = self._cluster.store, self._overview
+        if overview is None:
+            return self.snapshot()
         known = len(self._reasons), len(self._sizes), len(self._spaces)
         out = Frame()
         try:
@@ -202,6 +216,7 @@ class Feed:
         self._revision = store.revision
         if len(out.records) > MAX_RECORDS * RECORD.size:
             return self.snapshot()
+        out.facts = overview.advance(self._cluster.clock.now)
         if out.empty:
             return None
         self._time = self._cluster.clock.now
@@ -211,7 +226,7 @@ class Feed:
         """Return the message with the collected changes up to a lab time. ``known`` is as for `_words`."""
         extra = {**self._words(known), "ev": list(out.events), "missed": out.missed, "node_times": out.node_times}
         buffers = [out.records, out.marks(), out.nodes, out.columns(), out.strings()]
-        return self._message("d", buffers, {**extra, "t": time})
+        return self._message("d", buffers, {**extra, "t": time, **self._encoded(out.facts)})
 
     def tick(self) -> Message:
         """Return a message that updates only the time and the usage."""
@@ -229,7 +244,13 @@ class Feed:
             return self._take_pod
         if key.startswith(NODES):
             return self._take_node
+        if key.startswith(PREFIXES):
+            return self._take_object
         return self._take_event if key.startswith(EVENTS) else None
+
+    def _take_object(self, out: Frame, event: Any) -> None:
+        if self._overview is not None:
+            self._overview.take(out.time, event)
 
     def _take_pod(self, out: Frame, event: Any) -> None:
         key, pod = event.kv.key, event.kv.value
@@ -247,6 +268,8 @@ class Feed:
                 self._add_pods(out, [key], [(NO_NODE, ABSENT, 0)], [asked], [space])
                 out.pod_lines += _names([pod])
         old = self._pod_states[slot]
+        if self._overview is not None:
+            self._overview.take_pod(out.time, event, old[1], word[1])
         if word != old:
             self._pod_states[slot] = word
             out.records += RECORD.pack(slot, word[0], word[1], word[2], old[1], old[2], old[0])
@@ -268,21 +291,18 @@ class Feed:
 
     def _take_fault(self, out: Frame, fault: Any) -> None:
         """Record a change of power at the time of its fault, so that rewinding shows it."""
-        verb, targets, time = fault.data["verb"], fault.data["targets"], max(fault.time, self._time)
-        if verb in ("fail_node", "shutdown_node"):
-            self._follow_power(out, [*self._off, *targets], time)
-        elif verb in ("recover_node", "heal"):
-            self._follow_power(out, [name for name in self._off if targets and name not in targets], time)
+        self._follow_power(out, off_after(fault, self._off), max(fault.time, self._time))
 
     def _follow_power(self, out: Frame, off: Collection[str], time: int) -> None:
         """Add node power changes to the outgoing message; they cause no write to the store."""
+        off = dict.fromkeys(off)
         for name in [*self._off, *off]:
             if (name in self._off) != (name in off) and name in self._nodes:
                 slot = self._nodes[name]
                 state, flags = self._node_states[slot]
                 out.at(time)
                 self._record_node(out, slot, (state, flags & ~POWERED_OFF | (POWERED_OFF if name in off else 0)))
-        self._off = dict.fromkeys(off)
+        self._off = off
 
     def _take_event(self, out: Frame, event: Any) -> None:
         told = event.kv.value
@@ -380,7 +400,7 @@ def event_row(time: int, event: Any) -> list[Any]:
     about = getattr(event, "involvedObject", None) or getattr(event, "regarding", None)
     target = f"{about.kind}/{about.name}" if about else ""
     text = getattr(event, "message", None) or getattr(event, "note", None) or ""
-    return [time, event.type or "Normal", event.reason, target, text[:300]]
+    return [time, event.type or "Normal", event.reason, target, text[:300], (about and about.namespace) or ""]
 
 
 def _names(pods: Iterable[Any]) -> list[str]:

@@ -60,6 +60,6 @@ class ForkComparison(KeptWidget):
 def _replies(lab: Any) -> dict[str, list[Message]]:
     """Encode a lab's history as the replies to a board's requests."""
     with lab.lock:
-        feed = Feed(lab.cluster)
+        feed = Feed(lab.cluster, shows_causes=lab._help.shows_causes)
         history = [*feed.story(), Message({"k": "marks", "marks": Marks(lab).all()}, [])]
         return {"hello": history, "resync": history, "names": [feed.names()]}

@@ -9,8 +9,8 @@ from typing import Any, NamedTuple
 from k8slab.base.i18n import N_, _
 from k8slab.base.sim.journal import Entry
 from k8slab.engine.cluster.faults.names import is_marked_fault
+from k8slab.explain.views.board.components import outage_of
 from k8slab.explain.views.timeline_labels import fault_label, request_label
-from k8slab.kube.apiserver.refusals import NO_QUORUM, NO_SERVER
 from k8slab.kube.etcd.renewal import is_renewal
 from k8slab.widgets.feed import EVENTS, MAX_PAST
 
@@ -37,8 +37,7 @@ _EVENTS = {
 class Mark(NamedTuple):
     """Something at a lab time in microseconds, with a tooltip and a shorter label.
 
-    Its kind is ``command``, ``fault`` or ``event``, or ``outage`` or ``recovery`` for the API server. The board shows
-    the text of an outage until the next recovery.
+    Its kind is ``command``, ``fault`` or ``event``, or ``outage`` or ``recovery`` for the API server.
     """
 
     time: int
@@ -93,16 +92,10 @@ def _identity(entry: Entry) -> tuple[int, str, str]:
 
 def outage_marks(lab: Any) -> list[Mark]:
     """Return the marks of the times at which the API server stopped accepting writes, or began again."""
-    down = _("The API server is unavailable. The board shows the last known state."), _("API down")
-    quorum = (
-        _("etcd has no quorum, so the cluster accepts no writes. The board shows the last known state."),
-        _("no quorum"),
-    )
-    texts = {NO_SERVER: down, NO_QUORUM: lab._help.advice(quorum, down)}
     marks: list[Mark] = []
     for time, cause in lab.cluster.trace.log.outages:
-        if cause in texts:
-            marks.append(Mark(time, "outage", *texts[cause]))
+        if outage := outage_of(cause, lab._help.shows_causes):
+            marks.append(Mark(time, "outage", outage.text, _("no quorum") if outage.part == "etcd" else _("API down")))
         elif not cause and marks and marks[-1].kind == "outage":
             marks.append(Mark(time, "recovery", _("The API server accepts writes again."), _("API up")))
     return marks

@@ -6,6 +6,7 @@ from collections import deque
 from struct import pack
 from typing import Any, NamedTuple
 
+from k8slab.explain.views.board.overview import FactChange
 from k8slab.widgets.protocol import MARK, MAX_EVENTS, POD_COLUMNS, RECORD
 
 
@@ -28,6 +29,7 @@ class Frame:
         self.pod_lines: list[str] = []
         self.events: deque[list[Any]] = deque(maxlen=MAX_EVENTS)  # only the newest events of a burst are kept
         self.missed = 0
+        self.facts: list[FactChange] = []
         self._marks: list[tuple[int, int]] = []  # time, and the offset of its first record
 
     def at(self, time: int) -> None:
@@ -38,7 +40,7 @@ class Frame:
 
     def marks(self) -> bytes:
         """Encode the message's timestamps, each with the number of change records up to that time."""
-        ends = [before for _, before in self._marks[1:]] + [len(self.records)]
+        ends = [*(before for _, before in self._marks), len(self.records)][1:]
         rows = ((time, before, end) for (time, before), end in zip(self._marks, ends, strict=True) if end > before)
         return b"".join(MARK.pack(time, end // RECORD.size, 0) for time, _, end in rows)
 
@@ -54,4 +56,4 @@ class Frame:
     @property
     def empty(self) -> bool:
         """True if the message has no content."""
-        return not (self.records or self.nodes or self.pods[0] or self.events)
+        return not (self.records or self.nodes or self.pods[0] or self.events or self.facts)

@@ -20,7 +20,8 @@ All numbers are little-endian. A message is a small JSON part and buffers:
 
 ``reasons`` lists the status words that were not sent before, in the order of their codes; code 0 means no reason.
 ``sizes`` (CPU, memory) and ``spaces`` (namespaces) are similar lists, starting at code 0. A change message lists only
-new Pods, whose states follow in the records. Both kinds of message may have ``usage``, which `usage.py` describes.
+new Pods, whose states follow in the records. Both kinds of message may have ``usage``, which `usage.py` describes,
+and ``facts``: a list of ``[time, key, fact or null]`` in time order, from `explain/views/board/overview.py`.
 """
 
 from __future__ import annotations

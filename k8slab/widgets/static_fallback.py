@@ -68,7 +68,7 @@ class Kept:
         view = self._view
         with view.lab.lock:
             snapshot, namespaces = view.lab.cluster.snapshot(), [view.namespace] if view.namespace else None
-            return board_model(snapshot, namespaces, show_system=view.system, roster=view.roster())
+            return board_model(snapshot, namespaces, "", view.system, view.roster(), view.lab._help.shows_causes)
 
     def display(self, bundle: dict[str, str]) -> None:
         """Display the static image in the notebook, above the live view that replaces it."""

@@ -34,6 +34,7 @@ from k8slab.widgets.static_fallback import Kept, KeptWidget
 from k8slab.widgets.traits import checked_traits
 
 if TYPE_CHECKING:
+    from k8slab.explain.views.walkthrough import WalkthroughDisplay
     from k8slab.explain.walkthrough import Walkthrough
     from k8slab.widgets.inspection import Inspection
 
@@ -144,7 +145,7 @@ class ClusterView(KeptWidget):
     def _take(self, lab: Any, seq: int = 0) -> None:
         """Attach the view to a lab. Message sequence numbers continue from ``seq``."""
         self.lab = self._lab = lab
-        self._feed = Feed(lab.cluster, seq)
+        self._feed = Feed(lab.cluster, seq, lab._help.shows_causes)
         self._player = player_of(lab)
         self._projector = Projector(lab, self._send_plain)
         self._interactive = InteractiveSender(self)
@@ -170,13 +171,10 @@ class ClusterView(KeptWidget):
         """Show an earlier lab time, in seconds, after a pending ``follow`` or ``show_branch`` has taken effect."""
         self._player.ask(self, self._rewind, round(time * SECOND))
 
-    def _display_steps(self, found: Walkthrough) -> None:
+    def _display_steps(self, listed: WalkthroughDisplay) -> None:
         """Display this view with a walkthrough open. A notebook saves its list, instead of a picture of the board."""
-        from k8slab.explain.views.walkthrough import walkthrough_html, walkthrough_text
-
-        self._listed = Display(walkthrough_text(found), walkthrough_html(found.entries, remarks=found.remarks))
-        self._kept = Kept(self)
-        self._open(found)
+        self._listed, self._kept = listed, Kept(self)
+        self._open(listed._found)
         self._ipython_display_()
 
     def _open(self, found: Walkthrough) -> None:
@@ -197,7 +195,8 @@ class ClusterView(KeptWidget):
 
     def _past_board(self, time: int) -> Any:
         namespaces = [self.namespace] if self.namespace else None
-        return board_model(self._lab.cluster.snapshot(time), namespaces, show_system=self.system)
+        snapshot = self._lab.cluster.snapshot(time)
+        return board_model(snapshot, namespaces, show_system=self.system, shows_causes=self._lab._help.shows_causes)
 
     @property
     def text(self) -> str:
@@ -473,7 +472,7 @@ class ClusterView(KeptWidget):
         self._show_mirror()
         self._copy_clock()
         self._offer_walkthrough()
-        if not self._feed.follows(self._lab.cluster):
+        if not self._feed.follows(self._lab.cluster) or self._feed.shows_causes != self._lab._help.shows_causes:
             return self._restart()
         if len(self._lab.cluster.journal) != self._marked:
             # Redraw after a new journal entry, so that a fault shows before it causes any write.
@@ -539,7 +538,7 @@ class ClusterView(KeptWidget):
             self._kept.outdate()
 
     def _restart(self) -> None:
-        """Restart the view after `lab.become` has replaced the lab's state. Sequence numbers continue."""
+        """Restart the view after the lab's state or its help policy was replaced. Sequence numbers continue."""
         self._projector.leave()
         self._take(self._lab, self._feed.seq)
         self.walkthrough = {}

@@ -138,7 +138,9 @@ def test_long_names_and_many_replicas_fit(live):
 def test_an_idle_cluster_has_no_tray_and_does_not_deny_its_system_pods(live):
     live.show(board=ClusterView(Lab(workers=1)))
     words = live.drawing().words()
-    assert "Only system Pods" in words and not {"Not scheduled", "No Pods"} & set(words)
+    assert "2 system Pods" in words and not {"Not scheduled", "No Pods"} & set(words)
+    live.show(board=ClusterView(Lab(workers=1), system=False))
+    assert "Only system Pods" in live.drawing().words()
 
 
 @pytest.mark.parametrize(

@@ -48,6 +48,8 @@ STATE = """() => ({
   legend: [...document.querySelectorAll('.k8slab-nodes, .k8slab-state:not([hidden])')].map(
     one => one.textContent).sort(),
   events: [...document.querySelectorAll('.k8slab-feed li')].map(one => one.textContent),
+  overview: [...document.querySelectorAll('.k8slab-workload, .k8slab-board p.k8slab-hidden')].map(
+    one => one.textContent),
   details: [...document.querySelectorAll('.k8slab-inspector :is(dl, .k8slab-conditions, ul)')].map(
     one => one.textContent),
 })"""
@@ -135,7 +137,8 @@ def test_a_replay_and_the_live_board_agree_at_sampled_times(chromium, open_page,
         action()
     view.close()
     assert len({repr(state["grid"]) for state in seen.values()}) >= len(steps) - 2
-    assert all(state["details"] and state["events"] for state in seen.values())
+    assert all(state["details"] for state in seen.values()) and seen[500]["events"]
+    assert "evicted in" in str(seen[400]["overview"]) and "requests lost" in str(seen[50]["overview"])
 
     def compare(page, second, parts):
         seek(page, second)

@@ -49,7 +49,7 @@ def test_an_exercise_saves_itself_and_its_widgets_survive_a_slow_reload(chromium
     notebook = Notebook(chromium, server, path.name, viewport=LAPTOP)
     page = notebook.page
     notebook.run_cells(1)
-    board = page.locator("#k8slab-dock").get_by_text("Events", exact=True)
+    board = page.locator("#k8slab-dock").get_by_text("Timeline", exact=True)
     board.click(timeout=PATIENCE)
     page.keyboard.press("Shift+Enter")
     expect(page.get_by_role("radio", name="Two")).to_be_visible(timeout=PATIENCE)

@@ -27,18 +27,18 @@ def opened(live, lab):
 def test_each_step_lights_up_its_actor_and_shows_the_board_of_that_moment(live):
     lab = played(WEB, "20s")
     digest, steps = lab.history.digest(), opened(live, lab)
-    actor, legend = steps.locator(".is-acting"), live.view.locator(".k8slab-legend")
+    actor, legend = live.view.locator(".is-acting"), live.view.locator(".k8slab-legend")
     expect(actor).to_contain_text("You")
     expect(steps.get_by_role("button", name="Next")).to_be_focused()
     for _ in range(2):
         live.page.keyboard.press("ArrowRight")
     expect(actor).to_have_text("ControllersReplicaSet")
     expect(legend).to_contain_text("2Pending")
-    expect(steps).to_contain_text("2 desired, 0 ready")
+    expect(live.view.locator(".k8slab-workload")).to_contain_text("2 desired, 0 ready")
     steps.get_by_role("button", name="Next").click()
     expect(actor).to_have_text("Scheduler")
-    expect(steps.locator(".is-filtered")).to_contain_text("control-plane-1 had untolerated taint")
-    expect(steps.locator(".is-chosen")).to_contain_text("score")
+    words = live.drawing().words()
+    assert "Filtered out: had untolerated taint(s)" in words and sum(word.startswith("score ") for word in words) == 2
     box = legend.bounding_box()
     assert box["y"] + box["height"] <= 400 and live.view.locator("canvas").bounding_box()["height"] > 80
     steps.get_by_role("button", name="Back").click()
@@ -81,3 +81,18 @@ def test_the_board_says_while_etcd_has_no_quorum(live):
     lab.run("1m")
     live.sync()
     expect(notice).to_be_hidden()
+
+
+def test_an_object_changes_only_when_the_request_has_arrived(live):
+    live.page.emulate_media(reduced_motion="no-preference")
+    steps = opened(live, played(WEB, "20s"))
+    steps.get_by_role("button", name="Next").click()
+    live.page.clock.install()
+    live.page.clock.pause_at(live.page.evaluate("Date.now()") / 1000 + 60)
+    steps.get_by_role("button", name="Next").click()
+    legend = live.view.locator(".k8slab-legend")
+    live.page.clock.run_for(300)
+    expect(live.view.locator(".is-acting")).to_have_text("ControllersReplicaSet")
+    assert "Pending" not in legend.inner_text()
+    live.page.clock.run_for(400)
+    expect(legend).to_contain_text("2Pending")

@@ -25,6 +25,8 @@ class Cluster:
         self.journal: list[Any] = []
         self.told: list[Any] = []
         self.kubelets: dict[str, Any] = {}
+        self.places: dict[str, Any] = {}
+        self.senders = SimpleNamespace(loads=[])
         self.components: dict[str, Any] = {}
         for obj in objects:
             self.put(obj)

@@ -157,8 +157,8 @@ def test_events_are_passed_on_and_a_flood_is_counted():
         text = f"again {number}"
         cluster.put(core.Event(metadata=meta, type="Warning", reason="BackOff", message=text, involvedObject=about))
     content = feed.pull().content
-    assert content["ev"][0] == [0, "Warning", "BackOff", "Pod/web", "again 30"]
-    assert content["ev"][-1][-1] == f"again {MAX_EVENTS + 29}"
+    assert content["ev"][0] == [0, "Warning", "BackOff", "Pod/web", "again 30", ""]
+    assert content["ev"][-1][4] == f"again {MAX_EVENTS + 29}"
     assert (len(content["ev"]), content["missed"]) == (MAX_EVENTS, 30)
 
 

@@ -1,13 +1,20 @@
-// The board: nodes and Pods on a canvas, with the pointer's actions and the hidden grid for keyboards.
+// The board: the workloads above a canvas of nodes and Pods, with the pointer's actions and the hidden grid for keyboards.
 
 import { el } from "../../../k8slab/widgets/static/elements.js";
 import { blocks, CHIPS, DENSITY, detail, hit, TILES } from "../../../k8slab/widgets/static/layout.js";
 import { Mirror, nodeText, podText } from "../../../k8slab/widgets/static/mirror.js";
 import { Painter } from "../../../k8slab/widgets/static/paint.js";
 import type { Session } from "../../../k8slab/widgets/static/session.js";
+import { type CardDetails, cardDetails, spokenDetails } from "./card-details";
+import type { Control } from "./card-header";
 import { type CardPlan, layoutCards } from "./card-layout";
 import { Cards } from "./cards";
-import type { Changes, Cluster, Rect, Thing } from "./types";
+import { ControlPlane } from "./control-plane";
+import type { Overview } from "./overview";
+import css from "./overview.css";
+import type { Step } from "./step-through";
+import type { Changes, Cluster, ClusterNode, Rect, Thing } from "./types";
+import { WorkloadStrip } from "./workloads";
 
 /** The scheduler places most Pods at once. The tray opens only for those that wait this long, in milliseconds. */
 const TRAY_DELAY = 200;
@@ -17,6 +24,10 @@ const SHRINK = 100;
 const ALWAYS_NAMED = 12;
 /** A board of blocks grows to at most this height in pixels, because each frame repaints the whole canvas. */
 const MAX_BLOCKS_HEIGHT = 2000;
+
+/** The workloads get one line for this many pixels of the board's height, and at most `MAX_LINES`. */
+const HEIGHT_PER_LINE = 120;
+const MAX_LINES = 4;
 
 /** How many spare pixels the cards may absorb. In the dock, that is any space too low for the events. */
 const STRETCH = { scroll: 0, grow: 0, shrink: 68, fill: Infinity };
@@ -46,11 +57,14 @@ interface BoardScene {
   still: boolean;
   found: Uint8Array | null;
   changes: Changes;
+  step?: Step;
 }
 
 type Plan = Pick<CardPlan, "lod" | "height" | "place"> & { byNode: Map<number, Rect> };
 
 export class Board {
+  /** What is above the canvas, and the canvas's scrolling frame. */
+  readonly head: HTMLElement;
   readonly element: HTMLElement;
   readonly mirror: Mirror;
   readonly painter: Painter;
@@ -58,6 +72,13 @@ export class Board {
   private readonly spacer: HTMLElement = el("div", { class: "k8slab-spacer" }, this.canvas);
   private readonly replica: Cluster;
   private readonly cards: Cards;
+  private readonly controlPlane = new ControlPlane();
+  private readonly workloads: WorkloadStrip;
+  private readonly spoken: HTMLElement = el("p", { class: "k8slab-hidden" });
+  /** The nodes whose system Pods the user has unfolded, by name. */
+  private readonly unfolded = new Set<string>();
+  private details = new Map<number, CardDetails>();
+  private detailed: { overview?: Overview; step?: Step; state?: string; key: string } = { key: "" };
   private plan: Plan | null = null;
   private cardPlan: CardPlan | null = null;
   private scale = 1;
@@ -79,6 +100,8 @@ export class Board {
     this.replica = session.replica as unknown as Cluster;
     this.mirror = new Mirror(session.replica, (thing: Thing | null) => this.focusOn(thing));
     this.element = el("div", { class: "k8slab-scroll" }, this.spacer, this.mirror.element);
+    this.workloads = new WorkloadStrip((target) => actions.select(target), actions.refresh);
+    this.head = el("div", {}, el("style", {}, css), this.controlPlane.element, this.workloads.element, this.spoken);
     this.painter = new Painter(this.canvas, root);
     this.cards = new Cards(this.painter);
     this.element.addEventListener("scroll", () => actions.refresh());
@@ -93,13 +116,17 @@ export class Board {
   }
 
   /** Paint what is in sight, and return whether something still moves. */
-  paint(now: number, space: Space, { still, found, changes }: BoardScene): boolean {
+  paint(now: number, whole: Space, { still, found, changes, step }: BoardScene): boolean {
     const { painter, replica } = this;
     // The legend was updated before this frame, so it needs another one.
     if (this.session.showUsage()) this.actions.refresh();
     const waiting = replica.waiting.used > 0;
-    this.waitingSince = waiting ? this.waitingSince || (this.plan && !still ? now : -TRAY_DELAY) : 0;
+    this.waitingSince = waiting ? this.waitingSince || (this.plan && !still && !step ? now : -TRAY_DELAY) : 0;
     const showTray = waiting && now - this.waitingSince >= TRAY_DELAY;
+    const lod = detail(replica, this.plan?.lod);
+    this.showOverview(whole, lod === CHIPS || lod === TILES, step, found);
+    const rest = (height: number) => Math.max(60, height - this.head.offsetHeight);
+    const space = { ...whole, height: rest(whole.height), limit: whole.limit && rest(whole.limit) };
     this.arrange(now, space, still, changes.deleted, showTray);
     const top = this.element.scrollTop / this.scale;
     const scene = { now, top, found, created: changes.created };
@@ -111,10 +138,47 @@ export class Board {
     return moving;
   }
 
+  /** Whether any card has a meter, which the legend then explains. */
+  get hasMeters(): boolean {
+    return Boolean(this.cardPlan?.cards.some(({ header }) => header.meters.length));
+  }
+
+  /** Show the workloads and the control plane's diagram, and prepare what the cards show of the overview. */
+  private showOverview(space: Space, hasCards: boolean, step: Step | undefined, found: Uint8Array | null): void {
+    const { replica, session } = this;
+    const { time } = session.timeline;
+    const overview = session.overview.at(time);
+    const isOnCard = (name: string) => hasCards && replica.list().some((node) => node.name === name);
+    const parts = overview.components.filter(({ part }) => part !== "kubelet");
+    const hasDiagram = Boolean(step) || (parts.length > 0 && !parts.some(({ node }) => isOnCard(node)));
+    this.controlPlane.element.hidden = !hasDiagram;
+    if (hasDiagram) this.controlPlane.show(overview, step);
+    const isSqueezed = space.fit === "shrink" && space.shared;
+    const most = isSqueezed ? 0 : space.fit === "fill" ? 1 : MAX_LINES;
+    const lines = Math.min(most, Math.max(1, Math.floor(space.height / HEIGHT_PER_LINE)));
+    const [{ namespace }, width] = [replica, this.element.clientWidth];
+    this.workloads.update(overview, time, { namespace, services: step?.services ?? [], width, lines });
+    if (!hasCards) return;
+    // A system Pod that is selected, has the focus or matches the search must be in sight.
+    const wanted = [this.selection(), this.focus].flatMap((thing) => (thing?.kind === "pod" ? [thing.slot] : []));
+    const isUnfolded = ({ name, theirs }: ClusterNode) =>
+      replica.namespace === "kube-system" ||
+      this.unfolded.has(name) ||
+      theirs.slots.some((slot) => wanted.includes(slot) || found?.[slot] === 1);
+    const state = `${replica.version}|${overview.timers.length && time}|${replica.list().map(isUnfolded)}`;
+    if (overview === this.detailed.overview && step === this.detailed.step && state === this.detailed.state) return;
+    this.details = cardDetails(replica, overview, { time, step, isUnfolded });
+    this.detailed = { overview, step, state, key: JSON.stringify([...this.details]) };
+    this.spoken.textContent = replica
+      .list()
+      .flatMap(({ slot, name }) => spokenDetails(name, this.details.get(slot) as CardDetails))
+      .join("; ");
+  }
+
   private arrange(now: number, space: Space, still: boolean, deleted: number[], showTray: boolean): void {
     const { replica, painter } = this;
     const width = Math.max(240, this.element.clientWidth);
-    const content = `${replica.version}|${deleted}|${showTray}`;
+    const content = `${replica.version}|${deleted}|${showTray}|${this.detailed.key}`;
     const size = `${width}|${space.height}|${space.limit}|${space.textSize}|${space.fit}|${space.scales}|${devicePixelRatio}`;
     if (content === this.arranged.content && size === this.arranged.size) return;
     const resized = size !== this.arranged.size;
@@ -135,7 +199,11 @@ export class Board {
         lods,
       };
       const measure = painter.measure.bind(painter);
-      const plan = layoutCards({ replica, measure, deleted, showTray }, room, resized ? null : before);
+      const plan = layoutCards(
+        { replica, details: this.details, measure, deleted, showTray },
+        room,
+        resized ? null : before,
+      );
       const sameForm = before?.style === plan.style && before.width === plan.width && before.zoom === plan.zoom;
       this.cards.follow(replica, plan, now, sameForm && !still);
       this.plan = this.cardPlan = plan;
@@ -147,8 +215,10 @@ export class Board {
       }
     }
     this.scale = this.cardPlan?.scale ?? 1;
-    this.element.classList.toggle("is-blocks", !this.cardPlan);
+    const isNarrower = width / this.scale < painter.width;
     this.resize(width, Math.round(this.plan.height * this.scale), space, resized);
+    // The inspector has opened beside the blocks, which moves the one that was chosen.
+    if (isNarrower && !this.cardPlan) this.revealInPage(this.focus);
     this.reflect();
   }
 
@@ -157,7 +227,6 @@ export class Board {
     let height = space.fit === "fill" ? space.height : Math.min(whole, space.limit ?? space.height);
     if (space.fit === "grow" && (this.cardPlan || whole <= MAX_BLOCKS_HEIGHT)) height = whole;
     if (space.fit !== "shrink" && !resized && this.height - height < SHRINK) height = Math.max(height, this.height);
-    const shrunk = height < this.height;
     this.height = height;
     this.spacer.style.height = `${Math.max(whole, height)}px`;
     this.element.style.height = `${height}px`;
@@ -167,7 +236,7 @@ export class Board {
       this.canvas.style.width = `${width}px`;
       this.canvas.style.height = `${height}px`;
     }
-    if (resized && shrunk) this.reveal(this.selection());
+    if (resized) this.reveal(this.selection());
   }
 
   /** Update the grid for keyboards a little later, because it costs more than a frame of the canvas. */
@@ -198,12 +267,25 @@ export class Board {
     return thing.kind === "node" ? `node/${this.replica.nodes[thing.slot].name}` : this.replica.target(thing.slot);
   }
 
-  private thingAt(event: MouseEvent): Thing | null {
+  /** Return the pointer's position in the units of the layout. */
+  private pointOf(event: MouseEvent): [x: number, y: number] {
     const box = this.canvas.getBoundingClientRect();
     // A slide deck scales its slides, and the pointer's position is in the pixels of the screen.
     const zoom = box.width / this.canvas.offsetWidth || 1;
     const [x, y] = [(event.clientX - box.left) / zoom, (event.clientY - box.top) / zoom + this.element.scrollTop];
-    return this.plan && hit(this.replica, this.plan, x / this.scale, y / this.scale);
+    return [x / this.scale, y / this.scale];
+  }
+
+  private thingAt(event: MouseEvent): Thing | null {
+    return this.plan && hit(this.replica, this.plan, ...this.pointOf(event));
+  }
+
+  private controlAt(event: MouseEvent, thing: Thing | null): Control | undefined {
+    const card = thing?.kind === "node" ? this.cardPlan?.byNode.get(thing.slot) : undefined;
+    if (!card) return;
+    const [left, top] = this.pointOf(event);
+    const isWithin = (at: number, start: number, length: number) => at >= start && at <= start + length;
+    return card.header.controls.find(({ x, y, w, h }) => isWithin(left, card.x + x, w) && isWithin(top, card.y + y, h));
   }
 
   private point(event: PointerEvent | null): void {
@@ -212,7 +294,9 @@ export class Board {
     const same = thing && thing.kind === this.hover?.kind && thing.slot === this.hover.slot;
     this.hover = thing;
     this.canvas.style.cursor = thing ? "pointer" : "default";
-    if (thing) {
+    const control = event && this.controlAt(event, thing);
+    if (control) this.actions.tip(control.tip, event);
+    else if (thing) {
       const text = thing.kind === "node" ? nodeText(replica.nodes[thing.slot]) : podText(replica, thing.slot);
       this.actions.tip(text.split(", ").join("\n"), event);
     } else this.actions.tip("");
@@ -221,7 +305,12 @@ export class Board {
 
   private click(event: MouseEvent): void {
     const thing = this.thingAt(event);
-    this.session.named(() => this.actions.select(thing ? this.targetOf(thing) : ""));
+    const control = this.controlAt(event, thing);
+    if (thing && control?.look === "link") {
+      const { name } = this.replica.nodes[thing.slot];
+      if (!this.unfolded.delete(name)) this.unfolded.add(name);
+    } else if (control && !this.session.model.get("recorded_modes")) this.actions.select(control.target);
+    else this.session.named(() => this.actions.select(thing ? this.targetOf(thing) : ""));
     if (thing) this.mirror.goTo(thing);
     this.actions.tip("");
     this.focusOn(null);

@@ -1,8 +1,9 @@
-// The content of a node's card other than the user's Pods: name, status, resource meters, taints and system Pods.
+// The content of a node's card other than the user's Pods: name, status, components, meters, taints and timers.
 
 import { CORDONED, POWERED_OFF, READY } from "../../../k8slab/widgets/static/replica.js";
-import { _ } from "../i18n";
-import type { ClusterNode, Measure } from "./types";
+import { _, ngettext } from "../i18n";
+import { type CardDetails, type Meters, shortages } from "./card-details";
+import type { ClusterNode, Measure, Rect } from "./types";
 import { cores, gib } from "./usage";
 
 export const PAD = 10;
@@ -11,11 +12,11 @@ const SECOND_LINE = 13;
 const SMALL = 11;
 const TITLE = 14;
 const SPACE = 8;
-const SYSTEM_ICON = 14;
-const SYSTEM_PITCH = 16;
+const BADGE = 16;
+const NOTE_LINE = 15;
+const CLOCK = 14;
 const SHORT_BAR = 30;
 const SHORTEST_BAR = 24;
-const SYSTEM = "kube-system";
 /** Taints that repeat what the node's status says. */
 const STATUS_TAINT = /^node\.kubernetes\.io\/(unreachable|not-ready|unschedulable):/;
 
@@ -40,6 +41,14 @@ export interface Meter {
   pitch: number;
 }
 
+/** A part of the header that takes clicks, relative to the card: a component, or the count of the system Pods. */
+export interface Control extends Rect {
+  /** The component to select; empty for the system Pods. */
+  target: string;
+  tip: string;
+  look: "plain" | "stopped" | "action" | "wait" | "link";
+}
+
 /** Equal cells in rows, relative to the card. */
 export interface Grid {
   x: number;
@@ -51,10 +60,10 @@ export interface Grid {
 }
 
 /**
- * `detailed` has meters with numbers, and `brief` small ones. `minimal` omits the meters and taints that need another
- * line. `slim` is for a node without user Pods, and omits such meters only.
+ * `detailed` has meters with numbers, and `brief` small ones. `minimal` omits the meters, taints and count of system
+ * Pods that need another line. `bare` also omits such a kubelet unless it matters, and `barest` the timers too.
  */
-export type HeaderForm = "detailed" | "brief" | "minimal" | "slim";
+export type HeaderForm = "detailed" | "brief" | "minimal" | "bare" | "barest";
 
 interface Resource {
   name: string;
@@ -81,7 +90,7 @@ function amountTexts(requested: number, used: number | undefined, total: number,
 /** Texts of typical width. They keep the layout from changing whenever a number gains a digit. */
 const USUAL_TEXTS = amountTexts(0.1, 0.5, 15.9, "Gi");
 
-function resourcesOf(node: ClusterNode): Resource[] {
+function resourcesOf(node: ClusterNode, { cpu, memory }: Meters): Resource[] {
   const { usage } = node;
   const share = (amount: number, total: number) => (total ? Math.min(1, amount / total) : 0);
   const resources = [
@@ -101,7 +110,7 @@ function resourcesOf(node: ClusterNode): Resource[] {
   // The Pod limit matters only on a node that may reach it.
   const texts = USUAL_TEXTS.map(() => [`${node.count} / ${node.most}`]);
   const pods = { name: _("Pods"), share: share(node.count, node.most), used: null, texts };
-  return pods.share >= 0.5 ? [...resources, pods] : resources;
+  return [...resources, pods].filter((_each, index) => [cpu, memory, pods.share >= 0.5][index]);
 }
 
 function statusOf(node: ClusterNode): [text: string, colour: string][] {
@@ -155,11 +164,13 @@ export function shortenName(
 export class CardHeader {
   readonly labels: Label[] = [];
   readonly meters: Meter[] = [];
-  system: Grid = { x: 0, y: 0, w: SYSTEM_ICON, h: SYSTEM_ICON, columns: 1, gap: SYSTEM_PITCH - SYSTEM_ICON };
-  /** The height above the user's Pods, and the height below them. */
+  readonly controls: Control[] = [];
+  /** The height above the Pods, and the height of the timers below them. */
   readonly top: number;
-  bottom = PAD - 2;
-  private systemInFooter = false;
+  readonly footer: number;
+  /** The centres of the timers' clock faces. */
+  readonly clocks: { x: number; y: number }[] = [];
+  private readonly timers: Label[];
   private x = PAD;
   private y = 21;
   private readonly end: number;
@@ -168,107 +179,143 @@ export class CardHeader {
 
   constructor(
     private node: ClusterNode,
+    private details: CardDetails,
     width: number,
     private measure: Measure,
-    form: HeaderForm,
+    { form, isSlim }: { form: HeaderForm; isSlim: boolean },
     nodeNames: () => string[],
   ) {
     this.end = this.right = width - PAD;
+    const isBare = form === "bare" || form === "barest";
+    const isTight = isBare || form === "minimal";
     const name = shortenName(node.name, nodeNames, this.end - PAD, (text) => measure(text, TITLE, 600));
     this.word(name, "ink", TITLE, 600);
-    for (const [text, colour] of statusOf(node)) this.word(text, colour, 12, colour === "muted" ? 400 : 600);
-    if (form === "detailed") {
-      this.longMeters();
-      this.systemInFooter = node.theirs.used > 0;
-    } else {
-      this.systemAtRight(form === "slim");
-      this.shortMeters(form !== "brief");
+    // The control plane's components need the room of a plain "Ready" to share the name's line.
+    const status = statusOf(node).filter(([text]) => !(isBare && isSlim && text === "Ready"));
+    for (const [text, colour] of status) this.word(text, colour, 12, colour === "muted" ? 400 : 600);
+    this.components(isBare);
+    this.verdict();
+    const resources = resourcesOf(node, isSlim ? shortages(node) : details.meters);
+    const hasLongMeters = form === "detailed" && !isSlim;
+    if (!hasLongMeters) this.shortMeters(resources, isTight);
+    this.taints(isTight);
+    this.systemPods(isTight);
+    if (hasLongMeters) this.longMeters(resources);
+    this.top = this.y + (isTight ? 7 : 9);
+    this.timers = form === "barest" ? [] : this.timerLabels(isBare);
+    this.footer = this.timers.length && this.timers[this.timers.length - 1].y + 2;
+  }
+
+  /** Put the timers below the node's Pods, which end at `y`. */
+  finish(y: number): void {
+    this.labels.push(...this.timers.map((label) => ({ ...label, y: y + label.y })));
+    for (const clock of this.clocks) clock.y += y;
+  }
+
+  private timerLabels(isBare: boolean): Label[] {
+    const first = this.labels.length;
+    [this.x, this.y, this.right] = [PAD, 0, this.end];
+    for (const { owner, text } of this.details.timers) {
+      this.newLine(NOTE_LINE);
+      this.clocks.push({ x: PAD + 5, y: this.y - 4 });
+      this.x += CLOCK;
+      const isOneLine = this.fits(this.measure(owner, SMALL) + SPACE + this.measure(text, SMALL, 600));
+      if (owner && (isOneLine || !isBare)) this.word(owner, "muted", SMALL, 400, NOTE_LINE);
+      this.sentence(text, "ink", 600);
     }
-    this.taints(form);
-    this.top = this.y + (form === "minimal" ? 6 : 9);
-    if (form === "minimal") this.bottom -= 2;
-    if (this.systemInFooter) this.bottom += 6 + this.footerRows() * SYSTEM_PITCH;
+    return this.labels.splice(first);
   }
 
-  /** Place the footer, once the card's height is known. */
-  finish(height: number): void {
-    if (!this.systemInFooter) return;
-    const y = height - PAD + 3 - this.footerRows() * SYSTEM_PITCH;
-    this.labels.push({ text: SYSTEM, x: PAD, y: y + 11, colour: "muted", size: SMALL, weight: 400 });
-    this.system = { ...this.system, x: this.footerStart(), y, columns: this.footerColumns() };
-  }
-
-  private footerStart(): number {
-    return PAD + this.measure(SYSTEM, SMALL) + 6;
-  }
-
-  private footerColumns(): number {
-    return Math.max(1, Math.floor((this.end - this.footerStart()) / SYSTEM_PITCH));
-  }
-
-  private footerRows(): number {
-    return Math.ceil(this.node.theirs.slots.length / this.footerColumns());
-  }
-
-  private newLine(): void {
-    [this.x, this.y, this.right] = [PAD, this.y + LINE, this.end];
+  private newLine(height = LINE): void {
+    [this.x, this.y, this.right] = [PAD, this.y + height, this.end];
   }
 
   private fits(width: number): boolean {
     return this.x + width <= this.right;
   }
 
-  private word(whole: string, colour: string, size = SMALL, weight = 400): void {
+  private word(whole: string, colour: string, size = SMALL, weight = 400, line = LINE): void {
     const width = (text: string) => this.measure(text, size, weight);
-    if (this.x > PAD && !this.fits(width(whole))) this.newLine();
+    if (this.x > PAD && !this.fits(width(whole))) this.newLine(line);
     const text = shorten(whole, this.right - this.x, width);
     this.labels.push({ text, x: this.x, y: this.y, colour, size, weight });
     this.x += width(text) + SPACE;
+  }
+
+  /** Write a text, and break it between words or Chinese characters if it is wider than the card. */
+  private sentence(text: string, colour: string, weight = 400): void {
+    const lines = [""];
+    for (const piece of text.split(/(?<=[ \u3000-\u9fff])/)) {
+      const longer = `${lines.at(-1)}${piece}`.trimEnd();
+      if (lines.at(-1) && this.measure(longer, SMALL, weight) > this.end - PAD) lines.push("");
+      lines[lines.length - 1] += piece;
+    }
+    for (const line of lines) this.word(line.trimEnd(), colour, SMALL, weight, NOTE_LINE);
   }
 
   private small(text: string, x: number): void {
     this.labels.push({ text, x, y: this.y, colour: "muted", size: SMALL, weight: 400 });
   }
 
-  private systemAtRight(labelled: boolean): void {
-    const count = this.node.theirs.slots.length;
-    if (!count) return;
-    if (!this.fits(count * SYSTEM_PITCH)) this.newLine();
-    this.systemInFooter = !this.fits(count * SYSTEM_PITCH);
-    if (this.systemInFooter) {
-      this.y -= LINE;
-      this.x = this.end;
-      return;
+  private components(isBare: boolean): void {
+    const { node, details } = this;
+    // "Powered off" already says why all of a node's components are stopped.
+    const badges = details.components.map((component) => {
+      const title = node.flags & POWERED_OFF ? component.title : `${component.title} ${component.trouble}`.trim();
+      const text = shorten(title, this.end - PAD - 10, (each) => this.measure(each, SMALL));
+      return { component, text, w: this.measure(text, SMALL) + 10 };
+    });
+    const role = (part: string) => (part === "kubelet" ? details.kubeletRole : "");
+    const width = () => badges.reduce((sum, { w }) => sum + w + 3, -3);
+    const last = badges.at(-1)?.component;
+    const isKubeletPlain = last?.part === "kubelet" && !role(last.part) && (!last.trouble || node.flags & POWERED_OFF);
+    if (isBare && isKubeletPlain && !this.fits(width())) badges.pop();
+    if (!badges.length) return;
+    if (!this.fits(width())) this.newLine(BADGE + 3);
+    for (const { component, text, w } of badges) {
+      const { name, part, title, trouble } = component;
+      if (!this.fits(w)) this.newLine(BADGE + 3);
+      const look = trouble ? "stopped" : !role(part) ? "plain" : role(part) === "wait" ? "wait" : "action";
+      const target = part === "kubelet" ? name : part ? `component/${name}` : `node/${node.name}`;
+      const tip = `${title}\n${trouble || _("running")}`;
+      this.controls.push({ x: this.x, y: this.y - 12, w, h: BADGE, target, tip, look });
+      const colour = { stopped: "vermillion-line", plain: "ink", wait: "ink", action: "card" }[look];
+      this.labels.push({ text, x: this.x + 5, y: this.y, colour, size: SMALL, weight: 400 });
+      this.x += w + 3;
     }
-    this.right -= count * SYSTEM_PITCH - this.system.gap;
-    this.system = { ...this.system, x: this.right, y: this.y - 11.5, columns: count };
-    const label = this.measure(SYSTEM, SMALL) + 6;
-    if (labelled && this.fits(label)) {
-      this.right -= label;
-      this.small(SYSTEM, this.right);
-    }
-    this.right -= SPACE + 2;
+    this.x += 3;
   }
 
-  private shortMeters(optional: boolean): void {
-    const resources = resourcesOf(this.node);
+  private verdict(): void {
+    const { verdict } = this.details;
+    if (verdict?.fits) this.word(verdict.verdict, verdict.isChosen ? "accent" : "ink", 12, 600);
+    else if (verdict) this.sentence(_("Filtered out: {reason}", { reason: verdict.verdict }), "ink", 600);
+  }
+
+  /** Write the number of system Pods that are not drawn. A click draws them, and another one folds them again. */
+  private systemPods(isOptional: boolean): void {
+    const { folded, isUnfolded, hidesTrouble, systemPods } = this.details;
+    if (!(isUnfolded ? systemPods.length : folded)) return;
+    const count = ngettext("{n} system Pod", "{n} system Pods", isUnfolded ? systemPods.length : folded);
+    const texts = isUnfolded ? [_("Hide system Pods")] : [count, _("+{n} system", { n: folded })];
+    const text = texts.find((each) => this.fits(this.measure(each, SMALL)));
+    if (!text && isOptional && !isUnfolded && !hidesTrouble) return;
+    this.word(text ?? texts[0], hidesTrouble ? "vermillion-line" : "muted");
+    const w = this.measure(text ?? texts[0], SMALL);
+    const tip = isUnfolded ? count : _("Show the Pods of kube-system");
+    this.controls.push({ x: this.x - SPACE - w, y: this.y - 12, w, h: BADGE, target: "", tip, look: "link" });
+  }
+
+  private shortMeters(resources: Resource[], isOptional: boolean): void {
     const widths = resources.map(({ name }) => this.measure(name, SMALL) + 4 + SHORT_BAR + SPACE);
     const total = widths.reduce((sum, width) => sum + width, -SPACE);
-    if (this.fits(total)) {
-      this.right -= total + 2 * SPACE;
-      let x = this.right + 2 * SPACE;
-      resources.forEach((each, index) => {
-        this.shortMeter(each, x);
-        x += widths[index];
-      });
-    } else if (!optional) {
-      this.newLine();
-      resources.forEach((each, index) => {
-        if (!this.fits(widths[index] - SPACE)) this.newLine();
-        this.shortMeter(each, this.x);
-        this.x += widths[index];
-      });
-    }
+    if (!resources.length || (isOptional && !this.fits(total))) return;
+    if (!this.fits(total)) this.newLine();
+    resources.forEach((each, index) => {
+      if (!this.fits(widths[index] - SPACE)) this.newLine();
+      this.shortMeter(each, this.x);
+      this.x += widths[index];
+    });
   }
 
   private shortMeter({ name, share, used }: Resource, x: number): void {
@@ -276,8 +323,8 @@ export class CardHeader {
     this.meters.push({ x: x + this.measure(name, SMALL) + 4, y: this.y - 7, w: SHORT_BAR, share, used, pitch: 0 });
   }
 
-  private longMeters(): void {
-    const resources = resourcesOf(this.node);
+  private longMeters(resources: Resource[]): void {
+    if (!resources.length) return;
     const measure = (text: string) => this.measure(text, SMALL);
     const nameWidth = Math.max(...resources.map(({ name }) => measure(name))) + 6;
     const textWidths = USUAL_TEXTS.map((usual, form) =>
@@ -305,13 +352,13 @@ export class CardHeader {
     this.x = this.end;
   }
 
-  private taints(form: HeaderForm): void {
+  private taints(isOptional: boolean): void {
     const taints = taintsOf(this.node);
     const width = (text: string) => this.measure(text, SMALL);
     for (const taint of taints) {
       const text = _("Taint: {taint}", { taint });
       if (this.fits(width(text))) this.word(text, "muted");
-      else if (form === "minimal" || (form === "slim" && taint === "control-plane:NoSchedule")) continue;
+      else if (isOptional || taint === "control-plane:NoSchedule") continue;
       else if (width(text) <= this.end - PAD) this.word(text, "muted");
       else {
         this.newLine();

@@ -3,6 +3,7 @@
 import { CHIPS, TILES } from "../../../k8slab/widgets/static/layout.js";
 import { CONTROL_PLANE, NO_NODE } from "../../../k8slab/widgets/static/replica.js";
 import { _ } from "../i18n";
+import type { CardDetails } from "./card-details";
 import { CardHeader, type Grid, type HeaderForm, PAD } from "./card-header";
 import { type Revision, revisionsOf } from "./revisions";
 import type { Cluster, ClusterNode, Measure, Rect } from "./types";
@@ -35,14 +36,20 @@ const STYLES: Style[] = [
   { lod: CHIPS, chipHeight: 38, header: "brief" },
   { lod: CHIPS, chipHeight: 24, header: "brief" },
   { lod: CHIPS, chipHeight: 22, header: "minimal", tight: true },
+  { lod: CHIPS, chipHeight: 22, header: "bare", tight: true },
+  { lod: CHIPS, chipHeight: 22, header: "barest", tight: true },
   { lod: TILES, chipHeight: 18, header: "detailed" },
   { lod: TILES, chipHeight: 18, header: "minimal", tight: true },
+  { lod: TILES, chipHeight: 18, header: "barest", tight: true },
 ];
 
 export interface Card extends Rect {
   node: ClusterNode;
   header: CardHeader;
-  /** The grid of the user's Pods; null for a control plane node that runs none. */
+  details: CardDetails;
+  /** Whether it is a control plane node without user Pods. */
+  isSlim: boolean;
+  /** The grid of its Pods; null for a slim card that shows none. */
   grid: Grid | null;
 }
 
@@ -62,8 +69,6 @@ export interface CardPlan {
   tray: Rect | null;
   /** The deleted Pods that are still shown. */
   deleted: number[];
-  /** Whether every chip has room for its Pod's full name. */
-  fullNames: boolean;
   place(slot: number): Rect | null;
 }
 
@@ -82,6 +87,7 @@ export interface Room {
 
 export interface Content {
   replica: Cluster;
+  details: Map<number, CardDetails>;
   measure: Measure;
   deleted: number[];
   showTray: boolean;
@@ -89,6 +95,14 @@ export interface Content {
 
 /** Return the layout for a room. If nothing fits, the board scrolls in the lowest layout of the first level of detail. */
 export function layoutCards(content: Content, room: Room, before: CardPlan | null): CardPlan {
+  const plan = firstThatFits(content, room, before);
+  if (!room.textSize || plan.zoom > 1 || !content.deleted.length) return plan;
+  // On a slide, large text matters more than the Pods that were deleted.
+  const shorter = firstThatFits({ ...content, deleted: [] }, room, before);
+  return shorter.zoom > 1 ? shorter : plan;
+}
+
+function firstThatFits(content: Content, room: Room, before: CardPlan | null): CardPlan {
   const arranger = new Arranger(content);
   let lowest: CardPlan | null = null;
   let slack = before ? SLACK : 0;
@@ -152,20 +166,23 @@ class Arranger {
   private readonly slim: ClusterNode[];
   private readonly full: ClusterNode[];
   private readonly revisions: Map<number, Revision>;
-  private widths?: Record<"app" | "name" | "full" | "oneLine" | "twoLines", number>;
+  private widths?: Record<"app" | "name" | "oneLine" | "twoLines", number>;
   private zoom = 1;
   private statusSize = STATUS_SIZE;
 
   constructor(private content: Content) {
-    const { replica, deleted } = content;
+    const { replica, deleted, details } = content;
     const nodes = replica.list();
+    const busy = new Set<number>();
     for (const { slot: node, own } of [...nodes, { slot: NO_NODE, own: replica.waiting }]) {
       const gone = deleted.filter((slot) => node !== NO_NODE && replica.oldNode[slot] === node);
       const slots = [...own.slots.filter((slot) => slot >= 0), ...gone].sort((a, b) => a - b);
+      if (slots.length) busy.add(node);
+      slots.push(...(details.get(node)?.systemPods ?? []));
       for (const [index, slot] of slots.entries()) this.order.set(slot, index);
       this.chips.set(node, slots.length);
     }
-    const isSlim = (node: ClusterNode) => nodes.length > 1 && node.flags & CONTROL_PLANE && !this.chips.get(node.slot);
+    const isSlim = (node: ClusterNode) => nodes.length > 1 && node.flags & CONTROL_PLANE && !busy.has(node.slot);
     this.slim = nodes.filter(isSlim);
     this.full = nodes.filter((node) => !isSlim(node));
     this.revisions = revisionsOf(replica, [...this.order.keys()]);
@@ -187,7 +204,7 @@ class Arranger {
     if (this.widths) return this.widths;
     const { replica, measure } = this.content;
     const usual = measure(this.zoom > 1 ? "Terminating" : "ContainerCreating", this.statusSize);
-    const widths = { app: 0, name: 0, full: 0, oneLine: 0, twoLines: usual };
+    const widths = { app: 0, name: 0, oneLine: 0, twoLines: usual };
     for (const slot of this.order.keys()) {
       const label = this.revisions.get(slot)?.label;
       const badge = label ? measure(label, this.statusSize, 600) + BADGE_INSET : 0;
@@ -195,11 +212,9 @@ class Arranger {
       const suffix = replica.suffix(slot) ? measure(replica.suffix(slot), NAME_SIZE) + 5 : 0;
       const reason = measure(replica.reasonOf(slot) || _("Deleted"), this.statusSize);
       const status = Math.max(usual, reason);
-      const rest = measure(replica.names[slot].slice(replica.apps[slot].length), NAME_SIZE);
       const twoLines = Math.min(Math.max(app + suffix, status), Math.max(app, suffix + status));
       widths.app = Math.max(widths.app, app);
       widths.name = Math.max(widths.name, app + suffix);
-      widths.full = Math.max(widths.full, app + 0.5 + rest);
       widths.oneLine = Math.max(widths.oneLine, app + suffix + 5 + reason);
       widths.twoLines = Math.max(widths.twoLines, twoLines);
     }
@@ -220,9 +235,9 @@ class Arranger {
     const columnsOf = (chip: number) => Math.max(1, Math.floor((inner + CHIP_GAP) / (chip + CHIP_GAP)));
     let columns = columnsOf(least);
     if (style.lod === TILES) return { x: PAD, y, w: h, h, columns, gap: CHIP_GAP };
-    // Chips grow to hold the full name (two lines) or the status (one line), if that costs no further row.
-    const { full, oneLine } = this.textWidths();
-    const wide = columnsOf(Math.max(least, this.zoom * (CHIP_INSET + (style.chipHeight > 30 ? full : oneLine))));
+    // Chips grow to hold the name (two lines) or the status (one line), if that costs no further row.
+    const { name, oneLine } = this.textWidths();
+    const wide = columnsOf(Math.max(least, this.zoom * (CHIP_INSET + (style.chipHeight > 30 ? name : oneLine))));
     if (Math.ceil(cells / wide) <= Math.max(leastRows, Math.ceil(cells / columns))) columns = wide;
     return { x: PAD, y, w: (inner + CHIP_GAP) / columns - CHIP_GAP, h, columns, gap: CHIP_GAP };
   }
@@ -233,7 +248,8 @@ class Arranger {
     if (columns === 1 || this.full.length > 8) return [columns];
     const usual = columns === 2 && this.full.length % 2 ? [1, 2] : [columns, 1];
     // Narrow cards are the last resort, because their headers wrap and their chips may hold only the workload's name.
-    const narrow = evenColumns(this.full.length, width, Math.max(NARROW, CHIP_INSET + this.textWidths().app + 2 * PAD));
+    const chip = style.lod === CHIPS ? CHIP_INSET + this.textWidths().app + 2 * PAD : 0;
+    const narrow = evenColumns(this.full.length, width, Math.max(NARROW, chip));
     return style.tight && narrow > columns ? [...usual, narrow] : usual;
   }
 
@@ -243,31 +259,37 @@ class Arranger {
     const nodeNames = () => replica.list().map((node) => node.name);
     // Icons keep their cells, because hundreds of them would move whenever one Pod is deleted.
     const named = style.lod === CHIPS;
-    const cellsOf = (node: ClusterNode) => (named ? (this.chips.get(node.slot) ?? 0) : node.own.slots.length);
+    const detailsOf = (node: ClusterNode) => this.content.details.get(node.slot) as CardDetails;
+    const cellsOf = (node: ClusterNode) =>
+      named ? (this.chips.get(node.slot) ?? 0) : node.own.slots.length + detailsOf(node).systemPods.length;
     const busiest = Math.max(1, ...this.full.map(cellsOf));
     const [margin, gap] = style.tight ? [6, 5] : [MARGIN, GAP];
     let y = margin;
     const addRows = (nodes: ClusterNode[], inRow: number, slim: boolean) => {
       const w = (width - 2 * margin + gap) / inRow - gap;
       // Cards side by side keep room for a few Pods, so that the board rarely changes its height.
-      const leastRows = inRow > 1 && style === STYLES[0] && scale === 1 && nodes.length <= inRow ? 3 : 1;
+      const leastRows = slim ? 0 : inRow > 1 && style === STYLES[0] && scale === 1 && nodes.length <= inRow ? 3 : 1;
       for (let first = 0; first < nodes.length; first += inRow) {
         const row = nodes.slice(first, first + inRow);
-        const headers = row.map((node) => new CardHeader(node, w, measure, slim ? "slim" : style.header, nodeNames));
-        const top = Math.max(...headers.map((header) => header.top));
-        const bottom = Math.max(...headers.map((header) => header.bottom));
-        const cells = Math.max(...row.map(cellsOf));
-        const grid = slim ? null : this.grid(style, w, top, busiest, leastRows);
-        const body = grid ? gridHeight(grid, cells, leastRows) + spare / Math.ceil(nodes.length / inRow) : -6;
-        const h = top + body + bottom;
+        const form = { form: style.header, isSlim: slim };
+        const headers = row.map((node) => new CardHeader(node, detailsOf(node), w, measure, form, nodeNames));
+        // The Pods of a row start at the same height, unless that costs room that a tight layout lacks.
+        const tops = headers.map(({ top }) => (style.tight ? top : Math.max(...headers.map((each) => each.top))));
+        const grid = this.grid(style, w, 0, slim ? Math.max(...row.map(cellsOf)) : busiest, leastRows);
+        const ends = row.map((node, index) => tops[index] + gridHeight(grid, cellsOf(node), slim ? 0 : 1));
+        const least = tops[0] + gridHeight(grid, 0, leastRows);
+        const content = Math.max(least, ...ends.map((end, index) => end + headers[index].footer));
+        const h = content + (slim ? 0 : spare / Math.ceil(nodes.length / inRow)) + (style.tight || slim ? 6 : 8);
         row.forEach((node, index) => {
-          headers[index].finish(h);
-          cards.push({ node, header: headers[index], grid, x: margin + index * (w + gap), y, w, h });
+          headers[index].finish(ends[index]);
+          const parts = { node, header: headers[index], details: detailsOf(node), isSlim: slim };
+          const box = { x: margin + index * (w + gap), y, w, h };
+          cards.push({ ...parts, ...box, grid: slim && !cellsOf(node) ? null : { ...grid, y: tops[index] } });
         });
         y += h + gap;
       }
     };
-    addRows(this.slim, evenColumns(this.slim.length, width, 200), true);
+    addRows(this.slim, evenColumns(this.slim.length, width, style.tight ? NARROW : 200), true);
     const waiting = named ? replica.waiting.used : replica.waiting.slots.length;
     // A tight tray has its title beside the Pods instead of above them.
     const indent = style.tight ? measure(NOT_SCHEDULED, 12, 600) + PAD : 0;
@@ -281,18 +303,18 @@ class Arranger {
     const byNode = new Map(cards.map((card) => [card.node.slot, card]));
     const deleted = named ? this.content.deleted.filter((slot) => this.order.has(slot)) : [];
     const place = (slot: number): Rect | null => {
-      const own = named && !replica.theirs[slot];
-      const cell = own ? (this.order.get(slot) ?? -1) : replica.state[slot] ? replica.cell[slot] : -1;
       const node = replica.state[slot] ? replica.node[slot] : replica.oldNode[slot];
-      if (cell < 0) return null;
-      if (node === NO_NODE) return tray && cellAt(trayGrid, named ? (this.order.get(slot) ?? 0) : cell, tray);
       const card = byNode.get(node);
-      const grid = replica.theirs[slot] ? card?.header.system : card?.grid;
-      return card && grid ? cellAt(grid, cell, card) : null;
+      let cell = named ? (this.order.get(slot) ?? -1) : replica.state[slot] ? replica.cell[slot] : -1;
+      if (!named && card && replica.theirs[slot]) {
+        const index = card.details.systemPods.indexOf(slot);
+        cell = index < 0 ? -1 : card.node.own.slots.length + index;
+      }
+      if (cell < 0) return null;
+      if (node === NO_NODE) return tray && cellAt(trayGrid, cell, tray);
+      return card?.grid ? cellAt(card.grid, cell, card) : null;
     };
     const { zoom, statusSize, revisions } = this;
-    const chip = Math.min(tray ? trayGrid.w : width, ...cards.map((card) => card.grid?.w ?? width));
-    const fullNames = style.chipHeight > 30 && chip / zoom >= CHIP_INSET + this.textWidths().full;
     const height = y - gap + margin;
     return {
       lod: style.lod,
@@ -307,7 +329,6 @@ class Arranger {
       byNode,
       tray,
       deleted,
-      fullNames,
       place,
     };
   }

@@ -3,7 +3,7 @@
 import type { Painter } from "../../../k8slab/widgets/static/paint.js";
 import { POWERED_OFF, READY } from "../../../k8slab/widgets/static/replica.js";
 import { _, ngettext } from "../i18n";
-import { type Meter, PAD, shorten, shortenName } from "./card-header";
+import { type Control, type Meter, PAD, shorten, shortenName } from "./card-header";
 import { BADGE_INSET, type Card, type CardPlan, CHIP_INSET, NAME_SIZE, NOT_SCHEDULED, statusText } from "./card-layout";
 import type { Cluster, Look, Rect } from "./types";
 import { BAR_COLOURS, OVERLOADED, paintOverloadMark } from "./usage";
@@ -67,7 +67,7 @@ export class Cards {
   /** Adopt a new layout. With `animate`, cards and Pods move there, and a new Pod comes from the control plane. */
   follow(replica: Cluster, plan: CardPlan, now: number, animate: boolean): void {
     const slots = plan.cards.flatMap(({ node }) => [...node.own.slots, ...node.theirs.slots]);
-    const origin = plan.cards.find((card) => !card.grid);
+    const origin = plan.cards.find((card) => card.isSlim);
     const pods = new Map<number, ShownPod>();
     let changes = 0;
     for (const slot of [...slots, ...replica.waiting.slots, ...plan.deleted]) {
@@ -134,18 +134,38 @@ export class Cards {
     if (!titleOnly) painter.text(note, x + PAD + painter.measure(NOT_SCHEDULED, 12, 600) + 8, y + 19, "muted", 12);
   }
 
-  private paintCard(replica: Cluster, plan: CardPlan, { node, header, grid }: Card, { x, y, w, h }: Rect): void {
+  private paintCard(replica: Cluster, plan: CardPlan, card: Card, { x, y, w, h }: Rect): void {
     const { painter } = this;
+    const { node, header, details, grid } = card;
     const fill = node.flags & POWERED_OFF ? "hairline" : "card";
-    if (node.state === READY) painter.box(x, y, w, h, 8, fill, "line");
+    if (details.verdict?.isChosen) painter.box(x, y, w, h, 8, fill, "accent", 2);
+    else if (node.state === READY) painter.box(x, y, w, h, 8, fill, "line");
     else painter.box(x, y, w, h, 8, fill, "vermillion-line", 1.75, [6, 4]);
+    for (const control of header.controls) this.paintControl(control, x + control.x, y + control.y);
     for (const each of header.labels) {
       painter.text(each.text, x + each.x, y + each.y, each.colour, each.size, each.weight);
     }
+    for (const clock of header.clocks) this.paintClock(x + clock.x, y + clock.y);
     for (const meter of header.meters) this.paintMeter(meter, x + meter.x, y + meter.y);
-    if (!grid || node.own.used || plan.deleted.some((slot) => replica.oldNode[slot] === node.slot)) return;
+    const hasPods = node.own.used || details.systemPods.length || header.controls.some(({ look }) => look === "link");
+    if (!grid || hasPods || plan.deleted.some((slot) => replica.oldNode[slot] === node.slot)) return;
     const empty = replica.namespace ? _("None in this namespace") : node.count ? _("Only system Pods") : _("No Pods");
     painter.text(empty, x + PAD, y + grid.y + Math.min(grid.h, 24) / 2 + 4, "muted", 12);
+  }
+
+  private paintControl({ w, h, look }: Control, x: number, y: number): void {
+    const { painter } = this;
+    if (look === "link") painter.box(x, y + h - 2, w, 1, 0, "line");
+    else if (look === "stopped") painter.box(x, y, w, h, 5, null, "vermillion-line", 1, [3, 2]);
+    else if (look === "action") painter.box(x, y, w, h, 5, "accent");
+    else if (look === "wait") painter.box(x, y, w, h, 5, "highlight", "orange-line", 1.5);
+    else painter.box(x, y, w, h, 5, "panel", "line");
+  }
+
+  private paintClock(x: number, y: number): void {
+    this.painter.box(x - 5.5, y - 5.5, 11, 11, 5.5, "highlight", "orange-line", 1.25);
+    this.painter.box(x - 0.6, y - 3, 1.2, 3.6, 0, "orange-line");
+    this.painter.box(x - 0.6, y - 0.6, 3.2, 1.2, 0, "orange-line");
   }
 
   /** Paint the bar of the requests, and below it that of the usage if it is known. */
@@ -175,8 +195,7 @@ export class Cards {
       context.globalAlpha = alpha * 0.7 * (1 - pulse);
       painter.box(x - out, y - out, w + 2 * out, h + 2 * out, 6 + out, null, colours.line, 2);
     }
-    // Healthy system Pods are muted, so that the user's Pods stand out.
-    context.globalAlpha = replica.theirs[slot] && name === "Running" ? alpha * 0.5 : alpha;
+    context.globalAlpha = alpha;
     const isOverloaded = replica.overloaded.has(slot);
     if (w <= 20) {
       const revision = plan.revisions.get(slot);
@@ -241,16 +260,19 @@ export class Cards {
     const [name, app] = [replica.names[slot], replica.apps[slot]];
     const apps = () => [...this.pods.keys()].map((each) => replica.apps[each]);
     const shortApp = shortenName(app, apps, end - start, (text) => painter.measure(text, NAME_SIZE, 600));
-    const rest = plan.fullNames ? name.slice(app.length) : replica.suffix(slot);
+    // A name without a hash is written as it is. A space stands for the hash, so that nobody types the short form.
+    const isWhole = name === `${app}-${replica.suffix(slot)}`;
+    const rest = isWhole ? name.slice(app.length) : replica.suffix(slot);
     // The half pixel keeps a bold letter that overhangs, such as y, clear of the hyphen.
-    write(shortApp, nameInk, NAME_SIZE, 600, plan.fullNames ? 0.5 : 5);
+    write(shortApp, nameInk, NAME_SIZE, 600, isWhole ? 0.5 : 5);
     const named = write(rest, nameInk, NAME_SIZE);
     const baseline = y;
     if (twoLines) [x, y, end] = [start, y + 15, right];
     if (twoLines && !named) write(rest, nameInk, NAME_SIZE);
-    if (twoLines) status = shorten(status, end - x, (text) => painter.measure(text, statusSize));
     if ((twoLines || status !== "Running") && !write(status, ink, statusSize, 400, 6)) {
-      write(status.replace(/^Container|BackOff$/, ""), ink, statusSize, 400, 6);
+      const short = status.replace(/^Container|BackOff$/, "");
+      const width = (text: string) => painter.measure(text, statusSize);
+      write(twoLines ? shorten(short, end - x, width) : short, ink, statusSize, 400, 6);
     }
     const namespace = replica.spaceOf(slot);
     if (twoLines && namespace !== "default" && !replica.namespace)

@@ -1,37 +1,53 @@
-// The control plane above the board: the API server with etcd, its clients, and the request that is on its way.
+// The control plane as a diagram: the API server with etcd, its clients, and the request that is on its way.
+// The board shows it for a step, and whenever no node's card has the components.
 
 import { el } from "../../../k8slab/widgets/static/elements.js";
 import { _ } from "../i18n";
-import type { Mark } from "./timeline-slider";
+import type { Overview } from "./overview";
 
-type Client = "you" | "controllers" | "scheduler" | "kubelet";
+type Client = "you" | "client" | "controllers" | "scheduler" | "kubelet";
 type Part = Client | "api" | "etcd";
 
 export interface Scene {
   kind: "action" | "refusal" | "wait";
   /** The component that acts, waits or sends the refused request. A fault has none. */
   part: Part | "";
-  /** Which controller, or the nodes of the kubelets. */
+  /** Which controller or client, or the nodes of the kubelets. */
   name: string;
   /** Whether it sends a request to the API server, and whether that is denied. */
   isRequest: boolean;
   isDenied: boolean;
-  stopped: Part[];
+  /** Whether the step waits for this component because it is not running. */
+  isStopped: boolean;
+}
+
+const IDLE: Scene = { kind: "action", part: "", name: "", isRequest: false, isDenied: false, isStopped: false };
+
+/** Return the parts of which no replica runs, and the one that causes an outage. */
+function stoppedParts({ components, outage }: Overview): string[] {
+  const running = new Set(components.filter(({ trouble }) => !trouble).map(({ part }) => part));
+  const stopped = components.map(({ part }) => part).filter((part) => part !== "kubelet" && !running.has(part));
+  return [...new Set(outage ? [...stopped, outage.part] : stopped)];
 }
 
 export class ControlPlane {
-  readonly element: HTMLElement = el("div", { class: "k8slab-control-plane", "aria-hidden": "true" });
+  readonly element: HTMLElement = el("div", { class: "k8slab-control-plane", "aria-hidden": "true", hidden: true });
+  private shown: { scene?: Scene; stopped?: string } = {};
 
-  /** Draw a scene. Its elements are new, so that the request's animation starts again. */
-  show({ kind, part, name, isRequest, isDenied, stopped }: Scene): void {
+  /** Draw a scene. The elements of another scene are new, so that the request's animation starts again. */
+  show(overview: Overview, scene = IDLE): void {
+    const { kind, part, name, isRequest, isDenied } = scene;
+    const stopped = [...stoppedParts(overview), scene.isStopped ? part : ""];
+    if (scene === this.shown.scene && String(stopped) === this.shown.stopped) return;
+    this.shown = { scene, stopped: String(stopped) };
     const box = (own: Part, title: string, note: string, state: string) => {
       const isStopped = stopped.includes(own);
       const classes = `k8slab-part is-${own} ${state} ${isStopped ? "is-stopped" : ""}`;
-      const status = own === "etcd" ? _("no quorum") : _("not running");
+      const status = own === "etcd" && overview.outage?.part === own ? _("no quorum") : _("not running");
       return el("div", { class: classes }, el("b", {}, title), el("span", {}, isStopped ? status : note));
     };
     const clients: [Client, string, string][] = [
-      ["you", _("You"), "kubectl"],
+      part === "client" ? [part, _("A client"), ""] : ["you", _("You"), "kubectl"],
       ["controllers", _("Controllers"), ""],
       ["scheduler", _("Scheduler"), ""],
       ["kubelet", "kubelet", _("on each node")],
@@ -47,10 +63,4 @@ export class ControlPlane {
       box("etcd", "etcd", "", part === "etcd" ? active : isRequest && !isDenied ? "is-reached" : ""),
     );
   }
-}
-
-/** Return why the cluster accepts no writes at a lab time, or "" if it does. */
-export function outageAt(marks: Mark[], time: number): string {
-  const last = marks.findLast(([at, kind]) => at <= time && (kind === "outage" || kind === "recovery"));
-  return last?.[1] === "outage" ? last[2] : "";
 }

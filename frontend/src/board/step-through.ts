@@ -2,18 +2,10 @@
 
 import { button, el } from "../../../k8slab/widgets/static/elements.js";
 import { _ } from "../i18n";
-import { ControlPlane, type Scene } from "./control-plane";
+import type { Scene } from "./control-plane";
 import css from "./step-through.css";
 
-interface Workload {
-  kind: string;
-  name: string;
-  desired: number;
-  present: number;
-  ready: number;
-}
-
-interface NodeVerdict {
+export interface NodeVerdict {
   name: string;
   /** The node's score, or why it was filtered out. */
   verdict: string;
@@ -33,9 +25,11 @@ export interface Step extends Scene {
   hasTimer: boolean;
   /** The Pods that the step is about, as `namespace/name`. */
   pods: string[];
-  workloads: Workload[];
-  /** In a step of the scheduler: its first Pod, and the verdict on each node for that Pod. */
-  scored: string;
+  /** The Services whose endpoints it changes. */
+  services: string[];
+  /** The nodes whose kubelets act or wait. */
+  kubelets: string[];
+  /** In a step of the scheduler: the verdict on each node for its first Pod. */
   nodes: NodeVerdict[];
 }
 
@@ -53,31 +47,20 @@ interface StepActions {
 /** Playing gives a step this many milliseconds, and more for each character, at about 200 words a minute. */
 const PAUSE = 1500;
 const PER_CHARACTER = 50;
-/** A workload with more replicas than this gets only numbers. */
-const MAX_SQUARES = 12;
+/** The milliseconds in which a request reaches the API server, as in `overview.css`. */
+const FLIGHT = 600;
 
-function workloadRow({ kind, name, desired, present, ready }: Workload): HTMLElement {
-  const count = Math.max(desired, present);
-  const state = (index: number) => (index < ready ? "is-ready" : index < present ? "is-present" : "");
-  const squares = Array.from({ length: count > MAX_SQUARES ? 0 : count }, (_each, index) =>
-    el("i", { class: state(index) }),
-  );
-  const summary = _("{desired} desired, {ready} ready", { desired, ready });
-  return el("span", { class: "k8slab-workload" }, `${kind} `, el("b", {}, name), ...squares, el("span", {}, summary));
-}
-
-function verdictChip({ name, verdict, fits, isChosen }: NodeVerdict): HTMLElement {
-  const state = isChosen ? "is-chosen" : fits ? "" : "is-filtered";
-  return el("span", { class: `k8slab-verdict ${state}` }, el("b", {}, name), ` ${verdict}`);
+/** Return a sentence in parts, so that no line breaks at a hyphen within a name. */
+function unbroken(text: string): (HTMLElement | string)[] {
+  const parts = text.split(/(\(?\w+(?:-\w+)+[.,)]*)/);
+  return parts.map((part, index) => (index % 2 ? el("span", { class: "k8slab-unbroken" }, part) : part));
 }
 
 export class StepThrough {
   readonly element: HTMLElement;
-  private readonly controlPlane = new ControlPlane();
   private readonly text: HTMLElement = el("p", { class: "k8slab-sentence" });
   private readonly reason: HTMLElement = el("p", { class: "k8slab-reason" });
   private readonly notes: HTMLElement = el("i", { class: "k8slab-reason" });
-  private readonly facts: HTMLElement = el("div", { class: "k8slab-facts" });
   private readonly position: HTMLElement = el("span", { class: "k8slab-position" });
   private readonly back = button(_("Back"), _("Previous step (Left arrow)"), () => this.turn(-1), undefined);
   private readonly next = button(_("Next"), _("Next step (Right arrow)"), () => this.turn(1), undefined);
@@ -85,6 +68,7 @@ export class StepThrough {
   private walkthrough: Walkthrough | undefined;
   private index = 0;
   private timer = 0;
+  private landing = 0;
 
   constructor(private readonly actions: StepActions) {
     const close = button(_("Close"), _("Close (Esc)"), actions.close, undefined);
@@ -94,9 +78,7 @@ export class StepThrough {
       { class: "k8slab-steps", "aria-label": _("Step through"), hidden: true },
       el("style", {}, css),
       el("div", { class: "k8slab-step-bar" }, this.back, this.next, this.player, this.position, close),
-      el("div", { class: "k8slab-narration", "aria-live": "polite" }, this.text, this.reason),
-      this.controlPlane.element,
-      this.facts,
+      el("div", { class: "k8slab-narration", "aria-live": "polite" }, this.text, this.reason, this.notes),
     );
     this.element.addEventListener("keydown", (event) => {
       const direction = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
@@ -120,14 +102,20 @@ export class StepThrough {
     const wasOpen = Boolean(this.step);
     this.walkthrough = walkthrough;
     if (isSame) return;
-    this.pause();
+    this.close();
     this.element.hidden = !this.steps.length;
     if (this.steps.length) this.show(0);
     else if (wasOpen) this.actions.seekTime(Infinity);
     if (takesFocus && this.step) this.next.focus({ preventScroll: true });
   }
 
-  pause(): void {
+  /** Stop all timers. */
+  close(): void {
+    this.pause();
+    clearTimeout(this.landing);
+  }
+
+  private pause(): void {
     clearTimeout(this.timer);
     this.timer = 0;
     this.player.textContent = _("Play");
@@ -154,11 +142,12 @@ export class StepThrough {
   }
 
   private show(index: number): void {
+    const isForward = index !== this.index - 1;
     this.index = index;
     const step = this.steps[index];
     const isLast = index === this.steps.length - 1;
     this.element.dataset.kind = step.kind;
-    this.text.textContent = step.text;
+    this.text.replaceChildren(...unbroken(step.text));
     this.reason.textContent = step.reason && _("Why: {reason}", { reason: step.reason });
     this.notes.textContent = [...step.notes, ...((isLast && this.walkthrough?.remarks) || [])].join(" ");
     const position = _("{number} of {total}", { number: index + 1, total: this.steps.length });
@@ -167,9 +156,10 @@ export class StepThrough {
     if (!index && this.back.matches(":focus")) this.next.focus({ preventScroll: true });
     this.back.disabled = !index;
     this.next.textContent = isLast ? _("Done") : step.hasTimer ? _("Skip the wait") : _("Next");
-    const scores = [el("b", {}, step.scored), ...step.nodes.map(verdictChip)];
-    this.facts.replaceChildren(...(step.nodes.length ? scores : step.workloads.map(workloadRow)), this.notes);
-    this.controlPlane.show(step);
-    this.actions.seekTime(step.time);
+    clearTimeout(this.landing);
+    // The object changes when the request has arrived.
+    const isFlying = isForward && step.isRequest && !matchMedia("(prefers-reduced-motion: reduce)").matches;
+    this.actions.seekTime(isFlying ? (this.steps[index - 1]?.time ?? step.time - 1) : step.time);
+    if (isFlying) this.landing = window.setTimeout(() => this.actions.seekTime(step.time), FLIGHT);
   }
 }

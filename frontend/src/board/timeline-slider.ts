@@ -71,8 +71,13 @@ class MarkRow {
 
 export class TimelineSlider {
   readonly element: HTMLElement;
-  /** The slider's values are milliseconds. */
-  readonly input: HTMLInputElement = el("input", { type: "range", class: "k8slab-bar", step: STEP / 1000 });
+  /** The slider's values are milliseconds. It is disabled until it knows its range. */
+  readonly input: HTMLInputElement = el("input", {
+    type: "range",
+    class: "k8slab-bar",
+    step: STEP / 1000,
+    disabled: true,
+  });
   private readonly rows: MarkRow[];
   private marks: Mark[][] = [];
   private layout = "";

@@ -55,6 +55,9 @@ export interface Cluster {
   state: Uint8Array;
   cell: Int32Array;
   theirs: Uint8Array;
+  /** The index of a Pod's requests in `sizes`, which has millicores and MiB. */
+  size: Uint32Array;
+  sizes: [cpu: number, memory: number][];
   oldNode: Uint16Array;
   /** The slots of the Pods that are overloaded at the board's time. */
   overloaded: Set<number>;

@@ -158,7 +158,12 @@ export class UsageLegend {
   );
   private readonly requested = barKey("requested", _("requested"), _("Upper bar: the requests of the node's Pods"));
   private readonly used = barKey("used", _("used"), _("Lower bar: the node's usage, as in kubectl top"));
-  readonly elements: HTMLElement[] = [this.overload, el("span", { class: "k8slab-bars" }, this.requested, this.used)];
+  private readonly bars: HTMLElement = el("span", { class: "k8slab-bars", hidden: true }, this.requested, this.used);
+  readonly elements: HTMLElement[] = [this.overload, this.bars];
+
+  showBars(areShown: boolean): void {
+    this.bars.hidden = !areShown;
+  }
 
   update(replica: Cluster): void {
     this.overload.hidden = !replica.overloaded.size;

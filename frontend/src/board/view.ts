@@ -18,7 +18,6 @@ import { onRestartNotice, restartNotice } from "../restart-notice";
 import { Board, type Space } from "./board";
 import { ASIDE } from "./cards";
 import { CatchUp } from "./catch-up";
-import { outageAt } from "./control-plane";
 import { downloader } from "./download";
 import { EventList } from "./events";
 import { INTERACTIVE, Interactive } from "./interactive";
@@ -27,7 +26,7 @@ import { MOMENT_EVENT, type Moment } from "./moment";
 import { SlideZoom, slideWidth } from "./slide-zoom";
 import { type Step, StepThrough } from "./step-through";
 import { type Mirror, Toolbar } from "./toolbar";
-import type { ClusterNode, Thing } from "./types";
+import type { Cluster, ClusterNode, Thing } from "./types";
 
 // Sizes in pixels.
 const MIN_HEIGHT = 300;
@@ -89,7 +88,10 @@ export class View {
   private readonly search: Search;
   private readonly legend: Legend;
   private readonly inspector: Inspector;
-  private readonly feed = new EventList();
+  private readonly feed = new EventList(() => {
+    this.askForHeight();
+    this.request();
+  });
   private readonly tip = new Tip(() => this.picture);
   private readonly picture: HTMLElement;
   private readonly panel: HTMLElement;
@@ -103,7 +105,11 @@ export class View {
   private readonly steps: StepThrough;
   private readonly stepper: HTMLElement = el(
     "button",
-    { type: "button", class: "k8slab-step-through", title: _("Show who acted after the last command, and why") },
+    {
+      type: "button",
+      class: "k8slab-link k8slab-step-through",
+      title: _("Show who acted after the last command, and why"),
+    },
     _("Step through"),
   );
   private stepPods: { step?: Step; pods: number; found: Uint8Array | null } = { pods: 0, found: null };
@@ -168,9 +174,9 @@ export class View {
     this.steps = new StepThrough({ seekTime: actions.seekTime, close: () => this.closeSteps() });
     this.stepper.addEventListener("click", () => session.intend("walkthrough"));
     this.model.on("change:walkthrough", actions.refresh);
-    this.legend.element.append(this.stepper, this.replay.pill);
+    this.legend.element.append(el("span", { class: "k8slab-links" }, this.feed.toggle, this.stepper), this.replay.pill);
     this.creator = createDialog(actions.act, actions.create);
-    const modes = [this.board.element, this.stage.element, this.interactive.element];
+    const modes = [this.board.head, this.board.element, this.stage.element, this.interactive.element];
     this.picture = el("div", { class: "k8slab-board", tabindex: -1 }, ...modes, this.tip.element);
     this.panel = el("div", { class: "k8slab-panel" }, this.inspector.element, this.feed.element);
     const anchor = el("div", { class: "k8slab-toast-anchor" }, this.message);
@@ -244,7 +250,7 @@ export class View {
     cancelAnimationFrame(this.timers.frame);
     clearTimeout(this.timers.speech);
     clearTimeout(this.timers.toast);
-    this.steps.pause();
+    this.steps.close();
     this.board.close();
     try {
       this.session.remove(this);
@@ -306,12 +312,13 @@ export class View {
     this.updateParts();
     const isBoard = this.model.get("mode") === "board";
     const isInteractive = INTERACTIVE.includes(this.model.get("mode"));
-    this.board.element.hidden = !isBoard;
+    this.board.head.hidden = this.board.element.hidden = !isBoard;
     this.stage.element.hidden = isBoard || isInteractive;
     this.interactive.element.hidden = !isInteractive;
     const space = this.arrange(isBoard);
     if (isInteractive) this.paintInteractive(space);
     const moving = isBoard ? this.paintBoard(now, space) : !isInteractive && this.paintStage(now, space);
+    this.legend.usage.showBars(isBoard && this.board.hasMeters);
     this.root.dataset.time = String(timeline.time);
     this.revealInspector();
     if (moving || this.replay.playing) this.request();
@@ -335,7 +342,7 @@ export class View {
     // A recording has no such trait, and a real cluster has no record of causes.
     this.stepper.hidden = !isBoard || !this.model.get("walkthrough") || Boolean(this.model.get("mirror")?.label);
     if (hadFocus && !this.steps.step) this.picture.focus({ preventScroll: true });
-    const outage = outageAt(this.session.marks, this.session.timeline.time);
+    const outage = this.session.overview.at(this.session.timeline.time).outage?.text ?? "";
     this.outage.hidden = !outage;
     if (this.outage.textContent !== outage) this.outage.textContent = outage;
   }
@@ -367,16 +374,17 @@ export class View {
   private arrange(isBoard: boolean): Space {
     const place = this.place();
     const inspecting = !this.inspector.element.hidden;
-    const hasEvents = isBoard && !this.steps.step;
-    const eventsBeside =
-      hasEvents && (place === "inline" || place === "dock") && this.session.replica.total() <= CROWDED;
+    const offersEvents = !this.steps.step && (isBoard || (place === "dock" && this.model.get("mode") === "owners"));
+    const listsAll = offersEvents && this.feed.showsAll && (place === "inline" || place === "dock");
+    const eventsBeside = isBoard && listsAll && this.session.replica.total() <= CROWDED;
     if (this.root.dataset.place !== place) this.root.dataset.place = place;
     const width = this.root.clientWidth;
     const side = inspecting ? width >= this.parts.inspectorBeside : eventsBeside && width >= SIDE_BY_SIDE;
     this.root.classList.toggle("is-side", side);
     this.root.classList.toggle("is-inspecting", inspecting);
-    this.root.classList.toggle("has-events", isBoard || (place === "dock" && this.model.get("mode") === "owners"));
-    const shared = inspecting && !side;
+    this.root.classList.toggle("has-events", offersEvents && this.feed.isWanted);
+    this.feed.toggle.hidden = !offersEvents;
+    const shared = (inspecting || listsAll) && !side;
     const taken = shared ? this.panel.offsetHeight : 0;
     if (place === "inline" || place === "slide") {
       const around = ROOM_AROUND + taken + this.steps.element.offsetHeight;
@@ -398,7 +406,7 @@ export class View {
 
   private paintBoard(now: number, space: Space): boolean {
     const found = this.podsOfStep() ?? this.search.matches();
-    const scene = { still: this.still.matches, found, changes: this.catchUp.changes() };
+    const scene = { still: this.still.matches, found, changes: this.catchUp.changes(), step: this.steps.step };
     return this.board.paint(now, space, scene);
   }
 
@@ -471,7 +479,12 @@ export class View {
     const answers = told?.what === "compare" || (told?.target === target && told.what === this.inspector.tab);
     const [thing, refusal] = [hasInspector ? this.board.selection() : null, mirror.actions];
     this.inspector.show({ target, thing, replica, past, card, told: answers ? told : null, refusal });
-    this.feed.update(events, seen, timeline.time < timeline.now ? timeline.time : Infinity);
+    this.feed.update(
+      events,
+      seen,
+      timeline.time < timeline.now ? timeline.time : Infinity,
+      replica as unknown as Cluster,
+    );
   }
 
   /** Scroll the page just enough to show the inspector after the user has selected something in this view. */
@@ -486,9 +499,9 @@ export class View {
     part?.scrollIntoView({ block: "nearest" });
   }
 
-  /** Tell the dock whether the inspector or a walkthrough is open, and so needs some of the terminal's height. */
+  /** Tell the dock whether the inspector, the Events or a walkthrough need some of the terminal's height. */
   private askForHeight(): void {
-    const detail = Boolean(this.inspected || this.steps.step);
+    const detail = Boolean(this.inspected || this.feed.showsAll || this.steps.step);
     this.root.dispatchEvent(new CustomEvent("k8slab-inspect", { bubbles: true, detail }));
   }
 

@@ -44,7 +44,7 @@ export class Side {
     const picture: HTMLElement = el("div", { class: "k8slab-board" });
     const tip = new Tip(() => picture);
     this.board = new Board(this.session, { select() {}, tip: (text, event) => tip.show(text, event), refresh }, root);
-    picture.append(this.board.element, tip.element);
+    picture.append(this.board.head, this.board.element, tip.element);
     picture.addEventListener("keydown", (event) => this.board.mirror.key(event.key) && event.preventDefault());
     picture.addEventListener("focusout", () => this.board.focusOn(null));
     const name: string = model.get("names")[index];
@@ -65,6 +65,8 @@ export class Side {
     else this.note.textContent = time < timeline.start ? _("This history starts at {time}", shown) : "";
     this.legend.update(replica);
     const scene = { still, found: null, changes: { created: new Set<number>(), deleted: [] } };
-    return this.board.paint(now, { height: HEIGHT, fit: "grow", scales: [1], shared: false }, scene);
+    const moves = this.board.paint(now, { height: HEIGHT, fit: "grow", scales: [1], shared: false }, scene);
+    this.legend.usage.showBars(this.board.hasMeters);
+    return moves;
   }
 }

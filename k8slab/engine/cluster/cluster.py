@@ -5,7 +5,6 @@ from __future__ import annotations
 import inspect
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
-from functools import partial
 from typing import TYPE_CHECKING, Any, Protocol
 
 import msgspec
@@ -42,7 +41,7 @@ from k8slab.engine.cluster.epoch import set_calendar, unix_seconds
 from k8slab.engine.cluster.extensions.components import Extensions, Library
 from k8slab.engine.cluster.faults.cloud_console import Console
 from k8slab.engine.cluster.faults.injection import Faults
-from k8slab.engine.cluster.faults.power import powered_off
+from k8slab.engine.cluster.faults.stopped import record_earlier_faults, record_stopped
 from k8slab.engine.cluster.gate import Gate, Moments, load_request
 from k8slab.engine.cluster.history import History, Snapshot
 from k8slab.engine.cluster.metrics.adapter import Adapter
@@ -250,7 +249,7 @@ class Cluster:
             self.node_groups = NodeGroups(self, self.provider, groups)
         self.cloud = Console(self)
         self.faults = Faults(self)
-        self.history._powered_off = partial(powered_off, self)
+        self.history._cluster = self
         self.audit = AuditLog(self.server)
         self.extensions = Extensions(self)
         self.sessions = Sessions(self)
@@ -262,6 +261,8 @@ class Cluster:
                 self._boot(pods)
         else:
             past.resume(self)
+            record_earlier_faults(self)
+        record_stopped(self, self.components)
         self.usage = self.history._usage = UsageHistory(self)
         self.compactor.start()
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Callable, Collection, Iterator
+from collections.abc import Iterator
 from contextlib import AbstractContextManager, nullcontext
 from typing import TYPE_CHECKING, Any, NamedTuple
 
@@ -62,8 +62,8 @@ class _Reader:
     _gate: Gate | None = None
     #: The cluster's `UsageHistory`, from which views take the usage of a snapshot's time.
     _usage: Any = None
-    #: A function from a lab time to the nodes that were powered off then, which no object of the API says.
-    _powered_off: Callable[[int], Collection[str]] | None = None
+    #: The cluster, from which the board takes what no object of the API says, such as a node's power.
+    _cluster: Any = None
 
     @property
     def lock(self) -> AbstractContextManager[object]:
@@ -208,7 +208,7 @@ class History(_Reader):
             begins = seconds(time_of(self._trace, self._store.compacted))
             raise ForgottenError(revision, self._store.compacted, begins)
         snapshot = Snapshot(self._store, self._scheme, time, revision, self._gate)
-        snapshot._usage, snapshot._powered_off = self._usage, self._powered_off
+        snapshot._usage, snapshot._cluster = self._usage, self._cluster
         return snapshot
 
     def diff(self, before: Snapshot, after: Snapshot) -> list[tuple[str, str, list[str]]]:

@@ -107,6 +107,12 @@ class Tally:
         counts = (self._seconds.get(number, (0, 0)) for number in range(last + 1))
         return tuple(Second(self.began + at * SECOND, good, lost) for at, (good, lost) in enumerate(counts))
 
+    def before(self, time: int, seconds: int) -> tuple[int, int]:
+        """Return the numbers of answered and lost requests in the last whole seconds before a lab time."""
+        end = (time - self.began) // SECOND
+        counts = [self._seconds.get(number, (0, 0)) for number in range(end - seconds, end)]
+        return sum(one[0] for one in counts), sum(one[1] for one in counts)
+
     def percentiles(self, *percents: float) -> tuple[int, ...]:
         """Return the latency percentiles, in microseconds."""
         ordered = sorted(self._latencies) or [0]

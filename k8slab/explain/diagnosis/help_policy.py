@@ -78,9 +78,14 @@ class HelpPolicy:
         """Whether a view should offer a diagnosis that counts as a hint."""
         return self.mode == "counted"
 
+    @property
+    def shows_causes(self) -> bool:
+        """Whether advice and causes may be shown without a request."""
+        return self.mode == "on"
+
     def advice(self, advice: T, otherwise: T) -> T:
         """Return advice on the cluster's state if it may be shown without a request, or else the replacement."""
-        return advice if self.mode == "on" else otherwise
+        return advice if self.shows_causes else otherwise
 
     def journey(self, journey: Journey) -> Journey:
         """Return a packet's path, with its fix only if advice may be shown."""

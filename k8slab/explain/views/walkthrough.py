@@ -8,8 +8,7 @@ from typing import Any, overload
 
 from k8slab.base.i18n import _
 from k8slab.base.sim.activity import REFUSAL, WAIT
-from k8slab.base.sim.clock import SECOND
-from k8slab.base.sim.duration import format_duration
+from k8slab.base.sim.duration import format_seconds
 from k8slab.explain.views.display import Display
 from k8slab.explain.views.panel import div, heading, line, panel
 from k8slab.explain.walkthrough import Entry, Walkthrough
@@ -34,7 +33,7 @@ class WalkthroughDisplay(Display, Sequence[Entry]):
         remarks (list): Sentences on what the entries leave out.
     """
 
-    def __init__(self, found: Walkthrough, show: Callable[[Walkthrough], bool]) -> None:
+    def __init__(self, found: Walkthrough, show: Callable[[WalkthroughDisplay], bool]) -> None:
         super().__init__(walkthrough_text(found), walkthrough_html(found.entries, remarks=found.remarks), found.entries)
         self.remarks = found.remarks
         self._found, self._show = found, show
@@ -54,7 +53,7 @@ class WalkthroughDisplay(Display, Sequence[Entry]):
     def _ipython_display_(self) -> None:
         from IPython.display import display
 
-        if not (self and self._show(self._found)):
+        if not (self and self._show(self)):
             display(self._repr_mimebundle_(), raw=True)
 
 
@@ -86,8 +85,7 @@ def walkthrough_html(entries: Sequence[Entry], title: str = "", remarks: Iterabl
 
 def offset(entry: Entry, first: Entry) -> str:
     """Return the whole seconds from the first entry to another, such as ``+5m50s``."""
-    seconds = round(entry.time - first.time)
-    return f"+{format_duration(seconds * SECOND) if seconds else '0s'}"
+    return f"+{format_seconds(round(entry.time - first.time))}"
 
 
 def why(entry: Entry) -> str:

@@ -12,12 +12,13 @@ from k8slab.explain.views.board.pod_index import Roster
 from k8slab.kube.api.core_v1 import PodStatus
 from k8slab.kube.api.meta_v1 import ObjectMeta
 from k8slab.notebook.export.namespace import is_within
-from k8slab.widgets.feed import NODES, PODS, Feed
+from k8slab.widgets.feed import EVENTS, PODS, Feed
 from k8slab.widgets.message import Frame, Message
 
 if TYPE_CHECKING:
     from k8slab.base.sim.journal import Entry
     from k8slab.engine.cluster.cluster import Cluster
+    from k8slab.explain.views.board.overview import FactChange
     from k8slab.kube.etcd.store import Event
     from k8slab.notebook.export.moment import Moment
 
@@ -30,19 +31,20 @@ class RecordedFeed(Feed):
     With a ``namespace``, the Pods of the others are anonymous. They stay, because their requests fill the nodes' bars.
     """
 
-    def __init__(self, cluster: Cluster, namespace: str = "") -> None:
-        super().__init__(cluster)
+    def __init__(self, cluster: Cluster, namespace: str = "", shows_causes: bool = False) -> None:
+        super().__init__(cluster, shows_causes=shows_causes)
         self._namespace = namespace
+        self._keys: set[str] = set()  # the facts that are recorded
 
     def begin(self, moment: Moment, earlier: Iterable[Entry]) -> list[Message]:
         """Return the snapshot of a moment. The ``earlier`` inputs tell which nodes were powered off."""
         for entry in earlier:
             if entry.kind == "fault":
                 self._take_fault(Frame(), entry)
-        snapshot = self._snapshot(moment.revision, moment.time, self._off)
+        snapshot = self._snapshot(moment.revision, moment.time, self._off, moment.records)
         return [snapshot, self.names()]
 
-    def advance(self, changes: Iterable[tuple[int, Event]], inputs: Iterable[Entry], end: int) -> list[Message]:
+    def advance(self, changes: Iterable[tuple[int, Event]], inputs: Iterable[Entry], end: Moment) -> list[Message]:
         """Return the message for changes and inputs, which moves the clock to ``end``."""
         known = len(self._reasons), len(self._sizes), len(self._spaces)
         faults = deque(entry for entry in inputs if entry.kind == "fault")
@@ -50,13 +52,24 @@ class RecordedFeed(Feed):
         for time, change in changes:
             while faults and faults[0].time <= time:
                 self._take_fault(out, faults.popleft())
-            if change.kv.key.startswith((PODS, NODES)):
+            if not change.kv.key.startswith(EVENTS) and (take := self._taker(change.kv.key)):
                 out.at(time)
-                (self._take_pod if change.kv.key.startswith(PODS) else self._take_node)(out, change)
+                take(out, change)
         for fault in faults:
             self._take_fault(out, fault)
-        out.at(end)
-        return [self._delta(out, known, end)]
+        out.at(end.time)
+        out.facts = self._overview.advance(end.time, end.records) if self._overview else []
+        return [self._delta(out, known, end.time)]
+
+    def _encoded(self, changes: Iterable[FactChange]) -> dict[str, Any]:
+        kept = []
+        for change in changes:
+            _time, key, fact = change
+            if fact is not None and is_within(getattr(fact, "namespace", ""), self._namespace):
+                self._keys.add(key)
+            # A key has the names of a namespace and an object.
+            kept += [change] if key in self._keys else []
+        return super()._encoded(kept)
 
     def _recorded(self, pod: Any) -> Any:
         """Return what is recorded of a Pod."""

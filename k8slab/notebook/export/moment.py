@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from k8slab.kube.etcd.renewal import Renewal
 
 if TYPE_CHECKING:
+    from k8slab.base.sim.activity import Sizes
     from k8slab.base.sim.journal import Entry
     from k8slab.engine.cluster.cluster import Cluster
     from k8slab.kube.etcd.store import Event
@@ -16,18 +17,22 @@ _LEASES = "/registry/leases/"
 
 
 class Moment(NamedTuple):
-    """A lab time in microseconds, the newest revision, and the number of inputs (journal entries) so far."""
+    """A lab time in microseconds, the newest revision, and the number of inputs (journal entries) so far.
+
+    ``records`` has the sizes of the components' record when the moment was taken.
+    """
 
     time: int
     revision: int
     inputs: int
+    records: Sizes | None = None
 
 
 def moment_at(cluster: Cluster, time: int) -> Moment:
     """Return the moment after everything that has happened up to a lab time."""
     inputs = sum(entry.time <= time for entry in inputs_of(cluster))
     revision = cluster.store.revision if time == cluster.clock.now else cluster.history.revision_at(time)
-    return Moment(time, revision, inputs)
+    return Moment(time, revision, inputs, cluster.trace.log.sizes)
 
 
 def inputs_of(cluster: Cluster) -> list[Entry]:

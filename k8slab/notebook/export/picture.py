@@ -42,5 +42,6 @@ def picture_svg(lab: Lab, start: str | float | None = None, end: str | float | N
             if not shown.svg:
                 raise ExportError(shown.text)
             return ReplayMask(lab.cluster, namespace).html(shown.svg)
-        board = board_model(lab.cluster.snapshot(past), [namespace] if namespace else None, "", options["system"])
+        snapshot, namespaces = lab.cluster.snapshot(past), [namespace] if namespace else None
+        board = board_model(snapshot, namespaces, show_system=options["system"], shows_causes=lab._help.shows_causes)
         return board_svg(board, options["theme"])

@@ -41,7 +41,7 @@ class Recorder:
         self._lab, self._cluster = lab, lab.cluster
         self._start = self._end = start
         self._inputs = inputs_of(lab.cluster)
-        self._feed = RecordedFeed(lab.cluster, mask.scope.namespace)
+        self._feed = RecordedFeed(lab.cluster, mask.scope.namespace, lab._help.shows_causes)
         self.mask = mask
         # The lab's descriptions of simulated images do not apply to a real cluster.
         about = None if hasattr(lab, "_mirror_state") else lab.images.about
@@ -70,7 +70,6 @@ class Recorder:
         earlier = self._inputs[: self._start.inputs]
         self._objects.begin(self._start)
         marks = self._marks([entry for entry in earlier if entry.time == self._start.time], [])
-        marks = [mark for mark in outage_marks(self._lab) if mark.time <= self._start.time][-1:] + marks
         return self._part(self._feed.begin(self._start, earlier), [], marks)
 
     def advance(self, end: Moment) -> Part:
@@ -82,7 +81,7 @@ class Recorder:
         outages = [mark for mark in outage_marks(self._lab) if self._end.time <= mark.time <= end.time]
         marks = sorted([*self._marks(inputs, events), *outages], key=lambda mark: mark.time)
         self._end = end
-        return self._part(self._feed.advance(changes, inputs, end.time), events, marks)
+        return self._part(self._feed.advance(changes, inputs, end), events, marks)
 
     def problems(self, found: Mapping[str, list[str]]) -> dict[str, list[str]]:
         """Return the diagnosed causes of the recorded objects, masked."""

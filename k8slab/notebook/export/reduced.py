@@ -1,7 +1,8 @@
 """A reduced recording: the history of the nodes and Pods that a check's picture shows, and nothing else.
 
-A full replay would reveal more of a hidden check than its picture. A reduced one has no Events, summaries or causes,
-and it leaves out each name, taint, status reason and command that the picture does not have.
+A full replay would reveal more of a hidden check than its picture. A reduced one has no Events, summaries, causes,
+workloads, components or timers, and it leaves out each name, taint, status reason and command that the picture does
+not have.
 """
 
 from __future__ import annotations
@@ -28,6 +29,7 @@ from k8slab.widgets.protocol import NO_NODE
 
 if TYPE_CHECKING:
     from k8slab.engine.cluster.cluster import Cluster
+    from k8slab.explain.views.board.overview import FactChange
     from k8slab.kube.etcd.store import Event
     from k8slab.notebook.lab import Lab
     from k8slab.widgets.message import Frame, Message
@@ -54,7 +56,7 @@ def reduced_parts(lab: Lab, picture: str) -> list[dict[str, Any]]:
         feed, inputs = _ReducedFeed(cluster, pictured), inputs_of(cluster)
         changes = [(time, change) for time, change in changes_between(cluster, first, last) if pictured.has(change)]
         start = _part(first, feed.begin(first, inputs[: first.inputs]), [])
-        return [start, _part(last, feed.advance(changes, inputs[first.inputs :], last.time), pictured.marks())]
+        return [start, _part(last, feed.advance(changes, inputs[first.inputs :], last), pictured.marks())]
 
 
 def _part(end: Moment, messages: Iterable[Message], marks: list[Mark]) -> dict[str, Any]:
@@ -121,6 +123,9 @@ class _ReducedFeed(RecordedFeed):
         roster = Roster([_without_images(kv.value) for kv in found], self._requests)
         roster.words = list(map(self._status, roster.pods))
         return revision, [kv.key for kv in found], roster
+
+    def _encoded(self, changes: Iterable[FactChange]) -> dict[str, Any]:
+        return {}
 
     def _take_pod(self, out: Frame, event: Any) -> None:
         if event.kv.value is not None and event.kv.key not in self._pods:

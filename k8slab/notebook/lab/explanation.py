@@ -33,7 +33,6 @@ if TYPE_CHECKING:
     from k8slab.explain.analysis.findings import Finding
     from k8slab.explain.views.diagnosis import DiagnosisDisplay
     from k8slab.explain.views.walkthrough import WalkthroughDisplay
-    from k8slab.explain.walkthrough import Walkthrough
     from k8slab.notebook.lab.stress.report import StressReport
 
 #: Seconds within which an imported cluster's pending Pods restart and fail as in the original.
@@ -186,13 +185,13 @@ class Explanation(Networked, Travel):
             found.remarks.append(_("This walkthrough counts as a hint."))
         return WalkthroughDisplay(found, self._step_through)
 
-    def _step_through(self, found: Walkthrough) -> bool:
+    def _step_through(self, listed: WalkthroughDisplay) -> bool:
         """Display a board that steps through a walkthrough, and return whether the widgets are installed."""
         try:
             from k8slab.widgets.view import ClusterView
         except ImportError:
             return False
-        ClusterView(self, system=False)._display_steps(found)
+        ClusterView(self, system=False)._display_steps(listed)
         return True
 
     def why(self, target: str = "", namespace: str | None = None, at: Duration | None = None, **traits: Any) -> Display:

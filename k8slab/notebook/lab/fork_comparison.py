@@ -34,7 +34,8 @@ def still_comparison(
     for lab, name, own, others in zip(labs, names, marks, marks[::-1], strict=True):
         with lab.lock:
             snapshot = lab.cluster.snapshot(time if time < lab.clock.now else None)
-            board = board_model(snapshot, [namespace] if namespace else None, show_system=system)
+            namespaces = [namespace] if namespace else None
+            board = board_model(snapshot, namespaces, show_system=system, shows_causes=lab._help.shows_causes)
         lines = _own_marks(own, others)
         boards.append(board)
         texts.append("\n".join([name, board_text(board), *lines]))

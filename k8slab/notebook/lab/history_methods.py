@@ -55,7 +55,8 @@ class Travel(Core):
             >>> lab.at("5s").list("pods", "default")
             ()
         """
-        return Moment.of(self.cluster.snapshot(None if time is None else self._past(time), revision))
+        snapshot = self.cluster.snapshot(None if time is None else self._past(time), revision)
+        return Moment.of(snapshot, self._help.shows_causes)
 
     def _past(self, time: Duration) -> int:
         moment, now = parse_duration(time), self.cluster.clock.now

@@ -542,7 +542,7 @@ class Lab(Stage):
         """
         from k8slab.explain.views.board import board_html, board_model, board_text
 
-        model = board_model(self.cluster.snapshot())
+        model = board_model(self.cluster.snapshot(), shows_causes=self._help.shows_causes)
         return Display(board_text(model), board_html(model), model)
 
     def _repr_mimebundle_(self, **_: Any) -> dict[str, str]:

@@ -1,10 +1,9 @@
-// The parts around the board: legend, events, help.
+// The parts around the board: legend, help.
 
 import { UsageLegend } from "../../../frontend/src/board/usage";
 import { _ } from "../../../frontend/src/i18n";
 import { button, el, stateIcon } from "./elements.js";
 import { READY } from "./replica.js";
-import { clockText } from "./timeline.js";
 
 export const MODES = [
   ["board", _("Board"), _("Nodes and their Pods")],
@@ -76,28 +75,6 @@ function sharedReason(replica, code) {
     if (!replica.theirs[slot]) reasons.add(replica.reasonOf(slot));
   }
   return reasons.size === 1 ? [...reasons][0] : "";
-}
-
-// The cluster's own events, newest first.
-export class Feed {
-  constructor() {
-    this.list = el("ul", {});
-    this.empty = el("p", { class: "k8slab-hint" }, _("No events yet. Events from the scheduler, controllers and kubelets appear here."));
-    this.element = el("section", { class: "k8slab-feed", "aria-label": _("Events"), tabindex: 0 },
-      el("header", {}, el("h4", {}, _("Events")), el("span", { class: "k8slab-hint" }, _("Click a Pod or node for details"))), this.empty, this.list);
-    this.shown = 0;
-  }
-
-  update(events, total, until) {
-    const key = `${total}|${until}`;
-    if (key === this.key) return;
-    this.key = key;
-    const seen = events.filter((event) => event[0] <= until).slice(-60).reverse();
-    this.empty.hidden = seen.length > 0;
-    this.list.replaceChildren(...seen.map(([time, type, reason, target, message]) =>
-      el("li", { class: type === "Warning" ? "is-warning" : "" },
-        el("time", {}, clockText(time)), el("p", {}, el("b", {}, reason), " ", el("span", {}, target)), el("i", {}, message))));
-  }
 }
 
 const KEYS = [

@@ -302,7 +302,7 @@ export class Replica {
   suffix(slot) {
     const name = this.names[slot];
     const app = this.apps[slot];
-    return name === app ? "" : name.slice(name.lastIndexOf("-") + 1);
+    return name === app || name === `${app}-${this.nodes[this.node[slot]]?.name}` ? "" : name.slice(name.lastIndexOf("-") + 1);
   }
 
   reasonOf(slot) {

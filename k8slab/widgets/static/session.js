@@ -1,6 +1,7 @@
 // What all views of one model share: the cluster as the kernel tells it, and the way to ask for something.
 // The session keeps the state, so that a second view and a view shown again are never blank.
 
+import { OverviewHistory } from "../../../frontend/src/board/overview";
 import { UsageHistory } from "../../../frontend/src/board/usage";
 import { _ } from "../../../frontend/src/i18n";
 import { Replica } from "./replica.js";
@@ -17,6 +18,7 @@ export class Session {
     this.replica = new Replica();
     this.timeline = new Timeline(this.replica);
     this.usage = new UsageHistory();
+    this.overview = new OverviewHistory();
     this.events = [];
     this.seen = 0; // how many events there were
     this.views = new Set();
@@ -102,7 +104,8 @@ export class Session {
       if (message.k === "snap" && message.history) Object.assign(this, { events: [], marks: [], detail: null, seen: this.seen + 1 });
       const { seq } = this.timeline;
       if (!this.timeline.take(message, buffers)) this.model.send({ k: "resync" });
-      if (this.timeline.seq !== seq && message.k === "snap") this.usage = new UsageHistory();
+      if (this.timeline.seq !== seq && message.k === "snap") Object.assign(this, { usage: new UsageHistory(), overview: new OverviewHistory() });
+      if (this.timeline.seq !== seq && message.facts) this.overview.take(message.facts, this.timeline.start);
       if (this.timeline.seq !== seq && message.usage) this.usage.take(message.usage);
       if (message.ev) this.events.push(...message.ev);
       this.seen += message.ev ? message.ev.length : 0;

@@ -208,8 +208,8 @@ def test_each_failing_pod_of_a_workload_has_its_cause():
     assert all("db-login" in problems[f"pod/default/{name}"][0] for name in failing)
 
 
-def test_a_picture_counts_the_pods_that_it_hides(outage, tmp_path):
-    text = outage.export(tmp_path / "board.svg", system=False).read_text(encoding="utf-8")
+def test_a_picture_does_not_deny_the_pods_that_it_hides(outage, tmp_path):
     system = len(outage.list("pods", "kube-system", fields="spec.nodeName=control-plane-1"))
-    assert f">{system} of 110<" in text
+    assert f">{system} system Pods<" in outage.export(tmp_path / "all.svg").read_text(encoding="utf-8")
+    text = outage.export(tmp_path / "board.svg", system=False).read_text(encoding="utf-8")
     assert "No Pods" not in text

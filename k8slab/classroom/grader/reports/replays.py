@@ -43,7 +43,7 @@ _Number = Annotated[int, msgspec.Meta(ge=0, le=2**53)]
 class _Message(msgspec.Struct, omit_defaults=True):
     """A snapshot or a change of the board (`widgets/protocol.py`). No other kind of message is accepted.
 
-    ``usage`` is not declared, because it covers Pods and times that the picture does not show.
+    ``usage`` and ``facts`` are not declared, because they cover objects and times that the picture does not show.
     """
 
     k: Literal["snap", "d", "names"]

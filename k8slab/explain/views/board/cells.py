@@ -38,8 +38,8 @@ class PodCell(NamedTuple):
 
     @property
     def suffix(self) -> str:
-        """The last segment of the Pod's name, or "" if the name is just the application's."""
-        return self.name.rpartition("-")[2] if self.app != self.name else ""
+        """The last segment of the Pod's name, or "" if the name is just the application's, or a static Pod's."""
+        return "" if self.name in (self.app, f"{self.app}-{self.node}") else self.name.rpartition("-")[2]
 
     @property
     def system(self) -> bool:

@@ -16,11 +16,9 @@ BARS_NODES, BARS_PODS = 60, 1_500
 CHIPS_NODES, CHIPS_PODS = 24, 14
 
 MARGIN, GAP, PAD = 16, 12, 12
-HEAD = 132  # height of a card's header: name, roles, and the bars of CPU, memory and Pods
 SMALL = 72  # height of a small card
 CHIP, CHIP_GAP = 24, 5
 TILE, TILE_GAP = 18, 5
-SYSTEM_HEAD = 20
 
 
 class Layout(NamedTuple):
@@ -40,6 +38,8 @@ class Layout(NamedTuple):
     revisions: dict[str, str]
     #: The names of the nodes and workloads, which must stay distinct when they are shortened.
     names: frozenset[str]
+    #: The control plane nodes without user Pods. They are not in ``nodes``.
+    slim: tuple[NodeBox, ...] = ()
 
     @property
     def inner(self) -> float:
@@ -51,28 +51,22 @@ class Layout(NamedTuple):
         return max(1, int((width + TILE_GAP) // (TILE + TILE_GAP)))
 
     def pods_height(self, number: int, width: float) -> float:
-        """Return the height in pixels needed to draw ``number`` non-system Pods in a node's box."""
+        """Return the height in pixels needed to draw ``number`` Pods in a node's box."""
         if not number:
             return 0
-        if self.detail == "bars":
-            return 16
         if self.detail == "tiles":
             return ceil(number / self.tiles_in_row(width)) * (TILE + TILE_GAP) - TILE_GAP
         return ceil(number / self.chip_columns) * (CHIP + CHIP_GAP) - CHIP_GAP
 
-    def system_height(self, number: int) -> float:
-        """Return the height of the strip of system Pods."""
-        if not number:
-            return 0
-        return SYSTEM_HEAD + ceil(number / self.tiles_in_row(self.inner)) * (TILE + TILE_GAP) - TILE_GAP + 4
-
 
 def plan(board: Board, width: float) -> Layout:
     """Compute the layout of a cluster overview that is ``width`` pixels wide."""
-    nodes = _shown(board)
+    shown = _shown(board)
+    slim = tuple(node for node in shown if "control-plane" in node.roles and not node.pods.own)
+    nodes = tuple(node for node in shown if node not in slim)
     per_node = [sum(node.pods.own.values()) for node in nodes]
     busiest = max(per_node, default=0)
-    detail = "chips" if busiest <= CHIPS_PODS and len(nodes) <= CHIPS_NODES else "tiles"
+    detail = "chips" if busiest <= CHIPS_PODS and len(shown) <= CHIPS_NODES else "tiles"
     if len(board.nodes) > BARS_NODES or sum(per_node) + len(board.waiting) > BARS_PODS:
         detail = "bars"
     smallest = {"chips": 190, "tiles": 150, "bars": 118}[detail]
@@ -81,8 +75,9 @@ def plan(board: Board, width: float) -> Layout:
     card = (width - 2 * MARGIN - GAP * (columns - 1)) / columns
     chip_columns = 1 if card < 280 or busiest <= 3 else max(1, int((card - 2 * PAD) // 128))
     pods = list(board.pods()) if detail == "chips" else []
-    revisions, names = revision_labels(pods), frozenset((*(one.name for one in nodes), *(one.app for one in pods)))
-    return Layout(width, detail, columns, card, chip_columns, nodes, len(board.nodes) - len(nodes), revisions, names)
+    revisions, names = revision_labels(pods), frozenset((*(one.name for one in shown), *(one.app for one in pods)))
+    left_out = len(board.nodes) - len(shown)
+    return Layout(width, detail, columns, card, chip_columns, nodes, left_out, revisions, names, slim)
 
 
 def _even(number: int, columns: int) -> int:
@@ -94,11 +89,12 @@ def _even(number: int, columns: int) -> int:
 def _shown(board: Board) -> tuple[NodeBox, ...]:
     if len(board.nodes) <= MAX_NODES:
         return board.nodes
-    troubled = sorted(range(len(board.nodes)), key=lambda index: (_is_healthy(board.nodes[index]), index))
+    troubled = sorted(range(len(board.nodes)), key=lambda index: (_is_plain(board.nodes[index]), index))
     return tuple(board.nodes[index] for index in sorted(troubled[:MAX_NODES]))
 
 
-def _is_healthy(node: NodeBox) -> bool:
+def _is_plain(node: NodeBox) -> bool:
     are_running = node.pods.own.keys() | node.pods.system.keys() <= {RUNNING}
     is_up = node.ready == NODE_READY and not node.is_off
-    return is_up and not node.cordoned and are_running and not node.pods.overloaded
+    is_worker = "control-plane" not in node.roles
+    return is_worker and is_up and not node.cordoned and are_running and not node.pods.overloaded

@@ -3,16 +3,24 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Iterable
-from typing import Any, NamedTuple
+from collections.abc import Callable, Collection, Iterable
+from typing import Any, NamedTuple, TypeVar
 
 from k8slab.base.i18n import _, ngettext
+from k8slab.engine.cluster.faults.power import powered_off
 from k8slab.engine.cluster.metrics.usage_history import Sample, Usage
 from k8slab.explain.views.board.cells import SYSTEM_NAMESPACES, Cells, PodCell, Requests, add_counts
+from k8slab.explain.views.board.components import Component
+from k8slab.explain.views.board.overview import Fact, Overview
 from k8slab.explain.views.board.pod_index import Place, Roster
-from k8slab.explain.views.state import NODE_READY, STATES, node_state, roles
+from k8slab.explain.views.board.services import ServiceEndpoints, ServiceLoss
+from k8slab.explain.views.board.timers import Timer
+from k8slab.explain.views.board.workloads import Workload
+from k8slab.explain.views.state import NODE_READY, RUNNING, STATES, node_state, roles
 from k8slab.explain.views.usage import usage_at
 from k8slab.kube.api.quantity import milli, value
+
+F = TypeVar("F")
 
 
 class NodeBox(NamedTuple):
@@ -39,11 +47,17 @@ class NodeBox(NamedTuple):
     hidden: int = 0
     is_off: bool = False
 
+    @property
+    def troubled_system_pods(self) -> list[PodCell]:
+        """The system Pods that do not run well. On a node that is not Ready, they would only repeat its status."""
+        return [pod for pod in self.pods.clusters if pod.state != RUNNING and self.ready == NODE_READY]
+
 
 class Board(NamedTuple):
     """The data of the nodes-and-Pods view at one moment.
 
-    ``time`` is the lab time in microseconds, and ``waiting`` holds the Pods without a node.
+    ``time`` is the lab time in microseconds, and ``waiting`` holds the Pods without a node. ``facts`` has the
+    workloads, the Services, the components, the timers and an outage.
     """
 
     time: int
@@ -51,6 +65,23 @@ class Board(NamedTuple):
     nodes: tuple[NodeBox, ...]
     waiting: Cells
     show_system: bool = True
+    facts: tuple[Fact, ...] = ()
+    #: Whether healthy system Pods are drawn one by one, because their namespace was chosen.
+    unfolds_system: bool = False
+
+    def facts_of(self, kind: type[F]) -> list[F]:
+        """Return the facts of one class."""
+        return [fact for fact in self.facts if isinstance(fact, kind)]
+
+    def timers_of(self, kind: str, name: str, namespace: str = "") -> list[Timer]:
+        """Return an object's running timers."""
+        return [one for one in self.facts_of(Timer) if one.subject == (kind, namespace, name)]
+
+    def unfolded(self, node: NodeBox) -> list[PodCell]:
+        """Return the Pods that a node's card draws. It only counts the other system Pods."""
+        # A lab with limited help has no components, and a failing Pod's name would give away which one is down.
+        named = node.troubled_system_pods if any(isinstance(fact, Component) for fact in self.facts) else []
+        return [*node.pods.learners, *(node.pods.clusters if self.unfolds_system else named)]
 
     @property
     def places(self) -> tuple[Cells, ...]:
@@ -93,6 +124,7 @@ def board_model(
     selector: str = "",
     show_system: bool = True,
     roster: Roster | None = None,
+    shows_causes: bool = False,
 ) -> Board:
     """Build the data of the nodes-and-Pods view from a cluster snapshot.
 
@@ -101,18 +133,33 @@ def board_model(
 
     ``namespaces`` and ``selector`` (a label selector, as in kubectl) filter the Pods, and ``show_system`` includes
     kube-system. The nodes' bars count all their Pods regardless of the filter. ``roster`` holds the snapshot's Pods, if
-    they are already indexed.
+    they are already indexed. ``shows_causes`` adds what a limited help policy hides.
     """
     roster = roster or Roster(snapshot.list("pods"))
-    nodes = snapshot.list("nodes")
+    nodes, namespaces = snapshot.list("nodes"), None if namespaces is None else frozenset(namespaces)
     places = roster.places({node.metadata.name: node for node in nodes}, _choice(namespaces, selector, show_system))
     requests, sample = Requests(), usage_at(snapshot)
     boxes = tuple(_box(node, places[node.metadata.name], requests, sample) for node in nodes)
     totals = Counter(roster.nodes)
-    powered_off = getattr(snapshot, "_powered_off", None)
-    off = powered_off(snapshot.time) if powered_off else ()
+    cluster = getattr(snapshot, "_cluster", None)
+    off: Collection[str] = ()
+    facts: list[Fact] = []
+    if cluster is not None:
+        with snapshot.lock:
+            off = powered_off(cluster, snapshot.time)
+            facts = [*Overview(cluster, snapshot.revision, snapshot.time, roster, shows_causes).facts.values()]
     boxes = tuple(box._replace(hidden=totals[box.name] - len(box.pods), is_off=box.name in off) for box in boxes)
-    return Board(snapshot.time, snapshot.revision, boxes, _cells(places[""], requests), show_system)
+    shown = tuple(fact for fact in facts if _is_chosen(fact, namespaces))
+    unfolds = not SYSTEM_NAMESPACES.isdisjoint(namespaces or ())
+    waiting = _cells(places[""], requests)
+    return Board(snapshot.time, snapshot.revision, boxes, waiting, show_system, shown, unfolds)
+
+
+def _is_chosen(fact: Fact, namespaces: Collection[str] | None) -> bool:
+    """Return whether a fact passes the filter. The system's own workloads do only if their namespace is chosen."""
+    if not isinstance(fact, Workload | ServiceEndpoints | ServiceLoss):
+        return True
+    return fact.namespace not in SYSTEM_NAMESPACES if namespaces is None else fact.namespace in namespaces
 
 
 def _choice(namespaces: Iterable[str] | None, selector: str, show_system: bool) -> Callable[[Any], bool] | None:

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Collection, Sequence
+from functools import cached_property
 from itertools import compress
+from operator import itemgetter
 from typing import Any, NamedTuple
 
 from k8slab.explain.views.board.cells import SYSTEM_NAMESPACES, Requests
@@ -18,6 +20,15 @@ class Place(NamedTuple):
     own: dict[int, int]
     system: dict[int, int]
     requested: list[int]  # CPU (millicores), memory (bytes)
+
+
+def controller_uid(pod: Any) -> str:
+    """Return the UID of a Pod's controller, or "" if it has none."""
+    # The loop is inline for speed, because a large cluster's first picture waits for it.
+    for reference in pod.metadata.ownerReferences or ():
+        if reference.controller:
+            return reference.uid or ""
+    return ""
 
 
 class Roster:
@@ -35,6 +46,11 @@ class Roster:
         self.asked = list(map((requests or Requests()).of, pods))
         self.nodes = [(pod.spec.nodeName if pod.spec else None) or "" for pod in pods]
         self.spaces = [pod.metadata.namespace for pod in pods]
+
+    @cached_property
+    def by_controller(self) -> Counter[tuple[str, int]]:
+        """The numbers of Pods, by their controller's UID and their state."""
+        return Counter(zip(map(controller_uid, self.pods), map(itemgetter(0), self.words), strict=True))
 
     def places(self, nodes: Collection[str], takes: Callable[[Any], bool] | None = None) -> dict[str, Place]:
         """Group the Pods by node. Pods on none of the given nodes are under the key "".
