@@ -15,12 +15,15 @@ ROOT = Path(__file__).parents[1]
 
 
 class Release:
-    """The package of a commit, unpacked in a working folder. Both it and this checkout get cached bytecode."""
+    """The package of a commit, unpacked in a working folder. Both it and this checkout get cached bytecode.
 
-    def __init__(self, version: str, commit: str, folder: Path) -> None:
+    ``more`` names further folders to unpack.
+    """
+
+    def __init__(self, version: str, commit: str, folder: Path, *more: str) -> None:
         self.version, self.folder, self.tree = version, folder, folder / "release"
         self.tree.mkdir()
-        archive = subprocess.run(["git", "archive", commit, "k8slab"], cwd=ROOT, capture_output=True, check=True)
+        archive = subprocess.run(["git", "archive", commit, "k8slab", *more], cwd=ROOT, capture_output=True, check=True)
         subprocess.run(["tar", "x"], cwd=self.tree, input=archive.stdout, check=True)
         for tree in (ROOT, self.tree):
             python(tree, folder, "-m", "compileall", "-q", str(tree / "k8slab"))

@@ -1,17 +1,20 @@
-"""Walkthroughs: what their records add to a large rollout, and how long the kernel needs to open one."""
+"""Walkthroughs: what they and the board that shows causes cost, beside the last release without them."""
 
 from __future__ import annotations
 
+import json
+import subprocess
+import sys
 import tempfile
 from collections.abc import Iterator
 from pathlib import Path
+from statistics import median
 
-from benchmarks.measure import Figure, wall
-from benchmarks.release import Release, python
-from benchmarks.replay import node_failure
+from benchmarks.measure import Figure, number
+from benchmarks.release import ROOT, Release, python
 
 VERSION, COMMIT = "1.2.0", "86e49256"
-REPEATS = 7
+REPEATS, VIEW_REPEATS = 7, 5
 #: The program that prints the CPU time of the rollout, after the imports and the start of the lab.
 _ROLLOUT = """
 import time
@@ -24,19 +27,69 @@ lab.run("2m")
 assert lab.get("deployment/web").status.readyReplicas == 1500
 print(time.process_time() - start)
 """
+#: The program that prints the figures of a tree's own benchmark `view`.
+_VIEW = """
+import json
+from benchmarks.view import figures
+
+print(json.dumps(list(figures())))
+"""
+#: Press the button, and return the milliseconds until the frame after the first step is in the page.
+_PRESS = """() => new Promise(done => {
+  const start = performance.now();
+  const look = () => document.querySelector(".k8slab-sentence").textContent
+    ? setTimeout(() => done(performance.now() - start)) : requestAnimationFrame(look);
+  document.querySelector(".k8slab-step-through").click();
+  look();
+})"""
 
 
 def figures() -> Iterator[Figure]:
-    """Measure the rollout beside the last release without walkthroughs, and then a first press of **Step through**."""
+    """Measure a rollout and the live view beside the release, and then a first press of **Step through**."""
+    from tests.browser.jupyter import CHROMIUM
+
     with tempfile.TemporaryDirectory() as name:
-        release = Release(VERSION, COMMIT, Path(name))
+        release = Release(VERSION, COMMIT, Path(name), "frontend", "benchmarks", "tests")
         yield release.compare("rolling out 1,500 Pods on 50 nodes", _rollout, REPEATS)
-    view = node_failure().view()
-    seconds = wall(view._step_through)
-    if not view.walkthrough:
-        raise AssertionError("the walkthrough has no steps")
-    yield Figure("opening the walkthrough of lesson 1's node failure, in the kernel", seconds, "s")
+        if not Path(CHROMIUM).exists():
+            print(f"skipped: no Chromium at {CHROMIUM} (set the variable CHROMIUM to its path)")
+            return
+        yield from _live_view(release)
+        yield Figure("opening the walkthrough of lesson 1's node failure", _opening(Path(name)), "s")
 
 
 def _rollout(tree: Path, folder: Path) -> float:
     return float(python(tree, folder, "-c", _ROLLOUT))
+
+
+def _live_view(release: Release) -> Iterator[Figure]:
+    """Run the benchmark `view` of both trees in turn, and compare the medians of its figures."""
+    subprocess.run([sys.executable, release.tree / "frontend/build.py"], check=True, capture_output=True)
+    runs: dict[Path, list[list[Figure]]] = {ROOT: [], release.tree: []}
+    for tree in [*runs] * VIEW_REPEATS:
+        printed = python(tree, release.folder, "-c", _VIEW).splitlines()[-1]
+        runs[tree].append([Figure(*one) for one in json.loads(printed)])
+    for index, figure in enumerate(runs[ROOT][0]):
+        now, then = (median(run[index].value for run in own) for own in runs.values())
+        peer = f"k8slab {VERSION}: {number(then)} {figure.unit}, a ratio of {now / then:.2f}"
+        yield figure._replace(value=now, peer=peer)
+
+
+def _opening(folder: Path) -> float:
+    """Return the seconds from the first press of **Step through** in JupyterLab to its first step."""
+    from playwright.sync_api import sync_playwright
+
+    from tests.browser.jupyter import CHROMIUM, FLAGS, Notebook, Server, write_notebook
+
+    write_notebook(folder / "steps.ipynb", "from benchmarks.replay import node_failure\nnode_failure().view()")
+    server = Server(folder)
+    try:
+        with sync_playwright() as playwright:
+            notebook = Notebook(playwright.chromium.launch(executable_path=CHROMIUM, args=FLAGS), server, "steps.ipynb")
+            notebook.run_all()
+            notebook.page.get_by_role("button", name="Step through").wait_for()
+            # A reader looks at the board first, and meanwhile the kernel saves its replay.
+            notebook.page.wait_for_timeout(5000)
+            return float(notebook.page.evaluate(_PRESS)) / 1000
+    finally:
+        server.close()
