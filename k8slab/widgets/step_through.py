@@ -43,6 +43,7 @@ def steps_data(cluster: Cluster, found: Walkthrough) -> dict[str, Any]:
         first, time = group[0], max(time, group[-1].time)
         sender = first.details.get("sender", first.component)
         part = _part(cluster, sender)
+        name = short_name(sender) if part in ("controllers", "client") else ""
         nodes = [one.actor.partition("/")[2] for one in group if one.component == KUBELET]
         steps.append(
             {
@@ -53,11 +54,7 @@ def steps_data(cluster: Cluster, found: Walkthrough) -> dict[str, Any]:
                 "reason": entry.reason,
                 "notes": list(_notes(group, whole)),
                 "part": part,
-                "name": listed(sorted(nodes))
-                if nodes
-                else short_name(sender)
-                if part in ("controllers", "client")
-                else "",
+                "name": listed(sorted(nodes)) or name,
                 "isRequest": entry.kind != WAIT and part not in ("", "api") and first.what not in _LOCAL,
                 "isDenied": first.what == "request",
                 "hasTimer": first.until is not None,

@@ -11,8 +11,8 @@ from k8slab.explain.walkthrough.model import USER, Occurrence
 MAX_ENTRIES = 12
 #: Nodes that work at the same time finish within this time of each other.
 _PAUSE = 3 * SECOND
-#: The steps that may be left out, the least important first.
-_MINOR = ("remove", "stop", "pull", "ready", "not-ready", "kill", "add-endpoint", "untaint", "probe-delay")
+#: The steps that may be left out, the least important first. Some are only one variant of a step.
+_MINOR = (*"remove stop pull ready not-ready kill add-endpoint untaint probe-delay".split(), "exit 0 Completed")
 
 
 def fold(occurrences: list[Occurrence]) -> tuple[list[list[Occurrence]], int]:
@@ -37,11 +37,15 @@ def first_round(group: list[Occurrence]) -> list[Occurrence]:
     return group
 
 
+def _is_step(one: Occurrence, name: str) -> bool:
+    return one.actor != USER and name in (one.what, f"{one.what} {one.variant}")
+
+
 def _shortened(groups: list[list[Occurrence]]) -> tuple[list[list[Occurrence]], int]:
     before = len(groups)
-    for what in _MINOR:
+    for minor in _MINOR:
         if len(groups) > MAX_ENTRIES:
-            groups = [group for group in groups if group[0].what != what or group[0].actor == USER]
+            groups = [group for group in groups if not _is_step(group[0], minor)]
     if len(groups) <= MAX_ENTRIES:
         return groups, before - len(groups)
     # The deletion of a namespace, for example, is the same step for many kinds.

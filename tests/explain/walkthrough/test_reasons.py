@@ -1,5 +1,7 @@
 """An entry names the one fact that decided it, and not a list of possible causes."""
 
+import json
+
 import pytest
 
 from k8slab.explain.views.board import board_model
@@ -62,6 +64,13 @@ def test_a_pod_that_was_deleted_before_its_binding_is_not_called_unschedulable()
     lab.run("5s")
     text = lab.walkthrough().text
     assert "adopts Pod extra" in text and "fails to assign" in text and "finds no node" not in text
+
+
+def test_a_failed_node_with_init_containers_fits_in_twelve_entries():
+    patch = json.dumps({"spec": {"template": {"spec": INIT}}})
+    lab = played(WEB, EXPOSE, f"patch deployment web -p '{patch}'", "2m", fail("worker-1"), "7m")
+    entries = lab.walkthrough()
+    assert len(entries) <= 12 and one(entries, "starts the init container")
 
 
 def test_systemctl_is_one_fault():
