@@ -147,7 +147,7 @@ def test_a_class_can_mix_languages(learners_copy, tmp_path):
         "The Deployment shop replaces deleted Pods": "Deployment shop 会替换被删除的 Pod",
         "there is no Deployment named shop": "没有名为 shop 的 Deployment",
         "Your first cluster": "你的第一个集群",
-        "Only system Pods": "只有系统 Pod",
+        "2 system Pods": "2 个系统 Pod",
     }
     for source, translation in texts.items():
         assert source in pages["en"]
