@@ -47,8 +47,8 @@ def record_earlier_faults(cluster: Any) -> None:
 
 
 def stopped(cluster: Any, time: int) -> set[str]:
-    """Return the components that were not running at a lab time, and the controllers that were paused."""
+    """Return the components that were not running at a lab time. A paused controller is no component."""
     states = {name: is_stopped for at, name, is_stopped in cluster.trace.log.stops if at <= time}
-    found = {name for name, is_stopped in states.items() if is_stopped}
+    found = {name for name, is_stopped in states.items() if is_stopped and name in cluster.components}
     test = cluster.extensions.stress_test
     return found if test is None else found | test.down(time)
