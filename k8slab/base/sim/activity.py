@@ -139,10 +139,6 @@ class ActivityLog:
         else:
             del self.stopped[component]
 
-    def outage_at(self, time: int) -> tuple[int, str]:
-        """Return the last change of `outages` up to a lab time. Its cause is "" if writes were accepted."""
-        return next((one for one in reversed(self.outages) if one[0] <= time), (0, ""))
-
 
 def is_running(wait: Activity, time: int) -> bool:
     """Return whether a wait's timer has not run out at a lab time."""
