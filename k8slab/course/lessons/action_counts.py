@@ -7,8 +7,8 @@ from collections import Counter
 from collections.abc import Mapping
 from typing import Any
 
+from k8slab.course.lessons.cell_roles import kinds
 from k8slab.course.lessons.short_tasks import MARKER, ShortTask
-from k8slab.course.lessons.step_titles import roles
 
 RUN, QUESTION, FIND_OUT, TASK, MANIFEST, CHALLENGE = KINDS = (
     "Run",
@@ -26,7 +26,7 @@ def count_actions(cells: list[dict[str, Any]], tasks: Mapping[str, ShortTask]) -
     """Count a lesson's cells by what they ask for. The set-up and the cells that run by themselves do not count."""
     counts: Counter[str] = Counter()
     cells = [cell for cell in cells if "instructor" not in cell.get("metadata", {}).get("tags", ())]
-    for cell, role in zip(cells, roles(cells), strict=True):
+    for cell, (role, _is_hidden) in zip(cells, kinds(cells), strict=True):
         source = "".join(cell["source"])
         task = tasks.get(marker[1]) if role == "task" and (marker := MARKER.search(source)) else None
         if task is not None and task.find is not None:

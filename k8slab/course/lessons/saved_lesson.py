@@ -3,16 +3,13 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
 from contextlib import suppress
 from typing import Any, NamedTuple
 
 from k8slab.course.checks.answers import field
-from k8slab.course.lessons.short_tasks import MARKER, typed
-from k8slab.course.structure.release import BEGIN, ORIGINAL, PLACEHOLDER, YAML_PLACEHOLDER
-
-_CHALLENGE = re.compile(rf"^ *(?:{BEGIN}|{PLACEHOLDER}|{YAML_PLACEHOLDER}|lesson\.check\()", re.M)
-_QUESTION = re.compile(r"(?:\w+ = )?\w+\.(?:predict|recall|reveal)\(.*\)(?:\n\w+)?")
+from k8slab.course.lessons.cell_roles import Kind, code_lines, kinds
+from k8slab.course.lessons.short_tasks import MARKER
+from k8slab.course.structure.release import ORIGINAL
 
 
 class Cell(NamedTuple):
@@ -21,17 +18,22 @@ class Cell(NamedTuple):
     id: str
     source: str
     task: str
-    is_challenge: bool
+    kind: Kind
     dock: dict[str, Any] | None = None
 
     @property
+    def is_challenge(self) -> bool:
+        """Whether the cell is the challenge or its check."""
+        return self.kind.role in ("challenge", "check")
+
+    @property
     def is_question(self) -> bool:
-        """Whether the cell only asks a question or reveals its answer."""
-        return bool(_QUESTION.fullmatch(typed(self.source)))
+        """Whether the cell only asks a question or reveals its answer, so that later cells do not need it."""
+        return self.kind.role in ("question", "reveal") and self.kind.is_hidden and "import " not in self.source
 
     def has_code(self, source: str) -> bool:
         """Return whether a source differs from this cell's only in blank lines and lines of comment."""
-        return _code_lines(source) == _code_lines(self.source)
+        return code_lines(source) == code_lines(self.source)
 
 
 def code_cells(notebook: dict[str, Any], as_released: bool) -> list[Cell]:
@@ -39,24 +41,20 @@ def code_cells(notebook: dict[str, Any], as_released: bool) -> list[Cell]:
     if as_released:
         with suppress(KeyError, TypeError, AttributeError):
             return _code_cells(notebook["metadata"][ORIGINAL])
-    return _code_cells(notebook.get("cells", ()))
+    return _code_cells(notebook.get("cells", []))
 
 
 def steps_of(cells: list[Cell], lesson: str) -> list[Cell]:
     """Return the cells from the one that opens the lesson on, without those that have only comments."""
     opening = re.compile(rf"\b(?:Lesson|Stage)\(\s*(?:name=)?[\"']{re.escape(lesson)}[\"']")
     first = next((index for index, cell in enumerate(cells) if opening.search(cell.source)), len(cells))
-    return [cell for cell in cells[first:] if cell.task or cell.is_challenge or _code_lines(cell.source)]
+    return [cell for cell in cells[first:] if cell.task or cell.is_challenge or code_lines(cell.source)]
 
 
-def _code_lines(source: str) -> list[str]:
-    return [line.rstrip() for line in source.splitlines() if line.strip() and not line.lstrip().startswith("#")]
-
-
-def _code_cells(stored: Iterable[dict[str, Any]]) -> list[Cell]:
+def _code_cells(stored: list[dict[str, Any]]) -> list[Cell]:
     cells: list[Cell] = []
     previous = ""
-    for cell in stored:
+    for cell, kind in zip(stored, kinds(stored), strict=True):
         source, cell_id = "".join(cell["source"]).strip(), str(cell.get("id", ""))
         # The ID still names the task if the learner has deleted the comment.
         task = cell_id.removeprefix("task-") if cell_id.startswith("task-") else ""
@@ -67,7 +65,5 @@ def _code_cells(stored: Iterable[dict[str, Any]]) -> list[Cell]:
         previous = task
         # Recorded terminal commands may solve the task above them, so their cell must not end it.
         if cell["cell_type"] == "code" and not source.startswith("%%recorded"):
-            is_tagged = "challenge" in cell.get("metadata", {}).get("tags", ())
-            is_challenge = is_tagged or (not task and bool(_CHALLENGE.search(source)))
-            cells.append(Cell(cell_id, source, task, is_challenge, field(cell, "metadata", "k8slab", "dock")))
+            cells.append(Cell(cell_id, source, task, kind, field(cell, "metadata", "k8slab", "dock")))
     return cells

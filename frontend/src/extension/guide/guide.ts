@@ -8,9 +8,10 @@ import { WIDGET_MIME_TYPE } from "../dock/slot";
 import { outputsOf } from "../notebook/notebooks";
 import { sourceOf } from "../workbench/cells";
 import { BLANK } from "./blank";
+import { codeLines } from "./cell-roles";
 import { belowResults, results, type Scroller, whole } from "./scroller";
 import { HAS_TASK_PANE } from "./stage-pane";
-import { codeLines, isEdited, kindOf, type Step, stepsOf, taskName } from "./steps";
+import { isEdited, kindOf, type Step, stepsOf, taskName } from "./steps";
 
 export type Action = "start" | "run" | "hint" | "skip" | "continue";
 
@@ -123,7 +124,7 @@ export class Guide {
     if (this.isDone && !this.isBusy) return isUnchanged ? (isHidden ? next : [...next, "run"]) : ["run", ...next];
     if (role !== "task" && role !== "challenge") return this.stopAndAfter.some(isCheck) ? ["run", "skip"] : ["run"];
     const hint: Action[] = role === "task" || this.stopAndAfter.some(isCheck) ? ["hint"] : [];
-    const isUntouched = !isEdited(stop) && (sourceOf(stop).includes(BLANK) || !codeLines(stop).length);
+    const isUntouched = !isEdited(stop) && (sourceOf(stop).includes(BLANK) || !codeLines(sourceOf(stop)).length);
     // Shift+Enter passes a blank in the whole notebook too. Here it takes a second press.
     return isUnchanged && isUntouched && !this.isBusy ? ["skip", "run", ...hint] : ["run", ...hint, "skip"];
   }
@@ -220,7 +221,8 @@ export class Guide {
   }
 
   private async advance(): Promise<void> {
-    const isDue = (cell: Cell): cell is CodeCell => kindOf(cell).isHidden && !hasRun(cell);
+    const isDue = (cell: Cell): cell is CodeCell =>
+      (kindOf(cell).isHidden || kindOf(cell).role === "given") && !hasRun(cell);
     const left = this.step;
     const answers = left.after.filter((cell) => isDue(cell) && !isCheck(cell));
     for (const cell of answers) await this.run(cell);

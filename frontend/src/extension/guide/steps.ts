@@ -4,17 +4,8 @@
 import type { Cell, CodeCell, ICellModel } from "@jupyterlab/cells";
 import type { Notebook } from "@jupyterlab/notebook";
 import { isRecorded } from "../dock/recorded";
-import { KUBECTL_LINE } from "../notebook/cell-language";
 import { sourceOf } from "../workbench/cells";
-
-/** `passive` cells are only shown. `automatic` ones reveal an answer or prepare a later part of the lesson. */
-type Role = "passive" | "setup" | "question" | "automatic" | "check" | "task" | "challenge" | "run";
-
-interface Kind {
-  role: Role;
-  /** Whether the cell only calls the lesson, so that it runs by itself and its code is hidden. */
-  isHidden: boolean;
-}
+import { classify, type Kind, type Role } from "./cell-roles";
 
 export interface Step {
   cells: Cell[];
@@ -28,19 +19,12 @@ export interface Step {
 export const ORIGINAL = "k8slab_original";
 
 const TASK = /^# task: ([\w-]+)/m;
-const CALLS: [Role, RegExp][] = [
-  ["question", /^(\w+ *= *)?((lesson\.)?predict|lesson\.recall)\(/],
-  ["automatic", /^(\w+\.reveal|scripts\.set_up)\(/],
-  ["check", /^lesson\.check\(/],
-];
-/** A line that does nothing by itself: a name to display, an import, or the rest of a call. */
-const INERT = /^(\w+$|(from|import) |[\s)\]])/;
+/** The roles of the cells at which no step waits. */
+const NO_STOP: Role[] = ["passive", "given", "automatic", "reveal"];
+const PASSIVE: Kind = { role: "passive", isHidden: false };
 
 /** A cell keeps its first role, so that the steps do not change while the learner types or adds cells. */
 const kinds = new WeakMap<ICellModel, Kind & { source: string }>();
-
-/** Return a cell's lines that are neither empty nor comments. */
-export const codeLines = (cell: Cell): string[] => sourceOf(cell).match(/^[ \t]*[^#\s].*/gm) ?? [];
 
 /** Return the name of the short task that a cell answers, or "". */
 export function taskName(cell: Cell): string {
@@ -53,22 +37,18 @@ function isOwn(cell: Cell, released: unknown): boolean {
   return released.every((one) => one?.id && one.id !== cell.model.id && one.source !== sourceOf(cell));
 }
 
-function classify(cell: Cell, isFirstCode: boolean, released: unknown): Kind {
-  const shown = (role: Role) => ({ role, isHidden: false });
-  if (cell.model.type !== "code" || isRecorded(cell)) return shown("passive");
-  const [tags, lines] = [cell.model.getMetadata("tags") ?? [], codeLines(cell)];
-  if (tags.includes("challenge") || /^# Write your (answer|YAML) here/m.test(sourceOf(cell))) return shown("challenge");
-  if (taskName(cell)) return shown("task");
-  if (!lines.length || isOwn(cell, released)) return shown("passive");
-  const hasCommand = lines.some((line) => KUBECTL_LINE.test(line));
-  if (isFirstCode) return { role: "setup", isHidden: !hasCommand && /^(%load_ext|from) k8slab/m.test(sourceOf(cell)) };
-  const [role, call] = CALLS.find(([, pattern]) => lines.some((line) => pattern.test(line))) ?? [];
-  if (!role || !call) return shown("run");
-  const isHidden = lines.every((line) => call.test(line) || INERT.test(line));
-  return { role: isHidden || role !== "automatic" ? role : "run", isHidden };
+function kindOfNew(cell: Cell, isFirst: boolean, released: unknown): Kind {
+  if (cell.model.type !== "code" || isRecorded(cell)) return PASSIVE;
+  const kind = classify({
+    source: sourceOf(cell),
+    id: cell.model.id,
+    tags: cell.model.getMetadata("tags") ?? [],
+    isFirst,
+  });
+  return kind.role === "task" || kind.role === "challenge" || !isOwn(cell, released) ? kind : PASSIVE;
 }
 
-export const kindOf = (cell: Cell): Kind => kinds.get(cell.model) ?? { role: "passive", isHidden: false };
+export const kindOf = (cell: Cell): Kind => kinds.get(cell.model) ?? PASSIVE;
 
 /** Tell whether the learner has changed a cell since the notebook was opened. */
 export const isEdited = (cell: Cell): boolean => kinds.get(cell.model)?.source !== sourceOf(cell);
@@ -91,7 +71,7 @@ export function stepsOf({ widgets: cells, model }: Notebook): Step[] {
   let isFirstCode = true;
   for (const cell of cells) {
     if (!kinds.has(cell.model))
-      kinds.set(cell.model, { ...classify(cell, isFirstCode, released), source: sourceOf(cell) });
+      kinds.set(cell.model, { ...kindOfNew(cell, isFirstCode, released), source: sourceOf(cell) });
     isFirstCode &&= kindOf(cell).role === "passive";
   }
   const isActive = (cell: Cell): cell is CodeCell => kindOf(cell).role !== "passive";
@@ -99,7 +79,7 @@ export function stepsOf({ widgets: cells, model }: Notebook): Step[] {
   const isAdded = (cell?: Cell) => cell?.model.type === "code" && !isActive(cell);
   const steps: Step[] = [];
   for (let start = 0; start < cells.length; ) {
-    const at = cells.findIndex((cell, index) => index >= start && isActive(cell) && kindOf(cell).role !== "automatic");
+    const at = cells.findIndex((cell, index) => index >= start && !NO_STOP.includes(kindOf(cell).role));
     let end = at < 0 ? cells.length - 1 : endOfStep(cells, at);
     while (isAdded(cells[end + 1])) end++;
     const [stop, ...after] = at < 0 ? [] : cells.slice(at, end + 1).filter(isActive);

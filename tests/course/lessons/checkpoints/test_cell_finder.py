@@ -2,11 +2,12 @@
 
 import pytest
 
+from k8slab.course.lessons.cell_roles import Kind
 from k8slab.course.lessons.checkpoints.cell_finder import CellFinder
 from k8slab.course.lessons.saved_lesson import Cell
 
 SOURCES = ("setup", "kubectl get pods", "wait", "other", "wait", "end")
-CELLS = [Cell(str(at), source, "", False) for at, source in enumerate(SOURCES)]
+CELLS = [Cell(str(at), source, "", Kind("run")) for at, source in enumerate(SOURCES)]
 
 
 @pytest.mark.parametrize("pattern", ["{}", "vscode-{}", ""])
