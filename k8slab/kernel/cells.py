@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-import ast
 import re
 import sys
 from difflib import get_close_matches
 from typing import Any
 
 from k8slab.base.lazy import lazy_imports
+from k8slab.kernel.mixed_cell import HERE, is_python, with_scripts
 
 with lazy_imports(globals()):
     from k8slab.explain.hints import fullwidth
@@ -18,10 +18,12 @@ with lazy_imports(globals()):
 _BARE = re.compile(r"^kubectl(?:[ \t]+(?!(?:in|is|and|or|if|not|for)\b)-{0,2}\w.*)?$")
 #: The same for helm.
 _HELM = re.compile(r"^helm[ \t]+(?!(?:in|is|and|or|if|not|for)\b)-{0,2}[a-z].*$")
-#: Two adjacent words are never valid Python either. `k` is a common alias for kubectl.
+#: Two adjacent words are never valid Python either.
 _WORDS = re.compile(
-    r"^(?P<name>k|\w{5,9})[ \t]+(?P<rest>(?!(?:in|is|and|or|if|not|for|as|import)\b)[a-z]+\b(?![ \t]*[=.(\[]).*)$"
+    r"^(?P<name>\w{5,9})[ \t]+(?P<rest>(?!(?:in|is|and|or|if|not|for|as|import)\b)[a-z]+\b(?![ \t]*[=.(\[]).*)$"
 )
+#: The terminal's alias for kubectl, before a verb or a flag with its value. `k in keys` and `k -1` are Python.
+_ALIAS = re.compile(r"^k(?=[ \t]+(?:(?!(?:in|is|and|or|if|not|for)\b)[a-z]|--[a-z]|-[a-zA-Z]\S*[ \t]+\w))")
 #: A command for another node, between lines of Python.
 _SSH = re.compile(r"ssh[ \t]+(?!(?:in|is|and|or|if|not|for)\b)-?\w")
 #: `!kubectl`, which would run the real computer's kubectl.
@@ -35,7 +37,6 @@ _VERSION = re.compile(r"apiVersion:[ \t]*(?:[\w.]+/)?v\d\w*[ \t]*$", re.IGNORECA
 _LINE_MAGICS = ("%kubectl", "%helm", "%node")
 _FENCES = ("```", "~~~")
 _HEAD = ("apiVersion", "kind")
-_HERE = re.compile(r"<<-?\s*['\"]?(\w+)['\"]?")
 _COMMAND = re.compile(r"[\w.-]+[ \t]+[^\s=]")
 #: The start of a shell script: a command with arguments, an assignment without spaces, or a loop.
 _SCRIPT = re.compile(
@@ -55,15 +56,39 @@ def speak_kubernetes(lines: list[str]) -> list[str]:
     lines = _as_typed(lines)
     if is_manifest("".join(lines)):
         return ["%%manifest\n", *lines]
+    if any(line.startswith("lab.") for line in lines) and (is_script(lines) or not _is_python_with_commands(lines)):
+        mixed = with_scripts(lines, is_script)
+        if mixed != lines and _is_python_with_commands(mixed):
+            return bare_kubectl(mixed)
     if is_script(lines) or _is_full_width_script(lines):
         return ["%%terminal\n", *lines]
     return bare_kubectl(lines)
 
 
+def _is_python_with_commands(lines: list[str]) -> bool:
+    """Check whether a cell is Python apart from its magics and its kubectl, helm and ssh lines."""
+    joined = "".join(bare_kubectl(lines)).replace("\\\n", " ")
+    return is_python(re.sub(r"(?m)^([ \t]*)(?:\w+ *= *)?[%!].*", r"\1pass", joined))
+
+
+def first_other_line(lines: list[str]) -> str:
+    """Return a cell's first line of code that runs neither kubectl nor helm, or ""."""
+    return next((line for line in _without_commands(lines) if line.strip() and not line.startswith("#")), "")
+
+
+def _without_commands(lines: list[str]) -> list[str]:
+    joined = "".join(lines).replace("\\\n", " ").splitlines(keepends=True)
+    return [line for line in joined if not _is_command(line)]
+
+
+def _is_command(line: str) -> bool:
+    return bool(_BARE.match(line.rstrip("\n")) or _HELM.match(line) or _ALIAS.match(line))
+
+
 def _is_full_width_script(lines: list[str]) -> bool:
     """Check whether a cell that is not Python would be a shell script if it had no full-width characters."""
     text = "".join(lines)
-    return not text.isascii() and not _is_python(text) and is_script([fullwidth.to_ascii(line) for line in lines])
+    return not text.isascii() and not is_python(text) and is_script([fullwidth.to_ascii(line) for line in lines])
 
 
 def hint_at_full_width(result: Any = None) -> None:
@@ -114,12 +139,12 @@ def _without_prompts(lines: list[str]) -> list[str]:
             end_marker = "" if line.strip() == end_marker else end_marker
         elif line.startswith("$ ") or _is_code(line) or (kept and kept[-1].endswith("\\\n")):
             kept.append(line.removeprefix("$ "))
-            end_marker = here[1] if (here := _HERE.search(line)) else ""
+            end_marker = here[1] if (here := HERE.search(line)) else ""
     return kept
 
 
 def _is_code(line: str) -> bool:
-    return bool(_BARE.match(line.rstrip("\n"))) or (bool({"(", "="} & set(line)) and _is_python(line))
+    return bool(_BARE.match(line.rstrip("\n"))) or (bool({"(", "="} & set(line)) and is_python(line))
 
 
 def is_script(lines: list[str]) -> bool:
@@ -130,17 +155,16 @@ def is_script(lines: list[str]) -> bool:
     """
     if any(line.startswith(("%", "!", "?")) for line in lines):
         return False
-    here = next((line for line in lines if _HERE.search(line)), "")
-    if (hit := _HERE.search(here)) and hit[1] in [line.strip("\t\n") for line in lines]:
+    here = next((line for line in lines if HERE.search(line)), "")
+    if (hit := HERE.search(here)) and hit[1] in [line.strip("\t\n") for line in lines]:
         # `mask = 1 << n` before a line `n` is Python, and so is, by chance, `cat > pod.yaml <<'EOF'`.
-        return not _is_python("".join(lines)) or (_COMMAND.match(here) is not None and _is_own(here))
-    joined = "".join(lines).replace("\\\n", " ").splitlines(keepends=True)
-    rest = [line for line in joined if not _BARE.match(line.rstrip("\n")) and not _HELM.match(line)]
+        return not is_python("".join(lines)) or (_COMMAND.match(here) is not None and _is_own(here))
+    rest = _without_commands(lines)
     # `ssh NODE` can open a session for the lines below it, but a call of the lab is never a part of one.
     if any(line.startswith("lab.") for line in rest):
         rest = [line for line in rest if not _SSH.match(line)]
-    first = next((line for line in rest if line.strip() and not line.startswith("#")), "")
-    return _SCRIPT.match(first) is not None and not _is_python("".join(rest)) and _is_own(first.strip())
+    first = first_other_line(rest)
+    return _SCRIPT.match(first) is not None and not is_python("".join(rest)) and _is_own(first.strip())
 
 
 def _is_own(line: str) -> bool:
@@ -157,7 +181,7 @@ def is_manifest(text: str) -> bool:
     if (
         not text.isascii()
         and (plain := yaml_pasted.without_invisible(fullwidth.to_ascii(text))) != text
-        and not _is_python(text)
+        and not is_python(text)
     ):
         text = plain.lstrip() if yaml_pasted.is_invisible(text[0]) else plain
     first = next((line for line in text.splitlines() if line.strip() and not line.startswith(("#", "%YAML"))), "")
@@ -166,7 +190,7 @@ def is_manifest(text: str) -> bool:
     if not (first.startswith("---") or _KEY.match(first) or _GLUED.match(first)):
         return False
     keys = {match["name"] for pattern in (_KEY, _GLUED) for match in pattern.finditer(text)}
-    return bool(keys & set(_HEAD)) and (keys.issuperset(_HEAD) or not _is_python(text))
+    return bool(keys & set(_HEAD)) and (keys.issuperset(_HEAD) or not is_python(text))
 
 
 def manifest_of(text: str) -> int | None:
@@ -178,14 +202,6 @@ def manifest_of(text: str) -> int | None:
     return 0 if is_manifest(text) or (began and began["name"] in _HEAD) else None
 
 
-def _is_python(text: str) -> bool:
-    try:
-        ast.parse(text)
-    except (SyntaxError, ValueError):
-        return False
-    return True
-
-
 def bare_kubectl(lines: list[str]) -> list[str]:
     """Turn top-level lines ``kubectl ...`` and ``helm ...`` into magics, and ``!kubectl`` into an error."""
     if lines and lines[0].lstrip().startswith("%%"):
@@ -193,11 +209,8 @@ def bare_kubectl(lines: list[str]) -> list[str]:
     out: list[str] = []
     quote = ""
     for line in lines:
-        if not quote and _BARE.match(line.removeprefix("$ ").rstrip("\n")):
-            out.append("%" + line.removeprefix("$ "))
-            continue
-        if not quote and _HELM.match(line.removeprefix("$ ")):
-            out.append("%" + line.removeprefix("$ "))
+        if not quote and _is_command(command := line.removeprefix("$ ")):
+            out.append("%" + _ALIAS.sub("kubectl", command))
             continue
         if not quote and (_SSH.match(line) or _is_full_width_command(line)):
             out.append(f"get_ipython().run_cell_magic('terminal', '', {line!r})\n")
@@ -226,7 +239,7 @@ def _is_full_width_command(line: str) -> bool:
 
 
 def _is_nearly_kubectl(name: str) -> bool:
-    return name == "k" or bool(get_close_matches(name.lower(), ["kubectl"], cutoff=0.75))
+    return bool(get_close_matches(name.lower(), ["kubectl"], cutoff=0.75))
 
 
 def _open_quote(line: str, quote: str) -> str:

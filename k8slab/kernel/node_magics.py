@@ -2,16 +2,21 @@
 
 from __future__ import annotations
 
+import builtins
 import re
 import sys
+from keyword import iskeyword
 from typing import Any
 
 from k8slab.base.i18n import _
+from k8slab.kernel.cells import first_other_line, is_manifest
+from k8slab.kernel.mixed_cell import is_python, with_scripts
 from k8slab.notebook.lab import Output
 from k8slab.notebook.terminal.files.record import has_copy
 
 #: The commands that IPython runs on the real disk if a cell has only that line, such as `ls -l`.
 _AUTOMAGIC = re.compile(r"(ls|pwd|cd|cat|less|more|cp|mv|rm|rmdir|mkdir)([ \t]+[^\s=,].*)?")
+_NAME_AND_ARGUMENTS = re.compile(r"(\w+)(?:[ \t]+[-/~.][^\s=].*|[ \t]+\|.*)?")
 
 
 class MachineMagics:
@@ -56,14 +61,27 @@ class MachineMagics:
         return _shown(run_script(current_lab(self.shell.user_ns), cell, hints=hints), hints)
 
     def redirect_automagic(self, lines: list[str]) -> list[str]:
-        """Turn a cell such as ``ls`` into ``%%terminal`` if the lab has a copy of a folder."""
+        """Send a line such as ``ls`` to the terminal's shell in a lesson, and if the lab has a copy of a folder."""
         from k8slab.kernel.magics import existing_lab
 
+        text = "".join(lines).lstrip()
+        if hasattr(self.shell, "k8slab_tasks") and not text.startswith("%%") and not is_manifest(text):
+            return with_scripts(lines, self._looks_like_python)
         command = _AUTOMAGIC.fullmatch("".join(lines).strip())
         if command is None or command[1] in self.shell.user_ns:
             return lines
         lab = existing_lab(self.shell.user_ns)
         return ["%%terminal\n", *lines] if lab is not None and has_copy(lab) else lines
+
+    def _looks_like_python(self, lines: list[str]) -> bool:
+        """Check whether lines start with a command of the node that Python would read as an undefined name."""
+        from k8slab.notebook.terminal.command_line import is_own
+
+        line = first_other_line(lines).rstrip()
+        if not (command := _NAME_AND_ARGUMENTS.fullmatch(line)) or not is_python(line):
+            return False
+        name = command[1]
+        return not (name in self.shell.user_ns or hasattr(builtins, name) or iskeyword(name)) and is_own(line)
 
     def register(self) -> None:
         """Register the magics with the shell."""
