@@ -6,13 +6,20 @@ The answer line is a comment, so it needs no quotes, and the cell's commands run
 from __future__ import annotations
 
 import re
-import unicodedata
 from collections.abc import Sequence
 
 import msgspec
 
 from k8slab.base.i18n import _
-from k8slab.kube.api import kinds, quantity
+from k8slab.course.lessons.answer_words import (
+    is_kind,
+    is_number,
+    means,
+    numbers_in,
+    without_fillers,
+    without_kind,
+    words_of,
+)
 
 #: The answer line of a question that has not been answered.
 UNANSWERED = "# Answer: ___"
@@ -20,17 +27,6 @@ UNANSWERED = "# Answer: ___"
 _LINE = re.compile(r"^[ \t]*#[ \t]*answer[ \t]*[:\uff1a](.*)$", re.M | re.I)
 #: The name in front of a value in a command's output, such as `Reason: ` or `PRICE=`.
 _FIELD_NAME = re.compile(r'^"?[A-Za-z][A-Za-z_ -]*"?(?::\s|=)')
-_SEPARATORS = re.compile(r"""[\s,;"'`()\[\]\u2018\u2019\u201c\u201d\u3001\u3002]+""")
-_NUMBER = re.compile(r"(?<![\w.:/-])\d+(?:\.\d+)?(?![\w.:/-])", re.ASCII)
-_NUMBER_WORDS = {"none": "0", "<none>": "0"} | {
-    word: str(number) for number, word in enumerate("zero one two three four five six seven eight nine ten".split())
-}
-_RESOURCE_NAMES = frozenset(
-    name
-    for _group, _version, rows in kinds.GROUPS
-    for row in rows
-    for name in (row.plural, row.kind.lower(), *row.short)
-)
 
 
 class Find(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
@@ -40,6 +36,7 @@ class Find(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     run: str = ""
     python: str = ""
     count: bool = False
+    seconds: bool = False
     accepts_any: bool = msgspec.field(default=False, name="any")
     choices: dict[str, str] = {}
     wrong: str = ""
@@ -49,7 +46,7 @@ class Find(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
             raise ValueError("`find` needs exactly one of `get`, `run` and `python`")
         if self.count and (self.choices or self.accepts_any):
             raise ValueError("`count` cannot be combined with `choices` or `any`")
-        if any(len(_words(choice)) != 1 for choice in self.choices):
+        if any(len(words_of(choice)) != 1 for choice in self.choices):
             raise ValueError("each of the `choices` must be one word")
         try:
             compile(self.python or "0", "python", "eval")
@@ -68,7 +65,7 @@ class Find(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
         text = " ".join(items)
         if self.choices:
             return [choice for choice, pattern in self.choices.items() if re.search(pattern, text)]
-        return sorted(set(_words(text)))
+        return sorted(set(map(without_kind, words_of(text))))
 
     def shown(self, right: Sequence[str]) -> str:
         """Return the text of a right answer."""
@@ -80,9 +77,9 @@ class Find(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 
     def _matches(self, answer: str, right: Sequence[str]) -> bool:
         given = self._given_words(answer, right)
-        if not given or not all(any(_is_same(word, one) for one in right) for word in given):
+        if not given or not all(any(means(word, one) for one in right) for word in given):
             return False
-        return self.accepts_any or all(any(_is_same(word, one) for word in given) for one in right)
+        return self.accepts_any or all(any(means(word, one) for word in given) for one in right)
 
     def form_problem(self, answer: str, right: Sequence[str]) -> str:
         """Say how to answer, if an answer that was not accepted may be the right one in other words. Else return ""."""
@@ -97,12 +94,18 @@ class Find(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
         return _("Write only what the question asks for, as the command prints it.") if has_more else ""
 
     def _given_words(self, answer: str, right: Sequence[str]) -> list[str]:
-        words = _words(answer)
+        """Return the values that an answer names."""
+        words = words_of(answer)
         if self.choices:
-            return [choice for choice in self.choices if any(_is_same(word, choice) for word in words)]
-        if _is_one_number(right) and not (len(words) == 1 and _is_same(words[0], right[0])):
-            return _NUMBER.findall(" ".join(_NUMBER_WORDS.get(word.lower(), word) for word in words))
-        return words
+            spellings = [*words, *(word + "s" for word in words), *(word.removesuffix("s") for word in words)]
+            return [choice for choice in self.choices if any(means(word, choice) for word in spellings)]
+        # A value may be written in several words, as in "worker 1" and "1000 m".
+        if len(right) == 1 and not self.seconds and not "".join(words).isdigit() and means("".join(words), right[0]):
+            return list(right)
+        if _is_one_number(right):
+            return numbers_in(answer, self.seconds)
+        values = without_fillers(words, any(map(is_kind, right)))
+        return [word for word in words if word in values or any(means(word, one) for one in right)]
 
 
 def answer_in(source: str) -> str:
@@ -123,28 +126,5 @@ def with_answer_line(source: str, answer: str) -> str:
     return _LINE.sub(lambda _line: f"# Answer: {answer}", source)
 
 
-def _words(text: str) -> list[str]:
-    """Split a text into words, without punctuation and without the kind in a name such as `pod/web`."""
-    words = []
-    for part in _SEPARATORS.split(unicodedata.normalize("NFKC", text)):
-        word = part.rstrip(".")
-        kind, _slash, name = word.partition("/")
-        if name and re.sub(r"\.(apps|batch|policy|autoscaling|.*k8s\.io)$", "", kind.lower()) in _RESOURCE_NAMES:
-            word = name
-        if word and word != "and":
-            words.append(word)
-    return words
-
-
 def _is_one_number(words: Sequence[str]) -> bool:
-    return len(words) == 1 and bool(_NUMBER.fullmatch(words[0]))
-
-
-def _is_same(given: str, right: str) -> bool:
-    """Compare quantities by their amount, so that 0.5 is 500m but 500M is not, and other words in any case."""
-    if given[0].isdigit() and right[0].isdigit():
-        try:
-            return quantity.compare(given, right) == 0
-        except quantity.QuantityError:
-            pass
-    return given.casefold() == right.casefold()
+    return len(words) == 1 and is_number(words[0])
