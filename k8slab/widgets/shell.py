@@ -99,6 +99,12 @@ class ShellView(KeptWidget):
         if self._views:
             self._player.attach(self)
 
+    def _tell(self, text: str) -> None:
+        """Show a line in every tab."""
+        with self._lab.lock:
+            for tab in self._tabs.values():
+                tab.tell(text)
+
     def _editing_tabs(self) -> list[ShellTab]:
         return [tab for tab in self._tabs.values() if tab.mode == "edit"]
 

@@ -98,6 +98,10 @@ class ShellTab:
             error = self.session.save_edit_as(path, self.draft, is_forced=True)
             self._message += (error or _("k8slab: your unsaved text is in {path}.").format(path=path)) + "\n"
 
+    def tell(self, text: str) -> None:
+        """Show a line of the lab above the prompt."""
+        self._message += f"k8slab: {text}\n"
+
     def finish_edit(self) -> None:
         """Leave the editor with the text that was last saved."""
         if self.mode == "edit":

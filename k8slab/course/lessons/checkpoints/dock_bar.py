@@ -39,6 +39,7 @@ class DockBar:
         self._answers: dict[str, dict[str, Any]] = {}
         self._reconnected: list[tuple[dict[str, Any], Send]] = []
         runner.store, runner.workspace.before_leaving = self._store, self._save_drafts
+        runner.workspace.on_set_aside = self._tell_terminal
 
     def listen(self) -> None:
         """Follow the dock's lab, and send the state again. The dock calls this only while a page is connected."""
@@ -180,6 +181,10 @@ class DockBar:
         answer = {"task": cell.task, "original": cell.source, "source": source, "runs": runs}
         self._answers[cell.task] = answer
         self._dock._send({"lesson": {"answer": answer}})
+
+    def _tell_terminal(self, notice: str) -> None:
+        if self._dock.terminal is not None:
+            self._dock.terminal._tell(f"{notice} {_('This is the cluster of the lesson again.')}")
 
     def _save_drafts(self) -> None:
         for tab in self._dock.terminal._editing_tabs() if self._dock.terminal is not None else ():

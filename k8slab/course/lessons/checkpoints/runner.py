@@ -20,6 +20,7 @@ from k8slab.course.lessons.checkpoints.actions import Action
 from k8slab.course.lessons.checkpoints.answer_source import replay_recording
 from k8slab.course.lessons.checkpoints.cell_finder import CellFinder
 from k8slab.course.lessons.checkpoints.checkpoint import is_simulated
+from k8slab.course.lessons.checkpoints.file_trials import FileTrials
 from k8slab.course.lessons.checkpoints.navigator import Navigator
 from k8slab.course.lessons.checkpoints.quiet import run_quietly, run_trial
 from k8slab.course.lessons.checkpoints.stored_work import StoredWork
@@ -64,6 +65,7 @@ class Runner(TaskCells):
         self.store: Callable[[Cell, str], None] = lambda _cell, _source: None
         self._cells, self._finder, self._is_replaying = cells, CellFinder(cells), False
         self.navigator = Navigator(self.workspace, cells, is_stage, self._stop_waiting)
+        self.workspace.files.can_stay = FileTrials(shell.user_ns, tasks, self.navigator).can_stay
         record = partial(records.note_result, lesson)
         self.verdicts = TaskVerdicts(shell, tasks, self.navigator, record, lambda: bool(self._waiting))
         #: The cells that the learner has run, edited or not.
@@ -156,7 +158,7 @@ class Runner(TaskCells):
                 self.workspace.is_touched = True
             else:
                 self._go_to(index)
-                if "lesson.check(" in source:
+                if self._cells[index].kind.role == "check":
                     self.replay_challenge()
                 self._start_cell()
                 if index >= self.navigator.challenge and self.workspace.changes():

@@ -36,6 +36,7 @@ class Workspace:
         is_touched: Whether the state may differ from `base` in a way that the log does not show.
         notices: The messages for the learner that have not been shown yet.
         before_leaving: A function that saves the text of open editors.
+        on_set_aside: A function that gets the notice about an experiment that was set aside.
     """
 
     def __init__(self, namespace: Variables) -> None:
@@ -44,6 +45,7 @@ class Workspace:
         self.experiments: list[Experiment] = []
         self.notices: list[str] = []
         self.before_leaving: Callable[[], None] = lambda: None
+        self.on_set_aside: Callable[[str], None] = lambda _notice: None
         self._reopened: Experiment | None = None
         self._renamed: set[str] = set()
         self._begin(Checkpoint({}, ()))
@@ -108,6 +110,7 @@ class Workspace:
         """Add an experiment to those that can be reopened, and say so."""
         self.experiments.append(experiment)
         self.notices.append(_("Your experiment ({changes}) was set aside.").format(changes=summary(experiment.changes)))
+        self.on_set_aside(self.notices[-1])
 
     def reopen(self, experiment: Experiment) -> None:
         """Continue an experiment."""
@@ -149,7 +152,7 @@ class Workspace:
             self._begin(checkpoint)
 
     def report_renamed(self) -> None:
-        """Add a notice about the renamed files. Call it after a cell, because a solved task removes its copies."""
+        """Add a notice about the new copies of files. Call it after a cell, because a solved task removes its own."""
         kubelets = self.lab.cluster.kubelets.values() if self.lab else ()
         if paths := sorted(path for path in self._renamed if any(path in one.files for one in kubelets)):
             text = _("The lesson uses its own version of a file that you changed. Yours is now {paths}.")
