@@ -177,11 +177,11 @@ class ClusterView(KeptWidget):
         self._open(listed._found)
         self._ipython_display_()
 
-    def _open(self, found: Walkthrough) -> None:
+    def _open(self, found: Walkthrough, first: int = 0) -> None:
         from k8slab.widgets.step_through import steps_data
 
         with self._lab.lock:
-            self.walkthrough = steps_data(self._lab.cluster, found)
+            self.walkthrough = steps_data(self._lab.cluster, found) | {"first": first}
 
     def still(self) -> Display:
         """Return the still picture: an interactive mode as it is shown, or else the board."""
@@ -438,7 +438,7 @@ class ClusterView(KeptWidget):
         elif verb == "pause":
             self._player.pause()
         elif verb == "walkthrough":
-            self._step_through()
+            self._step_through(self._lab.walkthrough()._found)
         elif verb == "branch":
             self._choose(int(args.get("at", 0)))
         elif isinstance(args.get("past"), int):
@@ -448,13 +448,12 @@ class ClusterView(KeptWidget):
             with self._lab._acting(f"board: {verb} {target}"):
                 self._say(perform(self._lab, verb, target, args), "info")
 
-    def _step_through(self) -> None:
-        """Open the walkthrough of the last command or fault, and stop the clock until Play or terminal input."""
-        found = self._lab.walkthrough()._found
+    def _step_through(self, found: Walkthrough, first: int = 0) -> None:
+        """Open a walkthrough at the entry with the index `first`, and stop the clock until Play or terminal input."""
         if found.entries:
             self._player.stop()
             self._stepped_at = self._lab.cluster.clock.now, len(self._lab.cluster.journal)
-            self._open(found)
+            self._open(found, first)
         else:
             self._say(" ".join(found.remarks), "info")
 

@@ -96,3 +96,19 @@ def test_an_object_changes_only_when_the_request_has_arrived(live):
     assert "Pending" not in legend.inner_text()
     live.page.clock.run_for(400)
     expect(legend).to_contain_text("2Pending")
+
+
+def test_a_learner_can_be_asked_before_each_step(live):
+    steps = opened(live, played(WEB, "20s"))
+    steps.get_by_label("Ask me what happens next").check()
+    steps.get_by_role("button", name="Next", exact=True).click()
+    expect(steps).to_contain_text("1 of 7")
+    steps.get_by_role("button", name="The scheduler").click()
+    expect(steps).to_contain_text("✗ You chose: The scheduler")
+    expect(steps).to_contain_text("The Deployment controller creates")
+    live.page.keyboard.press("Enter")
+    steps.get_by_role("button", name="The ReplicaSet controller").click()
+    expect(steps).to_contain_text("✓ Correct")
+    live.page.keyboard.press("Enter")
+    steps.get_by_role("button", name="Show the answer").click()
+    expect(steps).to_contain_text("4 of 7")

@@ -31,12 +31,22 @@ export interface Step extends Scene {
   kubelets: string[];
   /** In a step of the scheduler: the verdict on each node for its first Pod. */
   nodes: NodeVerdict[];
+  /** What to ask before this step is shown. */
+  question: Question | null;
+}
+
+interface Question {
+  text: string;
+  choices: string[];
+  right: number;
 }
 
 /** The view's trait. It has no steps while no walkthrough is open. */
 export interface Walkthrough {
   steps?: Step[];
   remarks?: string[];
+  /** The index of the step at which it opens. */
+  first?: number;
 }
 
 interface StepActions {
@@ -65,6 +75,9 @@ export class StepThrough {
   private readonly back = button(_("Back"), _("Previous step (Left arrow)"), () => this.turn(-1), undefined);
   private readonly next = button(_("Next"), _("Next step (Right arrow)"), () => this.turn(1), undefined);
   private readonly player = button(_("Play"), _("Show the steps by themselves"), () => this.toggle(), undefined);
+  private readonly asks: HTMLInputElement = el("input", { type: "checkbox" });
+  private readonly verdict: HTMLElement = el("p", { class: "k8slab-verdict" });
+  private readonly quiz: HTMLElement = el("div", { class: "k8slab-quiz", role: "group" });
   private walkthrough: Walkthrough | undefined;
   private index = 0;
   private timer = 0;
@@ -78,7 +91,16 @@ export class StepThrough {
       { class: "k8slab-steps", "aria-label": _("Step through"), hidden: true },
       el("style", {}, css),
       el("div", { class: "k8slab-step-bar" }, this.back, this.next, this.player, this.position, close),
-      el("div", { class: "k8slab-narration", "aria-live": "polite" }, this.text, this.reason, this.notes),
+      el(
+        "div",
+        { class: "k8slab-narration", "aria-live": "polite" },
+        this.verdict,
+        this.text,
+        this.reason,
+        this.notes,
+        this.quiz,
+      ),
+      el("label", { class: "k8slab-asks" }, this.asks, _("Ask me what happens next")),
     );
     this.element.addEventListener("keydown", (event) => {
       const direction = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
@@ -104,7 +126,7 @@ export class StepThrough {
     if (isSame) return;
     this.close();
     this.element.hidden = !this.steps.length;
-    if (this.steps.length) this.show(0);
+    if (this.steps.length) this.show(walkthrough?.first ?? 0);
     else if (wasOpen) this.actions.seekTime(Infinity);
     if (takesFocus && this.step) this.next.focus({ preventScroll: true });
   }
@@ -123,8 +145,26 @@ export class StepThrough {
 
   private turn(direction: number): void {
     this.pause();
+    const question = direction > 0 && this.asks.checked && this.steps[this.index + 1]?.question;
     if (this.index + direction === this.steps.length) this.actions.close();
+    else if (question && !this.quiz.hasChildNodes()) this.ask(question);
     else this.show(this.index + direction);
+  }
+
+  /** Stop before the next step until the learner has chosen an answer, or has pressed the button again. */
+  private ask({ text, choices, right }: Question): void {
+    const answer = (chosen: number) => {
+      this.next.focus({ preventScroll: true });
+      this.show(this.index + 1);
+      this.verdict.dataset.passed = String(chosen === right);
+      this.verdict.textContent =
+        chosen === right ? _("✓ Correct") : _("✗ You chose: {choice}", { choice: choices[chosen] });
+    };
+    const buttons = choices.map((choice, index) => button(choice, "", () => answer(index), undefined));
+    this.quiz.ariaLabel = text;
+    this.quiz.replaceChildren(el("b", {}, text), ...buttons);
+    this.verdict.textContent = "";
+    this.next.textContent = _("Show the answer");
   }
 
   private toggle(): void {
@@ -147,6 +187,8 @@ export class StepThrough {
     const step = this.steps[index];
     const isLast = index === this.steps.length - 1;
     this.element.dataset.kind = step.kind;
+    this.quiz.replaceChildren();
+    this.verdict.textContent = "";
     this.text.replaceChildren(...unbroken(step.text));
     this.reason.textContent = step.reason && _("Why: {reason}", { reason: step.reason });
     this.notes.textContent = [...step.notes, ...((isLast && this.walkthrough?.remarks) || [])].join(" ");

@@ -53,6 +53,7 @@ from k8slab.course.structure.content import find, nearest
 
 if TYPE_CHECKING:
     from k8slab.course.lessons.hand_in import HandIn
+    from k8slab.explain.walkthrough.questions import Subject
     from k8slab.notebook.lab import Lab
 
 SAVED = N_("This is the result of your saved notebook, run from the top. Grading may use further checks.")
@@ -578,6 +579,24 @@ class Lesson(Exercise, ExperimentMethods):
         asked.lead = _("From lesson {number}:").format(number=number) if number.isdigit() else _("From earlier:")
         asked.is_instant = True
         return self._recorded(asked, f"recall-{name}")
+
+    def what_next(self, actor: str, about: Subject | None = None, since: float | str | None = None) -> Prediction:
+        """Show the walkthrough of the last command on ``lab`` up to a component's step, and ask what happens next.
+
+        Args:
+            actor: The component, as in the entries of ``lab.walkthrough()``, such as ``"kube-scheduler"``.
+            about: ``"who"``, ``"what"`` or ``"wait"``. By default, the first question that suits the step is asked.
+            since: An earlier lab time at which the walkthrough starts.
+
+        Returns:
+            The question. Choosing an answer shows the right one, and the rest of the walkthrough.
+
+        Raises:
+            ExerciseError: The walkthrough has no such step.
+        """
+        from k8slab.course.lessons.what_next import question_about
+
+        return self._recorded(question_about(running_shell(), actor, about, since), f"next-{actor}-{about or 'step'}")
 
     def _recorded(self, asked: Prediction, item: str) -> Prediction:
         """Record the learner's answers to a question. While a lesson is restored, select the recorded answer."""

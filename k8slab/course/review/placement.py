@@ -19,6 +19,7 @@ from k8slab.course.review.schedule import DueItem
 from k8slab.course.review.session import Review, button, html, result_list
 from k8slab.course.structure.syllabus import OUTLINE, LessonEntry
 from k8slab.course.structure.tracks import PLACEMENT_MINUTES
+from k8slab.notebook.lab import Lab
 
 
 class Placement(Review):
@@ -113,6 +114,10 @@ class Placement(Review):
         # The lab's diagnosis would give the answer away.
         variant.lab.hints_enabled = False
         return super()._task(due, variant, onward)
+
+    def _what_next(self, due: DueItem, lab: Lab) -> list[Any]:
+        # The test has a time limit, and only an item's own answer counts.
+        return []
 
     def _place(self, index: int) -> str:
         minutes = math.ceil((self._deadline - time()) / 60)

@@ -11,11 +11,13 @@ from typing import Any
 import ipywidgets
 
 from k8slab.base.i18n import _, ngettext
+from k8slab.base.sim.seed import Streams
 from k8slab.course.lessons.exercise import running_shell
 from k8slab.course.lessons.predict import marked
 from k8slab.course.lessons.questions import Question
 from k8slab.course.lessons.short_tasks import TaskResult
 from k8slab.course.lessons.track_choice import chosen_track, title_of
+from k8slab.course.lessons.what_next import WhatNext, questions_of
 from k8slab.course.records.progress import course_root
 from k8slab.course.review.items import PredictionVariant, TaskVariant
 from k8slab.course.review.schedule import DueItem, Schedule
@@ -137,7 +139,7 @@ class Review:
         return []
 
     def _prediction(self, due: DueItem, variant: PredictionVariant, onward: Any) -> list[Any]:
-        outcome, output, buttons = html(""), html(""), ipywidgets.HBox()
+        outcome, output, buttons, follow_up = html(""), html(""), ipywidgets.HBox(), ipywidgets.VBox()
 
         def run() -> None:
             run_button.disabled = True
@@ -147,12 +149,24 @@ class Review:
             headline = _("✓ Correct") if verdict.correct else _("✗ Not quite")
             outcome.value = TaskResult(verdict.correct, headline, (self._note(due, verdict.correct),)).html()
             buttons.children = [onward]
+            follow_up.children = self._what_next(due, variant.lab)
 
         run_button, card = button(_("Run the experiment"), run, True), variant.prediction.card()
         run_button.disabled, card.status = True, _("Choose an answer.")
         card.observe(lambda _change: run_button.set_trait("disabled", False), "chosen")
         buttons.children = [run_button]
-        return [card, outcome, buttons, output]
+        return [card, outcome, buttons, output, follow_up]
+
+    def _what_next(self, due: DueItem, lab: Lab) -> list[Any]:
+        """Return a question about the walkthrough of an item's experiment. It does not affect the schedule."""
+        found = lab.walkthrough()._found
+        if not (questions := list(questions_of(found).items())):
+            return []
+        asked = WhatNext(self._shell, lab, found, *Streams(0).stream(due.name + self._draw).choice(questions))
+        asked.preselect(0)
+        rest = ipywidgets.HTML()
+        asked.on_reveal = lambda: rest.set_trait("value", asked.after)
+        return [ipywidgets.HTML(asked.before), asked.card(), rest]
 
     def _task(self, due: DueItem, variant: TaskVariant, onward: Any) -> list[Any]:
         box = AnswerBox(value=variant.start.strip(), label=_("Type your answer as in a cell, then press Shift+Enter."))

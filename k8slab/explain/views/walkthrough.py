@@ -57,17 +57,17 @@ class WalkthroughDisplay(Display, Sequence[Entry]):
             display(self._repr_mimebundle_(), raw=True)
 
 
-def walkthrough_text(found: Walkthrough) -> str:
-    """Return the entries as a numbered list, each with its time since the first one and its reason."""
+def walkthrough_text(found: Walkthrough, first: int = 0) -> str:
+    """Return the entries from the index `first` on as a numbered list, each with its time and its reason."""
     lines = []
-    for number, entry in enumerate(found.entries, 1):
+    for number, entry in enumerate(found.entries[first:], first + 1):
         lines.append(f"{number:2}. [{offset(entry, found.entries[0])}] {entry.text}")
         lines += [f"    {why(entry)}"] if entry.reason else []
     return "\n".join([*lines, *found.remarks])
 
 
-def walkthrough_html(entries: Sequence[Entry], title: str = "", remarks: Iterable[str] = ()) -> str:
-    """Return the entries as a list in a panel."""
+def walkthrough_html(entries: Sequence[Entry], title: str = "", remarks: Iterable[str] = (), first: int = 0) -> str:
+    """Return the entries from the index `first` on as a list in a panel."""
     rows = (
         div(
             f"entry {entry.kind}" if entry.kind in (REFUSAL, WAIT) else "entry",
@@ -77,7 +77,7 @@ def walkthrough_html(entries: Sequence[Entry], title: str = "", remarks: Iterabl
             line("reason muted", why(entry)),
             role="listitem",
         )
-        for number, entry in enumerate(without_hashes(entries), 1)
+        for number, entry in enumerate(without_hashes(entries)[first:], first + 1)
     )
     listed = div("entries", *rows, role="list") if entries else ""
     return panel(heading(title) if title else "", listed, *(line("muted", one) for one in remarks), css=_CSS)

@@ -91,6 +91,11 @@ def test_a_round_is_answered_in_the_panel(copy, run_cell, monkeypatch):  # noqa:
         card.chosen = card.choices.index(choice) + 1
         press("Run the experiment")
         assert shown in text()
+        # A question about the experiment's walkthrough follows. Its answer does not count.
+        before, follow_up, rest = panel.children[-1].children
+        assert "k8s-entry" in before.value and not rest.value
+        follow_up.chosen = 1
+        assert follow_up.right and "k8s-entry" in rest.value
         press("Next item")
     name, count = re.search(r"named <code>(\w+)</code> with (\d)", text()).groups()
     assert name != "hello"

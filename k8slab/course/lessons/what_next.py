@@ -1,0 +1,108 @@
+"""The question "What happens next?" in a lesson and in the review. Its answer comes from a walkthrough."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import TYPE_CHECKING, Any, get_args
+from uuid import uuid4  # noqa: TID251 (an output's ID must differ between kernels, and is no part of a history)
+
+from k8slab.base.i18n import _
+from k8slab.course.lessons.errors import ExerciseError
+from k8slab.course.lessons.predict import Prediction
+from k8slab.explain.views.result_box import collapsed
+from k8slab.explain.views.walkthrough import walkthrough_html, walkthrough_text, without_hashes
+from k8slab.explain.walkthrough import Walkthrough
+from k8slab.explain.walkthrough.questions import Question, Subject, question_before
+from k8slab.widgets.dock import dock_of
+
+if TYPE_CHECKING:
+    from k8slab.notebook.lab import Lab
+
+
+def questions_of(found: Walkthrough, subject: Subject | None = None) -> dict[int, Question]:
+    """Return the fair questions about a walkthrough, by the index of their entry."""
+    named = found._replace(entries=without_hashes(found.entries))
+    asked = {index: question_before(named, index, subject) for index in range(len(found.entries))}
+    return {index: question for index, question in asked.items() if question is not None}
+
+
+def question_about(shell: Any, actor: str, subject: Subject | None, since: float | str | None) -> WhatNext:
+    """Return the first question about an actor in the walkthrough of a shell's `lab`. Raises ExerciseError."""
+    lab: Any = shell.user_ns.get("lab") if shell else None
+    if not hasattr(lab, "walkthrough"):
+        raise ExerciseError(_("`what_next` needs a notebook with the variable `lab`"))
+    if subject not in (None, *get_args(Subject)):
+        raise ExerciseError(_("`about` must be one of {choices}").format(choices=", ".join(get_args(Subject))))
+    found = lab.walkthrough(since)._found
+    questions = questions_of(found, subject)
+    indices = [index for index in questions if found.entries[index].actor == actor]
+    if not indices and any(entry.actor == actor for entry in found.entries):
+        # A learner's own solution to the task above may leave no fair question about this step.
+        questions = questions_of(found)
+        indices = list(questions)
+    if indices:
+        return WhatNext(shell, lab, found, indices[0], questions[indices[0]])
+    actors = ", ".join(dict.fromkeys(found.entries[index].actor for index in questions)) or _("(none)")
+    text = _("the last command led to no such step of {actor}. Run the cells above, or ask about: {actors}")
+    raise ExerciseError(text.format(actor=actor, actors=actors))
+
+
+class WhatNext(Prediction):
+    """A walkthrough that stops before an entry, and asks about it. A choice shows the answer and the other entries."""
+
+    def __init__(self, shell: Any, lab: Lab, found: Walkthrough, index: int, question: Question) -> None:
+        super().__init__(question.text, question.choices, question.right + 1)
+        self.lead, self.is_instant = _("What happens next?"), True
+        self._shell, self._lab, self._found, self._index = shell, lab, found, index
+        #: Called when the answer is shown.
+        self.on_reveal: Callable[[], None] = lambda: None
+        self._moment = self._present()
+
+    @property
+    def _key(self) -> tuple[str, ...]:
+        # The same question and choices can come up in several walkthroughs.
+        return (*super()._key, *(entry.text for entry in self._found.entries[: self._index + 1]))
+
+    @property
+    def before(self) -> str:
+        """The entries above the question, as HTML."""
+        return walkthrough_html(self._found.entries[: self._index])
+
+    @property
+    def after(self) -> str:
+        """The entry that was asked about and the later ones, as HTML."""
+        return walkthrough_html(self._found.entries, remarks=self._found.remarks, first=self._index)
+
+    def reveal(self, actual: str | int | None = None) -> Any:
+        """Show the answer and the rest of the walkthrough, and return the verdict on the choice."""
+        verdict = super().reveal(actual)
+        self.on_reveal()
+        self.show_on_board()
+        return verdict
+
+    def show_on_board(self) -> None:
+        """Step through the walkthrough on the dock's board: up to the question, and all of it after an answer."""
+        dock, found, index = dock_of(self._shell), self._found, self._index
+        if dock is None or dock.view is None or dock.lab is not self._lab or self._present() != self._moment:
+            return
+        if self._chosen is None:
+            found, index = Walkthrough(found.entries[:index], found.groups[:index], []), index - 1
+        dock.view._step_through(found, index)
+
+    def _present(self) -> tuple[int, int]:
+        return self._lab.cluster.clock.now, len(self._lab.cluster.journal)
+
+    def _ipython_display_(self) -> None:
+        from IPython.display import display
+
+        entries, output = self._found._replace(entries=self._found.entries[: self._index], remarks=[]), uuid4().hex
+        display({"text/plain": walkthrough_text(entries), "text/html": self.before}, raw=True)
+        super()._ipython_display_()
+
+        def rest() -> dict[str, str]:
+            html = self.after if self._chosen else collapsed(_("Show the answer"), self.after)
+            return {"text/plain": walkthrough_text(self._found, self._index), "text/html": html}
+
+        display(rest(), raw=True, display_id=output)
+        self.on_reveal = lambda: display(rest(), raw=True, display_id=output, update=True)
+        self.show_on_board()
