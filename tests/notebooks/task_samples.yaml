@@ -39,7 +39,6 @@ orchestration:
     right: [{DB=db: A=1 DB=db.default.svc.cluster.local.}]
     wrong:
     - [{DB=db: HOST=db}, name of the Service, port]
-    - [{"=6379": =6379 --target-port=80}, does not reach]
   publish:
     right: [kubectl create service nodeport storefront --tcp=80, {"=80": =8080 --target-port=80}, {NodePort: LoadBalancer}]
     wrong: [[{storefront: shop --name=storefront}, does not reach]]
@@ -120,7 +119,6 @@ api-server:
     wrong: [[{default: kube-system}, name of the namespace, plural]]
   grant:
     wrong:
-    - [{watch: patch}, change Pods]
     - [{"=default:": "=shop:"}, namespace is, --role]
   logs:
     right:
@@ -287,8 +285,8 @@ services:
     - [kubectl exec client -- sleep 5, No request]
     - ["kubectl exec client -- wget -qO- $(kubectl get pods -l app=web -o jsonpath='{.items[0].status.podIP}')", Request `http]
   trace:
-    right: ['path = lab.packet("pod/client", "web.default:80")', {"http://web": svc/web}]
-    wrong: [[{pod/client: deployment/web}, not the request]]
+    right: ['path = lab.packet("pod/client", "web.default:80")', {"-qO- http://": ""}]
+    wrong: [['lab.packet("deployment/web", "http://web")', no request]]
   private:
     right: ["kubectl delete service public\nkubectl expose deployment web --name=public --port=80"]
     wrong:

@@ -95,8 +95,13 @@ def estimated_minutes(name):
     shown = release_notebook(load(COURSE.entry(name).path))["cells"]
     text = re.sub(r"<details>.*?</details>", "", "\n".join(map(source, shown)), flags=re.S)
     code = [cell for cell in shown if cell["cell_type"] == "code"]
-    words, questions = len(re.findall(r"\S*\w\S*", text)), len(re.findall(r"lesson\.(?:predict|recall)\(", text))
+    words, questions = (
+        len(re.findall(r"\S*\w\S*", text)),
+        len(re.findall(r"lesson\.(?:predict|recall|what_next)\(", text)),
+    )
     tasks = sum(bool(task_of(cell)) for cell in code) + 2 * actions(name)[MANIFEST]
+    # A task's given lines are read together with it.
+    code = [cell for cell in code if not cell["id"].startswith("given-")]
     return words / 150 + len(code) / 4 + tasks + questions / 2 + 4
 
 

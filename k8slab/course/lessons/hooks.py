@@ -36,6 +36,8 @@ def attach_hooks(
     notebook = _saved_notebook(shell.user_ns, lesson)
     cells = code_cells(notebook, as_released=checkpoints)
     steps = steps_of(cells, lesson) if checkpoints else []
+    # In an earlier release of a lesson, a task's own cell has its given lines.
+    tasks = {name: task if _has_given(cells, task) else task.standalone() for name, task in tasks.items()}
     earlier, dock = getattr(shell, "k8slab_tasks", None), dock_of(shell)
     if isinstance(earlier, Runner) and earlier.runs(lesson, tasks, steps):
         return earlier
@@ -48,6 +50,11 @@ def attach_hooks(
             dock._lesson.close()
         dock._lesson = DockBar(runner, dock) if runner else None
     return runner
+
+
+def _has_given(cells: list[Cell], task: ShortTask) -> bool:
+    """Return whether a cell has a task's given lines. Without a saved notebook, that is assumed."""
+    return not cells or any(cell.has_code(task.given) for cell in cells)
 
 
 def _saved_notebook(namespace: dict[str, Any], lesson: str) -> dict[str, Any]:

@@ -50,9 +50,11 @@ _HELP = re.compile(r"kubectl (?:explain .*|.* (?:--help|-h)\b.*)")
 _NEW_LAB = re.compile(r"^lab = ", re.M)
 _COMMENT = re.compile(r"(?:^|[ \t])#.*", re.M)
 
-_LOOK = N_("Run commands on a new line here, or in the terminal. Then write the value after `# Answer:`.")
+_LOOK = N_("Run commands here or in the terminal. Then enter the value that you found as your answer.")
 _WRITE_VALUE = N_("When you have found the value, write it on a line that starts with `# Answer:`, and run this again.")
-_MOVE_COMMAND = N_("A command after `# Answer:` does not run. Move it to a line of its own, and answer with the value.")
+_MOVE_COMMAND = N_(
+    "Your answer is a command. Run it on a line of its own or in the terminal, and answer with the value."
+)
 _CHANGED = N_("The cluster has changed since the question was asked. Before that, the answer was `{answer}`.")
 _ONLY_PRINTED = N_("The dry run only printed a manifest. Replace the command with that manifest, edit it, and run it.")
 
@@ -188,6 +190,7 @@ class ShortTask(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     review: Replay | None = None
     hint: str = ""
     find: Find | None = None
+    given: str = ""
 
     def __post_init__(self) -> None:
         if bool(self.checks) == (self.find is not None):
@@ -198,9 +201,16 @@ class ShortTask(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
         if not all(one.hint for check in self.checks for one in (check, *check.causes)):
             raise ValueError("each check and each of its `causes` needs a `hint`")
         if self.review is not None:
-            edited(self.review.answer or self.answer, self.review.start)
+            edited(self.review.answer or self.given + self.answer, self.review.start)
             if not self.review.ask:
                 raise ValueError("the review of a task needs `ask`")
+
+    def standalone(self) -> ShortTask:
+        """Return the task for a place that has no cell with its `given` lines. Its answer then starts with them."""
+        if not self.given:
+            return self
+        own = self.answer.partition("\n")[2] if self.answer.startswith("%%") else self.answer
+        return msgspec.structs.replace(self, answer=f"{self.given.rstrip()}\n{own}", given="")
 
     def wrong_answers(self) -> list[tuple[str, Expectation | None]]:
         """Return the task's sample wrong answers, each with the check that it must fail first."""
@@ -240,8 +250,8 @@ class ShortTask(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
             return TaskResult(None, _("Not checked."), (_("This cluster has no answer to the question. Skip it."),))
         cell = self.answer_for(rights[0])
         if not answer:
-            has_looked = any(not line.startswith("%%") for line in typed(source).splitlines())
-            return TaskResult(None, _("Find out."), (_(_WRITE_VALUE) if has_looked else _(_LOOK),), cell)
+            has_line = with_answer_line(source, "") != source
+            return TaskResult(None, _("Find out."), (_(_LOOK) if has_line else _(_WRITE_VALUE),), cell)
         if is_command(answer, self.answer, rights[0]):
             return TaskResult(None, _("Not checked."), (_(_MOVE_COMMAND),), cell)
         if self.find.accepts(answer, rights[-1]):

@@ -88,7 +88,7 @@ class TaskVariant(Variant):
     def __init__(self, shell: Any, folder: Path, task: ShortTask, draw: str) -> None:
         review = task.review
         super().__init__(shell, folder, review, draw)
-        answer = review.answer or task.answer
+        answer = review.answer or task.standalone().answer
         fields = msgspec.to_builtins(task.translated(folder)) | {"answer": answer, "done": "", "review": None}
         fields["checks"] = [check | {"wrong": None} for check in fields["checks"]]
         self.task = msgspec.convert(mapped(fields, self._vary), ShortTask, strict=False)

@@ -6,14 +6,14 @@ pods:
   output: 1/1 +Running.* worker-1 |1/1 +Running.* worker-2 |1/1 +Running.* worker-3
   times: 3
 delete:
-- says: Three, and one has a new name
+- says: There are three Pods again
   output: 1/1 +Running
   times: 3
-- says: Three, and one has a new name
+- says: one has a new name
   probe: one_pod_is_new
 why:
-- says: found two Pods instead of three
-  output: (?s)replicaset-controller.*scheduler.*kubelet
+- says: compares the desired state with the actual state
+  output: (?s)ReplicaSet controller creates.*2 of 3 replicas exist.*scheduler assigns.*kubelet on worker-1 starts
 fail:
 - says: '`worker-2` is `NotReady`'
   output: worker-2 +NotReady
@@ -24,6 +24,9 @@ fail:
   probe: node_failure_timing
 - says: After about six minutes
   probe: node_failure_timing
+next-heartbeat:
+- says: When its five minutes are over
+  output: waits 5m before it deletes Pod hello
 wait:
 - says: A new Pod runs on a healthy node
   output: Running.* worker-[13]

@@ -1,7 +1,7 @@
 task-cgroup-driver:
 - says: '`crictl` got an answer'
   output: 'RuntimeName: +containerd'
-task-init:
+given-init:
 - says: wrote four static Pod manifests
   output: Creating static Pod manifest
   times: 4

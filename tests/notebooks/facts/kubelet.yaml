@@ -29,15 +29,18 @@ task-guaranteed:
 task-previous:
 - says: nginx uses SIGQUIT
   output: SIGQUIT
-killed:
-- says: The default period is 30 seconds, so `saver` was killed while it was saving, with exit code 137
-  output: (?s)grace period of 30 s.*received SIGTERM.*SIGKILL \(exit code 137\)
+next-killed:
+- says: So `saver` was killed while it was saving
+  output: (?s)sends SIGTERM.*waits 30s.*kills the container
 saved:
 - says: finished saving, and exited with code 0
   output: (?s)received SIGTERM.*exited with code 0
+given-leaky-log:
+- says: None, because it gets no SIGTERM
+  output: leaky +0/1 +OOMKilled
 task-leaky-log:
 - says: None, because it gets no SIGTERM
-  output: (?s)leaky +0/1 +OOMKilled.*working(?!.*saving)
+  output: (?s)working(?!.*saving)
 task-exit-code:
 - says: exit code 137
   output: 'Exit Code: +137'

@@ -1,9 +1,10 @@
 base:
 - says: one replica of `nginx:1.28`
   probe: the_base_is_as_described
-task-apply-overlay:
+given-apply-overlay:
 - says: changes one setting and keeps the others
   output: '(?s)CURRENCY: EUR.*LOG_LEVEL: debug.*replicas: 2.*nginx:1\.29'
+task-apply-overlay:
 - says: the files of the base have not changed
   probe: the_base_is_as_described
 change:

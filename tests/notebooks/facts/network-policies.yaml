@@ -6,7 +6,7 @@ blocked:
   output: (?s)Welcome to nginx.*timed out
 - says: the rule must allow 8080
   probe: a_rule_names_the_target_port
-task-trace:
+dropped:
 - says: its packets are dropped
   output: api-from-web
 task-added-up:
@@ -21,9 +21,12 @@ too-open:
 - says: two `From` entries
   output: 'From:'
   times: 2
+given-only-scraper:
+- says: '`scraper` gets a response'
+  output: Welcome to nginx
 task-only-scraper:
-- says: '`scraper` gets a response, and `toolbox` times out'
-  output: (?s)Welcome to nginx.*timed out
+- says: '`toolbox` times out'
+  output: timed out
 no-dns:
 - says: the request fails with `bad address`
   output: bad address

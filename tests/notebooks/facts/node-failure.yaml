@@ -10,14 +10,15 @@ task-fail:
   probe: a_service_skips_the_unreachable_pod
 - says: marks the node as `NotReady` and taints it as unreachable
   output: (?s)NotReady.*node.kubernetes.io/unreachable:NoExecute
+recovery:
+- says: returns to three about five minutes later
+  output: \b5m
 stuck:
 - says: It is stuck in `Terminating`, with no replacement
   output: db-0 +\S+ +Terminating
-- says: The ReplicaSet of `web` does not wait for the confirmation
+- says: The ReplicaSet of `web` does not wait for that
   output: web-\S+ +1/1 +Running
   times: 3
-- says: returns to three about five minutes later
-  output: \b5m
 task-tolerations:
 - says: for **300 seconds**
   output: NoExecute op=Exists for 300s

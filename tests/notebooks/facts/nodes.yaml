@@ -38,11 +38,10 @@ challenge-setup:
 - says: Their events say why
   output: '(?m)^0/3 nodes are available: 1 node\(s\) were unschedulable, 2 node\(s\) had untolerated taint\(s\)$'
 task-why-pending:
-- says: Taints and your cordon rule out three of them
-  output: (?m)^\S+ +(TaintToleration|NodeUnschedulable)
-  times: 3
+- says: Taints and your cordon rule out three nodes
+  output: 1 node\(s\) were unschedulable, 2 node\(s\) had untolerated taint
 - says: have reserved all of its 8 CPUs
-  output: worker-1 .*Insufficient cpu
+  output: 1 Insufficient cpu
 task-no-requests:
 - says: It runs on `worker-1`, which is fully reserved
   output: extra +0/1 +Pending.*\ntiny +1/1 +Running .* worker-1

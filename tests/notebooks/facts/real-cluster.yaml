@@ -2,7 +2,7 @@ task-web:
 - says: '`web` has two replicas'
   output: web-\S+ +1/1 +Running
   times: 2
-task-decode:
+given-decode:
 - says: It has the password, in a form that anyone can decode
   output: 'password: c3dvcmRmaXNo'
 twin:

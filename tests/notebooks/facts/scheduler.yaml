@@ -24,11 +24,11 @@ unbalanced:
 - says: None
   output: Running .* worker-1
   times: 6
-preempted:
-- says: to make room for `payment`
-  output: (?s)payment +1/1 +Running.*Preempted
-- says: its replacement is `Pending`
-  output: web-\S+ +0/1 +Pending
+next-preempted:
+- says: Evicting a Pod with a lower priority
+  output: (?s)scheduler deletes Pod web.*preemption.*assigns Pod payment
+- says: The replacement of the evicted Pod is `Pending`
+  output: finds no node for Pod web
 cheap:
 - says: All four Pods run on the cheap node
   output: Running .* worker-3

@@ -19,7 +19,7 @@ task-still-works:
 stale:
 - says: The endpoints are correct, but the request times out
   output: '(?s)Endpoints: +10\.244.*timed out'
-task-trace:
+old-rules:
 - says: the node's rules still point to the old ones
   output: are out of date
 task-restore:
@@ -30,7 +30,7 @@ task-which-error:
   output: Connection refused
 - says: the Service has no ready endpoints
   probe: a_service_without_endpoints_refuses
-task-outside:
+from-outside:
 - says: it has the same rules as every other node
   output: (?s)control-plane-1.*200
 - says: between 30000 and 32767
@@ -49,7 +49,7 @@ cached-pod-ip:
   output: The request does not arrive
 task-cached-cluster-ip:
 - says: The cached cluster IP leads to a new Pod
-  output: The request arrives
+  output: Welcome to nginx
 task-unlisted-port:
 - says: It reaches no Pod, although the name resolves
   output: (?s)admin\.default\S+ 10\..*The request does not arrive

@@ -28,7 +28,8 @@ if TYPE_CHECKING:
 _PREFIX = "#> "
 #: A longer pause between two commands is time for thinking, which the lesson's later steps do not expect.
 MAX_PAUSE = 10 * SECOND
-_LINE = re.compile(r"(?:.*\\\n)*.+")
+#: One command: a whole here-document, or a line with its continuations.
+_LINE = re.compile(r"^.*<<-?['\"]?(\w+)['\"]?.*\n(?s:.*?)^\1$|(?:.*\\\n)*.+", re.M)
 _MANIFEST = re.compile(r"^apiVersion:", re.M)
 _PYTHON = re.compile(r"\w+(?:\.\w+| = )|%\w")
 #: A cell would wait for input or for changes with these flags.
@@ -40,7 +41,7 @@ class Template:
 
     def __init__(self, name: str, source: str, answer: str, first_node: str) -> None:
         self._name = name
-        lines, right = _LINE.findall(MARKER.sub("", source)), _LINE.findall(answer)
+        lines, right = _commands(MARKER.sub("", source)), _commands(answer)
         self._original, self._is_yaml = list(lines), bool(_MANIFEST.search(source))
         self._asks_for_manifest = self._is_yaml or bool(_MANIFEST.match(answer))
         if self._is_yaml:
@@ -50,6 +51,11 @@ class Template:
         self._node = named[1] if named else first_node
         blank = next((at for at, line in enumerate(lines) if line not in right and line[0] != "#"), len(lines))
         self._before, self._after = lines[:blank], [line for line in lines[blank:] if line in right]
+
+    @property
+    def has_later_commands(self) -> bool:
+        """Whether the cell runs commands after the learner's, which may do what the checks look for."""
+        return not all(map(_PYTHON.match, self._after))
 
     def sources(self, actions: Sequence[Action], max_pause: int = MAX_PAUSE) -> Iterator[str]:
         """Yield the cells that may repeat these actions, the most readable first."""
@@ -96,6 +102,10 @@ class Template:
         if action.node == self._node and (self._magic or text.startswith(("kubectl ", "helm "))):
             return text
         return f"ssh {action.node} {shlex.quote(text)}"
+
+
+def _commands(source: str) -> list[str]:
+    return [found[0] for found in _LINE.finditer(source)]
 
 
 def with_recording(source: str, actions: Sequence[Action], max_pause: int = MAX_PAUSE) -> str:

@@ -76,16 +76,16 @@ class TaskTrials:
         if answer := self._sent_from_container(own):
             return answer
         groups = self._possible_commands(lab, own)
+        if not groups and self._template.has_later_commands:
+            groups = [[one] for one in own if one.text][-1:]
         if not groups:
             return None
         commands = self._passing_commands(lab, groups)
         related = list(filter(self.is_about_task, own))
-        is_damaged = any(one.changes and one not in related for one in own)
-        if commands is not None or is_damaged:
-            # A right solution counts even if an experiment keeps it from working on the learner's cluster.
-            needed = groups[0] if commands is None else commands
-            if (source := self._plain_source(own, related, needed)) and (commands is not None or not self._is_given()):
-                return Answer(source, [*related, *needed])
+        # A right solution counts even if it needs the cell's other lines, or an experiment keeps it from working.
+        needed = groups[0] if commands is None else commands
+        if (source := self._plain_source(own, related, needed)) and (commands is not None or not self._is_given()):
+            return Answer(source, [*related, *needed])
         if commands is None:
             return None
         for chosen in self._choices(actions, commands):

@@ -50,9 +50,10 @@ no-credentials:
     # Answer: system:anonymous
 
 grant:
-  hint: The cell's first line creates the Role. The value of `--as` in its last line ends with the account's namespace and name.
-  answer: |
+  hint: The command above creates the Role. The value of `--as` in the last line ends with the account's namespace and name.
+  given: |
     kubectl create role pod-reader --verb=get,list,watch --resource=pods
+  answer: |
     kubectl create rolebinding monitor --role=pod-reader --serviceaccount=default:monitor
     kubectl get pods --as=system:serviceaccount:default:monitor
   wait: 0s
@@ -81,8 +82,6 @@ grant:
   - run: for verb in create update patch delete deletecollection; do kubectl auth can-i $verb pods --as=system:serviceaccount:default:monitor; done
     lacks: ^yes
     hint: '`monitor` can also change Pods. Grant only `get`, `list` and `watch`.'
-    wrong:
-      get,list,watch: get,list,delete
   review:
     ask: Allow the ServiceAccount `monitor` in `default` to read Pods, but not to change them.
     setup: kubectl create serviceaccount monitor

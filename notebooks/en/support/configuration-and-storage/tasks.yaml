@@ -178,9 +178,10 @@ photos:
 
 release:
   hint: With the reclaim policy `Delete`, a volume is deleted with its claim. Use `kubectl delete KIND NAME`; `pvc` is short for a claim's kind.
-  answer: |
+  given: |
     lab.run("30s")
     kubectl get pvc photos
+  answer: |
     kubectl delete pvc photos
     lab.run("30s")
     kubectl get pv
@@ -293,8 +294,9 @@ price-variable:
 
 courier:
   hint: Run `printenv` in the container, with `kubectl exec`.
-  answer: |
+  given: |
     lab.run("15s")
+  answer: |
     kubectl exec courier -- printenv POD_NAME NODE_NAME fee
   checks:
   - cell: output

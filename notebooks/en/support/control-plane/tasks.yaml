@@ -3,7 +3,6 @@ web:
   answer: |
     kubectl create deployment web --image=nginx:1.29 --replicas=2
     lab.run("15s")
-    lab.why("pod/web")
   wait: 0s
   checks:
   - get: deployment/web .spec.template.spec.containers[0].image
@@ -56,9 +55,11 @@ pending-events:
 
 stop-controller-manager:
   hint: Use `rm -f` as in the previous task, with the controller manager's file from the output of `ls` above.
-  answer: |
+  given: |
     %%node control-plane-1
     cp ~/kube-scheduler.yaml /etc/kubernetes/manifests/
+  answer: |
+    %%node control-plane-1
     rm -f /etc/kubernetes/manifests/kube-controller-manager.yaml
   wait: 0s
   checks:
@@ -145,9 +146,10 @@ start-api-server:
 
 single-pod:
   hint: '`kubectl run` creates a Pod from a name and an image.'
-  answer: |
+  given: |
     lab.faults.stop("kube-controller-manager")
     lab.run("15s")
+  answer: |
     kubectl run single --image=nginx:1.29
     lab.run("15s")
     kubectl get pod single

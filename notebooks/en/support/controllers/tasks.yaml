@@ -139,8 +139,9 @@ retry:
 
 menu:
   hint: The controller's `if` looks for `page` among the keys of the labels. Is `page` the key or the value in this cell?
-  answer: |
+  given: |
     kubectl create configmap menu --from-literal=index.html="Soup, 4 euros"
+  answer: |
     kubectl label configmap menu page=yes
     lab.run("15s")
     kubectl exec page-menu -- curl -s localhost

@@ -141,8 +141,9 @@ cluster-scoped:
 
 explore:
   hint: Use `kubectl explain KIND.FIELD.FIELD`.
-  answer: |
+  given: |
     kubectl get crds
+  answer: |
     kubectl explain certificate.spec.issuerRef
   checks:
   - sent: kubectl

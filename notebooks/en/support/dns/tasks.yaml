@@ -1,7 +1,8 @@
 names:
   hint: From another namespace, a Service's name has the form `SERVICE.NAMESPACE`. In which namespace is `stock`?
-  answer: |
+  given: |
     kubectl exec client -- wget -T 3 -qO- http://stock
+  answer: |
     kubectl exec client -- wget -T 3 -qO- http://stock.warehouse | grep title
   checks:
   - sent: http
@@ -163,9 +164,10 @@ by-address:
 
 lookups:
   hint: The form is `POD.SERVICE.NAMESPACE.svc.cluster.local`, and a StatefulSet counts from 0.
-  answer: |
+  given: |
     lab.run("1m")
     kubectl exec client -- nslookup db.default.svc.cluster.local
+  answer: |
     kubectl exec client -- nslookup db-0.db.default.svc.cluster.local
   checks:
   - cell: output

@@ -142,10 +142,12 @@ mistake:
 
 restore:
   hint: '`sed` replaces the text after the first `#` with the text after the second. That new path must equal `--data-dir`.'
-  answer: |
+  given: |
     %%node control-plane-1
     etcdutl snapshot restore /opt/backup.db --data-dir /var/lib/etcd-restored \
         --bump-revision 1000000000 --mark-compacted 2>&1 | tail -1
+  answer: |
+    %%node control-plane-1
     sed -i 's#path: /var/lib/etcd$#path: /var/lib/etcd-restored#' /etc/kubernetes/manifests/etcd.yaml
   wait: 2m
   checks:

@@ -1,6 +1,7 @@
 create:
-  hint: Write the number in digits, directly after the `=`, with no space. Then press Shift+Enter.
+  hint: Write the number in digits, directly after the `=`, with no space. Then press Run.
   answer: kubectl create deployment hello --image=nginx:1.29 --replicas=3
+  wait: 0s
   checks:
   - get: deployment/hello
     hint: There is no Deployment named `hello`. The command is `kubectl create deployment NAME --image=IMAGE --replicas=NUMBER`, with the number in digits.
@@ -17,7 +18,7 @@ create:
     vary: {hello: name, 3: [2, 4, 5]}
 
 nodes:
-  hint: The form is `kubectl get KIND`. The cell above used the kind `pods`. Which word names the machines?
+  hint: The form is `kubectl get KIND`. You have seen it with the kind `pods`. Which word names the machines?
   answer: kubectl get nodes
   done: Besides the three workers, there is the control plane node, which manages the cluster.
   checks:
@@ -46,7 +47,7 @@ fork:
   wait: 0s
   checks:
   - python: not attempt.has_error and what_if.now > 0
-    hint: The cell did not create the fork `what_if`.
+    hint: The lab could not create the fork.
     causes:
     - cell: source
       has: \+ *"?\d+[a-z]

@@ -47,7 +47,7 @@ spec:
   ports:
   - port: 80
 """,
-    # The lesson keeps a learner's version of a file as NAME.mine, which Helm would render as one more template.
+    # A notebook of release 1.2 may store a learner's NAME.mine, which Helm would render as one more template.
     "shop/.helmignore": "*.mine*\n",
     "staging.yaml": 'image:\n  tag: "1.3"\n',
 }

@@ -1,7 +1,8 @@
 shop:
   hint: A node port is the port that opens on every node. It is not the Service's own port, which `--tcp` sets.
-  answer: |
+  given: |
     kubectl create deployment shop --image=nginx:1.29 --replicas=2
+  answer: |
     kubectl create service nodeport shop --tcp=80 --node-port=30080
     lab.run("30s")
   checks:
@@ -73,6 +74,7 @@ leases:
 
 lease-duration:
   find:
+    seconds: true
     get: lease/kube-scheduler -n kube-system .spec.leaseDurationSeconds
     wrong: 40
   hint: '`kubectl get lease kube-scheduler -n kube-system -o yaml` shows the Lease''s `spec`.'

@@ -1,10 +1,12 @@
 dockerfile:
   hint: After `FROM`, write the base image with its tag. The missing line is like the one above it, with the other page's name.
-  answer: |
+  given: |
     %%terminal
     mkdir -p site
     echo "We sell tea" > site/about.html
     echo "Open until 5" > site/index.html
+  answer: |
+    %%terminal
     cat > site/Dockerfile <<'EOF'
     FROM busybox:1.37
     WORKDIR /site
@@ -36,9 +38,11 @@ dockerfile:
 
 rebuild:
   hint: Only the tag differs from your first build.
-  answer: |
+  given: |
     %%terminal
     echo "Open until 6" > site/index.html
+  answer: |
+    %%terminal
     docker build -t site:2 site
   wait: 0s
   checks:
@@ -142,8 +146,9 @@ default-policy:
 
 policy:
   hint: The nodes already have the image. Two policies in the table use it without asking the registry.
-  answer: |
+  given: |
     kubectl delete pod newest --ignore-not-found
+  answer: |
     kubectl run cached --image=site --image-pull-policy=IfNotPresent
     lab.run("10s")
     kubectl get pod cached

@@ -1,8 +1,9 @@
 apps:
   hint: '`--port` is the Service''s port. `--target-port` is the port on which the web servers listen, which the text above names.'
-  answer: |
+  given: |
     kubectl create deployment shop --image=hashicorp/http-echo:1.0 -- /http-echo -text=shop
     kubectl create deployment api --image=hashicorp/http-echo:1.0 -- /http-echo -text=api
+  answer: |
     kubectl expose deployment shop --port=80 --target-port=5678
     kubectl expose deployment api --port=80 --target-port=5678
   checks:
@@ -125,9 +126,10 @@ route:
 
 blog:
   hint: Adapt a `kubectl expose` line from the first task. Change the Deployment's name, and add its namespace with `-n`.
-  answer: |
+  given: |
     kubectl create namespace blog
     kubectl create deployment blog -n blog --image=hashicorp/http-echo:1.0 -- /http-echo -text=blog
+  answer: |
     kubectl expose deployment blog -n blog --port=80 --target-port=5678
   checks:
   - get: service/blog -n blog
@@ -195,10 +197,12 @@ apiary:
 
 certificate:
   hint: Write the Secret's name, and then pass the files with `--cert` and `--key`.
-  answer: |
+  given: |
     %%node control-plane-1
     openssl req -x509 -newkey rsa:2048 -noenc -keyout tls.key -out tls.crt \
       -subj /CN=shop.example.com -addext subjectAltName=DNS:shop.example.com 2>/dev/null
+  answer: |
+    %%node control-plane-1
     kubectl create secret tls shop-tls --cert=tls.crt --key=tls.key
   wait: 0s
   checks:
@@ -314,10 +318,12 @@ route-status:
 
 backend-down:
   hint: A URL consists of `http://`, the route's host name and the path.
-  answer: |
+  given: |
     %%node control-plane-1
     kubectl scale deployment api --replicas=0
     sleep 10
+  answer: |
+    %%node control-plane-1
     curl -si http://shop.example.com/api/orders
   checks:
   - sent: http

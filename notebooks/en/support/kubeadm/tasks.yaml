@@ -1,8 +1,10 @@
 cgroup-driver:
   hint: Use `sed -i 's/OLD/NEW/' FILE`. Include the setting's name in both texts, with a space on each side of `=`.
-  answer: |
+  given: |
     %%node control-plane-1
     containerd config default > /etc/containerd/config.toml
+  answer: |
+    %%node control-plane-1
     sed -i 's/SystemdCgroup = false/SystemdCgroup = true/' /etc/containerd/config.toml
     grep SystemdCgroup /etc/containerd/config.toml
     systemctl restart containerd
@@ -22,9 +24,11 @@ cgroup-driver:
 
 init:
   hint: The blank is only a file name, because the directory is already there. Unlike `admin.conf`, that name has no extension.
-  answer: |
+  given: |
     %%node control-plane-1
     kubeadm init --pod-network-cidr=10.244.0.0/16
+  answer: |
+    %%node control-plane-1
     mkdir -p ~/.kube && cp /etc/kubernetes/admin.conf ~/.kube/config
     sleep 30
   wait: 0s
@@ -116,9 +120,11 @@ certificates:
 
 upgrade:
   hint: You need three commands. The one in the middle is `apt-get install -y PACKAGE='VERSION-*'`.
-  answer: |
+  given: |
     %%node control-plane-1
     apt-get update > /dev/null
+  answer: |
+    %%node control-plane-1
     apt-mark unhold kubeadm
     apt-get install -y kubeadm='1.36.5-*' > /dev/null
     apt-mark hold kubeadm
@@ -153,13 +159,15 @@ versions:
 
 control-plane-kubelet:
   hint: 'A drain leaves the node `SchedulingDisabled`. The text lists the steps in order: add the last one as `kubectl VERB NODE`, before `sleep`.'
-  answer: |
+  given: |
     %%node control-plane-1
     kubectl drain control-plane-1 --ignore-daemonsets 2>&1 | grep drained
     apt-mark unhold kubelet kubectl
     apt-get install -y kubelet='1.36.5-*' kubectl='1.36.5-*' > /dev/null
     apt-mark hold kubelet kubectl
     systemctl daemon-reload && systemctl restart kubelet
+  answer: |
+    %%node control-plane-1
     kubectl uncordon control-plane-1
     sleep 15
     kubectl get nodes
@@ -172,8 +180,6 @@ control-plane-kubelet:
   - get: node/control-plane-1 .status.nodeInfo.kubeletVersion
     is: v1.36.5
     hint: The kubelet still runs {found}. Keep the lines that install and restart it.
-    wrong:
-      ' && systemctl restart kubelet': ''
 
 worker-kubelet:
   hint: Combine the two previous upgrade cells. The worker needs its own `apt-get update`.

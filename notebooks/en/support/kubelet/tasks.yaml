@@ -118,8 +118,9 @@ memory:
 
 guaranteed:
   hint: Use `kubectl set resources deployment NAME --requests=cpu=CPUS,memory=SIZE`, and add `--limits` with the same values. MiB is written `Mi`.
-  answer: |
+  given: |
     kubectl create deployment db --image=redis:8.2
+  answer: |
     kubectl set resources deployment db --requests=cpu=1,memory=256Mi --limits=cpu=1,memory=256Mi
     lab.run("30s")
     kubectl describe pod -l app=db | grep QoS
@@ -208,8 +209,9 @@ exit-code:
 
 oom:
   hint: The log does not have them. The kubelet records both in the Pod's status, which `kubectl describe` shows.
-  answer: |
+  given: |
     lab.run("1m")
+  answer: |
     kubectl describe pod greedy | grep -E "Reason:|Exit Code|Restart Count"
   checks:
   - cell: output
@@ -252,9 +254,10 @@ leaky:
 
 leaky-log:
   hint: The `trap` would print `saving`. This container is not restarted, so its output is in the current log.
-  answer: |
+  given: |
     lab.run("20s")
     kubectl get pod leaky
+  answer: |
     kubectl logs leaky
   checks:
   - sent: api

@@ -37,8 +37,9 @@ overlay:
 
 apply-overlay:
   hint: Apply the overlay's directory. It includes the base.
-  answer: |
+  given: |
     kubectl kustomize shop/staging | grep -E 'replicas|image:|LOG_LEVEL|CURRENCY'
+  answer: |
     kubectl apply -k shop/staging
     lab.run("30s")
   wait: 0s

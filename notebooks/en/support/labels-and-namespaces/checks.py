@@ -12,7 +12,7 @@ def both(case):
     case.expect(
         observe.find(lab, "namespaces", "trial", None),
         "this cluster has no namespace named trial",
-        hint="Run the cell that begins with `lab = lesson.lab()`, then run your YAML cell again.",
+        hint="Run the step that starts a new cluster again, and then your YAML.",
     )
     case.expect(
         observe.find(lab, "services", "page", "trial"),

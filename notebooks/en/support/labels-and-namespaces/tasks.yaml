@@ -75,11 +75,12 @@ fix:
 
 namespace:
   hint: '`kubectl get pods` needs two flags here: one for all namespaces, and one that filters by label.'
-  answer: |
+  given: |
     kubectl create namespace shop
     kubectl create deployment db --image=redis:8.2 -n shop
     kubectl expose deployment db --port=6379 -n shop
     lab.run("15s")
+  answer: |
     kubectl get pods -A -l app=db
   checks:
   - get: service/db -n shop

@@ -1,7 +1,8 @@
 read-back:
   hint: The first sentence under "Your first manifest" names the format. Write it in lowercase.
-  answer: |
+  given: |
     lab.run("10s")
+  answer: |
     kubectl get deployment web -o yaml
   checks:
   - sent: kubectl

@@ -17,9 +17,10 @@ job:
 
 account:
   hint: Use `kubectl delete KIND NAME -n NAMESPACE`. The text above names the account that every namespace has.
-  answer: |
+  given: |
     kubectl create namespace team
     lab.run("10s")
+  answer: |
     kubectl delete serviceaccount default -n team
     lab.run("2s")
     kubectl get serviceaccounts -n team
@@ -44,6 +45,7 @@ account:
 
 token-lifetime:
   find:
+    seconds: true
     get: pods -l app=web .items[0].spec.volumes[*].projected.sources[*].serviceAccountToken.expirationSeconds
     wrong: 3600
   hint: '`kubectl describe pod NAME` shows `TokenExpirationSeconds` under `Volumes`.'

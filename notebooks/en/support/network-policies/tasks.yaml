@@ -137,9 +137,10 @@ both:
     hint: A Pod outside `monitoring` gets through if it has the label `app=scraper`. Select both the namespace and the Pod.
 
 only-scraper:
-  hint: Copy the line above the blank, and change the Pod's name. A timeout is the expected result.
-  answer: |
+  hint: Copy the command above, and change the Pod's name. A timeout is the expected result.
+  given: |
     kubectl exec scraper -n monitoring -- wget -T 3 -qO- http://api.default | grep title
+  answer: |
     kubectl exec toolbox -n monitoring -- wget -T 3 -qO- http://api.default
   checks:
   - sent: http
@@ -246,15 +247,12 @@ dns:
       api: name
 
 trace:
-  hint: '`lab.packet` takes a source of the form `pod/NAME`, and a URL.'
-  answer: |
-    lab.packet("pod/blog", "http://api")
+  hint: '`kubectl exec POD -- COMMAND` runs a command in a Pod, and `wget -T 3 -qO- URL` requests a page.'
+  answer: kubectl exec blog -- wget -T 3 -qO- http://api
   checks:
-  - sent: packet
-    has: ^pod/default/blog api(\.default\S*)?:80$
-    or:
-      python: any(f"/blog {address}:80" in attempt.sent("packet") for address in (lab.get("pod/api").status.podIP, lab.get("service/api").spec.clusterIP))
-    hint: Use `lab.packet` to trace a request from `pod/blog` to `http://api`.
+  # An earlier release of the lesson asks for `lab.packet`, which counts too.
+  - python: any(f"pod/default/blog {host}:80" in attempt.sent("http") + attempt.sent("packet") for host in ("api", "api.default", "api.default.svc", "api.default.svc.cluster.local", "api.default.svc.cluster.local.", lab.get("pod/api").status.podIP, lab.get("service/api").spec.clusterIP))
+    hint: Send a request from the Pod `blog` to `http://api`.
     wrong: {blog: web}
 
 added-up:

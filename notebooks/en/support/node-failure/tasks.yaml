@@ -105,8 +105,9 @@ out-of-service:
 
 recover:
   hint: Copy the `kubectl taint` command from the previous task, up to the end of the taint's key. A `-` directly after a key removes the taint.
-  answer: |
+  given: |
     lab.recover_node(node)
+  answer: |
     kubectl taint node -l test=failure node.kubernetes.io/out-of-service-
     lab.run("1m")
     kubectl get nodes

@@ -18,8 +18,9 @@ requests:
 
 no-execute:
   hint: The form is `kubectl taint node NODE KEY=VALUE:EFFECT`. Keep the key and the value, and use the effect that evicts running Pods.
-  answer: |
+  given: |
     kubectl taint node worker-3 team=reports:NoSchedule-
+  answer: |
     kubectl taint node worker-3 team=reports:NoExecute --overwrite
     lab.run("1m")
     kubectl get pods -o wide
@@ -164,7 +165,7 @@ taint-key:
 why-pending:
   hint: Read the events in `kubectl describe pod extra`, and compare them with `kubectl describe node worker-1`.
   answer: |
-    lab.explain("pod/extra")
+    kubectl describe pod extra | grep FailedScheduling
     # Answer: cpu
   find:
     python: '[line for line in str(lab.explain("pod/extra")).splitlines() if line.startswith("worker-1")]'

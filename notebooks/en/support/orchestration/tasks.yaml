@@ -21,16 +21,17 @@ db:
     vary: {db: name, "redis:8.2": ["redis:8.2", "nginx:1.29", "nginx:1.28"]}
 
 logs:
-  hint: Replace `POD` with the name of the shop's Pod. It comes directly after `kubectl run` in the cell's first line.
-  answer: |
+  hint: Replace `POD` with the name of the shop's Pod. It comes directly after `kubectl run` in the command above.
+  given: |
     kubectl run shop-1 --image=shop:1.0 --env=DB=$(kubectl get pod db -o jsonpath={.status.podIP})
     lab.run("30s")
+  answer: |
     kubectl logs shop-1
   done: With `--tail=3`, you get only the last three lines.
   checks:
   - run: kubectl logs shop-1
     has: order saved
-    hint: Later cells need what the other lines of this cell create. Keep them as they were.
+    hint: Later steps need the Pod `shop-1`. Keep it as it is.
   - sent: api
     has: '^get pods/log default shop-1 '
     hint: The cell did not read the log of `shop-1`.
@@ -45,11 +46,12 @@ logs:
       logs shop-1: logs shop
 
 declare:
-  hint: Change only the value after `DB=`. The second line creates a Service, and its name works as a hostname.
-  answer: |
+  hint: Change only the value after `DB=`. `kubectl expose` has created a Service, and its name works as a hostname.
+  given: |
     kubectl create deployment db --image=redis:8.2
     kubectl expose deployment db --port=6379
     kubectl create deployment shop --image=shop:1.0 --replicas=3
+  answer: |
     kubectl set env deployment/shop DB=db
     lab.run("1m")
     kubectl get deployments,services
@@ -58,7 +60,6 @@ declare:
   - get: service/db .spec.ports[0].port
     is: 6379
     hint: The database needs a Service named `db`, with port 6379. Use `kubectl expose`.
-    wrong: {"6379": "80"}
   - get: deployment/shop {.spec.template.spec.containers[0].env[?(@.name=="DB")].value}
     lacks: ^[\d.]+$
     hint: '`DB` is the IP address `{found}`. What does a Service give you that never changes?'

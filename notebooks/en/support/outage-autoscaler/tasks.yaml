@@ -93,10 +93,11 @@ minimum:
 
 full-target:
   hint: '`kubectl autoscale` takes `--min`, `--max` and `--cpu`. Write the target with a percent sign.'
-  answer: |
+  given: |
     lab = lab.fork(at="2m")
     lab.run("5s")
     kubectl delete hpa shop
+  answer: |
     kubectl autoscale deployment shop --min=2 --max=10 --cpu=100%
     load = lab.traffic("svc/shop", rps=34, timeout="4s")
     lab.run("1m")

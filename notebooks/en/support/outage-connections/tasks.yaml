@@ -88,10 +88,11 @@ limit:
 
 no-endpoints:
   hint: Use `kubectl patch` to change the Service's `spec.selector`.
-  answer: |
+  given: |
     lab = lab.fork(at="30s")
     lab.run("5s")
     load = lab.traffic("svc/shop", rps=20, connections=50)
+  answer: |
     kubectl patch service shop -p '{"spec": {"selector": {"app": "maintenance"}}}'
     lab.run("30s")
     kubectl describe service shop | grep Endpoints

@@ -11,9 +11,10 @@ capacity:
     setup: lab = lesson.lab()
 
 top:
-  hint: '`kubectl top` takes a kind, as `kubectl get` does. Copy the first line, and change the kind.'
-  answer: |
+  hint: '`kubectl top` takes a kind, as `kubectl get` does. Copy the command above, and change the kind.'
+  given: |
     kubectl top nodes
+  answer: |
     kubectl top pods
   wait: 0s
   checks:

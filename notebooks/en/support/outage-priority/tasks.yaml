@@ -41,9 +41,10 @@ default-class:
 
 report:
   hint: '`kubectl create job` takes `--from=KIND/NAME`.'
-  answer: |
+  given: |
     load = lab.traffic("svc/shop", rps=20)
     lab.run("10s")
+  answer: |
     kubectl create job tonight --from=cronjob/report
     lab.run("20s")
     kubectl get deployment shop

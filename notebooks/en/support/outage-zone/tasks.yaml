@@ -152,9 +152,10 @@ failure-taint:
 
 zone-returns:
   hint: A drain cordons its nodes, and `kubectl uncordon` reverses that.
-  answer: |
+  given: |
     lab.recover_node("worker-1")
     lab.recover_node("worker-2")
+  answer: |
     kubectl uncordon -l topology.kubernetes.io/zone=a
     lab.run("1m")
     kubectl get pods -o custom-columns=NAME:.metadata.name,NODE:.spec.nodeName

@@ -83,9 +83,10 @@ restart:
 
 stuck:
   hint: '`kubectl set image` takes `CONTAINER=IMAGE`. The manifest above has the container''s name.'
-  answer: |
+  given: |
     kubectl scale deployment web --replicas=3
     lab.run("5s")
+  answer: |
     kubectl set image deployment web web=nginx:1.28
     lab.run("2m")
     kubectl get pods -l app=web

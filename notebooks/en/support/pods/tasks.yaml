@@ -48,9 +48,10 @@ job:
       greeting: name
 
 localhost:
-  hint: Copy the first line, and add the file's name after the last `/` of the URL.
-  answer: |
+  hint: Copy the command above, and add the file's name after the last `/` of the URL.
+  given: |
     kubectl exec site -c clock -- wget -qO- http://localhost/
+  answer: |
     kubectl exec site -c clock -- wget -qO- http://localhost/time.html
   checks:
   - sent: http
@@ -124,10 +125,11 @@ last-state:
 
 job-log:
   hint: The Pod's name has a random suffix. `kubectl logs` also accepts its owner, as `KIND/NAME`.
-  answer: |
+  given: |
     kubectl delete pod hello
     lab.run("30s")
     kubectl get jobs,pods
+  answer: |
     kubectl logs job/greeting
   checks:
   - sent: api

@@ -1,8 +1,9 @@
 bind:
   hint: The ClusterRole's name comes directly after `kubectl create clusterrole`. Write both names as they are, with no prefix.
-  answer: |
+  given: |
     kubectl create namespace shop
     kubectl create clusterrole inspector --verb=get,list --resource=pods,nodes
+  answer: |
     kubectl create rolebinding support -n shop --clusterrole=inspector --group=support
   checks:
   - get: rolebinding/support -n shop .roleRef.name

@@ -31,8 +31,9 @@ web:
 
 decode:
   hint: Select `.data.password` with `-o jsonpath`, and pipe the value into `base64 -d`.
-  answer: |
+  given: |
     kubectl get secret db -o yaml | grep password:
+  answer: |
     kubectl get secret db -o jsonpath='{.data.password}' | base64 -d
   checks:
   - sent: api

@@ -1,7 +1,8 @@
 bounds:
   hint: 'Use the values in the YAML example above: one extra Pod may exist, and none may be unavailable. Numbers need no quotes.'
-  answer: |
+  given: |
     kubectl set image deployment shop shop=shop:1.0
+  answer: |
     kubectl patch deployment shop \
       -p '{"spec":{"strategy":{"rollingUpdate":{"maxSurge":1,"maxUnavailable":0}}}}'
     lab.run("30s")
@@ -134,9 +135,10 @@ pin:
 
 switch:
   hint: Adapt your `kubectl set selector` command. The manifest of `shop-green` shows which `track` the new Pods have.
-  answer: |
+  given: |
     load = lab.traffic("svc/shop", rps=100)
     lab.run("5s")
+  answer: |
     kubectl set selector service shop app=shop,track=green
     lab.run("5s")
     kubectl exec deployment/shop-green -- curl -s http://shop
@@ -300,8 +302,9 @@ green:
 
 test-green:
   hint: Inside a green Pod, the application answers at `localhost`.
-  answer: |
+  given: |
     lab.run("30s")
+  answer: |
     kubectl exec deployment/shop-green -- curl -s localhost
     kubectl exec deployment/shop-green -- curl -s http://shop
   wait: 0s

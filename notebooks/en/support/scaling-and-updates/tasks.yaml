@@ -62,9 +62,10 @@ probe:
     hint: 'Keep `periodSeconds: 1` in the readiness probe.'
 
 undo:
-  hint: Replace `NAME` with the Deployment's name, as in the cell's first line. Without a flag, `undo` goes back one revision.
-  answer: |
+  hint: Replace `NAME` with the Deployment's name, as in the command above. Without a flag, `undo` goes back one revision.
+  given: |
     kubectl rollout history deployment shop
+  answer: |
     kubectl rollout undo deployment shop
     lab.run("10s")
     kubectl get pods

@@ -31,6 +31,7 @@ affinity:
 
 affinity-timeout:
   find:
+    seconds: true
     get: service/web .spec.sessionAffinityConfig.clientIP.timeoutSeconds
     wrong: 3600
   hint: '`kubectl get service web -o yaml` shows `sessionAffinityConfig`.'
@@ -154,9 +155,11 @@ third:
 
 two-pods:
   hint: Print the table `nat` with `iptables-save`, and filter it with `grep`.
-  answer: |
+  given: |
     %%node worker-2
     sleep 10
+  answer: |
+    %%node worker-2
     iptables-save -t nat | grep 'A KUBE-SVL'
   wait: 0s
   checks:

@@ -1,7 +1,8 @@
 web:
   hint: '`kubectl expose` creates a Service for a Deployment. nginx listens on the standard port for HTTP.'
-  answer: |
+  given: |
     kubectl create deployment web --image=nginx:1.29 --replicas=3
+  answer: |
     kubectl expose deployment web --port=80
     kubectl run client --image=busybox:1.37 -- sh -c "while sleep 1; do wget -T 3 -qO- http://web; done"
     lab.run("20s")
@@ -48,14 +49,16 @@ still-works:
       http://web: http://localhost
 
 trace:
-  hint: '`lab.packet` takes a source of the form `pod/NAME`, and a URL. Both are in the `kubectl exec` command that failed.'
-  answer: lab.packet("pod/client", "http://web")
+  hint: Take the `kubectl exec` command that failed, and put the IP address in place of `web`.
+  answer: kubectl exec client -- wget -T 3 -qO- http://10.244.1.4
   checks:
-  - sent: packet
-    has: ^pod/default/client (web(\.default(\.svc(\.cluster\.local\.?)?)?)?|10\.(9[6-9]|1[01]\d)\.\d+\.\d+):80$
-    hint: This is not the request that failed. It went from the Pod `client` to `http://web`.
-    wrong:
-      pod/client: internet
+  - sent: http
+    has: ^pod/default/client 10\.244\.\d+\.\d+:80/\S* (timeout|refused)$
+    or:
+      sent: packet
+      has: ^pod/default/client (web(\.default(\.svc(\.cluster\.local\.?)?)?)?|10\.(9[6-9]|1[01]\d)\.\d+\.\d+):80$
+    hint: There was no request from the Pod `client` to an address in the old rules.
+    wrong: {10.244.1.4: web}
 
 target-port:
   hint: Copy your colleague's `kubectl patch` command. Set `targetPort` to the port on which nginx listens.
@@ -134,14 +137,14 @@ private:
       ClusterIP: LoadBalancer
 
 cached-cluster-ip:
-  hint: '`lab.packet` takes a source and a target. The variable `cluster_ip` holds the address, so it needs no quotes.'
-  answer: |
-    lab.packet("pod/client", cluster_ip)
+  hint: '`kubectl get service web` shows the address. Request it with `kubectl exec client -- wget -T 3 -qO- URL`.'
+  answer: kubectl exec client -- wget -T 3 -qO- http://$(kubectl get service web -o jsonpath={.spec.clusterIP}) | grep title
   wait: 0s
   checks:
-  - python: f"pod/default/client {cluster_ip}:80" in attempt.sent("packet").splitlines()
-    hint: The cell did not trace a request from `pod/client` to the address in `cluster_ip`.
-    wrong: {cluster_ip: '"http://web"'}
+  # An earlier release of the lesson asks for `lab.packet` here and in two other tasks, which counts too.
+  - python: f"pod/default/client {cluster_ip}:80" in attempt.sent("http") + attempt.sent("packet")
+    hint: There was no request from the Pod `client` to the cluster IP of `web`.
+    wrong: kubectl exec client -- wget -T 3 -qO- http://web
 
 stale-rules:
   hint: Run `iptables-save` in this cell, and look for `default/web`.
@@ -184,14 +187,17 @@ which-error:
     vary: {web: name}
 
 outside:
-  hint: '`kubectl get nodes -o wide` shows the addresses. Give `lab.packet` a URL of the form `http://ADDRESS:PORT`.'
-  answer: |
+  hint: '`kubectl get nodes -o wide` shows the addresses. Give `curl` a URL of the form `http://ADDRESS:PORT`.'
+  given: |
     lab.run("5s")
-    lab.packet("internet", "http://192.168.0.10:30080")
+  answer: curl -s http://192.168.0.10:30080 | grep title
   checks:
-  - sent: packet
-    has: ^\S*internet 192\.168\.0\.10:30080$
-    hint: Trace a request from `internet` to the IP address of `control-plane-1`, with the node port.
+  - sent: http
+    has: ' (192\.168\.0\.10|control-plane-1|localhost|127\.0\.0\.1):30080/\S* 200$'
+    or:
+      sent: packet
+      has: ^\S*internet 192\.168\.0\.10:30080$
+    hint: Send a request to the IP address of `control-plane-1`, with the node port.
     wrong: {':30080': ''}
 
 unlisted-port:

@@ -114,8 +114,9 @@ gallery:
 
 delete:
   hint: Use `kubectl delete KIND NAME`. Do not confuse `pvc`, the claim, with `pv`, the volume.
-  answer: |
+  given: |
     kubectl scale deployment gallery --replicas=0
+  answer: |
     kubectl delete pvc photos
   checks:
   - get: deployment/gallery

@@ -32,8 +32,9 @@ tolerate:
 
 identity:
   hint: Use `kubectl delete KIND NAME`. Delete only the Pod, so that the StatefulSet can replace it.
-  answer: |
+  given: |
     kubectl exec db-1 -- touch /data/written-by-db-1
+  answer: |
     kubectl delete pod db-1
     lab.run("30s")
     kubectl exec db-1 -- ls /data
@@ -303,8 +304,9 @@ job-reason:
 
 hung-job:
   hint: '`kubectl create cronjob` takes the command after `--`. It has no flag for `concurrencyPolicy`, so patch that afterwards.'
-  answer: |
+  given: |
     kubectl delete cronjob backup --ignore-not-found
+  answer: |
     kubectl create cronjob report --image=busybox:1.37 --schedule="* * * * *" -- sleep infinity
     kubectl patch cronjob report -p '{"spec": {"concurrencyPolicy": "Forbid"}}'
     lab.run("10m")
