@@ -16,6 +16,8 @@ export interface Track {
   title: string;
   summary: string;
   afterwards: string;
+  /** The name of the track that comes before this one. */
+  follows?: string;
   placement: boolean;
   steps: (string | Practice)[];
 }

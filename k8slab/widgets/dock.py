@@ -139,6 +139,8 @@ class Dock:
     def _before_cell(self, _info: Any = None) -> None:
         if self._feed is not None:
             self._feed.refresh()
+        if self.view is not None and self.view.walkthrough:
+            self.view.walkthrough = {}
         # An action in the past moves the board to a fork, but cells go on working on the original lab.
         if self.view is not None and (self.view.lab is not self.lab or self._branch is not None):
             self.view.follow(self.lab)
@@ -264,6 +266,8 @@ class Dock:
         if "verb" in data and self._lesson is not None:
             self._lesson.act(str(data["verb"]), data.get("value"), comm.send)
             return
+        if data.get("renew") in ("board", "terminal", "browser", "chaos"):
+            self._close_widget("view" if data["renew"] == "board" else data["renew"])
         wanted = data.get("open")
         if wanted == "terminal" and self.lab is not None and self.terminal is None:
             self.terminal = self._pane_lab.shell()
@@ -279,6 +283,15 @@ class Dock:
         elif "fork" in data and self._can_fork and self.view is not None:
             self._continue_from(self.view, int(data["fork"]))
         self._announce()
+
+    def _close_widget(self, name: str) -> None:
+        """Close a docked widget that a page cannot show, so that a new one takes its place."""
+        if (widget := getattr(self, name)) is not None:
+            if widget is self.terminal:
+                for tab in widget._editing_tabs():
+                    tab.save_draft()
+            setattr(self, name, None)
+            widget.close()
 
     def _start_recording(self, comm: Any, cells: list[Cell]) -> None:
         """Send a page the recorded cells from now on, unless its notebook's ``cells`` hold newer work."""

@@ -38,10 +38,11 @@ def solve_and_break(learner):
     confirm(page, "Close")
     learner.read()
     learner.press("Run")
-    expect(learner.cell("pods")).to_contain_text("Your experiment (deleted deployment/hello) was set aside.")
-    assert learner.cell("pods").inner_text().count("Running") == 3
+    expect(learner.cell("delete")).to_contain_text("Your experiment (deleted deployment/hello) was set aside.")
+    assert learner.cell("delete").inner_text().count("Running") == 3
     expect(screen).to_contain_text('"hello" deleted')
     learner.press("Continue")
+    learner.play(until="task-nodes")
     type_command(page, "k get no")
     expect(learner.cell("task-nodes")).to_contain_text("✓ Correct")
 

@@ -57,7 +57,7 @@ def test_a_beginner_takes_the_first_lesson(open_lesson, course):
     assert "Run an application" not in text_on_page(page) and "load_ext" not in text_on_page(page)
     learner.press("Start")
     page.locator("#k8slab-dock").get_by_text("4 of 4 nodes Ready").wait_for()
-    assert (learner.count, learner.buttons()) == ("1 of 18", ["Run", "Hint", "Skip"])
+    assert (learner.count, learner.buttons()) == ("1 of 16", ["Run", "Hint", "Skip"])
     assert geometry.accessibility(learner.bar) == []
 
     # The blank is selected, so typing replaces it. A wrong answer keeps the explanation hidden.
@@ -70,21 +70,19 @@ def test_a_beginner_takes_the_first_lesson(open_lesson, course):
     learner.write(learner.answers["task-create"] + "\nkubectl get nodes -o yaml")
     learner.press("Run")
     learner.write(learner.answers["task-create"])
-    for shown in ("✓ Correct", "That command created", "READY   STATUS"):
+    for shown in ("✓ Correct", "READY   STATUS"):
         learner.buttons()
         keyboard.press("Shift+Enter")
         page.locator(".jp-Notebook").get_by_text(shown).filter(visible=True).first.wait_for()
-    learner.press("Continue")
+    learner.play(until="task-nodes")
 
-    learner.read()
     learner.press("Hint")
     assert "Hint." in learner.cell("task-nodes").inner_text()
     learner.press("Skip")
     assert re.search("(?s)worker-3 +Ready.*Task skipped", learner.cell("task-nodes").inner_text())
-    page.locator(".k8slab-question:visible").wait_for()
+    learner.cell("predict-dead-node").locator(".k8slab-question").wait_for()
     assert learner.read() == ["Skip"] and "lesson.predict" not in text_on_page(page)
-    learner.play(until="why")
-    assert "Your prediction: Two" in learner.cell("reveal-deleted-pod").inner_text()
+    learner.play(until="wait")
 
     # The step has been reached, but its cell has not run.
     count = learner.count
@@ -93,8 +91,9 @@ def test_a_beginner_takes_the_first_lesson(open_lesson, course):
     notebook.open(f"guided/{COURSE.entry(FIRST).place}")
     page.get_by_role("button", name="Restore my place").click()
     page.locator(".k8slab-restore").wait_for(state="hidden")
-    assert (learner.count, learner.active, learner.read()) == (count, "why", ["Run"])
+    assert (learner.count, learner.active, learner.read()) == (count, "wait", ["Run"])
     learner.play(until="task-fork")
+    assert "Your prediction: Within seconds" in learner.cell("reveal-dead-node").inner_text()
 
     page.set_viewport_size(PHONE)
     board = page.locator(".k8slab-pinned .k8slab-view canvas")
@@ -144,20 +143,20 @@ def test_a_beginner_takes_the_first_lesson(open_lesson, course):
     learner.cell("challenge").locator(".cm-content").fill(learner.answers["challenge"])
     keyboard.press("Shift+Enter")
     expect(learner.bar).not_to_contain_text("To finish this lesson")
-    assert learner.count == "18 of 18" and "Pods never move" in text_on_page(page)
+    assert learner.count == "16 of 16" and "Pods never move" in text_on_page(page)
 
     # In the whole notebook too, Shift+Enter leaves a result in view.
     learner.button("Show all").click()
     assert page.evaluate("localStorage.getItem('k8slab:show-all')") == "true"
-    learner.cell("why").locator(".cm-content").fill("kubectl get pods -o yaml")
+    learner.cell("wait").locator(".cm-content").fill("kubectl get pods -o yaml")
     learner.forget_results()
     keyboard.press("Shift+Enter")
-    expand = learner.cell("why").get_by_role("button", name="Show the whole result")
+    expand = learner.cell("wait").get_by_role("button", name="Show the whole result")
     expand.wait_for()
     learner.expect_in_view()
     learner.look("all")
     expand.click()
-    assert learner.cell("why").locator(".jp-OutputArea").bounding_box()["height"] > 1000
+    assert learner.cell("wait").locator(".jp-OutputArea").bounding_box()["height"] > 1000
 
     page.evaluate(EXECUTE, ["docmanager:save", {}])
     saved, released = load(course / COURSE.entry(FIRST).place), load(COURSE.entry(FIRST).path)
@@ -189,15 +188,6 @@ def test_a_stage_has_its_task_beside_its_code(open_lesson):
         expect(part).to_be_in_viewport()
 
 
-def test_an_exercise_opens_with_its_task(open_lesson):
-    page = open_lesson("keep-three")[0].page
-    page.get_by_role("button", name="Start the exercise").click()
-    page.locator("#k8slab-dock").get_by_text("4 of 4 nodes Ready").wait_for()
-    assert "load_ext" not in text_on_page(page)
-    page.get_by_role("button", name="Show the first code cell").click()
-    assert "load_ext" in text_on_page(page)
-
-
 @pytest.mark.thorough
 def test_a_curious_learner_breaks_the_first_lesson(open_lesson, course):
     path = course / COURSE.entry(FIRST).place
@@ -209,10 +199,10 @@ def test_a_curious_learner_breaks_the_first_lesson(open_lesson, course):
     page.set_viewport_size(PHONE)
     height = "jupyterapp.shell.currentWidget.content.node.offsetHeight / innerHeight"
     page.locator(".k8slab-pinned .k8slab-view canvas").wait_for()
-    page.wait_for_function(f"{height} >= 2 / 3")
+    page.wait_for_function(f"{height} >= 0.62")
     learner.look("phone-experiment")
     learner.cell("task-nodes").locator(".cm-content").click()
-    page.wait_for_function(f"{height} >= 0.9")
+    page.wait_for_function(f"{height} >= 0.88")
     learner.look("phone-typing")
     page.set_viewport_size(LAPTOP)
 
@@ -257,22 +247,23 @@ def test_a_lesson_keeps_its_work_and_its_place_when_it_reconnects(open_lesson):
     assert "/root/notes.txt" in page.evaluate(f"{panel}.model.toString()")
 
     learner.press("Continue")
+    expect(learner.cell("pods")).to_contain_text("Running")
     page.evaluate(f"void {panel}.model.sharedModel.insertCell(3, {{cell_type: 'code', source: 'print(1)'}})")
     learner.button("Show all").click()
     page.evaluate(EXECUTE, ["docmanager:save", {}])
     notebook.open(f"guided/{COURSE.entry(FIRST).place}")
-    expect(learner.cell("pods")).to_be_in_viewport()
-    assert (learner.count, learner.active) == ("2 of 18", "pods")
+    expect(learner.cell("delete")).to_be_in_viewport()
+    assert (learner.count, learner.active) == ("2 of 16", "delete")
 
 
 @pytest.mark.thorough
-def test_the_board_is_readable_above_the_terminal(open_lesson):
+def test_the_board_is_readable_beside_the_terminal(open_lesson):
     notebook, learner = open_lesson(FIRST)
     page, dock = notebook.page, notebook.page.locator("#k8slab-dock")
     learner.press("Start")
-    dock.locator(".k8slab-dock-toggle").click()
-    expect(dock.locator(".xterm-rows")).to_contain_text("root@")
-    terminal, inspector = dock.locator(".k8slab-dock-terminal"), dock.locator(".k8slab-inspector")
+    page.locator(".k8slab-dock-toggle").click()
+    expect(page.locator(".xterm-rows")).to_contain_text("root@")
+    terminal, inspector = page.locator(".k8slab-dock-terminal"), dock.locator(".k8slab-inspector")
     usual = terminal.bounding_box()["height"]
     dock.locator(".k8slab-board").hover()
     notebook.run('view = get_ipython().k8slab_dock.view; view.selected = "node/worker-1"')
@@ -290,6 +281,6 @@ def test_the_board_is_readable_above_the_terminal(open_lesson):
     type_command(page, f"kubectl run unready --image=nginx -l run=web --overrides='{overrides}'")
     # Running code stops the terminal's clock, so the Pod must have started before.
     type_command(page, "sleep 10; echo slept $?")
-    expect(dock.locator(".xterm-rows")).to_contain_text("slept 0")
+    expect(page.locator(".xterm-rows")).to_contain_text("slept 0")
     notebook.run('view.mode = "traffic"')
     expect(dock.locator(".k8slab-switch.is-unready")).to_have_count(1)

@@ -12,7 +12,7 @@ from k8slab.course.publishing.folder import prepare
 from k8slab.course.records.results import Records
 from tests.browser import geometry
 from tests.browser.firefox import wait_for
-from tests.browser.guide import SHOW_ALL
+from tests.browser.guide import SHOW_ALL, SHOW_MENUS
 
 expect = pytest.importorskip("playwright.sync_api").expect
 
@@ -57,7 +57,7 @@ def test_a_learner_goes_from_home_through_a_lesson_and_back(chromium, server, fo
     overview, records = CoursePath(root, root), Records(root)
     context = chromium.new_context(viewport=LAPTOP)
     context.set_default_timeout(PATIENCE)
-    context.add_init_script(SHOW_ALL)
+    context.add_init_script(SHOW_ALL + SHOW_MENUS)
     page, errors = context.new_page(), []
     page.on("pageerror", lambda error: errors.append(str(error)))
     page.goto(f"{server.url}/lab/workspaces/home/tree/home/start.ipynb?reset")
@@ -72,11 +72,11 @@ def test_a_learner_goes_from_home_through_a_lesson_and_back(chromium, server, fo
     home.get_by_role("link", name="Start the course").click()
 
     page.wait_for_function("jupyterapp.shell.currentWidget.sessionContext?.session?.kernel?.status === 'idle'")
-    for cell in ("setup", "pods", "predict-deleted-pod"):
+    for cell in ("setup", "pods", "predict-dead-node"):
         page.evaluate(RUN, cell)
     choice = page.locator(".k8slab-question:visible").get_by_role("radio").nth(1)
     choice.click()
-    wait_for(lambda: "deleted-pod" in records.results("first-cluster"), "the choice to be recorded")
+    wait_for(lambda: "dead-node" in records.results("first-cluster"), "the choice to be recorded")
     page.evaluate("jupyterapp.shell.currentWidget.sessionContext.restartKernel()")
     page.get_by_role("button", name="Restore my place").wait_for()
     # The K8s Lab kernel loads the extension when it starts, but this server may have only the plain Python kernel.
@@ -89,8 +89,8 @@ def test_a_learner_goes_from_home_through_a_lesson_and_back(chromium, server, fo
     page.get_by_role("button", name="Restore my place").click()
     page.locator(".k8slab-restore").wait_for(state="hidden")
     expect(choice).to_be_checked(timeout=PATIENCE)
-    page.evaluate(RUN, "reveal-deleted-pod")
-    assert records.results("first-cluster")["deleted-pod"].correct is not None
+    page.evaluate(RUN, "reveal-dead-node")
+    assert records.results("first-cluster")["dead-node"].correct is not None
 
     tabs.first.click()
     page.locator("#k8slab-dock").wait_for(state="hidden")
@@ -102,7 +102,7 @@ def test_a_learner_goes_from_home_through_a_lesson_and_back(chromium, server, fo
     wait_for(lambda: page.evaluate(KERNELS) == ["home/exercises/keep-three/exercise.ipynb"], "one kernel")
     expect(tabs).to_have_count(2, timeout=PATIENCE)
     assert titles() == ["Home", "Keep three replicas running"]
-    assert "reveal-deleted-pod" in [
+    assert "reveal-dead-node" in [
         cell["id"] for cell in json.loads(overview.lessons[0].path.read_bytes())["cells"] if cell.get("outputs")
     ]
 

@@ -30,7 +30,7 @@ def test_a_curious_learner_breaks_the_first_lesson(chromium, address, shot):
     learner.look("phone")
     page.wait_for_function("jupyterapp.shell.currentWidget.content.node.offsetHeight / innerHeight >= 2 / 3")
 
-    page.get_by_role("button", name="Menu", exact=True).click()
+    page.get_by_role("button", name="Show Jupyter's menus").click()
     page.get_by_role("button", name="Start again").click()
     with page.expect_event("load"):
         confirm(page, "Start again")

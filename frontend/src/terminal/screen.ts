@@ -22,7 +22,14 @@ interface Position {
 }
 
 /** A narrow terminal gets a smaller font, so that `kubectl get pods` fits on a line even in the dock. */
-const fontSize = (width: number) => (width < 550 ? 10.25 : width < 600 ? 11 : width < 680 ? 12 : 13);
+const usualFontSize = (width: number) => (width < 550 ? 10.25 : width < 600 ? 11 : width < 680 ? 12 : 13);
+
+/** Return a terminal's font size. A layout can ask for a number of columns, each of which is about 0.62 em wide. */
+function fontSize(host: HTMLElement): number {
+  const columns = Number(getComputedStyle(host).getPropertyValue("--k8slab-terminal-columns"));
+  const fitting = Math.floor((4 * host.clientWidth) / columns / 0.62) / 4;
+  return Math.max(10.25, Math.min(usualFontSize(host.clientWidth), fitting));
+}
 const up = (rows: number) => (rows > 0 ? `\x1b[${rows}A` : "");
 const toColumn = (column: number) => `\x1b[${column + 1}G`;
 const expandTabs = (text: string) => text.replaceAll("\t", "    ");
@@ -97,7 +104,7 @@ export class Screen {
       this.terminal.open(this.host);
       this.terminal.textarea?.setAttribute("aria-description", _(LEAVING));
     }
-    this.terminal.options.fontSize = fontSize(this.host.clientWidth);
+    this.terminal.options.fontSize = fontSize(this.host);
     const size = this.fitter.proposeDimensions();
     if (!size || (size.cols === this.terminal.cols && size.rows === this.terminal.rows)) return;
     this.steps.push(

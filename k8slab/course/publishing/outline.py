@@ -11,18 +11,19 @@ from pathlib import Path
 from typing import Any
 
 from k8slab.base import storage
-from k8slab.base.i18n import ENGLISH, _
+from k8slab.base.i18n import ENGLISH, _, language
 from k8slab.base.i18n.editions import FOLDER, editions, english_root
 from k8slab.course.exams.paper import DOMAINS
 from k8slab.course.lessons.path import CoursePath
 from k8slab.course.project.files import MILESTONES
+from k8slab.course.publishing import home_replay
 from k8slab.course.review.items import review_items
 from k8slab.course.structure.syllabus import OUTLINE, Course, Entry, LessonEntry, read_course
 from k8slab.course.structure.tracks import Practice
 
 
 def write_outline(overview: CoursePath) -> None:
-    """Write the outline of a learner's copy of a course, in the current language."""
+    """Write the outline of a learner's copy of a course, and the replay above it, in the current language."""
     root, english = overview.root, english_root(overview.root)
     parts = groupby(overview.lessons, lambda lesson: lesson.part)
     outline = {
@@ -36,6 +37,7 @@ def write_outline(overview: CoursePath) -> None:
         "earlier": overview.earlier_notice(),
     }
     storage.update(root / FOLDER / OUTLINE, json.dumps(outline, ensure_ascii=False) + "\n")
+    storage.update(root / FOLDER / home_replay.FILE, home_replay.home_replay(language()))
 
 
 def track_outlines(course: Course) -> list[dict[str, Any]]:
@@ -46,7 +48,7 @@ def track_outlines(course: Course) -> list[dict[str, Any]]:
             return course.renamed.get(step, step)
         return {"title": step.title, "minutes": step.minutes, "link": step.query}
 
-    fields = ("name", "title", "summary", "afterwards", "placement")
+    fields = ("name", "title", "summary", "afterwards", "placement", "follows")
     return [
         {field: getattr(track, field) for field in fields} | {"steps": [describe(step) for step in track.steps]}
         for track in course.tracks

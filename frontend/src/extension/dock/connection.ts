@@ -162,6 +162,11 @@ export class Connection {
     if (this.models.board && !this.models[name]) this.comm?.send({ open: name });
   }
 
+  /** Ask the kernel to replace a widget that this page cannot show. */
+  renew(name: TabName | "terminal"): void {
+    this.comm?.send({ renew: name, open: name });
+  }
+
   /** Move the board, the browser and the terminal to a new branch that starts at a lab time, in microseconds. */
   fork(time: number): void {
     this.comm?.send({ fork: time });

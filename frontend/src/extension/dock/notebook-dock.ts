@@ -30,7 +30,9 @@ export class NotebookDock extends SplitPanel {
     super({ orientation: "vertical", spacing: 1 });
     this.connection = new Connection(notebook);
     this.board = new DockTabs(notebook, this.connection);
-    this.terminal = new WidgetSlot(notebook, _("The terminal opens when the cluster has started."));
+    this.terminal = new WidgetSlot(notebook, _("The terminal opens when the cluster has started."), () =>
+      this.connection.renew("terminal"),
+    );
     this.terminal.addClass("k8slab-dock-terminal");
     this.toggle.className = "k8slab-dock-toggle";
     this.toggle.textContent = _("Terminal");
@@ -39,7 +41,10 @@ export class NotebookDock extends SplitPanel {
       this.focusTerminal();
     });
     // On first use the terminal arrives later, and takes the keyboard unless the user has moved on.
-    this.node.addEventListener("k8slab-ready", () => document.activeElement === this.toggle && this.focusTerminal());
+    this.lower.node.addEventListener(
+      "k8slab-ready",
+      () => document.activeElement === this.toggle && this.focusTerminal(),
+    );
     this.node.addEventListener("k8slab-inspect", (event) =>
       (event as CustomEvent<boolean>).detail ? this.shrinkTerminal() : this.restoreTerminal(),
     );
@@ -85,6 +90,12 @@ export class NotebookDock extends SplitPanel {
     this.showTerminal(this.terminalOpen);
   }
 
+  /** Give up the terminal and its button for good, so that the board has the whole dock. Returns their widget. */
+  releaseTerminal(): Widget {
+    this.lower.parent = null;
+    return this.lower;
+  }
+
   /** Whether another layout has the board and the terminal. */
   get isLent(): boolean {
     return this.board.parent !== this;
@@ -98,7 +109,7 @@ export class NotebookDock extends SplitPanel {
     this.toggle.setAttribute("aria-expanded", String(open));
     this.terminal.setHidden(!open);
     this.handles[0]?.classList.toggle("k8slab-fixed", !open);
-    this.setRelativeSizes(open ? [0.58, 0.42] : [1, 0]);
+    if (this.lower.parent === this) this.setRelativeSizes(open ? [0.58, 0.42] : [1, 0]);
     // An open terminal widens the dock, and Jupyter Notebook's side panel does not pass that on by itself.
     for (let outer = this.parent; outer; outer = outer.parent) outer.fit();
     this.refresh();
@@ -106,7 +117,7 @@ export class NotebookDock extends SplitPanel {
 
   /** Give the inspector or a walkthrough more height, until it closes or the learner returns to the terminal. */
   private shrinkTerminal(): void {
-    if (!this.terminalOpen || this.board.node.offsetHeight >= INSPECTING_HEIGHT) return;
+    if (!this.terminalOpen || this.lower.parent !== this || this.board.node.offsetHeight >= INSPECTING_HEIGHT) return;
     this.usualSizes ??= this.relativeSizes();
     const share = Math.min(1, INSPECTING_HEIGHT / this.node.offsetHeight);
     this.setRelativeSizes([share, 1 - share]);

@@ -8,13 +8,19 @@ import { button, element } from "../../terminal/dom";
 
 export const WIDGET_MIME_TYPE = "application/vnd.jupyter.widget-view+json";
 
+/** A widget gets this many milliseconds to appear, and twice as many after each retry. */
+const PATIENCE = 8000;
+
 export class WidgetSlot extends Panel {
   private modelId: string | null = null;
+  private retries = 0;
+  private timer = 0;
 
-  /** `placeholder` is the text that is shown while there is no widget. */
+  /** `placeholder` is the text that is shown while there is no widget. `renew` asks the kernel for a new widget. */
   constructor(
     private readonly notebook: NotebookPanel,
     private readonly placeholder: string,
+    private readonly renew: () => void,
   ) {
     super();
     this.addClass("k8slab-docked");
@@ -25,6 +31,11 @@ export class WidgetSlot extends Panel {
   display(modelId: string): void {
     if (modelId === this.modelId) return;
     this.modelId = modelId;
+    this.render(modelId);
+  }
+
+  private render(modelId: string): void {
+    clearTimeout(this.timer);
     for (const child of [...this.widgets]) child.dispose();
     if (!modelId) {
       this.addWidget(new Widget({ node: instruction(this.notebook.node, this.placeholder, "k8slab-placeholder") }));
@@ -40,5 +51,24 @@ export class WidgetSlot extends Panel {
     this.addWidget(new Widget({ node: note }));
     const data = { [WIDGET_MIME_TYPE]: { model_id: modelId, version_major: 2, version_minor: 0 } };
     void renderer.renderModel(rendermime.createModel({ data, trusted: true }));
+    this.watch(modelId, note);
+  }
+
+  /** Retry while the note is shown. After a reload under load, ipywidgets may have given up on the widget's model. */
+  private watch(modelId: string, note: HTMLElement): void {
+    this.timer = window.setTimeout(
+      () => {
+        const isIdle = this.notebook.sessionContext.session?.kernel?.status === "idle";
+        if (this.isDisposed) return;
+        if (getComputedStyle(note).display === "none") this.retries = 0;
+        else if (!isIdle || !this.isVisible || document.hidden) this.watch(modelId, note);
+        else {
+          // A new terminal has lost its tabs, so the first retry only draws the same widget again.
+          if (this.retries++) this.renew();
+          this.render(modelId);
+        }
+      },
+      PATIENCE * 2 ** Math.max(0, this.retries - 1),
+    );
   }
 }

@@ -34,7 +34,9 @@ export class DockTabs extends BoxPanel {
     const { lesson, exercise } = courseMetadata(notebook);
     for (const [name, title] of TITLES) {
       const tab = bar.appendChild(button(_(title), () => this.select(name)));
-      const slot = new WidgetSlot(notebook, _(exercise ? EXERCISE : lesson ? STARTING : WAITING));
+      const slot = new WidgetSlot(notebook, _(exercise ? EXERCISE : lesson ? STARTING : WAITING), () =>
+        connection.renew(name),
+      );
       slot.addClass(`k8slab-dock-${name}`);
       BoxPanel.setStretch(slot, 1);
       this.tabs.set(name, { tab, slot });

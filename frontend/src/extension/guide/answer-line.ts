@@ -3,13 +3,15 @@
 import type { Text } from "@codemirror/state";
 import { Decoration, EditorView } from "@codemirror/view";
 
-const ANSWER = /^# *answer *[:：]/gim;
+export const ANSWER = /^# *answer *[:：]/i;
 /** A task's comment is in one of the first two lines. Other documents are not searched. */
 const HEAD_LENGTH = 200;
 const line = Decoration.line({ class: "k8slab-answer-line" });
 
 function answerLines(doc: Text) {
-  const found = doc.sliceString(0, HEAD_LENGTH).includes("# task: ") ? [...doc.toString().matchAll(ANSWER)] : [];
+  const found = doc.sliceString(0, HEAD_LENGTH).includes("# task: ")
+    ? [...doc.toString().matchAll(new RegExp(ANSWER, "gim"))]
+    : [];
   return Decoration.set(found.map((one) => line.range(one.index)));
 }
 

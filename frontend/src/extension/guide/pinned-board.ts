@@ -1,14 +1,14 @@
 // Pins a lesson's board and terminal above its cells in a window that is too narrow for the dock.
 
-import type { JupyterFrontEnd } from "@jupyterlab/application";
 import { NotebookActions, type NotebookPanel } from "@jupyterlab/notebook";
 import { type BoxLayout, BoxPanel } from "@lumino/widgets";
 import { _ } from "../../i18n";
 import { button, element } from "../../terminal/dom";
 import type { Dock } from "../dock/dock";
-import { foldMenus, PHONE } from "./phone-menus";
 
-export function pinBoard(app: JupyterFrontEnd, panel: NotebookPanel, dock: Dock): void {
+export const PHONE = matchMedia("(width <= 760px)");
+
+export function pinBoard(panel: NotebookPanel, dock: Dock): void {
   const [own, pinned] = [dock.of(panel), new BoxPanel({ spacing: 1 })];
   const show = (hasBoard: boolean, hasTerminal = false) => {
     own.board.setHidden(!hasBoard);
@@ -24,11 +24,17 @@ export function pinBoard(app: JupyterFrontEnd, panel: NotebookPanel, dock: Dock)
   const terminal = button(_("Terminal"), () => show(true, !pinned.hasClass("has-terminal")));
   const toggle = button("", () => show(own.board.isHidden));
   pinned.addClass("k8slab-pinned");
-  pinned.node.append(element("div", { class: "k8slab-pinned-buttons" }, terminal, toggle, foldMenus(app, pinned)));
+  pinned.node.append(element("div", { class: "k8slab-pinned-buttons" }, terminal, toggle));
   // A phone's keyboard leaves no room for the board. It comes back with the cell's result, not under a finger.
   let isFolded = false;
   const fold = ({ target }: Event) => {
-    if (!PHONE.matches || pinned.isHidden || own.board.isHidden || !(target as Element).closest(".cm-editor")) return;
+    if (
+      !PHONE.matches ||
+      pinned.isHidden ||
+      own.board.isHidden ||
+      !(target as Element).closest(".cm-editor, .k8slab-answer-field input")
+    )
+      return;
     isFolded = true;
     show(false);
   };

@@ -10,6 +10,7 @@ import { forEachCodeCell, forEachNotebook, whenMetadata } from "../notebook/note
 import { whenWritable } from "../notebook/saving";
 import { answerLine } from "./answer-line";
 import { ExperimentBar } from "./experiment-bar";
+import { foldedLines } from "./folded-lines";
 import css from "./guide.css";
 import { pinBoard } from "./pinned-board";
 import { recordingFold } from "./recording-fold";
@@ -17,6 +18,7 @@ import { ROOM_BELOW } from "./scroller";
 import { addStagePane } from "./stage-pane";
 import { limitResult } from "./tall-results";
 import { storeAnswer, storedWork, storeWork } from "./task-answers";
+import { placeTerminalBelow } from "./terminal-below";
 import { GuidedView } from "./view";
 import { wideOutputs } from "./wide-output";
 
@@ -34,7 +36,10 @@ export const guidePlugin: JupyterFrontEndPlugin<void> = {
     addStyle(css);
     editors.addExtension({
       name: "k8slab:guide",
-      factory: () => ({ instance: () => [caretMargin, recordingFold, answerLine], reconfigure: () => null }),
+      factory: () => ({
+        instance: () => [caretMargin, foldedLines, recordingFold, answerLine],
+        reconfigure: () => null,
+      }),
     });
     forEachNotebook(tracker, (panel) => {
       panel.content.rendermime.addFactory(wideOutputs(panel));
@@ -43,7 +48,8 @@ export const guidePlugin: JupyterFrontEndPlugin<void> = {
         panel.content.addClass("k8slab-lesson");
         new GuidedView(app, panel);
         forEachCodeCell(panel.content, limitResult);
-        pinBoard(app, panel, dock);
+        pinBoard(panel, dock);
+        placeTerminalBelow(panel, dock);
         addStagePane(panel, dock);
         board.addWidget(new ExperimentBar(app, panel, connection, board.bar.node));
         void whenWritable(app, panel).then(() => {

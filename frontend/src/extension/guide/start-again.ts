@@ -5,21 +5,20 @@ import { Dialog, showDialog, showErrorMessage } from "@jupyterlab/apputils";
 import { PathExt } from "@jupyterlab/coreutils";
 import type { NotebookPanel } from "@jupyterlab/notebook";
 import type { Contents } from "@jupyterlab/services";
-import { ToolbarButton } from "@jupyterlab/ui-components";
 import { _ } from "../../i18n";
+import { button } from "../../terminal/dom";
 import { sitePage } from "../notebook/notebooks";
 import { reopen, save } from "../notebook/saving";
 import { replace } from "../site/navigation";
 import { isTemporary } from "../site/temporary-storage";
 import { ORIGINAL } from "./steps";
 
-export function offerStartAgain(app: JupyterFrontEnd, panel: NotebookPanel, forgetStep: () => void): void {
-  if (!Array.isArray(panel.context.model.getMetadata(ORIGINAL))) return;
-  const onClick = () =>
+export function startAgainButton(app: JupyterFrontEnd, panel: NotebookPanel, forgetStep: () => void): HTMLElement {
+  return button(_("Start again"), () =>
     startAgain(app, panel, forgetStep).catch((error) =>
       showErrorMessage(_("The lesson could not be started again"), error),
-    );
-  panel.toolbar.insertItem(1, "k8slab-start-again", new ToolbarButton({ label: _("Start again"), onClick }));
+    ),
+  );
 }
 
 async function freePath(contents: Contents.IManager, path: string): Promise<string> {

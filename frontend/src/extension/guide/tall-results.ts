@@ -3,11 +3,14 @@
 import type { CodeCell } from "@jupyterlab/cells";
 import { _ } from "../../i18n";
 import { button } from "../../terminal/dom";
+import { kindOf } from "./steps";
 
 const MAX_HEIGHT = 480;
 const [TALL, EXPANDED] = ["k8slab-tall", "k8slab-expanded"];
 
 export function limitResult(cell: CodeCell): void {
+  // The walkthrough below a question's answer is a part of the lesson's text.
+  if (kindOf(cell).role === "question") return void cell.addClass(EXPANDED);
   const area = cell.outputArea.node;
   const toggle = button("", () => expand(!cell.hasClass(EXPANDED)), { class: "k8slab-expand" });
   const expand = (isExpanded: boolean) => {

@@ -8,11 +8,13 @@ import { _, N_ } from "../../i18n";
 import { onRestartNotice } from "../../restart-notice";
 import { prefersAll, setPrefersAll } from "../../show-all";
 import { button, containsFocus, element } from "../../terminal/dom";
+import { answerFieldOf } from "./answer-field";
 import { selectBlank, selectClickedBlank } from "./blank";
 import { type Action, Guide } from "./guide";
+import { LessonBar } from "./lesson-bar";
 import { activateLinkTargets } from "./links";
+import { PlainCells } from "./plain-cells";
 import { results, Scroller, whole } from "./scroller";
-import { offerStartAgain } from "./start-again";
 import { isEdited, kindOf } from "./steps";
 
 /** The buttons in their order on the screen, which does not depend on the main action. */
@@ -28,6 +30,8 @@ const [GUIDED, AHEAD, WITHOUT_CODE] = ["k8slab-guided", "k8slab-ahead", "k8slab-
 export class GuidedView {
   private readonly scroller: Scroller;
   private readonly guide: Guide;
+  private readonly bar: LessonBar;
+  private readonly cells: PlainCells;
   private readonly buttons = new Map<Action, HTMLButtonElement>();
   private readonly key = element("span", { class: "k8slab-guide-key" });
   private readonly note = element("span", {});
@@ -56,7 +60,14 @@ export class GuidedView {
     );
     this.addControls();
     panel.toolbar.insertItem(0, "k8slab-guide", this.back);
-    offerStartAgain(app, panel, () => this.guide.forget());
+    this.bar = new LessonBar(
+      app,
+      panel,
+      () => this.guide.forget(),
+      () => this.draw(),
+    );
+    panel.contentHeader.insertWidget(0, this.bar);
+    this.cells = new PlainCells(panel, (cell) => this.submit(cell));
     content.model?.cells.changed.connect(() => queueMicrotask(() => this.draw()), content);
     content.model?.contentChanged.connect(() => this.drawSoon(), content);
     // Widgets and verdicts appear in the page some time after their cell has run.
@@ -79,6 +90,12 @@ export class GuidedView {
       this.draw();
       if (!this.showsAll) void this.guide.onExecuted(cell, success);
     }, content);
+    // The open terminal takes the lower part of the notebook's height, where the task is.
+    panel.node.addEventListener("click", ({ target }) => {
+      const isToggle = (target as Element).closest(".k8slab-dock-toggle");
+      if (isToggle && !this.showsAll && this.guide.step.stop)
+        this.scroller.hold(() => results([this.guide.step.stop as CodeCell]));
+    });
     activateLinkTargets(content, () => this.scroller.release());
     onRestartNotice(panel.node, () => this.onRestore());
     this.draw();
@@ -114,8 +131,12 @@ export class GuidedView {
     guide.locate();
     panel.content.toggleClass(GUIDED, !this.showsAll);
     this.back.setHidden(!this.showsAll);
+    this.bar.draw(!this.showsAll);
+    this.cells.fold(!this.showsAll && !this.bar.showsCode);
     for (const [index, { cells }] of guide.steps.entries()) {
       for (const cell of cells) {
+        // JupyterLab marks the notebook as a feed, whose children must be articles for a screen reader.
+        if (!cell.node.role) cell.node.role = "article";
         cell.toggleClass(AHEAD, index > guide.index);
         cell.toggleClass(WITHOUT_CODE, kindOf(cell).isHidden);
       }
@@ -158,8 +179,19 @@ export class GuidedView {
 
   /** Select a task's blank, so that typing replaces it. On a touch screen, the keyboard would cover the text. */
   private focusBlank(): void {
-    const editor = this.guide.step.stop?.editor;
-    if (editor && matchMedia("(pointer: fine)").matches && selectBlank(editor)) editor.focus();
+    const { stop } = this.guide.step;
+    if (!stop?.editor || !matchMedia("(pointer: fine)").matches) return;
+    const field = answerFieldOf(stop);
+    // `focusStep` gives the cell itself the keyboard as soon as the cell is ready.
+    if (field?.offsetParent) void stop.ready.then(() => field.focus({ preventScroll: true }));
+    else if (selectBlank(stop.editor)) stop.editor.focus();
+  }
+
+  /** Check the answer in a cell's field. Once it is right, a further Enter continues. */
+  private submit(cell: Cell): void {
+    const { content, sessionContext } = this.panel;
+    if (cell !== this.guide.step.stop) void NotebookActions.runCells(content, [cell], sessionContext).catch(() => {});
+    else void this.perform(this.actions()[0] === "continue" ? "continue" : "run");
   }
 
   private focusStep(): void {
@@ -194,7 +226,8 @@ export class GuidedView {
       this.focusStep();
       await this.guide.perform(action);
     }
-    if (unseen || action === "hint" || action === "run") this.focusBlank();
+    const isInTerminal = document.activeElement?.closest(".k8slab-terminal-below");
+    if ((unseen || action === "hint" || action === "run") && !isInTerminal) this.focusBlank();
     this.draw();
   }
 

@@ -12,6 +12,9 @@ import { CHOICE, pendingChoice, pendingKey, progressIn } from "../../tracks";
 import { CourseFolder, encode, TRACK } from "../backup/files";
 import { type Course, readCourse } from "./outline";
 
+/** The number of goals that are in view at first. */
+const FIRST_GOALS = 3;
+
 /** Emitted when this page has saved the choice of a track. */
 export const trackChosen = new Signal<object, void>({});
 
@@ -59,5 +62,12 @@ export function goals({ tracks, steps, records, chosen }: Course, choose: (name:
     { class: "is-note" },
     _("You can change it at any time. Your results count in every track."),
   );
-  return [element("section", { class: "is-goals" }, heading, about, element("div", {}, ...choices))];
+  // A track that follows another is no first goal.
+  const first = tracks.filter(({ follows }) => !follows).slice(0, FIRST_GOALS);
+  const isFirst = (_node: HTMLElement, at: number) => first.includes(tracks[at]);
+  const others = choices.filter((node, at) => !isFirst(node, at));
+  const more = element("details", {}, element("summary", {}, _("More goals")), element("div", {}, ...others));
+  more.open = Boolean(chosen && !first.includes(chosen.track));
+  const shown = [element("div", {}, ...choices.filter(isFirst)), ...(others.length ? [more] : [])];
+  return [element("section", { class: "is-goals" }, heading, about, ...shown)];
 }

@@ -79,7 +79,7 @@ export interface Row {
   exercises: Step[];
 }
 
-const FOLDER = ".k8slab";
+export const FOLDER = ".k8slab";
 
 export const isFinished = ({ passed, total }: Candidate) => total > 0 && passed === total;
 export const stepsOf = (lessons: Lesson[]): Step[] => lessons.flatMap((lesson) => [lesson, ...lesson.exercises]);

@@ -53,9 +53,8 @@ function placementLink(course: Course): HTMLElement[] {
 
 export function continueCard(course: Course, next: AnyStep | undefined, saved: Saved, actions: Actions): HTMLElement {
   const [{ chosen }, primary] = [course, "is-button is-primary"];
-  const sandbox = button(_("Sandbox"), actions.openSandbox, { class: "is-button" });
   const body = (...first: HTMLElement[]) => [
-    element("div", { class: "is-buttons" }, ...first, sandbox),
+    element("div", { class: "is-buttons" }, ...first),
     ...pointsAndTime(course),
   ];
   if (!next) {
@@ -71,6 +70,12 @@ export function continueCard(course: Course, next: AnyStep | undefined, saved: S
   const node = card("continue", next.title, ...body(start), ...placementLink(course));
   node.prepend(note(about.filter(Boolean).join(" · ")));
   return node;
+}
+
+export function sandboxCard(actions: Actions): HTMLElement {
+  const open = button(_("Open the sandbox"), actions.openSandbox, { class: "is-button" });
+  const about = note(_("A cluster of your own, with a terminal and no tasks."));
+  return card("sandbox", _("Sandbox"), about, element("div", { class: "is-buttons" }, open));
 }
 
 function markOf({ records }: Course, step: AnyStep): [state: string, mark: string, label: string] {

@@ -16,14 +16,16 @@ import { lacksRecordsApi } from "../backup/records-drive";
 import { isOnHub } from "../hub/service";
 import { delayKernel } from "../notebook/early-kernel";
 import { forEachNotebook, isHome, PATH_CALL } from "../notebook/notebooks";
+import { menusButton, wantQuiet } from "../notebook/quiet-screen";
 import { classCard } from "./class";
 import { showFinish } from "./finish";
 import { chooseTrack, goals, saveChoice, savePendingChoice, trackChosen } from "./goals";
 import { showNumber } from "./lesson-number";
 import { type Course, list, readCourse, renumberedLesson } from "./outline";
 import { type Child, link } from "./parts";
-import { type Actions, continueCard, pathCard } from "./path";
+import { type Actions, continueCard, pathCard, sandboxCard } from "./path";
 import { examCard, examsOf, incidentCard, readSaved, reviewCard, strengthCard } from "./practice";
+import { nodeFailure } from "./replay";
 import { startReview } from "./review";
 import css from "./style.css";
 
@@ -59,7 +61,8 @@ class Home extends Widget {
         .map((cell) => this.markdown(cell.sharedModel.source));
     const column = (...children: Child[]) => element("div", { class: "is-column" }, ...children);
     this.node.append(
-      element("header", {}, column(...text(0, middle)), column(this.slot("languages"), this.slot("continue"))),
+      element("nav", { "aria-label": _("Settings") }, this.slot("languages"), menusButton(app, panel)),
+      element("header", {}, ...text(0, middle), this.slot("replay"), this.slot("continue")),
       this.slot("notices"),
       this.slot("class"),
       this.slot("goals"),
@@ -67,6 +70,9 @@ class Home extends Widget {
       element("div", { class: "is-columns is-even" }, this.slot("strength")),
       element("footer", {}, ...text(middle), button(_("Show as a notebook"), leave, { class: "is-button" })),
     );
+    nodeFailure(this.contents, PathExt.dirname(panel.context.path))
+      .then((nodes) => this.draw("replay", nodes))
+      .catch(console.warn);
     const refresh = () => void (this.isVisible && !document.hidden && this.refresh().catch(console.warn));
     const timer = setInterval(refresh, REFRESH_MILLISECONDS);
     document.addEventListener("visibilitychange", refresh);
@@ -113,7 +119,12 @@ class Home extends Widget {
     this.draw("continue", [continueCard(course, next, saved, this.actions)]);
     this.draw("notices", notices);
     this.draw("path", [pathCard(course, next, this.actions)]);
-    this.draw("practice", [...reviewCard(course), incidentCard(course, saved), examCard(course, saved)]);
+    this.draw("practice", [
+      ...reviewCard(course),
+      sandboxCard(this.actions),
+      incidentCard(course, saved),
+      examCard(course, saved),
+    ]);
     this.draw(
       "strength",
       examsOf(course).map((kind) => strengthCard(course, kind)),
@@ -212,11 +223,13 @@ async function showHome(panel: NotebookPanel, app: JupyterFrontEnd): Promise<voi
   const parts = [panel.toolbar, panel.contentHeader, panel.content];
   const leave = () => {
     home.dispose();
+    wantQuiet(app, panel, false);
     for (const part of parts) part.show();
     left.resolve();
   };
   const home: Home = new Home(panel, app, leave);
   for (const part of parts) part.hide();
+  wantQuiet(app, panel, true);
   // A folder from an earlier release has no outline.
   if (!(await home.refresh().catch(() => false))) {
     const advice = _("The home page cannot read your progress. Restart Jupyter, or start it with: k8slab lab");

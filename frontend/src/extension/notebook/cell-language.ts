@@ -12,7 +12,7 @@ const MANIFEST_KEY = /^["']?(apiVersion|kind)["']?[ \t]*:[^=\n]*$/m;
 const ASKS_FOR_YAML = /^#.*\bya?ml\b/im;
 
 /** A line that runs kubectl or helm: a name followed by a word or a flag, which is never valid Python. */
-export const KUBECTL_LINE = /^(\s*%|\$ )?(kubectl|helm(?!$))(?=[ \t]+(?!(in|is|and|or|if|not|for)\b)-{0,2}\w|$)/;
+export const KUBECTL_LINE = /^(\s*%|\$ )?(kubectl|helm(?!$)|k(?!$))(?=[ \t]+(?!(in|is|and|or|if|not|for)\b)-{0,2}\w|$)/;
 
 export function languageOf(source: string): Language {
   const first = source.split("\n").find((line) => line.trim() && !line.startsWith("#"));

@@ -33,11 +33,36 @@ function markCommands(text: Text): DecorationSet {
 
 const commandLines = EditorView.decorations.compute(["doc"], ({ doc }) => markCommands(doc));
 
+/** A here-document that writes YAML. The group is its text. */
+const YAML_DOCUMENT = /^(?=.*(?:\.ya?ml|\.tpl|-f -)).*<<-?\s*['"]?(\w+)['"]?.*\n(?<text>[\s\S]*?)^\1$/dgm;
+/** The parts of YAML that get a colour. A YAML parser would fail on a Helm template. */
+const YAML_PARTS: [string, RegExp][] = [
+  ["k8slab-yaml-key", /(?<=^[ -]*)\w[\w./-]*(?=:(\s|$))/gm],
+  ["k8slab-yaml-template", /\{\{.*?\}\}/g],
+  ["k8slab-yaml-comment", /(?<=^|\s)#.*/gm],
+];
+
+function markYamlDocuments(doc: Text): DecorationSet {
+  const marks = [...doc.toString().matchAll(YAML_DOCUMENT)].flatMap(({ groups, indices }) => {
+    const [text, from] = [groups?.text ?? "", indices?.groups?.text[0] ?? 0];
+    const lines = [...text.matchAll(/^.+/gm)].map(({ index }) => COMMAND_LINE.range(from + index));
+    const parts = YAML_PARTS.flatMap(([name, pattern]) =>
+      [...text.matchAll(pattern)].map(({ index, 0: part }) =>
+        Decoration.mark({ class: name }).range(from + index, from + index + part.length),
+      ),
+    );
+    return [...lines, ...parts];
+  });
+  return Decoration.set(marks, true);
+}
+
+const yamlDocuments = EditorView.decorations.compute(["doc"], ({ doc }) => markYamlDocuments(doc));
+
 export async function extensionsFor(language: Language, languages: IEditorLanguageRegistry): Promise<Extension> {
-  if (language === "python") return commandLines;
+  if (language === "python") return [commandLines, yamlDocuments];
   const support = (await languages.getLanguage(language === "yaml" ? "text/x-yaml" : "text/x-sh"))?.support ?? [];
   // The first language wins, so this one takes the place of the kernel's without changing the cell's model.
-  return Prec.highest(language === "yaml" ? [support, YAML_EDITING] : support);
+  return Prec.highest(language === "yaml" ? [support, YAML_EDITING] : [support, yamlDocuments]);
 }
 
 /** Keep one cell's editor in the language of its text. */

@@ -13,6 +13,8 @@ interface CourseMetadata {
   /** The title and the language of a translated notebook. */
   title?: string;
   language?: string;
+  /** Whether a lesson asks the learner to write Python, so that the guided view shows its lines as code. */
+  python?: boolean;
   /** Whether the notebook opens in the workbench. */
   workbench?: boolean;
   /** Whether the notebook's set-up cell shows an incident or an exam. */

@@ -1,4 +1,4 @@
-// The plugin that offers the workbench on every exercise that is solved on a lab.
+// The plugin that opens every exercise that is solved on a lab in the workbench.
 
 import type { JupyterFrontEnd, JupyterFrontEndPlugin } from "@jupyterlab/application";
 import type { Cell } from "@jupyterlab/cells";
@@ -7,11 +7,12 @@ import { INotebookTracker, NotebookActions, type NotebookPanel } from "@jupyterl
 import { BoxLayout, Widget } from "@lumino/widgets";
 import { addStyle } from "../../bundles";
 import { _ } from "../../i18n";
+import { prefersAll } from "../../show-all";
 import { button, element } from "../../terminal/dom";
 import { type Dock, IDock } from "../dock/dock";
 import { courseMetadata, forEachNotebook, whenMetadata } from "../notebook/notebooks";
 import { whenWritable } from "../notebook/saving";
-import { adoptPractice, createsLab, setSkipped } from "./cells";
+import { adoptPractice, createsLab, hiddenCells, setSkipped } from "./cells";
 import { continueTrack } from "./continue-track";
 import { Workbench } from "./panel";
 import practiceCss from "./practice.css";
@@ -19,7 +20,7 @@ import { type Practice, replacePractice } from "./practice-link";
 import { foldSetup } from "./setup-cell";
 import css from "./workbench.css";
 
-/** Add the button that opens the workbench. It opens at once if it was open before a page reload. Returns its action. */
+/** Add the button that opens the workbench. It opens at once, unless the learner prefers the cells. Returns its action. */
 function offerWorkbench(app: JupyterFrontEnd, panel: NotebookPanel, dock: Dock, languages: IEditorLanguageRegistry) {
   const key = () => `k8slab:workbench:${panel.context.path}`;
   const notebookParts = [panel.toolbar, panel.contentHeader, panel.content];
@@ -53,7 +54,7 @@ function offerWorkbench(app: JupyterFrontEnd, panel: NotebookPanel, dock: Dock, 
   const banner = element(
     "div",
     { class: "k8slab-workbench-bar" },
-    button(_("Open in workbench"), open, { class: "is-primary" }),
+    button(_("Open in workbench"), open),
     element(
       "span",
       { class: "k8slab-workbench-status" },
@@ -66,7 +67,10 @@ function offerWorkbench(app: JupyterFrontEnd, panel: NotebookPanel, dock: Dock, 
   };
   NotebookActions.executed.connect(unskip, panel);
   const remembered = sessionStorage.getItem(key());
-  if (remembered ? remembered === "open" : courseMetadata(panel).workbench) open();
+  // The workbench would hide the work of a learner who has used the notebook's cells.
+  const usesCells = prefersAll() || hiddenCells(panel).some(({ model }) => model.executionCount !== null);
+  const { workbench, exercise } = courseMetadata(panel);
+  if (remembered ? remembered === "open" : workbench || (exercise && !usesCells)) open();
   return open;
 }
 

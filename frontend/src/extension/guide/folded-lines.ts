@@ -1,0 +1,154 @@
+// Shows a cell's lab-only lines as sentences, and hides its bookkeeping. The source stays as it is, and so do those lines.
+
+import { EditorState, type Extension, StateEffect, StateField, type Text, type Transaction } from "@codemirror/state";
+import { Decoration, EditorView, WidgetType } from "@codemirror/view";
+import { _ } from "../../i18n";
+import { element } from "../../terminal/dom";
+import { ANSWER } from "./answer-line";
+import { type Label, labelOf } from "./line-labels";
+
+/** What a cell folds. Only the `given` lines get labels, because the learner's own lines must stay editable. */
+export interface Folding {
+  given: string[];
+  forks: string[];
+}
+
+interface Span {
+  from: number;
+  to: number;
+}
+
+/** A fold without a label is hidden. */
+interface Fold extends Span {
+  label?: Label;
+}
+
+const HIDDEN = /^(# task: [\w-]+|%%terminal|%%apply)\s*$/;
+/** The titles and the data of the changes that a solution from the terminal has stored (`answer_source.py`). */
+const [TITLE, DATA] = ["#   ", "#> "];
+
+export const setFolding = StateEffect.define<Folding | null>();
+
+const folding = StateField.define<Folding | null>({
+  create: () => null,
+  update: (value, { effects }) => {
+    const effect = effects.find((one) => one.is(setFolding));
+    return effect ? effect.value : value;
+  },
+});
+
+class Sentence extends WidgetType {
+  constructor(
+    private readonly text: string,
+    private readonly command = "",
+  ) {
+    super();
+  }
+
+  override eq(other: Sentence): boolean {
+    return other.text === this.text && other.command === this.command;
+  }
+
+  toDOM(): HTMLElement {
+    const sentence = element("span", { class: "k8slab-sentence-line" }, this.text);
+    return element("span", {}, sentence, this.command && ` ${this.command}`);
+  }
+}
+
+/** Return the comments at the end of a cell that the lab has added to a solution from the terminal. */
+function bookkeeping(doc: Text): Fold | undefined {
+  let first = doc.lines + 1;
+  const isComment = (text: string) => text.startsWith("#") && !HIDDEN.test(text) && !ANSWER.test(text);
+  while (first > 1 && isComment(doc.line(first - 1).text)) first--;
+  const lines = first > doc.lines ? [] : [...doc.iterLines(first)];
+  const end = lines.findIndex((line) => line.startsWith(DATA));
+  if (end < 0 && lines[0] !== `# ${_("Your earlier text in this cell:")}`) return undefined;
+  const above = lines.slice(0, Math.max(end, 0));
+  const titles = above.slice(above.findLastIndex((line) => !line.startsWith(TITLE)) + 1);
+  const command = titles.map((line) => line.slice(TITLE.length)).join("; ");
+  return {
+    from: doc.line(first).from,
+    to: doc.length,
+    label: end < 0 ? undefined : { text: _("Your changes:"), command },
+  };
+}
+
+function foldsOf(state: EditorState): Fold[] {
+  const [options, { doc }] = [state.field(folding), state];
+  if (!options) return [];
+  const isTask = doc.sliceString(0, 200).includes("# task: ");
+  const last = isTask ? bookkeeping(doc) : undefined;
+  const folds: Fold[] = [];
+  for (let number = 1; number <= doc.lines; number++) {
+    const { from, to, text } = doc.line(number);
+    if (last && from >= last.from) break;
+    const label = labelOf(text, options.forks);
+    const start = text.slice(0, label?.kept?.from);
+    if ((number <= 2 && HIDDEN.test(text)) || (isTask && ANSWER.test(text))) folds.push({ from, to });
+    else if (label && options.given.some((line) => line.startsWith(start))) folds.push({ from, to, label });
+  }
+  return last ? [...folds, last] : folds;
+}
+
+function decorations(state: EditorState) {
+  const replace = (from: number, to: number, text: string, command?: string) =>
+    Decoration.replace(text ? { widget: new Sentence(text, command) } : {}).range(from, to);
+  const ranges = foldsOf(state).flatMap(({ from, to, label }) => {
+    if (!label) return [Decoration.replace({ block: true }).range(from, to)];
+    if (!label.kept) return [replace(from, to, label.text, label.command)];
+    return [
+      replace(from, from + label.kept.from, label.text, " "),
+      replace(from + label.kept.to, to, label.kept.after),
+    ];
+  });
+  return Decoration.set(ranges, true);
+}
+
+/** Return the parts of a cell that the learner can edit. */
+export function editableSpans(state: EditorState): Span[] {
+  const spans: Span[] = [];
+  let start = 0;
+  for (const { from, to, label } of foldsOf(state)) {
+    if (start < from) spans.push({ from: start, to: from - 1 });
+    if (label?.kept) spans.push({ from: from + label.kept.from, to: from + label.kept.to });
+    start = to + 1;
+  }
+  return start <= state.doc.length ? [...spans, { from: start, to: state.doc.length }] : spans;
+}
+
+/** Limit an edit to the editable parts, so that selecting all and typing replaces only those. */
+function keepFolds(transaction: Transaction) {
+  const isEdit = ["input", "delete", "move"].some((event) => transaction.isUserEvent(event));
+  if (!transaction.docChanged || !isEdit || !transaction.startState.field(folding)) return transaction;
+  const spans = editableSpans(transaction.startState);
+  const edits: (Span & { insert: Text })[] = [];
+  transaction.changes.iterChanges((from, to, _from, _to, insert) => edits.push({ from, to, insert }));
+  if (edits.every((edit) => spans.some(({ from, to }) => from <= edit.from && edit.to <= to))) return transaction;
+  const [edit] = edits;
+  const touched = spans
+    .filter(({ from, to }) => from <= edit.to && edit.from <= to)
+    .map(({ from, to }) => ({ from: Math.max(from, edit.from), to: Math.min(to, edit.to) }));
+  const end = (spans.findLast(({ to }) => to <= edit.from) ?? spans[0])?.to;
+  if (end === undefined) return [];
+  const [first = { from: end, to: end }, ...others] = touched;
+  // CodeMirror reads a browser's edit from the page, and may take the folded lines for new text.
+  const state = transaction.startState;
+  const folded = foldsOf(state).flatMap(({ from, to }) => state.sliceDoc(from, to).split("\n"));
+  const insert = [...edit.insert.iterLines()].filter((line) => !folded.includes(line)).join("\n");
+  return {
+    changes: [{ ...first, insert }, ...others],
+    selection: { anchor: first.from + insert.length },
+    userEvent: "input",
+  };
+}
+
+export const foldedLines: Extension = [
+  folding,
+  EditorView.decorations.compute(["doc", folding], decorations),
+  EditorView.atomicRanges.of(({ state }) => decorations(state)),
+  EditorView.contentAttributes.compute(
+    [folding],
+    (state): Record<string, string> => (state.field(folding) ? { "aria-label": _("Commands") } : {}),
+  ),
+  EditorState.transactionFilter.of(keepFolds),
+];

@@ -1,0 +1,100 @@
+// The sentences that the guided view shows in place of the lines that only the lab understands.
+
+import { _, N_, ngettext } from "../../i18n";
+
+/** A line's sentence. The part of the line between `from` and `to` stays text, which the learner can edit. */
+export interface Label {
+  text: string;
+  /** A command that follows the sentence. */
+  command?: string;
+  kept?: { from: number; to: number; after: string };
+}
+
+/** The calls on a lab or a fork. A pattern's groups fill the placeholders of its sentence. */
+const CALLS: [RegExp, string][] = [
+  [/^run\("(?<duration>\d+[smh])"\)$/, N_("Wait {duration}")],
+  [/^fail_node\("(?<node>[\w.-]+)"\)$/, N_("Power off {node}")],
+  [/^recover_node\("(?<node>[\w.-]+)"\)$/, N_("Power on {node}")],
+  [/^browser\("(?<target>[^"]+)"\)$/, N_("Open {target} in the browser")],
+  [/^packet\("(?<source>[^"]+)", "(?<target>[^"]+)"\)$/, N_("Trace a request from {source} to {target}")],
+  [/^packet\("(?<source>[^"]+)", \w+_ip\)$/, N_("Trace a request from {source} to the remembered address")],
+  [
+    /^traffic\("(?<target>[^"]+)", (source="[^"]+", )?rps=(?<rate>\d+), duration="(?<duration>\d+[smh])"\)$/,
+    N_("Send {rate} requests per second to {target} for {duration}"),
+  ],
+  [/^diagnose\(\)$/, N_("Diagnose the cluster")],
+  [/^diagnose\("(?<target>[^"]+)"\)$/, N_("Diagnose {target}")],
+  [/^diff\(\w+\)$/, N_("List the changes since the marked time")],
+  [/^compare\(\w+\)$/, N_("Compare the cluster with the fork")],
+  [/^recovery\("(?<target>[^"]+)"\)$/, N_("Draw the ready replicas of {target}")],
+  [/^why\("(?<target>[^"]+)"\)$/, N_("Show what led to {target}")],
+  [/^explain\("(?<target>[^"]+)"\)$/, N_("Show how the scheduler placed {target}")],
+  [/^install\("(?<name>[\w-]+)"(, echo=False)?\)$/, N_("Install {name}")],
+  [/^faults\.stop\("(?<name>[\w-]+)"\)$/, N_("Stop {name}")],
+  [/^sweep\("""$/, N_("Run this script on a fork for each value:")],
+];
+
+const LINES: [RegExp, string][] = [
+  [/^%%node (?<node>[\w.-]+)$/, N_("On the node {node}:")],
+  [/^%traffic$/, N_("Show the traffic")],
+  [/^\w+ = lab\.now( - 1)?$/, N_("Mark this time")],
+  [/^lab = (Lab|lesson\.lab)\(.*\)$/, N_("Start with a new cluster")],
+  [/^lab = lab\.fork\(at=.*\)$/, N_("Go back to an earlier time")],
+  [/^\w+ = lab\.fork\(\)$/, N_("Fork the cluster")],
+  [/^\w+ = lab\.fork\(at=\w+\)$/, N_("Fork the cluster at the marked time")],
+  [
+    /^load = lab\.traffic\("(?<target>[^"]+)", rps=(?<rate>\d+)\)$/,
+    N_("Start sending {rate} requests per second to {target}"),
+  ],
+  [/^load\.stop\(\)$/, N_("Stop sending, and show the result")],
+  [/^\w+ = lab\.list\("pods", .*\)\[0\]\.status\.podIP$/, N_("Remember the IP address of one Pod")],
+  [/^\w+ = lab\.get\("(?<target>[^"]+)"\)\.spec\.clusterIP$/, N_("Remember the cluster IP of {target}")],
+];
+
+/** Lines with a `value` that stays text, each with the sentences before and after it. */
+const FIELDS: [RegExp, string, string][] = [
+  [
+    /^\w+ = lab\.fork\(at=\w+ \+ (?<value>[^()]*)\)$/d,
+    N_("Fork the cluster as it was"),
+    N_("seconds after the marked time"),
+  ],
+  [/^""", (?<name>\w+)=\[(?<value>[^\]]*)\], [^[]*(measure=\[.*\])?\)$/d, N_("Values of {name}:"), ""],
+];
+
+function durationName(duration: string): string {
+  const count = Number.parseInt(duration, 10);
+  if (duration.endsWith("s")) return ngettext("{n} second", "{n} seconds", count);
+  return duration.endsWith("m")
+    ? ngettext("{n} minute", "{n} minutes", count)
+    : ngettext("{n} hour", "{n} hours", count);
+}
+
+function sentence(table: [RegExp, string][], code: string): string | undefined {
+  for (const [pattern, text] of table) {
+    const found = pattern.exec(code);
+    if (found) return _(text, { ...found.groups, duration: durationName(found.groups?.duration ?? "0s") });
+  }
+  return undefined;
+}
+
+function field(line: string): Label | undefined {
+  for (const [pattern, before, after] of FIELDS) {
+    const found = pattern.exec(line);
+    const [from, to] = found?.indices?.groups?.value ?? [0, 0];
+    if (found) return { text: _(before, found.groups), kept: { from, to, after: after && _(after) } };
+  }
+  return undefined;
+}
+
+/** Return the label of a line, or undefined if the line is shown as code. `forks` has the variables that hold forks. */
+export function labelOf(line: string, forks: string[]): Label | undefined {
+  const withValue = field(line);
+  if (withValue || line.includes("___")) return withValue;
+  const code = line.replace(/ {2}#.*/, "");
+  const [, receiver, call = ""] = /^(\w+)\.(.*)/.exec(code) ?? [];
+  const isFork = forks.includes(receiver) && receiver !== "lab";
+  const command = isFork && /^kubectl\("([^"\\]*)"\)$/.exec(call)?.[1];
+  if (command) return { text: _("On the fork:"), command: `kubectl ${command}` };
+  const text = sentence(LINES, code) ?? (isFork || receiver === "lab" ? sentence(CALLS, call) : undefined);
+  return text ? { text: isFork ? `${_("On the fork:")} ${text}` : text } : undefined;
+}

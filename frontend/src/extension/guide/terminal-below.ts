@@ -1,0 +1,28 @@
+// Puts a lesson's terminal below its text, where wide output fits and the board keeps its whole height.
+
+import type { NotebookPanel } from "@jupyterlab/notebook";
+import type { BoxLayout } from "@lumino/widgets";
+import { element } from "../../terminal/dom";
+import type { Dock } from "../dock/dock";
+
+/** The pixels that the learner cannot take away from the terminal, and from the lesson. */
+const [LEAST_HEIGHT, LEAST_ABOVE] = [150, 220];
+
+export function placeTerminalBelow(panel: NotebookPanel, dock: Dock): void {
+  const pane = dock.of(panel).releaseTerminal();
+  pane.addClass("k8slab-terminal-below");
+  (panel.layout as BoxLayout).addWidget(pane);
+  const arrange = () => pane.setHidden(!dock.fits || panel.content.isHidden);
+  dock.changed.connect(arrange, pane);
+  arrange();
+
+  const handle = pane.node.appendChild(element("div", { class: "k8slab-terminal-handle" }));
+  handle.addEventListener("pointerdown", (event) => handle.setPointerCapture(event.pointerId));
+  handle.addEventListener("pointermove", ({ pointerId, clientY }) => {
+    if (!handle.hasPointerCapture(pointerId)) return;
+    const { top, bottom } = panel.node.getBoundingClientRect();
+    const height = Math.max(LEAST_HEIGHT, bottom - Math.max(clientY, top + LEAST_ABOVE));
+    pane.node.style.setProperty("--k8slab-terminal-height", `${height}px`);
+    pane.fit();
+  });
+}
