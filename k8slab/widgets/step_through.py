@@ -51,6 +51,7 @@ def steps_data(cluster: Cluster, found: Walkthrough) -> dict[str, Any]:
             {
                 "kind": entry.kind,
                 "time": time,
+                "start": first.time,
                 "offset": offset(entry, found.entries[0]),
                 "text": entry.text,
                 "reason": entry.reason,

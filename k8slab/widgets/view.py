@@ -177,11 +177,11 @@ class ClusterView(KeptWidget):
         self._open(listed._found)
         self._ipython_display_()
 
-    def _open(self, found: Walkthrough, first: int = 0) -> None:
+    def _open(self, found: Walkthrough, first: int = 0, stops: bool = False) -> None:
         from k8slab.widgets.step_through import steps_data
 
         with self._lab.lock:
-            self.walkthrough = steps_data(self._lab.cluster, found) | {"first": first}
+            self.walkthrough = steps_data(self._lab.cluster, found) | {"first": first, "stops": stops}
 
     def still(self) -> Display:
         """Return the still picture: an interactive mode as it is shown, or else the board."""
@@ -448,12 +448,12 @@ class ClusterView(KeptWidget):
             with self._lab._acting(f"board: {verb} {target}"):
                 self._say(perform(self._lab, verb, target, args), "info")
 
-    def _step_through(self, found: Walkthrough, first: int = 0) -> None:
-        """Open a walkthrough at the entry with the index `first`, and stop the clock until Play or terminal input."""
+    def _step_through(self, found: Walkthrough, first: int = 0, stops: bool = False) -> None:
+        """Open a walkthrough, and stop the clock until Play or terminal input. With `stops`, it ends at `first`."""
         if found.entries:
             self._player.stop()
             self._stepped_at = self._lab.cluster.clock.now, len(self._lab.cluster.journal)
-            self._open(found, first)
+            self._open(found, first, stops)
         else:
             self._say(" ".join(found.remarks), "info")
 

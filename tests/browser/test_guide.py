@@ -132,7 +132,8 @@ def test_a_beginner_takes_the_first_lesson(open_lesson, course):
 
     # Lines that the learner adds stay above the buttons, and Shift+Enter runs them.
     learner.cell("challenge").locator(".cm-content").click()
-    keyboard.type("\n\n\n\n\n\nkubectl get nodes")
+    keyboard.type("k get ns\n\n\n\n\n\nkubectl get nodes")
+    assert "Write your answer" not in learner.cell("challenge").inner_text()
     line = learner.cell("challenge").locator(".cm-line").last.bounding_box()
     assert line["y"] + line["height"] <= learner.bar.bounding_box()["y"]
     keyboard.press("Shift+Enter")

@@ -83,12 +83,18 @@ def test_from_the_home_page_to_a_pod_that_comes_back(visit, shot):
     question, steps = learner.cell("why"), page.locator("#k8slab-dock .k8slab-steps")
     expect(steps).to_contain_text("2 of 2")
     expect(question.get_by_text("The ReplicaSet controller creates")).to_be_hidden()
+    expect(page.locator("#k8slab-dock .k8slab-legend")).to_have_text(re.compile("^(?!.*Pending).*Terminating"))
     question.get_by_role("radio", name="The scheduler").click()
     expect(question.get_by_text("The ReplicaSet controller creates")).to_be_visible()
     expect(steps).to_contain_text("3 of 7")
     assert geometry.accessibility(page.locator("#jp-main-dock-panel")) == []
 
     learner.press("Continue")
+    expect(steps).to_be_hidden()
+    # A letter outside an editor goes into the task. For Jupyter, this one would add a cell.
+    learner.cell("task-nodes").focus()
+    page.keyboard.type("a")
+    assert page.evaluate(SOURCE, "task-nodes") == "# task: nodes\na"
     page.locator(".k8slab-dock-toggle").click()
     rows = page.locator(".xterm-rows > div")
     expect(rows.first).to_contain_text("root@")

@@ -16,6 +16,8 @@ export interface NodeVerdict {
 export interface Step extends Scene {
   /** The lab time in microseconds that the board shows. */
   time: number;
+  /** The lab time of its first change. */
+  start: number;
   /** The time since the first step, as text. */
   offset: string;
   text: string;
@@ -47,6 +49,8 @@ export interface Walkthrough {
   remarks?: string[];
   /** The index of the step at which it opens. */
   first?: number;
+  /** Whether the later steps are left out, because a lesson asks about them. */
+  stops?: boolean;
 }
 
 interface StepActions {
@@ -86,6 +90,7 @@ export class StepThrough {
   constructor(private readonly actions: StepActions) {
     const close = button(_("Close"), _("Close (Esc)"), actions.close, undefined);
     this.next.classList.add("k8slab-next");
+    close.classList.add("k8slab-close-steps");
     this.element = el(
       "section",
       { class: "k8slab-steps", "aria-label": _("Step through"), hidden: true },
@@ -109,7 +114,13 @@ export class StepThrough {
   }
 
   private get steps(): Step[] {
-    return this.walkthrough?.steps ?? [];
+    const { steps = [], first = 0, stops } = this.walkthrough ?? {};
+    return stops ? steps.slice(0, first + 1) : steps;
+  }
+
+  /** Return the current step's time without the changes of a later step, which may share its instant. */
+  private timeBefore(index: number): number {
+    return Math.min(this.steps[this.index].time, (this.walkthrough?.steps?.[index]?.start ?? Infinity) - 1);
   }
 
   /** The step that is shown, if a walkthrough is open. */
@@ -165,6 +176,8 @@ export class StepThrough {
     this.quiz.replaceChildren(el("b", {}, text), ...buttons);
     this.verdict.textContent = "";
     this.next.textContent = _("Show the answer");
+    clearTimeout(this.landing);
+    this.actions.seekTime(this.timeBefore(this.index + 1));
   }
 
   private toggle(): void {
@@ -191,7 +204,10 @@ export class StepThrough {
     this.verdict.textContent = "";
     this.text.replaceChildren(...unbroken(step.text));
     this.reason.textContent = step.reason && _("Why: {reason}", { reason: step.reason });
-    this.notes.textContent = [...step.notes, ...((isLast && this.walkthrough?.remarks) || [])].join(" ");
+    this.notes.textContent = [
+      ...step.notes,
+      ...((isLast && !this.walkthrough?.stops && this.walkthrough?.remarks) || []),
+    ].join(" ");
     const position = _("{number} of {total}", { number: index + 1, total: this.steps.length });
     this.position.textContent = `${position} · ${step.offset}`;
     // A disabled button would drop the keyboard focus.
@@ -201,7 +217,8 @@ export class StepThrough {
     clearTimeout(this.landing);
     // The object changes when the request has arrived.
     const isFlying = isForward && step.isRequest && !matchMedia("(prefers-reduced-motion: reduce)").matches;
-    this.actions.seekTime(isFlying ? (this.steps[index - 1]?.time ?? step.time - 1) : step.time);
-    if (isFlying) this.landing = window.setTimeout(() => this.actions.seekTime(step.time), FLIGHT);
+    const time = this.timeBefore(this.steps.length);
+    this.actions.seekTime(isFlying ? Math.min(time, this.steps[index - 1]?.time ?? time - 1) : time);
+    if (isFlying) this.landing = window.setTimeout(() => this.actions.seekTime(time), FLIGHT);
   }
 }

@@ -67,6 +67,8 @@ IN_BROWSER = N_(
     "grading, choose Kernel > Restart Kernel and Run All Cells."
 )
 CHANGED = N_("The notebook changed while it was being checked. Run this cell again before you submit.")
+_UNDO = N_("To undo your changes, click Reset the cluster, or run `lesson.reset()`.")
+_BEHIND = N_("The check looks ahead in time. If the board is still behind, press Play.")
 LATER = "Checked once the whole notebook has run."
 #: True if this process runs a notebook only to collect its answers, as the grader's worker does. It runs no checks.
 REHEARSING = False
@@ -507,8 +509,8 @@ class Lesson(Exercise, ExperimentMethods):
 
     def _feedback(self, verdicts: list[Verdict], footer: str, notes: Sequence[str] = ()) -> Feedback:
         # A stage's checks run on labs of their own, so a reset would not change their result.
-        if self._hooks is not None and not self._is_stage and not all(one.passed for one in verdicts):
-            footer = N_("To undo your changes, click Reset the cluster below the board, or run `lesson.reset()`.")
+        if self._hooks is not None and not self._is_stage:
+            footer = _BEHIND if all(one.passed for one in verdicts) else _UNDO
         return super()._feedback(verdicts, footer, notes)
 
     def _run(

@@ -82,12 +82,9 @@ class WhatNext(Prediction):
 
     def show_on_board(self) -> None:
         """Step through the walkthrough on the dock's board: up to the question, and all of it after an answer."""
-        dock, found, index = dock_of(self._shell), self._found, self._index
-        if dock is None or dock.view is None or dock.lab is not self._lab or self._present() != self._moment:
-            return
-        if self._chosen is None:
-            found, index = Walkthrough(found.entries[:index], found.groups[:index], []), index - 1
-        dock.view._step_through(found, index)
+        dock, is_open = dock_of(self._shell), self._chosen is None
+        if dock is not None and dock.view is not None and dock.lab is self._lab and self._present() == self._moment:
+            dock.view._step_through(self._found, self._index - 1 if is_open else self._index, stops=is_open)
 
     def _present(self) -> tuple[int, int]:
         return self._lab.cluster.clock.now, len(self._lab.cluster.journal)

@@ -79,7 +79,7 @@ def _wait(found: Walkthrough, index: int) -> Question | None:
     if entry.kind != WAIT or not entry.duration or entry.rounds > 1:
         return None
     exact = duration_name(round(entry.duration * SECOND))
-    sentence, count = re.subn(rf"(?<![\w-]){exact}(?![\w,-])", "…", entry.text, flags=re.ASCII)
+    sentence, count = re.subn(rf"(?<![\w-]){exact}(?![\w,-])", "___", entry.text, flags=re.ASCII)
     if count != 1:
         return None
     # An exact value such as 48s would stand out from the other choices.

@@ -65,6 +65,10 @@ export class NotebookDock extends SplitPanel {
       if (board) marks.update(branch, canFork);
       else marks.clear();
     }, this);
+    // A question's walkthrough ends with its step.
+    notebook.node.addEventListener("k8slab-step", () =>
+      this.board.pane("board").querySelector<HTMLElement>(".k8slab-steps:not([hidden]) .k8slab-close-steps")?.click(),
+    );
     // A lesson's text describes the board as it is after each cell.
     NotebookActions.executionScheduled.connect((_sender, run) => {
       const { lesson, exercise } = courseMetadata(notebook);

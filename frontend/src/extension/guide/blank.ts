@@ -1,15 +1,26 @@
-// The blank in a short task, which is selected so that typing replaces it.
+// The blank in a short task, and the comment in an empty challenge. Typing replaces them.
 
+import { EditorView } from "@codemirror/view";
 import type { Cell } from "@jupyterlab/cells";
 
 export const BLANK = "___";
+/** The comment is the one of `k8slab/course/structure/release.py`. */
+const PLACEHOLDERS = /___|^# Write your (answer|YAML) here\.$/gm;
 const TAP_MILLISECONDS = 50;
+
+/** Return the placeholder that includes a range, or without a range the first one. */
+function placeholderAt(source: string, start?: number, end?: number) {
+  const all = [...source.matchAll(PLACEHOLDERS)].map(({ index, 0: text }) => ({
+    from: index,
+    to: index + text.length,
+  }));
+  return all.find(({ from, to }) => from <= (start ?? from) && (end ?? to) <= to);
+}
 
 /** Select the first blank, or the one that touches an offset. Returns whether there is one. */
 export function selectBlank(editor: NonNullable<Cell["editor"]>, offset?: number): boolean {
-  const at = editor.model.sharedModel.getSource().indexOf(BLANK, (offset ?? 0) - BLANK.length);
-  const [start, end] =
-    at < 0 || at > (offset ?? at) ? [] : [at, at + BLANK.length].map((one) => editor.getPositionAt(one));
+  const found = placeholderAt(editor.model.sharedModel.getSource(), offset, offset);
+  const [start, end] = found ? [found.from, found.to].map((one) => editor.getPositionAt(one)) : [];
   if (start && end) editor.setSelection({ start, end });
   return Boolean(start);
 }
@@ -21,3 +32,15 @@ export async function selectClickedBlank(editor: Cell["editor"]): Promise<void> 
   const { start, end } = editor.getSelection();
   if (editor.getOffsetAt(start) === editor.getOffsetAt(end)) selectBlank(editor, editor.getOffsetAt(start));
 }
+
+/** In a guided lesson, text that is typed at a placeholder takes its place. A command must not join the comment. */
+export const replacingPlaceholders = EditorView.inputHandler.of((view, from, to, insert) => {
+  const found = view.dom.closest(".k8slab-guided") && placeholderAt(view.state.doc.toString(), from, to);
+  if (!found || view.composing) return false;
+  view.dispatch({
+    changes: { ...found, insert },
+    selection: { anchor: found.from + insert.length },
+    userEvent: "input.type",
+  });
+  return true;
+});

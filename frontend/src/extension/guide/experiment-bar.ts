@@ -71,7 +71,7 @@ export class ExperimentBar extends Widget {
     }
     if (place === "lesson") return ["", []];
     const buttons = [back, action(_("What happened?"), "explain"), action(_("Copy to the sandbox"), "copy")];
-    const remark = progress || _("The next cell starts without it.");
+    const remark = progress || _("The next step undoes this.");
     return [`${_("Your experiment: {changes}.", { changes })} ${remark}`, buttons];
   }
 

@@ -96,10 +96,7 @@ function decorations(state: EditorState) {
   const ranges = foldsOf(state).flatMap(({ from, to, label }) => {
     if (!label) return [Decoration.replace({ block: true }).range(from, to)];
     if (!label.kept) return [replace(from, to, label.text, label.command)];
-    return [
-      replace(from, from + label.kept.from, label.text, " "),
-      replace(from + label.kept.to, to, label.kept.after),
-    ];
+    return [replace(from, from + label.kept.from, label.text), replace(from + label.kept.to, to, label.kept.after)];
   });
   return Decoration.set(ranges, true);
 }
@@ -142,8 +139,16 @@ function keepFolds(transaction: Transaction) {
   };
 }
 
+/** Mark the lines of a sweep's script, which would have the colour of a Python string. */
+function scriptLines(state: EditorState) {
+  const script = state.field(folding) && /(?<=\.sweep\("""\n).*?(?=^""")/ms.exec(state.doc.toString());
+  const starts = script ? [...script[0].matchAll(/^.+/gm)].map(({ index }) => script.index + index) : [];
+  return Decoration.set(starts.map((at) => Decoration.line({ class: "k8slab-kubectl-line" }).range(at)));
+}
+
 export const foldedLines: Extension = [
   folding,
+  EditorView.decorations.compute(["doc", folding], scriptLines),
   EditorView.decorations.compute(["doc", folding], decorations),
   EditorView.atomicRanges.of(({ state }) => decorations(state)),
   EditorView.contentAttributes.compute(

@@ -81,7 +81,7 @@ function field(line: string): Label | undefined {
   for (const [pattern, before, after] of FIELDS) {
     const found = pattern.exec(line);
     const [from, to] = found?.indices?.groups?.value ?? [0, 0];
-    if (found) return { text: _(before, found.groups), kept: { from, to, after: after && _(after) } };
+    if (found) return { text: _(before, found.groups), kept: { from, to, after: after && ` ${_(after)}` } };
   }
   return undefined;
 }

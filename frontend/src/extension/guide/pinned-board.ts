@@ -21,7 +21,13 @@ export function pinBoard(panel: NotebookPanel, dock: Dock): void {
     terminal.ariaExpanded = String(hasTerminal);
     toggle.textContent = hasBoard ? _("Hide") : _("Show the board");
   };
-  const terminal = button(_("Terminal"), () => show(true, !pinned.hasClass("has-terminal")));
+  const terminal = button(_("Terminal"), () => {
+    show(true, !pinned.hasClass("has-terminal"));
+    focusTerminal();
+  });
+  const focusTerminal = () =>
+    own.terminal.node.querySelector(".k8slab-terminal")?.dispatchEvent(new Event("k8slab-focus"));
+  pinned.node.addEventListener("k8slab-ready", () => document.activeElement === terminal && focusTerminal());
   const toggle = button("", () => show(own.board.isHidden));
   pinned.addClass("k8slab-pinned");
   pinned.node.append(element("div", { class: "k8slab-pinned-buttons" }, terminal, toggle));

@@ -9,6 +9,7 @@ import { type Dock, IDock } from "../dock/dock";
 import { forEachCodeCell, forEachNotebook, whenMetadata } from "../notebook/notebooks";
 import { whenWritable } from "../notebook/saving";
 import { answerLine } from "./answer-line";
+import { replacingPlaceholders } from "./blank";
 import { ExperimentBar } from "./experiment-bar";
 import { foldedLines } from "./folded-lines";
 import css from "./guide.css";
@@ -37,7 +38,7 @@ export const guidePlugin: JupyterFrontEndPlugin<void> = {
     editors.addExtension({
       name: "k8slab:guide",
       factory: () => ({
-        instance: () => [caretMargin, foldedLines, recordingFold, answerLine],
+        instance: () => [caretMargin, replacingPlaceholders, foldedLines, recordingFold, answerLine],
         reconfigure: () => null,
       }),
     });
@@ -49,9 +50,8 @@ export const guidePlugin: JupyterFrontEndPlugin<void> = {
         new GuidedView(app, panel);
         forEachCodeCell(panel.content, limitResult);
         pinBoard(panel, dock);
-        placeTerminalBelow(panel, dock);
         addStagePane(panel, dock);
-        board.addWidget(new ExperimentBar(app, panel, connection, board.bar.node));
+        placeTerminalBelow(panel, dock, new ExperimentBar(app, panel, connection, board.bar.node));
         void whenWritable(app, panel).then(() => {
           connection.lesson.connect((_sender, { answer, work }) => {
             if (answer) storeAnswer(panel, answer);

@@ -1,18 +1,25 @@
 // Puts a lesson's terminal below its text, where wide output fits and the board keeps its whole height.
 
 import type { NotebookPanel } from "@jupyterlab/notebook";
-import type { BoxLayout } from "@lumino/widgets";
+import type { BoxLayout, Widget } from "@lumino/widgets";
 import { element } from "../../terminal/dom";
 import type { Dock } from "../dock/dock";
 
 /** The pixels that the learner cannot take away from the terminal, and from the lesson. */
 const [LEAST_HEIGHT, LEAST_ABOVE] = [150, 220];
 
-export function placeTerminalBelow(panel: NotebookPanel, dock: Dock): void {
+/** `bar` reports on the learner's commands, so it stays above the terminal, or below a pinned board. */
+export function placeTerminalBelow(panel: NotebookPanel, dock: Dock, bar: Widget): void {
   const pane = dock.of(panel).releaseTerminal();
   pane.addClass("k8slab-terminal-below");
-  (panel.layout as BoxLayout).addWidget(pane);
-  const arrange = () => pane.setHidden(!dock.fits || panel.content.isHidden);
+  const layout = panel.layout as BoxLayout;
+  layout.addWidget(pane);
+  const arrange = () => {
+    const isBelow = dock.fits && !panel.content.isHidden;
+    pane.setHidden(!isBelow);
+    if (isBelow && bar.parent !== panel) layout.insertWidget(layout.widgets.indexOf(pane), bar);
+    else if (!isBelow && bar.parent !== dock.of(panel).board) dock.of(panel).board.addWidget(bar);
+  };
   dock.changed.connect(arrange, pane);
   arrange();
 

@@ -73,7 +73,8 @@ export class GuidedView {
     // Widgets and verdicts appear in the page some time after their cell has run.
     new MutationObserver(() => this.drawSoon()).observe(content.viewportNode, { childList: true, subtree: true });
     content.outerNode.addEventListener("scroll", () => this.drawSoon());
-    new ResizeObserver(() => this.drawSoon()).observe(content.viewportNode);
+    for (const node of [content.viewportNode, content.outerNode])
+      new ResizeObserver(() => this.drawSoon()).observe(node);
     content.activeCellChanged.connect((_sender, cell) => this.onActive(cell), content);
     for (const type of ["input", "paste", "change", "click"])
       content.node.addEventListener(type, (event) => this.onEdit(event), true);
@@ -146,6 +147,7 @@ export class GuidedView {
     for (const [action, node] of this.buttons) {
       node.hidden = !actions.includes(action);
       node.ariaDisabled = String(guide.isBusy);
+      node.classList.toggle("is-only-skip", action === "skip" && actions.length === 1);
       node.classList.toggle("is-primary", action === actions[0] && action !== "skip");
     }
     if (hadFocus && (document.activeElement as HTMLElement).hidden) this.focusStep();
@@ -216,7 +218,7 @@ export class GuidedView {
 
   private async perform(action: Action): Promise<void> {
     const unseen = this.unseen();
-    if (this.guide.isBusy) return;
+    if (this.guide.isBusy || !this.actions().includes(action)) return this.draw();
     // The answer to a prediction may be below a tall result.
     const answer = action === "continue" && this.guide.step.after.findLast(({ model }) => model.outputs.length);
     if (unseen) this.scroller.pageTo(unseen);
@@ -227,12 +229,15 @@ export class GuidedView {
       await this.guide.perform(action);
     }
     const isInTerminal = document.activeElement?.closest(".k8slab-terminal-below");
-    if ((unseen || action === "hint" || action === "run") && !isInTerminal) this.focusBlank();
+    if (!isInTerminal) this.focusBlank();
     this.draw();
   }
 
   private onKey(event: KeyboardEvent): void {
     const { key, shiftKey, ctrlKey, metaKey, altKey, target } = event;
+    const isLetter = key.length === 1 && key !== " " && !ctrlKey && !metaKey && !altKey;
+    if (isLetter && !this.showsAll && !this.bar.showsCode && (target as Element).matches(".jp-Cell"))
+      this.onLetter(event);
     if (this.showsAll || key !== "Enter" || !shiftKey || ctrlKey || metaKey || altKey) return;
     const [{ content }, { cells, stop }] = [this.panel, this.guide.step];
     const cell = content.activeCell;
@@ -247,6 +252,16 @@ export class GuidedView {
     if (this.guide.isLost) this.panel.node.querySelector<HTMLElement>(".k8slab-restore .is-primary")?.click();
     else if (!cells.includes(cell) && !cell.hasClass(AHEAD)) this.goToStep();
     else if (action && !event.repeat) void this.perform(action);
+  }
+
+  /** Type into the step's task. Outside an editor, Jupyter would take the letter as a command that adds or deletes cells. */
+  private onLetter(event: KeyboardEvent): void {
+    event.stopPropagation();
+    const { stop } = this.guide.step;
+    if (!stop?.editor || !["task", "challenge"].includes(kindOf(stop).role)) return;
+    const field = answerFieldOf(stop);
+    if (!field) selectBlank(stop.editor);
+    (field ?? stop.editor).focus();
   }
 
   /** Note that the learner has got to the step's cell, and keep the explanation of a choice in view. */

@@ -40,7 +40,12 @@ function pointsAndTime(course: Course): HTMLElement[] {
   const { earned, available } = pointsOf(course, course.chosen?.steps ?? course.steps);
   // On a hub, learners would mistake the points of public checks for their mark.
   const points = isOnHub() ? _("Your progress") : _("{earned} of {available} points", { earned, available });
-  return available ? [bar(earned / available), note([points, course.chosen?.time].filter(Boolean).join(" · "))] : [];
+  return available
+    ? [
+        bar(earned / available),
+        note([course.chosen?.track.title, points, course.chosen?.time].filter(Boolean).join(" · ")),
+      ]
+    : [];
 }
 
 function placementLink(course: Course): HTMLElement[] {
@@ -63,7 +68,7 @@ export function continueCard(course: Course, next: AnyStep | undefined, saved: S
     return card("continue", _("You have finished “{title}”", { title: chosen.track.title }), ...body(finish));
   }
   const part = partsOf(course).find(({ rows }) => stepsIn(rows).includes(next));
-  const about = [kindOf(next), minutes(next.minutes), (chosen?.track ?? part)?.title];
+  const about = [kindOf(next), minutes(next.minutes), !chosen && part?.title];
   const label = course.hasBegun ? _("Continue") : _("Start the course");
   const attempt = !isNotebook(next) && unfinishedAttempt(course, saved, next);
   const start = attempt ? link(course, attempt, primary, label) : stepAnchor(course, next, primary, label);

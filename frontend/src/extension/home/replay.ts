@@ -14,6 +14,8 @@ export async function nodeFailure(contents: Contents.IManager, root: string): Pr
   if (!stored?.html) return [];
   // The file is in the learner's folder, so its scripts must not run with Jupyter's origin.
   const options = { title: _("A node fails"), sandbox: "allow-scripts", srcdoc: stored.html };
-  const caption = _("A server loses power. Kubernetes notices, waits five minutes, and replaces what ran on it.");
-  return [element("figure", {}, element("iframe", options), element("figcaption", {}, caption))];
+  const caption = _(
+    "Watch: a server loses power. Kubernetes notices, waits five minutes, and replaces what ran on it.",
+  );
+  return [element("figure", {}, element("figcaption", {}, caption), element("iframe", options))];
 }

@@ -106,7 +106,9 @@ class TaskVerdicts:
         result = task.verdict(settled, attempt, self._shell.user_ns)
         result = self._conclude(index, trials, started, attempt, variables, result)
         reads_lab = result.failed.needs_lab if result.failed else result.passed and settled is not self._lab
-        is_ahead = reads_lab and settled.now > self._lab.now and checked != _pod_states(self._lab)
+        is_ahead = (
+            reads_lab and not attempt.has_error and settled.now > self._lab.now and checked != _pod_states(self._lab)
+        )
         return result._replace(board_note=_(_AHEAD)) if is_ahead else result
 
     def _conclude(

@@ -54,7 +54,7 @@ fix:
   checks:
   - python: len(observe.sent_to(lab, "web"))
     is: 4
-    hint: The Service `web` has {found} endpoints, but needs 4. Use `kubectl patch` to set `app` in its selector to the Pods' label.
+    hint: The Service `web` needs 4 endpoints, but has {found}. Use `kubectl patch` to set `app` in its selector to the Pods' label.
     wrong:
       '"web"': '"debug"'
   - get: service/web .spec.selector
