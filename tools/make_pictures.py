@@ -99,9 +99,8 @@ class Studio:
         """Save the whole window with an exercise in the workbench."""
         prepare(self.folder / "course")
         path = "course/exercises/dead-scheduler/exercise.ipynb"
-        notebook = Notebook(self.browser, self.server, path, viewport={"width": 1366, "height": 768})
+        notebook = Notebook(self.browser, self.server, path, is_new_user=True, viewport={"width": 1366, "height": 768})
         notebook.page.set_default_timeout(90_000)
-        notebook.page.get_by_text("Open in workbench").first.click()
         _type_command(notebook.page.locator("body"))
         notebook.page.wait_for_timeout(4000)
         _save(notebook.page.screenshot(), "workbench")
@@ -184,7 +183,7 @@ class Studio:
         prepare(self.folder / "lesson")
         path = f"lesson/{read_course().entry('first-cluster').place}"
         with_python_kernel(self.folder / path)
-        notebook = Notebook(self.browser, self.server, path, viewport={"width": 1366, "height": 768})
+        notebook = Notebook(self.browser, self.server, path, is_new_user=True, viewport={"width": 1366, "height": 768})
         page, frames = notebook.page, []
 
         def film() -> None:

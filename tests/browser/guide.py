@@ -7,8 +7,6 @@ from tests.notebooks.lessons import COURSE, load, source, tags
 
 #: A script that opens lessons as whole notebooks, for the tests of other features.
 SHOW_ALL = "try { localStorage.setItem('k8slab:show-all', 'true'); } catch {}"
-#: A script that keeps Jupyter's menus and tabs on the home page and in guided lessons.
-SHOW_MENUS = "try { localStorage.setItem('k8slab:show-menus', 'true'); } catch {}"
 
 _CELLS = "jupyterapp.shell.currentWidget.content.widgets"
 _ACTIVE = "jupyterapp.shell.currentWidget.content.activeCell.model"

@@ -25,6 +25,11 @@ PATIENCE = 90_000
 #: anywidget drops the messages of a widget that takes 2 s to start, as plotly's does on a busy machine.
 PATIENT_ANYWIDGET = """{ const { timeout } = AbortSignal;
   AbortSignal.timeout = delay => timeout.call(AbortSignal, delay === 2000 ? 60_000 : delay); }"""
+#: A script for the tests of other features: Jupyter's menus are shown, and an exercise opens with its cells.
+AS_JUPYTER = """try { localStorage.setItem("k8slab:show-menus", "true");
+  const { getItem } = Storage.prototype, isExercise = key => /^k8slab:workbench:.*exercise/.test(key);
+  Storage.prototype.getItem = function (key) { return getItem.call(this, key) ?? (isExercise(key) ? "closed" : null); };
+} catch {}"""
 TALL = {"width": 1240, "height": 1250}
 FLAGS = [
     "--headless",
@@ -143,7 +148,9 @@ class Server:
 class Notebook:
     """A notebook opened in a page of its own; remembers what went wrong and what left the machine."""
 
-    def __init__(self, browser: Any, server: Server, name: str, dark: bool = False, **options: Any) -> None:
+    def __init__(
+        self, browser: Any, server: Server, name: str, dark: bool = False, is_new_user: bool = False, **options: Any
+    ) -> None:
         self.console: list[str] = []
         self.external: list[str] = []
         self._url = server.url
@@ -151,6 +158,8 @@ class Notebook:
         options.setdefault("viewport", TALL)
         self.context = browser.new_context(color_scheme=scheme, service_workers="block", **options)
         self.context.set_default_timeout(PATIENCE)
+        if not is_new_user:
+            self.context.add_init_script(AS_JUPYTER)
         # A route would send every request through this process, and would turn off the browser's cache.
         self.context.on("request", self._note)
         self.page = self.context.new_page()

@@ -11,7 +11,7 @@ import pytest
 from k8slab.course.publishing.folder import prepare
 from k8slab.kernel.hub import COPY
 from tests.browser.backup import export, import_zip, unzipped, zipped
-from tests.browser.jupyter import Server, write_notebook
+from tests.browser.jupyter import AS_JUPYTER, Server, write_notebook
 
 PODS, DNS = "lessons/01-pods.ipynb", "lessons/02-dns.ipynb"
 PROGRESS, RECORDS = ".k8slab/progress.json", ".k8slab/records.json"
@@ -31,6 +31,7 @@ def jupyter(chromium, released, tmp_path_factory):
     root = shutil.copytree(released, tmp_path_factory.mktemp("learner") / "course")
     server = Server(root)
     context = chromium.new_context(viewport={"width": 1366, "height": 768})
+    context.add_init_script(AS_JUPYTER)
     context.set_default_timeout(90_000)
     yield root, tab(context, f"{server.url}/lab")
     context.close()

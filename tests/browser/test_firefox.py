@@ -73,7 +73,6 @@ def test_an_experiment_is_explained_and_set_aside(open_notebook):
 @pytest.mark.thorough
 def test_an_exercise_is_solved_in_the_workbench(open_notebook):
     firefox = open_notebook("quota")
-    firefox.click("button, jp-button", "Open in workbench")
     firefox.wait_for_text(SCREEN, r"#\s*$")
     firefox.click(SCREEN)
     firefox.type("kubectl edit deployment shop\n")

@@ -35,7 +35,8 @@ def open_lesson(chromium, server, course, shot):
         path.write_bytes(notebook_bytes(COURSE.entry(name).path, COURSE.entry(name), COURSE))
         with_python_kernel(path)
         server.dress("Dark" if name == OUTAGE else "Light")
-        opened.append(made := Notebook(chromium, server, path.relative_to(course.parent).as_posix(), viewport=LAPTOP))
+        place = path.relative_to(course.parent).as_posix()
+        opened.append(made := Notebook(chromium, server, place, is_new_user=True, viewport=LAPTOP))
         server.dress("Light")
         look = (lambda step: shot(made.page, f"guide-{name}-{step}")) if "K8SLAB_SHOTS" in os.environ else str
         return made, GuidedLearner(made.page, name, look)
@@ -200,10 +201,10 @@ def test_a_curious_learner_breaks_the_first_lesson(open_lesson, course):
     page.set_viewport_size(PHONE)
     height = "jupyterapp.shell.currentWidget.content.node.offsetHeight / innerHeight"
     page.locator(".k8slab-pinned .k8slab-view canvas").wait_for()
-    page.wait_for_function(f"{height} >= 0.62")
+    page.wait_for_function(f"{height} >= 2 / 3")
     learner.look("phone-experiment")
     learner.cell("task-nodes").locator(".cm-content").click()
-    page.wait_for_function(f"{height} >= 0.88")
+    page.wait_for_function(f"{height} >= 0.9")
     learner.look("phone-typing")
     page.set_viewport_size(LAPTOP)
 

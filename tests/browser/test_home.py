@@ -12,7 +12,8 @@ from k8slab.course.publishing.folder import prepare
 from k8slab.course.records.results import Records
 from tests.browser import geometry
 from tests.browser.firefox import wait_for
-from tests.browser.guide import SHOW_ALL, SHOW_MENUS
+from tests.browser.guide import SHOW_ALL
+from tests.browser.jupyter import AS_JUPYTER
 
 expect = pytest.importorskip("playwright.sync_api").expect
 
@@ -57,7 +58,7 @@ def test_a_learner_goes_from_home_through_a_lesson_and_back(chromium, server, fo
     overview, records = CoursePath(root, root), Records(root)
     context = chromium.new_context(viewport=LAPTOP)
     context.set_default_timeout(PATIENCE)
-    context.add_init_script(SHOW_ALL + SHOW_MENUS)
+    context.add_init_script(SHOW_ALL + AS_JUPYTER)
     page, errors = context.new_page(), []
     page.on("pageerror", lambda error: errors.append(str(error)))
     page.goto(f"{server.url}/lab/workspaces/home/tree/home/start.ipynb?reset")

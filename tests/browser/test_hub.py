@@ -9,7 +9,7 @@ import pytest
 
 from k8slab.base.hub_client.protocol import AnswerReport
 from tests.browser.geometry import accessibility
-from tests.browser.jupyter import PATIENCE
+from tests.browser.jupyter import AS_JUPYTER, PATIENCE
 from tests.classroom.hub import real_hub
 from tests.classroom.hub.real_hub import INSTRUCTOR, RealHub
 
@@ -29,6 +29,7 @@ def hub(tmp_path):
 def log_in(chromium, hub, login, url):
     context = chromium.new_context(viewport={"width": 1366, "height": 768}, timezone_id="America/New_York")
     context.set_default_timeout(PATIENCE)
+    context.add_init_script(AS_JUPYTER)
     page = context.new_page()
     page.goto(url)
     page.get_by_label("Username").fill(login)

@@ -142,10 +142,17 @@ def test_a_find_out_question_has_a_field(visit):
     expect(cell).to_contain_text(re.compile("kube-node-lease.*✓ Correct", re.S))
     assert geometry.accessibility(cell) == []
 
+    learner.play(until="task-requests")
+    learner.read()
+    page.keyboard.type("cpu")
+    page.keyboard.press("Tab")
+    page.keyboard.type("2")
+    assert "--requests=cpu=2\n" in page.evaluate(SOURCE, "task-requests"), "Tab leads to the second blank"
+
     # A later cell is there before its step, so this needs no run.
     page = visit(COURSE.entry("helm-chart").place)
-    expect(learner.cell("task-deployment").locator(".k8slab-yaml-key").first).to_have_text("apiVersion")
-    expect(learner.cell("task-deployment").locator(".k8slab-yaml-template").first).to_have_text("{{ .Release.Name }}")
+    expect(page.locator(".k8slab-yaml-key", has_text="readinessProbe").first).to_be_attached()
+    expect(page.locator(".k8slab-yaml-template", has_text="{{ .Release.Name }}").first).to_be_attached()
 
 
 def test_an_exercise_opens_in_the_workbench(visit):

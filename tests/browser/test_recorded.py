@@ -19,7 +19,7 @@ def wait_until_recorded(page, text):
 
 
 def test_actions_are_stored_replayed_after_a_restart_and_discarded_on_request(chromium, server, folder, shot):
-    path = folder / "recorded.ipynb"
+    path = folder / "recorded-exercise.ipynb"
     write_notebook(path, "%load_ext k8slab\nlab = Lab(workers=1)", "kubectl get namespaces")
     exercise = json.loads(path.read_text())
     exercise["metadata"]["k8slab"] = {"exercise": "mine"}

@@ -45,7 +45,7 @@ def test_an_exercise_saves_itself_and_its_widgets_survive_a_slow_reload(chromium
         "from k8slab.course import predict\nguess = predict('How many?', ['Two', 'Three'])\nguess",
         "answer = 0",
     )
-    path = course_notebook(folder / "saved.ipynb", {"exercise": "saved"}, *cells)
+    path = course_notebook(folder / "saved-exercise.ipynb", {"exercise": "saved"}, *cells)
     notebook = Notebook(chromium, server, path.name, viewport=LAPTOP)
     page = notebook.page
     notebook.run_cells(1)

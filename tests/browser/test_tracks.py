@@ -12,6 +12,7 @@ from k8slab.course.records.results import Records
 from k8slab.course.structure.syllabus import read_course
 from tests.browser import geometry
 from tests.browser.guide import SHOW_ALL
+from tests.browser.jupyter import AS_JUPYTER
 from tests.course.publishing.test_tracks import course_with, finish
 
 expect = pytest.importorskip("playwright.sync_api").expect
@@ -47,7 +48,7 @@ def test_a_learner_finishes_a_track_and_changes_to_another(chromium, server, fol
     prepare(root := folder / "tracks", tmp_path)
     page, records = chromium.new_page(viewport=LAPTOP), Records(root)
     page.set_default_timeout(PATIENCE)
-    page.add_init_script(SHOW_ALL)
+    page.add_init_script(SHOW_ALL + AS_JUPYTER)
     page.goto(f"{server.url}/lab/workspaces/tracks/tree/tracks/start.ipynb?reset")
     card, goals = page.locator(".is-continue"), page.locator(".is-goals button")
     goals.last.click()

@@ -6,6 +6,8 @@ import json
 from typing import Any
 from urllib.parse import urlsplit
 
+from tests.browser.jupyter import AS_JUPYTER
+
 PATIENCE = 180_000
 """Milliseconds; busy machines take long to start a kernel."""
 
@@ -13,11 +15,13 @@ PATIENCE = 180_000
 class Learner:
     """A browser with its own storage. Every request to another host is noted in `strangers`, errors in `errors`."""
 
-    def __init__(self, chromium: Any, address: str, dark: bool = False) -> None:
+    def __init__(self, chromium: Any, address: str, dark: bool = False, is_new_user: bool = False) -> None:
         self.address, self.strangers, self.errors = address, [], []
         scheme = "dark" if dark else "light"
         self.context = chromium.new_context(viewport={"width": 1240, "height": 1250}, color_scheme=scheme)
         self.context.set_default_timeout(PATIENCE)
+        if not is_new_user:
+            self.context.add_init_script(AS_JUPYTER)
         self.context.on("request", self._note)
         self.page = self.context.new_page()
         self.page.on("pageerror", lambda error: self.errors.append(error.stack or str(error)))

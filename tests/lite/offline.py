@@ -11,6 +11,7 @@ from urllib.parse import unquote, urlsplit
 from lite import offline
 from lite.serve import server
 from tests.browser.firefox import Firefox
+from tests.browser.jupyter import AS_JUPYTER
 from tests.lite.conftest import WithoutDotFiles
 from tests.lite.learner import PATIENCE
 
@@ -125,6 +126,7 @@ class ChromiumTabs:
 
     def __init__(self, chromium):
         self.context = chromium.new_context(viewport={"width": 1366, "height": 768})
+        self.context.add_init_script(AS_JUPYTER)
         self.context.set_default_timeout(PATIENCE)
         self.switch(0)
 

@@ -10,7 +10,7 @@ from tests.lite.learner import Learner
 
 @pytest.mark.thorough
 def test_a_curious_learner_breaks_the_first_lesson(chromium, address, shot):
-    visitor = Learner(chromium, address, dark=True)
+    visitor = Learner(chromium, address, dark=True, is_new_user=True)
     page = visitor.page
     page.set_viewport_size({"width": 1366, "height": 768})
     visitor.open("lessons/01-first-cluster.ipynb")
@@ -30,7 +30,7 @@ def test_a_curious_learner_breaks_the_first_lesson(chromium, address, shot):
     learner.look("phone")
     page.wait_for_function("jupyterapp.shell.currentWidget.content.node.offsetHeight / innerHeight >= 2 / 3")
 
-    page.get_by_role("button", name="Show Jupyter's menus").click()
+    page.get_by_role("button", name="Menu", exact=True).click()
     page.get_by_role("button", name="Start again").click()
     with page.expect_event("load"):
         confirm(page, "Start again")

@@ -53,7 +53,7 @@ def test_a_file_of_nearly_that_name(lab, tmp_path, monkeypatch):
     assert suggested(errors, "apply -f webb.yaml", session) == errors.rstrip() + ": did you mean web.yaml?\n"
 
 
-@pytest.mark.parametrize("name", ["kubctl", "Kubectl", "kubetcl", "k"])
+@pytest.mark.parametrize("name", ["kubctl", "Kubectl", "kubetcl"])
 def test_kubectl_itself_misspelt(name):
     assert bare_kubectl([f"{name} get pods -A\n"]) == [f"%misspelt {name} get pods -A\n"]
 

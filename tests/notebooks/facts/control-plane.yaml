@@ -1,6 +1,7 @@
+next-web:
+- says: Both controllers are part of the controller manager
+  output: (?s)Deployment controller creates.*ReplicaSet controller creates.*scheduler assigns.*kubelet
 task-web:
-- says: Two controllers in the controller manager
-  output: (?s)deployment-controller +ReplicaSet.*replicaset-controller +Pod.*kube-scheduler .*nodeName.*kubelet/
 - says: '| 6443 |'
   probe: components_listen_on_their_ports
 files:

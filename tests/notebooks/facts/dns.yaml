@@ -6,9 +6,10 @@ task-search-domain:
   output: search warehouse\.
 - says: the cluster IP of the Service `kube-dns`
   probe: the_name_server_is_kube_dns
-task-names:
-- says: the first of these requests is meant to fail
+given-names:
+- says: this request is meant to fail
   output: bad address 'stock'
+task-names:
 - says: '| `stock.warehouse` | any namespace |'
   output: Welcome to nginx
 external:

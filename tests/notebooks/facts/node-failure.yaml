@@ -8,7 +8,7 @@ task-fail:
   output: (?s)worker-1 +Ready.*worker-1 +NotReady
 - says: stop sending new connections to its Pods
   probe: a_service_skips_the_unreachable_pod
-- says: marks the node as `NotReady` and taints it as unreachable
+- says: the node is `NotReady`
   output: (?s)NotReady.*node.kubernetes.io/unreachable:NoExecute
 recovery:
 - says: returns to three about five minutes later

@@ -5,7 +5,7 @@ task-typo:
 - says: Three old Pods, and two new Pods that cannot start
   output: 1/1 +Running
   times: 3
-- says: created two new ones
+- says: The new Pods never become ready
   output: 0/1 +(ImagePullBackOff|ErrImagePull)
   times: 2
 task-bounds:

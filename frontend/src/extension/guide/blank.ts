@@ -1,5 +1,6 @@
 // The blank in a short task, and the comment in an empty challenge. Typing replaces them.
 
+import { Prec } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
 import type { Cell } from "@jupyterlab/cells";
 
@@ -44,3 +45,19 @@ export const replacingPlaceholders = EditorView.inputHandler.of((view, from, to,
   });
   return true;
 });
+
+/** In a guided lesson, Tab leads to the next blank while there is one. */
+export const tabToBlank = Prec.highest(
+  EditorView.domEventHandlers({
+    keydown(event, view) {
+      const at = view.state.doc.toString().indexOf(BLANK, view.state.selection.main.to);
+      const line = view.state.doc.lineAt(view.state.selection.main.to);
+      // Tab must still indent a line of a manifest.
+      if (event.key !== "Tab" || event.shiftKey || at < 0 || !line.text.trim() || !view.dom.closest(".k8slab-guided"))
+        return false;
+      event.stopPropagation();
+      view.dispatch({ selection: { anchor: at, head: at + BLANK.length }, scrollIntoView: true });
+      return true;
+    },
+  }),
+);

@@ -66,7 +66,9 @@ export class ExperimentBar extends Widget {
     if (place === "earlier") return [_("This is the cluster of an earlier step."), [back]];
     if (place === "challenge" || place === "stage") {
       const check =
-        place === "challenge" && changes && this.checks.length ? [button(_("Check"), () => this.check())] : [];
+        place === "challenge" && changes && this.checks.length
+          ? [button(_("Check"), () => this.check(), { class: "is-primary" })]
+          : [];
       return [_("Your changes stay until you reset."), [...check, button(_("Reset the cluster"), () => this.reset())]];
     }
     if (place === "lesson") return ["", []];

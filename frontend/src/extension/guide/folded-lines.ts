@@ -146,8 +146,17 @@ function scriptLines(state: EditorState) {
   return Decoration.set(starts.map((at) => Decoration.line({ class: "k8slab-kubectl-line" }).range(at)));
 }
 
+/** Keep the dashes of a flag on the line of its name. */
+function flags(state: EditorState) {
+  const found = state.field(folding) ? [...state.doc.toString().matchAll(/(?<= )--?\w/g)] : [];
+  return Decoration.set(
+    found.map(({ index, 0: text }) => Decoration.mark({ class: "k8slab-flag" }).range(index, index + text.length)),
+  );
+}
+
 export const foldedLines: Extension = [
   folding,
+  EditorView.decorations.compute(["doc", folding], flags),
   EditorView.decorations.compute(["doc", folding], scriptLines),
   EditorView.decorations.compute(["doc", folding], decorations),
   EditorView.atomicRanges.of(({ state }) => decorations(state)),

@@ -1,14 +1,15 @@
 // Pins a lesson's board and terminal above its cells in a window that is too narrow for the dock.
 
 import { NotebookActions, type NotebookPanel } from "@jupyterlab/notebook";
-import { type BoxLayout, BoxPanel } from "@lumino/widgets";
+import { type BoxLayout, BoxPanel, type Widget } from "@lumino/widgets";
 import { _ } from "../../i18n";
 import { button, element } from "../../terminal/dom";
 import type { Dock } from "../dock/dock";
 
 export const PHONE = matchMedia("(width <= 760px)");
 
-export function pinBoard(panel: NotebookPanel, dock: Dock): void {
+/** On a phone, the board takes the place of the lesson's `bar`, which its button **Menu** shows. */
+export function pinBoard(panel: NotebookPanel, dock: Dock, bar: Widget): void {
   const [own, pinned] = [dock.of(panel), new BoxPanel({ spacing: 1 })];
   const show = (hasBoard: boolean, hasTerminal = false) => {
     own.board.setHidden(!hasBoard);
@@ -29,8 +30,17 @@ export function pinBoard(panel: NotebookPanel, dock: Dock): void {
     own.terminal.node.querySelector(".k8slab-terminal")?.dispatchEvent(new Event("k8slab-focus"));
   pinned.node.addEventListener("k8slab-ready", () => document.activeElement === terminal && focusTerminal());
   const toggle = button("", () => show(own.board.isHidden));
+  const showBar = (isShown: boolean) => {
+    bar.setHidden(!isShown);
+    menu.ariaExpanded = String(isShown);
+    panel.fit();
+  };
+  const menu = button(_("Menu"), () => showBar(bar.isHidden), { class: "k8slab-menu-toggle" });
+  const arrangeBar = () => showBar(!PHONE.matches || pinned.isHidden);
+  PHONE.addEventListener("change", arrangeBar);
+  panel.disposed.connect(() => PHONE.removeEventListener("change", arrangeBar));
   pinned.addClass("k8slab-pinned");
-  pinned.node.append(element("div", { class: "k8slab-pinned-buttons" }, terminal, toggle));
+  pinned.node.append(element("div", { class: "k8slab-pinned-buttons" }, terminal, toggle, menu));
   // A phone's keyboard leaves no room for the board. It comes back with the cell's result, not under a finger.
   let isFolded = false;
   const fold = ({ target }: Event) => {
@@ -62,6 +72,7 @@ export function pinBoard(panel: NotebookPanel, dock: Dock): void {
     if (isWanted === (own.board.parent === pinned)) return;
     show(true);
     pinned.setHidden(!isWanted);
+    arrangeBar();
     if (isWanted) pinned.addWidget(own.board);
     else own.takeBack();
     dock.arrange();

@@ -9,7 +9,7 @@ import { type Dock, IDock } from "../dock/dock";
 import { forEachCodeCell, forEachNotebook, whenMetadata } from "../notebook/notebooks";
 import { whenWritable } from "../notebook/saving";
 import { answerLine } from "./answer-line";
-import { replacingPlaceholders } from "./blank";
+import { replacingPlaceholders, tabToBlank } from "./blank";
 import { ExperimentBar } from "./experiment-bar";
 import { foldedLines } from "./folded-lines";
 import css from "./guide.css";
@@ -38,7 +38,7 @@ export const guidePlugin: JupyterFrontEndPlugin<void> = {
     editors.addExtension({
       name: "k8slab:guide",
       factory: () => ({
-        instance: () => [caretMargin, replacingPlaceholders, foldedLines, recordingFold, answerLine],
+        instance: () => [caretMargin, replacingPlaceholders, tabToBlank, foldedLines, recordingFold, answerLine],
         reconfigure: () => null,
       }),
     });
@@ -47,9 +47,9 @@ export const guidePlugin: JupyterFrontEndPlugin<void> = {
       const start = () => {
         const { board, connection } = dock.of(panel);
         panel.content.addClass("k8slab-lesson");
-        new GuidedView(app, panel);
+        const view = new GuidedView(app, panel);
         forEachCodeCell(panel.content, limitResult);
-        pinBoard(panel, dock);
+        pinBoard(panel, dock, view.bar);
         addStagePane(panel, dock);
         placeTerminalBelow(panel, dock, new ExperimentBar(app, panel, connection, board.bar.node));
         void whenWritable(app, panel).then(() => {

@@ -23,13 +23,23 @@ export function placeTerminalBelow(panel: NotebookPanel, dock: Dock, bar: Widget
   dock.changed.connect(arrange, pane);
   arrange();
 
+  // The bar appears while the learner types. It must not push the task, at the end of the text, out of view.
+  const { outerNode } = panel.content;
+  let height = 0;
+  const observer = new ResizeObserver(() => {
+    if (pane.node.contains(document.activeElement)) outerNode.scrollTop += Math.max(0, height - outerNode.clientHeight);
+    height = outerNode.clientHeight;
+  });
+  observer.observe(outerNode);
+  pane.disposed.connect(() => observer.disconnect());
+
   const handle = pane.node.appendChild(element("div", { class: "k8slab-terminal-handle" }));
   handle.addEventListener("pointerdown", (event) => handle.setPointerCapture(event.pointerId));
   handle.addEventListener("pointermove", ({ pointerId, clientY }) => {
     if (!handle.hasPointerCapture(pointerId)) return;
     const { top, bottom } = panel.node.getBoundingClientRect();
-    const height = Math.max(LEAST_HEIGHT, bottom - Math.max(clientY, top + LEAST_ABOVE));
-    pane.node.style.setProperty("--k8slab-terminal-height", `${height}px`);
+    const dragged = Math.max(LEAST_HEIGHT, bottom - Math.max(clientY, top + LEAST_ABOVE));
+    pane.node.style.setProperty("--k8slab-terminal-height", `${dragged}px`);
     pane.fit();
   });
 }

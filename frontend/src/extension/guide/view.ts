@@ -30,7 +30,7 @@ const [GUIDED, AHEAD, WITHOUT_CODE] = ["k8slab-guided", "k8slab-ahead", "k8slab-
 export class GuidedView {
   private readonly scroller: Scroller;
   private readonly guide: Guide;
-  private readonly bar: LessonBar;
+  readonly bar: LessonBar;
   private readonly cells: PlainCells;
   private readonly buttons = new Map<Action, HTMLButtonElement>();
   private readonly key = element("span", { class: "k8slab-guide-key" });

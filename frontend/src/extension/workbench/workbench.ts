@@ -10,6 +10,7 @@ import { _ } from "../../i18n";
 import { prefersAll } from "../../show-all";
 import { button, element } from "../../terminal/dom";
 import { type Dock, IDock } from "../dock/dock";
+import { PHONE } from "../guide/pinned-board";
 import { courseMetadata, forEachNotebook, whenMetadata } from "../notebook/notebooks";
 import { whenWritable } from "../notebook/saving";
 import { adoptPractice, createsLab, hiddenCells, setSkipped } from "./cells";
@@ -67,8 +68,9 @@ function offerWorkbench(app: JupyterFrontEnd, panel: NotebookPanel, dock: Dock, 
   };
   NotebookActions.executed.connect(unskip, panel);
   const remembered = sessionStorage.getItem(key());
-  // The workbench would hide the work of a learner who has used the notebook's cells.
-  const usesCells = prefersAll() || hiddenCells(panel).some(({ model }) => model.executionCount !== null);
+  // The workbench would hide the work of a learner who has used the notebook's cells, and a phone has no room for it.
+  const usesCells =
+    prefersAll() || PHONE.matches || hiddenCells(panel).some(({ model }) => model.executionCount !== null);
   const { workbench, exercise } = courseMetadata(panel);
   if (remembered ? remembered === "open" : workbench || (exercise && !usesCells)) open();
   return open;
