@@ -47,8 +47,8 @@ def test_actions_are_stored_replayed_after_a_restart_and_discarded_on_request(ch
     newer["cells"].append({**newer["cells"][-1], "id": "other", "source": "%%recorded other\n# elsewhere"})
     path.write_text(json.dumps(newer))
     page.evaluate("jupyterapp.shell.currentWidget.context.revert()")
-    page.get_by_text("is kept as recorded-Copy1.ipynb").wait_for()
-    copy = folder / "recorded-Copy1.ipynb"
+    page.get_by_text("is kept as recorded-exercise-Copy1.ipynb").wait_for()
+    copy = folder / "recorded-exercise-Copy1.ipynb"
     assert "namespace two" in copy.read_text() and "elsewhere" not in copy.read_text()
     page.get_by_role("button", name="Use the kernel's version").click()
     page.locator(".k8slab-version-question").wait_for(state="detached")

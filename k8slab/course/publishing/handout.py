@@ -26,9 +26,11 @@ from k8slab.course.structure.release import (
     with_original,
     write_notebook,
 )
-from k8slab.course.structure.syllabus import COURSE_FILE, LESSONS, OUTLINE, SUPPORT, Course, read_course
+from k8slab.course.structure.syllabus import COURSE_FILE, LESSONS, OUTLINE, REPLAY, SUPPORT, Course, read_course
 from k8slab.course.translation import edition
 
+#: The files that a release writes into its hidden folder.
+RECORDS = (RELEASED, COURSE_FILE, LANGUAGE, OUTLINE, REPLAY, STAMP)
 #: A Markdown link to a local file.
 LINK = re.compile(r"(?<!!)\[(?P<text>[^\]]*)\]\((?P<path>[^):#\s]+)(?P<fragment>#[^)]*)?\)")
 
@@ -60,7 +62,7 @@ def _changed(folder: Path) -> str:
             known |= {prefix + name: digest for name, digest in record.items()}
     for path in sorted(filter(Path.is_file, folder.rglob("*"))):
         name = path.relative_to(folder).as_posix()
-        is_record = path.parent.name == FOLDER and path.name in (RELEASED, COURSE_FILE, LANGUAGE, OUTLINE, STAMP)
+        is_record = path.parent.name == FOLDER and path.name in RECORDS
         if (
             not is_record
             and not storage.is_temporary(Path(name))

@@ -9,7 +9,6 @@ from k8slab.base.i18n import _
 from k8slab.notebook.export import replay_page
 from k8slab.notebook.lab import Lab
 
-FILE = "replay.json"
 #: Seconds of lab time in one second of the replay.
 SPEED = 30
 

@@ -16,9 +16,9 @@ from k8slab.base.i18n.editions import FOLDER, editions, english_root
 from k8slab.course.exams.paper import DOMAINS
 from k8slab.course.lessons.path import CoursePath
 from k8slab.course.project.files import MILESTONES
-from k8slab.course.publishing import home_replay
+from k8slab.course.publishing.home_replay import home_replay
 from k8slab.course.review.items import review_items
-from k8slab.course.structure.syllabus import OUTLINE, Course, Entry, LessonEntry, read_course
+from k8slab.course.structure.syllabus import OUTLINE, REPLAY, Course, Entry, LessonEntry, read_course
 from k8slab.course.structure.tracks import Practice
 
 
@@ -37,7 +37,7 @@ def write_outline(overview: CoursePath) -> None:
         "earlier": overview.earlier_notice(),
     }
     storage.update(root / FOLDER / OUTLINE, json.dumps(outline, ensure_ascii=False) + "\n")
-    storage.update(root / FOLDER / home_replay.FILE, home_replay.home_replay(language()))
+    storage.update(root / FOLDER / REPLAY, home_replay(language()))
 
 
 def track_outlines(course: Course) -> list[dict[str, Any]]:

@@ -22,7 +22,7 @@ from k8slab.course.lessons.path import CoursePath
 from k8slab.course.publishing.folder import HIDDEN, RELEASED, is_readable_notebook, prepare, refresh
 from k8slab.course.structure.content import content
 from k8slab.course.structure.links import START
-from k8slab.course.structure.syllabus import COURSE_FILE, LESSONS, OUTLINE, Entry
+from k8slab.course.structure.syllabus import COURSE_FILE, LESSONS, OUTLINE, REPLAY, Entry
 from k8slab.errors import K8sLabError
 
 STAMP = "stamp"
@@ -99,7 +99,7 @@ def _inputs(source: Path | None) -> list[object]:
 def _copy_state(overview: CoursePath) -> Iterator[object]:
     """Describe an edition's handed-out files, and what its outline says about the learner's notebooks."""
     root = overview.root
-    records = [f"{FOLDER}/{name}" for name in (RELEASED, COURSE_FILE, OUTLINE, LANGUAGE)]
+    records = [f"{FOLDER}/{name}" for name in (RELEASED, COURSE_FILE, OUTLINE, REPLAY, LANGUAGE)]
     for name in (*records, *json.loads((root / FOLDER / RELEASED).read_bytes())):
         # The learner saves notebooks in every session, so only a missing or damaged one counts as a change.
         yield is_readable_notebook(root / name) if name.endswith(".ipynb") else _file_state(root / name)

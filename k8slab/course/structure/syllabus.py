@@ -49,7 +49,7 @@ from k8slab.course.structure.content import CourseError
 from k8slab.course.structure.tracks import Name, Practice, Track
 from k8slab.kube.api import yaml_reader
 
-COURSE_FILE, OUTLINE = "course.yaml", "outline.json"
+COURSE_FILE, OUTLINE, REPLAY = "course.yaml", "outline.json", "replay.json"
 #: The folder of lessons in an instructor's course and in a learner's copy.
 LESSONS = "lessons"
 #: The folder, next to the lessons, that has a subfolder of supporting files for each lesson.

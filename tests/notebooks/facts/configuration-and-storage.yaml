@@ -55,6 +55,6 @@ second-replica:
 task-price-variable:
 - says: The page shows 5, and the variable is still 4
   output: (?m)^4$
-task-release:
+given-release:
 - says: Then fix it
   output: photos +Bound

@@ -31,10 +31,11 @@ task-by-name:
 task-by-address:
 - says: It fails by name, but works by IP address
   output: Welcome to nginx
-task-lookups:
+given-lookups:
 - says: '`db` resolves to both Pods'
   output: 'Name:\s+db\.default\S+\s+Address: 10\.244'
   times: 2
+task-lookups:
 - says: '`db-0.db` resolves only to `db-0`'
   output: 'Name:\s+db-0\.db\.\S+\s+Address: 10\.244'
   times: 1

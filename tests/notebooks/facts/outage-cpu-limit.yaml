@@ -9,13 +9,14 @@ burst:
 storm:
 - says: Every request still fails
   probe: every_request_is_sent_three_times_and_fails
+given-top:
+- says: The nodes are almost idle
+  output: worker-\d +\d+m +\d%
+  times: 2
 task-top:
 - says: each Pod uses exactly its limit
   output: api-\S+ +200m
   times: 3
-- says: The nodes are almost idle
-  output: worker-\d +\d+m +\d%
-  times: 2
 task-stat:
 - says: The kernel counts the throttled periods
   output: nr_throttled [1-9]\d\d

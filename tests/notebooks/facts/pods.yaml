@@ -5,15 +5,18 @@ restarts:
 task-last-state:
 - says: even with exit code 0
   output: 'Exit Code: +0'
-task-job-log:
+given-job-log:
 - says: The Pod is `Completed`, with no restarts
   output: greeting-\S+ +0/1 +Completed +0
 site-ready:
 - says: '`2/2` means'
   output: site +2/2 +Running
+given-localhost:
+- says: nginx answered
+  output: Welcome
 task-localhost:
 - says: nginx answered
-  output: Welcome\n.* UTC 20
+  output: ' UTC 20'
 - says: each container has its own files
   probe: containers_have_their_own_files
 clash-log:

@@ -31,13 +31,14 @@ export class LessonBar extends Widget {
       this.showsCode = !this.showsCode;
       changed();
     });
-    // Only a released lesson is in a course folder, and knows its cells as they were handed out.
     const isReleased = Array.isArray(panel.context.model.getMetadata(ORIGINAL));
+    // An author's source and the lesson in a handout have no home page.
+    const hasHome = isReleased && PathExt.basename(PathExt.dirname(panel.context.path)) === "lessons";
     const path = PathExt.join(rootOf(panel), "start.ipynb");
     const home = element("a", { href: addressOf(path), "data-k8slab-path": path }, _("← Home"));
     const title = /^# (.*)/.exec(panel.context.model.cells.get(0)?.sharedModel.source ?? "")?.[1] ?? "";
     this.node.append(
-      ...(isReleased ? [home] : []),
+      ...(hasHome ? [home] : []),
       // A track numbers its lessons differently from the notebooks.
       element("span", {}, title.replace(/^\d+\\?\. /, "")),
       this.code,
