@@ -17,7 +17,7 @@ stuck:
 - says: It is stuck in `Terminating`, with no replacement
   output: db-0 +\S+ +Terminating
 - says: The ReplicaSet of `web` does not wait for that
-  output: web-\S+ +1/1 +Running
+  output: (?m)^web-\S+ +1/1 +Running
   times: 3
 task-tolerations:
 - says: for **300 seconds**
