@@ -95,6 +95,8 @@ def test_an_object_changes_only_when_the_request_has_arrived(live):
     expect(live.view.locator(".is-acting")).to_have_text("ControllersReplicaSet")
     assert "Pending" not in legend.inner_text()
     live.page.clock.run_for(400)
+    # The kernel's frame arrives in real time, and a paused page might never draw it.
+    live.page.clock.resume()
     expect(legend).to_contain_text("2Pending")
 
 
