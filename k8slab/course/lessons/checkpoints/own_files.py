@@ -17,7 +17,9 @@ _SYSTEM = (
     *("/bin/", "/boot/", "/dev/", "/etc/", "/lib/", "/opt/cni/", "/proc/", "/run/", "/sbin/", "/sys/", "/usr/"),
     *("/var/lib/", "/var/log/", "/var/run/", "/root/.kube/", "/root/.config/helm/", "/root/.cache/", "/root/.docker/"),
 )
-#: The directory for a learner's version of a file that cannot stay. No chart or kustomization of a lesson includes it.
+#: A learner's version of a file that cannot stay gets this suffix, if the file is in the home directory.
+SUFFIX = ".mine"
+#: The directory for the versions of other files. Tools such as Helm read a whole folder, and would read a copy in it.
 COPIES = "/root/my-versions"
 
 #: The text of each file by its node and path, or None for a removed file.
@@ -55,7 +57,7 @@ class OwnFiles:
     def __init__(self) -> None:
         self.can_stay: Callable[[Conflict], bool] = lambda _conflict: False
         self._files: Files = {}
-        #: The files that are on their node as a copy in `COPIES`.
+        #: The files that are on their node as a copy.
         self._displaced: set[tuple[str, str]] = set()
 
     def collect(self, entries: Iterable[Entry]) -> None:
@@ -70,7 +72,7 @@ class OwnFiles:
 
     def forget_repeated(self, lab: Lab) -> None:
         """Forget the files that a lab's journal has written with the same text, and remove their copies."""
-        for (node, path), text in written(lab.cluster.journal if self._files else ()).items():
+        for (node, path), text in self._given(lab).items():
             if text is None or self._files.get((node, path)) != text or path.endswith((MARK, "/")):
                 continue
             if (node, path) in self._displaced and node in lab.cluster.kubelets:
@@ -84,13 +86,15 @@ class OwnFiles:
 
     def _path_of_copy(self, node: str, path: str) -> str:
         inner = path.removeprefix("/root/").lstrip("/")
-        paths = (f"{COPIES}{number if number > 1 else ''}/{inner}" for number in count(1))
+        start, end = (COPIES, f"/{inner}") if "/" in inner else (path + SUFFIX, "")
+        paths = (f"{start}{number if number > 1 else ''}{end}" for number in count(1))
         return next(one for one in paths if (node, one) not in self._files)
 
     def put(self, lab: Lab) -> list[str]:
         """Put the files on a lab's nodes. Return the paths of the copies that this call has written."""
-        self._put_given(lab)
-        placed, self._displaced = self._placed(lab)
+        given = self._given(lab)
+        self._put_given(lab, given)
+        placed, self._displaced = self._placed(lab, given)
         copies = []
         for (node, path), text in placed.items():
             files = lab.cluster.kubelets[node].files
@@ -104,25 +108,29 @@ class OwnFiles:
 
     def remove(self, lab: Lab) -> None:
         """Remove the files from a lab's nodes, which leaves those of the lesson."""
-        for node, path in self._placed(lab)[0]:
+        given = self._given(lab)
+        for node, path in self._placed(lab, given)[0]:
             lab.cluster.kubelets[node].files.pop(path, None)
-        self._put_given(lab)
+        self._put_given(lab, given)
 
     def record(self, lab: Lab) -> None:
         """Write the files through a lab's journal, so that they are saved with it."""
-        for (node, path), text in self._placed(lab)[0].items():
+        for (node, path), text in self._placed(lab, self._given(lab))[0].items():
             if text is not None:
                 lab.faults.write_file(node, path, text)
 
-    def _put_given(self, lab: Lab) -> None:
+    def _given(self, lab: Lab) -> Files:
+        """Return the lesson's files on a lab. The journal is not read while the learner has no files."""
+        return written(lab.cluster.journal) if self._files else {}
+
+    def _put_given(self, lab: Lab, given: Files) -> None:
         """Write the lesson's version of each file, because a checkpoint may have an earlier one of the learner."""
-        for (node, path), text in written(lab.cluster.journal if self._files else ()).items():
+        for (node, path), text in given.items():
             if text is not None and (node, path) in self._files and node in lab.cluster.kubelets:
                 lab.cluster.kubelets[node].files[path] = text
 
-    def _placed(self, lab: Lab) -> tuple[Files, set[tuple[str, str]]]:
+    def _placed(self, lab: Lab, given: Files) -> tuple[Files, set[tuple[str, str]]]:
         """Return the files by the paths that they have on a lab, and the own paths of those that are copies."""
-        given = written(lab.cluster.journal) if self._files else {}
         placed: Files = {}
         displaced = set()
         for (node, path), text in self._files.items():

@@ -61,9 +61,9 @@ def test_the_terminal_keeps_its_state_and_the_learners_files(page):
     page.play("task-make")
     session = ShellSession(page.lab)
     type_lines(session, "echo mine > given.txt; mkdir a; cd a; echo note > b; echo c > c; X=7; echo d > /etc/d")
-    assert "/root/my-versions/given.txt" in page.run("task-read")
+    assert "/root/given.txt.mine" in page.run("task-read")
     assert (
-        type_lines(session, "cat b ../given.txt ../my-versions/given.txt; echo $X; rm c") == "note\nlesson\nmine\n7\n"
+        type_lines(session, "cat b ../given.txt ../given.txt.mine; echo $X; rm c") == "note\nlesson\nmine\n7\n"
     )
     page.run("list")
     shown = type_lines(session, "ls; cat /etc/d; history")
@@ -160,7 +160,7 @@ def test_each_version_of_a_file_that_the_lesson_writes_too_is_kept(page):
         page.type(f"echo {word} > given.txt")
         page.run("list")
         page.run("task-read", "kubectl get cm first")
-    assert page.type("cat given.txt my-versions/given.txt my-versions2/given.txt") == "lesson\none\ntwo\n"
+    assert page.type("cat given.txt given.txt.mine given.txt.mine2") == "lesson\none\ntwo\n"
 
 
 def test_files_and_the_challenge_are_restored_in_a_new_kernel(page, monkeypatch):

@@ -120,7 +120,7 @@ def test_an_edit_that_solves_a_task_leaves_no_renamed_copy(page, tmp_path, lines
     page.play("task-make")
     page.type(*lines, "echo note > ~/notes")
     output = page.run("task-make") + page.run("handles") + page.run("list")
-    assert "✓ Correct" in output and "my-versions" not in output
+    assert "✓ Correct" in output and "own version" not in output
     assert page.type("cat given.txt* notes") == "new\nnote\n"
 
 
