@@ -43,6 +43,8 @@ FLAGS = [
     # No other machine is looked up or reached. `course.test` is this machine, but not a secure context.
     "--host-resolver-rules=MAP course.test 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost",
 ]
+_EXCEPTIONS = """() => [...window.jupyterapp?.shell.currentWidget?.content?.model?.cells ?? []]
+    .flatMap(cell => cell.outputs?.toJSON() ?? []).filter(one => one.ename).map(one => `${one.ename}: ${one.evalue}`)"""
 #: JupyterLab's debugger logs this when a kernel restarts or ends while one of its requests is open.
 _DEBUGGER_INTERRUPTED = re.compile("Could not restore the debugger state|Canceled future for debug_request")
 _SETTINGS = {
@@ -231,10 +233,14 @@ class Notebook:
         return json.loads(_unquoted(text))
 
     @property
+    def exceptions(self) -> list[str]:
+        """The exceptions in the cells' outputs. They are read from the model, because the page draws them as stderr."""
+        return self.page.evaluate(_EXCEPTIONS)
+
+    @property
     def errors(self) -> list[str]:
-        """Tracebacks in cells, and what the page's console complained about."""
-        cells = self.page.locator('[data-mime-type="application/vnd.jupyter.error"]').all_inner_texts()
-        return cells + [message for message in self.console if not _DEBUGGER_INTERRUPTED.search(message)]
+        """The exceptions in cells, and what the page's console complained about."""
+        return self.exceptions + [message for message in self.console if not _DEBUGGER_INTERRUPTED.search(message)]
 
     def close(self) -> None:
         """Close the page and shut its kernel down."""

@@ -79,7 +79,7 @@ def test_the_first_lesson_runs_in_notebook_7_with_its_board_and_terminal(chromiu
         page.keyboard.type("kubectl cordon worker-1\n")
         expect(dock.locator(".xterm-rows")).to_contain_text("node/worker-1 cordoned")
         shot(page, "notebook-7")
-        assert page.locator('[data-mime-type="application/vnd.jupyter.error"]').count() == 0
+        assert notebook.exceptions == []
         assert notebook.external == []
         notebook.close()
 
