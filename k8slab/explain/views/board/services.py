@@ -106,4 +106,5 @@ def _loss(service: tuple[str, str], tallies: list[Tally], time: int) -> ServiceL
     if not answered + lost:
         return None
     percent = min(max(round(100 * lost / (answered + lost)), bool(lost)), 100 - bool(answered))
-    return ServiceLoss(*service, percent, _("{percent}% of requests lost").format(percent=percent))
+    summary = _("{percent}% of requests lost (last {seconds}s)").format(percent=percent, seconds=WINDOW)
+    return ServiceLoss(*service, percent, summary)
