@@ -7,8 +7,6 @@ import { restartNotice } from "../../restart-notice";
 import { WIDGET_MIME_TYPE } from "../dock/slot";
 import { outputsOf } from "../notebook/notebooks";
 import { sourceOf } from "../workbench/cells";
-import { BLANK } from "./blank";
-import { codeLines } from "./cell-roles";
 import { belowResults, results, type Scroller, whole } from "./scroller";
 import { HAS_TASK_PANE } from "./stage-pane";
 import { isEdited, kindOf, type Step, stepsOf, taskName } from "./steps";
@@ -112,7 +110,7 @@ export class Guide {
     return !judged || isPassed(judged);
   }
 
-  /** Return what the learner can do now. The first action is the one of Shift+Enter. */
+  /** Return what the learner can do now. The main action comes first. */
   actions(): Action[] {
     const { stop } = this.step;
     if (!stop || this.isLost) return [];
@@ -124,9 +122,7 @@ export class Guide {
     if (this.isDone && !this.isBusy) return isUnchanged ? (isHidden ? next : [...next, "run"]) : ["run", ...next];
     if (role !== "task" && role !== "challenge") return this.stopAndAfter.some(isCheck) ? ["run", "skip"] : ["run"];
     const hint: Action[] = role === "task" || this.stopAndAfter.some(isCheck) ? ["hint"] : [];
-    const isUntouched = !isEdited(stop) && (sourceOf(stop).includes(BLANK) || !codeLines(sourceOf(stop)).length);
-    // Shift+Enter passes a blank in the whole notebook too. Here it takes a second press.
-    return isUnchanged && isUntouched && !this.isBusy ? ["skip", "run", ...hint] : ["run", ...hint, "skip"];
+    return ["run", ...hint, "skip"];
   }
 
   async perform(action: Action): Promise<void> {

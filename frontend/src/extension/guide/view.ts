@@ -142,17 +142,17 @@ export class GuidedView {
         cell.toggleClass(WITHOUT_CODE, kindOf(cell).isHidden);
       }
     }
-    const actions = this.actions();
+    const [actions, main] = [this.actions(), this.mainAction()];
     const hadFocus = containsFocus(this.controls);
     for (const [action, node] of this.buttons) {
       node.hidden = !actions.includes(action);
       node.ariaDisabled = String(guide.isBusy);
       node.classList.toggle("is-only-skip", action === "skip" && actions.length === 1);
-      node.classList.toggle("is-primary", action === actions[0] && action !== "skip");
+      node.classList.toggle("is-primary", action === main);
     }
     if (hadFocus && (document.activeElement as HTMLElement).hidden) this.focusStep();
     const total = guide.steps.length - 1;
-    setText(this.key, actions.length ? _("Shift+Enter: {action}", { action: _(LABELS[actions[0]]) }) : "");
+    setText(this.key, main ? _("Shift+Enter: {action}", { action: _(LABELS[main]) }) : "");
     setText(this.note, guide.hasOpenChallenge ? _("To finish this lesson, run a right answer to its challenge.") : "");
     const count = guide.index ? _("{number} of {count}", { number: guide.index, count: total }) : "";
     if (count !== this.count.textContent)
@@ -193,7 +193,7 @@ export class GuidedView {
   private submit(cell: Cell): void {
     const { content, sessionContext } = this.panel;
     if (cell !== this.guide.step.stop) void NotebookActions.runCells(content, [cell], sessionContext).catch(() => {});
-    else void this.perform(this.actions()[0] === "continue" ? "continue" : "run");
+    else void this.perform(this.mainAction() === "continue" ? "continue" : "run");
   }
 
   private focusStep(): void {
@@ -214,6 +214,11 @@ export class GuidedView {
 
   private actions(): Action[] {
     return this.unseen() ? ["continue"] : this.guide.actions();
+  }
+
+  /** Return the action of Shift+Enter. It never skips, because a learner may press it several times. */
+  private mainAction(): Action | undefined {
+    return this.actions().find((action) => action !== "skip");
   }
 
   private async perform(action: Action): Promise<void> {
@@ -248,10 +253,11 @@ export class GuidedView {
     if ((isOwnCode || isEditedText) && !this.controls.contains(target as Node)) return;
     event.preventDefault();
     event.stopPropagation();
-    const [action] = this.actions();
+    const action = this.mainAction();
     if (this.guide.isLost) this.panel.node.querySelector<HTMLElement>(".k8slab-restore .is-primary")?.click();
     else if (!cells.includes(cell) && !cell.hasClass(AHEAD)) this.goToStep();
-    else if (action && !event.repeat) void this.perform(action);
+    else if (!action) stop?.node.querySelector<HTMLElement>("input[type=radio]")?.focus();
+    else if (!event.repeat) void this.perform(action);
   }
 
   /** Type into the step's task. Outside an editor, Jupyter would take the letter as a command that adds or deletes cells. */
