@@ -11,7 +11,8 @@ import type { Cluster, ClusterNode, Measure, Rect } from "./types";
 const MARGIN = 10;
 const GAP = 8;
 const CHIP_GAP = 4;
-const NARROW = 136;
+/** The least width of a control plane node's card, and of a worker's. A phone has room for three workers in a row. */
+const [NARROW, NARROWEST] = [136, 112];
 const TRAY_TITLE = 28;
 export const NOT_SCHEDULED = _("Not scheduled");
 /** A roomier style must fit with this much height to spare, so that a board at the limit does not switch to and fro. */
@@ -249,8 +250,8 @@ class Arranger {
     const usual = columns === 2 && this.full.length % 2 ? [1, 2] : [columns, 1];
     // Narrow cards are the last resort, because their headers wrap and their chips may hold only the workload's name.
     const chip = style.lod === CHIPS ? CHIP_INSET + this.textWidths().app + 2 * PAD : 0;
-    const narrow = evenColumns(this.full.length, width, Math.max(NARROW, chip));
-    return style.tight && narrow > columns ? [...usual, narrow] : usual;
+    const narrow = [NARROW, NARROWEST].map((least) => evenColumns(this.full.length, width, Math.max(least, chip)));
+    return style.tight ? [...new Set([...usual, ...narrow.filter((count) => count > columns)])] : usual;
   }
 
   arrange(style: Style, scale: number, width: number, columns: number, spare: number): CardPlan {

@@ -4,9 +4,12 @@ import type { NotebookPanel } from "@jupyterlab/notebook";
 import { type IRenderMime, RenderedText } from "@jupyterlab/rendermime";
 import { element } from "../../terminal/dom";
 import { courseMetadata } from "../notebook/notebooks";
+import { PHONE } from "./pinned-board";
 
-/** Lines up to this length fit beside the dock, and JupyterLab draws them. So it does with a very long output. */
-const [FITS, MAX_LENGTH] = [80, 50_000];
+/** Return whether a line is too long for a phone, or for the room beside the dock. JupyterLab draws other outputs. */
+const isWide = (line: string) => line.length > (PHONE.matches ? 40 : 80);
+/** JupyterLab draws a longer output too. */
+const MAX_LENGTH = 50_000;
 /** The header of a table of kubectl or helm, or of the events in `kubectl describe`. */
 const HEADER = /^(?:[A-Z][-A-Z0-9()%/_ .]*(?: {2}|\t)[-A-Z0-9()%/_ .\t]+| +Type {2,}Reason {2,}.*)$/;
 /** A longer word, such as a list of labels, may be broken. */
@@ -41,7 +44,7 @@ function draw(lines: string[]): HTMLElement {
   for (let at = 0; at < lines.length; ) {
     const rows = tableAt(lines, at);
     const own = lines.slice(at, at + (rows.length || 1));
-    if (rows.length && own.some((line) => line.length > FITS)) pre.append(drawTable(rows));
+    if (rows.length && own.some(isWide)) pre.append(drawTable(rows));
     else if (rows.length) pre.append(`${own.join("\n")}\n`);
     else pre.append(element("span", { style: `--k8slab-indent: ${own[0].search(/\S|$/) + 4}ch` }, own[0]), "\n");
     at += own.length;
@@ -56,7 +59,7 @@ class WideOutput extends RenderedText {
     const text = String(model.data[this.mimeType]);
     const lines = text.length > MAX_LENGTH || text.includes("\x1b") ? [] : text.replace(/\n$/, "").split("\n");
     if (this.isDrawn) this.node.replaceChildren();
-    this.isDrawn = lines.some((line) => line.length > FITS);
+    this.isDrawn = lines.some(isWide);
     if (this.isDrawn) this.node.replaceChildren(draw(lines));
     else await super.render(model);
   }
