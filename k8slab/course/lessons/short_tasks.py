@@ -297,7 +297,7 @@ class ShortTask(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
                     return TaskResult(False, _("Not solved yet."), (_(_ONLY_PRINTED),), self.answer, one)
                 causes = (cause.evaluate(lab, attempt, variables) for cause in one.causes)
                 advice = [text for applies, text in causes if applies][:1]
-                error = [_("Read the error message above.")] if attempt.has_error else []
+                error = [_("Read the error message above.")] if attempt.has_error and not advice else []
                 return TaskResult(False, _("✗ Not correct yet"), (*error, hint, *advice), self.answer, one)
         return TaskResult(True, _("✓ Correct"), (self.done,))
 

@@ -8,10 +8,10 @@ export const ANSWER = /^# *answer *[:：]/i;
 const HEAD_LENGTH = 200;
 const line = Decoration.line({ class: "k8slab-answer-line" });
 
+export const isTask = (doc: Text) => doc.sliceString(0, HEAD_LENGTH).includes("# task: ");
+
 function answerLines(doc: Text) {
-  const found = doc.sliceString(0, HEAD_LENGTH).includes("# task: ")
-    ? [...doc.toString().matchAll(new RegExp(ANSWER, "gim"))]
-    : [];
+  const found = isTask(doc) ? [...doc.toString().matchAll(new RegExp(ANSWER, "gim"))] : [];
   return Decoration.set(found.map((one) => line.range(one.index)));
 }
 

@@ -4,7 +4,7 @@ import { EditorState, type Extension, StateEffect, StateField, type Text, type T
 import { Decoration, EditorView, WidgetType } from "@codemirror/view";
 import { _ } from "../../i18n";
 import { element } from "../../terminal/dom";
-import { ANSWER } from "./answer-line";
+import { ANSWER, isTask } from "./answer-line";
 import { type Label, labelOf } from "./line-labels";
 
 /** What a cell folds. Only the `given` lines get labels, because the learner's own lines must stay editable. */
@@ -76,15 +76,14 @@ function bookkeeping(doc: Text): Fold | undefined {
 function foldsOf(state: EditorState): Fold[] {
   const [options, { doc }] = [state.field(folding), state];
   if (!options) return [];
-  const isTask = doc.sliceString(0, 200).includes("# task: ");
-  const last = isTask ? bookkeeping(doc) : undefined;
+  const last = isTask(doc) ? bookkeeping(doc) : undefined;
   const folds: Fold[] = [];
   for (let number = 1; number <= doc.lines; number++) {
     const { from, to, text } = doc.line(number);
     if (last && from >= last.from) break;
     const label = labelOf(text, options.forks);
     const start = text.slice(0, label?.kept?.from);
-    if ((number <= 2 && HIDDEN.test(text)) || (isTask && ANSWER.test(text))) folds.push({ from, to });
+    if ((number <= 2 && HIDDEN.test(text)) || (ANSWER.test(text) && isTask(doc))) folds.push({ from, to });
     else if (label && options.given.some((line) => line.startsWith(start))) folds.push({ from, to, label });
   }
   return last ? [...folds, last] : folds;
@@ -96,7 +95,11 @@ function decorations(state: EditorState) {
   const ranges = foldsOf(state).flatMap(({ from, to, label }) => {
     if (!label) return [Decoration.replace({ block: true }).range(from, to)];
     if (!label.kept) return [replace(from, to, label.text, label.command)];
-    return [replace(from, from + label.kept.from, label.text), replace(from + label.kept.to, to, label.kept.after)];
+    const sentence = [
+      replace(from, from + label.kept.from, label.text),
+      replace(from + label.kept.to, to, label.kept.after),
+    ];
+    return [Decoration.line({ class: "k8slab-field-line" }).range(from), ...sentence];
   });
   return Decoration.set(ranges, true);
 }

@@ -1,6 +1,7 @@
 // The sentences that the guided view shows in place of the lines that only the lab understands.
 
 import { _, N_, ngettext } from "../../i18n";
+import { BLANK } from "./blank";
 
 /** A line's sentence. The part of the line between `from` and `to` stays text, which the learner can edit. */
 export interface Label {
@@ -89,7 +90,7 @@ function field(line: string): Label | undefined {
 /** Return the label of a line, or undefined if the line is shown as code. `forks` has the variables that hold forks. */
 export function labelOf(line: string, forks: string[]): Label | undefined {
   const withValue = field(line);
-  if (withValue || line.includes("___")) return withValue;
+  if (withValue || line.includes(BLANK)) return withValue;
   const code = line.replace(/ {2}#.*/, "");
   const [, receiver, call = ""] = /^(\w+)\.(.*)/.exec(code) ?? [];
   const isFork = forks.includes(receiver) && receiver !== "lab";

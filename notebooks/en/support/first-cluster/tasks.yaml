@@ -50,7 +50,7 @@ fork:
     hint: The lab could not create the fork.
     causes:
     - cell: source
-      has: \+ *"?\d+[a-z]
+      has: failed_at \+ (?! *\d+ *\))
       hint: Write a number of seconds, without a unit.
     - cell: source
       has: \+ *\d+ *\)

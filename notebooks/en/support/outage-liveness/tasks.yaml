@@ -80,6 +80,9 @@ replicas:
     - cell: source
       has: \d +\d
       hint: Put a comma between the values.
+    - cell: source
+      has: replicas=\[(?! *\d+( *, *\d+)* *\])
+      hint: Write only numbers, with a comma between them.
     wrong:
       '[4, 5]': '[]'
 
