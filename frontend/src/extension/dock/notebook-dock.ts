@@ -132,9 +132,9 @@ export class NotebookDock extends SplitPanel {
     this.usualSizes = null;
   }
 
-  private focusTerminal(): void {
-    if (this.terminalOpen)
-      this.terminal.node.querySelector(".k8slab-terminal")?.dispatchEvent(new Event("k8slab-focus"));
+  /** Give the terminal the keyboard. A hidden terminal cannot take it. */
+  focusTerminal(): void {
+    this.terminal.node.querySelector(".k8slab-terminal")?.dispatchEvent(new Event("k8slab-focus"));
   }
 
   private refresh(): void {

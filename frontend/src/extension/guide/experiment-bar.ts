@@ -65,11 +65,13 @@ export class ExperimentBar extends Widget {
     const back = action(_("Back to the lesson"), "back", { class: "is-primary" });
     if (place === "earlier") return [_("This is the cluster of an earlier step."), [back]];
     if (place === "challenge" || place === "stage") {
-      const check =
-        place === "challenge" && changes && this.checks.length
-          ? [button(_("Check"), () => this.check(), { class: "is-primary" })]
-          : [];
-      return [_("Your changes stay until you reset."), [...check, button(_("Reset the cluster"), () => this.reset())]];
+      const [stay, reset] = [
+        _("Your changes stay until you reset."),
+        button(_("Reset the cluster"), () => this.reset()),
+      ];
+      if (place === "stage" || !changes || !this.checks.length) return [stay, [reset]];
+      const check = button(_("Check"), () => this.check(), { class: "is-primary" });
+      return [`${_("Press Check when you are done.")} ${stay}`, [check, reset]];
     }
     if (place === "lesson") return ["", []];
     const buttons = [back, action(_("What happened?"), "explain"), action(_("Copy to the sandbox"), "copy")];

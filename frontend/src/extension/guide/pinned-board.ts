@@ -24,11 +24,9 @@ export function pinBoard(panel: NotebookPanel, dock: Dock, bar: Widget): void {
   };
   const terminal = button(_("Terminal"), () => {
     show(true, !pinned.hasClass("has-terminal"));
-    focusTerminal();
+    own.focusTerminal();
   });
-  const focusTerminal = () =>
-    own.terminal.node.querySelector(".k8slab-terminal")?.dispatchEvent(new Event("k8slab-focus"));
-  pinned.node.addEventListener("k8slab-ready", () => document.activeElement === terminal && focusTerminal());
+  pinned.node.addEventListener("k8slab-ready", () => document.activeElement === terminal && own.focusTerminal());
   const toggle = button("", () => show(own.board.isHidden));
   const showBar = (isShown: boolean) => {
     bar.setHidden(!isShown);

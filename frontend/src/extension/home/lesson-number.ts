@@ -10,6 +10,8 @@ import { showTitle } from "../notebook/titles";
 import { trackChosen } from "./goals";
 import { readCourse } from "./outline";
 
+const UNNUMBERED = "k8slab-unnumbered";
+
 export async function showNumber(contents: Contents.IManager, panel: NotebookPanel): Promise<void> {
   await panel.context.ready;
   const { lesson, exercise } = courseMetadata(panel);
@@ -37,5 +39,7 @@ export async function showNumber(contents: Contents.IManager, panel: NotebookPan
   observer.observe(cell.node, { childList: true, subtree: true });
   panel.disposed.connect(() => observer.disconnect());
   trackChosen.connect(read, panel);
-  await read();
+  // The heading waits for its number, because the stored one would show for a moment.
+  cell.addClass(UNNUMBERED);
+  await read().finally(() => cell.removeClass(UNNUMBERED));
 }
