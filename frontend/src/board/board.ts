@@ -177,7 +177,7 @@ export class Board {
 
   private arrange(now: number, space: Space, still: boolean, deleted: number[], showTray: boolean): void {
     const { replica, painter } = this;
-    const width = Math.max(240, this.element.clientWidth);
+    const width = Math.max(150, this.element.clientWidth);
     const content = `${replica.version}|${deleted}|${showTray}|${this.detailed.key}`;
     const size = `${width}|${space.height}|${space.limit}|${space.textSize}|${space.fit}|${space.scales}|${devicePixelRatio}`;
     if (content === this.arranged.content && size === this.arranged.size) return;
