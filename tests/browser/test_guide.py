@@ -83,6 +83,8 @@ def test_a_beginner_takes_the_first_lesson(open_lesson, course):
     assert re.search("(?s)worker-3 +Ready.*Task skipped", learner.cell("task-nodes").inner_text())
     learner.cell("predict-dead-node").locator(".k8slab-question").wait_for()
     assert learner.read() == ["Skip"] and "lesson.predict" not in text_on_page(page)
+    keyboard.press("Shift+Enter")
+    assert (learner.buttons(), learner.active) == (["Skip"], "predict-dead-node")
     learner.play(until="wait")
 
     # The step has been reached, but its cell has not run.
@@ -104,6 +106,13 @@ def test_a_beginner_takes_the_first_lesson(open_lesson, course):
     for part in (board, learner.button("Run"), learner.cell("task-fork").get_by_text("___")):
         box = part.bounding_box()
         assert 0 <= box["x"] <= PHONE["width"] - box["width"] and 0 <= box["y"] <= PHONE["height"] - box["height"]
+    assert board.bounding_box()["y"] + board.bounding_box()["height"] <= PHONE["height"] / 3
+    column = learner.cell("wait").locator("td", has_text="worker-3").bounding_box()
+    assert column["x"] + column["width"] <= PHONE["width"]
+    learner.write(learner.answers["task-fork"].replace("120", "2m"))
+    learner.button("Run").click()
+    expect(learner.cell("task-fork")).to_contain_text("without a unit")
+    assert "SyntaxError" not in learner.cell("task-fork").inner_text()
     page.locator(".k8slab-pinned").get_by_role("button", name="Terminal").click()
     page.locator(".k8slab-pinned .xterm-rows", has_text="root@").wait_for()
     learner.look("phone-terminal")
@@ -188,6 +197,9 @@ def test_a_stage_has_its_task_beside_its_code(open_lesson):
     pane = notebook.page.locator(".k8slab-stage-pane")
     for part in (pane.locator(".k8slab-feedback"), pane.get_by_text("Build it"), learner.cell("challenge")):
         expect(part).to_be_in_viewport()
+    learner.write("1 / 0")
+    learner.button("Run").click()
+    expect(pane.get_by_text("ZeroDivisionError").first).to_be_visible()
 
 
 @pytest.mark.thorough
