@@ -1,5 +1,6 @@
 // The content of a slide as elements. Everything that a scenario or the cluster wrote is inserted as text.
 
+import { callSentence } from "../call-sentences";
 import { _ } from "../i18n";
 
 type Span = [start: number, end: number];
@@ -65,10 +66,16 @@ function highlighted(output: string, spans: Span[]): (Node | string)[] {
 /** Return whether an output is a table, whose columns would break if its lines wrapped. */
 export const isTable = (output: string) => /^[A-Z][A-Z -]+ {2,}[A-Z]/.test(output);
 
+/** Return a command as it is typed, or a call of the lab as what it does. */
+export function commandLine(command: string): HTMLElement {
+  const sentence = command.startsWith("lab.") && callSentence(command.slice("lab.".length));
+  return element("pre", sentence ? "command sentence" : "command", sentence || command);
+}
+
 /** Return the commands of a slide with their output. */
 export function commandLog(page: Page): HTMLElement {
   const entries = page.lines.flatMap(([command, output, spans]) => [
-    element("pre", "command", command),
+    commandLine(command),
     output ? element("pre", isTable(output) ? "table" : "", ...highlighted(output, spans)) : "",
   ]);
   const log = element("div", "log", ...entries);

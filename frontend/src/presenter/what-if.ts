@@ -3,7 +3,7 @@
 import type { AnyModel } from "@anywidget/types";
 import { addStyle } from "../bundles";
 import { _ } from "../i18n";
-import { element, isTable, paragraphs } from "./content";
+import { commandLine, element, isTable, paragraphs } from "./content";
 import css from "./what-if.css";
 
 /** The trait `experiment`. It is empty while the prompt is closed. */
@@ -90,7 +90,7 @@ export class WhatIf {
     this.viewButton.hidden = !otherView;
     this.viewButton.textContent = otherView === "board" ? _("Show the board") : _("Show the slide's view");
     const entries = (log ?? []).flatMap(({ command, output, failed }) => [
-      command ? element("pre", "command", command) : "",
+      command ? commandLine(command) : "",
       output ? element("pre", failed ? "failed" : isTable(output) ? "table" : "", output) : "",
     ]);
     if (waiting) entries.push(element("pre", "pending", _("Lab time is passing…")));

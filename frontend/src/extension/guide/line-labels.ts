@@ -1,6 +1,7 @@
 // The sentences that the guided view shows in place of the lines that only the lab understands.
 
-import { _, N_, ngettext } from "../../i18n";
+import { callSentence, type Sentences, sentence } from "../../call-sentences";
+import { _, N_ } from "../../i18n";
 import { BLANK } from "./blank";
 
 /** A line's sentence. The part of the line between `from` and `to` stays text, which the learner can edit. */
@@ -11,31 +12,7 @@ export interface Label {
   kept?: { from: number; to: number; after: string };
 }
 
-/** The calls on a lab or a fork. A pattern's groups fill the placeholders of its sentence. */
-const CALLS: [RegExp, string][] = [
-  [/^run\("(?<duration>\d+[smh])"\)$/, N_("Wait {duration}")],
-  [/^fail_node\("(?<node>[\w.-]+)"\)$/, N_("Power off {node}")],
-  [/^recover_node\("(?<node>[\w.-]+)"\)$/, N_("Power on {node}")],
-  [/^browser\("(?<target>[^"]+)"\)$/, N_("Open {target} in the browser")],
-  [/^packet\("(?<source>[^"]+)", "(?<target>[^"]+)"\)$/, N_("Trace a request from {source} to {target}")],
-  [/^packet\("(?<source>[^"]+)", \w+_ip\)$/, N_("Trace a request from {source} to the remembered address")],
-  [
-    /^traffic\("(?<target>[^"]+)", (source="[^"]+", )?rps=(?<rate>\d+), duration="(?<duration>\d+[smh])"\)$/,
-    N_("Send {rate} requests per second to {target} for {duration}"),
-  ],
-  [/^diagnose\(\)$/, N_("Diagnose the cluster")],
-  [/^diagnose\("(?<target>[^"]+)"\)$/, N_("Diagnose {target}")],
-  [/^diff\(\w+\)$/, N_("List the changes since the marked time")],
-  [/^compare\(\w+\)$/, N_("Compare the cluster with the fork")],
-  [/^recovery\("(?<target>[^"]+)"\)$/, N_("Draw the ready replicas of {target}")],
-  [/^why\("(?<target>[^"]+)"\)$/, N_("Show what led to {target}")],
-  [/^explain\("(?<target>[^"]+)"\)$/, N_("Show how the scheduler placed {target}")],
-  [/^install\("(?<name>[\w-]+)"(, echo=False)?\)$/, N_("Install {name}")],
-  [/^faults\.stop\("(?<name>[\w-]+)"\)$/, N_("Stop {name}")],
-  [/^sweep\("""$/, N_("Run this script on a fork for each value:")],
-];
-
-const LINES: [RegExp, string][] = [
+const LINES: Sentences = [
   [/^%%node (?<node>[\w.-]+)$/, N_("On the node {node}:")],
   [/^%traffic$/, N_("Show the traffic")],
   [/^\w+ = lab\.now( - 1)?$/, N_("Mark this time")],
@@ -62,22 +39,6 @@ const FIELDS: [RegExp, string, string][] = [
   [/^""", (?<name>\w+)=\[(?<value>[^\]]*)\], [^[]*(measure=\[.*\])?\)$/d, N_("Values of {name}:"), ""],
 ];
 
-function durationName(duration: string): string {
-  const count = Number.parseInt(duration, 10);
-  if (duration.endsWith("s")) return ngettext("{n} second", "{n} seconds", count);
-  return duration.endsWith("m")
-    ? ngettext("{n} minute", "{n} minutes", count)
-    : ngettext("{n} hour", "{n} hours", count);
-}
-
-function sentence(table: [RegExp, string][], code: string): string | undefined {
-  for (const [pattern, text] of table) {
-    const found = pattern.exec(code);
-    if (found) return _(text, { ...found.groups, duration: durationName(found.groups?.duration ?? "0s") });
-  }
-  return undefined;
-}
-
 function field(line: string): Label | undefined {
   for (const [pattern, before, after] of FIELDS) {
     const found = pattern.exec(line);
@@ -96,6 +57,6 @@ export function labelOf(line: string, forks: string[]): Label | undefined {
   const isFork = forks.includes(receiver) && receiver !== "lab";
   const command = isFork && /^kubectl\("([^"\\]*)"\)$/.exec(call)?.[1];
   if (command) return { text: _("On the fork:"), command: `kubectl ${command}` };
-  const text = sentence(LINES, code) ?? (isFork || receiver === "lab" ? sentence(CALLS, call) : undefined);
+  const text = sentence(LINES, code) ?? (isFork || receiver === "lab" ? callSentence(call) : undefined);
   return text ? { text: isFork ? `${_("On the fork:")} ${text}` : text } : undefined;
 }
