@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 
+from tests.browser.canvas import RECORDER
 from tests.browser.jupyter import CHROMIUM, FLAGS, PATIENCE, Server
 
 SHOTS = os.environ.get("K8SLAB_SHOTS")
@@ -79,3 +80,24 @@ def shot(request, tmp_path):
         return path
 
     return take
+
+
+@pytest.fixture
+def open_page(chromium):
+    """Open a file. The test fails if the page reports an error or asks for anything but local files."""
+    pages, problems = [], []
+
+    def open_file(path, width=800, height=500, **options):
+        page = chromium.new_page(viewport={"width": width, "height": height}, reduced_motion="reduce", **options)
+        page.on("pageerror", lambda error: problems.append(str(error)))
+        page.on("console", lambda message: message.type == "error" and problems.append(message.text))
+        page.on("request", lambda request: request.url.startswith("file:") or problems.append(request.url))
+        page.add_init_script(f"({RECORDER})()")
+        page.goto(path.as_uri())
+        pages.append(page)
+        return page
+
+    yield open_file
+    for page in pages:
+        page.close()
+    assert problems == []

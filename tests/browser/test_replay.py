@@ -19,7 +19,7 @@ from playwright.sync_api import expect
 from k8slab import Lab
 from k8slab.notebook.export import scenario_page
 from tests.browser import geometry
-from tests.browser.canvas import RECORDER, Drawing
+from tests.browser.canvas import Drawing
 from tests.browser.firefox import FIREFOX, Firefox
 from tests.browser.live import LivePage
 from tests.browser.webkit import MISSING, WebKit
@@ -73,27 +73,6 @@ def files(tmp_path_factory):
     (folder / "mine.yaml").write_text(SCENARIO)
     (folder / "mine.html").write_text(scenario_page(folder / "mine.yaml"), encoding="utf-8")
     return folder
-
-
-@pytest.fixture
-def open_page(chromium):
-    """Open a file. The test fails if the page reports an error or asks for anything but local files."""
-    pages, problems = [], []
-
-    def open_file(path, width=800, height=500, **options):
-        page = chromium.new_page(viewport={"width": width, "height": height}, reduced_motion="reduce", **options)
-        page.on("pageerror", lambda error: problems.append(str(error)))
-        page.on("console", lambda message: message.type == "error" and problems.append(message.text))
-        page.on("request", lambda request: request.url.startswith("file:") or problems.append(request.url))
-        page.add_init_script(f"({RECORDER})()")
-        page.goto(path.as_uri())
-        pages.append(page)
-        return page
-
-    yield open_file
-    for page in pages:
-        page.close()
-    assert problems == []
 
 
 def seek(page, seconds):

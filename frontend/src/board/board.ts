@@ -138,6 +138,11 @@ export class Board {
     return moving;
   }
 
+  /** The screen's pixels for each of the board's. A replay in a large frame is zoomed. */
+  private get pixelRatio(): number {
+    return (devicePixelRatio || 1) * (this.element.currentCSSZoom ?? 1);
+  }
+
   /** Whether any card has a meter, which the legend then explains. */
   get hasMeters(): boolean {
     return Boolean(this.cardPlan?.cards.some(({ header }) => header.meters.length));
@@ -179,7 +184,7 @@ export class Board {
     const { replica, painter } = this;
     const width = Math.max(150, this.element.clientWidth);
     const content = `${replica.version}|${deleted}|${showTray}|${this.detailed.key}`;
-    const size = `${width}|${space.height}|${space.limit}|${space.textSize}|${space.fit}|${space.scales}|${devicePixelRatio}`;
+    const size = `${width}|${space.height}|${space.limit}|${space.textSize}|${space.fit}|${space.scales}|${this.pixelRatio}`;
     if (content === this.arranged.content && size === this.arranged.size) return;
     const resized = size !== this.arranged.size;
     this.arranged = { content, size };
@@ -230,7 +235,7 @@ export class Board {
     this.height = height;
     this.spacer.style.height = `${Math.max(whole, height)}px`;
     this.element.style.height = `${height}px`;
-    const ratio = (devicePixelRatio || 1) * scale;
+    const ratio = this.pixelRatio * scale;
     if (painter.width !== width / scale || painter.height !== height / scale || painter.ratio !== ratio) {
       painter.resize(width / scale, height / scale, ratio);
       this.canvas.style.width = `${width}px`;

@@ -2,6 +2,7 @@
 
 import { el } from "../../../k8slab/widgets/static/elements.js";
 import { addStyle } from "../bundles";
+import { fitFrame } from "./frame";
 import type { Recording } from "./recording";
 import css from "./replay.css";
 import { SlideDeck } from "./slide-deck";
@@ -19,7 +20,7 @@ export function showReplay(recording: Recording): void {
   main.classList.toggle("has-no-full-screen", !document.fullscreenEnabled);
   main.classList.toggle("has-no-details", options.details === false);
   main.dataset.theme = options.theme;
-  if (options.height) main.style.maxHeight = `${options.height}px`;
+  fitFrame(main, options.height);
   main.append(hasSlides ? slides : "", el("div", { class: "k8slab-docked" }, board));
 
   const source = new Source(recording, board);
