@@ -151,9 +151,17 @@ def test_a_beginner_takes_the_first_lesson(open_lesson, course):
     learner.buttons()
     learner.press("Skip")
     expect(learner.bar).to_contain_text("To finish this lesson")
-    learner.cell("challenge").locator(".cm-content").fill(learner.answers["challenge"])
+    first, second = re.findall("kubectl .*", learner.answers["challenge"])
+    learner.cell("challenge").locator(".cm-content").fill(first)
     keyboard.press("Shift+Enter")
+    check = page.get_by_role("button", name="Check my solution")
+    check.wait_for()
+    learner.buttons()
+    # The button also runs an answer that the learner has only written.
+    learner.cell("challenge").locator(".cm-content").fill(second)
+    check.click()
     expect(learner.bar).not_to_contain_text("To finish this lesson")
+    expect(check).to_be_hidden()
     assert learner.count == "16 of 16" and "Pods never move" in text_on_page(page)
 
     # In the whole notebook too, Shift+Enter leaves a result in view.

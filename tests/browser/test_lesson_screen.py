@@ -96,8 +96,10 @@ def test_from_the_home_page_to_a_pod_that_comes_back(visit, shot):
     page.keyboard.type("a")
     assert page.evaluate(SOURCE, "task-nodes") == "# task: nodes\na"
     page.locator(".k8slab-dock-toggle").click()
+    # The terminal has not arrived yet, and must get these keys.
+    page.keyboard.type("echo typed ahead\n")
     rows = page.locator(".xterm-rows > div")
-    expect(rows.first).to_contain_text("root@")
+    expect(rows.nth(1)).to_have_text("typed ahead")
     type_command(page, "kubectl cordon worker-1; kubectl get pods -o wide")
     expect(rows.filter(has_text=re.compile("NAME +READY.*READINESS GATES"))).to_be_in_viewport(ratio=1)
     assert rows.count() >= 12

@@ -62,7 +62,11 @@ class TerminalView {
     }
     // The workbench sends these events: after a check it restarts the clock, and on opening it moves the focus here.
     root.addEventListener("k8slab-use", () => this.send({ k: "use" }));
-    root.addEventListener("k8slab-focus", () => this.tabs.get(this.active)?.focus());
+    root.addEventListener("k8slab-focus", (event) => {
+      const [tab, typed] = [this.tabs.get(this.active), (event as CustomEvent<string | undefined>).detail];
+      tab?.focus();
+      if (typed && root.contains(document.activeElement)) tab?.screen.terminal.input(typed);
+    });
     const resizing = new ResizeObserver(() => this.tabs.get(this.active)?.screen.fit());
     resizing.observe(this.panes);
     signal.addEventListener("abort", () => resizing.disconnect());

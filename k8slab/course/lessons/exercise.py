@@ -68,7 +68,7 @@ IN_BROWSER = N_(
 )
 CHANGED = N_("The notebook changed while it was being checked. Run this cell again before you submit.")
 _UNDO = N_("To undo your changes, click Reset the cluster, or run `lesson.reset()`.")
-_BEHIND = N_("The check looks ahead in time. If the board is still behind, press Play.")
+_BEHIND = N_("The check looks ahead in time. If the board still shows a problem, press Play to see your change work.")
 LATER = "Checked once the whole notebook has run."
 #: True if this process runs a notebook only to collect its answers, as the grader's worker does. It runs no checks.
 REHEARSING = False
@@ -547,7 +547,11 @@ class Lesson(Exercise, ExperimentMethods):
         Raises:
             ExerciseError: The lesson has no such question.
         """
-        return (self._asked.get(name) or self.predict(name)).reveal()
+        prediction = self._asked.get(name) or self.predict(name)
+        result = prediction.reveal()
+        # A lesson's answer can come several steps after its question.
+        result._question = prediction.question
+        return result
 
     def recall(self, lesson: str, name: str) -> Prediction | None:
         """Ask a question from an earlier lesson. Choosing an answer reveals the right one.

@@ -180,6 +180,8 @@ class Reveal:
 
     def __init__(self, predicted: str | None, actual: str, notes: Sequence[str] = ()) -> None:
         self.predicted, self.actual = predicted, actual
+        #: The question, if it is repeated above the answer.
+        self._question = ""
         self.notes = [note for note in notes if note]
         *wrong, self._why = notes or ("",)
         self._why_not = "".join(wrong)
@@ -200,7 +202,8 @@ class Reveal:
 
     def _repr_html_(self) -> str:
         rows = (block("row", f"<b>{label}</b> {marked(one)}<br>{marked(why)}") for label, one, why in self._rows())
-        return result_box("prediction", self.correct, block("title", _(_VERDICTS[self.correct])), *rows)
+        question = [block("row", f"<i>{marked(self._question)}</i>")] if self._question else []
+        return result_box("prediction", self.correct, block("title", _(_VERDICTS[self.correct])), *question, *rows)
 
 
 def predict(question: str, choices: Sequence[str]) -> Prediction:

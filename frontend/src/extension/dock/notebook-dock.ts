@@ -12,6 +12,8 @@ import { DockTabs } from "./tabs";
 /** The pixels that the board needs to show its nodes above a readable inspector. */
 const INSPECTING_HEIGHT = 570;
 
+const CONTROL_KEYS: Record<string, string> = { Enter: "\r", Backspace: "\x7f" };
+
 export class NotebookDock extends SplitPanel {
   readonly connection: Connection;
   /** The board, and the tabs beside it. */
@@ -23,6 +25,8 @@ export class NotebookDock extends SplitPanel {
   private readonly toggle = document.createElement("button");
   private terminalOpen = false;
   private terminalUsed = false;
+  /** What the user has typed between opening the terminal and its arrival. */
+  private typed = "";
   /** The sizes to return to while the board has some of the terminal's height. */
   private usualSizes: number[] | null = null;
 
@@ -40,6 +44,7 @@ export class NotebookDock extends SplitPanel {
       this.showTerminal(!this.terminalOpen);
       this.focusTerminal();
     });
+    this.toggle.addEventListener("keydown", (event) => this.typeAhead(event));
     // On first use the terminal arrives later, and takes the keyboard unless the user has moved on.
     this.lower.node.addEventListener(
       "k8slab-ready",
@@ -134,7 +139,20 @@ export class NotebookDock extends SplitPanel {
 
   /** Give the terminal the keyboard. A hidden terminal cannot take it. */
   focusTerminal(): void {
-    this.terminal.node.querySelector(".k8slab-terminal")?.dispatchEvent(new Event("k8slab-focus"));
+    this.terminal.node
+      .querySelector(".k8slab-terminal")
+      ?.dispatchEvent(new CustomEvent("k8slab-focus", { detail: this.typed }));
+    if (document.activeElement !== this.toggle) this.typed = "";
+  }
+
+  /** Keep a key for the terminal. Space and Enter still press the button, unless they are a part of a command. */
+  private typeAhead(event: KeyboardEvent): void {
+    const text = event.key.length === 1 ? event.key : CONTROL_KEYS[event.key];
+    if (!this.terminalOpen || !text || !(this.typed + text).trim() || event.ctrlKey || event.metaKey) return;
+    event.preventDefault();
+    event.stopPropagation();
+    this.typed += text;
+    this.focusTerminal();
   }
 
   private refresh(): void {

@@ -9,7 +9,7 @@ import { _ } from "../../i18n";
 import { button, containsFocus, element } from "../../terminal/dom";
 import type { Connection, LessonState } from "../dock/connection";
 import { rootOf } from "../notebook/notebooks";
-import { kindOf } from "./steps";
+import { hasNewEdits, kindOf } from "./steps";
 
 export class ExperimentBar extends Widget {
   private readonly text = element("p", { role: "status" });
@@ -70,8 +70,8 @@ export class ExperimentBar extends Widget {
         button(_("Reset the cluster"), () => this.reset()),
       ];
       if (place === "stage" || !changes || !this.checks.length) return [stay, [reset]];
-      const check = button(_("Check"), () => this.check(), { class: "is-primary" });
-      return [`${_("Press Check when you are done.")} ${stay}`, [check, reset]];
+      const check = button(_("Check my solution"), () => this.check(), { class: "is-primary k8slab-check" });
+      return [stay, [check, reset]];
     }
     if (place === "lesson") return ["", []];
     const buttons = [back, action(_("What happened?"), "explain"), action(_("Copy to the sandbox"), "copy")];
@@ -83,8 +83,13 @@ export class ExperimentBar extends Widget {
     return this.panel.content.widgets.filter((cell) => kindOf(cell).role === "check") as CodeCell[];
   }
 
+  /** Check the cluster. An answer that the learner has written but not yet run is a part of the solution. */
   private check(): void {
-    void NotebookActions.runCells(this.panel.content, this.checks, this.panel.sessionContext).catch(() => {});
+    const { content, sessionContext } = this.panel;
+    const written = content.widgets.filter(
+      (cell) => kindOf(cell).role === "challenge" && hasNewEdits(cell as CodeCell),
+    );
+    void NotebookActions.runCells(content, [...written, ...this.checks], sessionContext).catch(() => {});
   }
 
   /** Reset the cluster, and remove a failed check's verdict, which describes the cluster from before. */

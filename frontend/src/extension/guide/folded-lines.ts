@@ -4,6 +4,7 @@ import { EditorState, type Extension, StateEffect, StateField, type Text, type T
 import { Decoration, EditorView, WidgetType } from "@codemirror/view";
 import { _ } from "../../i18n";
 import { element } from "../../terminal/dom";
+import { languageOf } from "../notebook/cell-language";
 import { ANSWER, isTask } from "./answer-line";
 import { type Label, labelOf } from "./line-labels";
 
@@ -83,7 +84,10 @@ function foldsOf(state: EditorState): Fold[] {
     if (last && from >= last.from) break;
     const label = labelOf(text, options.forks);
     const start = text.slice(0, label?.kept?.from);
-    if ((number <= 2 && HIDDEN.test(text)) || (ANSWER.test(text) && isTask(doc))) folds.push({ from, to });
+    // A manifest has line numbers for the errors, and they would start at 2 if its first line were hidden.
+    if (number === 1 && HIDDEN.test(text) && languageOf(doc.toString()) === "yaml")
+      folds.push({ from, to, label: { text: _("Manifest:") } });
+    else if ((number <= 2 && HIDDEN.test(text)) || (ANSWER.test(text) && isTask(doc))) folds.push({ from, to });
     else if (label && options.given.some((line) => line.startsWith(start))) folds.push({ from, to, label });
   }
   return last ? [...folds, last] : folds;

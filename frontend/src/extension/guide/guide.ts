@@ -9,7 +9,7 @@ import { outputsOf } from "../notebook/notebooks";
 import { sourceOf } from "../workbench/cells";
 import { belowResults, results, type Scroller, whole } from "./scroller";
 import { HAS_TASK_PANE } from "./stage-pane";
-import { isEdited, kindOf, type Step, stepsOf, taskName } from "./steps";
+import { hasNewEdits, kindOf, type Step, stepsOf, taskName } from "./steps";
 
 export type Action = "start" | "run" | "hint" | "skip" | "continue";
 
@@ -183,7 +183,7 @@ export class Guide {
     this.holdResults();
     const check = this.stopAndAfter.find(isCheck);
     if (kindOf(stop).role !== "task") {
-      if (isEdited(stop) && (stop.model.isDirty || !hasRun(stop))) await this.attempt(stop);
+      if (hasNewEdits(stop)) await this.attempt(stop);
       else if (check) await this.run(check);
       return;
     }
@@ -229,8 +229,9 @@ export class Guide {
     this.moved();
     const due = next.cells.filter(isDue).filter((cell) => !next.after.includes(cell));
     for (const cell of due) await this.run(cell);
-    // Text without a heading explains the result above it, so that result stays in view.
-    const explains = !/^\s*#/.test(sourceOf(next.cells[0])) && left.stop && kindOf(left.stop).role !== "setup";
+    // Text without a heading explains the result above it, so that result stays in view. A question has been read.
+    const isResult = left.stop && !["setup", "question"].includes(kindOf(left.stop).role);
+    const explains = isResult && !/^\s*#/.test(sourceOf(next.cells[0]));
     const isSkipped = left.stop && kindOf(left.stop).role === "task" && !isPassed(left.stop);
     const above = left.stop && (explains || isSkipped || answers.length) ? [left.stop, ...left.after] : [];
     this.scroller.hold((height) => (above.length ? belowResults(above, next.cells, height) : whole(next.cells)));

@@ -53,6 +53,10 @@ export const kindOf = (cell: Cell): Kind => kinds.get(cell.model) ?? PASSIVE;
 /** Tell whether the learner has changed a cell since the notebook was opened. */
 export const isEdited = (cell: Cell): boolean => kinds.get(cell.model)?.source !== sourceOf(cell);
 
+/** Tell whether the learner has changed a cell, and has not run it since. */
+export const hasNewEdits = (cell: CodeCell): boolean =>
+  isEdited(cell) && (cell.model.isDirty || cell.model.executionCount === null);
+
 /** Return the index of the last cell of the step that waits at `index`. */
 function endOfStep(cells: readonly Cell[], index: number): number {
   const [role, ...later] = cells.slice(index).map((cell) => kindOf(cell).role);

@@ -79,6 +79,7 @@ export class GuidedView {
     for (const type of ["input", "paste", "change", "click"])
       content.node.addEventListener(type, (event) => this.onEdit(event), true);
     content.node.addEventListener("keydown", (event) => this.onKey(event), true);
+    panel.node.addEventListener("keydown", (event) => this.onKeyInTerminal(event), true);
     app.commands.commandExecuted.connect((_sender, { id }) => this.onCommand(id), content);
     NotebookActions.executionScheduled.connect(
       (_sender, run) => run.notebook === content && this.onScheduled(run.cell),
@@ -258,6 +259,16 @@ export class GuidedView {
     else if (!cells.includes(cell) && !cell.hasClass(AHEAD)) this.goToStep();
     else if (!action) stop?.node.querySelector<HTMLElement>("input[type=radio]")?.focus();
     else if (!event.repeat) void this.perform(action);
+  }
+
+  /** Continue with Shift+Enter after a solution in the terminal, as the label beside the buttons says. */
+  private onKeyInTerminal(event: KeyboardEvent): void {
+    const isInTerminal = (event.target as Element).closest(".k8slab-terminal-below");
+    if (this.showsAll || !isInTerminal || event.key !== "Enter" || !event.shiftKey) return;
+    if (this.mainAction() !== "continue") return;
+    event.preventDefault();
+    event.stopPropagation();
+    if (!event.repeat) void this.perform("continue");
   }
 
   /** Type into the step's task. Outside an editor, Jupyter would take the letter as a command that adds or deletes cells. */

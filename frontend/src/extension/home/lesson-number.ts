@@ -10,16 +10,15 @@ import { showTitle } from "../notebook/titles";
 import { trackChosen } from "./goals";
 import { readCourse } from "./outline";
 
-const UNNUMBERED = "k8slab-unnumbered";
-
 export async function showNumber(contents: Contents.IManager, panel: NotebookPanel): Promise<void> {
   await panel.context.ready;
   const { lesson, exercise } = courseMetadata(panel);
   const cell = panel.content.widgets.find(({ model }) => /^# \d+\. /m.test(model.sharedModel.source));
   if (!lesson || exercise || cell?.model.type !== "markdown") return;
-  /** The number with its full stop, or "" for a lesson outside the track. */
-  let number: string | undefined;
-  const renumber = (title: string) => (number === undefined ? title : number + title.replace(LESSON_NUMBER, ""));
+  const stored = /^# (\d+\. .*)/m.exec(cell.model.sharedModel.source)?.[1] ?? "";
+  /** The number with its full stop, or "" for a lesson outside the track, and until the track has been read. */
+  let number = "";
+  const renumber = (title: string) => number + title.replace(LESSON_NUMBER, "");
   const draw = () => {
     // The table of contents puts an element before a heading's text.
     const nodes = cell.node.querySelector(".jp-RenderedMarkdown h1")?.childNodes ?? [];
@@ -29,17 +28,16 @@ export async function showNumber(contents: Contents.IManager, panel: NotebookPan
   const read = async () => {
     const course = await readCourse(contents, rootOf(panel)).catch(() => undefined);
     const step = course?.steps.find(({ path }) => PathExt.join(course.root, path) === panel.context.path);
-    if (!step || panel.isDisposed) return;
-    number = LESSON_NUMBER.exec(step.title)?.[0] ?? "";
+    if (panel.isDisposed) return;
+    number = LESSON_NUMBER.exec(step?.title ?? stored)?.[0] ?? "";
     draw();
-    await showTitle(panel, renumber);
+    if (step) await showTitle(panel, renumber);
   };
   // JupyterLab renders the cell later, and again after each edit.
   const observer = new MutationObserver(draw);
   observer.observe(cell.node, { childList: true, subtree: true });
   panel.disposed.connect(() => observer.disconnect());
   trackChosen.connect(read, panel);
-  // The heading waits for its number, because the stored one would show for a moment.
-  cell.addClass(UNNUMBERED);
-  await read().finally(() => cell.removeClass(UNNUMBERED));
+  draw();
+  await read();
 }

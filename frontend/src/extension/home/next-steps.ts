@@ -36,6 +36,7 @@ function itemsAfter(course: Course, path: string): HTMLElement[] | undefined {
 /** Keep a list of next steps on the chosen track. `last` is its last item, which links to the home page. */
 export function followTrack(contents: Contents.IManager, root: string, path: string, last: Element) {
   const list = last.parentElement as HTMLElement;
+  list.classList.add("k8slab-next-steps");
   const stored = [...list.children].slice(0, -1);
   const draw = async () => {
     const course = await readCourse(contents, root).catch(() => undefined);

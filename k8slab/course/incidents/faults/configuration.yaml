@@ -104,7 +104,7 @@
     kubectl get configmap {front}-config -o yaml | sed 's/^\( *\)proxy_connect_timeout/\1proxy_conect_timeout/' | kubectl replace -f -
     kubectl delete pods -l app={front} --wait=false
   hints:
-  - Find the Pods that restart, and read their logs.
+  - Find the Pods that restart, and read their logs. `kubectl logs POD --previous` shows the run that has ended.
   - The file that nginx names comes from the ConfigMap `{front}-config`. Correct the spelling there, or remove the line.
   diagnosis:
   - kubectl get pods -l app={front}

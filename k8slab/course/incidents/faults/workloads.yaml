@@ -63,7 +63,7 @@
   symptom: It began during a release.
   cause: kubectl set image deployment/{api} {api}={repository}:{bad_version}
   hints:
-  - Find the Pods that restart, and read their logs.
+  - Find the Pods that restart, and read their logs. `kubectl logs POD --previous` shows the run that has ended.
   - The bug is in the new image, so you cannot fix it in the cluster. Go back to the previous version.
   diagnosis:
   - kubectl get pods -l app={api}

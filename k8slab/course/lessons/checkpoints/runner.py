@@ -35,8 +35,8 @@ from k8slab.course.records.results import Records
 from k8slab.explain.views.result_box import result_box
 
 _KEEPS_OBJECTS = N_(
-    "A challenge keeps the objects of your earlier attempts. To start without them, click Reset the cluster, "
-    "or run lesson.reset(). Then run this cell again."
+    "A challenge keeps the objects of your earlier attempts. Only if the check fails because of them, click Reset the "
+    "cluster (or run lesson.reset()), and run this cell again."
 )
 
 

@@ -17,7 +17,7 @@ def both(case):
     case.expect(
         observe.find(lab, "services", "page", "trial"),
         "there is no Service named page in the namespace trial",
-        hint="Set `name: page` and `namespace: trial` under `metadata`, and run the YAML cell.",
+        hint="Fix any error above. The manifest needs `name: page` and `namespace: trial` under `metadata`.",
     )
     found = observe.sent_to(lab, "page", "trial")
     wanted = {pod.metadata.name for pod in observe.pods(lab, "app in (old, new)", "trial")}
