@@ -11,8 +11,9 @@ import type { Cluster, ClusterNode, Measure, Rect } from "./types";
 const MARGIN = 10;
 const GAP = 8;
 const CHIP_GAP = 4;
-/** The least width of a control plane node's card, and of a worker's. A phone has room for three workers in a row. */
-const [NARROW, NARROWEST] = [136, 112];
+const NARROW = 136;
+/** A board narrower than a phone puts three workers in a row, even if that shortens the Pods' names. */
+const [PHONE, PHONE_CARD] = [420, 112];
 const TRAY_TITLE = 28;
 export const NOT_SCHEDULED = _("Not scheduled");
 /** A roomier style must fit with this much height to spare, so that a board at the limit does not switch to and fro. */
@@ -246,12 +247,12 @@ class Arranger {
   /** Return the numbers of columns to try. Two columns with a gap in the last row look worse than one. */
   columnChoices(style: Style, width: number): number[] {
     const columns = evenColumns(this.full.length, width, Math.max(170, this.chipWidth(style) + 2 * PAD));
-    if (columns === 1 || this.full.length > 8) return [columns];
+    if ((columns === 1 && width >= PHONE) || this.full.length > 8) return [columns];
     const usual = columns === 2 && this.full.length % 2 ? [1, 2] : [columns, 1];
     // Narrow cards are the last resort, because their headers wrap and their chips may hold only the workload's name.
     const chip = style.lod === CHIPS ? CHIP_INSET + this.textWidths().app + 2 * PAD : 0;
-    const narrow = [NARROW, NARROWEST].map((least) => evenColumns(this.full.length, width, Math.max(least, chip)));
-    return style.tight ? [...new Set([...usual, ...narrow.filter((count) => count > columns)])] : usual;
+    const narrow = evenColumns(this.full.length, width, width < PHONE ? PHONE_CARD : Math.max(NARROW, chip));
+    return style.tight && narrow > columns ? [...usual, narrow] : usual;
   }
 
   arrange(style: Style, scale: number, width: number, columns: number, spare: number): CardPlan {

@@ -101,7 +101,9 @@ class WhatNext(Prediction):
         super()._ipython_display_()
 
         def rest() -> dict[str, str]:
-            html = self.after if self._chosen else collapsed(_("Show the answer"), self.after)
+            # The guided view offers Continue only when this class has gone, so that the answer is seen.
+            hidden = f'<div class="k8slab-unanswered">{collapsed(_("Show the answer"), self.after)}</div>'
+            html = self.after if self._chosen else hidden
             return {"text/plain": walkthrough_text(self._found, self._index), "text/html": html}
 
         display(rest(), raw=True, display_id=output)

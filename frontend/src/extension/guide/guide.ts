@@ -19,6 +19,8 @@ const hasRun = (cell: Cell) =>
 const isCheck = (cell: Cell) => kindOf(cell).role === "check";
 const isPassed = (cell?: Cell) =>
   Boolean(cell?.node.querySelector(":is(.k8slab-task, .k8slab-feedback)[data-passed=true]"));
+const isAnswered = ({ node }: Cell) =>
+  Boolean(node.querySelector("input:checked")) && !node.querySelector(".k8slab-unanswered");
 
 /** Where the learner is in a lesson, and what they can do there. */
 export class Guide {
@@ -104,8 +106,7 @@ export class Guide {
     if (!stop || !hasRun(stop)) return isPassed(this.stopAndAfter.find(isCheck));
     const [{ role }, outputs] = [kindOf(stop), outputsOf(stop)];
     if (role === "setup") return outputs.every(({ type }) => type !== "error");
-    if (role === "question")
-      return !outputs.some(({ data }) => WIDGET_MIME_TYPE in data) || Boolean(stop.node.querySelector("input:checked"));
+    if (role === "question") return !outputs.some(({ data }) => WIDGET_MIME_TYPE in data) || isAnswered(stop);
     const judged = this.stopAndAfter.find(isCheck) ?? (role === "task" ? stop : undefined);
     return !judged || isPassed(judged);
   }

@@ -28,6 +28,12 @@ export function results(cells: CodeCell[]): Range {
   return { top, bottom, needed: first?.outputArea.node.getBoundingClientRect().top ?? bottom - ROOM_BELOW };
 }
 
+/** Return the range of a question's choices and its answer. A long walkthrough may stand above them. */
+export function fromChoices(cell: Cell): Range {
+  const { top } = (cell.node.querySelector(".k8slab-question") ?? cell.node).getBoundingClientRect();
+  return { ...whole([cell]), top, needed: top };
+}
+
 /** Return the range of cells that are read from the top. */
 export function whole(cells: Cell[]): Range {
   const { top } = cells[0].node.getBoundingClientRect();

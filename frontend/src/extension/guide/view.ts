@@ -14,7 +14,7 @@ import { type Action, Guide } from "./guide";
 import { LessonBar } from "./lesson-bar";
 import { activateLinkTargets } from "./links";
 import { PlainCells } from "./plain-cells";
-import { results, Scroller, whole } from "./scroller";
+import { fromChoices, results, Scroller, whole } from "./scroller";
 import { isEdited, kindOf } from "./steps";
 
 /** The buttons in their order on the screen, which does not depend on the main action. */
@@ -285,7 +285,7 @@ export class GuidedView {
   private onEdit({ type, target }: Event): void {
     const { stop } = this.guide.step;
     if (this.showsAll || !stop?.node.contains(target as Node)) return;
-    if (type === "change" && kindOf(stop).role === "question") this.scroller.hold(() => results([stop]));
+    if (type === "change" && kindOf(stop).role === "question") this.scroller.hold(() => fromChoices(stop));
     if (type === "click") void selectClickedBlank(stop.editor);
     this.seen = stop;
   }

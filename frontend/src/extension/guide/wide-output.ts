@@ -33,7 +33,10 @@ function drawTable(rows: string[][]): HTMLElement {
   const least = rows[0].map((_text, at) => Math.min(LONG_WORD, Math.max(...rows.map((row) => longestWord(row[at])))));
   const characters = () => least.reduce((sum, width) => sum + width + 1.6, 0);
   while (characters() > SMALL_FITS && Math.max(...least) > SHORT_WORD) least[least.indexOf(Math.max(...least))]--;
-  const cell = (text: string, at: number) => element("td", { style: `min-width: ${least[at] + 0.1}ch` }, text);
+  // A phone leaves out the last columns if they have no values, as in most lists of Pods with `-o wide`.
+  const last = least.findLastIndex((_width, at) => rows.slice(1).some((row) => row[at].trim() !== "<none>"));
+  const cell = (text: string, at: number) =>
+    element("td", { style: `min-width: ${least[at] + 0.1}ch`, class: last > 0 && at > last ? "is-empty" : "" }, text);
   // `guide.css` chooses the font size from the number of characters that a row needs.
   const style = `--k8slab-characters: ${characters()}`;
   return element("table", { style }, ...rows.map((row) => element("tr", {}, ...row.map(cell))));
