@@ -27,13 +27,16 @@ if TYPE_CHECKING:
 class ObjectChange(NamedTuple):
     """One change of an object, as the callback of ``lab.observe`` gets it.
 
+    As in ipywidgets, each attribute is also an item: ``change["new"]`` is ``change.new``.
+
     Attributes:
         time: The lab time of the change, in seconds.
         type: ``"ADDED"``, ``"MODIFIED"`` or ``"DELETED"``. As in a Kubernetes watch, an object is also added when it
             starts to match the selectors, and deleted when it no longer does.
         old: The object before the change, or None if it was added.
         new: The object after the change, or None if it was deleted.
-        actor: The user or component that made the change, or ``""`` if the lab has returned to a checkpoint.
+        actor: The user or component that made the change, or ``""`` for the initial state, and if the lab has returned
+            to a checkpoint.
     """
 
     time: float
@@ -47,6 +50,11 @@ class ObjectChange(NamedTuple):
         """The object as it was after the change, or before its deletion."""
         found: Any = self.old if self.new is None else self.new
         return found
+
+    def __getitem__(self, key: Any) -> Any:
+        if not isinstance(key, str):
+            return tuple.__getitem__(self, key)
+        return {**self._asdict(), "object": self.object}[key]
 
 
 class Observation:
@@ -131,11 +139,15 @@ class Observers:
         self._depth = 0  # the number of inputs in progress: a learner's controller can send one during an advance
         self.is_calling = self._is_following = False
 
-    def add(self, observation: Observation) -> None:
-        """Give an observation the changes from now on."""
+    def add(self, observation: Observation, initial: bool = False) -> None:
+        """Give an observation the changes from now on. With ``initial``, it first gets each existing object."""
         self.collect()
         self._revision = self._cluster.store.revision
         self._observations.append(observation)
+        if initial:
+            for obj in observation._objects(self._cluster).values():
+                self._queue(observation, self._cluster.clock.now, None, obj, "")
+            self.notify()
 
     def follow(self, widget: Follower) -> None:
         """Update a widget's traits after each input, without keeping the widget alive."""

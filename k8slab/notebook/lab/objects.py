@@ -153,18 +153,23 @@ class Objects(Core):
         namespace: str | None = None,
         selector: str = "",
         fields: str = "",
+        *,
+        initial: bool = False,
     ) -> Observation:
-        """Call a function with each change of the objects that ``list`` would return, in order and from now on.
+        """Call a function with each change of one object, or of those that ``list`` would return, in order.
 
         The callback may read the lab, but a write or an advance of time raises ``RuntimeError``. If it raises an
         error, the traceback is shown and the lab continues. Forks and saved labs have no callbacks.
 
         Args:
             callback: A function that takes an ``ObjectChange``, with its ``time``, ``type``, ``old`` and ``new``.
-            resource: Any name that kubectl accepts, such as ``"pods"`` or ``"deploy"``.
-            namespace: The namespace. The default is all namespaces.
+            resource: Any name that kubectl accepts, such as ``"pods"``, or one object, such as ``"deployment/web"``.
+                The object need not exist yet.
+            namespace: The namespace. The default is all namespaces, or ``lab.namespace`` for one object.
             selector: A label selector, such as ``"app=web"``.
-            fields: A field selector, such as ``"metadata.name=web"``.
+            fields: A field selector, such as ``"spec.nodeName=worker-1"``.
+            initial: Whether to start with the present state. The callback then gets each existing object at once, as
+                an ``ADDED`` change.
 
         Returns:
             The observation, which lasts until you call its ``cancel()``.
@@ -182,6 +187,8 @@ class Objects(Core):
             >>> [(change.time, change.type, change.new) for change in changes]
             [(10.0, 'ADDED', <ConfigMap default/settings>)]
             >>> observation.cancel()
+            >>> lab.observe(lambda change: print(change["new"]), "configmap/settings", initial=True).cancel()
+            <ConfigMap default/settings>
         """
         from k8slab.engine.cluster.observation import Observation, observers_of
         from k8slab.kube.apiserver.selection import selection_for
@@ -190,6 +197,10 @@ class Objects(Core):
         if not callable(callback) or not isinstance(resource, str):
             raise CommandError("observe needs a function and a resource type, as in lab.observe(print, 'pods')")
         with self.lock:
+            if "/" in resource:
+                resource, name = split(resource, None)
+                namespace = self._namespace(resource, namespace)
+                fields = ",".join(filter(None, (fields, f"metadata.name={name}")))
             self.list(resource, namespace, selector, fields)  # This reports an unknown type or an invalid selector.
             found = self.client.scheme.resource(resource)
             if "watch" not in found.verbs:
@@ -197,7 +208,7 @@ class Objects(Core):
             endpoint = self.cluster.server.endpoint(found.plural, found.group, found.version)
             selection = selection_for(found, selector, fields)
             observation = Observation(callback, CellErrorOutput().show, endpoint, namespace, selection)
-            observers_of(self).add(observation)
+            observers_of(self).add(observation, initial)
         return observation
 
     def patch(self, target: str, patch: dict[str, Any], namespace: str | None = None) -> APIObject:

@@ -245,3 +245,32 @@ def test_a_callback_ends_with_its_lab(started):
 def test_a_mistake_is_reported_at_once(started, arguments, message):
     with pytest.raises(K8sLabError, match=message):
         started.observe(*arguments)
+
+
+def test_the_initial_state_comes_first_and_only_to_the_new_callback(lab):
+    earlier = observed(lab, "pods", selector="app=web")
+    changes = observed(lab, "pods", selector="app=web", initial=True)
+    pods = lab.list("pods", selector="app=web")
+    assert changes == [(lab.now, "ADDED", None, pod, "") for pod in pods] and len(pods) == 2
+    kubectl(lab, "scale deployment web --replicas=3")
+    lab.run("5s")
+    assert changes[2:] == earlier != []
+
+
+def test_one_object_is_observed_in_the_labs_namespace_even_before_it_exists(lab):
+    changes, node = observed(lab, "cm/a"), observed(lab, "node/worker-1", initial=True)
+    kubectl(lab, "create configmap a -n kube-public", "create configmap b", "create configmap a", "delete configmap a")
+    assert brief(changes) == [("ADDED", "a"), ("DELETED", "a")] and brief(node)[:2] == [("ADDED", "worker-1")]
+    assert {change.object.metadata.namespace for change in changes} == {"default"}
+    with pytest.raises(K8sLabError, match="use kind/name"):
+        lab.observe(print, "deployment/")
+
+
+def test_a_change_has_items_as_in_ipywidgets_and_is_still_a_tuple(lab):
+    changes = observed(lab, "deployment/web")
+    kubectl(lab, "scale deployment web --replicas=3")
+    change = changes[0]
+    assert (change["old"].spec.replicas, change["new"].spec.replicas, change["type"]) == (2, 3, "MODIFIED")
+    assert change[2:4] == (change.old, change.new) and change[3] is change["object"]
+    with pytest.raises(KeyError):
+        change["count"]
