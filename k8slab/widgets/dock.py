@@ -15,7 +15,7 @@ from k8slab.base.i18n import _
 from k8slab.base.sim.clock import SECOND
 from k8slab.errors import K8sLabError
 from k8slab.widgets.cell_versions import Cell, CellVersions
-from k8slab.widgets.options import CLOCK
+from k8slab.widgets.options import CLOCK, lab_seconds
 from k8slab.widgets.view_requests import HOSTS
 
 if TYPE_CHECKING:
@@ -75,7 +75,7 @@ class Dock:
         if self.view is not None:
             for name, value in ({"layout": {}} | traits if "layout" in earlier else traits).items():
                 setattr(self.view, name, value)
-        self._opens_at = options.get("time")
+        self._opens_at = lab_seconds(options["time"]) if "time" in options else None
         self._follow(lab, options.get("selected", ""))
         if options and (self.browser or self.chaos):
             self._show_tab("board")

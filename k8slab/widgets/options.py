@@ -5,8 +5,11 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from contextlib import suppress
 from typing import Any
 
+from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.duration import DurationError, parse_duration
 from k8slab.errors import K8sLabError
 from k8slab.explain.views.interactive import CHOICES, INTERACTIVE
 
@@ -31,13 +34,27 @@ def split(arguments: Mapping[str, Any]) -> tuple[dict[str, Any], dict[str, Any]]
     for name in arguments:
         if name not in names:
             raise OptionError(f"view() has no option {name!r}: choose from {', '.join(names)}")
-    speed, time = arguments.get("speed", 1), arguments.get("time", 0)
+    speed = arguments.get("speed", 1)
     if not isinstance(speed, int | float) or not speed > 0:
         raise OptionError(f"speed must be a positive number (lab seconds per real second), not {speed!r}")
-    if not isinstance(time, int | float) or not time >= 0:
-        raise OptionError(f"time must be a lab time in seconds, such as 30, not {time!r}")
+    if "time" in arguments:
+        arguments = {**arguments, "time": lab_seconds(arguments["time"])}
     options = {name: value for name, value in arguments.items() if name in OPTIONS}
     return checked(options), {name: value for name, value in arguments.items() if name not in OPTIONS}
+
+
+def lab_seconds(time: object) -> float:
+    """Return a lab time, which is a number of seconds or a duration such as ``"10s"``, in seconds. Raises OptionError.
+
+    >>> lab_seconds("1m30s"), lab_seconds(5)
+    (90.0, 5)
+    """
+    if isinstance(time, int | float) and time >= 0:
+        return time
+    if isinstance(time, str):
+        with suppress(DurationError):
+            return parse_duration(time) / SECOND
+    raise OptionError(f"time must be a lab time such as 30 (seconds) or '1m30s', not {time!r}")
 
 
 def checked(options: Mapping[str, Any]) -> dict[str, Any]:

@@ -22,16 +22,17 @@ from k8slab.explain.views.display import Display
 from k8slab.explain.views.panel import line, panel
 from k8slab.widgets.callback_errors import update_trait
 from k8slab.widgets.decision import Decision
+from k8slab.widgets.embeddable import Embeddable
 from k8slab.widgets.load import Traffic
 from k8slab.widgets.panel import FLEXIBLE
 from k8slab.widgets.player import player_of
-from k8slab.widgets.traits import checked_traits
+from k8slab.widgets.traits import LabTime, checked_traits
 
 #: The minimum number of seconds between redraws, and the maximum share of time spent on drawing.
 INTERVAL, SHARE = 0.5, 0.05
 
 
-class LiveHTML(ipywidgets.HTML):
+class LiveHTML(Embeddable, ipywidgets.HTML):
     """Base class of HTML widgets that are redrawn when their lab or one of their traits changes.
 
     Args:
@@ -44,7 +45,7 @@ class LiveHTML(ipywidgets.HTML):
     _ipython_display_ = None
 
     def __init__(self, lab: Any, shown: Any = None, **traits: Any) -> None:
-        self._lab, self._wanted, self._is_linked = lab, False, False
+        self._lab, self._is_linked = lab, False
         checked_traits(type(self), traits)
         self._drawn: Any = None
         self._due = 0.0
@@ -124,32 +125,16 @@ class LiveHTML(ipywidgets.HTML):
     def _default_layout(self) -> Any:
         return ipywidgets.Layout(**FLEXIBLE)
 
-    def open(self) -> None:
-        """Connect to the front end, but only once a container has asked for `model_id`."""
-        if self._wanted:
-            super().open()
-
-    @property
-    def model_id(self) -> str:
-        """The ID of the front end's model. Reading it connects the widget."""
-        if not self._wanted:
-            self.value, self._wanted = self._plain.html, True
-            self.open()
-        return str(self.comm.comm_id)
+    def _fill(self) -> None:
+        self.value = self._plain.html
 
     def close(self) -> None:
         """Remove the widget from the front end and stop following the lab."""
         if getattr(self, "_is_linked", False):
             observers_of(self._lab).unfollow(self)
-        if getattr(self, "_wanted", False):
+        if self._wanted:
             player_of(self._lab).detach(self)
-            super().close()
-
-    # Widgets cannot be copied or pickled, so a copy is the plain counterpart.
-    __copy__ = __deepcopy__ = None
-
-    def __reduce_ex__(self, protocol: Any) -> Any:
-        return object.__new__, (type(self._plain),), vars(self._plain)
+        super().close()
 
 
 def _option(trait: Any) -> Any:
@@ -193,10 +178,11 @@ class WhyView(ObjectView):
     """A widget that shows the API writes that led to an object's state: ``lab.why``.
 
     Attributes:
-        time: lab time in seconds up to which writes are shown. None, or a time that has not passed, is the present.
+        time: the lab time up to which writes are shown, in seconds or as ``"10s"``. None, or a time that has not
+            passed, is the present.
     """
 
-    time = _option(traitlets.Float(None, allow_none=True))
+    time = _option(LabTime(None, allow_none=True))
 
     def _render(self) -> Any:
         return self._lab._why(*self._target(), _past(self._lab, self.time))
@@ -296,13 +282,13 @@ class ChartsView(Charts, PictureView):
     Attributes:
         names: which charts, such as ``("replicas", "requests")``; empty for all.
         namespace: chart only this namespace's workloads and Pods; "" for all except kube-system.
-        time: a lab time in seconds that is marked with a line; None for no line.
+        time: a lab time that is marked with a line, in seconds or as ``"10s"``; None for no line.
         theme: ``"auto"``, ``"light"`` or ``"dark"``.
     """
 
     names = _option(traitlets.Tuple())
     namespace = _option(traitlets.Unicode(""))
-    time = _option(traitlets.Float(None, allow_none=True))
+    time = _option(LabTime(None, allow_none=True))
     theme = _option(traitlets.Enum(("auto", "light", "dark"), "auto"))
 
     __init__ = LiveHTML.__init__

@@ -1,4 +1,4 @@
-"""Validation of the traits that a view gets as arguments."""
+"""The trait type of a lab time, and validation of the traits that a view gets as arguments."""
 
 # i18n: engine-errors
 
@@ -10,13 +10,28 @@ from typing import Any
 import ipywidgets
 import traitlets
 
-from k8slab.widgets.options import OptionError
+from k8slab.widgets.options import OptionError, lab_seconds
 
 #: The traits that only ipywidgets, the view itself or its front end may set.
 _INTERNAL = frozenset(
     "branch children comm fallback intent kept keys log mirror notice picture picture_height picture_width said "
     "schema value".split()
 )
+
+
+class LabTimeError(OptionError, traitlets.TraitError):
+    """An error for a string that is not a lab time. Code that sets traits expects a TraitError."""
+
+
+class LabTime(traitlets.Float):
+    """A trait whose value is a lab time in seconds. It can also be set to a duration such as ``"10s"``."""
+
+    def validate(self, obj: Any, value: Any) -> Any:
+        """Return the value in seconds."""
+        try:
+            return super().validate(obj, lab_seconds(value) if isinstance(value, str) else value)
+        except OptionError as error:
+            raise LabTimeError(str(error)) from None
 
 
 def checked_traits(widget: Any, traits: Mapping[str, Any]) -> dict[str, Any]:
@@ -51,6 +66,8 @@ def _check_value(trait: Any, value: Any) -> None:
     try:
         if value is not None or not trait.allow_none:
             trait.validate(traitlets.HasTraits(), value)
+    except LabTimeError:
+        raise
     except traitlets.TraitError:
         expected = trait.info() + ("" if getattr(trait, "min", None) != 0 else " >= 0")
         raise OptionError(f"{trait.name} must be {expected}, not {value!r}") from None

@@ -168,7 +168,7 @@ class ChaosReport(Sweep):
         return {name: getattr(self, name) for name in names} | {"weaknesses": found, "diagnosis": diagnosis}
 
     def widget(self, **traits: Any) -> Any:
-        """Return the scorecard as an ipywidget, for a dashboard. This needs the ``widgets`` extra.
+        """Return a new ipywidget that shows the scorecard. This needs the ``widgets`` extra.
 
         Args:
             **traits: The widget's traits, such as ``layout``.

@@ -7,6 +7,7 @@ from __future__ import annotations
 import sys
 from collections.abc import Callable, Mapping
 from importlib import import_module
+from types import ModuleType
 from typing import Any, TypeVar
 
 from k8slab.notebook.lab.naming import CommandError, missing_extra
@@ -21,14 +22,24 @@ def composable(view: str, lab: Any, shown: T, **traits: Any) -> T:
 
     ``view`` is the name of the widget class in `widgets.pictures`.
     """
-    if not any(sys.modules.get(name) for name in _NOTEBOOK):
-        return shown
+    pictures = _widget_module("k8slab.widgets.pictures")
+    return getattr(pictures, view)(lab, shown, **traits) if pictures else shown
+
+
+def boxed(box: str, result: T) -> T:
+    """Return a sweep or a chaos report as the class ``box`` of `sweep_widgets`, or unchanged without ipywidgets."""
+    boxes = _widget_module("k8slab.notebook.lab.sweep_widgets")
+    return getattr(boxes, box)(result) if boxes else result
+
+
+def _widget_module(name: str) -> ModuleType | None:
+    """Import a module that needs ipywidgets. Return None in a plain script, or if ipywidgets is not installed."""
+    if not any(sys.modules.get(each) for each in _NOTEBOOK):
+        return None
     try:
-        from k8slab.widgets import pictures
+        return import_module(name)
     except ImportError:
-        return shown
-    widget: T = getattr(pictures, view)(lab, shown, **traits)
-    return widget
+        return None
 
 
 def with_traits(view: str, lab: Any, draw: Callable[[], T], traits: Mapping[str, Any], **arguments: Any) -> T:

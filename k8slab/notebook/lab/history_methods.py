@@ -162,9 +162,10 @@ class Travel(Core):
             >>> Lab().sweep(script, replicas=[1, 3], measure="ready").rows
             [{'replicas': 1, 'ready': 1}, {'replicas': 3, 'ready': 3}]
         """
+        from k8slab.notebook.lab.composable import boxed
         from k8slab.notebook.lab.sweep import run_sweep
 
-        return run_sweep(self, experiment, parameters, at, seeds, measure, workload)
+        return boxed("SweepBox", run_sweep(self, experiment, parameters, at, seeds, measure, workload))
 
     def chaos(
         self,
@@ -209,9 +210,10 @@ class Travel(Core):
         """
         from k8slab.explain.chaos.options import parse_options
         from k8slab.notebook.lab.chaos_report import run_chaos
+        from k8slab.notebook.lab.composable import boxed
 
         options = parse_options(target, experiments, objectives, check, namespace, rps)
-        return run_chaos(cast("Lab", self), options, fixes, progress)
+        return boxed("ChaosReportBox", run_chaos(cast("Lab", self), options, fixes, progress))
 
     def _fork_with(self, replayed: Cluster) -> Self:
         """Return a lab with this lab's help policy, for a cluster that was replayed from its journal."""

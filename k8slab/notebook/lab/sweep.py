@@ -37,6 +37,8 @@ _PLACEHOLDER = re.compile(r"(?<!\$)\{([A-Za-z_]\w*)\}")
 class Sweep(Display):
     """The results of ``lab.sweep``. A notebook shows them side by side, and a click opens a run on the board.
 
+    With ipywidgets, the results are also a widget, which can go into a container such as ``HBox``.
+
     Attributes:
         rows (list[dict]): For each run, its parameters, its ``seed`` if there are seeds, and its results. A run that
             failed has an ``error`` instead of results.
@@ -66,7 +68,7 @@ class Sweep(Display):
         return lab
 
     def widget(self, **traits: Any) -> Any:
-        """Return the results as an ipywidget, for a dashboard. This needs the ``widgets`` extra.
+        """Return a new ipywidget that shows the results. This needs the ``widgets`` extra.
 
         Args:
             **traits: The widget's traits, such as ``layout``.
