@@ -14,7 +14,7 @@ from typing import Any
 from k8slab.base import package_data
 from k8slab.base.i18n import ENGLISH, language
 from k8slab.errors import K8sLabError
-from k8slab.explain.views.icons import OVERLOAD, SIZE, layers, tokens
+from k8slab.explain.views.icons import LOAD, OVERLOAD, SIZE, layers, tokens
 from k8slab.explain.views.state import STATES
 from k8slab.explain.views.theme import COLOURS, FONT, MONO, theme_css
 from k8slab.widgets.protocol import SCHEMA
@@ -125,6 +125,7 @@ def look() -> dict[str, Any]:
         "states": states,
         "iconSize": SIZE,
         "overload": OVERLOAD,
+        "load": LOAD,
         "tokens": list(COLOURS),
         "font": FONT + _CJK_FONTS,
         "mono": MONO + _CJK_FONTS,

@@ -129,13 +129,21 @@ export class Board {
     const space = { ...whole, height: rest(whole.height), limit: whole.limit && rest(whole.limit) };
     this.arrange(now, space, still, changes.deleted, showTray);
     const top = this.element.scrollTop / this.scale;
-    const scene = { now, top, found, created: changes.created };
+    const { loads } = this.session.overview.at(this.session.timeline.time);
+    const scene = { now, top, found, created: changes.created, loads };
     painter.begin(top);
     let moving = waiting && !showTray;
     if (this.cardPlan) moving = this.cards.paint(replica, this.cardPlan, scene) || moving;
     else painter.blocks.paint(replica, this.plan, scene);
     painter.paintMarks(this.plan, { hover: this.hover, focus: this.focus, selected: this.selection() });
     return moving;
+  }
+
+  /** Whether the cards have a load generator, which the legend then explains. */
+  get hasLoad(): boolean {
+    const { loads } = this.session.overview.at(this.session.timeline.time);
+    const { namespace } = this.replica;
+    return Boolean(this.cardPlan) && [...loads].some((name) => !namespace || name.startsWith(`${namespace}/`));
   }
 
   /** Whether any card has a meter, which the legend then explains. */

@@ -5,6 +5,7 @@ import { POWERED_OFF, READY } from "../../../k8slab/widgets/static/replica.js";
 import { _, ngettext } from "../i18n";
 import { type Control, type Meter, PAD, shorten, shortenName } from "./card-header";
 import { BADGE_INSET, type Card, type CardPlan, CHIP_INSET, NAME_SIZE, NOT_SCHEDULED, statusText } from "./card-layout";
+import { LOAD_COLOUR, paintLoadIcon } from "./load-generators";
 import type { Cluster, Look, Rect } from "./types";
 import { BAR_COLOURS, OVERLOADED, paintOverloadMark } from "./usage";
 
@@ -39,6 +40,8 @@ export interface Scene {
   /** The Pods that match the search, by slot; null without a search. */
   found: Uint8Array | null;
   created: Set<number>;
+  /** The load generators, as `namespace/name`. */
+  loads: Set<string>;
 }
 
 const progress = (start: number, now: number, duration: number) => (start ? Math.min(1, (now - start) / duration) : 1);
@@ -197,23 +200,27 @@ export class Cards {
     }
     context.globalAlpha = alpha;
     const isOverloaded = replica.overloaded.has(slot);
+    const isLoad = scene.loads.has(`${replica.spaceOf(slot)}/${replica.names[slot]}`);
+    const paintIcon = (left: number, top: number, size: number) =>
+      isLoad && name === "Running" ? paintLoadIcon(painter, left, top, size) : painter.icon(pod.state, left, top, size);
     if (w <= 20) {
       const revision = plan.revisions.get(slot);
       if (revision?.isMixed) this.paintBadge({ x: x - 1, y: y - 1, w: w + 2, h: h + 2 }, revision.index);
-      if (pod.state) painter.icon(pod.state, x, y, w);
+      if (pod.state) paintIcon(x, y, w);
       if (isOverloaded) paintOverloadMark(painter, x + w - 3, y + 3, 11);
     } else {
       const isNew = scene.created.has(slot);
-      painter.box(x, y, w, h, 6, "card");
+      const radius = isLoad ? Math.min(h / 2, 14) : 6;
+      painter.box(x, y, w, h, radius, "card", isLoad ? LOAD_COLOUR : null);
       context.globalAlpha = alpha * 0.14;
-      if (pod.state) painter.box(x, y, w, h, 6, isOverloaded ? "vermillion" : colours.fill);
+      if (pod.state && !isLoad) painter.box(x, y, w, h, 6, isOverloaded ? "vermillion" : colours.fill);
       context.globalAlpha = alpha;
       if (!pod.state) painter.box(x, y, w, h, 6, null, "faint", 1.25, [4, 3]);
-      if (isNew) painter.box(x, y, w, h, 6, null, "accent", 1.5);
+      if (isNew) painter.box(x, y, w, h, radius, null, "accent", 1.5);
       if (isOverloaded) painter.box(x, y, w, h, 6, null, "vermillion-line", 1.5);
       // Icons are bitmaps, which the zoom would blur.
       context.scale(1 / zoom, 1 / zoom);
-      painter.icon(pod.state, (x + 7) * zoom, (y + h / 2 - 8) * zoom, Math.round(16 * zoom));
+      paintIcon((x + 7) * zoom, (y + h / 2 - 8) * zoom, Math.round(16 * zoom));
       context.scale(zoom, zoom);
       if (isOverloaded) paintOverloadMark(painter, x + 20, y + h / 2 - 5, 11);
       let status = pod.state ? statusText(replica, slot, name) : _("Deleted");

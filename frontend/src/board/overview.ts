@@ -44,7 +44,13 @@ interface Outage {
   text: string;
 }
 
-type Fact = Workload | ServiceFact | Component | Timer | Outage;
+interface LoadPod {
+  type: "load";
+  namespace: string;
+  name: string;
+}
+
+type Fact = Workload | ServiceFact | Component | Timer | LoadPod | Outage;
 export type FactChange = [time: number, key: string, fact: Fact | null];
 
 /** The facts of one moment. An object stays the same for as long as they do. */
@@ -54,6 +60,8 @@ export interface Overview {
   components: Component[];
   /** The timers, those that run out first at the start. */
   timers: Timer[];
+  /** The Pods that are load generators, as `namespace/name`. */
+  loads: Set<string>;
   outage: Outage | undefined;
 }
 
@@ -93,6 +101,7 @@ export class OverviewHistory {
       services: [...this.all("endpoints"), ...this.all("service")].sort(byName),
       components: this.all("component").sort((a, b) => PARTS.indexOf(a.part) - PARTS.indexOf(b.part)),
       timers: this.all("timer").sort((a, b) => a.until - b.until),
+      loads: new Set(this.all("load").map(({ namespace, name }) => `${namespace}/${name}`)),
       outage: this.all("outage")[0],
     };
     return this.shown;

@@ -82,6 +82,8 @@ export interface Look {
   iconSize: number;
   /** The paths of an overloaded Pod's mark: a disc, and the arrows on it. */
   overload: string[];
+  /** The path of a running load generator's icon. */
+  load: string;
 }
 
 /** Return the width of a text in pixels. */

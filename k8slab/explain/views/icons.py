@@ -27,6 +27,8 @@ _LOWER_HALF = "M1.8 8h12.4v3.55L8 15.1l-6.2-3.55z"
 _DISC = "M8 .75a7.25 7.25 0 1 1 0 14.5a7.25 7.25 0 1 1 0-14.5z"
 #: The mark of an overloaded Pod: a disc, and the two upward arrows on it.
 OVERLOAD = (_DISC, "M5 7.5l3-3l3 3M5 11.5l3-3l3 3")
+#: The icon of a running load generator: two arrowheads without a background.
+LOAD = "M2.5 3l5 5l-5 5M8.5 3l5 5l-5 5"
 _TRIANGLE = "M7.1 1.6a1.05 1.05 0 0 1 1.8 0l6.2 11.1a1.05 1.05 0 0 1-.9 1.55H1.8a1.05 1.05 0 0 1-.9-1.55z"
 _DIAMOND = (
     "M7.2 1.1a1.1 1.1 0 0 1 1.6 0l6.1 6.1a1.1 1.1 0 0 1 0 1.6l-6.1 6.1a1.1 1.1 0 0 1-1.6 0L1.1 8.8a1.1 1.1 0 0 1 0-1.6z"
@@ -81,6 +83,13 @@ def draw_icon(svg: Svg, code: int, x: float, y: float, size: float = SIZE) -> No
     for layer in layers(code):
         dash = " ".join(f"{part:g}" for part in layer.dash)
         svg.path(layer.path, paint[layer.fill], paint[layer.stroke], layer.width, dash)
+    svg.close()
+
+
+def draw_load_icon(svg: Svg, x: float, y: float, size: float) -> None:
+    """Draw the icon of a running load generator with its upper left corner at a point."""
+    svg.add(f'<g transform="translate({x:g} {y:g}) scale({size / SIZE:g})" stroke-linecap="round">')
+    svg.path(LOAD, stroke="purple-line", width=2)
     svg.close()
 
 

@@ -2,7 +2,7 @@
 
 from k8slab.explain.views.board.cells import PodCell
 from k8slab.explain.views.board.drawing import board_svg
-from k8slab.explain.views.board.model import Board, NodeBox, board_model
+from k8slab.explain.views.board.model import Board, NodeBox, board_digraph, board_model
 from k8slab.explain.views.board.page import board_html, board_text
 
-__all__ = ["Board", "NodeBox", "PodCell", "board_html", "board_model", "board_svg", "board_text"]
+__all__ = ["Board", "NodeBox", "PodCell", "board_digraph", "board_html", "board_model", "board_svg", "board_text"]

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from functools import cached_property, lru_cache
 from typing import Any, NamedTuple, overload
 
+from k8slab.explain.views.board.load_generators import is_load_generator
 from k8slab.explain.views.state import pod_state, ready_count, restarts
 from k8slab.kube.api.quantity import milli, value
 from k8slab.kube.api.resources import pod_requests
@@ -35,6 +36,8 @@ class PodCell(NamedTuple):
     revision: str = ""
     #: Whether requests wait or are dropped because the Pod is at its capacity or CPU limit.
     overloaded: bool = False
+    #: Whether it is a load generator, and so not a part of the application.
+    is_load: bool = False
 
     @property
     def suffix(self) -> str:
@@ -136,6 +139,7 @@ def pod_cell(pod: Any, requests: Requests) -> PodCell:
         ip=(pod.status.podIP if pod.status else None) or "",
         created=meta.creationTimestamp or "",
         revision=revision_of(pod),
+        is_load=is_load_generator(pod),
     )
 
 

@@ -2,16 +2,20 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
+from functools import partial
+
 from k8slab.base.i18n import _, ngettext
 from k8slab.base.sim.duration import format_duration
 from k8slab.explain.views.board.cells import Cells
 from k8slab.explain.views.board.layout import GAP, MARGIN, PAD, Layout, plan
+from k8slab.explain.views.board.load_generators import LoadPod
 from k8slab.explain.views.board.model import Board
 from k8slab.explain.views.board.node_cards import draw_cards, draw_control_plane
 from k8slab.explain.views.board.pod_chips import draw_across, draw_counts
 from k8slab.explain.views.board.workload_strip import draw_workload_strip
 from k8slab.explain.views.frame import Svg, text_width
-from k8slab.explain.views.icons import draw_icon, draw_overload_mark
+from k8slab.explain.views.icons import draw_icon, draw_load_icon, draw_overload_mark
 from k8slab.explain.views.state import RUNNING, STATES
 from k8slab.explain.views.theme import Theme
 
@@ -81,19 +85,21 @@ def _draw_waiting(svg: Svg, pods: Cells, layout: Layout, y: float) -> float:
 
 def _draw_legend(svg: Svg, board: Board, y: float) -> float:
     """Draw the legend with each state's icon, count and name, and return the lower edge."""
-    x = float(MARGIN)
-    for code, number in (board.counts() or {RUNNING: 0}).items():
-        name = STATES[code].name
-        width = 20 + text_width(f"{number} {name}", 12) + 18
-        if x + width > svg.width - MARGIN:
-            x, y = float(MARGIN), y + 20
-        draw_icon(svg, code, x, y, 14)
-        svg.flow(x + 20, y + 11.5, [(str(number), 12, "ink", 600), (name, 12, "muted", 400)], gap=4)
-        x += width
+    entries: list[tuple[Callable[[float, float, float], None], str, str]] = [
+        (partial(draw_icon, svg, code), str(number), STATES[code].name)
+        for code, number in (board.counts() or {RUNNING: 0}).items()
+    ]
     if board.overloaded:
         meaning = _("overloaded: requests queue or are dropped")
-        if x + 20 + text_width(f"{board.overloaded} {meaning}", 12) > svg.width - MARGIN:
+        entries.append((partial(draw_overload_mark, svg), str(board.overloaded), meaning))
+    if board.facts_of(LoadPod):
+        entries.append((partial(draw_load_icon, svg), "", _("load generator")))
+    x = float(MARGIN)
+    for draw, count, name in entries:
+        width = 20 + text_width(f"{count} {name}", 12) + 18
+        if x + width > svg.width - MARGIN:
             x, y = float(MARGIN), y + 20
-        draw_overload_mark(svg, x, y, 14)
-        svg.flow(x + 20, y + 11.5, [(str(board.overloaded), 12, "ink", 600), (meaning, 12, "muted", 400)], gap=4)
+        draw(x, y, 14)
+        svg.flow(x + 20, y + 11.5, [(count, 12, "ink", 600), (name, 12, "muted", 400)], gap=4)
+        x += width
     return y + 20

@@ -11,12 +11,14 @@ from k8slab.engine.cluster.faults.power import powered_off
 from k8slab.engine.cluster.metrics.usage_history import Sample, Usage
 from k8slab.explain.views.board.cells import SYSTEM_NAMESPACES, Cells, PodCell, Requests, add_counts
 from k8slab.explain.views.board.components import Component
+from k8slab.explain.views.board.load_generators import LoadPod
 from k8slab.explain.views.board.overview import Fact, Overview
 from k8slab.explain.views.board.pod_index import Place, Roster
 from k8slab.explain.views.board.services import ServiceEndpoints, ServiceLoss
 from k8slab.explain.views.board.timers import Timer
 from k8slab.explain.views.board.workloads import Workload
-from k8slab.explain.views.state import NODE_READY, RUNNING, STATES, node_state, roles
+from k8slab.explain.views.digraph import digraph
+from k8slab.explain.views.state import NODE_READY, RUNNING, STATES, node_state, node_status, roles
 from k8slab.explain.views.usage import usage_at
 from k8slab.kube.api.quantity import milli, value
 
@@ -57,7 +59,7 @@ class Board(NamedTuple):
     """The data of the nodes-and-Pods view at one moment.
 
     ``time`` is the lab time in microseconds, and ``waiting`` holds the Pods without a node. ``facts`` has the
-    workloads, the Services, the components, the timers and an outage.
+    workloads, the Services, the components, the timers, the load generators and an outage.
     """
 
     time: int
@@ -118,6 +120,17 @@ class Board(NamedTuple):
         return f"{nodes}; {pods}: {parts}" if parts else f"{nodes}; {pods}"
 
 
+def board_digraph(board: Board) -> Any:
+    """Return a graph of the nodes and Pods, with an edge from each node to the Pods that it runs."""
+    graph = digraph((f"node/{one.name}", {"status": node_status(one.ready, one.cordoned)}) for one in board.nodes)
+    for pod in board.pods():
+        name = f"pod/{pod.namespace}/{pod.name}"
+        graph.add_node(name, status=pod.reason, app=pod.app)
+        if pod.node:
+            graph.add_edge(f"node/{pod.node}", name, relation="runs")
+    return graph
+
+
 def board_model(
     snapshot: Any,
     namespaces: Iterable[str] | None = None,
@@ -157,7 +170,7 @@ def board_model(
 
 def _is_chosen(fact: Fact, namespaces: Collection[str] | None) -> bool:
     """Return whether a fact passes the filter. The system's own workloads do only if their namespace is chosen."""
-    if not isinstance(fact, Workload | ServiceEndpoints | ServiceLoss):
+    if not isinstance(fact, Workload | ServiceEndpoints | ServiceLoss | LoadPod):
         return True
     return fact.namespace not in SYSTEM_NAMESPACES if namespaces is None else fact.namespace in namespaces
 

@@ -1,4 +1,4 @@
-"""What the board shows besides nodes and Pods: workloads, Services, components, timers and an outage.
+"""What the board shows besides nodes and Pods: workloads, Services, components, timers, load generators and an outage.
 
 A still picture draws the facts of one moment. The live board and a replay get the same facts, and then their changes.
 """
@@ -12,6 +12,7 @@ from typing import Any
 
 from k8slab.base.sim.activity import END, WAIT, Activity, Sizes, Subject
 from k8slab.explain.views.board.components import Component, Outage, component_names, component_of, outage_of
+from k8slab.explain.views.board.load_generators import LoadPod, is_load_generator
 from k8slab.explain.views.board.pod_index import Roster
 from k8slab.explain.views.board.services import SLICES, Endpoints, Losses, ServiceEndpoints, ServiceLoss
 from k8slab.explain.views.board.timers import Timer, timer_of
@@ -19,7 +20,7 @@ from k8slab.explain.views.board.workloads import WORKLOADS, Workload, Workloads
 
 #: The prefixes of the store's keys that `Overview.take` reads.
 PREFIXES = (*WORKLOADS, SLICES)
-Fact = Workload | ServiceEndpoints | ServiceLoss | Component | Timer | Outage
+Fact = Workload | ServiceEndpoints | ServiceLoss | Component | Timer | LoadPod | Outage
 #: A lab time, a fact's key, and the fact from then on. None means that it no longer holds.
 FactChange = tuple[int, str, Fact | None]
 
@@ -49,6 +50,8 @@ class Overview:
         stored = (kv.value for prefix in WORKLOADS for kv in cluster.store.range(prefix, revision=revision))
         self._workloads, self._losses = Workloads(stored, roster), Losses(cluster)
         self._update(time, self._workloads.all())
+        for pod in filter(is_load_generator, roster.pods):
+            self._set_load(time, pod, exists=True)
         self._endpoints = Endpoints()
         if shows_causes:
             for kv in cluster.store.range(SLICES, revision=revision):
@@ -66,6 +69,14 @@ class Overview:
         """Take a Pod's change from the store's log, with the states that the board shows before and after it."""
         if changed := self._workloads.take_pod(event, old_state, new_state):
             self._update(time, changed)
+        if bool(old_state) != bool(new_state):
+            pod = event.kv.value if new_state else event.prev.value
+            if is_load_generator(pod):
+                self._set_load(time, pod, exists=bool(new_state))
+
+    def _set_load(self, time: int, pod: Any, exists: bool) -> None:
+        fact = LoadPod(pod.metadata.namespace, pod.metadata.name)
+        self._set(time, f"load/{fact.namespace}/{fact.name}", fact if exists else None)
 
     def take(self, time: int, event: Any) -> None:
         """Take a change under one of the `PREFIXES` from the store's log."""

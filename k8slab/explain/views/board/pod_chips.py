@@ -9,7 +9,7 @@ from k8slab.base.i18n import _
 from k8slab.explain.views.board.cells import PodCell
 from k8slab.explain.views.board.layout import CHIP, CHIP_GAP, TILE, TILE_GAP, Layout
 from k8slab.explain.views.frame import Svg, fit, text_width
-from k8slab.explain.views.icons import draw_icon, draw_overload_mark
+from k8slab.explain.views.icons import draw_icon, draw_load_icon, draw_overload_mark
 from k8slab.explain.views.short_names import shorten_name
 from k8slab.explain.views.state import RUNNING, STATES
 
@@ -40,8 +40,11 @@ def draw_chips(
 def _draw_chip(svg: Svg, pod: PodCell, names: frozenset[str], label: str, x: float, y: float, width: float) -> None:
     state = STATES[pod.state]
     svg.open(_pod_title(pod))
-    svg.rect(x, y, width, CHIP, "vermillion" if pod.overloaded else state.fill, radius=5, opacity=0.13)
-    draw_icon(svg, pod.state, x + 5, y + 5, 14)
+    if pod.is_load:
+        svg.rect(x, y, width, CHIP, stroke="purple-line", radius=CHIP / 2)
+    else:
+        svg.rect(x, y, width, CHIP, "vermillion" if pod.overloaded else state.fill, radius=5, opacity=0.13)
+    _draw_pod_icon(svg, pod, x + 5, y + 5, 14)
     if pod.overloaded:
         draw_overload_mark(svg, x + 12, y + 1, 11)
     left, room = x + 25, width - 31
@@ -69,10 +72,17 @@ def draw_tiles(svg: Svg, pods: Sequence[PodCell], x: float, y: float, in_row: in
         row, column = divmod(index, in_row)
         svg.open(_pod_title(pod))
         left, top = x + column * (TILE + TILE_GAP), y + row * (TILE + TILE_GAP)
-        draw_icon(svg, pod.state, left, top, TILE)
+        _draw_pod_icon(svg, pod, left, top, TILE)
         if pod.overloaded:
             draw_overload_mark(svg, left + TILE - 9, top - 3, 12)
         svg.close()
+
+
+def _draw_pod_icon(svg: Svg, pod: PodCell, x: float, y: float, size: float) -> None:
+    if pod.is_load and pod.state == RUNNING:
+        draw_load_icon(svg, x, y, size)
+    else:
+        draw_icon(svg, pod.state, x, y, size)
 
 
 def draw_counts(svg: Svg, counts: dict[int, int], x: float, y: float, width: float) -> None:
