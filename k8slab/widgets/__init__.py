@@ -9,6 +9,7 @@ from k8slab.widgets.comm_routing import fix_comm_routing
 
 if TYPE_CHECKING:
     from k8slab.widgets.browser import BrowserView
+    from k8slab.widgets.clicks import Click
     from k8slab.widgets.dock import Dock
     from k8slab.widgets.fork_comparison import ForkComparison
     from k8slab.widgets.forms import Form, Palette, Sliders
@@ -29,6 +30,7 @@ if TYPE_CHECKING:
 
 _MODULES = {
     "BrowserView": "browser",
+    "Click": "clicks",
     "Dock": "dock",
     "ForkComparison": "fork_comparison",
     "Form": "forms",
@@ -51,6 +53,7 @@ _MODULES = {
 __all__ = [
     "BrowserView",
     "ChartsView",
+    "Click",
     "ClusterView",
     "DiagnosisView",
     "Dock",

@@ -41,9 +41,13 @@ class Connections:
 
     def open(self) -> None:
         """Start recording the cluster's requests for the traffic diagram."""
-        now = self._cluster.clock.now
         self._counted = {name: _outcomes(load) for name, load in self._loads()}
         self._traffic.open()
+        self.learn_recent()
+
+    def learn_recent(self) -> None:
+        """Add the connections of the latest requests. Those of loops are known without recording."""
+        now = self._cluster.clock.now
         self._learn(self._traffic.between(max(0, now - RECENT), now, SAMPLE)[0])
 
     def close(self) -> None:

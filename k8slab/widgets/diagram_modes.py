@@ -72,16 +72,16 @@ class Stage:
         """Return a front-end message with the diagram for now or an earlier time; None in board mode."""
         if self._mode == BOARD:
             return None
-        snapshot = self._cluster.snapshot(time)
         moment = self._cluster.clock.now if time is None else time
-        diagram = self._diagram(snapshot, namespace, moment)
-        data = diagram_data(diagram)
+        data = diagram_data(self.diagram(self._mode, namespace, time))
         return {"k": "stage", "mode": self._mode, "t": moment, "past": time is not None, "diagram": data}
 
-    def _diagram(self, snapshot: Any, namespace: str, time: int) -> Diagram:
-        if self._mode == TRAFFIC:
+    def diagram(self, mode: str, namespace: str, past: int | None) -> Diagram:
+        """Return a mode's diagram for now or an earlier time."""
+        snapshot, time = self._cluster.snapshot(past), self._cluster.clock.now if past is None else past
+        if mode == TRAFFIC:
             return self.connections.diagram(snapshot, namespace, time)
-        if self._mode == OWNERS:
+        if mode == OWNERS:
             return owners_diagram(snapshot, namespace, self._places)
         return control_plane_diagram(snapshot, self._cluster.components, stopped(self._cluster, time))
 

@@ -6,9 +6,10 @@ import time
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
-from k8slab.widgets.options import BOARD, DIAGRAMS
+from k8slab.widgets.options import BOARD, DIAGRAMS, TRAFFIC
 
 if TYPE_CHECKING:
+    from k8slab.explain.views.diagram import Diagram
     from k8slab.widgets.diagram_modes import Stage
 
 #: The minimum number of seconds between diagram updates. Drawing also takes at most a tenth of the time.
@@ -31,15 +32,25 @@ class Projector:
     def enter(self, mode: str, namespace: str, past: int | None) -> None:
         """Switch the live view's diagram to another mode or namespace."""
         self._mode = mode = mode if mode in DIAGRAMS else BOARD
-        if self._stage is None:
-            if mode == BOARD:
-                return
-            from k8slab.widgets.diagram_modes import Stage
-
-            self._stage = Stage(self._lab)
-        self._stage.enter(mode)
+        if self._stage is None and mode == BOARD:
+            return
+        self._ensure_stage().enter(mode)
         self.draw(namespace, past)
         self.echo(self._lab.cluster.clock.now if past is None else past)
+
+    def _ensure_stage(self) -> Stage:
+        from k8slab.widgets.diagram_modes import Stage
+
+        self._stage = self._stage or Stage(self._lab)
+        return self._stage
+
+    def diagram(self, mode: str, namespace: str, past: int | None) -> Diagram:
+        """Return a mode's diagram, whether or not a front end shows it."""
+        stage = self._ensure_stage()
+        if mode == TRAFFIC:
+            stage.connections.learn_recent()
+            self._revision = -1  # The front end's diagram may lack connections that this one has.
+        return stage.diagram(mode, namespace, past)
 
     def leave(self) -> None:
         """Stop recording requests, because the view is no longer displayed."""

@@ -13,25 +13,28 @@ from k8slab.base.i18n import _, translate_engine
 from k8slab.base.sim.clock import SECOND
 from k8slab.engine.cluster.observation import observers_of
 from k8slab.errors import K8sLabError
-from k8slab.explain.views.board import board_html, board_model, board_text
+from k8slab.explain.views.board import Board, board_digraph, board_html, board_model, board_svg, board_text
 from k8slab.explain.views.board.pod_index import Roster
+from k8slab.explain.views.digraph import digraph
 from k8slab.explain.views.display import Display
-from k8slab.explain.views.interactive import CHOICES, INTERACTIVE
+from k8slab.explain.views.interactive import CHOICES, INTERACTIVE, ModeDisplay
+from k8slab.explain.views.svg_page import file_theme, message_svg
 from k8slab.widgets.actions import perform
 from k8slab.widgets.branches import Branches
 from k8slab.widgets.callback_errors import update_trait
+from k8slab.widgets.clicks import Click, ClickCallbacks
 from k8slab.widgets.diagram_sender import Projector
 from k8slab.widgets.feed import Feed
 from k8slab.widgets.frontend_bundles import VIEW, loader_text, module_message
 from k8slab.widgets.interactive_sender import InteractiveSender
 from k8slab.widgets.marks import Marks
 from k8slab.widgets.message import Message
-from k8slab.widgets.options import BOARD, CLOCK, CONTROL_PLANE, MODES, THEMES, TRAFFIC, split
+from k8slab.widgets.options import BOARD, CLOCK, CONTROL_PLANE, DIAGRAMS, MODES, THEMES, TRAFFIC, split
 from k8slab.widgets.player import MAX_SPEED, MIN_SPEED, player_of
 from k8slab.widgets.protocol import SCHEMA
 from k8slab.widgets.saved_replay import KeptBoard
 from k8slab.widgets.static_fallback import Kept, KeptWidget
-from k8slab.widgets.traits import checked_traits
+from k8slab.widgets.traits import LabTime, checked_traits
 
 if TYPE_CHECKING:
     from k8slab.explain.views.walkthrough import WalkthroughDisplay
@@ -42,7 +45,7 @@ if TYPE_CHECKING:
 TICK = 0.1
 
 
-class _ShownTime(traitlets.Float):
+class _ShownTime(LabTime):
     """The trait ``time``. Its value is always current, although observers are notified only once per frame."""
 
     def get(self, obj: Any, cls: Any = None) -> float:
@@ -56,7 +59,8 @@ class ClusterView(KeptWidget):
     picture with a table. These traits, and ``layout``, can be passed as arguments, set, observed and linked:
 
     - ``selected``: the object in the inspector, such as ``"node/worker-1"`` or ``"pod/default/web"``; or empty.
-    - ``time``: the lab time that is shown, in seconds. An earlier value looks back; a later one returns to the present.
+    - ``time``: the lab time that is shown, in seconds. You can also set it to ``"10s"``. An earlier value looks back;
+      a later one returns to the present.
     - ``paused`` and ``speed``: whether lab time passes by itself, and how many lab seconds pass per real second.
     - ``mode``: ``"board"``, ``"traffic"``, ``"owners"``, ``"control-plane"``, ``"map"``, ``"pod"``, ``"access"``,
       ``"reachability"`` or ``"request-path"``. The mode ``"pod"`` shows the ``selected`` Pod.
@@ -67,7 +71,8 @@ class ClusterView(KeptWidget):
     - ``namespace`` and ``system``: show only one namespace's Pods; show the Pods of Kubernetes itself.
     - ``theme``: ``"auto"``, ``"light"`` or ``"dark"``. ``height``: pixels above which the picture scrolls, or None.
 
-    ``text``, ``html`` and ``graph`` are the still picture's forms, at the time that is shown.
+    ``svg`` and ``digraph`` are the mode's picture as an image and as a networkx graph, at the time that is shown.
+    ``text``, ``html`` and ``graph`` are the forms of the still picture.
 
     An action in the past creates a fork: ``lab`` is the lab that is shown, and ``branches`` has all of them by name.
     """
@@ -119,6 +124,7 @@ class ClusterView(KeptWidget):
         self.branches = Branches(lab)
         self._take(lab)
         self._sent = 0.0
+        self._clicks = ClickCallbacks()
         self._live = False
         self._reported: dict[str, Any] = {}  # what the view itself last wrote to traits that users also set
         self._kept: Kept = KeptBoard(self)
@@ -153,6 +159,23 @@ class ClusterView(KeptWidget):
         self._marks = Marks(lab)
         self._marked = 0  # the number of journal entries already marked
         self._past: int | None = None  # the past lab time that the front end shows
+
+    def on_click(self, callback: Callable[[Click], object], remove: bool = False) -> None:
+        """Call a function whenever the user clicks an object, a component or a cell of a matrix in this view.
+
+        Unlike an observer of ``selected``, it is called again for a second click on the same object, and not when your
+        code sets the trait. As with a button's callback, it may change the lab.
+
+        Args:
+            callback: A function that takes a ``Click``, with its ``target``, ``object``, ``time`` and ``view``.
+            remove: Whether to remove the callback instead.
+
+        Examples:
+            >>> view = Lab().view()
+            >>> view.on_click(lambda click: print(click.target))
+            >>> view.close()
+        """
+        self._clicks.register(callback, remove)
 
     def follow(self, lab: Any, selected: str = "") -> None:
         """Show another lab in this view, with an object selected or with none."""
@@ -190,12 +213,14 @@ class ClusterView(KeptWidget):
         with self._lab.lock:
             if self.mode in INTERACTIVE:
                 return self._interactive.draw(self._past)
-            board = self._kept.board() if self._past is None else self._past_board(self._past)
+            board = self._board()
             return Display(board_text(board), board_html(board, self.theme), board)
 
-    def _past_board(self, time: int) -> Any:
+    def _board(self) -> Board:
+        if self._past is None:
+            return self._kept.board()
         namespaces = [self.namespace] if self.namespace else None
-        snapshot = self._lab.cluster.snapshot(time)
+        snapshot = self._lab.cluster.snapshot(self._past)
         return board_model(snapshot, namespaces, show_system=self.system, shows_causes=self._lab._help.shows_causes)
 
     @property
@@ -210,12 +235,33 @@ class ClusterView(KeptWidget):
 
     @property
     def svg(self) -> str:
-        """The map as a standalone SVG image, or ``""`` in other modes."""
-        return self.still().svg
+        """The mode's picture as a standalone SVG image. The theme ``auto`` is light."""
+        from k8slab.explain.views.diagram.export import diagram_svg
+
+        with self._lab.lock:
+            if self.mode == BOARD:
+                return board_svg(self._board(), file_theme(self.theme))
+            if self.mode in DIAGRAMS:
+                return diagram_svg(self._projector.diagram(self.mode, self.namespace, self._past), self.theme)
+            shown = self._interactive.draw(self._past)
+            return shown.svg or message_svg(shown.text, self.theme)
+
+    @property
+    def digraph(self) -> Any:
+        """The mode's content as a ``networkx.DiGraph``, in which objects are named as in ``selected``."""
+        from k8slab.explain.views.diagram.export import diagram_digraph
+
+        with self._lab.lock:
+            if self.mode == BOARD:
+                return board_digraph(self._board())
+            if self.mode in DIAGRAMS:
+                return diagram_digraph(self._projector.diagram(self.mode, self.namespace, self._past))
+            shown = self._interactive.draw(self._past)
+            return shown.digraph if isinstance(shown, ModeDisplay) else digraph()
 
     @property
     def graph(self) -> Any:
-        """The data behind the still picture. The method that returns the view describes its type."""
+        """The data behind the still picture. Its type depends on the mode, whereas ``digraph`` is always a graph."""
         return self.still().graph
 
     def __str__(self) -> str:
@@ -235,7 +281,7 @@ class ClusterView(KeptWidget):
         """
         return self._feed.roster() if self._feed.follows(self._lab.cluster) else None
 
-    # -- from the front end, on any thread: only enqueue ----------------------------------------------------------
+    # -- from the front end, on any thread: only enqueue, except for the user's callbacks -------------------------
 
     def _on_message(self, _widget: Any, content: Any, _buffers: Any) -> None:
         kind = content.get("k") if isinstance(content, dict) else None
@@ -259,6 +305,8 @@ class ClusterView(KeptWidget):
             self._player.ask(self, self._look, content.get("t"))
         elif kind == "tell":
             self._player.ask(self, self._tell, dict(content))
+        elif kind == "click":
+            self._clicks.call(self, str(content.get("target")))
 
     def _on_intent(self, change: Any) -> None:
         intent = change["new"]

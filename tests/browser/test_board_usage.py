@@ -1,4 +1,4 @@
-"""The board's requests, usage and overloaded Pods, in the present and after rewinding."""
+"""The board's requests, usage, overloaded Pods and load generators, in the present and after rewinding."""
 
 from __future__ import annotations
 
@@ -44,5 +44,30 @@ def test_the_board_shows_the_usage_and_overload_of_its_time(chromium, monkeypatc
     assert "0.2 requested / 8" in assert_shown("memory requests", False)
     receive(usage_between(lab.cluster, 0, lab.clock.now))
     assert_shown("CPU usage 0.25", True)
+    live.page.close()
+    assert live.errors == []
+
+
+def test_a_load_generator_has_a_legend_while_it_exists_and_each_click_reaches_on_click(chromium):
+    live, lab, clicks = LivePage(chromium, reduced_motion="reduce"), shop(), []
+    view = ClusterView(lab)
+    view.on_click(lambda click: clicks.append(click.target))
+    live.show(board=view)
+    legend = live.view.get_by_text("load generator")
+    lab.kubectl("run load --image=busybox -- sh -c 'while sleep 0.1; do wget -qO- shop; done'", echo=False)
+    lab.run("1s")
+    live.sync()
+    legend.wait_for()
+    lab.kubectl("delete pod load --force", echo=False)
+    live.sync()
+    legend.wait_for(state="hidden")
+
+    for mode, part in (("traffic", "[data-name='service/default/shop']"), ("map", "[data-target^='service/']")):
+        view.mode = mode
+        for _ in range(2):
+            live.sync()
+            live.view.locator(part).click()
+    live.sync()
+    assert clicks == ["service/default/shop"] * 4
     live.page.close()
     assert live.errors == []

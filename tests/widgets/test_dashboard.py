@@ -14,7 +14,7 @@ pytest.importorskip("anywidget", reason="dashboards need the extra 'widgets'")
 import ipywidgets
 import traitlets
 
-from k8slab import Lab, widgets
+from k8slab import K8sLabError, Lab, widgets
 from k8slab.notebook.lab import CommandError, Display
 from k8slab.widgets import pictures
 from k8slab.widgets.player import player_of
@@ -167,3 +167,45 @@ for shown in (lab.why("node/worker-1"), lab.charts(), lab.traffic("svc/kubernete
     assert "k8s-panel" in shown._repr_mimebundle_()["text/html"]
 """
     subprocess.run([sys.executable, "-c", script], check=True)
+
+
+@pytest.mark.parametrize("make", [Lab.view, Lab.charts, lambda lab, **traits: lab.why("deployment/web", **traits)])
+def test_time_takes_a_duration_and_stays_a_number(lab, make):
+    view = make(lab, time="10s")
+    assert view.time == 10 and view.text == make(lab, time=10).text
+    view.time = "1500ms"
+    assert view.time == 1.5
+    with pytest.raises(traitlets.TraitError, match=r"such as 30 .* not 'soon'"):
+        view.time = "soon"
+    with pytest.raises(K8sLabError, match=r"such as 30 .* not '10'"):
+        make(lab, time="10")
+
+
+def test_a_sweep_goes_into_a_box_and_its_copy_is_plain(lab):
+    sweep = lab.sweep(lambda fork, n: 2 * n, n=[1, 2])
+    assert sweep.comm is None
+    assert ipywidgets.HBox([sweep]).get_state()["children"] == [f"IPY_MODEL_{sweep.model_id}"]
+    (view,) = sweep.children
+    assert view.chart.html == sweep.html and sweep.comm is not None
+    copied = copy.deepcopy(sweep)
+    assert copied.rows == [{"n": 1, "result": 2}, {"n": 2, "result": 4}] and not isinstance(copied, ipywidgets.Widget)
+
+
+def test_on_click_gets_the_object_at_the_time_shown_and_survives_an_error(lab, capsys):
+    view, clicks = lab.view(time=10), []
+    lab.kubectl("scale deployment web --replicas=5", echo=False)
+
+    def click(target):
+        view._handle_custom_msg({"k": "click", "target": target}, [])
+
+    for callback in (lambda click: 1 / 0, clicks.append, clicks.append):
+        view.on_click(callback)
+    view.selected = "node/worker-1"
+    click("deployment/default/web")
+    click("component/etcd")
+    view.on_click(clicks.append, remove=True)
+    click("node/worker-1")
+    deployment, component = clicks
+    assert (deployment.object.spec.replicas, deployment.time, deployment.view) == (2, 10, view)
+    assert (component.target, component.object) == ("component/etcd", None)
+    assert "ZeroDivisionError" in capsys.readouterr().err

@@ -42,7 +42,10 @@ export class Interactive {
   private revealed = "";
   private typing = 0;
 
-  constructor(private readonly choose: (traits: Record<string, string>) => void) {
+  constructor(
+    private readonly choose: (traits: Record<string, string>) => void,
+    private readonly reportClick: (target: string) => void,
+  ) {
     this.content.addEventListener("click", (event) => this.press(event.target as Element));
     this.content.addEventListener("input", (event) => {
       const control = event.target as HTMLInputElement;
@@ -93,6 +96,7 @@ export class Interactive {
     const item = target.closest<Focusable>("[data-choose]");
     if (item?.matches(ITEMS)) this.focus(item);
     if (item) this.choose(JSON.parse(item.dataset.choose ?? "{}"));
+    if (item?.dataset.target) this.reportClick(item.dataset.target);
   }
 
   private focus(item: Focusable | undefined): void {

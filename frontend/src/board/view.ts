@@ -21,6 +21,7 @@ import { CatchUp } from "./catch-up";
 import { downloader } from "./download";
 import { EventList } from "./events";
 import { INTERACTIVE, Interactive } from "./interactive";
+import { loadKey } from "./load-generators";
 import { MapTools } from "./map";
 import { MOMENT_EVENT, type Moment } from "./moment";
 import { SlideZoom, slideWidth } from "./slide-zoom";
@@ -80,13 +81,17 @@ export class View {
   readonly root: HTMLElement = el("div", { class: "k8slab-view", tabindex: -1, hidden: true });
   readonly board: Board;
   readonly stage: Stage;
-  readonly interactive = new Interactive((traits) => this.saveAll(traits));
+  readonly interactive = new Interactive(
+    (traits) => this.saveAll(traits),
+    (target) => this.session.reportClick(target),
+  );
   readonly replay: Replay;
   readonly toolbar: Toolbar;
   private readonly model: AnyModel;
   private readonly mapTools: MapTools;
   private readonly search: Search;
   private readonly legend: Legend;
+  private readonly loadKey = loadKey();
   private readonly inspector: Inspector;
   private readonly feed = new EventList(() => {
     this.askForHeight();
@@ -174,6 +179,7 @@ export class View {
     this.steps = new StepThrough({ seekTime: actions.seekTime, close: () => this.closeSteps() });
     this.stepper.addEventListener("click", () => session.intend("walkthrough"));
     this.model.on("change:walkthrough", actions.refresh);
+    this.legend.element.append(this.loadKey);
     this.legend.element.append(el("span", { class: "k8slab-links" }, this.feed.toggle, this.stepper), this.replay.pill);
     this.creator = createDialog(actions.act, actions.create);
     const modes = [this.board.head, this.board.element, this.stage.element, this.interactive.element];
@@ -319,6 +325,7 @@ export class View {
     if (isInteractive) this.paintInteractive(space);
     const moving = isBoard ? this.paintBoard(now, space) : !isInteractive && this.paintStage(now, space);
     this.legend.usage.showBars(isBoard && this.board.hasMeters);
+    this.loadKey.hidden = !isBoard || !this.board.hasLoad;
     this.root.dataset.time = String(timeline.time);
     this.revealInspector();
     if (moving || this.replay.playing) this.request();

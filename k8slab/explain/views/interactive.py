@@ -96,6 +96,24 @@ class ViewInput:
         return div("controls", *parts, data_key="controls") if self.is_live else ""
 
 
+class ModeDisplay(Display):
+    """A picture of an interactive mode. The functions that make its ``svg`` and ``digraph`` run only on demand."""
+
+    def __init__(self, text: str, html: str, graph: Any, svg: Callable[[], str], digraph: Callable[[], Any]) -> None:
+        super().__init__(text, html, graph)
+        self._svg, self._digraph = svg, digraph
+
+    @property
+    def svg(self) -> str:
+        """The picture as a standalone SVG image."""
+        return self._svg()
+
+    @property
+    def digraph(self) -> Any:
+        """The picture's content as a ``networkx.DiGraph``."""
+        return self._digraph()
+
+
 def draw_mode(mode: str, view: ViewInput) -> Display:
     """Draw an interactive mode, or a message that says why it is empty. The caller holds the lab's lock."""
     try:
@@ -108,15 +126,17 @@ def draw_mode(mode: str, view: ViewInput) -> Display:
     return shown
 
 
-def choose(label: str = "", **traits: str) -> str:
+def choose(label: str = "", target: str = "", **traits: str) -> str:
     """Return the attributes of an HTML or SVG element that sets traits when it is clicked.
 
-    ``label`` is the accessible name, for an element whose content is only a symbol.
+    ``label`` is the accessible name, for an element whose content is only a symbol. ``target`` names what the
+    element shows, for the callbacks of ``on_click``.
 
     >>> choose(mode="pod")
     ' role="button" data-choose="{&quot;mode&quot;: &quot;pod&quot;}"'
     """
-    return f' role="button" data-choose="{esc(json.dumps(traits))}"' + (f' aria-label="{esc(label)}"' if label else "")
+    attributes = {"data-choose": json.dumps(traits), "aria-label": label, "data-target": target}
+    return ' role="button"' + "".join(f' {name}="{esc(value)}"' for name, value in attributes.items() if value)
 
 
 def button(text: str, pressed: bool | None = None, **traits: str) -> str:

@@ -5,9 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
-from k8slab.explain.views.frame import esc
+from k8slab.explain.views.frame import Svg, esc, text_width
 from k8slab.explain.views.interactive import choose
 from k8slab.explain.views.panel import div, legend, span
+from k8slab.explain.views.svg_page import MARGIN, WIDTH, SvgPage
+from k8slab.explain.views.theme import Theme
 
 CSS = """
 .k8s-matrix{overflow:auto;width:fit-content;max-width:100%;border:1px solid var(--k8s-line);
@@ -38,6 +40,8 @@ CSS = """
 """
 #: Below this width of the view in pixels, the explanation stands under the matrix.
 NARROW = 760
+#: The size of a cell in an SVG image, in pixels.
+_CELL_WIDTH, _CELL_HEIGHT = 40, 24
 
 
 class Mark(NamedTuple):
@@ -52,7 +56,7 @@ class Mark(NamedTuple):
 def cell(mark: Mark, detail: str, label: str, chosen: bool) -> str:
     """Return a cell that sets the view's ``detail`` when it is clicked. ``label`` names it for screen readers."""
     name = f"{label}: {mark.meaning}"
-    attributes = choose(name, detail=detail) + (' aria-current="true"' if chosen else "")
+    attributes = choose(name, detail, detail=detail) + (' aria-current="true"' if chosen else "")
     classes = f"k8s-mark k8s-{mark.style}".removesuffix(" k8s-")
     return f'<span class="{classes}" style="{tone(mark.colour)}" title="{esc(name)}"{attributes}>{mark.symbol}</span>'
 
@@ -90,3 +94,40 @@ def matrix(
 def marks_legend(marks: Iterable[Mark]) -> str:
     """Return the legend of some kinds of cells."""
     return legend((span(f"mark {one.style}", one.symbol, style=tone(one.colour)), one.meaning) for one in marks)
+
+
+def matrix_svg(
+    title: str, heads: Sequence[str], rows: Sequence[tuple[str, Sequence[Mark]]], notes: Iterable[str], theme: Theme
+) -> str:
+    """Return a matrix with its legend and some notes as a standalone SVG image. All texts are plain."""
+    left = MARGIN + 12 + max((text_width(name, 12) for name, _marks in rows), default=0)
+    # The headings of the columns rise at 45 degrees, so that long names need no wide columns.
+    slant = 0.75 * max(text_width(head, 12) for head in heads)
+    page = SvgPage(theme, max(2 * WIDTH / 3, left + _CELL_WIDTH * len(heads) + slant))
+    page.heading(title)
+    page.y += slant + 14
+    for column, head in enumerate(heads):
+        page.add(f'<g transform="translate({left + (column + 0.4) * _CELL_WIDTH:.0f} {page.y - 6:.0f}) rotate(-45)">')
+        page.text(0, 0, head)
+        page.close()
+    for name, marks in rows:
+        page.text(MARGIN, page.y + 15, name)
+        for column, mark in enumerate(marks):
+            page.open(f"{name}, {heads[column]}: {mark.meaning}")
+            _draw_mark(page, mark, left + column * _CELL_WIDTH, page.y)
+            page.close()
+        page.y += _CELL_HEIGHT
+    page.y += 12
+    for mark in dict.fromkeys(mark._replace(style="") for _name, marks in rows for mark in marks):
+        _draw_mark(page, mark, MARGIN, page.y)
+        page.text(MARGIN + _CELL_WIDTH + 6, page.y + 15, mark.meaning, fill="muted")
+        page.y += _CELL_HEIGHT
+    page.y += 8
+    for note in notes:
+        page.paragraph(note)
+    return page.finish(title)
+
+
+def _draw_mark(svg: Svg, mark: Mark, x: float, y: float) -> None:
+    svg.rect(x, y, _CELL_WIDTH - 2, _CELL_HEIGHT - 2, mark.colour, radius=4, opacity=0.34)
+    svg.text(x + _CELL_WIDTH / 2 - 1, y + 16, mark.symbol, 13, weight=600, anchor="middle")

@@ -5,7 +5,9 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Iterator
+from functools import partial
 from http import HTTPStatus
+from itertools import pairwise
 from typing import Any, NamedTuple
 from weakref import WeakValueDictionary
 
@@ -15,10 +17,13 @@ from k8slab.engine.cluster.api_trace import STAGES, RequestTrace, Tracer
 from k8slab.errors import K8sLabError
 from k8slab.explain.analysis.write_reason import reason_text
 from k8slab.explain.views.diagram.controlplane import PROXY_WATCHES, running_proxies
+from k8slab.explain.views.digraph import digraph
 from k8slab.explain.views.display import Display
 from k8slab.explain.views.frame import details, esc
-from k8slab.explain.views.interactive import ViewInput, menu
+from k8slab.explain.views.interactive import ModeDisplay, ViewInput, menu
 from k8slab.explain.views.panel import bold, div, line, panel, span
+from k8slab.explain.views.svg_page import MARGIN, SvgPage
+from k8slab.explain.views.theme import Theme
 from k8slab.kube.api.base import KubeStruct
 from k8slab.kube.api.codec import to_dict
 from k8slab.kube.api.differences import changed_fields
@@ -117,12 +122,40 @@ def draw(view: ViewInput) -> Display:
         css=_CSS,
         theme=view.theme,
     )
-    lines = [f"{_label(trace)} {place}", outcome, *_warnings(trace)]
+    summary = [f"{_label(trace)} {place}", outcome, *_warnings(trace)]
+    lines = [*summary]
     for step in steps:
         lines.append(f"{step.mark} {_(_TITLES[step.stage])}")
         for note in step.notes:
             lines += [f"    {note.text}", *(f"      {each}" for each in note.fields)]
-    return Display("\n".join(lines), html, steps)
+    svg = partial(_svg, summary, steps, view.theme)
+    return ModeDisplay("\n".join(lines), html, steps, svg, partial(_digraph, steps))
+
+
+def _svg(summary: list[str], steps: list[RequestStage], theme: Theme) -> str:
+    page, x = SvgPage(theme), MARGIN + 11
+    page.heading(summary[0])
+    page.paragraph("\n".join(summary[1:]))
+    page.y += 14
+    for step in steps:
+        top, ink = page.y, {PASSED: "green-line", REFUSED: "vermillion-line", SKIPPED: "muted"}[step.mark]
+        page.circle(x, top + 8, 10, "card", ink, 1.5)
+        page.text(x, top + 12, step.mark, fill=ink, anchor="middle")
+        page.text(x + 20, top + 12, _(_TITLES[step.stage]), 13, "muted" if step.mark == SKIPPED else "ink", 600)
+        for note in step.notes:
+            page.paragraph(note.text, ink if step.mark == REFUSED else "ink", x + 200)
+            page.paragraph("\n".join(note.fields), "muted", x + 214)
+        page.y = max(page.y + 10, top + 30)
+        if step is not steps[-1]:
+            page.line(x, top + 19, x, page.y - 3, width=2)
+    return page.finish(summary[0])
+
+
+def _digraph(steps: list[RequestStage]) -> Any:
+    """Return a graph of the stages, with edges along those that the request has reached."""
+    nodes = [(step.stage, {"mark": step.mark, "notes": [note.text for note in step.notes]}) for step in steps]
+    reached = [step.stage for step in steps if step.mark != SKIPPED]
+    return digraph(nodes, [(*pair, {"relation": "precedes"}) for pair in pairwise(reached)])
 
 
 def _chosen(traces: list[RequestTrace], words: str) -> RequestTrace | None:

@@ -8,6 +8,7 @@ import os
 import shlex
 import sys
 from collections.abc import Mapping, Sequence
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -386,7 +387,7 @@ class Lab(Stage):
             theme: ``"auto"``, ``"light"`` or ``"dark"``.
             height: The height in pixels above which the view scrolls. By default, it grows with its content.
             **options: Other traits of ``ClusterView``, such as ``selected="pod/web"``, ``speed=10``, ``paused=False``,
-                ``time=30`` or ``layout``.
+                ``time="30s"`` or ``layout``.
 
         Returns:
             The widget, or a static picture if the ``widgets`` extra is not installed.
@@ -540,10 +541,10 @@ class Lab(Stage):
             >>> "worker-1" in Lab().picture().text
             True
         """
-        from k8slab.explain.views.board import board_html, board_model, board_text
+        from k8slab.explain.views.board import board_html, board_model, board_svg, board_text
 
         model = board_model(self.cluster.snapshot(), shows_causes=self._help.shows_causes)
-        return Display(board_text(model), board_html(model), model)
+        return Display(board_text(model), board_html(model), model, partial(board_svg, theme="light"))
 
     def _repr_mimebundle_(self, **_: Any) -> dict[str, str]:
         return self.picture()._repr_mimebundle_()

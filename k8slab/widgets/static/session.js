@@ -134,13 +134,18 @@ export class Session {
 
   select(target) {
     const same = this.model.get("selected") === target;
-    if (same && this.told?.what !== "compare") return;
-    this.told = null;
-    if (same) return this.changed();
-    this.detail = null;
-    this.model.set("selected", target);
-    this.model.save_changes();
+    if (!same) {
+      this.told = this.detail = null;
+      this.model.set("selected", target);
+      this.model.save_changes();
+    }
+    if (this.told?.what === "compare") this.told = null;
     this.changed();
+    this.reportClick(target);
+  }
+
+  reportClick(target) {
+    if (target) this.model.send({ k: "click", target });
   }
 
   // Look at another time; the kernel draws the diagrams of the past, but not for each step of a finger that slides.

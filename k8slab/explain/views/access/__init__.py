@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import partial
 from shlex import join
 from typing import Any
 
@@ -18,9 +19,10 @@ from k8slab.explain.analysis.behaviour.rbac import (
     Target,
 )
 from k8slab.explain.views import matrix
+from k8slab.explain.views.digraph import digraph
 from k8slab.explain.views.display import Display
 from k8slab.explain.views.frame import columns, details, esc
-from k8slab.explain.views.interactive import ViewInput, button, field, menu
+from k8slab.explain.views.interactive import ModeDisplay, ViewInput, button, field, menu
 from k8slab.explain.views.matrix import Mark, tone
 from k8slab.explain.views.panel import bold, div, heading, line, panel, span
 from k8slab.kube.api.request import ADMIN
@@ -63,7 +65,8 @@ def draw(view: ViewInput) -> Display:
         css=matrix.CSS + _CSS,
         theme=view.theme,
     )
-    return Display(page.text(answers), html, {key: one.decision.allowed for key, one in answers.items()})
+    allowed = {key: one.decision.allowed for key, one in answers.items()}
+    return ModeDisplay(page.text(answers), html, allowed, partial(page.svg, answers), partial(page.digraph, allowed))
 
 
 def _marks() -> tuple[Mark, Mark, Mark]:
@@ -308,6 +311,25 @@ class _Page:
 
     def text(self, answers: dict[tuple[str, str], Answer]) -> str:
         """Return the view as plain text."""
+        rows = [(row.key, *(_mark(answers[verb, row.key]).symbol for verb in self.verbs)) for row in self.rows]
+        lines = [*self._binding_lines(), "", columns([(_("Resource"), *self.verbs), *rows], gap=2)]
+        lines.append("   ".join(f"{one.symbol} {one.meaning}" for one in _marks()))
+        return "\n".join(lines + (["", *self.verdict()[1], self.command()] if self.target else []))
+
+    def svg(self, answers: dict[tuple[str, str], Answer]) -> str:
+        """Return the matrix and the bindings as a standalone SVG image."""
+        title, *notes = self._binding_lines()
+        rows = [(row.key, [_mark(answers[verb, row.key]) for verb in self.verbs]) for row in self.rows]
+        return matrix.matrix_svg(title, self.verbs, rows, notes, self.view.theme)
+
+    def digraph(self, allowed: dict[tuple[str, str], bool]) -> Any:
+        """Return a graph with an edge from the subject to each resource on which it may use some ``verbs``."""
+        verbs = {row.key: [verb for verb in self.verbs if allowed[verb, row.key]] for row in self.rows}
+        edges = [(self.subject.key, key, {"relation": "may", "verbs": own}) for key, own in verbs.items() if own]
+        return digraph([(name, {}) for name in (self.subject.key, *verbs)], edges)
+
+    def _binding_lines(self) -> list[str]:
+        """Return a title, and then the subject's bindings with their rules."""
         lines = [f"{self.subject} " + _("in the namespace {namespace}").format(namespace=self.namespace), *self.notes()]
         for one in self.own[:MAX_BINDINGS]:
             obj, absent = one.obj, f" ({_('does not exist')})" * (one.rules is None)
@@ -317,10 +339,7 @@ class _Page:
             )
             for rule in (one.rules or ()) if one.namespace in ("", self.namespace) else ():
                 lines += ["  " + ": ".join(_rule_text(rule)), *(f"    {text}" for text in self._mistakes(one, rule))]
-        rows = [(row.key, *(_mark(answers[verb, row.key]).symbol for verb in self.verbs)) for row in self.rows]
-        lines += ["", columns([(_("Resource"), *self.verbs), *rows], gap=2)]
-        lines.append("   ".join(f"{one.symbol} {one.meaning}" for one in _marks()))
-        return "\n".join(lines + (["", *self.verdict()[1], self.command()] if self.target else []))
+        return lines
 
 
 def _grants(binding: Binding, rule: Any, wanted: list[Attributes]) -> bool:

@@ -17,7 +17,7 @@ from k8slab.explain.analysis.near_misses import names
 from k8slab.explain.views.diagnosis import CAUSE_CSS, prose
 from k8slab.explain.views.display import Display
 from k8slab.explain.views.frame import esc
-from k8slab.explain.views.interactive import ViewInput, button, choose
+from k8slab.explain.views.interactive import ModeDisplay, ViewInput, button, choose
 from k8slab.explain.views.map import controls, picture
 from k8slab.explain.views.map.export import map_svg
 from k8slab.explain.views.map.highlight import Highlight, highlight, object_id
@@ -49,16 +49,18 @@ div+.k8s-notes{{margin:8px 0 0}}
 """
 
 
-class MapDisplay(Display):
+class MapDisplay(ModeDisplay):
     """A picture of the map. Its ``text`` and ``graph`` are computed on first use, because a live view needs neither."""
 
     def __init__(self, html: str, content: Map, export: Callable[[], str]) -> None:
-        self.html, self._content, self._export = html, content, export
+        self.html, self._content, self._svg = html, content, export
 
     @property
-    def svg(self) -> str:
-        """The map and its problems as a standalone SVG image."""
-        return self._export()
+    def digraph(self) -> Any:
+        """``graph``, with its nodes named as in the other modes."""
+        import networkx
+
+        return networkx.relabel_nodes(self.graph, object_id)
 
     @cached_property
     def text(self) -> str:  # type: ignore[override]
@@ -148,9 +150,7 @@ def _notes(view: ViewInput, content: Map, lit: Highlight, geometry: Geometry) ->
     if any(card.is_affected and not card.problems for card in content.cards.values()):
         parts.append(div("note", span("border", ""), line("muted", _("Amber border: affected by a problem above."))))
     parts += [line("muted", text) for text in picture.omissions(content, geometry)]
-    if not content.cards and not content.filtered:
-        parts.append(line("muted", _empty()))
-    elif view.is_live and view.policy.counts and not content.shows_problems:
+    if not content.is_empty and view.is_live and view.policy.counts and not content.shows_problems:
         ask = button(_("Show problems"), detail=view.memory[_ASK])
         parts.append(div("note", line("muted", _("This diagnosis counts as a hint.")), ask))
     # The box stays in sight while the map scrolls, unless the inspector or a fitted narrow map needs the room.
@@ -178,10 +178,6 @@ def _problem(view: ViewInput, number: int, problem: Problem) -> str:
     return f'<div class="k8s-note" title="{esc(problem.field)}"{action}>{span("number", number)}{text}</div>'
 
 
-def _empty() -> str:
-    return _("There is nothing to draw yet. Workloads, Services and the objects that they use appear here.")
-
-
 def _text_lines(content: Map) -> Iterator[str]:
     targets: dict[object, list[str]] = {}
     for link in content.links.values():
@@ -195,5 +191,5 @@ def _text_lines(content: Map) -> Iterator[str]:
         yield "  " + "  ".join(filter(None, (str(card.key), card.status, picture.trouble(card))))
         yield from targets.get(card.key, ())
     yield from (f"{number}. {one.key}: {one.text}" for number, one in enumerate(content.problems, 1))
-    if not content.cards and not content.filtered:
-        yield _empty()
+    if content.is_empty:
+        yield picture.empty_text()

@@ -13,16 +13,16 @@ from k8slab.explain.views.map.layout import Geometry, Grid, Rect
 from k8slab.explain.views.map.model import BROKEN, IDLE, Card, Map
 from k8slab.explain.views.short_names import shorten_name
 from k8slab.explain.views.state import pod_state
+from k8slab.explain.views.svg_page import SvgPage
 from k8slab.explain.views.theme import Theme
 
 _COLUMN_WIDTH, _RED = 340, "vermillion-line"
 
 
 def map_svg(content: Map, grid: Grid, theme: Theme) -> str:
-    """Draw the cards, lines and problems. The theme ``auto`` is light, because a file has no page to follow."""
+    """Draw the cards, lines and problems."""
     geometry = Geometry(grid, content, _COLUMN_WIDTH * len(grid.columns))
-    svg = Svg(geometry.width, 0, "dark" if theme == "dark" else "light")
-    svg.add(f'<rect width="100%" height="100%" fill="{svg.paint("card")}"/>')
+    svg = SvgPage(theme, geometry.width)
     for group, box in geometry.groups:
         words, name = picture.group_title(group)
         svg.rect(*box, "well", radius=10)

@@ -118,6 +118,11 @@ class Map:
         """Return an object's card, or that of the workload which holds it."""
         return self.cards.get(self.holders.get(key, key))
 
+    @property
+    def is_empty(self) -> bool:
+        """Whether there is no object to draw, even without the problems filter."""
+        return not self.cards and not self.filtered
+
     def to_networkx(self) -> Any:
         """Return the references of the objects on the map, including their Pods, as a ``networkx.DiGraph``."""
         keys = [key for key in {**self.cards, **self.holders} if key in self.graph.objects and self.card_of(key)]

@@ -109,8 +109,15 @@ def picture(content: Map, geometry: Geometry, lit: Highlight, is_live: bool, rev
     )
 
 
+def empty_text() -> str:
+    """Return what a map without objects says."""
+    return _("There is nothing to draw yet. Workloads, Services and the objects that they use appear here.")
+
+
 def omissions(content: Map, geometry: Geometry) -> Iterator[str]:
     """Yield a sentence for each reason why objects are not drawn."""
+    if content.is_empty:
+        yield empty_text()
     if content.filtered:
         yield _("Objects without a problem are hidden: {count}.").format(count=f"{content.filtered:,}")
     if omitted := len(content.cards) - len(geometry.cards):
@@ -226,7 +233,8 @@ def _card(card: Card, names: list[frozenset[str]], box: Rect, geometry: Geometry
     scope = "" if key.namespace else _("Cluster-scoped")
     labels = label_text(card.obj.metadata.labels) if card.obj else ""
     title = "\n".join(filter(None, (f"{key.kind} {key.name}", card.status, word, scope, labels)))
-    action = choose(detail="" if card is lit.chosen else object_id(key), selector="") if is_live else ""
+    target = object_id(key)
+    action = choose(target=target, detail="" if card is lit.chosen else target, selector="") if is_live else ""
     has_two_lines = geometry.is_roomy and not is_stacked
     name_room = box.width - 16 - width * has_two_lines
     is_long = text_width(key.name, 14.4) > name_room
@@ -272,9 +280,8 @@ def _pods(card: Card, room: float, lit: Highlight, is_live: bool) -> tuple[str, 
         number = f"{len(members):,}" if members[1:] else ""
         label = f"{number} {STATES[code].name}" if number else f"Pod {key.name}: {word}"
         light = " k8s-matched" if key in lit.matched else " k8s-dim" if lit.is_selector else ""
-        action = (
-            choose(label, selected=object_id(key), detail="") if is_live else f' role="img" aria-label="{esc(label)}"'
-        )
+        target, still = object_id(key), f' role="img" aria-label="{esc(label)}"'
+        action = choose(label, target, selected=target, detail="") if is_live else still
         svg = Svg(16, 16)
         draw_icon(svg, code, 0, 0)
         icon = f'<svg viewBox="0 0 16 16" aria-hidden="true">{svg.elements()}</svg>'

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
+from functools import partial
 from textwrap import shorten
 from typing import Any
 
@@ -15,9 +16,10 @@ from k8slab.explain.analysis.secret_masking import without_output
 from k8slab.explain.views.diagram.traffic import workload_of
 from k8slab.explain.views.display import Display
 from k8slab.explain.views.frame import columns, details, esc
-from k8slab.explain.views.interactive import ViewInput, menu
+from k8slab.explain.views.interactive import ModeDisplay, ViewInput, menu
 from k8slab.explain.views.panel import bold, div, heading, line, panel, span, swatch
 from k8slab.explain.views.pod import chart
+from k8slab.explain.views.pod.export import Sections, pod_digraph, pod_svg
 from k8slab.explain.views.pod.facts import Fact, Facts, Meter
 from k8slab.explain.views.pod.lifecycle import STARTED, WAITING, Lifecycle, containers
 from k8slab.explain.views.state import NODE_READY, RUNNING, STATES, SUCCEEDED, node_state, pod_state
@@ -89,12 +91,16 @@ def draw(view: ViewInput) -> Display:
             div("", heading(_("Shared by all containers")), div("card", _grid(shared))),
         ),
         heading(_("Containers"), "" if view.past is None else _("Usage is measured only in the present.")),
-        div("cards", *(card for card, _text in cards)),
+        div("cards", *(card for card, _title, _sections in cards)),
         css=chart.CSS + _CSS,
         theme=view.theme,
     )
-    blocks = ["\n".join((f"Pod {pod.metadata.name}: {status} ({about})", *troubles)), _text({_("Latest steps"): steps})]
-    return Display("\n\n".join((*blocks, _text(shared), *(text for _card, text in cards))), html, life)
+    title, own = f"Pod {pod.metadata.name}: {status} ({about})", [card[1:] for card in cards]
+    blocks = ["\n".join((title, *troubles)), _text({_("Latest steps"): steps}), _text(shared)]
+    blocks += [f"{name}\n{_text(sections)}" for name, sections in own]
+    parts = [(_("Latest steps"), {"": steps}), (_("Shared by all containers"), shared), *own]
+    svg = partial(pod_svg, title, troubles, life, parts, view.theme)
+    return ModeDisplay("\n\n".join(blocks), html, life, svg, partial(pod_digraph, pod))
 
 
 def _versions(view: ViewInput, pods: list[Any]) -> list[Any]:
@@ -191,8 +197,8 @@ def _latest(life: Lifecycle) -> list[tuple[LifecycleStep, str]]:
     return found[-MAX_STEPS:]
 
 
-def _container(facts: Facts, life: Lifecycle, kind: str, spec: Any, status: Any) -> tuple[str, str]:
-    """Return a container's card as HTML and as text."""
+def _container(facts: Facts, life: Lifecycle, kind: str, spec: Any, status: Any) -> tuple[str, str, Sections]:
+    """Return a container's card as HTML, and its title and facts."""
     count = field(status, "restartCount") or 0
     restarts = ngettext("{n} restart", "{n} restarts", count).format(n=count) if count else ""
     state = "Running" if field(status, "state.running") else field(status, "state.waiting.reason")
@@ -213,7 +219,7 @@ def _container(facts: Facts, life: Lifecycle, kind: str, spec: Any, status: Any)
     }
     bars = {fact: _bar(meter) for fact, meter in zip(usage, meters, strict=True)}
     title = div("", bold(spec.name), " ", span("muted", about))
-    return div("card", title, _grid(sections, bars), data_key=spec.name), f"{spec.name} ({about})\n{_text(sections)}"
+    return div("card", title, _grid(sections, bars), data_key=spec.name), f"{spec.name} ({about})", sections
 
 
 def _amounts(meter: Meter) -> tuple[str, str]:

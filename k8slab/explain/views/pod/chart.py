@@ -11,10 +11,11 @@ from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.duration import format_duration
 from k8slab.engine.kubelet.pod.container import APP, EPHEMERAL, INIT, SIDECAR
 from k8slab.engine.kubelet.pod.steps import EXITED, PRE_STOP, SIGTERM, UNHEALTHY, LifecycleStep
-from k8slab.explain.views.frame import text_width
+from k8slab.explain.views.frame import fit, text_width
 from k8slab.explain.views.panel import bold, div, legend, line, span
 from k8slab.explain.views.pod import lifecycle
 from k8slab.explain.views.pod.lifecycle import BACK_OFF, BLOCKED, READY, STARTED, WAITING, Lifecycle
+from k8slab.explain.views.svg_page import MARGIN, SvgPage
 
 #: A period without steps is drawn to scale up to this length, and logarithmically beyond it.
 LINEAR = 20 * SECOND
@@ -119,10 +120,9 @@ def _looks() -> dict[str, tuple[str, str, str]]:
     }
 
 
-def chart(life: Lifecycle, width: int) -> str:
-    """Return a bar for each container, with its exits and failed probes, above a time axis."""
-    members = lifecycle.containers(life.pod)
-    spans = {spec.name: life.spans(spec.name) for _kind, spec, _status in members}
+def _periods(life: Lifecycle) -> tuple[dict[str, list[lifecycle.Span]], _Scale]:
+    """Return the periods of each container by its name, and the time axis."""
+    spans = {spec.name: life.spans(spec.name) for _kind, spec, _status in lifecycle.containers(life.pod)}
     for name, own in spans.items():
         if (deadline := life.deadline(name)) is not None:
             own.append(lifecycle.Span(life.end, deadline, "grace", ""))
@@ -130,24 +130,36 @@ def chart(life: Lifecycle, width: int) -> str:
             own.append(lifecycle.Span(life.start, life.end, WAITING, ""))
     times = {life.start, life.end, *(time for own in spans.values() for one in own for time in one[:2])}
     shutdown = max(life.start, next((one.time for one in life.steps if one.kind == lifecycle.DELETING), max(times)))
-    scale = _Scale({*times, shutdown}, shutdown)
+    return spans, _Scale({*times, shutdown}, shutdown)
+
+
+def _look(kind: str, period: lifecycle.Span) -> tuple[str, str, str]:
+    """Return the colour, class and name of a period of a kind of container."""
+    return _looks()[INIT if period.state == STARTED and kind in (INIT, EPHEMERAL) else period.state]
+
+
+def _length(life: Lifecycle, period: lifecycle.Span) -> str:
+    length = seconds(period.end - period.start + SECOND // 2)
+    return _("{duration} so far").format(duration=length) if period.end == life.end and not life.is_removed else length
+
+
+def _label(name: str, length: str, width: float) -> str:
+    """Return as much of a period's name and length as fits into its bar."""
+    return next((text for text in (f"{name} {length}", length) if text_width(text, 11) + 10 < width), "")
+
+
+def chart(life: Lifecycle, width: int) -> str:
+    """Return a bar for each container, with its exits and failed probes, above a time axis."""
+    spans, scale = _periods(life)
     pixels = (width - 70 - (0 if width < NARROW else NAMES + 8)) / 100
-    looks, lanes = _looks(), []
+    lanes = []
     used: dict[str, str] = {}
-    for kind, spec, _status in members:
+    for kind, spec, _status in lifecycle.containers(life.pod):
         parts = []
         for one in spans[spec.name]:
-            colour, style, name = looks[INIT if one.state == STARTED and kind in (INIT, EPHEMERAL) else one.state]
-            left, size, length = (
-                scale(one.start),
-                scale(one.end) - scale(one.start),
-                seconds(one.end - one.start + SECOND // 2),
-            )
-            if one.end == life.end and not life.is_removed:
-                length = _("{duration} so far").format(duration=length)
-            label = next(
-                (text for text in (f"{name} {length}", length) if text_width(text, 11) + 10 < size * pixels), ""
-            )
+            colour, style, name = _look(kind, one)
+            left, size, length = scale(one.start), scale(one.end) - scale(one.start), _length(life, one)
+            label = _label(name, length, size * pixels)
             place = f"--tone:var(--k8s-{colour});left:{left}%;width:{size:.2f}%"
             parts.append(span(f"period state {style}", label, style=place, title=f"{one.text or name}: {length}"))
             used[name] = span(f"swatch state {style}", "", style=f"--tone:var(--k8s-{colour})")
@@ -160,10 +172,40 @@ def chart(life: Lifecycle, width: int) -> str:
                 used[name] = span(style, "", style=colour)
         title = div("", bold(spec.name), " ", span("muted", kind_name(kind) if kind != APP else ""))
         lanes.append(div("lane", title, div("track", *dict.fromkeys(parts), aria_hidden="true"), data_key=spec.name))
-    axis = div("lane", div(""), div("track ticks", *_ticks(scale, pixels)))
+    ticks = [span("", text, style=f"left:{left}%") for left, text in _ticks(scale, pixels)]
+    axis = div("lane", div(""), div("track ticks", *ticks, span("", seconds(scale.times[-1]), style="right:0")))
     note = "" if scale.is_to_scale else line("muted", _("The time axis is not to scale."))
     symbols = legend((symbol, name) for name, symbol in used.items())
     return div("card narrow" if width < NARROW else "card", *lanes, axis, symbols, note)
+
+
+def draw_chart(page: SvgPage, life: Lifecycle) -> None:
+    """Add the bars and the time axis of `chart` to an SVG image."""
+    spans, scale = _periods(life)
+    start, end = MARGIN + NAMES, page.width - MARGIN
+    pixels = (end - start) / 100
+    used: dict[str, tuple[str, float]] = {}
+    for kind, spec, _status in lifecycle.containers(life.pod):
+        page.text(MARGIN, page.y + 14, fit(spec.name, NAMES - 12, 12), weight=600)
+        for one in spans[spec.name]:
+            colour, style, name = _look(kind, one)
+            used[name] = colour, 0.2 if style == "idle" else 0.45
+            x, width = start + scale(one.start) * pixels, (scale(one.end) - scale(one.start)) * pixels
+            page.rect(x, page.y, max(width, 4), 20, colour, radius=3, opacity=used[name][1])
+            page.text(x + width / 2, page.y + 14, _label(name, _length(life, one), width), 11, anchor="middle")
+        page.y += 28
+    page.line(start, page.y, end, page.y, "faint")
+    for left, text in _ticks(scale, pixels):
+        page.line(start + left * pixels, page.y, start + left * pixels, page.y + 8, "faint")
+        page.text(start + left * pixels + 3, page.y + 15, text, 11, "muted")
+    page.text(end, page.y + 15, seconds(scale.times[-1]), 11, "muted", anchor="end")
+    x = MARGIN
+    for name, (colour, opacity) in used.items():
+        page.rect(x, page.y + 26, 12, 12, colour, radius=3, opacity=opacity)
+        page.text(x + 16, page.y + 36, name, 11, "muted")
+        x += 28 + text_width(name, 11)
+    page.y += 44
+    page.paragraph("" if scale.is_to_scale else _("The time axis is not to scale."), "muted")
 
 
 def _mark(step: LifecycleStep) -> tuple[str, str, str]:
@@ -175,13 +217,13 @@ def _mark(step: LifecycleStep) -> tuple[str, str, str]:
     return "exit", f"--tone:var(--k8s-{colour})", name
 
 
-def _ticks(scale: _Scale, pixels: float) -> list[str]:
-    """Return the labels of the axis: the times of steps, as far as they do not overlap."""
+def _ticks(scale: _Scale, pixels: float) -> list[tuple[float, str]]:
+    """Return the positions and labels of the axis before its end: the times of steps that do not overlap."""
     last = seconds(scale.times[-1])
     found, free, limit = [], 0.0, 100 - (text_width(last, 11) + 12) / pixels
     for time in scale.times[:-1]:
         left, size = scale(time), (text_width(seconds(time), 11) + 22) / pixels
         if left >= free and left + size <= limit:
-            found.append(span("", seconds(time), style=f"left:{left}%"))
+            found.append((left, seconds(time)))
             free = left + size
-    return [*found, span("", last, style="right:0")]
+    return found

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
+from functools import partial
 from typing import Any
 
 import yaml
@@ -17,9 +18,10 @@ from k8slab.explain.analysis.findings import as_sentence
 from k8slab.explain.analysis.graph import workload_of
 from k8slab.explain.views import matrix
 from k8slab.explain.views.diagram.traffic import named_services
+from k8slab.explain.views.digraph import digraph
 from k8slab.explain.views.display import Display
 from k8slab.explain.views.frame import columns, details, esc, text_width
-from k8slab.explain.views.interactive import ViewInput, field, menu
+from k8slab.explain.views.interactive import ModeDisplay, ViewInput, field, menu
 from k8slab.explain.views.matrix import Mark, tone
 from k8slab.explain.views.packet import journey_html, journey_text
 from k8slab.explain.views.panel import bold, div, line, panel, span
@@ -125,14 +127,23 @@ def _draw(view: ViewInput, cluster: Any) -> Display:
     title = f"{names[row.key]} → {_label(head, names)}"
     probes = failures.get((row.key, head.key)) or cells[row.key, head.key]
     card, explained = _explanation(view, snapshot, title, looks[row.key, head.key], probes)
-    grid = [(names[one.key], *(marks[kinds[one.key, each.key]].symbol for each in heads)) for one in rows]
-    lines = [columns([(_("From ↓ to →"), *(_label(one, names) for one in heads)), *grid], gap=2)]
+    corner, labels = _("From ↓ to →"), [_label(one, names) for one in heads]
+    grid = [(names[one.key], [marks[kinds[one.key, each.key]] for each in heads]) for one in rows]
+    lines = [columns([(corner, *labels), *((name, *(mark.symbol for mark in own)) for name, own in grid)], gap=2)]
     lines += ["   ".join(f"{one.symbol} {one.meaning}" for one in marks.values()), *notes, "", explained]
     # In a narrow view, a tall matrix pushes the explanation out of sight.
     if view.width < matrix.NARROW and len(rows) > 6:
         controls += div("heading", esc(explained.partition("\n")[0]))
     html = panel(controls, div("columns", left, card), css=matrix.CSS + _CSS, theme=view.theme)
-    return Display("\n".join(lines), html, outcomes)
+    svg = partial(matrix.matrix_svg, corner, labels, grid, notes, view.theme)
+    return ModeDisplay("\n".join(lines), html, outcomes, svg, partial(_digraph, outcomes))
+
+
+def _digraph(outcomes: dict[Key, str]) -> Any:
+    """Return a graph with an edge for each cell whose connections arrive, at least between some Pods."""
+    arriving = {key: one for key, one in outcomes.items() if one in (model.ARRIVES, model.IGNORED, model.SOME)}
+    edges = [(*key, {"relation": "reaches", "outcome": one}) for key, one in arriving.items()]
+    return digraph([(name, {}) for key in outcomes for name in key], edges)
 
 
 def _service_failures(
