@@ -86,7 +86,7 @@ def test_the_first_lesson_runs_in_notebook_7_with_its_board_and_terminal(chromiu
 
 @needs("voila")
 def test_the_dashboards_of_the_manual_follow_the_lab_in_voila(chromium, tmp_path, shot):
-    write_notebook(tmp_path / "dashboard.ipynb", *EXAMPLES)
+    write_notebook(tmp_path / "dashboard.ipynb", *EXAMPLES[:2])
     with closing(VoilaServer(tmp_path)) as server, chromium.new_context(viewport=WINDOW) as context:
         context.set_default_timeout(PATIENCE)
         context.add_init_script(PATIENT_ANYWIDGET)

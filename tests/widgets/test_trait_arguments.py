@@ -133,7 +133,7 @@ def test_time_opens_the_view_in_the_past(lab):
     ("call", "message"),
     [
         (lambda lab: lab.view(speed=0, paused=False), "speed must be a positive number"),
-        (lambda lab: lab.view(time="5s", paused=False), "time must be a lab time in seconds"),
+        (lambda lab: lab.view(time="soon", paused=False), "time must be a lab time"),
         (lambda lab: lab.view(paused="no"), "paused must be a boolean"),
         (lambda lab: lab.view(layout="wide", paused=False), "layout must be an ipywidgets.Layout"),
         (lambda lab: lab.view(layout={"widht": "1px"}), "layout has no property 'widht'"),
