@@ -129,7 +129,8 @@ export class Board {
     const space = { ...whole, height: rest(whole.height), limit: whole.limit && rest(whole.limit) };
     this.arrange(now, space, still, changes.deleted, showTray);
     const top = this.element.scrollTop / this.scale;
-    const scene = { now, top, found, created: changes.created };
+    const { loads } = this.session.overview.at(this.session.timeline.time);
+    const scene = { now, top, found, created: changes.created, loads };
     painter.begin(top);
     let moving = waiting && !showTray;
     if (this.cardPlan) moving = this.cards.paint(replica, this.cardPlan, scene) || moving;
@@ -141,6 +142,13 @@ export class Board {
   /** The screen's pixels for each of the board's. A replay in a large frame is zoomed. */
   private get pixelRatio(): number {
     return (devicePixelRatio || 1) * (this.element.currentCSSZoom ?? 1);
+  }
+
+  /** Whether the cards have a load generator, which the legend then explains. */
+  get hasLoad(): boolean {
+    const { loads } = this.session.overview.at(this.session.timeline.time);
+    const { namespace } = this.replica;
+    return Boolean(this.cardPlan) && [...loads].some((name) => !namespace || name.startsWith(`${namespace}/`));
   }
 
   /** Whether any card has a meter, which the legend then explains. */
