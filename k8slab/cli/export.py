@@ -19,7 +19,7 @@ def add(commands: Commands) -> None:
     export.add_argument(
         *("-o", "--output"),
         metavar="FILE",
-        help="the replay (.html) or picture (.svg) to write (default: the source's name with .html, in this folder)",
+        help="the replay (.html), picture (.svg) or scenario (.yaml) to write (default: the source's name with .html)",
     )
     export.add_argument("--start", metavar="TIME", help="the first lab time, such as 30s (default: the beginning)")
     export.add_argument("--end", metavar="TIME", help="the last lab time, such as 5m (default: the end)")

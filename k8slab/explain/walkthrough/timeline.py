@@ -57,7 +57,9 @@ class Timeline:
         log = cluster.trace.log
         first = max(len(log.activities) - (log.count - span.number), 0)
         self._number = log.count - len(log.activities) + first
-        self._activities = [one for one in islice(log.activities, first, None) if one.time <= span.end]
+        self._activities = [
+            one for one in islice(log.activities, first, None) if max(one.time, one.recorded) <= span.end
+        ]
         self._repeating = self._repeated(islice(log.activities, first)) if span.commands else set()
         self._learners = {name.partition("/")[2] for name in cluster.components if name.startswith("controller/")}
         self._lineages: dict[int, _Lineage] = {}

@@ -1,4 +1,4 @@
-"""Writing of exported files. A file's suffix decides between a replay and a picture."""
+"""Writing of exported files. A file's suffix decides between a replay, a picture and a scenario."""
 
 # i18n: engine-errors
 
@@ -16,10 +16,19 @@ from k8slab.notebook.export.slides import scenario_page
 if TYPE_CHECKING:
     from k8slab.notebook.lab import Lab
 
+_SCENARIOS = (".yaml", ".yml")
+
 
 def export_lab(lab: Lab, path: str | Path, **options: Any) -> Path:
-    """Write a lab's replay or picture. ``Lab.export`` describes the options."""
+    """Write a lab's replay, picture or scenario. ``Lab.export`` describes the options."""
+    from k8slab.notebook.lab.scenario.from_lab import scenario_text
+
     path = Path(path)
+    if path.suffix.lower() in _SCENARIOS:
+        exported = scenario_text(lab, **options)
+        for remark in exported.remarks:
+            print(remark)
+        return _write(path, exported.text)
     return _write(path, picture_svg(lab, **options) if _is_picture(path) else replay_page(lab, **options))
 
 
@@ -29,6 +38,8 @@ def export_scenario(scenario: str | Path, path: str | Path, **options: Any) -> P
     from k8slab.notebook.lab.scenario import find, lab_for, rehearse
 
     path = Path(path)
+    if path.suffix.lower() in _SCENARIOS:
+        raise ExportError(f'"{scenario}" is a scenario already: export it to .html for a replay, or to .svg')
     if not _is_picture(path):
         return _write(path, scenario_page(scenario, **options))
     found = find(scenario)
@@ -39,7 +50,7 @@ def export_scenario(scenario: str | Path, path: str | Path, **options: Any) -> P
 
 def _is_picture(path: Path) -> bool:
     if path.suffix.lower() not in (".html", ".htm", ".svg"):
-        raise ExportError(f'"{path}" must end in .html for a replay, or in .svg for a picture')
+        raise ExportError(f'"{path}" must end in .html for a replay, in .svg for a picture, or in .yaml for a scenario')
     return path.suffix.lower() == ".svg"
 
 

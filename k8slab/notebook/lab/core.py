@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+from collections import deque
 from collections.abc import Callable, Mapping
 from functools import cached_property
 from typing import TYPE_CHECKING, Any, Self
@@ -38,6 +39,7 @@ if TYPE_CHECKING:
     from k8slab.kube.client import Client
     from k8slab.notebook.lab.etcd import Etcd
     from k8slab.notebook.lab.recorder import Recorder
+    from k8slab.notebook.terminal.command_history import TypedCommand
     from k8slab.notebook.terminal.host_network import Repository
     from k8slab.notebook.terminal.shell_state import Terminal
     from k8slab.notebook.terminal.typed_urls import TypedNames
@@ -76,6 +78,13 @@ class Core(LearnersCode):
         from k8slab.explain.diagnosis.help_policy import HelpPolicy
 
         return HelpPolicy()
+
+    @cached_property
+    def _command_history(self) -> deque[TypedCommand]:
+        """The newest commands that led to the cluster's state, from cells, terminals and the board."""
+        from k8slab.notebook.terminal.command_history import MAX_COMMANDS
+
+        return deque(maxlen=MAX_COMMANDS)
 
     @cached_property
     def _typed_names(self) -> TypedNames:

@@ -123,7 +123,10 @@ class Travel(Core):
             logs = audit_log.dump(self.cluster.kubelets, until)  # read requests are not in the journal
         again = replay(journal, until, library)
         audit_log.resume(again, logs)
-        return self._fork_with(again)
+        fork, kept = self._fork_with(again), len(again.journal)
+        earlier = (one for one in tuple(self._command_history) if one.time <= until)
+        fork._command_history.extend(twin(one) for one in earlier if max(one.inputs, default=-1) < kept)
+        return fork
 
     def sweep(
         self,
@@ -240,7 +243,9 @@ class Travel(Core):
         if self._server is not None and self._server.running:
             raise CommandError("this lab is being served: first call stop() on the server that lab.serve() returned")
         rules = {"_help": self._help.stricter(other._help), "_is_exam": self._is_exam or other._is_exam}
-        self._replace_cluster(other.cluster, namespace=other.namespace, **rules)
+        self._replace_cluster(
+            other.cluster, namespace=other.namespace, _command_history=other._command_history, **rules
+        )
 
     def save(self, path: str | Path) -> None:
         """Save the lab and its history to a file, which ``Lab.load`` opens in this and every later release.

@@ -152,8 +152,10 @@ class Lab(Stage):
             'traefik.io/ingress-controller'
         """
         from k8slab.notebook.lab.addons import install
+        from k8slab.notebook.terminal.command_history import recording
 
-        install(self, name, echo)
+        with recording(self, f"install {name}", is_typed=False):
+            install(self, name, echo)
 
     # -- files ---------------------------------------------------------------------------
 

@@ -164,12 +164,15 @@ class Stage(Explanation):
         end: str | float | None = None,
         **options: Any,
     ) -> Path:
-        """Write a replay of the lab as one HTML file that works offline, or a still picture as SVG.
+        """Write a replay of the lab as one HTML file that works offline, a still picture as SVG, or a scenario.
 
         The replay has the board, the timeline, and each object's state and causes. It holds no Secret's value.
 
+        The scenario repeats your commands, faults and waits as steps with captions, for ``present``. What cannot be a
+        step is printed. Its only option is ``title``.
+
         Args:
-            path: The file to write, which ends in ``.html`` or ``.svg``. An existing file is replaced.
+            path: The file to write, which ends in ``.html``, ``.svg`` or ``.yaml``. An existing file is replaced.
             start: The first lab time, as a string or in seconds. The default is the beginning.
             end: The last lab time, which a picture shows. The default is now.
             **options: The page's ``title``, and options of ``view``, such as ``namespace``, ``system``, ``theme``,
@@ -187,6 +190,8 @@ class Stage(Explanation):
             >>> lab.run("2m")
             >>> lab.export("outage.html", system=False).name
             'outage.html'
+            >>> "do: fail_node worker-1" in lab.export("outage.yaml").read_text()
+            True
         """
         from k8slab.notebook.export import export_lab
 

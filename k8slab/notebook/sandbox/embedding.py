@@ -108,7 +108,7 @@ def _files_of(scenario: Scenario, name: str) -> list[str]:
             written.update(_REDIRECTION.findall(line))
             named = [path for path in in_script(line).readable if "," not in path and not _NOT_RELATIVE.match(path)]
             paths += [path for path in named if path not in written]
-    paths = list(dict.fromkeys(paths))
+    paths = [path for path in dict.fromkeys(paths) if not scenario.has_file(path)]
     for path in paths:
         if _NOT_RELATIVE.match(path) or posixpath.basename(path) in ("", ".", ".."):
             problem = _("{name}: an embedded scenario cannot read {path}. Name each file, relative to the scenario.")

@@ -9,13 +9,16 @@ from __future__ import annotations
 import posixpath
 import re
 import shlex
-from contextlib import nullcontext
+from collections.abc import Iterator
+from contextlib import contextmanager, nullcontext
+from contextvars import ContextVar
 from typing import TYPE_CHECKING
 
 from k8slab.base.i18n import N_, _
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.not_simulated import collecting
 from k8slab.notebook.terminal.caller import Caller, host_disk, host_network
+from k8slab.notebook.terminal.command_history import recording
 from k8slab.notebook.terminal.files.record import has_copy
 from k8slab.notebook.terminal.host_disk import HostDisk
 from k8slab.notebook.terminal.kubectl_session import COMMAND_TIME, HOME, Session
@@ -76,10 +79,28 @@ NOT_IN_CELL = N_(
     "k8slab: {path} is on your computer, and only paths that are typed in the cell reach your files. "
     "Write the path directly after -f."
 )
+_pauses = ContextVar("pauses", default=True)
+
+
+@contextmanager
+def without_pause() -> Iterator[None]:
+    """Let no `COMMAND_TIME` pass after the commands of a block, as in a terminal."""
+    token = _pauses.set(False)
+    try:
+        yield
+    finally:
+        _pauses.reset(token)
 
 
 def run_kubectl(lab: Lab, command: str | list[str], stdin: str = "", server: str = "") -> Output:
     """Run a kubectl command from a cell or from Python. If it changes the cluster, `COMMAND_TIME` passes."""
+    line = command if isinstance(command, str) else shlex.join(map(str, command))
+    is_typed = not isinstance(command, Composed) or bool(command.typed)
+    with recording(lab, _completed(line, lab), stdin=stdin, is_typed=is_typed):
+        return _run_kubectl(lab, command, stdin, server)
+
+
+def _run_kubectl(lab: Lab, command: str | list[str], stdin: str, server: str) -> Output:
     before = lab.history.revision
     line = command if isinstance(command, str) else " ".join(map(str, command))
     with lab._logged(f"kubectl {line.removeprefix('kubectl ')}", nullcontext()), collecting() as results:
@@ -97,16 +118,14 @@ def run_kubectl(lab: Lab, command: str | list[str], stdin: str = "", server: str
                 words = _words(command) if isinstance(command, str) else map(str, command)
                 output.stderr += FileHints(lab, shlex.join(["kubectl", *words]), "cell").text()
     output.not_simulated = tuple(results)
-    if lab.history.revision != before:
+    if lab.history.revision != before and _pauses.get():
         lab.cluster.advance(COMMAND_TIME)
     return output
 
 
 def run_script(lab: Lab, line: str, stdin: str = "", hints: list[str] | None = None) -> Output:
     """Run a cell's commands in the first node's shell. The first word may be a kubectl verb without `kubectl`."""
-    first = _FIRST.match(line)
-    is_complete = is_own(line) or _was_defined(line, lab) or (first is not None and first[1] == "kubectl")
-    script = line if is_complete or line.lstrip().startswith("#") else f"kubectl {line}"
+    script = _completed(line, lab)
     aliases = lab.terminal(first_machine(lab)).tables.get("aliases", {})
     typed = line.typed if isinstance(line, Composed) else script
     paths, network = in_script(typed, aliases), host_network(lab, lab._typed_names.urls_in(typed))
@@ -124,6 +143,14 @@ def run_script(lab: Lab, line: str, stdin: str = "", hints: list[str] | None = N
         if not has_copy(lab) and not host.permits(path) and HostDisk([path]).exists(path):
             output.stderr += _(NOT_IN_CELL).format(path=path) + "\n"
     return output
+
+
+def _completed(line: str, lab: Lab) -> str:
+    """Return a cell's line with `kubectl` in front, if it starts with a verb of kubectl."""
+    first = _FIRST.match(line)
+    if line.lstrip().startswith("#") or (first is not None and first[1] == "kubectl"):
+        return line
+    return line if lab.cluster.kubelets and (is_own(line) or _was_defined(line, lab)) else f"kubectl {line}"
 
 
 def needs_shell(line: str, lab: Lab) -> bool:

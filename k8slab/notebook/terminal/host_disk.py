@@ -32,6 +32,7 @@ _INVALID = Path()
 MAX_TEXT, _MAX_BINARY = 2 << 20, 64 << 10
 _GZIP = b"\x1f\x8b"
 _working_directory = ContextVar("working_directory", default="")
+_reads: ContextVar[dict[str, str] | None] = ContextVar("reads", default=None)
 
 
 @contextmanager
@@ -42,6 +43,29 @@ def relative_to(folder: str | Path) -> Iterator[None]:
         yield
     finally:
         _working_directory.reset(token)
+
+
+def working_directory() -> str:
+    """Return the real folder in which relative paths are resolved, or "" if it was deleted."""
+    try:
+        return _absolute(".").as_posix()
+    except OSError:
+        return ""
+
+
+@contextmanager
+def collecting_reads(files: dict[str, str]) -> Iterator[None]:
+    """Add the contents of the real files that a block's commands read to a dict, by absolute path."""
+    token = _reads.set(files)
+    try:
+        yield
+    finally:
+        _reads.reset(token)
+
+
+def _note_read(path: str, text: str) -> None:
+    if (files := _reads.get()) is not None and len(text) <= MAX_TEXT:
+        files[_absolute(path).as_posix()] = text
 
 
 class HostDisk(Disk):
@@ -138,11 +162,15 @@ class HostDisk(Disk):
 
     def read(self, path: str) -> str:
         """Return the text of a file. Raises OSError and EncodingError."""
-        return (HostDisk.reader or textfile.read)(self.checked(path))
+        text = (HostDisk.reader or textfile.read)(self.checked(path))
+        _note_read(path, text)
+        return text
 
     def read_bytes(self, path: str) -> bytes:
         """Return the content of a file. Raises OSError."""
-        return super().read_bytes(path) if HostDisk.reader else Path(self.checked(path)).read_bytes()
+        data = super().read_bytes(path) if HostDisk.reader else Path(self.checked(path)).read_bytes()
+        _note_read(path, data.decode("utf-8", "surrogateescape"))
+        return data
 
     def entry(self, path: str, keeps_archives: bool = False) -> Entry | None:
         """Return a file or directory of a build context, or None if it cannot be read. The grader reads none."""
@@ -157,7 +185,9 @@ class HostDisk(Disk):
             return None
         # Windows and browsers do not record that a file is executable.
         is_script = data.startswith(b"#!") and sys.platform in ("win32", "emscripten")
-        return file_entry(data, size, 0o755 if is_script else self.mode(path), keeps_archives)
+        entry = file_entry(data, size, 0o755 if is_script else self.mode(path), keeps_archives)
+        _note_read(path, entry.text)
+        return entry
 
     def write(self, path: str, data: bytes) -> None:
         """Write a file. Raises OSError."""

@@ -13,6 +13,7 @@ from k8slab.engine.kubelet.server.execs import SINGLE_WRITES
 from k8slab.errors import CommandError
 from k8slab.notebook.terminal.background import Follower, Held
 from k8slab.notebook.terminal.caller import Caller
+from k8slab.notebook.terminal.command_history import recording
 from k8slab.notebook.terminal.infinite_loops import LOOP_TIME, is_endless
 from k8slab.notebook.terminal.keyboard import ScriptKeyboard
 from k8slab.notebook.terminal.node_access import UNREACHABLE, NodeAccess, login_error
@@ -78,7 +79,8 @@ class Machine(MachineHandle):
         """Run shell commands like ``sh``, without printing their output. ``session`` is for internal use."""
         if error := login_error(self._lab, self.name):
             return Output("", error, UNREACHABLE)
-        with self._lab._logged(f"root@{self.name}:~# {script}", nullcontext()), collecting() as results:
+        logged = self._lab._logged(f"root@{self.name}:~# {script}", nullcontext())
+        with logged, recording(self._lab, script, self.name, stdin), collecting() as results:
             output = _ScriptRun(self, self._lab, session or Caller(self._lab.keyboard)).run(with_logins(script), stdin)
         output.not_simulated = tuple(results)
         return output

@@ -10,6 +10,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any, Protocol
 
 if TYPE_CHECKING:
+    from collections import deque
     from collections.abc import Mapping
     from contextlib import AbstractContextManager
 
@@ -19,6 +20,7 @@ if TYPE_CHECKING:
     from k8slab.explain.diagnosis.help_policy import HelpPolicy
     from k8slab.kube.client import Client
     from k8slab.notebook.terminal.background import Background
+    from k8slab.notebook.terminal.command_history import TypedCommand
     from k8slab.notebook.terminal.host_network import Repository
     from k8slab.notebook.terminal.shell_state import Terminal
     from k8slab.notebook.terminal.typed_urls import TypedNames
@@ -43,6 +45,9 @@ class Lab(Protocol):
 
     @property
     def _help(self) -> HelpPolicy: ...
+
+    @property
+    def _command_history(self) -> deque[TypedCommand]: ...
 
     @property
     def _typed_names(self) -> TypedNames: ...

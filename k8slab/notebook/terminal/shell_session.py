@@ -13,6 +13,7 @@ from k8slab.engine.cluster.machine import MachineHandle
 from k8slab.errors import CommandError
 from k8slab.explain.hints import fullwidth
 from k8slab.explain.hints.commands import line_hint
+from k8slab.notebook.terminal.command_history import TypedCommand, noting_effects
 from k8slab.notebook.terminal.interactive import file_transfer
 from k8slab.notebook.terminal.interactive.completion import Completion, complete
 from k8slab.notebook.terminal.interactive.pager import Pager
@@ -164,6 +165,8 @@ class ShellSession:
                 self.send_keys("\x03")
             elif self._edit is None:
                 self._prompt = ""
+                if self._console.running is not None:
+                    self._console.running[0].interrupted_at = self.lab.clock.now
                 with self.lab._acting("^C"):
                     self._login.interrupt()
                 self._step()
@@ -338,7 +341,9 @@ class ShellSession:
                 job.step()
             self._console.jobs[:] = [job for job in self._console.jobs if job.code is None]
             self._screen.mark()
-            self._login.step()
+            with noting_effects(self.lab) as effects:
+                self._login.step()
+            self._add_to_command(effects)
             self._note_in_journal(results)
         while self._console.notices:
             self._screen.write_notice(self._console.notices.popleft())
@@ -346,6 +351,18 @@ class ShellSession:
             self.close()
         elif (request := self._login.request()) is not self._request:
             self._notice(request)
+
+    def _add_to_command(self, effects: TypedCommand) -> None:
+        """Add the effects of one step to the record of the running command, and notice how it ends."""
+        if self._console.running is None:
+            return
+        command, shell = self._console.running
+        command.inputs += effects.inputs
+        command.files |= effects.files
+        if self._login.reader() is shell:
+            self._console.running = None
+        elif self._login.request() is not None:
+            command.is_interactive = True
 
     def _note_in_journal(self, results: list[NotSimulated]) -> None:
         """Note the first new result for the grader. A script that is replayed reports its earlier results again."""

@@ -9,11 +9,8 @@ from typing import Any
 
 from k8slab.base.i18n import _
 from k8slab.errors import CommandError
-from k8slab.notebook.lab.scenario.lines import FIRST_WORDS, Line, run_line
+from k8slab.notebook.lab.scenario.lines import FIRST_WORDS, NO_PATHS, Line, run_line
 from k8slab.notebook.terminal.host_disk import NOT_TYPED
-
-#: A script that names no path, and so grants no access to files.
-_NO_PATHS = "true"
 
 
 class Experiment:
@@ -36,7 +33,7 @@ class Experiment:
         first = line.partition(" ")[0]
         if first not in FIRST_WORDS:
             raise CommandError(_unknown(first))
-        done = run_line(self._lab, line, wait, typed=_NO_PATHS)
+        done = run_line(self._lab, line, wait, typed=NO_PATHS)
         output = done.output.replace(NOT_TYPED, _("this prompt cannot use your files"))
         return Line(line, output, done.exit_code)
 

@@ -1,9 +1,13 @@
 """The lines of a scenario's `do` and of a sweep's script.
 
     kubectl scale deployment web --replicas=3
+    instant kubectl delete pod web        # without the 0.1 seconds that follow a change
     traffic svc/web rps=50 timeout=2s     # the arguments of lab.traffic
     traffic                               # the loads' results in the last 10 seconds
     fail_node worker-1                    # any fault of lab.faults
+    stop_traffic 1                        # stops a load; the first one that was started is 1
+    install traefik                       # an add-on of lab.install
+    node worker-1 systemctl stop kubelet  # a script in a node's shell, which reaches no real file or URL
     wait 30s
 
 As in a shell, `$(kubectl ...)` in a line is replaced by that command's output.
@@ -22,12 +26,17 @@ from k8slab.base.sim.clock import SECOND
 from k8slab.engine.cluster.faults.injection import VERBS
 from k8slab.errors import CommandError
 from k8slab.kube.api import yaml_reader
+from k8slab.notebook.terminal.caller import Caller
+from k8slab.notebook.terminal.command_line import without_pause
 from k8slab.notebook.terminal.typed_paths import Composed
 from k8slab.programs.kubectl.output import Output
 
 KUBECTL, TRAFFIC, WAIT = "kubectl", "traffic", "wait"
+NODE, INSTALL, INSTANT, STOP_TRAFFIC = "node", "install", "instant", "stop_traffic"
+#: A script that names no path, and so grants no access to files.
+NO_PATHS = "true"
 #: The words that a line can start with.
-FIRST_WORDS = (KUBECTL, *sorted((*VERBS, TRAFFIC, WAIT)))
+FIRST_WORDS = (KUBECTL, *sorted((*VERBS, TRAFFIC, WAIT, NODE, INSTALL, INSTANT, STOP_TRAFFIC)))
 _INNER = re.compile(r"\$\((kubectl [^()]*)\)")
 
 
@@ -51,6 +60,14 @@ def run_line(lab: Any, line: str, wait: Callable[[str], object] | None = None, t
     ``wait`` advances lab time. ``typed`` is the line before its placeholders were replaced: only the paths in it reach
     the real disk.
     """
+    verb, _space, rest = line.partition(" ")
+    if verb == INSTANT:
+        if rest.split()[:1] != [KUBECTL]:
+            raise CommandError(f"{INSTANT} needs a kubectl command, as in: instant kubectl delete pod web")
+        with without_pause():
+            return run_line(lab, rest.strip(), wait, typed)
+    if verb in _OWN_SYNTAX:
+        return _OWN_SYNTAX[verb](lab, rest.strip())
     typed, line = typed or line, _INNER.sub(lambda match: _kubectl(lab, match[1], typed or line).stdout.strip(), line)
     if line.partition(" ")[0] == KUBECTL:
         output = _kubectl(lab, line, typed)
@@ -71,6 +88,32 @@ def run_line(lab: Any, line: str, wait: Callable[[str], object] | None = None, t
     (wait if wait and verb == WAIT else method)(*targets, **options)
     shown = [*map(json.dumps, targets), *(f"{key}={json.dumps(value, default=str)}" for key, value in options.items())]
     return Line(f"lab.{name}({', '.join(shown)})", "")
+
+
+def _on_node(lab: Any, text: str) -> Line:
+    name, _space, script = text.partition(" ")
+    if not script.strip():
+        raise CommandError(f"{NODE} needs a node and a command, as in: node worker-1 systemctl stop kubelet")
+    output = lab.node(name).run(script, "", Caller())
+    is_first = name == next(iter(lab.cluster.kubelets))
+    return Line(script if is_first else f"[{name}] {script}", printed(output), output.exit_code)
+
+
+def _install(lab: Any, name: str) -> Line:
+    lab.install(name, echo=False)
+    return Line(f"lab.install({json.dumps(name)})", "")
+
+
+def _stop_traffic(lab: Any, number: str) -> Line:
+    senders = lab.cluster.senders
+    loads = {str(count): load for count, load in enumerate(senders.loads, 1)}
+    if number not in loads:
+        raise CommandError(f"{STOP_TRAFFIC} needs the number of a load, counted from 1. This lab has {len(loads)}")
+    senders.stop(loads[number])
+    return Line(f"{STOP_TRAFFIC} {number}", "")
+
+
+_OWN_SYNTAX = {NODE: _on_node, INSTALL: _install, STOP_TRAFFIC: _stop_traffic}
 
 
 def printed(output: Output) -> str:

@@ -3,12 +3,18 @@
 from __future__ import annotations
 
 import os
+import posixpath
 from collections.abc import Sequence
 
-from k8slab.notebook.terminal.host_disk import KUSTOMIZATIONS
+from k8slab.notebook.terminal.host_disk import HOME, KUSTOMIZATIONS
 
 #: The files that make a directory a kustomization, a chart or a build context.
 _PROJECT_FILES = (*KUSTOMIZATIONS, "Chart.yaml", "Dockerfile")
+
+
+def on_node(path: str) -> str:
+    """Return the place of one of a scenario's ``files`` on the first node."""
+    return posixpath.normpath(posixpath.join(HOME, path))
 
 
 def folder_of(paths: Sequence[str], scenario_folder: str) -> str:

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+import shlex
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
 from k8slab.base.i18n import translate
@@ -10,10 +11,12 @@ from k8slab.notebook.lab.naming import stream
 from k8slab.notebook.lab.scenario.experiment import Experiment
 from k8slab.notebook.lab.scenario.highlights import Span, highlights, named_values
 from k8slab.notebook.lab.scenario.lines import Line, printed, run_line
-from k8slab.notebook.lab.scenario.paths import folder_of
+from k8slab.notebook.lab.scenario.paths import folder_of, on_node
 from k8slab.notebook.lab.scenario.script import Question, Scenario, ScenarioError, ScenarioStep
+from k8slab.notebook.terminal.files.record import has_copy
 from k8slab.notebook.terminal.host_disk import relative_to
 from k8slab.notebook.terminal.typed_paths import in_script
+from k8slab.programs.runtime.filesystem import ADDED_FILES
 
 if TYPE_CHECKING:
     from k8slab.notebook.lab.explanation import Explanation
@@ -120,6 +123,7 @@ class Performance:
     def _play(self, step: ScenarioStep) -> Iterator[Line]:
         for name, program in step.programs.items():
             self.lab.images[name] = program
+        write_files(self.lab, step.files)
         if step.install:
             cast("Lab", self.lab).install(step.install, echo=False)
             self.lab.run(-self.lab.now % 1)  # slides show times and rates in whole seconds
@@ -133,6 +137,8 @@ class Performance:
             yield Line(f'lab.run("{step.wait}")', "")
 
     def _apply(self, step: ScenarioStep) -> Line:
+        if step.applied_path and self.scenario.has_file(step.applied_path):
+            return self._run(f"kubectl apply -f {shlex.quote(step.applied_path)}")
         with relative_to(folder_of([step.applied_path], self.scenario.folder)):
             text = stream(step.apply)
         output = self.lab.kubectl("apply -f -", text, echo=False)
@@ -154,6 +160,19 @@ class Performance:
                 for text in (expected,) if isinstance(expected, str) else expected:
                     found.append(Check(command, text, _flat(text) in _flat(output), output, highlights(output, text)))
         return found
+
+
+def write_files(lab: Explanation, files: Mapping[str, str]) -> None:
+    """Write a step's ``files`` on the first node, where commands then look for relative paths. Raises ScenarioError."""
+    if not files:
+        return
+    if not lab.cluster.kubelets:
+        raise ScenarioError('files need a node: add "kubelet" to the components in `lab`')
+    node = next(iter(lab.cluster.kubelets))
+    for name, text in files.items():
+        lab.faults.write_file(node, on_node(name), text)
+    if not has_copy(lab):
+        lab.faults.write_file(node, ADDED_FILES, "")
 
 
 def rehearse(lab: Explanation, scenario: Scenario) -> list[Page]:

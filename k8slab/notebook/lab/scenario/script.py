@@ -7,6 +7,7 @@
     - say: Three replicas, spread over the workers.
       notes: Only the presenter reads this.
       images: {"web:1.0": {ready_after: 20s}}   # custom images, each with the arguments of Program
+      files: {notes.txt: Hello}           # files that are written into the terminal's directory
       install: traefik                    # an add-on of lab.install
       apply: web.yaml                     # or the YAML itself
       do: kubectl scale deployment web --replicas=3
@@ -23,14 +24,15 @@
       do: fail_node worker-1              # any fault of lab.faults
       wait: 30s
 
-The parts of a step run in this order: view, predict, images, install, apply, do, wait, expect. A view stays until
-another step names one. `do` takes one line or a list of lines, which `k8slab.notebook.lab.scenario.lines` describes.
-Paths are relative to the scenario file.
+The parts of a step run in this order: view, predict, images, files, install, apply, do, wait, expect. A view stays
+until another step names one. `do` takes one line or a list of lines, which `k8slab.notebook.lab.scenario.lines`
+describes. Paths are relative to the scenario file, and after a step with `files` to the terminal's directory.
 """
 
 from __future__ import annotations
 
 import os
+import posixpath
 from pathlib import Path
 from typing import Annotated, Any, TypedDict
 
@@ -43,6 +45,7 @@ from k8slab.kube.api import yaml_reader
 from k8slab.kube.api.documents import DocumentError, explain, load_own
 from k8slab.notebook.lab.naming import names_path
 from k8slab.notebook.lab.scenario.lines import KUBECTL, TRAFFIC, check_line
+from k8slab.notebook.lab.scenario.paths import on_node
 from k8slab.programs.runtime.program import Program
 from k8slab.widgets.options import checked
 
@@ -119,6 +122,7 @@ class ScenarioStep(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     view: str | dict[str, Any] = ""
     images: dict[str, dict[str, Any]] = {}
     install: str = ""
+    files: dict[str, str] = {}
 
     @property
     def programs(self) -> dict[str, Program]:
@@ -155,6 +159,11 @@ class Scenario(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """The directory to which the scenario's paths are relative."""
     name: str = "this scenario"
     """The file or the bundled scenario, for errors."""
+
+    def has_file(self, path: str) -> bool:
+        """Return whether a command's path is one of the steps' ``files``, or a directory with one."""
+        wanted = f"{on_node(path)}/"
+        return any(f"{on_node(name)}/".startswith(wanted) for step in self.steps for name in step.files)
 
 
 def names() -> list[str]:
@@ -225,6 +234,9 @@ def _check(step: ScenarioStep, number: int) -> None:
 def _check_lines(step: ScenarioStep) -> None:
     if step.predict is not None and sum(choice.right for choice in step.predict.choices) != 1:
         raise ScenarioError("exactly one choice must have `right: true`")
+    for name in step.files:
+        if not name.isprintable() or posixpath.basename(name) in ("", ".", ".."):
+            raise ScenarioError(f"files takes the names of files, such as web.yaml, not {name!r}")
     for line in step.lines:
         check_line(line)
     for command in step.expect:

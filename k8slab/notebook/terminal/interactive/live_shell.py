@@ -271,7 +271,7 @@ class LiveShell(Shell):
     def note_command(self, text: str) -> None:
         """Give a command at the prompt access to the real files and URLs that the user typed in it."""
         if self.prompts:
-            self.cursor.next("command", lambda: self.owner.grant(text))
+            self.cursor.next("command", lambda: self.owner.begin_command(text))
 
     def entered(self, node: Node) -> None:
         """Run a typed command. As in an interactive bash, an error in it does not end the shell."""

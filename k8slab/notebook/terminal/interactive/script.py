@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from k8slab.engine.cluster.machine import MachineHandle
+from k8slab.notebook.terminal import command_history
 from k8slab.notebook.terminal.caller import host_network
 from k8slab.notebook.terminal.files.hints import FileHints
 from k8slab.notebook.terminal.files.record import has_copy
@@ -169,7 +170,15 @@ class Script(Process):
         self.shell.status = interact(self.shell, BASH, script(PROFILE, BASH))
 
     @unconfined
-    def grant(self, command: str) -> None:
+    def begin_command(self, command: str) -> None:
+        """Record a command that was entered at the prompt, and give it access to the files that it names."""
+        if command.strip():
+            typed = command_history.begin(self.console.lab, command.strip(), self.node)
+            typed.directory, self.console.running = self.shell.cwd, (typed, self)
+            self.console.lab._command_history.append(typed)
+        self._grant(command)
+
+    def _grant(self, command: str) -> None:
         """Give access to the real files and URLs that a command names, and end that of the previous command."""
         typed, self._typed_lines = "".join(self._typed_lines), []
         # A script can make the prompt read from a file, so the command must be what came from the keyboard.

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 from k8slab.programs.runtime.console import ERR, OUT, FullScreen, SavedAs
 
 if TYPE_CHECKING:
+    from k8slab.notebook.terminal.command_history import TypedCommand
     from k8slab.notebook.terminal.files.hints import FileHints
     from k8slab.notebook.terminal.interactive.script import Script
     from k8slab.notebook.terminal.parts import Lab
@@ -31,6 +32,7 @@ class Console:
         hints: the messages to show before the next prompt. No process can read them, so they may be translated.
         notices: like hints, but shown at once, while a command runs.
         file_hints: the hints about the running command's files, which are decided at the next prompt.
+        running: the command that was typed last and the shell that runs it, until that shell asks for the next one.
         is_helpful: whether a user reads the hints and notices about kubectl commands.
     """
 
@@ -43,6 +45,7 @@ class Console:
         self.hints: deque[str] = deque(maxlen=MAX_HINTS)
         self.notices: deque[str] = deque(maxlen=MAX_HINTS)
         self.file_hints: FileHints | None = None
+        self.running: tuple[TypedCommand, Script] | None = None
         self.is_helpful = True
 
     def is_settled(self) -> bool:
