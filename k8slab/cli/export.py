@@ -34,6 +34,9 @@ def add(commands: Commands) -> None:
     export.add_argument("--theme", choices=("auto", "light", "dark"), help="default: auto, or light for a picture")
     export.add_argument("--speed", type=float, help="lab seconds per second (default: so that it plays in 30 s)")
     export.add_argument("--play", dest="paused", action="store_const", const=False, help="play when the page opens")
+    export.add_argument(
+        "--no-mask", dest="mask", action="store_false", help="keep what looks secret in commands and their output"
+    )
     export.set_defaults(run=_export, extra="widgets")
 
 
@@ -46,9 +49,9 @@ def _export(arguments: argparse.Namespace) -> int:
     output = Path(arguments.output or f"{source.stem}.html")
     options = {name: value for name in _OPTIONS if (value := getattr(arguments, name)) is not None}
     if arguments.source in names() or _is_scenario(source):
-        export_scenario(arguments.source, output, **options)
+        export_scenario(arguments.source, output, arguments.mask, **options)
     elif source.suffix or source.is_file():
-        export_lab(Lab.load(source), output, **options)
+        export_lab(Lab.load(source), output, arguments.mask, **options)
     else:
         raise CommandError(f'"{source}" is neither a file nor one of the scenarios {", ".join(names())}')
     print(f"wrote {output} ({output.stat().st_size / 1000:,.0f} kB)")

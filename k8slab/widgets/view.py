@@ -255,6 +255,9 @@ class ClusterView(KeptWidget):
             self._player.ask(self, self._export)
         elif kind == "replay":
             self._player.ask(self, self._send_replay)
+        elif kind == "scenario":
+            mask = content.get("mask") is not False
+            self._player.ask(self, lambda: self.send({"k": kind, **self._lab._scenario_file(mask=mask)}))
         elif kind == "look":
             self._player.ask(self, self._look, content.get("t"))
         elif kind == "tell":

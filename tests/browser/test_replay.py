@@ -303,10 +303,18 @@ def test_the_live_board_exports_and_takes_clicks_when_it_is_scaled(chromium, ope
     click_text(live.page, live.view, "worker-1")
     live.sync()
     assert view.selected == "node/worker-1"
-    with live.page.expect_download() as download:
-        live.view.get_by_role("button", name="Export").click()
-        live.sync()
-    download.value.save_as(tmp_path / download.value.suggested_filename)
+    lab.kubectl("run db --image=nginx --env=PASSWORD=hunter2", echo=False)
+    live.view.get_by_role("button", name="Export").click()
+    # The first click only lists what looks secret.
+    live.view.get_by_role("button", name="Download scenario").click()
+    live.sync()
+    expect(live.view.get_by_text("the value of PASSWORD in step 1")).to_be_visible()
+    for name in ("Download scenario", "Download replay"):
+        with live.page.expect_download() as download:
+            live.view.get_by_role("button", name=name).click()
+            live.sync()
+        download.value.save_as(tmp_path / download.value.suggested_filename)
+    assert "--env=PASSWORD=redacted" in (tmp_path / "demo.yaml").read_text()
     live.page.close()
     view.close()
     expect(open_page(tmp_path / "replay.html").locator(".k8slab-nodes")).to_have_text("3 of 3 nodes Ready")

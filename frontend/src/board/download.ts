@@ -2,6 +2,13 @@
 
 import type { AnyModel } from "@anywidget/types";
 
+/** Let the browser save a text as a file. */
+export function download(name: string, text: string, type = "application/octet-stream"): void {
+  const href = URL.createObjectURL(new Blob([text], { type }));
+  Object.assign(document.createElement("a"), { href, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(href), 60_000);
+}
+
 /** Return a function that sends the kernel the message `kind`, and saves the text in the `field` of its answer. */
 export function downloader(
   model: AnyModel,
@@ -13,9 +20,7 @@ export function downloader(
   const receive = (message: Record<string, string>) => {
     if (message.k !== kind || !hasAsked) return;
     hasAsked = false;
-    const href = URL.createObjectURL(new Blob([message[field]], { type }));
-    Object.assign(document.createElement("a"), { href, download: name }).click();
-    setTimeout(() => URL.revokeObjectURL(href), 60_000);
+    download(name, message[field], type);
   };
   model.on("msg:custom", receive);
   signal.addEventListener("abort", () => model.off("msg:custom", receive));

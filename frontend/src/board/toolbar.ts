@@ -45,6 +45,7 @@ function offer(menu: HTMLSelectElement, options: Option[], chosen: unknown): voi
 export class Toolbar {
   readonly element: HTMLElement;
   readonly create: HTMLButtonElement;
+  readonly export: HTMLButtonElement;
   private readonly play: HTMLButtonElement;
   private readonly step: HTMLButtonElement;
   private readonly live: HTMLButtonElement;
@@ -92,8 +93,8 @@ export class Toolbar {
     this.system.addEventListener("change", () => actions.set("system", this.system.checked));
     this.systemLabel = el("label", { class: "k8slab-check", title: _("Show system Pods") }, this.system, "kube-system");
     this.create = button(_("Create…"), _("Create a Deployment"), actions.create, undefined);
-    const exporter = button(_("Export"), _("Download a replay that needs no Python"), actions.export, undefined);
-    for (const each of [this.create, exporter]) each.classList.add("k8slab-needs-kernel");
+    this.export = button(_("Export"), _("Download a replay or a scenario"), actions.export, undefined);
+    for (const each of [this.create, this.export]) each.classList.add("k8slab-needs-kernel");
     const more = iconButton("⋯", _("More: search, filters and help"), () => {
       more.setAttribute("aria-expanded", String(this.element.classList.toggle("is-open")));
     });
@@ -108,7 +109,7 @@ export class Toolbar {
       group("k8slab-time", this.play, this.step, this.speed, status),
       group("k8slab-what", modes, this.namespace, more),
       group("k8slab-branches", this.branch, this.compare),
-      group("k8slab-filters", search, this.systemLabel, this.create, exporter, help),
+      group("k8slab-filters", search, this.systemLabel, this.create, this.export, help),
       this.timeline.element,
     );
   }

@@ -18,8 +18,8 @@ import { onRestartNotice, restartNotice } from "../restart-notice";
 import { Board, type Space } from "./board";
 import { ASIDE } from "./cards";
 import { CatchUp } from "./catch-up";
-import { downloader } from "./download";
 import { EventList } from "./events";
+import { exportDialog } from "./export-dialog";
 import { INTERACTIVE, Interactive } from "./interactive";
 import { MapTools } from "./map";
 import { MOMENT_EVENT, type Moment } from "./moment";
@@ -67,7 +67,6 @@ export interface ViewParts {
 }
 
 const LIVE: ViewParts = { Replay, Inspector, helpDialog, inspectorBeside: SIDE_BY_SIDE };
-const REPLAY_FILE = { kind: "replay", field: "html", name: "replay.html", type: "text/html" };
 
 /** Limit the height of a picture that is made of elements. In full screen, `SlideZoom` sets its size instead. */
 function fitInto({ style, classList }: HTMLElement, space: Space): void {
@@ -97,6 +96,7 @@ export class View {
   private readonly panel: HTMLElement;
   private readonly body: HTMLElement;
   private readonly creator: HTMLElement;
+  private readonly exporter: HTMLElement;
   private readonly help: HTMLElement;
   private readonly message: HTMLElement = el("div", { class: "k8slab-toast", role: "status", hidden: true });
   private readonly speaker: HTMLElement = el("div", { class: "k8slab-hidden", "aria-live": "polite" });
@@ -147,7 +147,7 @@ export class View {
       branch: (at: number) => session.intend("branch", "", { at }),
       compare: () => session.ask("", "compare"),
       create: () => this.toggleCreate(),
-      export: downloader(this.model, this.closing.signal, REPLAY_FILE),
+      export: () => this.toggleExport(),
       help: () => this.toggleHelp(),
       select: (target: string) => session.select(target),
       ask: (target: string, what: string, typed?: string) => session.ask(target, what, typed),
@@ -176,6 +176,7 @@ export class View {
     this.model.on("change:walkthrough", actions.refresh);
     this.legend.element.append(el("span", { class: "k8slab-links" }, this.feed.toggle, this.stepper), this.replay.pill);
     this.creator = createDialog(actions.act, actions.create);
+    this.exporter = exportDialog(this.model, this.closing.signal, actions.export);
     const modes = [this.board.head, this.board.element, this.stage.element, this.interactive.element];
     this.picture = el("div", { class: "k8slab-board", tabindex: -1 }, ...modes, this.tip.element);
     this.panel = el("div", { class: "k8slab-panel" }, this.inspector.element, this.feed.element);
@@ -183,7 +184,7 @@ export class View {
     this.body = el("div", { class: "k8slab-body" }, this.picture, this.legend.element, anchor, this.panel);
     this.root.dataset.lmSuppressShortcuts = "true";
     const above = [this.loss, this.toolbar.element, this.outage, this.steps.element];
-    this.root.append(...above, this.body, this.help, this.creator, this.speaker);
+    this.root.append(...above, this.body, this.help, this.creator, this.exporter, this.speaker);
     element.classList.add("k8slab-view-host");
     element.append(this.root);
     this.applyTheme();
@@ -544,6 +545,7 @@ export class View {
   escape(): void {
     if (!this.help.hidden) this.toggleHelp();
     else if (!this.creator.hidden) this.toggleCreate();
+    else if (!this.exporter.hidden) this.toggleExport();
     else if (this.steps.step && !this.model.get("selected")) this.closeSteps();
     else if (this.model.get("mode") === "pod") this.save("mode", "board");
     else if (this.model.get("detail")) this.save("detail", "");
@@ -553,6 +555,11 @@ export class View {
   private toggleCreate(): void {
     this.creator.hidden = !this.creator.hidden;
     (this.creator.hidden ? this.toolbar.create : this.creator.querySelector("input"))?.focus();
+  }
+
+  private toggleExport(): void {
+    this.exporter.hidden = !this.exporter.hidden;
+    (this.exporter.hidden ? this.toolbar.export : this.exporter.querySelector("button"))?.focus();
   }
 
   toggleHelp(): void {

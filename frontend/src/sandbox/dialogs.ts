@@ -1,5 +1,7 @@
 // The sandbox's dialogs. They are plain <dialog> elements, because the site's first page has no JupyterLab.
 
+import { download } from "../board/download";
+import { type ScenarioFile, scenarioDownload } from "../board/scenario-download";
 import { _ } from "../i18n";
 import { button, element } from "../terminal/dom";
 
@@ -17,12 +19,6 @@ const options = (titles: string[][]) => titles.map(([name, title = name]) => new
 function field(label: string, titles: string[][]) {
   const select = element("select", { "aria-label": label }, ...options(titles));
   return { select, row: element("label", {}, label, select) };
-}
-
-export function download(name: string, text: string): void {
-  const href = URL.createObjectURL(new Blob([text], { type: "application/octet-stream" }));
-  element("a", { href, download: name }).click();
-  setTimeout(() => URL.revokeObjectURL(href), 60_000);
 }
 
 /** Show a dialog, and tell whether the learner pressed `accept`. Buttons in its place leave the dialog open. */
@@ -150,8 +146,12 @@ export async function offerShare(parent: HTMLElement, share: (question: string) 
   return show(parent, _("Share this cluster"), body, actions);
 }
 
-/** Offer a replay of the cluster as a file. `replay` returns its page for a title and a range of lab time. */
-export function offerExport(parent: HTMLElement, replay: (...fields: string[]) => Promise<string>) {
+/** Offer the cluster as a replay or a scenario. `replay` returns its page for a title and a range of lab time. */
+export function offerExport(
+  parent: HTMLElement,
+  replay: (...fields: string[]) => Promise<string>,
+  scenario: (title: string, mask: boolean) => Promise<ScenarioFile>,
+) {
   const labels = [_("Title (optional)"), _("Start at lab time (optional)"), _("End at lab time (optional)")];
   const inputs = ["", "30s", "5m"].map((placeholder) => element("input", { placeholder }));
   const result = element("p", { role: "status" });
@@ -174,7 +174,9 @@ export function offerExport(parent: HTMLElement, replay: (...fields: string[]) =
     "A replay is one HTML file with the board and its timeline, for a slide or a web page. It needs no Python, and holds no Secret's value.",
   );
   const fields = inputs.map((input, index) => element("label", {}, labels[index], input));
-  return show(parent, _("Export a replay"), [paragraph(about), ...fields, result], [action]);
+  const steps = scenarioDownload((mask) => scenario(inputs[0].value, mask));
+  const body = [paragraph(about), steps.about, ...fields, result, steps.report];
+  return show(parent, _("Export"), body, [steps.button, action]);
 }
 
 function shareAdvice({ link, isTooLarge }: Shared, prefix?: string): string {

@@ -2,13 +2,14 @@
 //
 // It shows the learner's own cluster, which only the tab with the lock saves, or a shared one, which is never saved.
 
+import { download } from "../board/download";
 import { TabLock } from "../extension/notebook/tab-lock";
 import { _ } from "../i18n";
 import type { KernelClient } from "../site/kernel-client";
 import { button, element } from "../terminal/dom";
 import { chooseFiles, sendFiles } from "./add-files";
 import { Autosave, type Status } from "./autosave";
-import { chooseFault, choosePreset, confirm, download, offerExport, offerShare } from "./dialogs";
+import { chooseFault, choosePreset, confirm, offerExport, offerShare } from "./dialogs";
 import { type Call, FILE, type Files, type Opened, PREVIOUS_FILE } from "./files";
 import { Layout } from "./layout";
 import { Panes } from "./panes";
@@ -78,7 +79,13 @@ export class Sandbox {
       this.action(_("Share…"), () =>
         offerShare(this.node, (question) => this.kernel.call("share", question), host.linkPrefix),
       ),
-      this.action(_("Export…"), () => offerExport(this.node, (...fields) => this.kernel.call("export", ...fields))),
+      this.action(_("Export…"), () =>
+        offerExport(
+          this.node,
+          (...fields) => this.kernel.call("export", ...fields),
+          (title, mask) => this.kernel.call("export_scenario", title, mask),
+        ),
+      ),
     ];
     this.previousButton.hidden = true;
     this.panes = new Panes(host.editor?.node);

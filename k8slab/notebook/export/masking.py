@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import re
 from base64 import b64decode, b64encode
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Container, Iterable, Iterator
 from contextlib import suppress
 from functools import cached_property
 from html import escape, unescape
@@ -55,12 +55,15 @@ class ReplayMask(SecretMask):
         cluster: The cluster.
         namespace: The only namespace that is exported, or "".
         unstored: Secrets or their patches that the API server may never have got, as plain data or text.
+        readable: Words that stay although a Secret has them as a value.
     """
 
-    def __init__(self, cluster: Cluster, namespace: str = "", unstored: Iterable[Any] = ()) -> None:
+    def __init__(
+        self, cluster: Cluster, namespace: str = "", unstored: Iterable[Any] = (), readable: Container[str] = ()
+    ) -> None:
         super().__init__(cluster)
         self.scope = Scope(cluster, namespace)
-        self._unstored = list(unstored)
+        self._unstored, self._readable = list(unstored), readable
         self._masked: dict[str, str] = {}  # The summaries of objects repeat most of their texts.
 
     def text(self, text: str) -> str:
@@ -124,6 +127,9 @@ class ReplayMask(SecretMask):
         return re.compile(rf"(?<![\w-])({'|'.join(patterns)})(?![\w-])") if patterns else None
 
     def _read(self) -> Iterator[str]:
+        return (value for value in self._all_values() if value not in self._readable)
+
+    def _all_values(self) -> Iterator[str]:
         yield from super()._read()
         stored = (version.value for version in self.scope.versions if version.key.startswith(_SECRETS))
         requests = (entry.data for entry in inputs_of(self._cluster) if entry.kind == "request")
@@ -143,6 +149,13 @@ def mapped(value: T, convert: Callable[[str], object]) -> T:
     elif isinstance(value, list | tuple):
         result = [mapped(each, convert) for each in value]
     return result
+
+
+def texts_in(value: object) -> list[str]:
+    """Return each string in lists and in the values of dicts."""
+    texts: list[str] = []
+    mapped(value, texts.append)
+    return texts
 
 
 def drawn_texts(html: str) -> Iterator[str]:

@@ -12,7 +12,9 @@ class Exported(NamedTuple):
     Attributes:
         text: its content.
         remarks: a sentence for each thing that it could not hold.
+        secrets: a line for each thing that looks secret in its commands and their output.
     """
 
     text: str
     remarks: Sequence[str] = ()
+    secrets: Sequence[str] = ()

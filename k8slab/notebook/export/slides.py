@@ -9,19 +9,22 @@ from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from k8slab.base.i18n import translate
+from k8slab.base.i18n import _, translate
 from k8slab.notebook.export.causes import present_problems
 from k8slab.notebook.export.commands import output_within
 from k8slab.notebook.export.drawings import RECORDED_MODES, Drawer, Drawing, masked, mentions_other
-from k8slab.notebook.export.masking import ReplayMask, mapped
+from k8slab.notebook.export.masking import ReplayMask, mapped, texts_in
 from k8slab.notebook.export.moment import Moment, moment_at
 from k8slab.notebook.export.options import ExportError, board_options, check_namespace
 from k8slab.notebook.export.page import page_html
 from k8slab.notebook.export.recording import Recorder
+from k8slab.notebook.export.result import Exported
+from k8slab.notebook.export.secret_scan import SecretScan
 from k8slab.notebook.terminal.typed_paths import commands
 from k8slab.programs.kubectl import seen_secrets
 
 if TYPE_CHECKING:
+    from k8slab.notebook.export.namespace import Scope
     from k8slab.notebook.lab import Lab
     from k8slab.notebook.lab.scenario import Page, Performance, Scenario
 
@@ -55,6 +58,11 @@ def scenario_page(scenario: str | Path, title: str = "", **options: Any) -> str:
 
 def slides_page(lab: Lab, scenario: Scenario, title: str = "", **options: Any) -> str:
     """Play a scenario in a lab, and return the HTML page of its slides."""
+    return slides_file(lab, scenario, title, **options).text
+
+
+def slides_file(lab: Lab, scenario: Scenario, title: str = "", mask: bool = True, **options: Any) -> Exported:
+    """Return the page of `slides_page`, with what looks secret on its slides. Only with ``mask`` is that masked."""
     from k8slab.notebook.lab.scenario import Performance
 
     if options.keys() - set(_OPTIONS):
@@ -65,18 +73,23 @@ def slides_page(lab: Lab, scenario: Scenario, title: str = "", **options: Any) -
         with seen_secrets.collecting() as secrets:
             slides = list(_play(Performance(lab, scenario), options))
         check_namespace(lab.cluster, opening["namespace"])
-        mask = ReplayMask(lab.cluster, opening["namespace"], [*secrets, *_typed_patches(slides)])
-        recorder = Recorder(lab, slides[0].end, mask)
+        replay_mask = ReplayMask(lab.cluster, opening["namespace"], [*secrets, *_typed_patches(slides)])
+        recorder = Recorder(lab, slides[0].end, replay_mask)
         recorder.check_size(slides[-1].end)
+        pages = [_page_within(lab, slide, replay_mask.scope) for slide in slides]
+        places = [
+            (_("slide {number}").format(number=page["number"]), text) for page in pages for text in texts_in(page)
+        ]
+        scan = SecretScan(replay_mask, (text for _place, text in places))
         parts = [recorder.begin(), *(recorder.advance(slide.end) for slide in slides[1:])]
-        for part, slide in zip(parts, slides, strict=True):
-            view, drawings = (opening, []) if _shows_other(slide, mask) else (slide.view, slide.drawings)
-            part["page"] = _masked_page(lab, slide, mask)
+        for part, slide, page in zip(parts, slides, pages, strict=True):
+            view, drawings = (opening, []) if _shows_other(slide, replay_mask) else (slide.view, slide.drawings)
+            part["page"] = _masked_page(page, scan) if mask else page
             part["view"] = {name: view[name] for name in ("mode", "namespace", "system", "selected")}
-            part["drawings"] = [masked(drawing, mask) for drawing in drawings]
+            part["drawings"] = [masked(drawing, replay_mask) for drawing in drawings]
             part["problems"] = recorder.problems(slide.problems)
         recording = {"parts": parts, "drawings": [], "options": opening, **recorder.details()}
-    return page_html(str(title) or translate(scenario.title), recording)
+        return Exported(page_html(str(title) or translate(scenario.title), recording), secrets=scan.findings(places))
 
 
 def _typed_patches(slides: list[_Slide]) -> Iterator[str]:
@@ -96,18 +109,23 @@ def _shows_other(slide: _Slide, mask: ReplayMask) -> bool:
     return view["mode"] not in RECORDED_MODES and any(mentions_other(one, scope) for one in slide.drawings)
 
 
-def _masked_page(lab: Lab, slide: _Slide, mask: ReplayMask) -> dict[str, Any]:
-    """Return a slide without notes, Secrets' values and the commands of other namespaces."""
+def _page_within(lab: Lab, slide: _Slide, scope: Scope) -> dict[str, Any]:
+    """Return a slide without notes and the commands of other namespaces."""
     from k8slab.widgets.present import plain
 
     page, lines = plain(slide.page._replace(notes="")), []
     for number, (command, output, spans) in enumerate(page["lines"]):
         contexts = slide.contexts[number : number + 2] or slide.contexts[-1:]
-        shown = output_within(mask.scope, lab.cluster.server.scheme, command, output, contexts)
+        shown = output_within(scope, lab.cluster.server.scheme, command, output, contexts)
         if shown is not None:
             # The positions of the highlights fit only the whole output.
-            lines.append((command, shown, spans if mask.secrets(shown) == output else []))
-    return mapped({**page, "lines": lines}, mask.secrets)
+            lines.append((command, shown, spans if shown == output else []))
+    return {**page, "lines": lines}
+
+
+def _masked_page(page: dict[str, Any], scan: SecretScan) -> dict[str, Any]:
+    lines = [(command, output, spans * (scan.masked(output) == output)) for command, output, spans in page["lines"]]
+    return mapped({**page, "lines": lines}, scan.masked)
 
 
 def _play(performance: Performance, options: Mapping[str, Any]) -> Iterator[_Slide]:

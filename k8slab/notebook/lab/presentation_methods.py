@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, cast
 
 from k8slab.base.lazy import lazy_imports
+from k8slab.errors import K8sLabError
 from k8slab.notebook.lab.explanation import Explanation
 from k8slab.notebook.lab.naming import CommandError, missing_extra
 
@@ -162,6 +163,7 @@ class Stage(Explanation):
         *,
         start: str | float | None = None,
         end: str | float | None = None,
+        mask: bool = True,
         **options: Any,
     ) -> Path:
         """Write a replay of the lab as one HTML file that works offline, a still picture as SVG, or a scenario.
@@ -169,12 +171,13 @@ class Stage(Explanation):
         The replay has the board, the timeline, and each object's state and causes. It holds no Secret's value.
 
         The scenario repeats your commands, faults and waits as steps with captions, for ``present``. What cannot be a
-        step is printed. Its only option is ``title``.
+        step is printed. It takes only ``title`` and ``mask``.
 
         Args:
             path: The file to write, which ends in ``.html``, ``.svg`` or ``.yaml``. An existing file is replaced.
             start: The first lab time, as a string or in seconds. The default is the beginning.
             end: The last lab time, which a picture shows. The default is now.
+            mask: Whether to mask what looks secret in a scenario, such as a token. It is listed in either case.
             **options: The page's ``title``, and options of ``view``, such as ``namespace``, ``system``, ``theme``,
                 ``selected`` and ``speed``. The export opens at ``time``, and plays at once with ``paused=False``.
 
@@ -195,13 +198,23 @@ class Stage(Explanation):
         """
         from k8slab.notebook.export import export_lab
 
-        return export_lab(cast("Lab", self), path, start=start, end=end, **options)
+        return export_lab(cast("Lab", self), path, mask, start=start, end=end, **options)
 
     def _replay_page(self, **options: Any) -> str:
         """Return the page of a replay, for the widgets, which may not import the export."""
         from k8slab.notebook.export import replay_page
 
         return replay_page(cast("Lab", self), **options)
+
+    def _scenario_file(self, title: str = "", mask: bool = True) -> dict[str, Any]:
+        """Return the fields of the lab's scenario as JSON data, or an ``error``, for the board and the sandbox."""
+        from k8slab.base.i18n import translate_engine
+        from k8slab.notebook.lab.scenario.from_lab import scenario_text
+
+        try:
+            return scenario_text(cast("Lab", self), title, mask)._asdict()
+        except K8sLabError as error:
+            return {"error": translate_engine(str(error))}
 
     def _slides_page(self, scenario: Scenario, **options: Any) -> str:
         """Play a scenario on a fork, and return the page of its replay."""

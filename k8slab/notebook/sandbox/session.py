@@ -10,10 +10,10 @@ from typing import Any
 from k8slab.base.i18n import _
 from k8slab.engine.cluster.persistence import savedlab
 from k8slab.errors import K8sLabError
+from k8slab.notebook.export.secret_scan import included_secrets
 from k8slab.notebook.lab.lab import Lab
 from k8slab.notebook.sandbox import added_files, faults, limits, presets, share_link
 from k8slab.notebook.sandbox.saved_file import MAX_FILE, Extras, Opened, open_file, with_extras
-from k8slab.notebook.sandbox.secret_warning import included_secrets
 from k8slab.widgets.player import player_of
 from k8slab.widgets.view import ClusterView
 from k8slab.widgets.view_requests import HOSTS
@@ -193,6 +193,11 @@ class Sandbox:
         board = self._widgets["board"]
         times = start.strip() or None, end.strip() or None
         return replay_page(board.lab, *times, title.strip(), namespace=board.namespace, system=board.system)
+
+    def export_scenario(self, title: str = "", mask: bool = True) -> dict[str, Any]:
+        """Return the scenario of the board's lab, with what the page says about it."""
+        file: dict[str, Any] = self._widgets["board"].lab._scenario_file(title.strip(), mask)
+        return file
 
     def select_files(self, sizes: dict[str, int]) -> dict[str, int]:
         """Return how many bytes the page must read of each file that the learner has chosen."""

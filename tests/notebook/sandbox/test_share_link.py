@@ -13,7 +13,7 @@ from k8slab.base.kubernetes_version import GIT_VERSION
 from k8slab.engine.cluster.persistence.formats import SIMULATION
 from k8slab.notebook.sandbox import limits
 from k8slab.notebook.sandbox.limits import SandboxError
-from k8slab.notebook.sandbox.secret_warning import included_secrets
+from k8slab.notebook.export.secret_scan import included_secrets
 from k8slab.notebook.sandbox.share_link import create_link, open_link
 
 SETUP = {"time": -60_000_000, "kind": "setup", "workers": 1}
@@ -135,3 +135,5 @@ def test_the_warning_names_secrets_however_they_were_made():
     assert lab.kubectl("delete secret inside", echo=False).exit_code == 0
     expected = ["default/kept", "default/gone (deleted)", "default/inside (deleted)", "a Secret in /root/s.json"]
     assert included_secrets(lab.cluster) == expected
+    lab.kubectl("run db --image=mysql --env=MYSQL_ROOT_PASSWORD=hunter2", echo=False)
+    assert included_secrets(lab.cluster) == [*expected, "the value of MYSQL_ROOT_PASSWORD in pods/db"]

@@ -6,25 +6,33 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+import msgspec
+
 from k8slab.base.i18n import _
 from k8slab.engine.cluster.addons import default_storage_class
 from k8slab.engine.network.plugins import BUILTIN, default_network
+from k8slab.explain.analysis.secret_masking import MASK
+from k8slab.notebook.export.masking import ReplayMask, mapped, texts_in
 from k8slab.notebook.export.options import ExportError
 from k8slab.notebook.export.result import Exported
+from k8slab.notebook.export.secret_scan import SecretScan
 from k8slab.notebook.lab.scenario.from_lab.actions import actions_of
 from k8slab.notebook.lab.scenario.from_lab.document import document
-from k8slab.notebook.lab.scenario.from_lab.rehearsal import Rehearsal
+from k8slab.notebook.lab.scenario.from_lab.rehearsal import Rehearsal, first_difference
 from k8slab.notebook.lab.scenario.from_lab.steps import steps_of
-from k8slab.notebook.lab.scenario.script import Scenario
+from k8slab.notebook.lab.scenario.script import Scenario, ScenarioStep
+from k8slab.programs.kubectl import seen_secrets
 
 if TYPE_CHECKING:
     from k8slab.notebook.lab.lab import Lab
 
 #: The number of commands and other inputs that a scenario may have. Each is rehearsed on a fork.
 MAX_ACTIONS = 500
+#: Unlike `MASK`, this is a valid word for a shell, a string in YAML, a name in Kubernetes, and base64.
+PLACEHOLDER = "redacted"
 
 
-def scenario_text(lab: Lab, title: str = "", **options: Any) -> Exported:
+def scenario_text(lab: Lab, title: str = "", mask: bool = True, **options: Any) -> Exported:
     """Return the YAML of a scenario that repeats what was done in a lab. Raises ExportError."""
     from k8slab.notebook.lab.lab import Lab
 
@@ -39,15 +47,43 @@ def scenario_text(lab: Lab, title: str = "", **options: Any) -> Exported:
                 'export an earlier state, such as lab.fork(at="5m"), or a replay (.html)'
             )
         rehearsal = Rehearsal(lab.cluster, Lab(**settings))
-        rehearsal.play(actions)
+        with seen_secrets.collecting() as unstored:
+            rehearsal.play(actions)
         with rehearsal.lab.lock:
             remarks = [*rehearsal.left_out, *filter(None, [rehearsal.difference()])]
             steps = steps_of(rehearsal.lab.cluster, rehearsal.played)
-    if not steps:
-        raise ExportError("this lab has nothing to write as a step: run some commands, and export it again")
+        if not steps:
+            raise ExportError("this lab has nothing to write as a step: run some commands, and export it again")
+        # `kubectl create secret` must stay a command even if a demo's password is "secret".
+        values = ReplayMask(lab.cluster, "", unstored, readable=["secret"])
+        places = _places(steps)
+        scan = SecretScan(values, [*(text for _place, text in places), *remarks])
+        secrets = scan.findings(places)
+        if mask:
+            masked = [_masked(step, scan) for step in steps]
+            remarks = [*map(scan.masked, remarks), *(_broken(Lab(**settings), steps, masked) if secrets else ())]
+            steps = masked
     scenario = Scenario(str(title) or _("A recorded demo"), tuple(steps), lab=settings)
     advice = _("Edit the title and each step's caption, `say`. Only the presenter sees the `notes`.")
-    return Exported(document(scenario, [advice, *remarks]), remarks)
+    return Exported(document(scenario, [advice, *remarks]), remarks, secrets)
+
+
+def _places(steps: list[ScenarioStep]) -> list[tuple[str, str]]:
+    """Return each text of the steps, with the name of its step."""
+    numbered = enumerate(msgspec.to_builtins(steps), 1)
+    return [(_("step {number}").format(number=number), text) for number, step in numbered for text in texts_in(step)]
+
+
+def _masked(step: ScenarioStep, scan: SecretScan) -> ScenarioStep:
+    data = mapped(msgspec.to_builtins(step), lambda text: scan.masked(text).replace(MASK, PLACEHOLDER))
+    return msgspec.convert(data, ScenarioStep)
+
+
+def _broken(lab: Lab, steps: list[ScenarioStep], masked: list[ScenarioStep]) -> list[str]:
+    """Return a remark if a step needs a value that is masked, as `kubectl create secret tls` needs a real key."""
+    number = first_difference(lab, steps, masked)
+    text = _("Step {number} has other effects with the masked values: edit it, or export without masking")
+    return [text.format(number=number)] if number else []
 
 
 def _check(lab: Lab) -> None:

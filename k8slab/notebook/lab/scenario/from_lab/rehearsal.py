@@ -125,6 +125,18 @@ class Rehearsal:
         self.played.append(Played(step, start, lab.clock.now, changes))
 
 
+def first_difference(lab: Lab, steps: list[ScenarioStep], variants: list[ScenarioStep]) -> int:
+    """Play steps and their variants in copies of a new lab. Return the number of the first that differs, or 0."""
+    other = lab.fork()
+    for number, (step, variant) in enumerate(zip(steps, variants, strict=True), 1):
+        try:
+            if _untimed(_play(lab, step)) != _untimed(_play(other, variant)):
+                return number
+        except K8sLabError:
+            return number
+    return 0
+
+
 def _wait_until(lab: Lab, time: int) -> None:
     if time > lab.clock.now:
         lab.cluster.gate.advance(time)
@@ -150,6 +162,8 @@ def _play(lab: Lab, step: ScenarioStep) -> list[Effect]:
         lab.kubectl("apply -f -", step.apply, echo=False)
     for line in step.lines:
         run_line(lab, line, typed=NO_PATHS)
+    if step.wait:
+        lab.run(step.wait)
     return _effects(lab.cluster.journal.entries[first:])
 
 
