@@ -6,7 +6,7 @@ from struct import calcsize, unpack_from
 from typing import Any
 
 from k8slab.explain.views.state import STATES
-from k8slab.widgets.feed import Message
+from k8slab.widgets.message import Message
 from k8slab.widgets.protocol import MARK, NO_NODE, NODE, NODE_GONE, NODE_RECORD, POD_COLUMNS, RECORD
 
 

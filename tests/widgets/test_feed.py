@@ -49,7 +49,7 @@ def test_snapshot_says_what_the_board_says():
 
 
 def test_names_of_a_large_cluster_are_sent_when_somebody_asks(monkeypatch):
-    monkeypatch.setattr("k8slab.widgets.feed.MAX_NAMED", 2)
+    monkeypatch.setattr("k8slab.widgets.encoder.MAX_NAMED", 2)
     cluster, feed, replica = start(node("worker-1"), *(pod(name, "worker-1") for name in "abc"))
     cluster.drop(pod("b"))
     cluster.put(pod("d", "worker-1"))

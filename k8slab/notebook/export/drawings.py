@@ -13,7 +13,7 @@ from k8slab.notebook.export.masking import drawn_texts, mapped
 from k8slab.notebook.export.moment import Moment, changes_between
 from k8slab.notebook.export.options import ExportError
 from k8slab.widgets.diagram_modes import Stage
-from k8slab.widgets.feed import EVENTS
+from k8slab.widgets.encoder import EVENTS
 from k8slab.widgets.options import BOARD, DIAGRAMS, OWNERS
 
 if TYPE_CHECKING:

@@ -2,18 +2,14 @@
 
 from __future__ import annotations
 
-from collections import deque
 from collections.abc import Iterable
 from typing import TYPE_CHECKING, Any
 
-from msgspec.structs import replace
-
-from k8slab.explain.views.board.pod_index import Roster
+from k8slab.engine.cluster.faults.power import off_after
 from k8slab.kube.api.core_v1 import PodStatus
 from k8slab.kube.api.meta_v1 import ObjectMeta
 from k8slab.notebook.export.namespace import is_within
-from k8slab.widgets.feed import EVENTS, PODS, Feed
-from k8slab.widgets.message import Frame, Message
+from k8slab.widgets.encoder import EVENTS, Encoder, Filter
 
 if TYPE_CHECKING:
     from k8slab.base.sim.journal import Entry
@@ -21,57 +17,20 @@ if TYPE_CHECKING:
     from k8slab.explain.views.board.overview import FactChange
     from k8slab.kube.etcd.store import Event
     from k8slab.notebook.export.moment import Moment
+    from k8slab.widgets.message import Message
 
 _UNCOUNTED = "kube-system"
 
 
-class RecordedFeed(Feed):
-    """A feed that starts at any moment, and is given its changes instead of following the present.
+class NamespaceFilter(Filter):
+    """Shows one namespace, or with "" all. The Pods of the others stay without names, to fill the nodes' bars."""
 
-    With a ``namespace``, the Pods of the others are anonymous. They stay, because their requests fill the nodes' bars.
-    """
-
-    def __init__(self, cluster: Cluster, namespace: str = "", shows_causes: bool = False) -> None:
-        super().__init__(cluster, shows_causes=shows_causes)
+    def __init__(self, namespace: str) -> None:
+        super().__init__()
         self._namespace = namespace
         self._keys: set[str] = set()  # the facts that are recorded
 
-    def begin(self, moment: Moment, earlier: Iterable[Entry]) -> list[Message]:
-        """Return the snapshot of a moment. The ``earlier`` inputs tell which nodes were powered off."""
-        for entry in earlier:
-            if entry.kind == "fault":
-                self._take_fault(Frame(), entry)
-        snapshot = self._snapshot(moment.revision, moment.time, self._off, moment.records)
-        return [snapshot, self.names()]
-
-    def advance(self, changes: Iterable[tuple[int, Event]], inputs: Iterable[Entry], end: Moment) -> list[Message]:
-        """Return the message for changes and inputs, which moves the clock to ``end``."""
-        known = len(self._reasons), len(self._sizes), len(self._spaces)
-        faults = deque(entry for entry in inputs if entry.kind == "fault")
-        out = Frame()
-        for time, change in changes:
-            while faults and faults[0].time <= time:
-                self._take_fault(out, faults.popleft())
-            if not change.kv.key.startswith(EVENTS) and (take := self._taker(change.kv.key)):
-                out.at(time)
-                take(out, change)
-        for fault in faults:
-            self._take_fault(out, fault)
-        out.at(end.time)
-        out.facts = self._overview.advance(end.time, end.records) if self._overview else []
-        return [self._delta(out, known, end.time)]
-
-    def _encoded(self, changes: Iterable[FactChange]) -> dict[str, Any]:
-        kept = []
-        for change in changes:
-            _time, key, fact = change
-            if fact is not None and is_within(getattr(fact, "namespace", ""), self._namespace):
-                self._keys.add(key)
-            # A key has the names of a namespace and an object.
-            kept += [change] if key in self._keys else []
-        return super()._encoded(kept)
-
-    def _recorded(self, pod: Any) -> Any:
+    def pod(self, pod: Any) -> Any:
         """Return what is recorded of a Pod."""
         if is_within(pod.metadata.namespace, self._namespace):
             return pod
@@ -80,17 +39,49 @@ class RecordedFeed(Feed):
         status = pod.status and PodStatus(phase=pod.status.phase, conditions=pod.status.conditions)
         return pod.replace(metadata=ObjectMeta(name="", namespace=namespace), status=status)
 
-    def _roster_at(self, revision: int) -> tuple[int, list[str], Roster]:
-        found = self._cluster.store.range(PODS, revision=revision)
-        return revision, [kv.key for kv in found], Roster([self._recorded(kv.value) for kv in found], self._requests)
+    def facts(self, changes: Iterable[FactChange]) -> list[FactChange]:
+        """Return the changes of the facts about the namespace and the cluster."""
+        kept = []
+        for change in changes:
+            _time, key, fact = change
+            if fact is not None and is_within(getattr(fact, "namespace", ""), self._namespace):
+                self._keys.add(key)
+            # A key has the names of a namespace and an object.
+            kept += [change] if key in self._keys else []
+        return kept
 
-    def _take_pod(self, out: Frame, event: Any) -> None:
-        if event.kv.value is not None and (pod := self._recorded(event.kv.value)) is not event.kv.value:
-            event = replace(event, kv=replace(event.kv, value=pod))
-        super()._take_pod(out, event)
 
-    def _message(self, kind: str, buffers: list[Any], extra: dict[str, Any]) -> Message:
-        message = super()._message(kind, buffers, extra)
+class RecordedFeed:
+    """A feed that starts at any moment, and is given its changes instead of following the present.
+
+    ``shown`` replaces the filter for the ``namespace``.
+    """
+
+    def __init__(
+        self, cluster: Cluster, namespace: str = "", shows_causes: bool = False, shown: Filter | None = None
+    ) -> None:
+        self._encoder = Encoder(cluster, 0, shows_causes, shown or NamespaceFilter(namespace))
+        self._namespace, self._start = namespace, 0
+
+    def begin(self, moment: Moment, earlier: Iterable[Entry]) -> list[Message]:
+        """Return the snapshot of a moment. The ``earlier`` inputs tell which nodes were powered off."""
+        off: Any = {}
+        for entry in earlier:
+            if entry.kind == "fault":
+                off = dict.fromkeys(off_after(entry, off))
+        self._start = moment.time
+        snapshot = self._encoder.snapshot(moment.revision, moment.time, off, moment.records)
+        return [self._within_namespace(snapshot), self._encoder.names()]
+
+    def advance(self, changes: Iterable[tuple[int, Event]], inputs: Iterable[Entry], end: Moment) -> list[Message]:
+        """Return the message for changes and inputs, which moves the clock to ``end``."""
+        without_events = ((time, change) for time, change in changes if not change.kv.key.startswith(EVENTS))
+        out = self._encoder.frame(without_events, inputs, self._start)
+        out.at(end.time)
+        self._encoder.add_facts(out, end.time, end.records)
+        return [self._within_namespace(self._encoder.delta(out, end.time))]
+
+    def _within_namespace(self, message: Message) -> Message:
         if usage := message.content.get("usage"):
             pods = usage["overloaded"].items()
             usage["overloaded"] = {pod: rows for pod, rows in pods if is_within(pod.split("/")[0], self._namespace)}

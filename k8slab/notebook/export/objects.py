@@ -13,7 +13,7 @@ from k8slab.engine.cluster.metrics.usage_history import NODE, OVERLOAD, POD
 from k8slab.explain.views.object import SELECTABLE, Card, object_card, usage_rows
 from k8slab.kube.api.scheme import NoMatch
 from k8slab.kube.apiserver.registry.endpoint import storage_prefix
-from k8slab.widgets.feed import EVENTS
+from k8slab.widgets.encoder import EVENTS
 
 if TYPE_CHECKING:
     from k8slab.engine.cluster.cluster import Cluster

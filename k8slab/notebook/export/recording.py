@@ -15,7 +15,7 @@ from k8slab.notebook.export.frames import RecordedFeed
 from k8slab.notebook.export.moment import Moment, changes_between, inputs_of
 from k8slab.notebook.export.objects import ObjectHistory
 from k8slab.notebook.export.options import ExportError
-from k8slab.widgets.feed import EVENTS, event_row
+from k8slab.widgets.encoder import EVENTS, event_row
 from k8slab.widgets.marks import Mark, event_mark, input_marks, outage_marks
 
 if TYPE_CHECKING:

@@ -12,27 +12,23 @@ from collections.abc import Iterable
 from html import unescape
 from typing import TYPE_CHECKING, Any
 
-from msgspec.structs import replace
-
 from k8slab.base.i18n import _
 from k8slab.explain.views.board.cells import Requests, app_name
 from k8slab.explain.views.board.page import MAX_ROWS
-from k8slab.explain.views.board.pod_index import Roster
 from k8slab.explain.views.charts.marks import marks_of
 from k8slab.explain.views.state import STATES, pod_state
 from k8slab.notebook.export.frames import RecordedFeed
 from k8slab.notebook.export.moment import Moment, changes_between, inputs_of, moment_at
 from k8slab.notebook.export.options import time_range
-from k8slab.widgets.feed import NODES, PODS
+from k8slab.widgets.encoder import NODES, PODS, Filter
 from k8slab.widgets.marks import Mark
-from k8slab.widgets.protocol import NO_NODE
 
 if TYPE_CHECKING:
     from k8slab.engine.cluster.cluster import Cluster
     from k8slab.explain.views.board.overview import FactChange
     from k8slab.kube.etcd.store import Event
     from k8slab.notebook.lab import Lab
-    from k8slab.widgets.message import Frame, Message
+    from k8slab.widgets.message import Message
 
 #: The maximum number of revisions in a lab that is recorded. It limits the time that recording takes.
 MAX_REVISIONS = 200_000
@@ -53,7 +49,7 @@ def reduced_parts(lab: Lab, picture: str) -> list[dict[str, Any]]:
         pictured = _Pictured(cluster, unescape(picture))
         if max(len(pictured.nodes), len(pictured.pods)) > MAX_ROWS:
             return []
-        feed, inputs = _ReducedFeed(cluster, pictured), inputs_of(cluster)
+        feed, inputs = RecordedFeed(cluster, shown=_PictureFilter(pictured)), inputs_of(cluster)
         changes = [(time, change) for time, change in changes_between(cluster, first, last) if pictured.has(change)]
         start = _part(first, feed.begin(first, inputs[: first.inputs]), [])
         return [start, _part(last, feed.advance(changes, inputs[first.inputs :], last), pictured.marks())]
@@ -111,49 +107,34 @@ class _FinalRequests(Requests):
         return requests if requests in self._final else (0, 0)
 
 
-class _ReducedFeed(RecordedFeed):
-    """A feed that encodes only what a picture shows of each node and Pod."""
+class _PictureFilter(Filter):
+    """Shows only what a picture shows of each node and Pod."""
 
-    def __init__(self, cluster: Cluster, pictured: _Pictured) -> None:
-        super().__init__(cluster)
-        self._pictured, self._requests = pictured, _FinalRequests(pictured.pods.values())
+    def __init__(self, pictured: _Pictured) -> None:
+        super().__init__(_FinalRequests(pictured.pods.values()))
+        self._pictured = pictured
 
-    def _roster_at(self, revision: int) -> tuple[int, list[str], Roster]:
-        found = [kv for kv in self._cluster.store.range(PODS, revision=revision) if self._pictured.has_pod(kv.value)]
-        roster = Roster([_without_images(kv.value) for kv in found], self._requests)
-        roster.words = list(map(self._status, roster.pods))
-        return revision, [kv.key for kv in found], roster
+    def pod(self, pod: Any) -> Any:
+        return _without_images(pod) if self._pictured.has_pod(pod) else None
 
-    def _encoded(self, changes: Iterable[FactChange]) -> dict[str, Any]:
-        return {}
+    def reason(self, state: int, reason: str) -> str:
+        return reason if reason in self._pictured.reasons else STATES[state].name
 
-    def _take_pod(self, out: Frame, event: Any) -> None:
-        if event.kv.value is not None and event.kv.key not in self._pods:
-            event = replace(event, kv=replace(event.kv, value=_without_images(event.kv.value)))
-        super()._take_pod(out, event)
-
-    def _pod_word(self, pod: Any) -> tuple[int, int, int]:
-        (state, reason), node = self._status(pod), pod.spec.nodeName
-        return self._node_slot(node) if node else NO_NODE, state, self._reason(reason)
-
-    def _status(self, pod: Any) -> tuple[int, str]:
-        state, reason = pod_state(pod)
-        return state, reason if reason in self._pictured.reasons else STATES[state].name
-
-    def _write_node(self, out: Frame, slot: int, node: Any) -> None:
+    def node(self, node: Any) -> Any:
         # The board does not draw a node whose name it never gets.
-        if node.metadata.name in self._pictured.nodes:
-            super()._write_node(out, slot, node)
-
-    def _look(self, node: Any) -> str:
-        final = self._pictured.nodes[node.metadata.name]
+        final = self._pictured.nodes.get(node.metadata.name)
+        if final is None:
+            return None
         kept = {(one.key, one.value, one.effect) for one in final.spec.taints or ()}
         taints = tuple(
             one
             for one in node.spec.taints or ()
             if (one.key, one.value, one.effect) in kept or (one.key in _STATUS_TAINTS and not one.value)
         )
-        return super()._look(final.replace(spec=final.spec.replace(taints=taints)))
+        return final.replace(spec=final.spec.replace(taints=taints))
+
+    def facts(self, changes: Iterable[FactChange]) -> list[FactChange]:
+        return []
 
 
 def _without_images(pod: Any) -> Any:
