@@ -12,7 +12,7 @@ from typing import Any
 
 from k8slab.explain.views.interactive import CHOICES
 from k8slab.notebook.export import replay_page
-from k8slab.notebook.export.slides import slides_page
+from k8slab.notebook.lab.scenario.replay import slides_page
 from k8slab.widgets.present import Presentation
 
 PAGE = "gallery"

@@ -41,8 +41,8 @@ def add(commands: Commands) -> None:
 
 
 def _export(arguments: argparse.Namespace) -> int:
-    from k8slab.notebook.export import export_lab, export_scenario
     from k8slab.notebook.lab import Lab
+    from k8slab.notebook.lab.export_files import export_lab, export_scenario
     from k8slab.notebook.lab.scenario.script import names
 
     source = Path(arguments.source)

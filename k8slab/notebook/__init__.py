@@ -1,7 +1,8 @@
 """The ways to drive a cluster. What a notebook or a command calls, and what needs no course, belongs here.
 
 - `sandbox`, `demo`: the sandbox's file and share links; `k8slab demo`
-- `lab`, `export`: `Lab`, a `Cluster` with what a notebook needs; replays and pictures. The two import each other
+- `lab`: `Lab`, a `Cluster` with what a notebook needs, and its scenarios
+- `export`: replays and pictures of a lab, and the scan for secrets
 - `terminal`: the one way to run a command line: kubectl in a cell, a script on a node, the interactive shell
 
 It may import `widgets` and every folder below that.

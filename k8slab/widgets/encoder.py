@@ -281,7 +281,7 @@ class Encoder:
         state, reason = pod_state(pod)
         reason = self._shown.reason(state, reason)
         code = self._reasons.get(reason)
-        name = pod.spec.nodeName if pod.spec else None
+        name = (pod.spec.nodeName if pod.spec else None) or ""
         node = self._nodes.get(name) if name else NO_NODE
         return self._node_slot(name) if node is None else node, state, self._reason(reason) if code is None else code
 

@@ -17,7 +17,7 @@ from nbconvert import HTMLExporter
 from playwright.sync_api import expect
 
 from k8slab import Lab
-from k8slab.notebook.export import scenario_page
+from k8slab.notebook.lab.scenario.replay import scenario_page
 from tests.browser import geometry
 from tests.browser.canvas import RECORDER, Drawing
 from tests.browser.firefox import FIREFOX, Firefox

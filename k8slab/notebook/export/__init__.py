@@ -1,8 +1,11 @@
-"""Export of a lab or a scenario as a replay, which is one HTML page that needs no Python, or as a still picture."""
+"""A lab's history as a replay, which is one HTML page that needs no Python, or as a still picture.
 
-from k8slab.notebook.export.files import export_lab, export_scenario
+`k8slab.notebook.lab.export_files` writes the files, and `k8slab.notebook.lab.scenario` exports what needs a new lab.
+"""
+
+from k8slab.base.moved import forward
 from k8slab.notebook.export.options import ExportError
 from k8slab.notebook.export.replay import replay_page
-from k8slab.notebook.export.slides import scenario_page
 
-__all__ = ["ExportError", "export_lab", "export_scenario", "replay_page", "scenario_page"]
+__all__ = ["ExportError", "replay_page"]
+__getattr__ = forward(__name__)

@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from k8slab.engine.cluster.cluster import Cluster
     from k8slab.explain.analysis.findings import Finding
     from k8slab.notebook.export.masking import ReplayMask
-    from k8slab.notebook.lab import Lab
+    from k8slab.notebook.export.parts import Lab
 
 #: So many broken objects get their own diagnosis, as in the live inspector. Each reads the whole cluster, so the others
 #: get the cluster's findings that name them.

@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from k8slab.explain.views.display import Display
     from k8slab.notebook.export.masking import ReplayMask
     from k8slab.notebook.export.namespace import Scope
-    from k8slab.notebook.lab import Lab
+    from k8slab.notebook.export.parts import Lab
 
 #: The modes that depend only on objects, so that they can be drawn for any past time.
 RECORDED_MODES = (BOARD, OWNERS, "map")

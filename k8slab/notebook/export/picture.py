@@ -13,7 +13,7 @@ from k8slab.notebook.export.options import ExportError, board_options, check_nam
 from k8slab.widgets.options import BOARD
 
 if TYPE_CHECKING:
-    from k8slab.notebook.lab import Lab
+    from k8slab.notebook.export.parts import Lab
 
 #: The options that mean nothing for a picture.
 _OF_REPLAYS = ("title", "speed", "paused", "height")

@@ -21,7 +21,7 @@ from k8slab.widgets.marks import Mark, event_mark, input_marks, outage_marks
 if TYPE_CHECKING:
     from k8slab.kube.etcd.store import Event
     from k8slab.notebook.export.masking import ReplayMask
-    from k8slab.notebook.lab import Lab
+    from k8slab.notebook.export.parts import Lab
     from k8slab.widgets.message import Message
 
 #: The maximum number of changes in a replay. Each object that exists at its start counts as one.

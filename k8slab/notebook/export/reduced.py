@@ -27,7 +27,7 @@ if TYPE_CHECKING:
     from k8slab.engine.cluster.cluster import Cluster
     from k8slab.explain.views.board.overview import FactChange
     from k8slab.kube.etcd.store import Event
-    from k8slab.notebook.lab import Lab
+    from k8slab.notebook.export.parts import Lab
     from k8slab.widgets.message import Message
 
 #: The maximum number of revisions in a lab that is recorded. It limits the time that recording takes.

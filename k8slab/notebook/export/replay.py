@@ -17,7 +17,7 @@ from k8slab.notebook.export.page import page_html
 from k8slab.notebook.export.recording import MAX_CHANGES, Recorder
 
 if TYPE_CHECKING:
-    from k8slab.notebook.lab import Lab
+    from k8slab.notebook.export.parts import Lab
 
 
 def replay_page(

@@ -113,7 +113,7 @@ class SecretScan:
 
 
 def included_secrets(cluster: Cluster) -> list[str]:
-    """List what the recipient of a cluster can read: its present and deleted Secrets, and the inputs that look secret."""
+    """List what a cluster's recipient can read: its present and deleted Secrets, and the inputs that look secret."""
     with cluster.gate.lock:
         present = {kv.key.removeprefix(_PREFIX) for kv in cluster.store.range(_PREFIX)}
         deleted = [_("{name} (deleted)").format(name=name) for name in sorted(set(_written(cluster)) - present)]

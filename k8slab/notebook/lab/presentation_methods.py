@@ -196,7 +196,7 @@ class Stage(Explanation):
             >>> "do: fail_node worker-1" in lab.export("outage.yaml").read_text()
             True
         """
-        from k8slab.notebook.export import export_lab
+        from k8slab.notebook.lab.export_files import export_lab
 
         return export_lab(cast("Lab", self), path, mask, start=start, end=end, **options)
 
@@ -218,7 +218,7 @@ class Stage(Explanation):
 
     def _slides_page(self, scenario: Scenario, **options: Any) -> str:
         """Play a scenario on a fork, and return the page of its replay."""
-        from k8slab.notebook.export.slides import slides_page
+        from k8slab.notebook.lab.scenario.replay import slides_page
 
         return slides_page(cast("Lab", self.fork()), scenario, **options)
 

@@ -10,10 +10,11 @@ import pytest
 from k8slab import Lab, Program
 from k8slab.base import i18n
 from k8slab.classroom.grader.reports import replays
-from k8slab.notebook.export import replay_page, scenario_page
+from k8slab.notebook.export import replay_page
 from k8slab.notebook.export.drawings import Drawer
 from k8slab.notebook.export.options import board_options
 from k8slab.notebook.export.picture import picture_svg
+from k8slab.notebook.lab.scenario.replay import scenario_page
 from tests.notebook.export.unpacking import all_text, recording_of
 
 MODES = ("board", "owners", "map")

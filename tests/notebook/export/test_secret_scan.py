@@ -72,7 +72,8 @@ def test_a_step_that_the_mask_breaks_is_named(tmp_path, capsys):
 
 def test_a_replay_masks_commands_and_their_output_unless_told_not_to(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
-    steps = "[{do: kubectl run web --image=nginx --env PASSWORD=hunter2, wait: 9s}, {do: kubectl exec web -- printenv PASSWORD}]"
+    run, show = "kubectl run web --image=nginx --env PASSWORD=hunter2", "kubectl exec web -- printenv PASSWORD"
+    steps = f"[{{do: {run}, wait: 9s}}, {{do: {show}}}]"
     (tmp_path / "mine.yaml").write_text(f"title: Mine\nlab: {{workers: 1}}\nsteps: {steps}")
     assert main(["export", "mine.yaml"]) == 0
     assert "  the value of PASSWORD in slide 1\n" in capsys.readouterr().out

@@ -11,9 +11,9 @@ import pytest
 from k8slab import Lab
 from k8slab.base.kubernetes_version import GIT_VERSION
 from k8slab.engine.cluster.persistence.formats import SIMULATION
+from k8slab.notebook.export.secret_scan import included_secrets
 from k8slab.notebook.sandbox import limits
 from k8slab.notebook.sandbox.limits import SandboxError
-from k8slab.notebook.export.secret_scan import included_secrets
 from k8slab.notebook.sandbox.share_link import create_link, open_link
 
 SETUP = {"time": -60_000_000, "kind": "setup", "workers": 1}

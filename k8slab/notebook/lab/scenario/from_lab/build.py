@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import msgspec
 
@@ -16,15 +16,13 @@ from k8slab.notebook.export.masking import ReplayMask, mapped, texts_in
 from k8slab.notebook.export.options import ExportError
 from k8slab.notebook.export.result import Exported
 from k8slab.notebook.export.secret_scan import SecretScan
+from k8slab.notebook.lab.lab import Lab
 from k8slab.notebook.lab.scenario.from_lab.actions import actions_of
 from k8slab.notebook.lab.scenario.from_lab.document import document
 from k8slab.notebook.lab.scenario.from_lab.rehearsal import Rehearsal, first_difference
 from k8slab.notebook.lab.scenario.from_lab.steps import steps_of
 from k8slab.notebook.lab.scenario.script import Scenario, ScenarioStep
 from k8slab.programs.kubectl import seen_secrets
-
-if TYPE_CHECKING:
-    from k8slab.notebook.lab.lab import Lab
 
 #: The number of commands and other inputs that a scenario may have. Each is rehearsed on a fork.
 MAX_ACTIONS = 500
@@ -34,8 +32,6 @@ PLACEHOLDER = "redacted"
 
 def scenario_text(lab: Lab, title: str = "", mask: bool = True, **options: Any) -> Exported:
     """Return the YAML of a scenario that repeats what was done in a lab. Raises ExportError."""
-    from k8slab.notebook.lab.lab import Lab
-
     if given := [name for name, value in options.items() if value is not None]:
         raise ExportError(f"a scenario has no option {given[0]!r}: export it whole, and edit its steps")
     with lab.lock:

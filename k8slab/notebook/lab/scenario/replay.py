@@ -20,14 +20,13 @@ from k8slab.notebook.export.page import page_html
 from k8slab.notebook.export.recording import Recorder
 from k8slab.notebook.export.result import Exported
 from k8slab.notebook.export.secret_scan import SecretScan
+from k8slab.notebook.lab.lab import Lab
+from k8slab.notebook.lab.scenario import Page, Performance, Scenario, ScenarioError, find, lab_for, missed
 from k8slab.notebook.terminal.typed_paths import commands
 from k8slab.programs.kubectl import seen_secrets
 
 if TYPE_CHECKING:
     from k8slab.notebook.export.namespace import Scope
-    from k8slab.notebook.lab import Lab
-    from k8slab.notebook.lab.scenario import Page, Performance, Scenario
-
 #: The options that a scenario's replay takes. Its steps decide the others.
 _OPTIONS = ("namespace", "system", "theme", "height")
 
@@ -49,9 +48,6 @@ def scenario_page(scenario: str | Path, title: str = "", **options: Any) -> str:
 
     Raises ScenarioError if the scenario is invalid or one of its expectations fails.
     """
-    from k8slab.notebook.lab import Lab
-    from k8slab.notebook.lab.scenario import find, lab_for
-
     found = find(scenario)
     return slides_page(lab_for(found, Lab), found, title, **options)
 
@@ -63,8 +59,6 @@ def slides_page(lab: Lab, scenario: Scenario, title: str = "", **options: Any) -
 
 def slides_file(lab: Lab, scenario: Scenario, title: str = "", mask: bool = True, **options: Any) -> Exported:
     """Return the page of `slides_page`, with what looks secret on its slides. Only with ``mask`` is that masked."""
-    from k8slab.notebook.lab.scenario import Performance
-
     if options.keys() - set(_OPTIONS):
         known = ", ".join(("title", *_OPTIONS))
         raise ExportError(f"a scenario's replay takes only the options {known}: its steps decide the rest")
@@ -130,8 +124,6 @@ def _masked_page(page: dict[str, Any], scan: SecretScan) -> dict[str, Any]:
 
 def _play(performance: Performance, options: Mapping[str, Any]) -> Iterator[_Slide]:
     """Yield each slide after it has been played. As in a presentation, a slide's view opens before its step runs."""
-    from k8slab.notebook.lab.scenario import ScenarioError, missed
-
     lab: Any = performance.lab
     contexts: list[str] = []
     for number in range(performance.page.last + 1):

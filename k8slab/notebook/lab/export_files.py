@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from k8slab.base import storage
 from k8slab.base.i18n import _
@@ -13,18 +13,16 @@ from k8slab.notebook.export.options import ExportError
 from k8slab.notebook.export.picture import picture_svg
 from k8slab.notebook.export.replay import replay_page
 from k8slab.notebook.export.result import Exported
-from k8slab.notebook.export.slides import slides_file
-
-if TYPE_CHECKING:
-    from k8slab.notebook.lab import Lab
+from k8slab.notebook.lab.lab import Lab
+from k8slab.notebook.lab.scenario import find, lab_for, rehearse
+from k8slab.notebook.lab.scenario.from_lab import scenario_text
+from k8slab.notebook.lab.scenario.replay import slides_file
 
 _SCENARIOS = (".yaml", ".yml")
 
 
 def export_lab(lab: Lab, path: str | Path, mask: bool = True, **options: Any) -> Path:
     """Write a lab's replay, picture or scenario. ``Lab.export`` describes the options."""
-    from k8slab.notebook.lab.scenario.from_lab import scenario_text
-
     path = Path(path)
     if not isinstance(mask, bool):
         raise ExportError(f"mask must be True or False, not {mask!r}")
@@ -35,9 +33,6 @@ def export_lab(lab: Lab, path: str | Path, mask: bool = True, **options: Any) ->
 
 def export_scenario(scenario: str | Path, path: str | Path, mask: bool = True, **options: Any) -> Path:
     """Write a scenario's replay, or a picture of its cluster after the last step."""
-    from k8slab.notebook.lab import Lab
-    from k8slab.notebook.lab.scenario import find, lab_for, rehearse
-
     path = Path(path)
     if path.suffix.lower() in _SCENARIOS:
         raise ExportError(f'"{scenario}" is a scenario already: export it to .html for a replay, or to .svg')
