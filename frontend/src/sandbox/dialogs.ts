@@ -150,7 +150,7 @@ export async function offerShare(parent: HTMLElement, share: (question: string) 
 export function offerExport(
   parent: HTMLElement,
   replay: (...fields: string[]) => Promise<string>,
-  scenario: (title: string, mask: boolean) => Promise<ScenarioFile>,
+  scenario: (mask: boolean, ...fields: string[]) => Promise<ScenarioFile>,
 ) {
   const labels = [_("Title (optional)"), _("Start at lab time (optional)"), _("End at lab time (optional)")];
   const inputs = ["", "30s", "5m"].map((placeholder) => element("input", { placeholder }));
@@ -174,7 +174,7 @@ export function offerExport(
     "A replay is one HTML file with the board and its timeline, for a slide or a web page. It needs no Python, and holds no Secret's value.",
   );
   const fields = inputs.map((input, index) => element("label", {}, labels[index], input));
-  const steps = scenarioDownload((mask) => scenario(inputs[0].value, mask));
+  const steps = scenarioDownload((mask) => scenario(mask, ...inputs.map(({ value }) => value)));
   const body = [paragraph(about), steps.about, ...fields, result, steps.report];
   return show(parent, _("Export"), body, [steps.button, action]);
 }

@@ -83,7 +83,7 @@ export class Sandbox {
         offerExport(
           this.node,
           (...fields) => this.kernel.call("export", ...fields),
-          (title, mask) => this.kernel.call("export_scenario", title, mask),
+          (...fields) => this.kernel.call("export_scenario", ...fields),
         ),
       ),
     ];

@@ -206,13 +206,13 @@ class Stage(Explanation):
 
         return replay_page(cast("Lab", self), **options)
 
-    def _scenario_file(self, title: str = "", mask: bool = True) -> dict[str, Any]:
+    def _scenario_file(self, title: str = "", mask: bool = True, **options: Any) -> dict[str, Any]:
         """Return the fields of the lab's scenario as JSON data, or an ``error``, for the board and the sandbox."""
         from k8slab.base.i18n import translate_engine
         from k8slab.notebook.lab.scenario.from_lab import scenario_text
 
         try:
-            return scenario_text(cast("Lab", self), title, mask)._asdict()
+            return scenario_text(cast("Lab", self), title, mask, **options)._asdict()
         except K8sLabError as error:
             return {"error": translate_engine(str(error))}
 

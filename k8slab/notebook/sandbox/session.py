@@ -194,9 +194,10 @@ class Sandbox:
         times = start.strip() or None, end.strip() or None
         return replay_page(board.lab, *times, title.strip(), namespace=board.namespace, system=board.system)
 
-    def export_scenario(self, title: str = "", mask: bool = True) -> dict[str, Any]:
-        """Return the scenario of the board's lab, with what the page says about it."""
-        file: dict[str, Any] = self._widgets["board"].lab._scenario_file(title.strip(), mask)
+    def export_scenario(self, mask: bool = True, title: str = "", start: str = "", end: str = "") -> dict[str, Any]:
+        """Return the scenario of the board's lab, with what the page says about it. A time range is refused."""
+        times = {"start": start.strip() or None, "end": end.strip() or None}
+        file: dict[str, Any] = self._widgets["board"].lab._scenario_file(title.strip(), mask, **times)
         return file
 
     def select_files(self, sizes: dict[str, int]) -> dict[str, int]:

@@ -229,3 +229,11 @@ def test_the_inspector_names_no_python(sandbox):
 def test_a_bad_address_in_the_browser_does_not_block_the_restore(sandbox, url):
     sandbox.restore(with_header(sandbox.dump(), sandbox={"url": url}))
     assert sandbox.lab.get("deployment/web")
+
+
+def test_a_scenario_takes_the_dialogs_title_and_refuses_its_time_range(sandbox):
+    sandbox.inject("fail_node", "worker-1")
+    sandbox.lab.pause()
+    file = json.loads(json.dumps(sandbox.export_scenario(True, " Mine ", "", "")))
+    assert "title: Mine\n" in file["text"] and "fail_node worker-1" in file["text"]
+    assert "no option 'end'" in sandbox.export_scenario(True, "", "", "5s")["error"]

@@ -20,20 +20,11 @@ class _Inline(dict[str, Any]):
     """A mapping that is written on one line."""
 
 
-class _Folded(str):
-    """A paragraph that is wrapped."""
-
-
 class _Dumper(yaml.SafeDumper):
-    """A dumper that keeps the order of keys, and writes neither anchors nor broken commands."""
+    """A dumper that writes no anchors."""
 
     def ignore_aliases(self, data: Any) -> bool:
         return True
-
-    def write_folded(self, text: str) -> None:
-        unlimited, self.best_width = self.best_width, _WIDTH
-        super().write_folded(text)
-        self.best_width = unlimited
 
 
 def _represent_text(dumper: _Dumper, text: str) -> yaml.Node:
@@ -44,7 +35,6 @@ def _represent_text(dumper: _Dumper, text: str) -> yaml.Node:
 
 
 _Dumper.add_representer(str, _represent_text)
-_Dumper.add_representer(_Folded, lambda dumper, text: dumper.represent_scalar("tag:yaml.org,2002:str", str(text), ">"))
 _Dumper.add_representer(_Inline, lambda dumper, data: dumper.represent_mapping("tag:yaml.org,2002:map", data, True))
 
 
@@ -58,7 +48,6 @@ def document(scenario: Scenario, comments: Iterable[str]) -> str:
 
 def _fields(step: ScenarioStep) -> dict[str, Any]:
     fields = {name: getattr(step, name) for name in _FIELDS}
-    fields["say"] = _Folded(step.say) if len(step.say) > _WIDTH - 10 else step.say
     fields["images"] = {name: _Inline(image) for name, image in step.images.items()}
     # A single text would be split into its lines.
     fields["do"] = step.lines[0] if len(step.lines) == 1 and len(step.lines[0].splitlines()) == 1 else list(step.lines)

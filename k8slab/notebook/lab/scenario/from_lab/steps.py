@@ -54,7 +54,7 @@ class _Group:
         wait = steps.pop().wait if steps[-1].wait else ""
         caption = _caption(entries)
         return ScenarioStep(
-            say=" ".join(_PARENTHESES.sub("", entry.text) for entry in caption) or _("The cluster does not change."),
+            say=_say(caption),
             notes="".join(f"{entry.text}\n" for entry in entries) if caption != entries else "",
             images={name: image for one in steps for name, image in one.images.items()},
             files={name: text for one in steps for name, text in one.files.items()},
@@ -114,6 +114,12 @@ def _caption(entries: list[Entry]) -> list[Entry]:
         return number > 0 and entry.actor not in (USER, FAULT), not is_striking, number < len(entries) - 1, has_acted
 
     return [entries[number] for number in sorted(sorted(range(len(entries)), key=rank)[:MAX_SENTENCES])]
+
+
+def _say(caption: list[Entry]) -> str:
+    """Return a caption with one sentence on each line. A slide shows the first paragraph as its heading."""
+    heading, *rest = [_PARENTHESES.sub("", entry.text) for entry in caption] or [_("The cluster does not change.")]
+    return "\n".join([heading, "", *rest, ""]) if rest else heading
 
 
 def duration(time: int) -> str:
