@@ -308,7 +308,7 @@ def test_the_live_board_exports_and_takes_clicks_when_it_is_scaled(chromium, ope
     # The first click only lists what looks secret.
     live.view.get_by_role("button", name="Download scenario").click()
     live.sync()
-    expect(live.view.get_by_text("the value of PASSWORD in step 1")).to_be_visible()
+    expect(live.view.get_by_text("the value of PASSWORD in step 2")).to_be_visible()
     for name in ("Download scenario", "Download replay"):
         with live.page.expect_download() as download:
             live.view.get_by_role("button", name=name).click()
