@@ -17,7 +17,7 @@ from nbconvert import HTMLExporter
 from playwright.sync_api import expect
 
 from k8slab import Lab
-from k8slab.notebook.export import scenario_page
+from k8slab.notebook.lab.scenario.replay import scenario_page
 from tests.browser import geometry
 from tests.browser.canvas import Drawing
 from tests.browser.firefox import FIREFOX, Firefox
@@ -282,10 +282,18 @@ def test_the_live_board_exports_and_takes_clicks_when_it_is_scaled(chromium, ope
     click_text(live.page, live.view, "worker-1")
     live.sync()
     assert view.selected == "node/worker-1"
-    with live.page.expect_download() as download:
-        live.view.get_by_role("button", name="Export").click()
-        live.sync()
-    download.value.save_as(tmp_path / download.value.suggested_filename)
+    lab.kubectl("run db --image=nginx --env=PASSWORD=hunter2", echo=False)
+    live.view.get_by_role("button", name="Export").click()
+    # The first click only lists what looks secret.
+    live.view.get_by_role("button", name="Download scenario").click()
+    live.sync()
+    expect(live.view.get_by_text("the value of PASSWORD in step 2")).to_be_visible()
+    for name in ("Download scenario", "Download replay"):
+        with live.page.expect_download() as download:
+            live.view.get_by_role("button", name=name).click()
+            live.sync()
+        download.value.save_as(tmp_path / download.value.suggested_filename)
+    assert "--env=PASSWORD=redacted" in (tmp_path / "demo.yaml").read_text()
     live.page.close()
     view.close()
     expect(open_page(tmp_path / "replay.html").locator(".k8slab-nodes")).to_have_text("3 of 3 nodes Ready")

@@ -13,14 +13,14 @@ from k8slab.notebook.export.masking import drawn_texts, mapped
 from k8slab.notebook.export.moment import Moment, changes_between
 from k8slab.notebook.export.options import ExportError
 from k8slab.widgets.diagram_modes import Stage
-from k8slab.widgets.feed import EVENTS
+from k8slab.widgets.encoder import EVENTS
 from k8slab.widgets.options import BOARD, DIAGRAMS, OWNERS
 
 if TYPE_CHECKING:
     from k8slab.explain.views.display import Display
     from k8slab.notebook.export.masking import ReplayMask
     from k8slab.notebook.export.namespace import Scope
-    from k8slab.notebook.lab import Lab
+    from k8slab.notebook.export.parts import Lab
 
 #: The modes that depend only on objects, so that they can be drawn for any past time.
 RECORDED_MODES = (BOARD, OWNERS, "map")

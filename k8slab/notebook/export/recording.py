@@ -15,13 +15,13 @@ from k8slab.notebook.export.frames import RecordedFeed
 from k8slab.notebook.export.moment import Moment, changes_between, inputs_of
 from k8slab.notebook.export.objects import ObjectHistory
 from k8slab.notebook.export.options import ExportError
-from k8slab.widgets.feed import EVENTS, event_row
+from k8slab.widgets.encoder import EVENTS, event_row
 from k8slab.widgets.marks import Mark, event_mark, input_marks, outage_marks
 
 if TYPE_CHECKING:
     from k8slab.kube.etcd.store import Event
     from k8slab.notebook.export.masking import ReplayMask
-    from k8slab.notebook.lab import Lab
+    from k8slab.notebook.export.parts import Lab
     from k8slab.widgets.message import Message
 
 #: The maximum number of changes in a replay. Each object that exists at its start counts as one.

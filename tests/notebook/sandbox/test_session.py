@@ -164,7 +164,8 @@ def test_data_that_curl_sent_is_in_the_file_and_in_the_link(sandbox):
         f"curl {body} localhost:8001/api/v1/namespaces/default/secrets",
     )
     text, shared = sandbox.dump(), sandbox.share()
-    assert len(shared["secrets"]) == 2
+    *stored_secrets, token = shared["secrets"]
+    assert (len(stored_secrets), token) == (2, "a token in the input of a command")
     for reopen, stored in ((sandbox.restore, text), (sandbox.open_link, shared["link"])):
         assert reopen(stored)["notice"] == ""
         assert type_lines(sandbox.lab, "curl -s worker-1:30080/orders") == "Tea\nCake\n"
@@ -229,3 +230,11 @@ def test_the_inspector_names_no_python(sandbox):
 def test_a_bad_address_in_the_browser_does_not_block_the_restore(sandbox, url):
     sandbox.restore(with_header(sandbox.dump(), sandbox={"url": url}))
     assert sandbox.lab.get("deployment/web")
+
+
+def test_a_scenario_takes_the_dialogs_title_and_refuses_its_time_range(sandbox):
+    sandbox.inject("fail_node", "worker-1")
+    sandbox.lab.pause()
+    file = json.loads(json.dumps(sandbox.export_scenario(True, " Mine ", "", "")))
+    assert "title: Mine\n" in file["text"] and "fail_node worker-1" in file["text"]
+    assert "no option 'end'" in sandbox.export_scenario(True, "", "", "5s")["error"]
