@@ -69,6 +69,17 @@ def test_a_node_failure_becomes_captioned_steps(capsys):
     assert "as NotReady" in notice.say and "deletes Pod" in evict.say and "deletes Pod" not in fail.say
 
 
+def test_a_command_that_waits_ends_its_step():
+    lab = Lab(workers=1)
+    lab.kubectl("create deployment web --image=nginx:1.29", echo=False)
+    lab.run("10s")
+    lab.kubectl("create pdb web --selector=app=web --min-available=1", echo=False)
+    lab.kubectl("drain worker-1 --ignore-daemonsets --timeout=6s", echo=False)
+    lab.fail_node("worker-1")
+    _create, drain, fail = assert_repeats(lab)[0].steps
+    assert "refuses" in drain.say and fail.lines == ("fail_node worker-1",)
+
+
 def test_the_scenario_holds_the_files_that_cells_have_read(folder):
     Path("app/base").mkdir(parents=True)
     Path("app/base/pod.yaml").write_text(POD % "built")

@@ -36,7 +36,7 @@ class _Group:
     parts: list[Played] = field(default_factory=list)
 
     def takes(self, part: Played) -> bool:
-        """Return whether a part belongs to this step. A step shows one change, what follows, and a look at it."""
+        """Return whether a part belongs to this step. A step shows changes, what follows, and a look at it."""
         waits = [one for one in self.parts if one.step.wait]
         if part.step.wait:
             return not (waits and part.changes)
@@ -46,7 +46,9 @@ class _Group:
         is_overwritten = any(name in one.step.files for one in self.parts for name in part.step.files)
         if is_overwritten or (is_early and commands) or len(commands) >= MAX_COMMANDS:
             return False
-        return not (part.changes and waits)
+        # A command such as a drain waits by itself.
+        has_waited = waits or any(one.end - one.start > SECOND for one in self.parts)
+        return not (part.changes and has_waited)
 
     def step(self, entries: list[Entry]) -> ScenarioStep:
         """Return the step, with a caption from the entries of its walkthrough."""
