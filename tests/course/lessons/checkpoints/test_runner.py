@@ -62,9 +62,7 @@ def test_the_terminal_keeps_its_state_and_the_learners_files(page):
     session = ShellSession(page.lab)
     type_lines(session, "echo mine > given.txt; mkdir a; cd a; echo note > b; echo c > c; X=7; echo d > /etc/d")
     assert "/root/given.txt.mine" in page.run("task-read")
-    assert (
-        type_lines(session, "cat b ../given.txt ../given.txt.mine; echo $X; rm c") == "note\nlesson\nmine\n7\n"
-    )
+    assert type_lines(session, "cat b ../given.txt ../given.txt.mine; echo $X; rm c") == "note\nlesson\nmine\n7\n"
     page.run("list")
     shown = type_lines(session, "ls; cat /etc/d; history")
     assert shown.startswith("b\n") and "No such file" in shown and "mkdir a" in shown
