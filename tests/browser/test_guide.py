@@ -306,3 +306,22 @@ def test_the_board_is_readable_beside_the_terminal(open_lesson):
     expect(page.locator(".xterm-rows")).to_contain_text("slept 0")
     notebook.run('view.mode = "traffic"')
     expect(dock.locator(".k8slab-switch.is-unready")).to_have_count(1)
+
+
+def test_a_corrected_challenge_runs_on_a_reset_cluster(open_lesson):
+    notebook, learner = open_lesson("orchestration")
+    learner.press("Start")
+    # A run of the challenge's cell brings the cluster and the view to its step.
+    learner.button("Show all").click()
+    learner.cell("challenge").scroll_into_view_if_needed()
+    learner.cell("challenge").locator(".cm-content").click()
+    notebook.page.keyboard.press("Control+Enter")
+    notebook.page.get_by_role("button", name="Step by step").click()
+    for answer in (learner.answers["challenge"].replace("=80", "=8080"), learner.answers["challenge"]):
+        learner.buttons()
+        learner.write(answer)
+        learner.button("Run").click()
+        expect(notebook.page.locator(".k8slab-feedback[data-passed=false]")).to_be_visible()
+    learner.button("Reset and run").click()
+    expect(notebook.page.locator(".k8slab-feedback[data-passed=true]")).to_be_visible()
+    assert "already exists" not in learner.cell("challenge").inner_text()

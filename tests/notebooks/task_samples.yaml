@@ -44,8 +44,8 @@ orchestration:
     wrong: [[{storefront: shop --name=storefront}, does not reach]]
 manifests:
   read-back:
-    right: [{yaml: yaml | grep -A3 status}, {web -o yaml: -oyaml}]
-    wrong: [[{yaml: json}, YAML, lower case]]
+    right: [{yaml: yaml | grep -A3 status}, {web -o yaml: -oyaml}, {yaml: YAML}]
+    wrong: [[{yaml: json}, YAML]]
   explain:
     right: [kubectl explain deployments.spec | grep -A3 replicas, kubectl explain Deployment.spec.replicas | tail -4]
     wrong:

@@ -23,6 +23,11 @@ FORMATS = tuple(sorted((*_TEMPLATES, *_PATHS, "json", "kyaml", "name", "yaml")))
 GET_FORMATS = tuple(sorted((*FORMATS, *_COLUMNS, "wide")))
 
 
+def format_name(typed: str) -> str:
+    """Return the name of an output format. kubectl takes three of them in any case, as in `-o YAML`."""
+    return typed.lower() if typed.lower() in ("json", "name", "yaml") else typed
+
+
 class Printer:
     """A printer of successive objects in the format given by `-o`.
 
@@ -34,7 +39,8 @@ class Printer:
         output: str = inv.flags.get("output") or ""
         if not output and inv.flags.get("template"):
             output = "go-template"
-        self.form, equals, argument = output.partition("=")
+        form, equals, argument = output.partition("=")
+        self.form = format_name(form)
         self.operation, self.inv, self.separate = operation, inv, separate
         self.printed = 0
         self.suffix = inv.dry_run_suffix if "dry-run" in inv.flags else ""

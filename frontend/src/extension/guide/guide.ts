@@ -11,7 +11,7 @@ import { belowResults, results, type Scroller, whole } from "./scroller";
 import { HAS_TASK_PANE } from "./stage-pane";
 import { hasNewEdits, kindOf, type Step, stepsOf, taskName } from "./steps";
 
-export type Action = "start" | "run" | "hint" | "skip" | "continue";
+export type Action = "start" | "retry" | "run" | "hint" | "skip" | "continue";
 
 const isRunning = ({ model }: CodeCell) => model.executionState === "running";
 const hasRun = (cell: Cell) =>
@@ -19,6 +19,8 @@ const hasRun = (cell: Cell) =>
 const isCheck = (cell: Cell) => kindOf(cell).role === "check";
 const isPassed = (cell?: Cell) =>
   Boolean(cell?.node.querySelector(":is(.k8slab-task, .k8slab-feedback)[data-passed=true]"));
+/** Tell whether a cell has failed on an object of an earlier attempt. `checkpoints/runner.py` looks for the same words. */
+const hasConflict = (cell: CodeCell) => /already (exists|allocated)/.test(cell.outputArea.node.textContent ?? "");
 const isAnswered = ({ node }: Cell) =>
   Boolean(node.querySelector("input:checked")) && !node.querySelector(".k8slab-unanswered");
 
@@ -123,7 +125,8 @@ export class Guide {
     if (this.isDone && !this.isBusy) return isUnchanged ? (isHidden ? next : [...next, "run"]) : ["run", ...next];
     if (role !== "task" && role !== "challenge") return this.stopAndAfter.some(isCheck) ? ["run", "skip"] : ["run"];
     const hint: Action[] = role === "task" || this.stopAndAfter.some(isCheck) ? ["hint"] : [];
-    return ["run", ...hint, "skip"];
+    const isBlocked = role === "challenge" && isUnchanged && !this.isBusy && hasConflict(stop);
+    return [isBlocked ? "retry" : "run", ...hint, "skip"];
   }
 
   async perform(action: Action): Promise<void> {
@@ -131,7 +134,8 @@ export class Guide {
     if (this.isBusy || !stop) return;
     await this.working(async () => {
       await this.panel.sessionContext.ready;
-      if (action === "start" || action === "run") await this.attempt(stop);
+      if (action === "retry") await this.callTasks("reset")?.done.catch(() => {});
+      if (action === "start" || action === "run" || action === "retry") await this.attempt(stop);
       else if (action === "hint") await this.hint(stop);
       else if (action === "skip") await this.skip(stop);
       if (action === "skip" || action === "continue" || (action === "start" && this.isDone)) await this.advance();
@@ -209,8 +213,8 @@ export class Guide {
     await future.done.catch(() => {});
   }
 
-  /** Call a method of `TaskCells` in `course/lessons/task_cells.py`. */
-  private callTasks(method: "hint" | "skip", ...values: string[]) {
+  /** Call a method of `TaskCells` in `course/lessons/task_cells.py`, or of its subclass `Runner`. */
+  private callTasks(method: "hint" | "skip" | "reset", ...values: string[]) {
     const code = `get_ipython().k8slab_tasks.${method}(*${JSON.stringify(values)})`;
     // The board is refreshed only after a request that is not silent.
     const request = { code, silent: method === "hint", store_history: false, stop_on_error: false };

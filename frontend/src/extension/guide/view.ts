@@ -21,6 +21,7 @@ import { isEdited, kindOf } from "./steps";
 const LABELS: Record<Action, string> = {
   start: N_("Start"),
   continue: N_("Continue"),
+  retry: N_("Reset and run"),
   run: N_("Run"),
   hint: N_("Hint"),
   skip: N_("Skip"),
@@ -79,7 +80,9 @@ export class GuidedView {
     for (const type of ["input", "paste", "change", "click"])
       content.node.addEventListener(type, (event) => this.onEdit(event), true);
     content.node.addEventListener("keydown", (event) => this.onKey(event), true);
-    panel.node.addEventListener("keydown", (event) => this.onKeyInTerminal(event), true);
+    const onKeyOutside = (event: KeyboardEvent) => this.onKeyOutside(event);
+    document.addEventListener("keydown", onKeyOutside, true);
+    panel.disposed.connect(() => document.removeEventListener("keydown", onKeyOutside, true));
     app.commands.commandExecuted.connect((_sender, { id }) => this.onCommand(id), content);
     NotebookActions.executionScheduled.connect(
       (_sender, run) => run.notebook === content && this.onScheduled(run.cell),
@@ -261,14 +264,15 @@ export class GuidedView {
     else if (!event.repeat) void this.perform(action);
   }
 
-  /** Continue with Shift+Enter after a solution in the terminal, as the label beside the buttons says. */
-  private onKeyInTerminal(event: KeyboardEvent): void {
-    const isInTerminal = (event.target as Element).closest(".k8slab-terminal-below");
-    if (this.showsAll || !isInTerminal || event.key !== "Enter" || !event.shiftKey) return;
-    if (this.mainAction() !== "continue") return;
+  /** Keep the promise of the label "Shift+Enter" while nothing has the keyboard, and after a solution in the terminal. */
+  private onKeyOutside(event: KeyboardEvent): void {
+    if (this.showsAll || !this.panel.isVisible || event.key !== "Enter" || !event.shiftKey) return;
+    const [target, action] = [event.target as Element, this.mainAction()];
+    const isInTerminal = this.panel.node.contains(target.closest(".k8slab-terminal-below"));
+    if (!action || !(target === document.body || (isInTerminal && action === "continue"))) return;
     event.preventDefault();
     event.stopPropagation();
-    if (!event.repeat) void this.perform("continue");
+    if (!event.repeat) void this.perform(action);
   }
 
   /** Type into the step's task. Outside an editor, Jupyter would take the letter as a command that adds or deletes cells. */

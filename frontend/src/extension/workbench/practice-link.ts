@@ -9,6 +9,7 @@ import { _, language } from "../../i18n";
 import { createNotebook } from "../dock/launcher";
 import { list } from "../home/outline";
 import { rootOf, sitePage } from "../notebook/notebooks";
+import { save } from "../notebook/saving";
 import { navigate, pageOf } from "../site/navigation";
 import { isTemporary, storageChecked } from "../site/temporary-storage";
 import { isDraw } from "./share-link";
@@ -91,7 +92,8 @@ export async function leavePractice(panel: NotebookPanel, open: () => Promise<vo
   await open();
   if (sitePage() === "notebooks" || PathExt.basename(PathExt.dirname(panel.context.path)) !== FOLDER) return;
   await panel.sessionContext.shutdown();
-  panel.dispose();
+  // The kernel may have changed the notebook meanwhile, and a save that is cut short shows an error.
+  if (await save(panel)) panel.dispose();
 }
 
 export const practiceLinkPlugin: JupyterFrontEndPlugin<void> = {

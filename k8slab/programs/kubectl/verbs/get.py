@@ -13,7 +13,14 @@ from k8slab.programs.kubectl.builder import Target
 from k8slab.programs.kubectl.command import Command
 from k8slab.programs.kubectl.failure import CommandError, UsageError, raise_all
 from k8slab.programs.kubectl.flags import ALL_NAMESPACES, FILES, PRINT, SELECTOR, boolean, integer, several, text
-from k8slab.programs.kubectl.printers import GET_FORMATS, Printer, compile_template, custom_columns, full_name
+from k8slab.programs.kubectl.printers import (
+    GET_FORMATS,
+    Printer,
+    compile_template,
+    custom_columns,
+    format_name,
+    full_name,
+)
 from k8slab.programs.kubectl.tables import TableView, metadata_of
 from k8slab.programs.kubectl.waiting import Steps
 
@@ -42,6 +49,7 @@ def run(inv: Any) -> Steps[None]:
     if inv.flags["output-watch-events"] and not (inv.flags["watch"] or inv.flags["watch-only"]):
         raise CommandError("--output-watch-events option can only be used with --watch or --watch-only")
     form, _, argument = inv.flags["output"].partition("=")
+    form = format_name(form)
     if form == "" and inv.flags["template"]:
         form, argument = "go-template", inv.flags["template"]
     if form and form not in GET_FORMATS:

@@ -1,5 +1,5 @@
 read-back:
-  hint: The first sentence under "Your first manifest" names the format. Write it in lowercase.
+  hint: The first sentence under "Your first manifest" names the format.
   given: |
     lab.run("10s")
   answer: |
@@ -8,10 +8,6 @@ read-back:
   - sent: kubectl
     has: (?i)^kubectl get .*--output=k?yaml
     hint: Manifests are written in YAML.
-    causes:
-    - cell: source
-      has: YAML|Yaml
-      hint: Write that name in lower case.
     wrong:
       yaml: wide
   - sent: api
