@@ -123,7 +123,7 @@ def test_a_beginner_takes_the_first_lesson(open_lesson, course):
 
     # A link or a search that leads to a later cell shows all cells, but only until the learner returns.
     page.evaluate("jupyterapp.shell.currentWidget.setFragment('#Summary')")
-    summary = page.get_by_text("Pods never move").filter(visible=True)
+    summary = page.locator(".jp-Cell").get_by_text("Pods never move").filter(visible=True)
     expect(summary).to_be_in_viewport()
     page.get_by_role("button", name="Step by step").click()
     expect(summary).to_have_count(0)

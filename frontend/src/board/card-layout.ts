@@ -12,8 +12,8 @@ const MARGIN = 10;
 const GAP = 8;
 const CHIP_GAP = 4;
 const NARROW = 136;
-/** A board narrower than a phone puts three workers in a row, even if that shortens the Pods' names. */
-const [PHONE, PHONE_CARD] = [420, 112];
+/** In the small room above a lesson on a phone, three workers share a row, even if that shortens the Pods' names. */
+const PHONE = { width: 420, height: 300, card: 112 };
 const TRAY_TITLE = 28;
 export const NOT_SCHEDULED = _("Not scheduled");
 /** A roomier style must fit with this much height to spare, so that a board at the limit does not switch to and fro. */
@@ -125,7 +125,7 @@ function firstThatFits(content: Content, room: Room, before: CardPlan | null): C
     if (attempt === current) slack = 0;
     arranger.magnify(zoom);
     const [width, height] = [room.width / scale, room.height / scale];
-    for (const columns of arranger.columnChoices(style, width)) {
+    for (const columns of arranger.columnChoices(style, width, height)) {
       const plan = arranger.arrange(style, scale, width, columns, 0);
       if (plan.height + slack <= height && (zoom === 1 || arranger.chipsFit(plan))) {
         const spare = height - plan.height;
@@ -245,13 +245,14 @@ class Arranger {
   }
 
   /** Return the numbers of columns to try. Two columns with a gap in the last row look worse than one. */
-  columnChoices(style: Style, width: number): number[] {
+  columnChoices(style: Style, width: number, height: number): number[] {
+    const isPhone = width < PHONE.width && height < PHONE.height;
     const columns = evenColumns(this.full.length, width, Math.max(170, this.chipWidth(style) + 2 * PAD));
-    if ((columns === 1 && width >= PHONE) || this.full.length > 8) return [columns];
+    if ((columns === 1 && !isPhone) || this.full.length > 8) return [columns];
     const usual = columns === 2 && this.full.length % 2 ? [1, 2] : [columns, 1];
     // Narrow cards are the last resort, because their headers wrap and their chips may hold only the workload's name.
     const chip = style.lod === CHIPS ? CHIP_INSET + this.textWidths().app + 2 * PAD : 0;
-    const narrow = evenColumns(this.full.length, width, width < PHONE ? PHONE_CARD : Math.max(NARROW, chip));
+    const narrow = evenColumns(this.full.length, width, isPhone ? PHONE.card : Math.max(NARROW, chip));
     return style.tight && narrow > columns ? [...usual, narrow] : usual;
   }
 
