@@ -208,7 +208,7 @@ def test_a_speed_chosen_in_a_pause_is_the_speed_of_play(view, lab):
 
 def test_module_is_one_file_without_imports():
     text = module_text()
-    assert not re.search(r'\bimport\b[^;(]*"\./', text) and re.search(r"export\s*\{\w+ as default\}", text)
+    assert not re.search(r'\bimport\b[^;(]*"\./', text) and re.search(r"export\s*\{[\w$]+ as default\}", text)
     for part in (text, style_text()):
         assert "http://www.w3.org/2000/svg" in part or "http" not in part
         assert "https://" not in part
