@@ -100,7 +100,7 @@ def test_choices_reach_the_kernel_and_redrawing_keeps_the_focus(live, monkeypatc
     view, page = Lab(workers=1).view(mode="map"), live.page
     live.show(board=view)
     exchange(live)
-    page.get_by_label("Port").select_option("80")
+    page.locator(".k8slab-interactive").get_by_label("Port").select_option("80")
     page.get_by_label("Selector").press_sequentially("app")
     page.wait_for_function("outbox.some(([, , content]) => content.selector === 'app')")
     exchange(live)
@@ -111,7 +111,11 @@ def test_choices_reach_the_kernel_and_redrawing_keeps_the_focus(live, monkeypatc
     assert page.locator('[data-choose][tabindex="0"]:focus').inner_text() == "b"
     view.selector = view.port = ""
     exchange(live)
-    assert page.get_by_label("Selector").input_value() == page.get_by_label("Port").input_value() == ""
+    assert (
+        page.get_by_label("Selector").input_value()
+        == page.locator(".k8slab-interactive").get_by_label("Port").input_value()
+        == ""
+    )
     page.get_by_role("button", name="Open").click()
     exchange(live)
     assert (view.mode, view.selected, view.detail) == ("pod", "pod/web", "")

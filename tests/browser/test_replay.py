@@ -252,10 +252,11 @@ def test_in_a_scaled_deck_clicks_hit_and_the_keys_leave_after_the_last_step(file
     page.keyboard.press("ArrowRight")
     steps = page.frame_locator("section.present iframe")
     expect(steps.locator(".k8slab-present")).to_be_focused()
-    click_node(steps)
     for number in range(1, 5):
         page.keyboard.press("ArrowRight")
         expect(steps.locator(".place")).to_have_text(f"{number} / 4")
+        if number == 1:
+            click_node(steps)
     reaches(1)
     page.keyboard.press("ArrowRight")
     reaches(2)
