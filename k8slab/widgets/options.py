@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from typing import Any
 
@@ -21,6 +21,8 @@ CLOCK = ("speed", "paused", "time")
 BOARD, TRAFFIC, OWNERS, CONTROL_PLANE = "board", "traffic", "owners", "control-plane"
 DIAGRAMS = (TRAFFIC, OWNERS, CONTROL_PLANE)
 MODES = (BOARD, *DIAGRAMS, *INTERACTIVE)
+#: In a scenario and in an export, this "mode" is the board with a walkthrough open.
+WALKTHROUGH = "walkthrough"
 THEMES = ("auto", "light", "dark")
 
 
@@ -57,12 +59,17 @@ def lab_seconds(time: object) -> float:
     raise OptionError(f"time must be a lab time such as 30 (seconds) or '1m30s', not {time!r}")
 
 
-def checked(options: Mapping[str, Any]) -> dict[str, Any]:
+def on_board(options: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the options of ``lab.view`` for those of a step or an export, which may ask for a walkthrough."""
+    return {**options, "mode": BOARD} if options.get("mode") == WALKTHROUGH else {**options}
+
+
+def checked(options: Mapping[str, Any], modes: Sequence[str] = MODES) -> dict[str, Any]:
     """Validate ``lab.view`` options and return them with defaults added. Raises OptionError."""
     for name, value in options.items():
         if name not in OPTIONS:
             raise OptionError(f"view() has no option {name!r}: choose from {', '.join(OPTIONS)}")
-        choices = {"theme": THEMES, "mode": MODES}.get(name, ())
+        choices = {"theme": THEMES, "mode": modes}.get(name, ())
         if choices and value not in choices:
             raise OptionError(f"{name} must be {', '.join(choices[:-1])} or {choices[-1]}, not {value!r}")
         if name == "height" and value is not None and (not isinstance(value, int) or value <= 0):

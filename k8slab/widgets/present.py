@@ -116,8 +116,11 @@ class Presentation(Panel):
 
     def _turn(self, turn: str) -> None:
         self.slides.problem = ""
-        self.performance.wait = self._pass
+        # A walkthrough shows the step at its own pace, so the wait before it is not animated.
+        if not self.performance.has_walkthrough(self.performance.page.number + 1):
+            self.performance.wait = self._pass
         try:
+            self.board.walkthrough = {}
             # An experiment may have started since the turn was queued.
             self._what_if.end()
             if turn == "next":
@@ -127,8 +130,15 @@ class Presentation(Panel):
         finally:
             self.performance.wait = self.performance.lab.run
             self._show()
+            self._open_walkthrough(at_end=turn != "next")
             self.board._kept.outdate()
             self.slides.busy = False
+
+    def _open_walkthrough(self, at_end: bool) -> None:
+        if found := self.performance.page.walkthrough:
+            # The board closes a walkthrough when it learns that the lab has gone back, so it must learn that first.
+            self._player.tell()
+            self.board._open(found, len(found.entries) - 1 if at_end else 0)
 
     def _pass(self, duration: str) -> None:
         """Advance lab time by `duration` in animation frames, so that the audience can watch."""
@@ -204,6 +214,7 @@ def plain(page: Any) -> dict[str, Any]:
         + [[command, output, spans[command]] for command, output in checks.items()],
         "missed": [f"{check.command}: {check.text}" for check in page.checks if not check.holds],
         "question": page.question and _question(page),
+        "hasWalkthrough": page.walkthrough is not None,
     }
 
 

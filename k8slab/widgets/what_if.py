@@ -90,6 +90,7 @@ class WhatIf:
     def _open(self) -> Any:
         if self._experiment is None:
             self._experiment = self._performance.experiment()
+            self._board.walkthrough = {}
             self._options = {name: getattr(self._board, name) for name in OPTIONS}
         self._show()
         return self._experiment

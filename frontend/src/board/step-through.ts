@@ -4,6 +4,7 @@ import { button, el } from "../../../k8slab/widgets/static/elements.js";
 import { _ } from "../i18n";
 import type { Scene } from "./control-plane";
 import css from "./step-through.css";
+import { TURN_EVENT } from "./step-turn";
 
 export interface NodeVerdict {
   name: string;
@@ -51,6 +52,8 @@ export interface Walkthrough {
   first?: number;
   /** Whether the later steps are left out, because a lesson asks about them. */
   stops?: boolean;
+  /** Whether the board keeps the step's time when the walkthrough closes, instead of returning to the present. */
+  keepsTime?: boolean;
 }
 
 interface StepActions {
@@ -111,6 +114,12 @@ export class StepThrough {
       const direction = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
       if (direction && this.steps[this.index + direction]) this.turn(direction);
     });
+    this.element.addEventListener(TURN_EVENT, (event) => {
+      const direction = (event as CustomEvent<number>).detail;
+      if (!this.steps[this.index + direction]) return;
+      event.preventDefault();
+      this.turn(direction);
+    });
   }
 
   private get steps(): Step[] {
@@ -132,13 +141,13 @@ export class StepThrough {
   update(walkthrough: Walkthrough | undefined, takesFocus: boolean): void {
     if (walkthrough === this.walkthrough) return;
     const isSame = JSON.stringify(walkthrough) === JSON.stringify(this.walkthrough);
-    const wasOpen = Boolean(this.step);
+    const returns = this.step && !this.walkthrough?.keepsTime;
     this.walkthrough = walkthrough;
     if (isSame) return;
     this.close();
     this.element.hidden = !this.steps.length;
     if (this.steps.length) this.show(walkthrough?.first ?? 0);
-    else if (wasOpen) this.actions.seekTime(Infinity);
+    else if (returns) this.actions.seekTime(Infinity);
     if (takesFocus && this.step) this.next.focus({ preventScroll: true });
   }
 

@@ -15,6 +15,8 @@ export interface Page {
   lines: [command: string, output: string, highlights: Span[]][];
   missed: string[];
   question: Question | null;
+  /** Whether the board steps through this slide's walkthrough. */
+  hasWalkthrough?: boolean;
 }
 
 /** A prediction question. `right` counts from 1, and is 0 until the answer is shown. */

@@ -1,6 +1,7 @@
 // The presenter: the slides of a scenario, their buttons and keys, and text that fits the screen.
 
 import type { AnyModel } from "@anywidget/types";
+import { turnWalkthrough } from "../board/step-turn";
 import { addStyle } from "../bundles";
 import { _, pgettext } from "../i18n";
 import { shareStyles } from "../shadow-dom";
@@ -108,6 +109,8 @@ class Slides {
   }
 
   private act(action: string): void {
+    const direction = { next: 1, back: -1 }[action];
+    if (direction && turnWalkthrough(this.stage, direction)) return;
     if (action === "notes") {
       this.showsNotes = this.model.get("notes") && !this.showsNotes;
       this.draw();
@@ -125,6 +128,7 @@ class Slides {
   private bar(page: Page): HTMLElement {
     const busy: boolean = this.model.get("busy");
     const { isOpen } = this.whatIf;
+    const isAtEnd = page.number === page.last && !page.hasWalkthrough;
     const button = (label: string, action: string, title: string, disabled = false) => {
       const made = Object.assign(element("button", `to-${action}`, label), { type: "button", title, disabled });
       if (label.length === 1) made.setAttribute("aria-label", title);
@@ -144,7 +148,7 @@ class Slides {
       "bar",
       button("←", "back", isOpen ? _("Return to the slide") : _("Previous slide"), busy || !(page.number || isOpen)),
       element("span", "place", busy ? pgettext("slide", "Running") : `${page.number} / ${page.last}`),
-      button(this.isFull ? "→" : _("Next →"), "next", _("Next slide"), busy || page.number === page.last),
+      button(this.isFull ? "→" : _("Next →"), "next", _("Next slide"), busy || isAtEnd),
       extras,
     );
   }

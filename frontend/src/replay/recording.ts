@@ -1,5 +1,6 @@
 // The data of a replay, as `k8slab/notebook/export/recording.py` writes it. Times are in microseconds.
 
+import type { Walkthrough } from "../board/step-through";
 import type { Mark } from "../board/timeline-slider";
 import type { Page } from "../presenter/content";
 
@@ -39,6 +40,7 @@ export interface Part {
   page?: Page;
   view?: { mode: string; namespace: string; system: boolean; selected: string };
   drawings?: Message[];
+  walkthrough?: Walkthrough;
 }
 
 export interface Recording {

@@ -61,8 +61,16 @@ export class Source {
     const isNext = index > 0 && index === this.count;
     this.view.replay.scrub(Infinity);
     this.catchUp.clearMarks();
-    const { view, drawings = [] } = parts[index];
-    if (view) this.model.receive({ method: "update", state: { ...view, recorded_modes: [BOARD, view.mode] } }, []);
+    const { view, drawings = [], walkthrough } = parts[index];
+    if (view) {
+      // A reader who comes back from the next slide sees the last step first.
+      const first = index < this.count ? (walkthrough?.steps?.length ?? 0) - 1 : 0;
+      this.update({
+        ...view,
+        recorded_modes: [BOARD, view.mode],
+        walkthrough: walkthrough ? { ...walkthrough, first } : null,
+      });
+    }
     for (const part of isNext ? [parts[index]] : parts) {
       for (const [content, buffers] of part.messages) {
         const numbered = content.k === "names" ? { of: this.seq } : { seq: ++this.seq };
@@ -102,6 +110,10 @@ export class Source {
   private get moment(): Moment {
     const { timeline } = this.session;
     return { time: timeline.live ? timeline.now : timeline.time, revision: this.part.revision };
+  }
+
+  private update(state: Record<string, unknown>): void {
+    this.model.receive({ method: "update", state }, []);
   }
 
   private send(content: Message, buffers: string[] = []): void {

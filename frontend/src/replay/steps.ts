@@ -1,6 +1,7 @@
 // The steps of a scenario's replay: the presenter's slides, turned without a kernel.
 
 import type { AnyModel } from "@anywidget/types";
+import { turnWalkthrough } from "../board/step-turn";
 import slides from "../presenter/slides";
 import { Model } from "../site/widgets";
 import type { Recording } from "./recording";
@@ -26,6 +27,7 @@ export class Steps {
 
   /** Go one slide forward (1) or back (-1), and return whether there was one. */
   turn(direction: number): boolean {
+    if (turnWalkthrough(this.element.closest(".k8slab-stage"), direction)) return true;
     const exists = this.number + direction in this.recording.parts;
     if (exists) this.show(this.number + direction);
     return exists;

@@ -11,7 +11,7 @@ from k8slab.base.sim.duration import format_duration, parse_duration
 from k8slab.errors import K8sLabError
 from k8slab.explain.views.interactive import CHOICES
 from k8slab.kube.apiserver.compaction import time_of
-from k8slab.widgets.options import checked
+from k8slab.widgets.options import MODES, WALKTHROUGH, checked
 from k8slab.widgets.player import MAX_SPEED, MIN_SPEED
 
 if TYPE_CHECKING:
@@ -50,7 +50,7 @@ def board_options(options: Mapping[str, Any]) -> dict[str, Any]:
     time, speed = options.get("time"), options.get("speed")
     if speed is not None and not (isinstance(speed, int | float) and MIN_SPEED <= speed <= MAX_SPEED):
         raise ExportError(f"speed must be a number from {MIN_SPEED:g} to {MAX_SPEED:g}, not {speed!r}")
-    view = checked({name: value for name, value in options.items() if name in _VIEW})
+    view = checked({name: value for name, value in options.items() if name in _VIEW}, (*MODES, WALKTHROUGH))
     return {
         **{name: view[name] for name in _VIEW},
         "time": None if time is None else parse_duration(time),

@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
 from k8slab.base.i18n import translate
+from k8slab.explain.walkthrough import Walkthrough, walkthrough
 from k8slab.notebook.lab.naming import stream
 from k8slab.notebook.lab.scenario.experiment import Experiment
 from k8slab.notebook.lab.scenario.highlights import Span, highlights, named_values
@@ -17,6 +18,7 @@ from k8slab.notebook.terminal.files.record import has_copy
 from k8slab.notebook.terminal.host_disk import relative_to
 from k8slab.notebook.terminal.typed_paths import in_script
 from k8slab.programs.runtime.filesystem import ADDED_FILES
+from k8slab.widgets.options import WALKTHROUGH, on_board
 
 if TYPE_CHECKING:
     from k8slab.notebook.lab.explanation import Explanation
@@ -34,7 +36,10 @@ class Check(NamedTuple):
 
 
 class Page(NamedTuple):
-    """One slide. Page 0 is the title, and ``asks`` is true while a question is still unanswered."""
+    """One slide. Page 0 is the title, and ``asks`` is true while a question is still unanswered.
+
+    ``walkthrough`` explains the finished step, if its view asks for that and something has happened.
+    """
 
     number: int
     last: int
@@ -44,6 +49,7 @@ class Page(NamedTuple):
     asks: bool = False
     lines: tuple[Line, ...] = ()
     checks: tuple[Check, ...] = ()
+    walkthrough: Walkthrough | None = None
 
 
 class Performance:
@@ -72,6 +78,13 @@ class Performance:
 
     def view_options(self, number: int) -> dict[str, Any]:
         """Return the options of the live view on a slide. They are empty until a step has a ``view``."""
+        return on_board(self._view(number))
+
+    def has_walkthrough(self, number: int) -> bool:
+        """Return whether the view of a slide is the walkthrough of its step."""
+        return self._view(number).get("mode") == WALKTHROUGH
+
+    def _view(self, number: int) -> dict[str, Any]:
         return next((step.view_options for step, _ in reversed(self._slides_of[:number]) if step.view), {})
 
     def text(self) -> str:
@@ -98,7 +111,8 @@ class Performance:
                 for line in self._play(step):
                     page = page._replace(lines=(*page.lines, line))
                     show(page)
-                page = page._replace(checks=tuple(self._check(step)))
+                found = self._walkthrough(kept.clock.now) if self.has_walkthrough(page.number) else None
+                page = page._replace(checks=tuple(self._check(step)), walkthrough=found)
             self._before.append(kept)
             self._shown.append(page)
         return self.page
@@ -135,6 +149,12 @@ class Performance:
         if step.wait:
             self.wait(step.wait)
             yield Line(f'lab.run("{step.wait}")', "")
+
+    def _walkthrough(self, start: int) -> Walkthrough | None:
+        """Explain the step that began at a lab time. If it took no time, explain the last command instead."""
+        with self.lab.lock:
+            found = walkthrough(self.lab.cluster, start if start < self.lab.clock.now else None)
+        return self.lab._help.advice(found, None) if found.entries else None
 
     def _apply(self, step: ScenarioStep) -> Line:
         if step.applied_path and self.scenario.has_file(step.applied_path):

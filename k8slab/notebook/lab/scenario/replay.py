@@ -20,6 +20,7 @@ from k8slab.notebook.export.page import page_html
 from k8slab.notebook.export.recording import Recorder
 from k8slab.notebook.export.result import Exported
 from k8slab.notebook.export.secret_scan import SecretScan
+from k8slab.notebook.export.walkthrough import masked_steps
 from k8slab.notebook.lab.lab import Lab
 from k8slab.notebook.lab.scenario import Page, Performance, Scenario, ScenarioError, find, lab_for, missed
 from k8slab.notebook.terminal.typed_paths import commands
@@ -81,6 +82,9 @@ def slides_file(lab: Lab, scenario: Scenario, title: str = "", mask: bool = True
             part["page"] = _masked_page(page, scan) if mask else page
             part["view"] = {name: view[name] for name in ("mode", "namespace", "system", "selected")}
             part["drawings"] = [masked(drawing, replay_mask) for drawing in drawings]
+            if slide.page.walkthrough:
+                steps = masked_steps(lab.cluster, slide.page.walkthrough, replay_mask)
+                part["walkthrough"] = mapped(steps, scan.masked) if mask else steps
             part["problems"] = recorder.problems(slide.problems)
         recording = {"parts": parts, "drawings": [], "options": opening, **recorder.details()}
         return Exported(page_html(str(title) or translate(scenario.title), recording), secrets=scan.findings(places))

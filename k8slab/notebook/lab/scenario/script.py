@@ -12,7 +12,7 @@
       apply: web.yaml                     # or the YAML itself
       do: kubectl scale deployment web --replicas=3
       wait: 20s
-      view: map                           # or options of lab.view: {mode: pod, selected: deployment/web}
+      view: map                           # or walkthrough, or options of lab.view: {mode: pod, selected: deploy/web}
       expect:
         kubectl get deployment web: 3/3   # a command, and what its output has to contain
         kubectl get pods: {STATUS: Running}   # or a column or a field, and its value; "*" is any value
@@ -47,7 +47,7 @@ from k8slab.notebook.lab.naming import names_path
 from k8slab.notebook.lab.scenario.lines import KUBECTL, TRAFFIC, check_line
 from k8slab.notebook.lab.scenario.paths import on_node
 from k8slab.programs.runtime.program import Program
-from k8slab.widgets.options import checked
+from k8slab.widgets.options import MODES, WALKTHROUGH, checked
 
 _LIBRARY = package_data.locate(__package__, "library")
 
@@ -223,7 +223,7 @@ def _check(step: ScenarioStep, number: int) -> None:
     """Validate a step now, so that it does not fail later in front of an audience."""
     try:
         _check_lines(step)
-        checked(step.view_options)
+        checked(step.view_options, (*MODES, WALKTHROUGH))
         _ = step.programs
         if step.wait:
             parse_duration(step.wait)
