@@ -1,4 +1,4 @@
-"""The command ``export``, which writes a saved lab or a scenario as a replay or a picture."""
+"""The command ``export``, which writes a saved lab or a scenario as a replay, a picture or a video."""
 
 from __future__ import annotations
 
@@ -14,24 +14,27 @@ _OPTIONS = ("start", "end", "time", "title", "mode", "namespace", "system", "sel
 
 def add(commands: Commands) -> None:
     """Add this command to the parser."""
-    export = commands.add_parser("export", help="write a saved lab or a scenario as a web page that needs no Python")
+    export = commands.add_parser("export", help="write a saved lab or a scenario as a web page, a picture or a video")
     export.add_argument("source", help="a file that lab.save() wrote, a scenario file, or a bundled scenario's name")
     export.add_argument(
         *("-o", "--output"),
         metavar="FILE",
-        help="the replay (.html), picture (.svg) or scenario (.yaml) to write (default: the source's name with .html)",
+        help="the replay (.html), picture (.svg, .png), video (.gif, .mp4) or scenario (.yaml) to write "
+        "(default: the source's name with .html)",
     )
     export.add_argument("--start", metavar="TIME", help="the first lab time, such as 30s (default: the beginning)")
     export.add_argument("--end", metavar="TIME", help="the last lab time, such as 5m (default: the end)")
     export.add_argument("--time", metavar="TIME", help="the lab time at which a replay opens, or that a picture shows")
-    export.add_argument("--title", help="the title of the page")
-    export.add_argument("--mode", help="board (default), owners or map")
+    export.add_argument("--title", help="the title of the page or the video")
+    export.add_argument("--mode", help="a mode of the live view, such as board (default), owners or map")
     export.add_argument("-n", "--namespace", help="show only this namespace")
     export.add_argument(
         "--no-system", dest="system", action="store_const", const=False, help="hide Kubernetes' own Pods"
     )
     export.add_argument("--selected", metavar="OBJECT", help="open the details of an object, such as node/worker-1")
-    export.add_argument("--theme", choices=("auto", "light", "dark"), help="default: auto, or light for a picture")
+    export.add_argument(
+        "--theme", choices=("auto", "light", "dark"), help="default: auto, or light for a picture or a video"
+    )
     export.add_argument("--speed", type=float, help="lab seconds per second (default: so that it plays in 30 s)")
     export.add_argument("--play", dest="paused", action="store_const", const=False, help="play when the page opens")
     export.add_argument(

@@ -1,4 +1,4 @@
-"""A lab's history as a replay, which is one HTML page that needs no Python, or as a still picture.
+"""A lab's history as a replay, which is one HTML page that needs no Python, as a still picture, or as a `video`.
 
 `k8slab.notebook.lab.export_files` writes the files, and `k8slab.notebook.lab.scenario` exports what needs a new lab.
 """

@@ -1,9 +1,10 @@
-"""Writing of exported files. A file's suffix decides between a replay, a picture and a scenario."""
+"""Writing of exported files. A file's suffix decides between a replay, a picture, a video and a scenario."""
 
 # i18n: engine-errors
 
 from __future__ import annotations
 
+from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -13,52 +14,87 @@ from k8slab.notebook.export.options import ExportError
 from k8slab.notebook.export.picture import picture_svg
 from k8slab.notebook.export.replay import replay_page
 from k8slab.notebook.export.result import Exported
+from k8slab.notebook.export.video.frames import Video
+from k8slab.notebook.export.video.from_lab import lab_video
+from k8slab.notebook.export.video.layout import images_of
 from k8slab.notebook.lab.lab import Lab
+from k8slab.notebook.lab.naming import missing_extra
 from k8slab.notebook.lab.scenario import find, lab_for, rehearse
 from k8slab.notebook.lab.scenario.from_lab import scenario_text
 from k8slab.notebook.lab.scenario.replay import slides_file
+from k8slab.notebook.lab.scenario.video import scenario_video
 
-_SCENARIOS = (".yaml", ".yml")
+_SCENARIOS, _VIDEOS = (".yaml", ".yml"), (".png", ".gif", ".mp4")
 
 
 def export_lab(lab: Lab, path: str | Path, mask: bool = True, **options: Any) -> Path:
-    """Write a lab's replay, picture or scenario. ``Lab.export`` describes the options."""
+    """Write a lab's replay, picture, video or scenario. ``Lab.export`` describes the options."""
     path = Path(path)
     if not isinstance(mask, bool):
         raise ExportError(f"mask must be True or False, not {mask!r}")
-    if path.suffix.lower() in _SCENARIOS:
+    suffix = _suffix(path)
+    if suffix in _VIDEOS:
+        return _write_video(path, lambda: lab_video(lab, suffix == ".png", mask=mask, **options), mask)
+    if suffix in _SCENARIOS:
         return _write(path, scenario_text(lab, mask=mask, **options), mask)
-    return _write(path, Exported(picture_svg(lab, **options) if _is_picture(path) else replay_page(lab, **options)))
+    return _write(path, Exported(picture_svg(lab, **options) if suffix == ".svg" else replay_page(lab, **options)))
 
 
 def export_scenario(scenario: str | Path, path: str | Path, mask: bool = True, **options: Any) -> Path:
-    """Write a scenario's replay, or a picture of its cluster after the last step."""
+    """Write a scenario's replay or video, or a picture of its last step."""
     path = Path(path)
-    if path.suffix.lower() in _SCENARIOS:
+    suffix = _suffix(path)
+    if suffix in _SCENARIOS:
         raise ExportError(f'"{scenario}" is a scenario already: export it to .html for a replay, or to .svg')
-    is_picture, found = _is_picture(path), find(scenario)
+    found = find(scenario)
     lab = lab_for(found, Lab)
-    if not is_picture:
+    if suffix in _VIDEOS:
+        return _write_video(path, lambda: scenario_video(lab, found, suffix == ".png", mask=mask, **options), mask)
+    if suffix != ".svg":
         return _write(path, slides_file(lab, found, mask=mask, **options), mask)
     rehearse(lab, found)
     return _write(path, Exported(picture_svg(lab, **options)))
 
 
-def _is_picture(path: Path) -> bool:
-    if path.suffix.lower() not in (".html", ".htm", ".svg"):
-        raise ExportError(f'"{path}" must end in .html for a replay, in .svg for a picture, or in .yaml for a scenario')
-    return path.suffix.lower() == ".svg"
+def _suffix(path: Path) -> str:
+    if path.suffix.lower() not in (".html", ".htm", ".svg", *_VIDEOS, *_SCENARIOS):
+        raise ExportError(
+            f'"{path}" must end in .html for a replay, in .svg or .png for a picture, in .gif or .mp4 for a video, '
+            "or in .yaml for a scenario"
+        )
+    return path.suffix.lower()
+
+
+def _write_video(path: Path, make: Callable[[], Video], is_masked: bool) -> Path:
+    """Write a video or a captioned picture. It is made only if the extra is installed."""
+    try:
+        from k8slab.notebook.export.video.encoding import encode
+    except ImportError:
+        raise missing_extra(f"a {path.suffix.lower()} file", "video") from None
+    video = make()
+    images = list(images_of(video))
+    cut = [_("A caption is too long for its frame, and is cut: shorten it, or split its step.")]
+    _report(video.secrets, [*video.remarks, *cut * any(image.is_cut for image in images)], is_masked)
+    return _save(path, encode(images, path.suffix.lower()))
 
 
 def _write(path: Path, file: Exported, is_masked: bool = True) -> Path:
-    """Print what the author should know about a file, and then write it."""
-    if file.secrets:
+    _report(file.secrets, file.remarks, is_masked)
+    return _save(path, file.text)
+
+
+def _report(secrets: Sequence[str], remarks: Sequence[str], is_masked: bool) -> None:
+    """Print what the author should know about a file before it is written."""
+    if secrets:
         masked = _("These values look secret, and are masked. To keep them, use mask=False or --no-mask:")
         print(masked if is_masked else _("These values look secret, and are not masked:"))
-    for line in (*(f"  {secret}" for secret in file.secrets), *file.remarks):
+    for line in (*(f"  {secret}" for secret in secrets), *remarks):
         print(line)
+
+
+def _save(path: Path, content: bytes | str) -> Path:
     try:
-        storage.write(path, file.text)
+        storage.write(path, content)
     except OSError as error:
         raise ExportError(f'the path "{path}" cannot be written: {error.strerror}') from None
     return path

@@ -44,6 +44,16 @@ class _Slide(NamedTuple):
     contexts: list[str]
 
 
+class PlayedSlides(NamedTuple):
+    """A scenario's slides, each with the page that an export may show, the masks, and what looks secret."""
+
+    slides: list[_Slide]
+    pages: list[dict[str, Any]]
+    mask: ReplayMask
+    scan: SecretScan
+    secrets: list[str]
+
+
 def scenario_page(scenario: str | Path, title: str = "", **options: Any) -> str:
     """Return the HTML page that presents a bundled scenario or a scenario file, without the presenter's notes.
 
@@ -65,21 +75,13 @@ def slides_file(lab: Lab, scenario: Scenario, title: str = "", mask: bool = True
         raise ExportError(f"a scenario's replay takes only the options {known}: its steps decide the rest")
     opening = board_options(options)
     with lab.lock:
-        with seen_secrets.collecting() as secrets:
-            slides = list(_play(Performance(lab, scenario), options))
-        check_namespace(lab.cluster, opening["namespace"])
-        replay_mask = ReplayMask(lab.cluster, opening["namespace"], [*secrets, *_typed_patches(slides)])
+        slides, pages, replay_mask, scan, secrets = play_slides(Performance(lab, scenario), options, mask)
         recorder = Recorder(lab, slides[0].end, replay_mask)
         recorder.check_size(slides[-1].end)
-        pages = [_page_within(lab, slide, replay_mask.scope) for slide in slides]
-        places = [
-            (_("slide {number}").format(number=page["number"]), text) for page in pages for text in texts_in(page)
-        ]
-        scan = SecretScan(replay_mask, (text for _place, text in places))
         parts = [recorder.begin(), *(recorder.advance(slide.end) for slide in slides[1:])]
         for part, slide, page in zip(parts, slides, pages, strict=True):
-            view, drawings = (opening, []) if _shows_other(slide, replay_mask) else (slide.view, slide.drawings)
-            part["page"] = _masked_page(page, scan) if mask else page
+            view, drawings = (opening, []) if shows_other(slide, replay_mask) else (slide.view, slide.drawings)
+            part["page"] = page
             part["view"] = {name: view[name] for name in ("mode", "namespace", "system", "selected")}
             part["drawings"] = [masked(drawing, replay_mask) for drawing in drawings]
             if slide.page.walkthrough:
@@ -87,7 +89,22 @@ def slides_file(lab: Lab, scenario: Scenario, title: str = "", mask: bool = True
                 part["walkthrough"] = mapped(steps, scan.masked) if mask else steps
             part["problems"] = recorder.problems(slide.problems)
         recording = {"parts": parts, "drawings": [], "options": opening, **recorder.details()}
-        return Exported(page_html(str(title) or translate(scenario.title), recording), secrets=scan.findings(places))
+        return Exported(page_html(str(title) or translate(scenario.title), recording), secrets=secrets)
+
+
+def play_slides(performance: Performance, options: Mapping[str, Any], mask: bool) -> PlayedSlides:
+    """Play a scenario for a replay or a video. The caller holds the lab's lock."""
+    lab: Any = performance.lab
+    with seen_secrets.collecting() as secrets:
+        slides = list(_play(performance, options))
+    namespace = options.get("namespace", "")
+    check_namespace(lab.cluster, namespace)
+    replay_mask = ReplayMask(lab.cluster, namespace, [*secrets, *_typed_patches(slides)])
+    pages = [page_within(lab, slide, replay_mask.scope) for slide in slides]
+    places = [(_("slide {number}").format(number=page["number"]), text) for page in pages for text in texts_in(page)]
+    scan = SecretScan(replay_mask, (text for _place, text in places))
+    shown = [_masked_page(page, scan) for page in pages] if mask else pages
+    return PlayedSlides(slides, shown, replay_mask, scan, scan.findings(places))
 
 
 def _typed_patches(slides: list[_Slide]) -> Iterator[str]:
@@ -97,7 +114,7 @@ def _typed_patches(slides: list[_Slide]) -> Iterator[str]:
         yield from (re.sub(r"^(-p|--patch)=?", "", word) for word in words if ":" in word)
 
 
-def _shows_other(slide: _Slide, mask: ReplayMask) -> bool:
+def shows_other(slide: _Slide, mask: ReplayMask) -> bool:
     """Return whether a slide's view reaches beyond the exported namespace. The modes of a lab's replay stay in it."""
     scope, view = mask.scope, slide.view
     if not scope.namespace:
@@ -107,7 +124,7 @@ def _shows_other(slide: _Slide, mask: ReplayMask) -> bool:
     return view["mode"] not in RECORDED_MODES and any(mentions_other(one, scope) for one in slide.drawings)
 
 
-def _page_within(lab: Lab, slide: _Slide, scope: Scope) -> dict[str, Any]:
+def page_within(lab: Lab, slide: _Slide, scope: Scope) -> dict[str, Any]:
     """Return a slide without notes and the commands of other namespaces."""
     from k8slab.widgets.present import plain
 

@@ -1,0 +1,92 @@
+"""The frames of a video, the time for which each is shown, and the limit on their sum."""
+
+# i18n: engine-errors
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from itertools import pairwise
+from math import ceil
+from typing import TYPE_CHECKING, NamedTuple
+
+from k8slab.base.sim.clock import SECOND
+from k8slab.explain.views.frame import cell_width
+from k8slab.notebook.export.moment import Moment, changes_between
+from k8slab.notebook.export.options import ExportError
+
+if TYPE_CHECKING:
+    from k8slab.engine.cluster.cluster import Cluster
+    from k8slab.explain.views.theme import Theme
+    from k8slab.notebook.export.picture import Picture
+
+#: The maximum length of a video, in minutes.
+MAX_MINUTES = 10
+#: The seconds for a frame that only shows a change, and the least for one with something new to read.
+GLANCE, LOOK = 1.0, 2.0
+#: The reading speed in characters per second. A Chinese character counts as two.
+_READING_SPEED = 20
+#: Writes that follow each other within this lab time are one change.
+_ONE_CHANGE = SECOND // 4
+_PODS_AND_NODES = ("/registry/pods/", "/registry/minions/", "/registry/nodes/")
+
+
+class Action(NamedTuple):
+    """A command with its output and the spans of it that are highlighted, or else a sentence such as "Wait 10s"."""
+
+    text: str
+    output: str = ""
+    highlights: Sequence[Sequence[int]] = ()
+    is_command: bool = True
+
+
+class Frame(NamedTuple):
+    """What a video shows for some seconds. All its texts are masked and translated.
+
+    Attributes:
+        caption: paragraphs, of which the first is the heading. Backticks mark code.
+        picture: the cluster at a lab time, or None for the title.
+        actions: what the user has done, the newest last.
+        is_result: whether the video may scroll through a picture that is too tall, because it stays for a while.
+    """
+
+    caption: Sequence[str]
+    picture: Picture | None
+    seconds: float
+    actions: Sequence[Action] = ()
+    is_result: bool = False
+
+
+class Video(NamedTuple):
+    """A video that is ready to be drawn. ``remarks`` and ``secrets`` are those of `Exported`."""
+
+    title: str
+    theme: Theme
+    frames: Sequence[Frame]
+    remarks: Sequence[str] = ()
+    secrets: Sequence[str] = ()
+
+
+def reading_time(texts: Iterable[str]) -> float:
+    """Return the seconds that a viewer needs for some texts and a look at the picture.
+
+    >>> reading_time(["Node worker-2 loses power."]), reading_time(["word " * 30])
+    (2.3, 8.5)
+    """
+    return max(LOOK, round(GLANCE + sum(map(cell_width, texts)) / _READING_SPEED, 1))
+
+
+def check_length(seconds: float, advice: str) -> None:
+    """Raise ExportError if a video is too long."""
+    if seconds > MAX_MINUTES * 60:
+        minutes = ceil(seconds / 60)
+        raise ExportError(f"a video lasts at most {MAX_MINUTES} minutes, and this one needs {minutes}: {advice}")
+
+
+def times_of_change(cluster: Cluster, first: Moment, last: Moment, most: int) -> list[int]:
+    """Return at most that many lab times between two moments, at each of which Pods or nodes have just changed."""
+    changes = changes_between(cluster, first, last)
+    times = sorted({time for time, change in changes if change.kv.key.startswith(_PODS_AND_NODES)})
+    settled = [time for time, then in pairwise([*times, last.time]) if then - time > _ONE_CHANGE]
+    if len(settled) <= most:
+        return settled
+    return [settled[number * (len(settled) - 1) // (most - 1)] for number in range(most)]

@@ -1,0 +1,135 @@
+"""The frames of a video as SVG images: the title and the lab's clock, the caption, the picture and the commands."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from itertools import islice
+from math import ceil
+from typing import NamedTuple
+
+from k8slab.base.i18n import _
+from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.duration import format_duration, format_seconds
+from k8slab.explain.views.frame import Svg, fit, text_width
+from k8slab.notebook.export.picture import Picture
+from k8slab.notebook.export.video.caption import Caption
+from k8slab.notebook.export.video.frames import LOOK, Frame, Video
+from k8slab.notebook.export.video.terminal import Terminal
+
+#: The size of a frame in pixels.
+WIDTH, HEIGHT = 1280, 720
+_MARGIN, _GAP, _HEADER, _FOOTER = 28, 12, 48, 18
+_INNER = WIDTH - 2 * _MARGIN
+#: The most pixels for the caption, and for it together with the commands. The picture gets the rest.
+_CAPTION, _TEXT = 210, 400
+#: The picture's top edge stays in place for all captions of up to this height.
+_SHORT_CAPTION = 104
+#: The magnifications of a picture. They are few, so that a picture keeps its size while Pods come and go.
+_SCALES = (1.5, 1.35, 1.2, 1.05, 0.9, 0.8)
+#: A picture grows from one frame to the next only by at least this factor.
+_GROWTH = 1.3
+#: A picture that is too tall at every magnification is shown in at most this many parts.
+_MAX_PARTS = 4
+#: The frame says how much lab time was skipped, if it is at least this much.
+_JUMP = 5 * SECOND
+_SIZE = re.compile(r'viewBox="0 0 ([\d.]+) ([\d.]+)"')
+
+
+class Image(NamedTuple):
+    """An SVG image of a frame, its seconds, and whether its caption is cut."""
+
+    svg: str
+    seconds: float
+    is_cut: bool = False
+
+
+class _Fitted(NamedTuple):
+    """A picture's SVG image, its own size, and its magnification."""
+
+    svg: str
+    width: float
+    height: float
+    scale: float
+
+
+def images_of(video: Video) -> Iterator[Image]:
+    """Yield an image for each frame, and more for a picture that needs scrolling."""
+    previous, scale = None, 0.0
+    for number, frame in enumerate(video.frames, 1):
+        page = Svg(WIDTH, HEIGHT, video.theme)
+        page.rect(0, 0, WIDTH, HEIGHT, "card")
+        if len(video.frames) > 1:
+            page.rect(0, HEIGHT - 6, WIDTH * number / len(video.frames), 6, "accent")
+        if frame.picture is None:
+            caption = Caption(frame.caption, WIDTH - 200, HEIGHT - 160, (52, 44, 36, 28))
+            caption.draw(page, 100, (HEIGHT - caption.height) / 2 - 20)
+            yield Image(page.render(video.title), frame.seconds, caption.is_cut)
+            continue
+        _draw_header(page, video.title, frame.picture.time, previous)
+        previous = frame.picture.time
+        caption, top, room = _draw_text(page, frame)
+        fitted = _fitted(frame.picture, room, scale)
+        scale = fitted.scale
+        parts = _with_picture(page, fitted, top, room)
+        yield Image(next(parts), frame.seconds, caption.is_cut)
+        if frame.is_result and len(video.frames) > 1:
+            yield from (Image(svg, 2 * LOOK) for svg in islice(parts, _MAX_PARTS - 1))
+
+
+def _draw_header(page: Svg, title: str, time: int, previous: int | None) -> None:
+    page.text(_MARGIN, 32, fit(title.replace("`", ""), _INNER - 460, 20), 20, "muted")
+    clock = _("Lab time {time}").format(time=format_duration(time) if time else "0s")
+    page.text(WIDTH - _MARGIN, 32, clock, 20, "muted", anchor="end")
+    if previous is not None and time - previous >= _JUMP:
+        jump = _("{duration} later").format(duration=format_seconds(round((time - previous) / SECOND)))
+        width, right = text_width(jump, 23) + 24, WIDTH - _MARGIN - text_width(clock, 20) - 14
+        page.rect(right - width, 10, width, 30, "orange", radius=15)
+        page.text(right - width / 2, 32, jump, 20, "on-light", 700, "middle")
+
+
+def _draw_text(page: Svg, frame: Frame) -> tuple[Caption, float, float]:
+    """Draw a frame's caption and commands. Return the caption, and the top and height of the space between them."""
+    caption = Caption(frame.caption, _INNER, _CAPTION, (30, 27, 25, 22))
+    caption.draw(page, _MARGIN, _HEADER)
+    used = max(caption.height, _SHORT_CAPTION)
+    terminal = Terminal(frame.actions, _INNER, _TEXT - used)
+    top, bottom = _HEADER + used + _GAP, HEIGHT - _FOOTER - terminal.height
+    terminal.draw(page, _MARGIN, bottom)
+    return caption, top, bottom - top - _GAP * bool(terminal.height)
+
+
+def _fitted(picture: Picture, room: float, previous: float) -> _Fitted:
+    """Return a picture at the largest magnification at which it fits, or else at one that is easy to read."""
+    tried = []
+    # A picture that grew a little whenever it could would make the video restless.
+    for scale in (one for one in _SCALES if not previous < one < previous * _GROWTH):
+        svg = picture.svg(_INNER / scale)
+        width, height = map(float, _SIZE.findall(svg)[0])
+        tried.append(_Fitted(svg, width, height, min(scale, _INNER / width)))
+        if height * tried[-1].scale <= room:
+            return tried[-1]
+    return min(tried, key=lambda one: abs(one.scale - 1))
+
+
+def _with_picture(page: Svg, fitted: _Fitted, top: float, room: float) -> Iterator[str]:
+    """Yield a page with a picture, or with each part of a picture that is too tall. The parts overlap."""
+    visible = min(fitted.height, room / fitted.scale)
+    parts = ceil(fitted.height / visible / 0.9) if visible < fitted.height else 1
+    width, height = fitted.width * fitted.scale, visible * fitted.scale
+    box = f'x="{(WIDTH - width) / 2:g}" y="{top:g}" width="{width:g}" height="{height:g}"'
+    for part in range(parts):
+        offset = (fitted.height - visible) * part / max(parts - 1, 1)
+        image = Svg(WIDTH, HEIGHT, page.theme)
+        image.include(page)
+        image.add(f'<svg {box} viewBox="0 {offset:g} {fitted.width:g} {visible:g}">{fitted.svg}</svg>')
+        if parts > 1:
+            _draw_sign(image, _("Part {number} of {count}").format(number=part + 1, count=parts), top + height)
+        yield image.render("")
+
+
+def _draw_sign(image: Svg, text: str, bottom: float) -> None:
+    width = text_width(text, 18) + 24
+    image.line(_MARGIN, bottom, WIDTH - _MARGIN, bottom, "faint", 2, "8 6")
+    image.rect(WIDTH - _MARGIN - width, bottom - 20, width, 28, "ink", radius=14)
+    image.text(WIDTH - _MARGIN - width / 2, bottom, text, 18, "card", anchor="middle")

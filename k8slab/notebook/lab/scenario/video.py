@@ -1,0 +1,184 @@
+"""The video of a scenario: each step's caption and commands, with its view at a few moments of change."""
+
+# i18n: engine-errors
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import closing
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from k8slab.base.i18n import _, translate
+from k8slab.explain.views.svg_page import file_theme
+from k8slab.notebook.export.moment import moment_at
+from k8slab.notebook.export.options import ExportError, board_options
+from k8slab.notebook.export.picture import Painter, Picture
+from k8slab.notebook.export.video.entries import shown_entries
+from k8slab.notebook.export.video.frames import (
+    GLANCE,
+    LOOK,
+    Action,
+    Frame,
+    Video,
+    check_length,
+    reading_time,
+    times_of_change,
+)
+from k8slab.notebook.export.video.progress import progress
+from k8slab.notebook.lab.scenario.playback import Page, Performance
+from k8slab.notebook.lab.scenario.replay import PlayedSlides, page_within, play_slides, shows_other
+from k8slab.notebook.lab.scenario.sentences import sentence
+
+if TYPE_CHECKING:
+    from k8slab.notebook.lab.lab import Lab
+    from k8slab.notebook.lab.scenario.script import Scenario
+
+#: The options that a scenario's video takes. Its steps decide the others.
+_OPTIONS = ("namespace", "system", "theme")
+#: The most pictures of what happens during one command or wait.
+_MAX_CHANGES = 5
+#: A viewer skims output, so at most this many of its characters count for the reading time.
+_SKIMMED = 60
+_ADVICE = "split the scenario, or export a replay (.html)"
+
+
+class _Shot(NamedTuple):
+    """A picture during a step, with the number of the step's lines that have begun, and that have ended."""
+
+    picture: Picture
+    revision: int | None
+    begun: int
+    ended: int
+
+
+class _Filming(Performance):
+    """A performance that draws each step's view while the step runs, because some modes cannot draw the past."""
+
+    def __init__(self, lab: Lab, scenario: Scenario, options: Mapping[str, Any]) -> None:
+        super().__init__(lab, scenario)
+        self._lab, self._options = lab, options
+        self._steps = iter(progress(range(self.page.last), self.page.last, _("playing steps")))
+        #: The shots of each slide. The first is from before its step, and the last from after it.
+        self.shots: dict[int, list[_Shot]] = {}
+
+    def next(self, show: Callable[[Page], object] = lambda page: None) -> Page:
+        """Play the next slide, and keep its shots."""
+        next(self._steps, None)
+        cluster, number = self._lab.cluster, self.page.number + 1
+        since = moment_at(cluster, cluster.clock.now)
+        shots = self.shots[number] = []
+
+        def shoot(page: Page) -> None:
+            nonlocal since
+            show(page)
+            now, count = moment_at(cluster, cluster.clock.now), len(page.lines)
+            for picture in map(painter.paint, times_of_change(cluster, since, now, _MAX_CHANGES)):
+                if not picture.looks_like(shots[-1].picture):
+                    shots.append(_Shot(picture, None, count, count - 1))
+            shots.append(_Shot(painter.paint(now.time), now.revision, count, count))
+            since = now
+
+        view = {**self._options, **self.view_options(number), "theme": self._options["theme"]}
+        with closing(Painter(self._lab, board_options(view))) as painter:
+            page = super().next(shoot)
+            if page.asks:
+                shots.append(_Shot(painter.paint(since.time), since.revision, 0, 0))
+        if self.ended:
+            next(self._steps, None)
+        return page
+
+
+def scenario_video(
+    lab: Lab, scenario: Scenario, is_still: bool = False, title: str = "", mask: bool = True, **options: Any
+) -> Video:
+    """Play a scenario in a lab, and return its video, or with ``is_still`` the last frame of that."""
+    if options.keys() - set(_OPTIONS):
+        known = ", ".join(("title", *_OPTIONS))
+        raise ExportError(f"a scenario's video takes only the options {known}: its steps decide the rest")
+    options["theme"] = file_theme(board_options(options)["theme"])
+    if not is_still:
+        check_length(sum(reading_time([translate(step.say)]) for step in scenario.steps), _ADVICE)
+    with lab.lock:
+        filming = _Filming(lab, scenario, options)
+        played = play_slides(filming, options, mask)
+        heading, *about = _paragraphs(played.pages[0]["say"]) or [""]
+        opening = [str(title) or heading, *about]
+        frames = [Frame(opening, None, reading_time(opening))]
+        with closing(Painter(lab, board_options(options))) as board:
+            for number, shots in filming.shots.items():
+                frames += _frames(lab, played, number, shots, board, played.scan.masked if mask else str)
+    if not is_still:
+        check_length(sum(frame.seconds for frame in frames), _ADVICE)
+    return Video(opening[0], options["theme"], frames[-1:] if is_still else frames, secrets=played.secrets)
+
+
+def _frames(
+    lab: Lab, played: PlayedSlides, number: int, shots: list[_Shot], board: Painter, hide: Callable[[str], str]
+) -> Iterator[Frame]:
+    """Yield the frames of one slide. The last one stays until its caption is read."""
+    slide, page, mask = played.slides[number], played.pages[number], played.mask
+    if shows_other(slide, mask) or any(shot.picture.shows_other(mask.scope) for shot in shots):
+        shots = [shot._replace(picture=board.paint(shot.picture.time, shot.revision)) for shot in shots]
+    actions = [_action(*line) for line in page["lines"]]
+    # An export of one namespace leaves out the lines about the others.
+    parts = (slide.page._replace(lines=slide.page.lines[:count], checks=()) for count in range(shots[-1].ended + 1))
+    kept = [len(page_within(lab, slide._replace(page=part), mask.scope)["lines"]) for part in parts]
+    shots = [_Shot(one.picture.masked(mask), one.revision, kept[one.begun], kept[one.ended]) for one in shots]
+    # The commands of `expect` come last, and change nothing.
+    shots += [shots[-1]._replace(begun=count + 1, ended=count + 1) for count in range(kept[-1], len(actions))]
+    caption = _caption(page)
+    if slide.page.walkthrough:
+        commands = [action._replace(output="") for action in actions[: kept[-1]]]
+        yield Frame(caption[:1], shots[0].picture, reading_time(caption[:1]) + GLANCE, commands)
+        for entry in shown_entries(lab.cluster, slide.page.walkthrough, mask):
+            texts = [*map(hide, entry.caption)]
+            yield Frame(texts, board.paint(entry.time, entry.revision), reading_time(texts), commands)
+        # The entries have shown the changes, so only the output is left.
+        printing = [count for count, action in enumerate(actions, 1) if action.output or count == len(actions)]
+        shots = [shots[0], *(shots[-1]._replace(begun=count, ended=count) for count in printing or [0])]
+    *earlier, last = _with_actions(caption, shots[1:] or shots, actions)
+    yield from earlier
+    yield last._replace(seconds=max(last.seconds, reading_time(caption)), is_result=True)
+
+
+def _with_actions(caption: Sequence[str], shots: list[_Shot], actions: list[Action]) -> Iterator[Frame]:
+    """Yield a frame for each shot. A command's output appears when the command has ended."""
+    previous: list[Action] = []
+    for shot in shots:
+        running = [action._replace(output="") for action in actions[shot.ended : shot.begun]]
+        shown = [*actions[: shot.ended], *running]
+        yield Frame(caption, shot.picture, GLANCE if shown == previous else _time_for(shown[-1]), shown)
+        previous = shown
+
+
+def _time_for(action: Action) -> float:
+    return max(LOOK, reading_time([action.text[:_SKIMMED], action.output[:_SKIMMED]]) - GLANCE)
+
+
+def _action(command: str, output: str, highlights: Sequence[Sequence[int]]) -> Action:
+    said = sentence(command)
+    return Action(said or command, output, highlights, is_command=not said)
+
+
+def _caption(page: Mapping[str, Any]) -> list[str]:
+    """Return a slide's paragraphs: its question with the choices, or else its text with the answer."""
+    if not (question := page["question"]):
+        return _paragraphs(page["say"])
+    choices = [f"{chr(ord('A') + index)}. {_joined(text)}" for index, text in enumerate(question["choices"])]
+    if not question["right"]:
+        return [_joined(question["text"]), *choices]
+    right = question["right"] - 1
+    answer, said = _("Answer: {choice}").format(choice=choices[right]), _paragraphs(page["say"])
+    return [*said, answer] if said else [answer, *_paragraphs(question["reasons"][right])]
+
+
+def _paragraphs(text: str) -> list[str]:
+    """Return the paragraphs of a text. After the heading, a line that ends a sentence ends a paragraph too."""
+    heading, _blank, rest = re.sub(r"\n\s*\n", "\n\n", text.strip()).partition("\n\n")
+    return [*filter(None, map(_joined, [heading, *re.split(r"\n\n|(?<=[.!?。！？])\n", rest)]))]
+
+
+def _joined(text: str) -> str:
+    """Return a paragraph on one line, without Markdown's marks for bold type."""
+    return " ".join(re.sub(r"\*\*(.+?)\*\*", r"\1", text).split())
