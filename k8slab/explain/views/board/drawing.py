@@ -22,12 +22,12 @@ from k8slab.explain.views.theme import Theme
 _TITLE = 44
 
 
-def board_svg(board: Board, theme: Theme = "auto", width: float = 960) -> str:
+def board_svg(board: Board, theme: Theme = "auto", width: float = 960, most_detail: str = "chips") -> str:
     """Render the cluster overview as an SVG ``width`` pixels wide.
 
-    The theme ``auto`` follows the page or the system.
+    The theme ``auto`` follows the page or the system. ``most_detail`` limits the `Layout`'s detail.
     """
-    return draw_board(board, theme, width).render(picture_title(board), board.summary())
+    return draw_board(board, theme, width, most_detail).render(picture_title(board), board.summary())
 
 
 def picture_title(board: Board) -> str:
@@ -35,9 +35,9 @@ def picture_title(board: Board) -> str:
     return _("Cluster at {time}").format(time=format_duration(board.time))
 
 
-def draw_board(board: Board, theme: Theme, width: float) -> Svg:
+def draw_board(board: Board, theme: Theme, width: float, most_detail: str = "chips") -> Svg:
     """Draw the cluster overview, and return an `Svg` that can be rendered or embedded."""
-    layout = plan(board, width)
+    layout = plan(board, width, most_detail)
     svg = Svg(width, 0, theme)
     body = Svg(width, 0, theme)
     y = draw_workload_strip(body, board, _draw_title(body, board))

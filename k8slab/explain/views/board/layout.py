@@ -14,6 +14,8 @@ MAX_NODES = 140
 #: Above these numbers of nodes or Pods, each node is drawn as a small box with a bar of Pod states.
 BARS_NODES, BARS_PODS = 60, 1_500
 CHIPS_NODES, CHIPS_PODS = 24, 14
+#: The levels of detail, from the one that needs the most room.
+DETAILS = ("chips", "tiles", "bars")
 
 MARGIN, GAP, PAD = 16, 12, 12
 SMALL = 72  # height of a small card
@@ -59,8 +61,8 @@ class Layout(NamedTuple):
         return ceil(number / self.chip_columns) * (CHIP + CHIP_GAP) - CHIP_GAP
 
 
-def plan(board: Board, width: float) -> Layout:
-    """Compute the layout of a cluster overview that is ``width`` pixels wide."""
+def plan(board: Board, width: float, most_detail: str = "chips") -> Layout:
+    """Compute the layout of a cluster overview that is ``width`` pixels wide, with at most one of the `DETAILS`."""
     shown = _shown(board)
     slim = tuple(node for node in shown if "control-plane" in node.roles and not node.pods.own)
     nodes = tuple(node for node in shown if node not in slim)
@@ -69,6 +71,7 @@ def plan(board: Board, width: float) -> Layout:
     detail = "chips" if busiest <= CHIPS_PODS and len(shown) <= CHIPS_NODES else "tiles"
     if len(board.nodes) > BARS_NODES or sum(per_node) + len(board.waiting) > BARS_PODS:
         detail = "bars"
+    detail = max(detail, most_detail, key=DETAILS.index)
     smallest = {"chips": 190, "tiles": 150, "bars": 118}[detail]
     columns = max(1, min(len(nodes), int((width - 2 * MARGIN + GAP) // (smallest + GAP))))
     columns = _even(len(nodes), columns)

@@ -11,8 +11,10 @@ from k8slab.explain.views.icons import draw_icon
 from k8slab.explain.views.svg_page import MARGIN, SvgPage
 from k8slab.explain.views.theme import Theme
 
-#: Pixels: the width of a card, the space between columns, the space between cards, and the height of a line of text.
+#: Pixels: the widest card, the space between columns, the space between cards, and the height of a line of text.
 _CARD, _GUTTER, _GAP, _LINE = 260, 70, 8, 16
+#: The width of the cards of a diagram with more than three columns, which a slide would otherwise shrink too much.
+_NARROW_CARD = 190
 #: The colour and the dashes of each kind of link, as in ``frontend/src/diagram/diagram.css``.
 _LOOKS = {
     "calls": ("accent", ""),
@@ -24,10 +26,11 @@ _LOOKS = {
 
 
 class _Place(NamedTuple):
-    """Where a box is: its card, the card's left edge, and the height at which links attach."""
+    """Where a box is: its card, the card's left edge and width, and the height at which links attach."""
 
     card: Card
     x: float
+    width: float
     y: float
 
 
@@ -40,8 +43,9 @@ def diagram_digraph(diagram: Diagram) -> Any:
 def diagram_svg(diagram: Diagram, theme: Theme) -> str:
     """Draw the cards in as many columns as the diagram can use, with the links between them."""
     columns = sorted({card.columns[-1] for card in diagram.cards})
-    lefts = {column: MARGIN + _GUTTER / 2 + index * (_CARD + _GUTTER) for index, column in enumerate(columns)}
-    page = SvgPage(theme, 2 * MARGIN + max(len(columns), 2) * (_CARD + _GUTTER))
+    width = _CARD if len(columns) <= 3 else _NARROW_CARD
+    lefts = {column: MARGIN + _GUTTER / 2 + index * (width + _GUTTER) for index, column in enumerate(columns)}
+    page = SvgPage(theme, 2 * MARGIN + max(len(columns), 2) * (width + _GUTTER))
     page.heading(diagram.title)
     places: dict[str, _Place] = {}
     for section in sorted({card.section for card in diagram.cards}):
@@ -50,7 +54,7 @@ def diagram_svg(diagram: Diagram, theme: Theme) -> str:
         for card in sorted((one for one in diagram.cards if one.section == section), key=lambda one: one.tall):
             column = card.columns[-1]
             bottom = max(ends.values()) - _GAP if card.tall else 0
-            ends[column] = _draw_card(page, card, lefts[column], ends[column], bottom, places) + _GAP
+            ends[column] = _draw_card(page, card, lefts[column], width, ends[column], bottom, places) + _GAP
         page.y = max(ends.values())
     links = [one for one in diagram.links if {one.source, one.target} <= places.keys()]
     links = [one for one in links if places[one.source].card is not places[one.target].card]
@@ -60,15 +64,17 @@ def diagram_svg(diagram: Diagram, theme: Theme) -> str:
     return page.finish(diagram.title)
 
 
-def _draw_card(svg: Svg, card: Card, x: float, top: float, bottom: float, places: dict[str, _Place]) -> float:
+def _draw_card(
+    svg: Svg, card: Card, x: float, width: float, top: float, bottom: float, places: dict[str, _Place]
+) -> float:
     """Draw a card that reaches at least to ``bottom``, note the places of its boxes, and return its lower edge."""
     content, y = Svg(0, 0, svg.theme), top + 2
     for box in card.boxes:
-        places[box.name] = _Place(card, x, y + 12)
+        places[box.name] = _Place(card, x, width, y + 12)
         indent = 12 if box.state and box is not card.boxes[0] else 0
-        y = _draw_box(content, box, x + indent, y, _CARD - indent)
+        y = _draw_box(content, box, x + indent, y, width - indent)
     bottom = max(bottom, y + 2)
-    svg.rect(x, top, _CARD, bottom - top, "panel", "line", 7)
+    svg.rect(x, top, width, bottom - top, "panel", "line", 7)
     svg.include(content)
     return bottom
 
@@ -93,7 +99,7 @@ def _draw_box(svg: Svg, box: Box, x: float, top: float, width: float) -> float:
 
 def _draw_link(svg: Svg, link: Link, source: _Place, target: _Place) -> None:
     """Draw a curve between the facing edges of two cards, or left of two cards in the same column."""
-    x1, x2 = source.x + _CARD * (source.x < target.x), target.x + _CARD * (source.x > target.x)
+    x1, x2 = source.x + source.width * (source.x < target.x), target.x + target.width * (source.x > target.x)
     y1, y2 = target.y if source.card.tall else source.y + 6, target.y
     y2 = y1 if target.card.tall else y2
     bend = x1 - _GUTTER / 2 if x1 == x2 else (x1 + x2) / 2

@@ -11,6 +11,8 @@ from k8slab.explain.views.frame import Svg, esc, text_width, wrap
 _LEADING, _BOLD = 1.32, 1.14
 #: The size of a paragraph's type, as a multiple of the heading's.
 _BODY = 0.8
+#: The type is made smaller, if it can be, when a caption takes more than this share of its box.
+_PREFERRED = 0.62
 
 
 class _Row(NamedTuple):
@@ -23,14 +25,13 @@ class Caption:
     """Paragraphs that are wrapped for a box. ``sizes`` are the heading's font sizes to try, in pixels.
 
     Attributes:
-        height: the pixels that it needs.
         is_cut: whether it is too long even in the last size, and so ends with an ellipsis.
     """
 
     def __init__(self, paragraphs: Sequence[str], width: float, height: float, sizes: Sequence[float]) -> None:
         for size in sizes:
             self._rows = list(_rows(paragraphs, width, size))
-            if self.height <= height:
+            if self.height <= height * _PREFERRED:
                 break
         self.is_cut = self.height > height
         while self.height > height:

@@ -57,7 +57,7 @@ def _with_palette(image: Pillow.Image) -> Pillow.Image:
 
 def _write_mp4(file: BytesIO, pixels: Iterator[Pillow.Image], seconds: list[float]) -> None:
     with av.open(file, "w", format="mp4") as container:
-        options = {"preset": "veryfast", "tune": "stillimage", "crf": "20", "g": str(10 * _RATE)}
+        options = {"preset": "superfast", "tune": "stillimage", "crf": "20", "g": str(10 * _RATE)}
         stream = container.add_stream("libx264", _RATE, options)
         stream.width, stream.height, stream.pix_fmt = WIDTH, HEIGHT, "yuv420p"
         codec = stream.codec_context

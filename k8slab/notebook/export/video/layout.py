@@ -11,6 +11,7 @@ from typing import NamedTuple
 from k8slab.base.i18n import _
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.duration import format_duration, format_seconds
+from k8slab.explain.views.board.layout import DETAILS
 from k8slab.explain.views.frame import Svg, fit, text_width
 from k8slab.notebook.export.picture import Picture
 from k8slab.notebook.export.video.caption import Caption
@@ -22,11 +23,13 @@ WIDTH, HEIGHT = 1280, 720
 _MARGIN, _GAP, _HEADER, _FOOTER = 28, 12, 48, 18
 _INNER = WIDTH - 2 * _MARGIN
 #: The most pixels for the caption, and for it together with the commands. The picture gets the rest.
-_CAPTION, _TEXT = 210, 400
+_CAPTION, _TEXT = 230, 390
 #: The picture's top edge stays in place for all captions of up to this height.
 _SHORT_CAPTION = 104
 #: The magnifications of a picture. They are few, so that a picture keeps its size while Pods come and go.
 _SCALES = (1.5, 1.35, 1.2, 1.05, 0.9, 0.8)
+#: A still picture cannot scroll, and has more pixels, so it may also be this small.
+_SMALL_SCALES = (0.7, 0.6, 0.5)
 #: A picture grows from one frame to the next only by at least this factor.
 _GROWTH = 1.3
 #: A picture that is too tall at every magnification is shown in at most this many parts.
@@ -55,25 +58,25 @@ class _Fitted(NamedTuple):
 
 def images_of(video: Video) -> Iterator[Image]:
     """Yield an image for each frame, and more for a picture that needs scrolling."""
-    previous, scale = None, 0.0
+    previous, scale, is_still = None, 0.0, len(video.frames) == 1
     for number, frame in enumerate(video.frames, 1):
         page = Svg(WIDTH, HEIGHT, video.theme)
         page.rect(0, 0, WIDTH, HEIGHT, "card")
-        if len(video.frames) > 1:
+        if not is_still:
             page.rect(0, HEIGHT - 6, WIDTH * number / len(video.frames), 6, "accent")
         if frame.picture is None:
-            caption = Caption(frame.caption, WIDTH - 200, HEIGHT - 160, (52, 44, 36, 28))
+            caption = Caption(frame.caption, WIDTH - 200, HEIGHT - 140, (56, 48, 40, 32))
             caption.draw(page, 100, (HEIGHT - caption.height) / 2 - 20)
             yield Image(page.render(video.title), frame.seconds, caption.is_cut)
             continue
         _draw_header(page, video.title, frame.picture.time, previous)
         previous = frame.picture.time
         caption, top, room = _draw_text(page, frame)
-        fitted = _fitted(frame.picture, room, scale)
+        fitted = _fitted(frame.picture, room, scale, is_still)
         scale = fitted.scale
         parts = _with_picture(page, fitted, top, room)
         yield Image(next(parts), frame.seconds, caption.is_cut)
-        if frame.is_result and len(video.frames) > 1:
+        if frame.is_result and not is_still:
             yield from (Image(svg, 2 * LOOK) for svg in islice(parts, _MAX_PARTS - 1))
 
 
@@ -90,7 +93,7 @@ def _draw_header(page: Svg, title: str, time: int, previous: int | None) -> None
 
 def _draw_text(page: Svg, frame: Frame) -> tuple[Caption, float, float]:
     """Draw a frame's caption and commands. Return the caption, and the top and height of the space between them."""
-    caption = Caption(frame.caption, _INNER, _CAPTION, (30, 27, 25, 22))
+    caption = Caption(frame.caption, _INNER, _CAPTION, (30, 27, 25))
     caption.draw(page, _MARGIN, _HEADER)
     used = max(caption.height, _SHORT_CAPTION)
     terminal = Terminal(frame.actions, _INNER, _TEXT - used)
@@ -99,17 +102,24 @@ def _draw_text(page: Svg, frame: Frame) -> tuple[Caption, float, float]:
     return caption, top, bottom - top - _GAP * bool(terminal.height)
 
 
-def _fitted(picture: Picture, room: float, previous: float) -> _Fitted:
-    """Return a picture at the largest magnification at which it fits, or else at one that is easy to read."""
-    tried = []
+def _fitted(picture: Picture, room: float, previous: float, is_still: bool) -> _Fitted:
+    """Return a picture with the most detail and the largest magnification that fit, or else at its own size."""
     # A picture that grew a little whenever it could would make the video restless.
-    for scale in (one for one in _SCALES if not previous < one < previous * _GROWTH):
-        svg = picture.svg(_INNER / scale)
-        width, height = map(float, _SIZE.findall(svg)[0])
-        tried.append(_Fitted(svg, width, height, min(scale, _INNER / width)))
-        if height * tried[-1].scale <= room:
-            return tried[-1]
-    return min(tried, key=lambda one: abs(one.scale - 1))
+    scales = [one for one in _SCALES if not previous < one < previous * _GROWTH]
+    details = DETAILS if picture.board else DETAILS[:1]
+    choices = [(detail, scale) for detail in details for scale in scales]
+    choices += [(details[-1], scale) for scale in _SMALL_SCALES if is_still]
+    for detail, scale in choices:
+        fitted = _scaled(picture, detail, scale)
+        if fitted.height * fitted.scale <= room:
+            return fitted
+    return _scaled(picture, details[-1], 1)
+
+
+def _scaled(picture: Picture, detail: str, scale: float) -> _Fitted:
+    svg = picture.svg(_INNER / scale, detail)
+    width, height = map(float, _SIZE.findall(svg)[0])
+    return _Fitted(svg, width, height, min(scale, _INNER / width))
 
 
 def _with_picture(page: Svg, fitted: _Fitted, top: float, room: float) -> Iterator[str]:
@@ -118,6 +128,7 @@ def _with_picture(page: Svg, fitted: _Fitted, top: float, room: float) -> Iterat
     parts = ceil(fitted.height / visible / 0.9) if visible < fitted.height else 1
     width, height = fitted.width * fitted.scale, visible * fitted.scale
     box = f'x="{(WIDTH - width) / 2:g}" y="{top:g}" width="{width:g}" height="{height:g}"'
+    box += ' overflow="visible"' * (parts == 1)  # Clipping takes a fifth of the time to draw a frame.
     for part in range(parts):
         offset = (fitted.height - visible) * part / max(parts - 1, 1)
         image = Svg(WIDTH, HEIGHT, page.theme)

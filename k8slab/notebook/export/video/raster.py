@@ -29,6 +29,9 @@ _MONO = (
 _LOADS = re.compile(r"<(?:[!?]|(?:\w+:)?(?:image|feImage)\b)")
 _NOT_IN_XML = re.compile("[\ud800-\udfff\ufffe\uffff]")
 _TEXT = re.compile(r"<text\b.*?</text>", re.DOTALL)
+_CONTENT = re.compile(r">[^<]+")
+#: In a line with a ligature, resvg takes no characters from a second font. A non-joiner here prevents the ligature.
+_LIGATURE = re.compile(r"(?<=f)(?=[bfhijklt])")
 #: No font has this character, so it is drawn as every missing one is.
 _UNASSIGNED = "\u0378"
 #: The side of a character's square in the font check, in pixels, and the number of squares in a row.
@@ -41,6 +44,7 @@ def rasterize(svg: str, zoom: float = 1) -> Image.Image:
         raise ExportError("this view refers to another file, which an export does not load: choose another mode")
     for old, new in ((FONT, _SANS), (MONO, _MONO)):
         svg = svg.replace(f'font-family="{old}"', f'font-family="{new}"')
+    svg = _CONTENT.sub(lambda text: _LIGATURE.sub("\u200c", text[0]), svg)
     png = resvg_py.svg_to_bytes(svg_string=_NOT_IN_XML.sub("?", svg), zoom=zoom, background="#ffffff")
     return Image.open(BytesIO(png)).convert("RGB")
 

@@ -48,8 +48,7 @@ class Terminal:
     def __init__(self, actions: Sequence[Action], width: float, height: float) -> None:
         self._width, room = width, width - 2 * _PADDING - 8
         newest = actions[-1].output.splitlines() if actions else []
-        # A table is hard to read if it wraps, but a message is not.
-        widest = max((cell_width(line.expandtabs()) for line in newest if "   " in line), default=0)
+        widest = max((cell_width(line.expandtabs()) for line in newest if _is_table_row(line)), default=0)
         self._size = next((size for size in _SIZES if text_width(" " * widest, size, True) <= room), _SIZES[-1])
         columns = int(room / text_width(" ", self._size, True))
         most = int((height - 2 * _PADDING) / (self._size * _LEADING))
@@ -82,6 +81,11 @@ class Terminal:
             svg.add(f"<text {place} {style}>{''.join(spans)}</text>")
 
 
+def _is_table_row(line: str) -> bool:
+    """Return whether a line has columns, and so would be hard to read if it wrapped."""
+    return line.strip().count("   ") > 1
+
+
 def _lines(action: Action, columns: int) -> Iterator[_Line]:
     """Yield an action's lines. The command, highlights and errors rank first, and then the first and the last line."""
     text, colour = (f"$ {action.text}", _COMMAND) if action.is_command else (action.text, _SENTENCE)
@@ -96,23 +100,26 @@ def _lines(action: Action, columns: int) -> Iterator[_Line]:
         codes = {at for code in _TERMINAL_CODE.finditer(line) for at in range(*code.span())}
         cells = [(one, _MARKED if at in marked else colour) for at, one in enumerate(line.rstrip()) if at not in codes]
         is_striking = marked or (colour == _FAILURE and line not in seen)
-        yield _Line(_wrapped(cells, columns), 1 if is_striking else 2 if number in (0, len(lines) - 1) else 3)
+        rows = _wrapped(cells, columns, 1 if _is_table_row(line) and not is_striking else _MAX_WRAPPED)
+        yield _Line(rows, 1 if is_striking else 2 if number in (0, len(lines) - 1) else 3)
         start += len(line)
         seen.add(line)
 
 
-def _wrapped(cells: _Row, columns: int) -> list[_Row]:
-    """Break a line into rows, as a terminal does."""
+def _wrapped(cells: _Row, columns: int, most: int = _MAX_WRAPPED) -> list[_Row]:
+    """Break a line into at most that many rows, between words if it can be."""
     rows: list[_Row] = [[]]
     used = 0
     for character, colour in cells:
         text = " " * (8 - used % 8) if character == "\t" else character
         if used + cell_width(text) > columns:
-            if len(rows) == _MAX_WRAPPED:
-                rows[-1][-1] = ("…", colour)
+            row = rows[-1]
+            if len(rows) == most:
+                row[-1] = ("…", colour)
                 break
-            rows.append([])
-            used = 0
+            end = next((at for at in range(len(row), len(row) // 2, -1) if row[at - 1][0] == " "), len(row))
+            rows[-1:] = row[:end], row[end:]
+            used = sum(cell_width(one) for one, _colour in rows[-1])
         rows[-1].append((text, colour))
         used += cell_width(text)
     return rows
