@@ -66,6 +66,11 @@ def show_widgets(computer):
     assert "[True, True, True]" in computer.python(RUN_POD + code)
 
 
+def export_videos(computer):
+    code = "print([lab.export(name).is_file() for name in ('lab.gif', 'lab.mp4')])"
+    assert "[True, True]" in computer.python(RUN_POD + code)
+
+
 def grade(computer, options=""):
     """Release an own exercise, and grade its handout and a solution that uses the widgets."""
     computer.sh("k8slab course new mine; k8slab exercise release mine/exercises/my-exercise --out handout; mkdir in")
@@ -193,6 +198,7 @@ ROWS = {
     "cluster": ("cluster", read_a_cluster),
     "serve": ("serve", serve),
     "widgets": ("widgets", show_widgets),
+    "video": ("video", export_videos),
     "notebook-7": ("widgets", learn_in_notebook_7),
     "lab": ("lab", learn),
     "hub": ("hub", run_a_hub),

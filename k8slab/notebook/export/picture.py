@@ -99,11 +99,11 @@ class Painter(Drawer):
         return picture._replace(image=image or message_svg(display.text, theme), texts=texts, is_empty=not image)
 
 
-def picture_options(lab: Lab, options: Mapping[str, Any], kind: str = "picture") -> dict[str, Any]:
+def picture_options(lab: Lab, options: Mapping[str, Any]) -> dict[str, Any]:
     """Validate the options of a picture or a video, and return them with their defaults."""
     for name in _OF_REPLAYS:
         if name in options:
-            raise ExportError(f"a {kind} has no {name}: leave that out, or export a replay (.html)")
+            raise ExportError(f"a picture or a video has no {name}: leave that out, or export a replay (.html)")
     options = board_options(on_board({"theme": "light", **options}))
     if options["mode"] == BOARD and options["selected"]:
         raise ExportError("a picture of the board has no selection: leave that out, or export a replay (.html)")

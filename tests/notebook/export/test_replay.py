@@ -161,7 +161,7 @@ def test_a_compacted_lab_starts_where_its_history_does():
 @pytest.mark.parametrize(
     ("name", "options", "message"),
     [
-        ("a.png", {}, r"must end in \.html"),
+        ("a.pdf", {}, r"must end in \.html"),
         ("missing/a.html", {}, "cannot be written"),
         ("a.html", {"end": "1h"}, "choose a time from 0s to 7m50s"),
         ("a.html", {"start": 20, "end": 10}, "must not be later"),
@@ -173,8 +173,7 @@ def test_a_compacted_lab_starts_where_its_history_does():
         ("a.html", {"mode": "traffic"}, "choose from board, owners, map"),
         ("a.html", {"selected": "pod/nobody"}, 'no object "pod/nobody"'),
         ("a.html", {"namespace": "nowhere"}, 'no namespace "nowhere"'),
-        ("a.svg", {"speed": 2}, "a picture has no speed"),
-        ("a.svg", {"mode": "owners"}, "choose board or map"),
+        ("a.svg", {"speed": 2}, "a picture or a video has no speed"),
     ],
 )
 def test_a_mistake_is_explained_and_writes_nothing(outage, tmp_path, name, options, message):

@@ -5,11 +5,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from itertools import pairwise
+from itertools import accumulate, pairwise
 from math import ceil
 from typing import TYPE_CHECKING, NamedTuple
 
 from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.duration import format_seconds
 from k8slab.explain.views.frame import cell_width
 from k8slab.notebook.export.moment import Moment, changes_between
 from k8slab.notebook.export.options import ExportError
@@ -19,15 +20,16 @@ if TYPE_CHECKING:
     from k8slab.explain.views.theme import Theme
     from k8slab.notebook.export.picture import Picture
 
-#: The maximum length of a video, in minutes.
-MAX_MINUTES = 10
+#: The maximum length of a video.
+MAX_SECONDS = 600
+_TITLE_AND_END = 20
 #: The seconds for a frame that only shows a change, and the least for one with something new to read.
 GLANCE, LOOK = 1.0, 2.0
 #: The reading speed in characters per second. A Chinese character counts as two.
 _READING_SPEED = 20
 #: Writes that follow each other within this lab time are one change.
 _ONE_CHANGE = SECOND // 4
-_PODS_AND_NODES = ("/registry/pods/", "/registry/minions/", "/registry/nodes/")
+_PODS_AND_NODES = ("/registry/pods/", "/registry/minions/")
 
 
 class Action(NamedTuple):
@@ -75,11 +77,16 @@ def reading_time(texts: Iterable[str]) -> float:
     return max(LOOK, round(GLANCE + sum(map(cell_width, texts)) / _READING_SPEED, 1))
 
 
+def count_that_fits(seconds: Iterable[float]) -> int:
+    """Return how many frames of these lengths a video can have, if it also has a title and an end."""
+    return sum(total <= MAX_SECONDS - _TITLE_AND_END for total in accumulate(seconds))
+
+
 def check_length(seconds: float, advice: str) -> None:
     """Raise ExportError if a video is too long."""
-    if seconds > MAX_MINUTES * 60:
-        minutes = ceil(seconds / 60)
-        raise ExportError(f"a video lasts at most {MAX_MINUTES} minutes, and this one needs {minutes}: {advice}")
+    if seconds > MAX_SECONDS:
+        limit, needed = format_seconds(MAX_SECONDS), format_seconds(ceil(seconds))
+        raise ExportError(f"a video lasts at most {limit}, and this one needs {needed}: {advice}")
 
 
 def times_of_change(cluster: Cluster, first: Moment, last: Moment, most: int) -> list[int]:

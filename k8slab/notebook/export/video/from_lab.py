@@ -6,7 +6,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from contextlib import closing
-from itertools import accumulate
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.base.i18n import _
@@ -24,11 +23,11 @@ from k8slab.notebook.export.secret_scan import SecretScan
 from k8slab.notebook.export.video.entries import ShownEntry, shown_entries
 from k8slab.notebook.export.video.frames import (
     LOOK,
-    MAX_MINUTES,
     Action,
     Frame,
     Video,
     check_length,
+    count_that_fits,
     reading_time,
     times_of_change,
 )
@@ -62,7 +61,7 @@ def lab_video(
 ) -> Video:
     """Return a lab's video, or with ``is_still`` its one frame at ``time``. ``Lab.export`` describes the arguments."""
     with lab.lock:
-        cluster, options = lab.cluster, picture_options(lab, options, "picture" if is_still else "video")
+        cluster, options = lab.cluster, picture_options(lab, options)
         options["theme"] = file_theme(options["theme"])
         first, last = time_range(cluster, start, end)
         check_time(options["time"], first, last)
@@ -96,10 +95,9 @@ def _plan(lab: Lab, first: int, last: int, mask: ReplayMask, is_still: bool) -> 
         times = times_of_change(cluster, moment_at(cluster, first), moment_at(cluster, last), _MAX_PLAIN_FRAMES)
         plan = [_plain(time) for time in sorted({first, *times} - {last})]
     plan.append(_plain(last)._replace(seconds=2 * LOOK, actions=plan[-1].actions if plan else ()))
-    ends = list(accumulate(one.seconds for one in plan))
-    # The frames at the start and at the end also take some of the time.
-    fits = max(first, plan[sum(end < MAX_MINUTES * 60 - 30 for end in ends) - 1].time - SECOND) // SECOND
-    check_length(ends[-1], f'choose a later start, or an earlier end such as end="{fits}s"')
+    seconds = [one.seconds for one in plan]
+    fits = max(first, plan[count_that_fits(seconds[:-1])].time - 1) // SECOND
+    check_length(sum(seconds), f'choose a later start, or an earlier end such as end="{fits}s"')
     return plan
 
 

@@ -31,7 +31,7 @@ _SCALES = (1.5, 1.35, 1.2, 1.05, 0.9, 0.8)
 #: A still picture cannot scroll, and has more pixels, so it may also be this small.
 _SMALL_SCALES = (0.7, 0.6, 0.5)
 #: A picture grows from one frame to the next only by at least this factor.
-_GROWTH = 1.3
+_GROWTH = 1.2
 #: A picture that is too tall at every magnification is shown in at most this many parts.
 _MAX_PARTS = 4
 #: The frame says how much lab time was skipped, if it is at least this much.
