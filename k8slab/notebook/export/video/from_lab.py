@@ -85,8 +85,8 @@ def lab_video(
 def _plan(lab: Lab, first: int, last: int, mask: ReplayMask, is_still: bool) -> list[_Planned]:
     """Return the frames between two lab times. Raises ExportError if they last too long."""
     cluster = lab.cluster
-    # The walkthrough of an incident names its cause, and a mirror records no causes.
-    is_explained = lab._help.shows_causes and not hasattr(lab, "_mirror_state")
+    # The walkthrough of an incident or an exam names its cause.
+    is_explained = lab._help.shows_causes
     entries = list(shown_entries(cluster, walkthrough(cluster, first, last), mask)) if is_explained else []
     plan = list(_explained(lab, entries, mask.scope))
     if is_still:
