@@ -38,6 +38,7 @@ EXCEPTIONS = {
     "classroom/grader/sources.py": _SCRATCH,
     "kernel/browser_site.py build_site": _SCRATCH,
     "kernel/install.py install": _SCRATCH,
+    "notebook/export/video/encoding.py _write_mp4": "writes into memory",
     "notebook/lab/real_cluster/transport.py _tls": _SCRATCH,
     "engine/serve/auditing.py __init__": "appends to a log",
     "engine/serve/server.py _tls": _SCRATCH,
