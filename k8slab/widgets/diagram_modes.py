@@ -100,14 +100,15 @@ class Stage:
             return None
         return _message(self._mode, flights, since, self._time, total)
 
-    def echo(self, time: int) -> dict[str, Any] | None:
-        """Return a front-end message that animates the API writes just before a past lab time."""
+    def echo(self, time: int, period: int = ECHO) -> dict[str, Any] | None:
+        """Return a front-end message that animates the API writes in the period before a past lab time."""
         if self._mode != CONTROL_PLANE:
             return None
         history = self._cluster.history
-        first, last = history.revision_at(max(0, time - ECHO)), history.revision_at(time)
+        first = history.revision_at(time - period) if time >= period else self._cluster.store.compacted
+        last = history.revision_at(time)
         flights = self._writes(first, last)[-MOST:]
-        return _message(self._mode, flights, time - ECHO, time, len(flights), self._lanes(time))
+        return _message(self._mode, flights, time - period, time, len(flights), self._lanes(time))
 
     def _lanes(self, until: int | None) -> str:
         """Return HTML that lists the walkthrough of the last command up to a lab time, or else of the last minute."""

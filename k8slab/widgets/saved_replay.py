@@ -63,7 +63,9 @@ class KeptBoard(Kept):
         if sys.platform == "emscripten" or view.mode in INTERACTIVE or len(lab.cluster.trace.writes) > MAX_WRITES:
             return still
         try:
-            page = lab._replay_page(namespace=view.namespace, system=view.system, theme=view.theme, time=view.time)
+            # The notebook has its own commands, and nobody has reviewed those of the terminal for publication.
+            options = {"namespace": view.namespace, "system": view.system, "theme": view.theme, "time": view.time}
+            page = lab._replay_page(commands="none", **options)
         except K8sLabError:
             return still
         return with_replay(still, page, view.height and max(view.height, HEIGHT))

@@ -299,11 +299,8 @@ class ClusterView(KeptWidget):
             self._player.ask(self, self._send_picture)
         elif kind == "export":
             self._player.ask(self, self._export)
-        elif kind == "replay":
-            self._player.ask(self, self._send_replay)
-        elif kind == "scenario":
-            mask = content.get("mask") is not False
-            self._player.ask(self, lambda: self.send({"k": kind, **self._lab._scenario_file(mask=mask)}))
+        elif kind in ("replay", "scenario"):
+            self._player.ask(self, self._send_file, kind, content.get("mask") is not False)
         elif kind == "look":
             self._player.ask(self, self._look, content.get("t"))
         elif kind == "tell":
@@ -397,10 +394,10 @@ class ClusterView(KeptWidget):
     def _export(self) -> None:
         self._interactive.export(self._past)
 
-    def _send_replay(self) -> None:
-        """Send the replay that the button Export downloads."""
-        options = {"namespace": self.namespace, "system": self.system, "theme": self.theme}
-        self.send({"k": "replay", "html": self._lab._replay_page(**options)})
+    def _send_file(self, kind: str, mask: bool) -> None:
+        """Send the replay or the scenario that the button Export downloads."""
+        view = {"namespace": self.namespace, "system": self.system, "theme": self.theme} if kind == "replay" else {}
+        self.send({"k": kind, **self._lab._exported_file(kind, mask=mask, **view)})
 
     def _send_picture(self) -> None:
         """Send the static picture to a front end of another version, which cannot show the live view."""

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pytest
+from playwright.sync_api import expect
 
 from k8slab import Lab
 from k8slab.explain.views.board import board_model
@@ -40,7 +41,9 @@ def slides(live, shown):
         if shown.performance.page.asks:
             live.page.keyboard.press("b" if shown.performance.page.question.right == 1 else "a")
         live.idle()
-        live.page.keyboard.press("PageDown")
+        # The same key first goes through the slide's walkthrough.
+        for _entry in getattr(shown.performance.page.walkthrough, "entries", [None]):
+            live.page.keyboard.press("PageDown")
         live.sync()
         assert shown.slides.problem == ""
         yield shown.performance.page
@@ -93,6 +96,22 @@ def test_every_slide_fits_every_screen(live, name):
             live.screenshot(where)
             assert geometry.faults(stage, scrolling=False) + geometry.small_text(stage, least=width / 90) == [], where
     assert live.page.get_by_role("tab").count() == 0
+
+
+def test_a_walkthrough_opens_at_its_start_going_forward_and_at_its_end_going_back(live):
+    steps = "[{say: One, view: walkthrough, do: kubectl run a --image=nginx, wait: 10s}, {say: Two, view: board}]"
+    shown = present.Presentation(Performance(Lab(workers=1), read(f"{{title: T, steps: {steps}}}")))
+    stage = open_stage(live, shown, full=False)
+    position = stage.locator(".k8slab-position")
+    pages = slides(live, shown)
+    next(pages), next(pages)
+    expect(position).to_contain_text("1 of 5")
+    assert next(pages).say == "Two"
+    expect(position).to_be_hidden()
+    live.page.keyboard.press("PageUp")
+    live.sync()
+    expect(position).to_be_visible()
+    expect(position).to_contain_text("5 of 5")
 
 
 def test_the_map_is_readable_in_full_screen(live):

@@ -290,6 +290,10 @@ def test_the_live_board_exports_and_takes_clicks_when_it_is_scaled(chromium, ope
     live.sync()
     expect(live.view.get_by_text("the value of PASSWORD in step 2")).to_be_visible()
     for name in ("Download scenario", "Download replay"):
+        if name == "Download replay":
+            live.view.get_by_role("button", name=name).click()
+            live.sync()
+            expect(live.view.get_by_text("the value of PASSWORD in the command at 5s")).to_be_visible()
         with live.page.expect_download() as download:
             live.view.get_by_role("button", name=name).click()
             live.sync()
@@ -298,6 +302,51 @@ def test_the_live_board_exports_and_takes_clicks_when_it_is_scaled(chromium, ope
     live.page.close()
     view.close()
     expect(open_page(tmp_path / "replay.html").locator(".k8slab-nodes")).to_have_text("3 of 3 nodes Ready")
+
+
+def test_a_replay_skips_quiet_time_stops_at_each_command_and_steps_through(open_page, tmp_path):
+    lab = Lab(workers=1)
+    lab.run("1h")
+    lab.kubectl("get node worker-1 -o name", echo=False)
+    lab.fail_node("worker-1")
+    lab.run("1m")
+    page = open_page(lab.export(tmp_path / "hour.html"))
+    log, sentence = page.get_by_role("list", name="Commands"), page.locator(".k8slab-sentence")
+    expect(page.locator(".k8slab-speed")).to_have_value("1")
+    # The page notes each state of the log, because a slow machine may miss one between two looks.
+    log.evaluate("""log => new MutationObserver(() => (window.seen ??= []).push(log.innerText))
+      .observe(log, {childList: true})""")
+    page.get_by_role("button", name="Play").click()
+    expect(page.get_by_role("button", name="Replay")).to_be_visible(timeout=30_000)
+    first, second = page.evaluate("seen")
+    assert first.split() == "1h00m00s kubectl get node worker-1 -o name node/worker-1".split()
+    assert second.endswith("fail node worker-1")
+    page.get_by_role("button", name="Step through").click()
+    expect(sentence).to_have_text("Node worker-1 loses power.")
+    page.keyboard.press("PageDown")
+    expect(sentence).to_contain_text("for a heartbeat from Node worker-1")
+    page.keyboard.press("Escape")
+    expect(page.locator(".k8slab-clock")).to_have_text("1h00m00s")
+
+
+def test_a_slides_keys_go_through_its_walkthrough_in_both_directions(open_page, tmp_path):
+    steps = "[{say: One, view: walkthrough, do: kubectl run a --image=nginx, wait: 10s}, {say: Two, view: board}]"
+    (tmp_path / "a.yaml").write_text(f"title: T\nlab: {{workers: 1}}\nsteps: {steps}")
+    (tmp_path / "a.html").write_text(scenario_page(tmp_path / "a.yaml"), encoding="utf-8")
+    page = open_page(tmp_path / "a.html")
+    position = page.locator(".k8slab-position")
+    page.get_by_role("button", name="Next").wait_for()
+    # The user, the scheduler, and the kubelet's pull, start and report.
+    for number in range(1, 6):
+        page.keyboard.press("PageDown")
+        expect(position).to_contain_text(f"{number} of 5")
+    page.get_by_role("button", name="Next").click()
+    expect(page.locator(".say")).to_have_text("Two")
+    expect(position).to_be_hidden()
+    for number in (5, 4):
+        page.keyboard.press("ArrowLeft")
+        expect(position).to_be_visible()
+        expect(position).to_contain_text(f"{number} of 5")
 
 
 NOTEBOOK = [

@@ -1,4 +1,4 @@
-// Downloads of files that the kernel makes on request: the map's picture, and a replay.
+// Downloads of files that the kernel makes on request, such as the map's picture.
 
 import type { AnyModel } from "@anywidget/types";
 

@@ -60,14 +60,19 @@ interface Notice {
 
 /** The parts of a view that depend on its source of frames, which is a kernel or a recording. */
 export interface ViewParts {
-  Replay: typeof Replay;
+  replay(session: Session): Replay;
   Inspector: typeof Inspector;
   helpDialog(close: () => void): HTMLElement;
   /** From this width in pixels on, the inspector is beside the picture. */
   inspectorBeside: number;
 }
 
-const LIVE: ViewParts = { Replay, Inspector, helpDialog, inspectorBeside: SIDE_BY_SIDE };
+const LIVE: ViewParts = {
+  replay: (session) => new Replay(session),
+  Inspector,
+  helpDialog,
+  inspectorBeside: SIDE_BY_SIDE,
+};
 
 /** Limit the height of a picture that is made of elements. In full screen, `SlideZoom` sets its size instead. */
 function fitInto({ style, classList }: HTMLElement, space: Space): void {
@@ -160,7 +165,7 @@ export class View {
       tip: (text: string, event?: PointerEvent) => this.tip.show(text, event),
       act: (verb: string, target: string, args?: object) => this.act(verb, target, args),
     };
-    this.replay = new parts.Replay(session);
+    this.replay = parts.replay(session);
     this.board = new Board(session, actions, this.root);
     this.stage = new Stage(actions);
     this.mapTools = new MapTools(this.model, this.interactive.element, this.closing.signal);
@@ -347,7 +352,7 @@ export class View {
     this.steps.update(isBoard ? this.model.get("walkthrough") : undefined, this.stepper.matches(":focus"));
     this.root.classList.toggle("is-stepping", Boolean(this.steps.step));
     if (wasOpen !== Boolean(this.steps.step)) this.askForHeight();
-    // A recording has no such trait, and a real cluster has no record of causes.
+    // A real cluster has no record of causes.
     this.stepper.hidden = !isBoard || !this.model.get("walkthrough") || Boolean(this.model.get("mirror")?.label);
     if (hadFocus && !this.steps.step) this.picture.focus({ preventScroll: true });
     const outage = this.session.overview.at(this.session.timeline.time).outage?.text ?? "";

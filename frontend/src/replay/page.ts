@@ -1,4 +1,4 @@
-// The page of a replay: the board, below the slides if it has any. It fills its window or frame.
+// The page of a replay: the board, below a scenario's slides or a lab's commands. It fills its window or frame.
 
 import { el } from "../../../k8slab/widgets/static/elements.js";
 import { addStyle } from "../bundles";
@@ -26,8 +26,9 @@ export function showReplay(recording: Recording): void {
   const source = new Source(recording, board);
   const steps = hasSlides ? new Steps(recording, source, slides) : null;
   if (!steps) {
-    source.showPart(parts.length - 1);
-    source.seek(options.time ?? parts[0].time);
+    // Play is the first stop of the keyboard, although the commands are drawn above it.
+    main.append(source.log.element);
+    source.showLab();
     if (!options.paused && !matchMedia("(prefers-reduced-motion: reduce)").matches) source.play();
   }
   // A frame must not take the keyboard from the page around it.

@@ -2,27 +2,8 @@
 
 import { button, el } from "../../../k8slab/widgets/static/elements.js";
 import { Inspector } from "../../../k8slab/widgets/static/inspector.js";
-import { Replay } from "../../../k8slab/widgets/static/replay.js";
 import type { ViewParts } from "../board/view";
 import { _ } from "../i18n";
-
-/** The most real milliseconds that one frame accounts for, so that a hidden page causes no jump. */
-const MAX_STEP = 250;
-
-/** Plays a recording at a constant speed, so that its waits keep their proportions. */
-class Playback extends Replay {
-  override step(now: number, speed: number): void {
-    const { timeline } = this.session;
-    if (!this.playing) return;
-    const passed = this.last ? Math.min(now - this.last, MAX_STEP) : 0;
-    this.last = now;
-    this.session.seekTime(timeline.time + passed * 1000 * speed);
-    this.playing = !timeline.live;
-  }
-
-  /** Show no note about the past, because all of a recording is past. */
-  override tell(): void {}
-}
 
 /** The inspector without actions, and with the tabs that a recording can answer. */
 class RecordedInspector extends Inspector {
@@ -71,4 +52,4 @@ function helpDialog(close: () => void): HTMLElement {
 }
 
 /** In a frame of 800 pixels, the inspector needs the full height beside the board. */
-export const RECORDED: ViewParts = { Replay: Playback, Inspector: RecordedInspector, helpDialog, inspectorBeside: 720 };
+export const RECORDED: Omit<ViewParts, "replay"> = { Inspector: RecordedInspector, helpDialog, inspectorBeside: 720 };

@@ -28,6 +28,9 @@ export type Write = [
   causes: number[],
 ];
 
+/** A command with its output, or a sentence about a fault. The output of a slow command has its own entry. */
+export type LogEntry = [time: number, command: string, output: string, sentence: string];
+
 /** What happened between two moments. In a scenario, each slide is one part. */
 export interface Part {
   time: number;
@@ -56,9 +59,14 @@ export interface Recording {
     paused: boolean;
     /** False for a recording that has only the board and its marks: no Events, summaries or causes. */
     details?: boolean;
+    /** Whether the replay opens with its walkthrough. */
+    stepping?: boolean;
   };
   parts: Part[];
-  /** The drawings of a mode other than the board, each with the time from which it holds. */
+  /** The commands and faults of a lab, and the walkthrough of all of them. */
+  log?: LogEntry[];
+  walkthrough?: Walkthrough;
+  /** The drawings of a mode other than the board and their moving requests, each with the time from which it holds. */
   drawings: [time: number, drawing: Message][];
   /** The versions of each object's summary. It is null while the object does not exist. */
   cards: Record<string, [revision: number, time: number, card: Card | null][] | undefined>;

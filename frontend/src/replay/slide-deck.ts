@@ -1,5 +1,6 @@
 // The presenter's keys, and the messages that a replay exchanges with a reveal.js deck around its frame.
 
+import { turnWalkthrough } from "../board/step-turn";
 import type { Source } from "./source";
 import type { Steps } from "./steps";
 
@@ -30,8 +31,8 @@ export class SlideDeck {
       if (document.hasFocus()) parent.focus();
     } else if (message === "slide:start") {
       this.isDeck = true;
-      if (!this.steps) this.source.play();
-      else window.focus();
+      if (this.steps || this.source.isStepping) window.focus();
+      else this.source.play();
       this.steps?.element.focus({ preventScroll: true });
     }
   }
@@ -49,12 +50,13 @@ export class SlideDeck {
     const hasModifier = event.ctrlKey || event.metaKey || event.altKey || event.shiftKey;
     if (!direction || hasModifier || this.isForControl(event)) return;
     // In an ordinary page the board keeps its keys. The page may still be a deck that loaded before this frame did.
-    const isForSlides = this.steps !== null || this.isDeck;
+    const isForWalkthrough = !this.steps && turnWalkthrough(this.source.view.root, direction);
+    const isForSlides = this.steps !== null || this.isDeck || isForWalkthrough;
     if (isForSlides) {
       event.preventDefault();
       event.stopPropagation();
     }
-    if (this.steps?.turn(direction) || parent === window) return;
+    if (isForWalkthrough || this.steps?.turn(direction) || parent === window) return;
     parent.postMessage(JSON.stringify({ method: direction > 0 ? "next" : "prev", args: [] }), "*");
     if (this.isDeck && document.fullscreenElement) document.exitFullscreen();
     if (isForSlides && (this.isDeck || !document.fullscreenElement)) parent.focus();

@@ -3,11 +3,14 @@
 import type { AnyModel } from "@anywidget/types";
 import type { Session } from "../../../k8slab/widgets/static/session.js";
 import type { CatchUp } from "../board/catch-up";
+import type { Walkthrough } from "../board/step-through";
 import { connect, View } from "../board/view";
 import { _ } from "../i18n";
 import { type CommMessage, Model } from "../site/widgets";
 import { causesHtml, latestWarning } from "./causes";
+import { CommandLog } from "./command-log";
 import { RECORDED } from "./parts";
+import { defaultSpeed, Playback } from "./playback";
 import type { Card, Message, Moment, Part, Recording } from "./recording";
 import { bytesOf } from "./unpack";
 
@@ -15,9 +18,8 @@ import { bytesOf } from "./unpack";
 declare const LOOK: { schema: number };
 
 const BOARD = "board";
-/** The default speed is the first of these at which a recording plays within `PLAYS_IN` real seconds. */
-const SPEEDS = [1, 2, 5, 10, 30, 60, 300, 3600];
-const PLAYS_IN = 30;
+/** While a replay plays, the requests of the traffic diagram start again after this many milliseconds. */
+const REPEAT = 1200;
 
 /** The view's model. It ignores a change to a mode that was not recorded, which a key or a picture may ask for. */
 class RecordedModel extends Model {
@@ -28,6 +30,7 @@ class RecordedModel extends Model {
 
 export class Source {
   readonly view: View;
+  readonly log: CommandLog;
   private readonly model: Model;
   private readonly session: Session;
   private readonly catchUp: CatchUp;
@@ -36,22 +39,53 @@ export class Source {
   /** The number of the last message. Going back sends messages again, which the view must take as new ones. */
   private seq = 0;
   private drawing: Message | undefined;
+  private flights: { message?: Message; sentAt: number } = { sentAt: 0 };
 
   constructor(
     private readonly recording: Recording,
     element: HTMLElement,
   ) {
-    const { options, parts } = recording;
-    const seconds = (parts[parts.length - 1].time - parts[0].time) / 1e6;
-    const speed = options.speed ?? SPEEDS.find((each) => seconds / each <= PLAYS_IN) ?? SPEEDS.at(-1);
+    const { options } = recording;
+    const walkthrough = recording.walkthrough ? {} : null;
     const constants = { schema: LOOK.schema, paused: true, height: null, branch: { names: [], at: 0 } };
-    const state = { ...options, ...constants, speed, recorded_modes: [BOARD, options.mode] };
+    const state = {
+      ...options,
+      ...constants,
+      speed: options.speed ?? 1,
+      walkthrough,
+      recorded_modes: [BOARD, options.mode],
+    };
     // The view starts a timer after it has sent a request, so the answer must come later.
     this.model = new RecordedModel(state, (message) => queueMicrotask(() => this.answer(message)));
     const { session, catchUp } = connect(this.model as unknown as AnyModel);
     this.session = session;
     this.catchUp = catchUp;
-    this.view = new View(session, catchUp, element, RECORDED);
+    this.log = new CommandLog(recording.log ?? []);
+    const replay = () => new Playback(session, this.log, options.speed !== null);
+    this.view = new View(session, catchUp, element, { ...RECORDED, replay });
+    // A view drops the requests that arrive while it is out of sight.
+    new IntersectionObserver(() => {
+      this.flights.message = undefined;
+      requestAnimationFrame(() => this.part && this.refresh());
+    }).observe(this.view.root);
+  }
+
+  /** Show the whole recording of a lab, at the time at which it opens. */
+  showLab(): void {
+    const { options, parts } = this.recording;
+    this.showPart(parts.length - 1);
+    this.update({ speed: options.speed ?? defaultSpeed(this.session) });
+    this.seek(options.time ?? parts[0].time);
+    if (options.stepping) this.stepThrough();
+  }
+
+  /** Open the walkthrough at the last command or fault up to the time that is shown. */
+  private stepThrough(): void {
+    const { walkthrough } = this.recording;
+    const steps = walkthrough?.steps ?? [];
+    const begun = steps.filter(({ part, start }) => (part === "you" || !part) && start <= this.moment.time);
+    const first = begun.length ? steps.indexOf(begun[begun.length - 1]) : 0;
+    this.update({ walkthrough: { ...walkthrough, first, keepsTime: true } });
   }
 
   /** Show the recording up to the end of a part. The step to the next part is animated. */
@@ -94,6 +128,7 @@ export class Source {
   /** Play from the time that is shown, or from the beginning if that is the end. */
   play(): void {
     const { timeline } = this.session;
+    if (this.isStepping) return;
     if (timeline.live) this.seek(timeline.start);
     if (!this.view.replay.playing) this.view.replay.toggle();
     this.view.request();
@@ -101,6 +136,10 @@ export class Source {
 
   pause(): void {
     if (this.view.replay.playing) this.view.togglePlay();
+  }
+
+  get isStepping(): boolean {
+    return Boolean(this.model.get<Walkthrough | null>("walkthrough")?.steps);
   }
 
   private get part(): Part {
@@ -125,6 +164,7 @@ export class Source {
     const { verb } = (state?.intent ?? {}) as { verb?: string };
     if (verb) this.send({ k: "heard" });
     if (verb === "play") this.play();
+    else if (verb === "walkthrough") this.stepThrough();
     else if (verb) this.view.toast({ text: _("This is a replay, so the cluster cannot be changed.") });
     else if (content?.k === "tell") this.tell(String(content.target));
     else {
@@ -139,12 +179,24 @@ export class Source {
   private refresh(): void {
     const { moment } = this;
     const isPast = !this.session.timeline.live;
-    const drawing = this.recording.drawings.findLast(([time]) => time <= moment.time)?.[1];
+    const latest = (isFlights: boolean) =>
+      this.recording.drawings.findLast(([time, { k }]) => time <= moment.time && isFlights === (k === "fly"))?.[1];
+    const drawing = latest(false);
     if (drawing && drawing !== this.drawing) this.send({ ...drawing, past: isPast });
     this.drawing = drawing;
+    this.sendFlights(latest(true));
     const target = this.model.get<string>("selected") ?? "";
     this.send({ k: "detail", target, card: this.card(target), t: isPast ? moment.time : null });
     if (this.session.question) this.tell(target);
+  }
+
+  /** Start the moving requests or writes. Requests go on until the next drawing, while each write happens once. */
+  private sendFlights(message: Message | undefined): void {
+    const now = performance.now();
+    const repeats = message?.mode === "traffic" && this.view.replay.playing && now - this.flights.sentAt > REPEAT;
+    if (!message || (message === this.flights.message && !repeats)) return;
+    this.flights = { message, sentAt: now };
+    this.send(message);
   }
 
   /** Return an object's summary at the time that is shown, or null if it does not exist then. */

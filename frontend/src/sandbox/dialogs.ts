@@ -1,7 +1,7 @@
 // The sandbox's dialogs. They are plain <dialog> elements, because the site's first page has no JupyterLab.
 
 import { download } from "../board/download";
-import { type ScenarioFile, scenarioDownload } from "../board/scenario-download";
+import { type ExportedFile, type ExportKind, exportDownloads } from "../board/export-downloads";
 import { _ } from "../i18n";
 import { button, element } from "../terminal/dom";
 
@@ -11,7 +11,6 @@ export type Shared = { link: string; file: string; secrets: string[]; isTooLarge
 
 /** The kernel has the same limit (`k8slab/notebook/sandbox/limits.py`). */
 const MAX_QUESTION = 500;
-const REPLAY_FILE = "replay.html";
 
 const paragraph = (text: string) => element("p", {}, text);
 const options = (titles: string[][]) => titles.map(([name, title = name]) => new Option(title, name));
@@ -146,37 +145,17 @@ export async function offerShare(parent: HTMLElement, share: (question: string) 
   return show(parent, _("Share this cluster"), body, actions);
 }
 
-/** Offer the cluster as a replay or a scenario. `replay` returns its page for a title and a range of lab time. */
+/** Offer the cluster as a replay or a scenario. `request` returns the file for a title and a range of lab time. */
 export function offerExport(
   parent: HTMLElement,
-  replay: (...fields: string[]) => Promise<string>,
-  scenario: (mask: boolean, ...fields: string[]) => Promise<ScenarioFile>,
+  request: (kind: ExportKind, mask: boolean, ...fields: string[]) => Promise<ExportedFile>,
 ) {
   const labels = [_("Title (optional)"), _("Start at lab time (optional)"), _("End at lab time (optional)")];
   const inputs = ["", "30s", "5m"].map((placeholder) => element("input", { placeholder }));
-  const result = element("p", { role: "status" });
-  const save = async () => {
-    if (action.ariaBusy) return;
-    action.ariaBusy = "true";
-    result.className = "";
-    result.textContent = _("Recording the replay…");
-    try {
-      download(REPLAY_FILE, await replay(...inputs.map(({ value }) => value)));
-      result.textContent = _("Your browser is downloading {file}.", { file: REPLAY_FILE });
-    } catch (error) {
-      result.className = "is-warning";
-      result.textContent = _("The action failed: {reason}", { reason: (error as Error).message });
-    }
-    action.ariaBusy = null;
-  };
-  const action = button(_("Download replay"), save, { class: "is-primary" });
-  const about = _(
-    "A replay is one HTML file with the board and its timeline, for a slide or a web page. It needs no Python, and holds no Secret's value.",
-  );
   const fields = inputs.map((input, index) => element("label", {}, labels[index], input));
-  const steps = scenarioDownload((mask) => scenario(mask, ...inputs.map(({ value }) => value)));
-  const body = [paragraph(about), steps.about, ...fields, result, steps.report];
-  return show(parent, _("Export"), body, [steps.button, action]);
+  const files = exportDownloads((kind, mask) => request(kind, mask, ...inputs.map(({ value }) => value)));
+  files.replay.className = "is-primary";
+  return show(parent, _("Export"), [...files.about, ...fields, files.report], [files.scenario, files.replay]);
 }
 
 function shareAdvice({ link, isTooLarge }: Shared, prefix?: string): string {

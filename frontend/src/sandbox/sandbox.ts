@@ -79,13 +79,7 @@ export class Sandbox {
       this.action(_("Share…"), () =>
         offerShare(this.node, (question) => this.kernel.call("share", question), host.linkPrefix),
       ),
-      this.action(_("Export…"), () =>
-        offerExport(
-          this.node,
-          (...fields) => this.kernel.call("export", ...fields),
-          (...fields) => this.kernel.call("export_scenario", ...fields),
-        ),
-      ),
+      this.action(_("Export…"), () => offerExport(this.node, (...fields) => this.kernel.call("export", ...fields))),
     ];
     this.previousButton.hidden = true;
     this.panes = new Panes(host.editor?.node);

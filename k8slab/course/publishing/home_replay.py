@@ -24,6 +24,6 @@ def home_replay(_language: str) -> str:
     lab.run("1m")
     lab.fail_node("worker-1")
     lab.run("6m10s")
-    page = replay_page(lab, first, title=_("A node fails"), system=False, speed=SPEED, paused=False)
+    page = replay_page(lab, first, title=_("A node fails"), system=False, speed=SPEED, paused=False, commands="none")
     # A server that hides the folder serves only its JSON files (`kernel/records_api.py`).
     return json.dumps({"html": page})

@@ -1,12 +1,12 @@
-"""The commands on a scenario's slide as an export of one namespace may show them."""
+"""What an export may show of a command: nothing of other namespaces, and by default no logs or manifests of a lab."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Collection
+from collections.abc import Collection, Iterable, Iterator
 from typing import TYPE_CHECKING
 
-from k8slab.explain.analysis.secret_masking import MASK
+from k8slab.explain.analysis.secret_masking import MASK, without_output
 from k8slab.kube.api.scheme import NoMatch
 from k8slab.notebook.terminal.typed_paths import commands
 from k8slab.programs.kubectl.preview import preview
@@ -19,6 +19,49 @@ if TYPE_CHECKING:
 _LISTING_VERBS = ("apply", "cordon", "uncordon", "drain")
 #: A table's row, or a line such as `pod/web created`.
 _ROW = re.compile(r"\S+  |[\w.-]+/\S+")
+#: Where a command goes on with a variable's value, a patch, a container's command line, or a file's content.
+_PRIVATE_RESTS = (
+    r"""(\s(--env|-e)[= ]+|\sset\s+env\s.*?\s)["']?\w[\w.-]*=|^\w+=""",
+    r"\s(--patch|--overrides)[= ]|\spatch\s.*?\s-p[= ]?",
+    r"\s(run|create|debug)\s(.*?\s)?--\s",
+    r"(?<![\w-])(echo|printf|sed|awk|export)\s|<<",
+)
+#: The verbs that print tables, or a line about each change, unless one of `_DETAIL_FLAGS` asks for more.
+_PUBLIC_VERBS = (
+    *_LISTING_VERBS,
+    *("get", "top", "events", "create", "run", "expose", "scale", "autoscale", "set", "patch", "replace", "delete"),
+    *("label", "annotate", "taint", "rollout", "wait", "auth", "version", "cluster-info", "api-resources"),
+)
+_DETAIL_FLAGS = ("list", "revision", "stdin", "attach", "raw", "template")
+_FILTER = re.compile(r"\|\s*(grep|head|tail|sort|uniq|wc)\b[^|;&\n]*")
+#: A line of a manifest or a patch, which an error may quote.
+_QUOTED = re.compile(r"[\s{@+-]")
+
+
+def public_command(command: str) -> str:
+    """Return a command up to the place where it may quote a manifest or a file.
+
+    >>> public_command("kubectl run db --image=mysql --env USER=me --port=3306")
+    'kubectl run db --image=mysql --env USER=[REDACTED]'
+    """
+    ends = [found.end() for pattern in _PRIVATE_RESTS if (found := re.search(pattern, command, re.DOTALL))]
+    return command[: min(ends)] + MASK if ends else command
+
+
+def public_output(command: str, output: str) -> str:
+    """Return kubectl's tables, results and errors, or `MASK` for any other output."""
+    if not all(map(_is_public, [*commands(_FILTER.sub("", command), {}, {})] or [[]])):
+        return output and MASK
+    return "\n".join(without_output(line) for line in output.splitlines() if not _QUOTED.match(line))
+
+
+def _is_public(words: list[str]) -> bool:
+    if words[:1] != ["kubectl"]:
+        return words[:1] in (["cd"], ["sleep"])
+    parsed = preview(words[1:])
+    has_details = any(map(parsed.flags.get, _DETAIL_FLAGS)) or "view-last-applied" in words
+    is_listed = parsed.verb.partition(" ")[0] in _PUBLIC_VERBS
+    return is_listed and not has_details and parsed.flags.get("output") in (None, "", "wide", "name")
 
 
 def output_within(scope: Scope, scheme: Scheme, command: str, output: str, contexts: Collection[str]) -> str | None:
@@ -31,6 +74,10 @@ def output_within(scope: Scope, scheme: Scheme, command: str, output: str, conte
     typed = [words[words.index("kubectl") + 1 :] for words in commands(command, {}, {}) if "kubectl" in words]
     if scope.mentions_other(command) or not all(_stays_within(scope, scheme, words, contexts) for words in typed):
         return None
+    if output.startswith("NAMESPACE  "):
+        # The names in kube-system are readable in any text, but its rows are not part of the export.
+        rows = (row for row in output.splitlines() if row.partition("  ")[0] in ("NAMESPACE", scope.namespace, ""))
+        output = "\n".join(rows)
     if not scope.mentions_other(output):
         return output
     if not all(map(_prints_rows, typed)):
@@ -59,3 +106,10 @@ def _stays_within(scope: Scope, scheme: Scheme, words: list[str], contexts: Coll
 def _prints_rows(words: list[str]) -> bool:
     parsed = preview(words)
     return parsed.verb in (*_LISTING_VERBS, "get", "top") and parsed.flags.get("output") in (None, "", "wide", "name")
+
+
+def typed_patches(lines: Iterable[str]) -> Iterator[str]:
+    """Yield the JSON and YAML in the commands about Secrets. kubectl drops a patch whose object it cannot find."""
+    for line in (line for line in lines if "secret" in line.lower()):
+        words = (word for command in commands(line, {}, {}) for word in command)
+        yield from (re.sub(r"^(-p|--patch)=?", "", word) for word in words if ":" in word)

@@ -4,17 +4,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
+from itertools import pairwise
 from typing import TYPE_CHECKING, Any
 
-from k8slab.explain.views.interactive import CHOICES, INTERACTIVE, ViewInput, draw_mode
+from k8slab.base.sim.clock import SECOND
+from k8slab.explain.views.interactive import CHOICES, INTERACTIVE, MIRRORED, ViewInput, draw_mode
 from k8slab.notebook.export.findings import PublicFindings
 from k8slab.notebook.export.masking import drawn_texts, mapped
-from k8slab.notebook.export.moment import Moment, changes_between
+from k8slab.notebook.export.moment import Moment, changes_between, inputs_of
 from k8slab.notebook.export.options import ExportError
+from k8slab.notebook.export.rerun import rerun
 from k8slab.widgets.diagram_modes import Stage
 from k8slab.widgets.encoder import EVENTS
-from k8slab.widgets.options import BOARD, DIAGRAMS, OWNERS
+from k8slab.widgets.options import BOARD, DIAGRAMS, OWNERS, TRAFFIC
 
 if TYPE_CHECKING:
     from k8slab.explain.views.display import Display
@@ -22,10 +25,15 @@ if TYPE_CHECKING:
     from k8slab.notebook.export.namespace import Scope
     from k8slab.notebook.export.parts import Lab
 
-#: The modes that depend only on objects, so that they can be drawn for any past time.
+#: The modes that depend only on objects, so that they change only with a write, and stay within one namespace.
 RECORDED_MODES = (BOARD, OWNERS, "map")
-#: The maximum number of instants at which such a mode is drawn.
-MAX_DRAWINGS = 2000
+#: The modes that show requests, which a lab does not keep.
+_RERUN_MODES = (TRAFFIC, "reachability")
+#: The maximum number of times at which such a mode is drawn, and at which any other mode is.
+MAX_DRAWINGS, MAX_SAMPLES = 2000, 500
+#: In microseconds: changes that are closer are one burst, and after this long a burst has had its effects.
+_BURST, _SETTLED = SECOND // 4, 2 * SECOND
+_EVEN_SAMPLES = 20
 #: The width in pixels for which a drawing is laid out. It fits into a frame of 800 pixels.
 WIDTH = 760
 
@@ -60,36 +68,81 @@ class Drawer:
         message = self._stage.picture(self._options["namespace"], past)
         return message and {key: message[key] for key in ("k", "mode", "diagram")}
 
+    def writes(self, since: int, until: int) -> Drawing | None:
+        """Return the message that animates the writes between two lab times, if the mode is the control plane."""
+        return self._stage.echo(until, until - since)
+
+    def requests(self) -> Drawing | None:
+        """Return the message that animates the requests or writes since the last call."""
+        return self._stage.flights()
+
     def draw_present(self) -> list[Drawing]:
         """Return the messages that show the mode now, with the requests since the last call."""
         # The requests come first, because the traffic diagram learns its connections from them.
-        flights = self._stage.flights()
+        flights = self.requests()
         return [message for message in (self.draw(None), flights) if message]
 
 
 def drawings_over_time(lab: Lab, options: Mapping[str, Any], start: Moment, end: Moment) -> list[tuple[int, Drawing]]:
     """Return each different drawing of a mode with the lab time from which it holds. The board needs none."""
     mode = options["mode"]
-    if mode not in RECORDED_MODES:
-        raise ExportError(
-            f"a replay of a lab cannot show the mode {mode}: choose from {', '.join(RECORDED_MODES)}, "
-            "or export a scenario whose step names that view"
-        )
     if mode == BOARD:
         return []
+    if hasattr(lab, "_mirror_state") and mode not in (OWNERS, *MIRRORED):
+        raise ExportError(f"a mirror has no data for the mode {mode}: choose {', '.join((BOARD, OWNERS, *MIRRORED))}")
     changes = changes_between(lab.cluster, start, end)
     times = sorted({start.time, *(time for time, one in changes if not one.kv.key.startswith(EVENTS))})
-    if len(times) > MAX_DRAWINGS:
+    limit = MAX_DRAWINGS
+    if mode not in RECORDED_MODES:
+        inputs = (entry.time for entry in inputs_of(lab.cluster)[start.inputs : end.inputs] if entry.kind != "advance")
+        times, limit = _sampled(sorted({*times, *inputs}), end.time), MAX_SAMPLES
+    if len(times) > limit:
         raise ExportError(
-            f"a replay holds at most {MAX_DRAWINGS:,} drawings of the mode {mode}, and this one needs {len(times):,}: "
+            f"a replay holds at most {limit:,} drawings of the mode {mode}, and this one needs {len(times):,}: "
             "choose a later start or an earlier end, or the mode board"
         )
-    drawer = Drawer(lab, options)
+    drawn = (_drawn_in_rerun if mode in _RERUN_MODES else _drawn)(lab, options, times)
     found: list[tuple[int, Drawing]] = []
-    for time in times:
-        if (drawing := drawer.draw(time)) and (not found or found[-1][1] != drawing):
+    last: dict[str, Drawing] = {}
+    for time, message in drawn:
+        drawing = {key: value for key, value in (message or {}).items() if key not in ("t", "past")}
+        if drawing and last.get(drawing["k"]) != drawing:
             found.append((time, drawing))
+            last[drawing["k"]] = drawing
     return found
+
+
+def _sampled(changes: list[int], end: int) -> list[int]:
+    """Return the times at which to draw a mode that also changes without a write, such as a chart.
+
+    They are the start, the end of each burst of changes, a moment after it, and evenly spaced times in between.
+    """
+    start = changes[0]
+    times = {start, *(start + (end - start) * number // _EVEN_SAMPLES for number in range(_EVEN_SAMPLES + 1))}
+    latest = start
+    for time, following in pairwise([*changes, end + _BURST]):
+        if following - time >= _BURST or time - latest >= _SETTLED:
+            times.add(latest := time)
+        if following - time > 2 * _SETTLED:
+            times.add(time + _SETTLED)
+    return sorted(times)
+
+
+def _drawn(lab: Lab, options: Mapping[str, Any], times: list[int]) -> Iterator[tuple[int, Drawing | None]]:
+    drawer = Drawer(lab, options)
+    for earlier, time in pairwise([times[0] - 1, *times]):
+        yield time, drawer.draw(time)
+        yield time, drawer.writes(earlier, time)
+
+
+def _drawn_in_rerun(lab: Lab, options: Mapping[str, Any], times: list[int]) -> Iterator[tuple[int, Drawing | None]]:
+    """Yield the drawing of each time, and the requests from then until the next time."""
+    clusters = rerun(lab.cluster, times)
+    drawer = Drawer(lab._fork_with(next(clusters)), options)
+    for time in times:
+        yield time, drawer.draw(None)
+        if next(clusters, None) and options["mode"] == TRAFFIC:
+            yield time, drawer.requests() or {"k": "fly", "mode": TRAFFIC, "length": 1, "total": 0, "flights": []}
 
 
 def mentions_other(drawing: Drawing, scope: Scope) -> bool:

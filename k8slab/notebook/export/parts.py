@@ -15,6 +15,7 @@ from k8slab.notebook.terminal import parts
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
+    from k8slab.engine.cluster.cluster import Cluster
     from k8slab.engine.cluster.registry import Registry
     from k8slab.explain.analysis.findings import Finding
 
@@ -27,5 +28,7 @@ class Lab(parts.Lab, Subject, Protocol):
 
     @property
     def images(self) -> Registry: ...
+
+    def _fork_with(self, replayed: Cluster) -> Lab: ...
 
     def _present_causes(self, obj: Any) -> Sequence[Finding]: ...

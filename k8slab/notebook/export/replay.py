@@ -4,20 +4,30 @@
 
 from __future__ import annotations
 
-from collections.abc import Container
+from collections.abc import Container, Iterator, Mapping
 from typing import TYPE_CHECKING, Any
 
 from k8slab.base.i18n import _
+from k8slab.explain.walkthrough import walkthrough
 from k8slab.notebook.export.causes import present_problems
-from k8slab.notebook.export.drawings import drawings_over_time, masked
-from k8slab.notebook.export.masking import ReplayMask
-from k8slab.notebook.export.moment import moment_at
+from k8slab.notebook.export.command_log import ALL, NONE, PUBLIC, CommandLog
+from k8slab.notebook.export.commands import typed_patches
+from k8slab.notebook.export.drawings import RECORDED_MODES, drawings_over_time, masked, mentions_other
+from k8slab.notebook.export.masking import ReplayMask, mapped
+from k8slab.notebook.export.moment import Moment, changes_between, moment_at
 from k8slab.notebook.export.options import ExportError, board_options, check_namespace, check_time, time_range
 from k8slab.notebook.export.page import page_html
 from k8slab.notebook.export.recording import MAX_CHANGES, Recorder
+from k8slab.notebook.export.result import Exported
+from k8slab.notebook.export.walkthrough import masked_steps
+from k8slab.widgets.options import BOARD, DIAGRAMS, WALKTHROUGH, on_board
 
 if TYPE_CHECKING:
     from k8slab.notebook.export.parts import Lab
+
+
+#: **Step through** explains at most this many changes, so that a large history is exported quickly.
+MAX_EXPLAINED = 5000
 
 
 def replay_page(
@@ -32,26 +42,74 @@ def replay_page(
 
     Raises ExportError if the range has more than ``limit`` objects and changes.
     """
-    options = board_options(options)
+    return replay_file(lab, start, end, title, limit, **options).text
+
+
+def replay_file(
+    lab: Lab,
+    start: str | float | None = None,
+    end: str | float | None = None,
+    title: str = "",
+    limit: int = MAX_CHANGES,
+    mask: bool = True,
+    commands: str | None = None,
+    **options: Any,
+) -> Exported:
+    """Return the page of `replay_page`, with what looks secret in its commands, and what it leaves out."""
+    commands = (PUBLIC if mask else ALL) if commands is None else commands
+    if commands not in (PUBLIC, ALL, NONE):
+        raise ExportError(f"commands must be {PUBLIC}, {ALL} or {NONE}, not {commands!r}")
+    asked = board_options(options)
+    options = on_board(asked) | {"stepping": asked["mode"] == WALKTHROUGH}
     with lab.lock:
         cluster = lab.cluster
         first, last = (moment_at(cluster, time) for time in time_range(cluster, start, end))
         check_namespace(lab.cluster, options["namespace"])
         check_time(options["time"], first.time, last.time)
-        recorder = Recorder(lab, first, ReplayMask(cluster, options["namespace"]))
+        unstored = (secret for command in lab._command_history for secret in command.secrets)
+        recorder = Recorder(lab, first, ReplayMask(cluster, options["namespace"], [*unstored, *_patches(lab)]))
         recorder.check_size(last, limit)
-        drawings = drawings_over_time(lab, options, first, last)
+        drawings = _drawings(lab, options, first, last, recorder.mask)
         parts = [recorder.begin(), recorder.advance(last)]
         problems = present_problems(lab, options["namespace"]) if last.time == cluster.clock.now else {}
         parts[-1]["problems"] = recorder.problems(problems)
-        recording = {
-            "parts": parts,
-            "drawings": [(time, masked(drawing, recorder.mask)) for time, drawing in drawings],
-            **recorder.details(),
-        }
-    if options["selected"]:
+        log = CommandLog(lab, first, last, recorder.mask, commands, mask)
+        recording = {"parts": parts, "drawings": drawings, "log": log.entries, **recorder.details()}
+        steps = _steps(lab, first, last, recorder.mask) if commands != NONE or options["stepping"] else None
+        if steps:
+            recording["walkthrough"] = mapped(steps, log.scan.masked) if mask else steps
+        elif options["stepping"]:
+            raise ExportError("this lab has no walkthrough for that time: choose another start, or the mode board")
+    if options["selected"] and options["mode"] in (BOARD, *DIAGRAMS, "map"):
         options["selected"] = _target(options["selected"], options["namespace"] or lab.namespace, recording["cards"])
-    return page_html(str(title) or _("Replay of a Kubernetes cluster"), {**recording, "options": options})
+    page = page_html(str(title) or _("Replay of a Kubernetes cluster"), {**recording, "options": options})
+    return Exported(page, log.remarks, log.secrets)
+
+
+def _patches(lab: Lab) -> Iterator[str]:
+    return typed_patches(command.text for command in lab._command_history)
+
+
+def _drawings(lab: Lab, options: Mapping[str, Any], first: Moment, last: Moment, mask: ReplayMask) -> list[Any]:
+    drawings = drawings_over_time(lab, options, first, last)
+    if options["mode"] not in RECORDED_MODES and any(mentions_other(one, mask.scope) for _time, one in drawings):
+        raise ExportError(
+            f"the mode {options['mode']} would show other namespaces than {options['namespace']}: "
+            f"leave out the namespace, or choose from {', '.join(RECORDED_MODES)}"
+        )
+    return [(time, masked(drawing, mask)) for time, drawing in drawings]
+
+
+def _steps(lab: Lab, first: Moment, last: Moment, mask: ReplayMask) -> dict[str, Any] | None:
+    """Return the data of **Step through**, or None if there are no steps or they may not be shown."""
+    if not lab._help.shows_causes or hasattr(lab, "_mirror_state"):
+        return None
+    later = changes_between(lab.cluster, first, last)[MAX_EXPLAINED:]
+    found = walkthrough(lab.cluster, first.time, max(first.time, later[0][0] - 1) if later else last.time)
+    if later:
+        found.remarks.append(_("The later steps are left out, because the history is long."))
+    steps = masked_steps(lab.cluster, found, mask)
+    return steps if steps["steps"] else None
 
 
 def _target(selected: str, namespace: str, recorded: Container[str]) -> str:

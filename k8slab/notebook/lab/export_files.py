@@ -11,7 +11,7 @@ from k8slab.base import storage
 from k8slab.base.i18n import _
 from k8slab.notebook.export.options import ExportError
 from k8slab.notebook.export.picture import picture_svg
-from k8slab.notebook.export.replay import replay_page
+from k8slab.notebook.export.replay import replay_file
 from k8slab.notebook.export.result import Exported
 from k8slab.notebook.lab.lab import Lab
 from k8slab.notebook.lab.scenario import find, lab_for, rehearse
@@ -28,7 +28,9 @@ def export_lab(lab: Lab, path: str | Path, mask: bool = True, **options: Any) ->
         raise ExportError(f"mask must be True or False, not {mask!r}")
     if path.suffix.lower() in _SCENARIOS:
         return _write(path, scenario_text(lab, mask=mask, **options), mask)
-    return _write(path, Exported(picture_svg(lab, **options) if _is_picture(path) else replay_page(lab, **options)))
+    if _is_picture(path):
+        return _write(path, Exported(picture_svg(lab, **options)))
+    return _write(path, replay_file(lab, mask=mask, **options), mask)
 
 
 def export_scenario(scenario: str | Path, path: str | Path, mask: bool = True, **options: Any) -> Path:

@@ -166,20 +166,22 @@ class Stage(Explanation):
         mask: bool = True,
         **options: Any,
     ) -> Path:
-        """Write a replay of the lab as one HTML file that works offline, a still picture as SVG, or a scenario.
+        """Write the lab as a replay, a picture, a video or a scenario. The file's suffix decides which.
 
-        The replay has the board, the timeline, and each object's state and causes. It holds no Secret's value.
+        A replay (``.html``) works offline. It has the board, the timeline, your commands, the walkthrough, and each
+        object's state and causes. A video (``.gif``, ``.mp4``) and a ``.png`` have captions, and an ``.svg`` has none.
 
-        The scenario repeats your commands, faults and waits as steps with captions, for ``present``. What cannot be a
-        step is printed. It takes only ``title`` and ``mask``.
+        A scenario (``.yaml``) repeats your commands, faults and waits as steps with captions, for ``present``. What
+        cannot be a step is printed. It takes only ``title`` and ``mask``.
 
         Args:
-            path: The file to write, which ends in ``.html``, ``.svg`` or ``.yaml``. An existing file is replaced.
+            path: The file to write. An existing file is replaced.
             start: The first lab time, as a string or in seconds. The default is the beginning.
             end: The last lab time, which a picture shows. The default is now.
-            mask: Whether to mask what looks secret in a scenario, such as a token. It is listed in either case.
-            **options: The page's ``title``, and options of ``view``, such as ``namespace``, ``system``, ``theme``,
-                ``selected`` and ``speed``. The export opens at ``time``, and plays at once with ``paused=False``.
+            mask: Whether to mask what looks secret in commands and output, such as a token. It is always listed.
+            **options: The page's ``title``, and options of ``view``, such as ``mode``, ``namespace``, ``system``,
+                ``theme``, ``selected`` and ``speed``. A replay opens at ``time``, and plays at once with
+                ``paused=False``. With ``commands="all"``, it also shows logs and manifests that commands printed.
 
         Returns:
             The path of the file.
@@ -206,13 +208,14 @@ class Stage(Explanation):
 
         return replay_page(cast("Lab", self), **options)
 
-    def _scenario_file(self, title: str = "", mask: bool = True, **options: Any) -> dict[str, Any]:
-        """Return the fields of the lab's scenario as JSON data, or an ``error``, for the board and the sandbox."""
+    def _exported_file(self, kind: str, **options: Any) -> dict[str, Any]:
+        """Return the lab's "replay" or "scenario" as JSON data, or an ``error``, for the board and the sandbox."""
         from k8slab.base.i18n import translate_engine
+        from k8slab.notebook.export.replay import replay_file
         from k8slab.notebook.lab.scenario.from_lab import scenario_text
 
         try:
-            return scenario_text(cast("Lab", self), title, mask, **options)._asdict()
+            return (replay_file if kind == "replay" else scenario_text)(cast("Lab", self), **options)._asdict()
         except K8sLabError as error:
             return {"error": translate_engine(str(error))}
 

@@ -186,18 +186,12 @@ class Sandbox:
             link, secrets = share_link.create_link(lab, question), included_secrets(lab.cluster)
         return {"link": link, "file": file, "secrets": secrets, "isTooLarge": len(file) > MAX_FILE}
 
-    def export(self, title: str = "", start: str = "", end: str = "") -> str:
-        """Return the page of a replay of the board's lab. Empty times mean its whole history."""
-        from k8slab.notebook.export import replay_page
-
+    def export(self, kind: str, mask: bool = True, title: str = "", start: str = "", end: str = "") -> dict[str, Any]:
+        """Return the "replay" or the "scenario" of the board's lab. Empty times mean its whole history."""
         board = self._widgets["board"]
-        times = start.strip() or None, end.strip() or None
-        return replay_page(board.lab, *times, title.strip(), namespace=board.namespace, system=board.system)
-
-    def export_scenario(self, mask: bool = True, title: str = "", start: str = "", end: str = "") -> dict[str, Any]:
-        """Return the scenario of the board's lab, with what the page says about it. A time range is refused."""
-        times = {"start": start.strip() or None, "end": end.strip() or None}
-        file: dict[str, Any] = self._widgets["board"].lab._scenario_file(title.strip(), mask, **times)
+        options = {"title": title.strip(), "mask": mask, "start": start.strip() or None, "end": end.strip() or None}
+        view = {"namespace": board.namespace, "system": board.system} if kind == "replay" else {}
+        file: dict[str, Any] = board.lab._exported_file(kind, **options, **view)
         return file
 
     def select_files(self, sizes: dict[str, int]) -> dict[str, int]:

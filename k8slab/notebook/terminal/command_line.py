@@ -96,8 +96,10 @@ def run_kubectl(lab: Lab, command: str | list[str], stdin: str = "", server: str
     """Run a kubectl command from a cell or from Python. If it changes the cluster, `COMMAND_TIME` passes."""
     line = command if isinstance(command, str) else shlex.join(map(str, command))
     is_typed = not isinstance(command, Composed) or bool(command.typed)
-    with recording(lab, _completed(line, lab), stdin=stdin, is_typed=is_typed):
-        return _run_kubectl(lab, command, stdin, server)
+    with recording(lab, _completed(line, lab), stdin=stdin, is_typed=is_typed) as typed:
+        output = _run_kubectl(lab, command, stdin, server)
+        typed.write(output._in_order)
+    return output
 
 
 def _run_kubectl(lab: Lab, command: str | list[str], stdin: str, server: str) -> Output:

@@ -80,8 +80,9 @@ class Machine(MachineHandle):
         if error := login_error(self._lab, self.name):
             return Output("", error, UNREACHABLE)
         logged = self._lab._logged(f"root@{self.name}:~# {script}", nullcontext())
-        with logged, recording(self._lab, script, self.name, stdin), collecting() as results:
+        with logged, recording(self._lab, script, self.name, stdin) as typed, collecting() as results:
             output = _ScriptRun(self, self._lab, session or Caller(self._lab.keyboard)).run(with_logins(script), stdin)
+            typed.write(output._in_order)
         output.not_simulated = tuple(results)
         return output
 

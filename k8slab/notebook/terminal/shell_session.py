@@ -108,6 +108,9 @@ class ShellSession:
 
     def _write(self, _stream: object, text: str) -> None:
         self._screen.write(text)
+        # A program that draws a whole screen, such as `watch`, leaves no output behind.
+        if self._console.running is not None and not self._screen.is_alternate:
+            self._console.running[0].write(plain(text))
         if self.lab._actions is not None:
             self.lab._actions.note_output(plain(text))
 
@@ -359,6 +362,8 @@ class ShellSession:
         command, shell = self._console.running
         command.inputs += effects.inputs
         command.files |= effects.files
+        command.secrets += [one for one in effects.secrets if one not in command.secrets]
+        command.ended = self.lab.clock.now
         if self._login.reader() is shell:
             self._console.running = None
         elif self._login.request() is not None:

@@ -15,13 +15,15 @@ _collected: ContextVar[list[Any] | None] = ContextVar("seen_secrets", default=No
 
 @contextmanager
 def collecting() -> Iterator[list[Any]]:
-    """Collect the Secrets that the commands of a `with` block handle, as plain data."""
+    """Collect the Secrets that the commands of a `with` block handle, as plain data. An outer block gets them too."""
     found: list[Any] = []
     token = _collected.set(found)
     try:
         yield found
     finally:
         _collected.reset(token)
+        for document in found:
+            note(document)
 
 
 def note(document: Any) -> None:

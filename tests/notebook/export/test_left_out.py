@@ -334,7 +334,7 @@ def test_a_replay_of_all_namespaces_has_their_names(shared):
     assert found >= {OTHER, "zq-configmap", "zq-victim", "zq-overloaded", "zq-system"}
 
 
-@pytest.mark.parametrize("options", [*({"mode": mode} for mode in MODES), {"start": "30s"}], ids=str)
+@pytest.mark.parametrize("options", [*({"mode": mode} for mode in MODES), {"start": "30s", "commands": "all"}], ids=str)
 def test_a_lab_has_nothing_of_other_namespaces(shared, options):
     text = all_text(replay_page(shared, namespace="default", **options))
     assert "preemptor" in text and "coredns" not in text

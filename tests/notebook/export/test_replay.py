@@ -170,7 +170,7 @@ def test_a_compacted_lab_starts_where_its_history_does():
         ("a.html", {"colour": "red"}, "no option 'colour'"),
         ("a.html", {"theme": "blue"}, "theme must be"),
         ("a.html", {"speed": 0}, "speed must be"),
-        ("a.html", {"mode": "traffic"}, "choose from board, owners, map"),
+        ("a.html", {"commands": "some"}, "commands must be public, all or none"),
         ("a.html", {"selected": "pod/nobody"}, 'no object "pod/nobody"'),
         ("a.html", {"namespace": "nowhere"}, 'no namespace "nowhere"'),
         ("a.svg", {"speed": 2}, "a picture has no speed"),

@@ -235,6 +235,6 @@ def test_a_bad_address_in_the_browser_does_not_block_the_restore(sandbox, url):
 def test_a_scenario_takes_the_dialogs_title_and_refuses_its_time_range(sandbox):
     sandbox.inject("fail_node", "worker-1")
     sandbox.lab.pause()
-    file = json.loads(json.dumps(sandbox.export_scenario(True, " Mine ", "", "")))
+    file = json.loads(json.dumps(sandbox.export("scenario", True, " Mine ", "", "")))
     assert "title: Mine\n" in file["text"] and "fail_node worker-1" in file["text"]
-    assert "no option 'end'" in sandbox.export_scenario(True, "", "", "5s")["error"]
+    assert "no option 'end'" in sandbox.export("scenario", True, "", "", "5s")["error"]

@@ -4,14 +4,13 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.base.i18n import _, translate
 from k8slab.notebook.export.causes import present_problems
-from k8slab.notebook.export.commands import output_within
+from k8slab.notebook.export.commands import output_within, typed_patches
 from k8slab.notebook.export.drawings import RECORDED_MODES, Drawer, Drawing, masked, mentions_other
 from k8slab.notebook.export.masking import ReplayMask, mapped, texts_in
 from k8slab.notebook.export.moment import Moment, moment_at
@@ -23,7 +22,6 @@ from k8slab.notebook.export.secret_scan import SecretScan
 from k8slab.notebook.export.walkthrough import masked_steps
 from k8slab.notebook.lab.lab import Lab
 from k8slab.notebook.lab.scenario import Page, Performance, Scenario, ScenarioError, find, lab_for, missed
-from k8slab.notebook.terminal.typed_paths import commands
 from k8slab.programs.kubectl import seen_secrets
 
 if TYPE_CHECKING:
@@ -68,7 +66,8 @@ def slides_file(lab: Lab, scenario: Scenario, title: str = "", mask: bool = True
         with seen_secrets.collecting() as secrets:
             slides = list(_play(Performance(lab, scenario), options))
         check_namespace(lab.cluster, opening["namespace"])
-        replay_mask = ReplayMask(lab.cluster, opening["namespace"], [*secrets, *_typed_patches(slides)])
+        patches = typed_patches(line.command for slide in slides for line in slide.page.lines)
+        replay_mask = ReplayMask(lab.cluster, opening["namespace"], [*secrets, *patches])
         recorder = Recorder(lab, slides[0].end, replay_mask)
         recorder.check_size(slides[-1].end)
         pages = [_page_within(lab, slide, replay_mask.scope) for slide in slides]
@@ -88,13 +87,6 @@ def slides_file(lab: Lab, scenario: Scenario, title: str = "", mask: bool = True
             part["problems"] = recorder.problems(slide.problems)
         recording = {"parts": parts, "drawings": [], "options": opening, **recorder.details()}
         return Exported(page_html(str(title) or translate(scenario.title), recording), secrets=scan.findings(places))
-
-
-def _typed_patches(slides: list[_Slide]) -> Iterator[str]:
-    """Yield the JSON and YAML in the commands about Secrets. kubectl drops a patch whose object it cannot find."""
-    for line in (line.command for slide in slides for line in slide.page.lines if "secret" in line.command.lower()):
-        words = (word for command in commands(line, {}, {}) for word in command)
-        yield from (re.sub(r"^(-p|--patch)=?", "", word) for word in words if ":" in word)
 
 
 def _shows_other(slide: _Slide, mask: ReplayMask) -> bool:
