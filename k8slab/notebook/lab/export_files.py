@@ -12,7 +12,7 @@ from k8slab.base import storage
 from k8slab.base.i18n import _
 from k8slab.notebook.export.options import ExportError
 from k8slab.notebook.export.picture import picture_svg
-from k8slab.notebook.export.replay import replay_page
+from k8slab.notebook.export.replay import replay_file
 from k8slab.notebook.export.result import Exported
 from k8slab.notebook.export.video.frames import Video
 from k8slab.notebook.export.video.from_lab import lab_video
@@ -37,7 +37,9 @@ def export_lab(lab: Lab, path: str | Path, mask: bool = True, **options: Any) ->
         return _write_video(path, lambda: lab_video(lab, suffix == ".png", mask=mask, **options), mask)
     if suffix in _SCENARIOS:
         return _write(path, scenario_text(lab, mask=mask, **options), mask)
-    return _write(path, Exported(picture_svg(lab, **options) if suffix == ".svg" else replay_page(lab, **options)))
+    if suffix == ".svg":
+        return _write(path, Exported(picture_svg(lab, **options)))
+    return _write(path, replay_file(lab, mask=mask, **options), mask)
 
 
 def export_scenario(scenario: str | Path, path: str | Path, mask: bool = True, **options: Any) -> Path:

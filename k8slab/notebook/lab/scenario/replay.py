@@ -4,14 +4,13 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.base.i18n import _, translate
 from k8slab.notebook.export.causes import present_problems
-from k8slab.notebook.export.commands import output_within
+from k8slab.notebook.export.commands import output_within, typed_patches
 from k8slab.notebook.export.drawings import RECORDED_MODES, Drawer, Drawing, masked, mentions_other
 from k8slab.notebook.export.masking import ReplayMask, mapped, texts_in
 from k8slab.notebook.export.moment import Moment, moment_at
@@ -23,7 +22,6 @@ from k8slab.notebook.export.secret_scan import SecretScan
 from k8slab.notebook.export.walkthrough import masked_steps
 from k8slab.notebook.lab.lab import Lab
 from k8slab.notebook.lab.scenario import Page, Performance, Scenario, ScenarioError, find, lab_for, missed
-from k8slab.notebook.terminal.typed_paths import commands
 from k8slab.programs.kubectl import seen_secrets
 
 if TYPE_CHECKING:
@@ -99,19 +97,13 @@ def play_slides(performance: Performance, options: Mapping[str, Any], mask: bool
         slides = list(_play(performance, options))
     namespace = options.get("namespace", "")
     check_namespace(lab.cluster, namespace)
-    replay_mask = ReplayMask(lab.cluster, namespace, [*secrets, *_typed_patches(slides)])
+    patches = typed_patches(line.command for slide in slides for line in slide.page.lines)
+    replay_mask = ReplayMask(lab.cluster, namespace, [*secrets, *patches])
     pages = [page_within(lab, slide, replay_mask.scope) for slide in slides]
     places = [(_("slide {number}").format(number=page["number"]), text) for page in pages for text in texts_in(page)]
     scan = SecretScan(replay_mask, (text for _place, text in places))
     shown = [_masked_page(page, scan) for page in pages] if mask else pages
     return PlayedSlides(slides, shown, replay_mask, scan, scan.findings(places))
-
-
-def _typed_patches(slides: list[_Slide]) -> Iterator[str]:
-    """Yield the JSON and YAML in the commands about Secrets. kubectl drops a patch whose object it cannot find."""
-    for line in (line.command for slide in slides for line in slide.page.lines if "secret" in line.command.lower()):
-        words = (word for command in commands(line, {}, {}) for word in command)
-        yield from (re.sub(r"^(-p|--patch)=?", "", word) for word in words if ":" in word)
 
 
 def shows_other(slide: _Slide, mask: ReplayMask) -> bool:
