@@ -1,5 +1,7 @@
 """The commands, their output and the faults that a lab's replay lists beside the board."""
 
+# i18n: engine-errors
+
 from __future__ import annotations
 
 import re
@@ -10,13 +12,14 @@ from k8slab.base.i18n import _, ngettext
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.duration import format_duration
 from k8slab.explain.analysis.secret_masking import MASK
-from k8slab.notebook.export.commands import output_within, public_command, public_output
+from k8slab.notebook.export.commands import output_within, public_command, public_output, typed_patches
+from k8slab.notebook.export.masking import ReplayMask
 from k8slab.notebook.export.moment import Moment, inputs_of
+from k8slab.notebook.export.options import ExportError
 from k8slab.notebook.export.secret_scan import SecretScan
 from k8slab.widgets.marks import input_mark
 
 if TYPE_CHECKING:
-    from k8slab.notebook.export.masking import ReplayMask
     from k8slab.notebook.export.parts import Lab
     from k8slab.notebook.terminal.command_history import TypedCommand
 
@@ -100,3 +103,18 @@ class CommandLog:
         yield LogEntry(typed.time, f"[{typed.node}] {text}" if is_elsewhere else text, "" if is_slow else output)
         if is_slow and output:
             yield LogEntry(typed.ended, output=output)
+
+
+def log_level(commands: str | None, is_masked: bool) -> str:
+    """Return the option `commands`, or its default. Raises ExportError."""
+    commands = (PUBLIC if is_masked else ALL) if commands is None else commands
+    if commands not in (PUBLIC, ALL, NONE):
+        raise ExportError(f"commands must be {PUBLIC}, {ALL} or {NONE}, not {commands!r}")
+    return commands
+
+
+def lab_mask(lab: Lab, namespace: str) -> ReplayMask:
+    """Return the mask of a lab's export, which also knows the Secrets that its commands never stored."""
+    unstored = (secret for command in lab._command_history for secret in command.secrets)
+    patches = typed_patches(command.text for command in lab._command_history)
+    return ReplayMask(lab.cluster, namespace, [*unstored, *patches])

@@ -16,6 +16,7 @@ from k8slab.explain.views.diagram import diagram_data
 from k8slab.explain.views.diagram.export import diagram_svg
 from k8slab.explain.views.svg_page import file_theme, message_svg
 from k8slab.explain.views.theme import Theme
+from k8slab.notebook.export.command_log import lab_mask
 from k8slab.notebook.export.drawings import RECORDED_MODES, Drawer
 from k8slab.notebook.export.masking import ReplayMask, drawn_texts, texts_in
 from k8slab.notebook.export.options import ExportError, board_options, check_namespace, check_time, time_range
@@ -128,7 +129,7 @@ def picture_svg(lab: Lab, start: str | float | None = None, end: str | float | N
             picture = painter.paint(last if options["time"] is None else options["time"])
         if picture.is_empty:
             raise ExportError(picture.texts[0])
-        return exported(picture, ReplayMask(lab.cluster, options["namespace"])).svg()
+        return exported(picture, lab_mask(lab, options["namespace"])).svg()
 
 
 def _flat(text: str) -> str:

@@ -4,14 +4,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator, Mapping
+from collections.abc import Container, Mapping
 from typing import TYPE_CHECKING, Any
 
 from k8slab.base.i18n import _
 from k8slab.explain.walkthrough import walkthrough
 from k8slab.notebook.export.causes import present_problems
-from k8slab.notebook.export.command_log import ALL, NONE, PUBLIC, CommandLog
-from k8slab.notebook.export.commands import typed_patches
+from k8slab.notebook.export.command_log import NONE, CommandLog, lab_mask, log_level
 from k8slab.notebook.export.drawings import RECORDED_MODES, drawings_over_time, masked, mentions_other
 from k8slab.notebook.export.masking import ReplayMask, mapped
 from k8slab.notebook.export.moment import Moment, changes_between, moment_at
@@ -56,9 +55,7 @@ def replay_file(
     **options: Any,
 ) -> Exported:
     """Return the page of `replay_page`, with what looks secret in its commands, and what it leaves out."""
-    commands = (PUBLIC if mask else ALL) if commands is None else commands
-    if commands not in (PUBLIC, ALL, NONE):
-        raise ExportError(f"commands must be {PUBLIC}, {ALL} or {NONE}, not {commands!r}")
+    commands = log_level(commands, mask)
     asked = board_options(options)
     options = on_board(asked) | {"stepping": asked["mode"] == WALKTHROUGH}
     with lab.lock:
@@ -66,8 +63,7 @@ def replay_file(
         first, last = (moment_at(cluster, time) for time in time_range(cluster, start, end))
         check_namespace(lab.cluster, options["namespace"])
         check_time(options["time"], first.time, last.time)
-        unstored = (secret for command in lab._command_history for secret in command.secrets)
-        recorder = Recorder(lab, first, ReplayMask(cluster, options["namespace"], [*unstored, *_patches(lab)]))
+        recorder = Recorder(lab, first, lab_mask(lab, options["namespace"]))
         recorder.check_size(last, limit)
         drawings = _drawings(lab, options, first, last, recorder.mask)
         parts = [recorder.begin(), recorder.advance(last)]
@@ -84,10 +80,6 @@ def replay_file(
         options["selected"] = _target(options["selected"], options["namespace"] or lab.namespace, recording["cards"])
     page = page_html(str(title) or _("Replay of a Kubernetes cluster"), {**recording, "options": options})
     return Exported(page, log.remarks, log.secrets)
-
-
-def _patches(lab: Lab) -> Iterator[str]:
-    return typed_patches(command.text for command in lab._command_history)
 
 
 def _drawings(lab: Lab, options: Mapping[str, Any], first: Moment, last: Moment, mask: ReplayMask) -> list[Any]:

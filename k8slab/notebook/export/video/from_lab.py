@@ -14,12 +14,10 @@ from k8slab.base.sim.duration import format_duration
 from k8slab.explain.views.svg_page import file_theme
 from k8slab.explain.walkthrough import walkthrough
 from k8slab.explain.walkthrough.model import FAULT, USER
-from k8slab.notebook.export.commands import output_within
-from k8slab.notebook.export.masking import ReplayMask
+from k8slab.notebook.export.command_log import CommandLog, LogEntry, lab_mask, log_level
 from k8slab.notebook.export.moment import moment_at
 from k8slab.notebook.export.options import check_time, time_range
 from k8slab.notebook.export.picture import Painter, exported, picture_options
-from k8slab.notebook.export.secret_scan import SecretScan
 from k8slab.notebook.export.video.entries import ShownEntry, shown_entries
 from k8slab.notebook.export.video.frames import (
     LOOK,
@@ -33,11 +31,14 @@ from k8slab.notebook.export.video.frames import (
 )
 
 if TYPE_CHECKING:
-    from k8slab.notebook.export.namespace import Scope
+    from k8slab.notebook.export.masking import ReplayMask
     from k8slab.notebook.export.parts import Lab
+    from k8slab.notebook.terminal.command_history import TypedCommand
 
 #: The most frames of a video that has no walkthrough.
 _MAX_PLAIN_FRAMES = 30
+#: At most this many characters of a command count for the reading time.
+_SKIMMED = 100
 
 
 class _Planned(NamedTuple):
@@ -50,6 +51,13 @@ class _Planned(NamedTuple):
     actions: Sequence[Action] = ()
 
 
+class _Causes(CommandLog):
+    """The log without the commands that only looked, which would push the causes off a frame."""
+
+    def _entries_of(self, typed: TypedCommand) -> Iterator[LogEntry]:
+        return super()._entries_of(typed) if typed.inputs or _is_error(typed.printed) else iter(())
+
+
 def lab_video(
     lab: Lab,
     is_still: bool = False,
@@ -57,6 +65,7 @@ def lab_video(
     end: str | float | None = None,
     title: str = "",
     mask: bool = True,
+    commands: str | None = None,
     **options: Any,
 ) -> Video:
     """Return a lab's video, or with ``is_still`` its one frame at ``time``. ``Lab.export`` describes the arguments."""
@@ -67,38 +76,43 @@ def lab_video(
         check_time(options["time"], first, last)
         if options["time"] is not None:
             first, last = (first, options["time"]) if is_still else (options["time"], last)
-        replay_mask = ReplayMask(cluster, options["namespace"])
-        plan = _plan(lab, first, last, replay_mask, is_still)
-        places = [(_place(one.time), text) for one in plan for text in one.caption]
-        places += [(_("a command"), action.text) for one in plan for action in one.actions[-1:] if action.is_command]
-        scan = SecretScan(replay_mask, (text for _place, text in places))
-        hide = scan.masked if mask else str
+        replay_mask = lab_mask(lab, options["namespace"])
+        level = log_level(commands, mask)
+        log = _Causes(lab, moment_at(cluster, first), moment_at(cluster, last), replay_mask, level, mask)
+        plan = _plan(lab, first, last, replay_mask, log.entries, is_still)
+        secrets = [*log.secrets, *log.scan.findings((_place(one.time), text) for one in plan for text in one.caption)]
+        hide = log.scan.masked if mask else str
         frames = [Frame([str(title)], None, reading_time([str(title)]))] if title and not is_still else []
         with closing(Painter(lab, options)) as painter:
             for one in plan:
                 picture = exported(painter.paint(one.time, one.revision), replay_mask)
                 actions = [action._replace(text=hide(action.text)) for action in one.actions]
                 frames.append(Frame([*map(hide, one.caption)], picture, one.seconds, actions, one is plan[-1]))
-        return Video(str(title), options["theme"], frames, secrets=scan.findings(places))
+        return Video(str(title), options["theme"], frames, log.remarks, secrets)
 
 
-def _plan(lab: Lab, first: int, last: int, mask: ReplayMask, is_still: bool) -> list[_Planned]:
+def _plan(lab: Lab, first: int, last: int, mask: ReplayMask, log: list[LogEntry], is_still: bool) -> list[_Planned]:
     """Return the frames between two lab times. Raises ExportError if they last too long."""
     cluster = lab.cluster
     # The walkthrough of an incident or an exam names its cause.
     is_explained = lab._help.shows_causes
     entries = list(shown_entries(cluster, walkthrough(cluster, first, last), mask)) if is_explained else []
-    plan = list(_explained(lab, entries, mask.scope))
+    plan = list(_explained(entries, log))
     if is_still:
         return [plan[-1]._replace(time=last, revision=None) if plan else _plain(last)]
     if not plan:
         times = times_of_change(cluster, moment_at(cluster, first), moment_at(cluster, last), _MAX_PLAIN_FRAMES)
         plan = [_plain(time) for time in sorted({first, *times} - {last})]
-    plan.append(_plain(last)._replace(seconds=2 * LOOK, actions=plan[-1].actions if plan else ()))
+    late = [one for one in log if not entries or one.time > entries[-1].start]
+    plan.append(_plain(last)._replace(seconds=2 * LOOK, actions=_after(plan[-1].actions if plan else (), late)))
     seconds = [one.seconds for one in plan]
     fits = max(first, plan[count_that_fits(seconds[:-1])].time - 1) // SECOND
     check_length(sum(seconds), f'choose a later start, or an earlier end such as end="{fits}s"')
     return plan
+
+
+def _is_error(output: str) -> bool:
+    return output.lower().startswith("error")
 
 
 def _plain(time: int) -> _Planned:
@@ -109,27 +123,31 @@ def _place(time: int) -> str:
     return _("the caption at {time}").format(time=format_duration(time))
 
 
-def _explained(lab: Lab, entries: list[ShownEntry], scope: Scope) -> Iterator[_Planned]:
+def _explained(entries: list[ShownEntry], log: list[LogEntry]) -> Iterator[_Planned]:
     """Yield a frame for each entry, with the latest commands and faults below it."""
     actions: list[Action] = []
-    typed = _typed_commands(lab, scope)
     for entry in entries:
-        commands = typed.get(entry.start, []) if entry.actor == USER else []
-        new = [Action(command) for command in commands if Action(command) not in actions[-len(commands) :]]
-        actions = [*actions, *new]
-        seconds = reading_time([*entry.caption, *(action.text[:100] for action in new)])
+        is_input = entry.actor in (USER, FAULT)
+        count = sum(one.time <= entry.start for one in log)
+        if is_input:
+            # Several inputs may share an instant, and each that has not failed has its own entry.
+            own = (at for at, one in enumerate(log, 1) if one.time == entry.start and not _is_error(one.output))
+            count = next(own, count)
+        new, log = log[:count], log[count:]
+        actions = _after(actions, new)
+        seconds = reading_time([*entry.caption, *(one.command[:_SKIMMED] for one in new[-1:])])
         yield _Planned(entry.time, entry.revision, entry.caption, seconds, actions)
-        if entry.actor in (USER, FAULT) and not commands:
+        # The walkthrough words a fault better than the log does.
+        if is_input and new and new[-1].sentence:
             actions = [*actions, Action(entry.caption[0], is_command=False)]
 
 
-def _typed_commands(lab: Lab, scope: Scope) -> dict[int, list[str]]:
-    """Return the commands that an export may show, by the lab times of their inputs."""
-    found: dict[int, list[str]] = {}
-    cluster = lab.cluster
-    for command in lab._command_history:
-        text = command.text.strip().removesuffix(" --namespace=default")
-        if command.inputs and output_within(scope, cluster.server.scheme, text, "", [command.namespace]) is not None:
-            for time in {cluster.journal.entries[position].time for position in command.inputs}:
-                found.setdefault(time, []).append(text)
-    return found
+def _after(actions: Sequence[Action], new: list[LogEntry]) -> list[Action]:
+    """Return the actions of the next frame. Output appears only once, so that the picture keeps its room."""
+    shown = [action._replace(output="") for action in actions]
+    for one in new:
+        if one.command:
+            shown.append(Action(one.command, one.output))
+        elif one.output and (typed := [action for action in shown if action.is_command]):
+            shown = [*(action for action in shown if action is not typed[-1]), typed[-1]._replace(output=one.output)]
+    return shown

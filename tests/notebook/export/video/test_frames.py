@@ -36,6 +36,8 @@ def outage():
     lab.kubectl("create namespace zq-space", echo=False)
     lab.kubectl("run zq-other --image=nginx -n zq-space", echo=False)
     lab.run("10s")
+    lab.kubectl("delete pod nobody", echo=False)
+    lab.kubectl("get nodes", echo=False)
     lab.fail_node("worker-1")
     lab.run("1m")
     return lab
@@ -48,6 +50,7 @@ def test_a_lab_has_a_frame_for_each_entry_with_its_cause(outage):
     (marked,) = (text for text in shown if "as NotReady" in text)
     assert "Why: no heartbeat" in marked and "1 of 2 nodes Ready" in marked
     assert "worker-1 loses power" in marked and "s later" in marked
+    assert 'pods "nobody" not found' in str(shown) and "get nodes" not in str(shown)
     assert "zq-" not in str(shown) and "PASSWORD" in str(video.secrets)
     assert "zq-hunter2" in str(texts(lab_video(outage, end="1s", mask=False)))
 
