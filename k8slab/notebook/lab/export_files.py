@@ -72,7 +72,7 @@ def _write_video(path: Path, make: Callable[[], Video], is_masked: bool) -> Path
     try:
         from k8slab.notebook.export.video.encoding import encode
     except ImportError:
-        raise missing_extra(f"a {path.suffix.lower()} file", "video") from None
+        raise missing_extra(path.name, "video") from None
     video = make()
     images = list(images_of(video))
     cut = [_("A caption is too long for its frame, and is cut: shorten it, or split its step.")]

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from io import BytesIO
+from math import dist
 from typing import Any
 
 import av
@@ -20,12 +21,14 @@ _RATE = 5
 _PNG_ZOOM = 1.5
 #: A colour with at least this many pixels fills an area.
 _AREA = 1000
+#: The least distance in RGB between two colours of a palette.
+_DISTINCT = 11
 #: FFmpeg's number for the colours of HD video, which players assume at this size.
 _BT709 = 1
 
 
 def encode(images: Sequence[Image], suffix: str) -> bytes:
-    """Return the content of a file with that suffix. A PNG has the last image. Raises ExportError if a font lacks."""
+    """Return the content of a file with that suffix. A PNG has the last image. Raises ExportError without fonts."""
     check_fonts(image.svg for image in images)
     file = BytesIO()
     if suffix == ".png":
@@ -45,13 +48,19 @@ def _write_gif(file: BytesIO, pixels: Iterator[Pillow.Image], seconds: list[floa
 def _with_palette(image: Pillow.Image) -> Pillow.Image:
     """Reduce an image to its most frequent colours. Pillow's own methods average colours, so areas would flicker."""
     counted: Any = image.getcolors(WIDTH * HEIGHT)
-    chosen: dict[tuple[int, ...], tuple[int, int, int]] = {}
+    chosen: list[tuple[int, ...]] = []
+    # The rare colours are those of edges, where one colour can stand for many similar ones.
+    seen = set()
     for count, colour in sorted(counted, reverse=True):
-        # The rare colours are those of edges, where one colour can stand for many similar ones.
-        step = 4 if count >= _AREA else 20
-        chosen.setdefault((step, *(channel // step for channel in colour)), colour)
+        kind = colour if count >= _AREA else tuple(channel // 20 * 20 for channel in colour)
+        if kind in seen:
+            continue
+        seen.add(kind)
+        # Pillow rounds a pixel before it looks for the nearest colour, so a close one could replace that of an area.
+        if all(dist(colour, other) > _DISTINCT for other in chosen):
+            chosen.append(colour)
     palette = Pillow.new("P", (1, 1))
-    palette.putpalette([channel for colour in list(chosen.values())[:255] for channel in colour])
+    palette.putpalette([channel for colour in chosen[:255] for channel in colour])
     return image.quantize(palette=palette, dither=Pillow.Dither.NONE)
 
 

@@ -82,11 +82,20 @@ def count_that_fits(seconds: Iterable[float]) -> int:
     return sum(total <= MAX_SECONDS - _TITLE_AND_END for total in accumulate(seconds))
 
 
-def check_length(seconds: float, advice: str) -> None:
-    """Raise ExportError if a video is too long."""
-    if seconds > MAX_SECONDS:
-        limit, needed = format_seconds(MAX_SECONDS), format_seconds(ceil(seconds))
-        raise ExportError(f"a video lasts at most {limit}, and this one needs {needed}: {advice}")
+def check_length(seconds: float, end: str = "") -> None:
+    """Raise ExportError if a video is too long. For a lab, ``end`` is a time up to which it would fit."""
+    if seconds <= MAX_SECONDS:
+        return
+    limit, needed = format_seconds(MAX_SECONDS), format_seconds(ceil(seconds))
+    if end:
+        raise ExportError(
+            f"a video lasts at most {limit}, and this one needs {needed}: "
+            f'choose a later start, or an earlier end such as end="{end}"'
+        )
+    raise ExportError(
+        f"a video lasts at most {limit}, and this one needs at least {needed}: "
+        "split the scenario, or export a replay (.html)"
+    )
 
 
 def times_of_change(cluster: Cluster, first: Moment, last: Moment, most: int) -> list[int]:

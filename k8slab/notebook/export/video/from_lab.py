@@ -1,7 +1,5 @@
 """The video of a lab, which has a frame for each entry of its walkthrough."""
 
-# i18n: engine-errors
-
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
@@ -107,7 +105,7 @@ def _plan(lab: Lab, first: int, last: int, mask: ReplayMask, log: list[LogEntry]
     plan.append(_plain(last)._replace(seconds=2 * LOOK, actions=_after(plan[-1].actions if plan else (), late)))
     seconds = [one.seconds for one in plan]
     fits = max(first, plan[count_that_fits(seconds[:-1])].time - 1) // SECOND
-    check_length(sum(seconds), f'choose a later start, or an earlier end such as end="{fits}s"')
+    check_length(sum(seconds), f"{fits}s")
     return plan
 
 
@@ -143,11 +141,11 @@ def _explained(entries: list[ShownEntry], log: list[LogEntry]) -> Iterator[_Plan
 
 
 def _after(actions: Sequence[Action], new: list[LogEntry]) -> list[Action]:
-    """Return the actions of the next frame. Output appears only once, so that the picture keeps its room."""
+    """Return the actions of the next frame. Output appears only once, and that of a slow command only if it failed."""
     shown = [action._replace(output="") for action in actions]
     for one in new:
         if one.command:
             shown.append(Action(one.command, one.output))
-        elif one.output and (typed := [action for action in shown if action.is_command]):
+        elif "error" in one.output.lower() and (typed := [action for action in shown if action.is_command]):
             shown = [*(action for action in shown if action is not typed[-1]), typed[-1]._replace(output=one.output)]
     return shown

@@ -119,7 +119,7 @@ def _fitted(picture: Picture, room: float, previous: float, is_still: bool) -> _
 def _scaled(picture: Picture, detail: str, scale: float) -> _Fitted:
     svg = picture.svg(_INNER / scale, detail)
     width, height = map(float, _SIZE.findall(svg)[0])
-    return _Fitted(svg, width, height, min(scale, _INNER / width))
+    return _Fitted(svg, width, height, min(scale, round(_INNER / width, 2)))
 
 
 def _with_picture(page: Svg, fitted: _Fitted, top: float, room: float) -> Iterator[str]:

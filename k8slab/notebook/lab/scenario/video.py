@@ -40,7 +40,6 @@ _OPTIONS = ("namespace", "system", "theme")
 _MAX_CHANGES = 5
 #: A viewer skims output, so at most this many of its characters count for the reading time.
 _SKIMMED = 60
-_ADVICE = "split the scenario, or export a replay (.html)"
 
 
 class _Shot(NamedTuple):
@@ -98,7 +97,7 @@ def scenario_video(
         raise ExportError(f"a scenario's video takes only the options {known}: its steps decide the rest")
     options["theme"] = file_theme(board_options(options)["theme"])
     if not is_still:
-        check_length(sum(reading_time([translate(step.say)]) for step in scenario.steps), _ADVICE)
+        check_length(sum(reading_time([translate(step.say)]) for step in scenario.steps))
     with lab.lock:
         filming = _Filming(lab, scenario, options)
         played = play_slides(filming, options, mask)
@@ -109,7 +108,7 @@ def scenario_video(
             for number, shots in filming.shots.items():
                 frames += _frames(lab, played, number, shots, board, played.scan.masked if mask else str)
     if not is_still:
-        check_length(sum(frame.seconds for frame in frames), _ADVICE)
+        check_length(sum(frame.seconds for frame in frames))
     return Video(opening[0], options["theme"], frames[-1:] if is_still else frames, secrets=played.secrets)
 
 

@@ -38,6 +38,7 @@ def test_a_gif_and_an_mp4_have_the_same_frames_for_the_same_time(folder):
         assert (mp4.streams.video[0].codec.name, mp4.streams.video[0].format.name) == ("h264", "yuv420p")
         assert mp4.duration / 1000 == pytest.approx(opening + rest, abs=200)
         last = list(mp4.decode(video=0))[-1].to_image()
+    assert step.getpixel((0, 0)) == (255, 255, 255)
     assert last.size == step.size == (1280, 720)
     assert sum(ImageChops.difference(last, step).convert("L").histogram()[40:]) < 1000
 
