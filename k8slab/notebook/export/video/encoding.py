@@ -20,8 +20,8 @@ _RATE = 5
 #: A PNG has the 1920×1080 pixels of a projector.
 _PNG_ZOOM = 1.5
 #: A colour with at least this many pixels fills an area.
-_AREA = 1000
-#: The least distance in RGB between two colours of a palette.
+_AREA = 3000
+#: The least distance in RGB from an edge's colour to the others in a palette.
 _DISTINCT = 11
 #: FFmpeg's number for the colours of HD video, which players assume at this size.
 _BT709 = 1
@@ -57,7 +57,7 @@ def _with_palette(image: Pillow.Image) -> Pillow.Image:
             continue
         seen.add(kind)
         # Pillow rounds a pixel before it looks for the nearest colour, so a close one could replace that of an area.
-        if all(dist(colour, other) > _DISTINCT for other in chosen):
+        if count >= _AREA or all(dist(colour, other) > _DISTINCT for other in chosen):
             chosen.append(colour)
     palette = Pillow.new("P", (1, 1))
     palette.putpalette([channel for colour in chosen[:255] for channel in colour])

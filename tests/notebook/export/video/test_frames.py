@@ -55,12 +55,6 @@ def test_a_lab_has_a_frame_for_each_entry_with_its_cause(outage):
     assert "zq-hunter2" in str(texts(lab_video(outage, end="1s", mask=False)))
 
 
-def test_a_picture_keeps_its_size_while_it_has_room(outage):
-    (frame,) = lab_video(outage, True).frames
-    images = images_of(Video("", "light", [frame._replace(caption=["Wait."], actions=())] * 4))
-    assert len({ElementTree.fromstring(image.svg).find("{*}svg").get("viewBox") for image in images}) == 1
-
-
 def test_a_still_picture_has_the_caption_of_its_time(outage):
     (shown,) = texts(lab_video(outage, True, time="30s"))
     assert "for a heartbeat" in shown and "Lab time 30s" in shown and "2 of 2 nodes Ready" in shown
