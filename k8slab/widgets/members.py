@@ -37,7 +37,7 @@ class MembersView(KeptWidget):
 
     Args:
         lab: the lab.
-        ring: the lab's etcd members (`lab.memberring.MemberRing`).
+        ring: the lab's etcd members (`views.member_ring.MemberRing`).
         traits: initial values of traits, such as ``layout``.
     """
 

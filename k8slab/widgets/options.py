@@ -19,6 +19,7 @@ OPTIONS |= dict.fromkeys(CHOICES, "")
 #: The traits of a view that control its lab's clock, and the time that it shows.
 CLOCK = ("speed", "paused", "time")
 BOARD, TRAFFIC, OWNERS, CONTROL_PLANE = "board", "traffic", "owners", "control-plane"
+CHART = "chart"
 DIAGRAMS = (TRAFFIC, OWNERS, CONTROL_PLANE)
 MODES = (BOARD, *DIAGRAMS, *INTERACTIVE)
 THEMES = ("auto", "light", "dark")
@@ -71,4 +72,8 @@ def checked(options: Mapping[str, Any]) -> dict[str, Any]:
             raise OptionError(f"namespace must be a name such as 'default', not {value!r}")
         if name in CHOICES and not isinstance(value, str):
             raise OptionError(f"{name} must be a string, not {value!r}")
+    if options.get("mode") == CHART:
+        from k8slab.explain.views.chart import chosen_names
+
+        chosen_names(options.get("selected", ""))
     return {**OPTIONS, **options, "system": bool(options.get("system", True))}

@@ -29,7 +29,7 @@ from k8slab.widgets.frontend_bundles import VIEW, loader_text, module_message
 from k8slab.widgets.interactive_sender import InteractiveSender
 from k8slab.widgets.marks import Marks
 from k8slab.widgets.message import Message
-from k8slab.widgets.options import BOARD, CLOCK, CONTROL_PLANE, DIAGRAMS, MODES, THEMES, TRAFFIC, split
+from k8slab.widgets.options import BOARD, CHART, CLOCK, CONTROL_PLANE, DIAGRAMS, MODES, THEMES, TRAFFIC, split
 from k8slab.widgets.player import MAX_SPEED, MIN_SPEED, player_of
 from k8slab.widgets.protocol import SCHEMA
 from k8slab.widgets.saved_replay import KeptBoard
@@ -63,7 +63,8 @@ class ClusterView(KeptWidget):
       a later one returns to the present.
     - ``paused`` and ``speed``: whether lab time passes by itself, and how many lab seconds pass per real second.
     - ``mode``: ``"board"``, ``"traffic"``, ``"owners"``, ``"control-plane"``, ``"map"``, ``"pod"``, ``"access"``,
-      ``"reachability"`` or ``"request-path"``. The mode ``"pod"`` shows the ``selected`` Pod.
+      ``"reachability"``, ``"request-path"``, ``"etcd"`` or ``"chart"``. The mode ``"pod"`` shows the ``selected`` Pod,
+      and ``"chart"`` the ``selected`` chart of ``lab.charts``, such as ``"requests"``.
     - ``selector`` and ``hide``: the label selector whose matches the map highlights, and the layers that it leaves out.
     - ``zoom``: the size of the map, such as ``"75%"`` or ``"fit"``.
     - ``subject``, ``port`` and ``request``: the choices of the access, reachability and request path modes.
@@ -355,6 +356,9 @@ class ClusterView(KeptWidget):
     def _on_picture(self, change: Any) -> None:
         if change["name"] == "mode":
             self.detail = self.selector = ""
+            # The other modes would take the name of a chart for that of an object.
+            if change["old"] == CHART and "/" not in self.selected:
+                self.selected = ""
         self._player.ask(self, self._show_stage)
 
     def _on_choice(self, _change: Any) -> None:

@@ -29,6 +29,8 @@ def refused_lab():
 #: For each case: a function that builds the lab, the options of `lab.view`, and CSS selectors to click in turn.
 CASES = {
     "request-path": (refused_lab, {"mode": "request-path", "request": "pod/web"}, ["summary"]),
+    "etcd": (lambda: Lab(control_planes=3, workers=1), {"mode": "etcd"}, []),
+    "chart": (refused_lab, {"mode": "chart", "selected": "replicas,nodes"}, []),
     "pod": (pod_lab, {"mode": "pod"}, []),
     "access": (access_lab, {"mode": "access"}, ['[aria-label^="update deployments"]', '[aria-label^="list pods:"]']),
     "reachability": (network_lab, {"mode": "reachability"}, ['[aria-label^="web → db"]']),

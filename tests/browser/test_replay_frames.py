@@ -13,7 +13,7 @@ FRAMES = ((800, 500), (960, 600), (1920, 1080))
 #: The workers and the replicas of each cluster.
 CLUSTERS = {"small": (3, 3), "crowded": (12, 60)}
 #: These modes are whole with a small cluster, from the manual's frame of 960 by 600 pixels on.
-WHOLE = {"board", "traffic", "owners", "map", "access", "reachability", "request-path"}
+WHOLE = {"board", "traffic", "owners", "map", "access", "reachability", "request-path", "etcd", "chart"}
 SCENARIO = """
 title: Modes
 lab: {workers: %d}
@@ -31,6 +31,8 @@ steps:
 - {say: access, view: access}
 - {say: reachability, view: reachability}
 - {say: request-path, view: request-path}
+- {say: etcd, view: etcd}
+- {say: chart, view: {mode: chart, selected: "replicas, requests"}}
 - {say: refusal, view: board, do: [kubectl drain worker-1, kubectl drain worker-2, kubectl drain worker-3]}
 """
 #: Lists each part that hides some of its content, and whether it shows a sign.

@@ -7,7 +7,7 @@ import pytest
 from k8slab import Lab
 from k8slab.explain.views.causes import causes_html
 from k8slab.explain.views.diagram import Box, Card, Diagram, Link, diagram_data
-from k8slab.notebook.lab.memberring import MemberRing
+from k8slab.explain.views.member_ring import MemberRing
 from tests.browser.geometry import WIDTHS, accessibility, faults, small_text
 from tests.browser.live import LivePage
 from tests.explain.views.test_diagram import routed_lab

@@ -13,7 +13,7 @@ export interface Drawing {
 
 type Focusable = HTMLElement | SVGElement;
 
-export const INTERACTIVE = ["map", "pod", "access", "reachability", "request-path"];
+export const INTERACTIVE = ["map", "pod", "access", "reachability", "request-path", "etcd", "chart"];
 /** These elements share one tab stop, and the arrow keys move between them. */
 const ITEMS = "[data-choose]:not(button)";
 const ARROWS: Record<string, number[]> = {

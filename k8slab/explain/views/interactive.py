@@ -1,4 +1,4 @@
-"""The base of the interactive views: the map, a Pod's inside, access, reachability and the request path.
+"""The base of the interactive views, such as the map, a Pod's inside, etcd and a chart.
 
 Each is a function ``draw(view: ViewInput) -> Display``. Its HTML marks the elements that set the widget's traits, and
 ``frontend/src/board/interactive.ts`` sends their clicks back.
@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     from k8slab.explain.diagnosis.help_policy import HelpPolicy
 
 #: The modes. Each has a module in this package, named like the mode, which is imported on first use.
-INTERACTIVE = ("map", "pod", "access", "reachability", "request-path")
+INTERACTIVE = ("map", "pod", "access", "reachability", "request-path", "etcd", "chart")
 #: The modes for which the mirror of a real cluster has the data.
 MIRRORED = ("map", "pod")
 #: The fields of `ViewInput` that are text traits of the widget, and that a click may set.

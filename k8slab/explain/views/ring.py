@@ -32,7 +32,7 @@ LOOKS = {
     N_("down"): ("track", "muted"),
 }
 
-_CSS = """
+CSS = """
 .k8s-raft{display:flex;flex-wrap:wrap;gap:6px 16px;justify-content:center;align-items:flex-start;margin-top:6px}
 .k8s-ring{flex:0 1 340px;text-align:center;font-size:12px}
 .k8s-ring svg{margin:0}
@@ -115,31 +115,32 @@ def ring_html(
 
     ``notes`` describe log entries, by their text. A ``live`` panel has buttons.
     """
-    ring = _ring(seats, flights, cut, "auto", live).render(_("Raft members"), _headline(seats), framed=True)
+    ring = draw_ring(seats, flights, cut, "auto", live).render(_("Raft members"), headline(seats), framed=True)
     if live:
         # Screen readers do not look for buttons inside an image.
         ring = ring.replace('role="img"', 'role="group"', 1)
     hint = line("muted", _("Click a link to cut or restore it, or a message to drop it.") if live else "")
-    logs = div("logs", *_logs(seats, notes or {}, live), *_messages(flights, live))
-    return panel(line("title", _headline(seats)), div("raft", div("ring", ring, hint), logs), css=_CSS)
+    logs = div("logs", *log_rows(seats, notes or {}, live), *_messages(flights, live))
+    return panel(line("title", headline(seats)), div("raft", div("ring", ring, hint), logs), css=CSS)
 
 
 def ring_svg(
     seats: Sequence[Seat], flights: Sequence[Flight], cut: Sequence[tuple[str, str]] = (), theme: Theme = "auto"
 ) -> str:
     """Render a Raft group as a standalone SVG image, with its logs and messages as text."""
-    ring, lines = _ring(seats, flights, cut, theme, False), ring_text(seats, flights, cut).splitlines()
+    ring, lines = draw_ring(seats, flights, cut, theme, False), ring_text(seats, flights, cut).splitlines()
     width = WIDTH + 32 + max(text_width(text, 12, mono=True) for text in lines)
     svg = Svg(width, max(ring.height, 60 + 18 * len(lines)), theme)
     svg.rect(0, 0, width, svg.height, "panel", radius=10)
     svg.include(ring)
-    svg.text(WIDTH + 16, 28, _headline(seats), 15, weight=600)
+    svg.text(WIDTH + 16, 28, headline(seats), 15, weight=600)
     for number, text in enumerate(lines):
         svg.text(WIDTH + 16, 56 + 18 * number, text.replace(" ", "\N{NO-BREAK SPACE}"), mono=True)
-    return svg.render(_("Raft members"), _headline(seats))
+    return svg.render(_("Raft members"), headline(seats))
 
 
-def _headline(seats: Sequence[Seat]) -> str:
+def headline(seats: Sequence[Seat]) -> str:
+    """Return the sentence that names the member that leads in the newest term."""
     leader = max((seat for seat in seats if seat.role == "leader"), key=lambda seat: seat.term, default=None)
     return (
         _("{name} is the leader in term {term}").format(name=leader.name, term=leader.term)
@@ -148,9 +149,10 @@ def _headline(seats: Sequence[Seat]) -> str:
     )
 
 
-def _ring(
+def draw_ring(
     seats: Sequence[Seat], flights: Sequence[Flight], cut: Sequence[tuple[str, str]], theme: Theme, live: bool
 ) -> Svg:
+    """Draw the members with their links, and the messages in flight."""
     angles = {seat.name: 2 * pi * number / len(seats) - pi / 2 for number, seat in enumerate(seats)}
     places = {name: (WIDTH / 2 + RADIUS * cos(angle), MIDDLE + RADIUS * sin(angle)) for name, angle in angles.items()}
     svg = Svg(WIDTH, max(y for _, y in places.values()) + SEAT + 24, theme)
@@ -214,7 +216,7 @@ def _flights(svg: Svg, places: dict[str, Point], flights: Sequence[Flight], live
                 break
 
 
-def _logs(seats: Sequence[Seat], notes: Mapping[str, str], live: bool) -> Iterator[str]:
+def log_rows(seats: Sequence[Seat], notes: Mapping[str, str], live: bool) -> Iterator[str]:
     """Yield HTML rows of each Raft member's newest log entries, aligned by index."""
     longest = max(seat.last for seat in seats)
     indexes = range(max(longest - MOST, min(seat.begins for seat in seats)), longest)

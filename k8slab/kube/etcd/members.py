@@ -9,7 +9,8 @@ The base class `Talk` handles the messages between members.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
-from typing import TYPE_CHECKING, Any
+from itertools import combinations
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.base.sim.clock import MILLISECOND, SECOND
 from k8slab.errors import ApiError, unexpected
@@ -32,6 +33,20 @@ PATIENCE = 7 * SECOND
 """Timeout in microseconds for committing a request (`ReqTimeout`: 5 s plus two election timeouts)."""
 TIMED_OUT = "etcdserver: request timed out"
 NO_SPACE = "etcdserver: mvcc: database space exceeded"
+MAX_STATES = 1000
+"""The number of the newest `GroupState` records that are kept."""
+
+
+class GroupState(NamedTuple):
+    """The members from a lab time on, for views of the past. Nothing in the simulation reads it.
+
+    ``members`` has each one's name, Raft state and term. The state of a member that is not running is "".
+    """
+
+    time: int
+    members: tuple[tuple[str, str, int], ...]
+    cut_links: tuple[tuple[str, str], ...]
+    serving: frozenset[str]
 
 
 class Unsure:
@@ -69,7 +84,10 @@ class Members(Talk):
         lost: members whose data is lost; `mend` adds them back as new members.
         gone: nodes that were removed from the cluster.
         joining: members that were added but whose process has not started yet.
+        states: the changes of roles, terms and links, oldest first.
     """
+
+    states: tuple[GroupState, ...] = ()
 
     def __init__(self, store: Store, clock: Clock, chance: Callable[[str], Any], names: Iterable[str]) -> None:
         self.store, self.clock = store, clock
@@ -100,6 +118,7 @@ class Members(Talk):
         self.group.work(leader)
         self.group.settle(self._passes)
         self.serving = self._find_serving()
+        self._record_state()
 
     def _guard(self) -> None:
         """Route writes through consensus only if there are several members or a disk fault."""
@@ -135,6 +154,7 @@ class Members(Talk):
         self._create_group(record["members"], record["running"], start, record["leader"])
         self.links.resume(record)
         self.serving = self._find_serving()
+        self._record_state()
         self._guard()
         if not record["leader"] or self.links:
             self.disturb()
@@ -176,6 +196,11 @@ class Members(Talk):
         """The name of the leader if it has a quorum, otherwise ""."""
         node = self.group.leader
         return node.name if node is not None and node.name in self.serving else ""
+
+    @property
+    def cut_links(self) -> tuple[tuple[str, str], ...]:
+        """The pairs of members whose link is cut."""
+        return tuple(pair for pair in combinations(sorted(self.group.disks), 2) if not self.links.reaches(*pair))
 
     def place(self, name: str) -> tuple[int, int, int]:
         """Return a member's term, last log index and last applied index."""
@@ -435,6 +460,16 @@ class Members(Talk):
             self.serving = serving
             if self.on_change is not None:
                 self.on_change()
+        self._record_state()
+
+    def _record_state(self) -> None:
+        found = dict.fromkeys(self.hosts, ("", 0))
+        found |= {name: ("", disk.hard_state.term) for name, disk in self.group.disks.items()}
+        found |= {name: (node.role, node.term) for name, node in self.group.nodes.items()}
+        members = tuple((name, role, term) for name, (role, term) in found.items())
+        state = GroupState(self.clock.now, members, self.cut_links, self.serving)
+        if not self.states or state[1:] != self.states[-1][1:]:
+            self.states = (*self.states[1 - MAX_STATES :], state)
 
     @property
     def may_elect(self) -> bool:

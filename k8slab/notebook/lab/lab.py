@@ -383,7 +383,7 @@ class Lab(Stage):
         Args:
             mode: The initial mode: ``"board"`` (nodes and their Pods), ``"traffic"`` (requests between Pods),
                 ``"owners"`` (owner references), ``"control-plane"`` (writes and watch events), ``"pod"`` (the inside of
-                a Pod), or ``"map"``, ``"access"``, ``"reachability"`` or ``"request-path"``.
+                a Pod), or ``"map"``, ``"access"``, ``"reachability"``, ``"request-path"``, ``"etcd"`` or ``"chart"``.
             namespace: Show only the Pods of this namespace.
             system: Whether to show Kubernetes' own Pods.
             theme: ``"auto"``, ``"light"`` or ``"dark"``.

@@ -53,12 +53,10 @@ class Stage(Explanation):
         return with_traits("ChartsView", self, partial(self._charts, names, theme), traits, names=names, theme=theme)
 
     def _charts(self, names: tuple[str, ...], theme: Theme, namespace: str = "", cursor: float | None = None) -> Charts:
-        from k8slab.explain.views.charts.series import ALIASES, CHARTS, charts_of
+        from k8slab.explain.views.charts.series import charts_of, check_names
         from k8slab.explain.views.charts.static import Charts
 
-        for name in names:
-            if name not in CHARTS and name not in ALIASES:
-                raise CommandError(f"there is no chart {name!r}: choose from {', '.join(CHARTS)}")
+        check_names(names)
         if theme not in ("auto", "light", "dark"):
             raise CommandError(f"theme must be auto, light or dark, not {theme!r}")
         with self.lock:

@@ -8,11 +8,11 @@ from random import Random
 from typing import Any, Self
 
 from k8slab.errors import K8sLabError
+from k8slab.explain.views.member_ring import about, state_of
 from k8slab.explain.views.ring import Flight, Seat, ring_html, ring_svg, ring_text
-from k8slab.kube.raft import Dropped, Entry, Message, Node
+from k8slab.kube.raft import Dropped, Message, Node
 from k8slab.kube.raft.group import Disk, Group
 
-ROLES = {"StateLeader": "leader", "StateFollower": "follower"}
 NAMES = "abcdefg"
 
 
@@ -199,26 +199,3 @@ def _link(one: str, other: str) -> tuple[str, str]:
 
 def _seat(name: str, node: Node | None, disk: Disk) -> Seat:
     return Seat(name, *state_of(node, disk), begins=disk.snapshot.index)
-
-
-def state_of(node: Node | None, disk: Disk, last: int = 0) -> tuple[str, int, str, tuple[tuple[int, str], ...], int]:
-    """Return a member's role, term, vote, log (or its last entries) and commit index."""
-    log = tuple((entry.term, _text(entry)) for entry in disk.entries[-last:])
-    if node is None:
-        return "down", disk.hard_state.term, disk.hard_state.vote, log, disk.hard_state.commit
-    return ROLES.get(node.role, "candidate"), node.term, node.vote, log, node.log.committed
-
-
-def _text(entry: Entry) -> str:
-    return "" if entry.data is None else str(entry.data)
-
-
-# i18n: engine-words
-def about(message: Message) -> str:
-    """Summarize a message in a few words."""
-    if message.entries:
-        told = [_text(entry) or "·" for entry in message.entries]
-        return "entries " + ", ".join(told if len(told) < 4 else (told[0], "…", told[-1]))
-    if message.reject:
-        return "rejected"
-    return f"term {message.term}" + (f", committed {message.commit}" if message.commit else "")

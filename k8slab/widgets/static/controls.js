@@ -15,6 +15,8 @@ export const MODES = [
   ["access", _("Access"), _("Which subject may do what (RBAC)")],
   ["reachability", _("Reachability"), _("Which workload can reach which")],
   ["request-path", _("Request path"), _("One request on its way through the API server")],
+  ["etcd", "etcd", _("The members of etcd, and the latest writes")],
+  ["chart", _("Chart"), _("Replicas, requests and more over time")],
 ];
 
 // How many Pods are in each state.

@@ -164,7 +164,7 @@ def cells(lab):
 
 #: The advice that each mode of the live view gives on an ordinary lab.
 BY_MODE = {
-    **dict.fromkeys(("board", "traffic", "owners", "control-plane", "request-path"), ""),
+    **dict.fromkeys(("board", "traffic", "owners", "control-plane", "request-path", "etcd", "chart"), ""),
     **{"map": "diagnosis", "pod": "pod", "access": "access namesake", "reachability": "packet"},
 }
 #: The members of `Lab` that show something, each with a call and the advice that it gives on an ordinary lab.

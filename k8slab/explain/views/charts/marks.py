@@ -13,13 +13,21 @@ from k8slab.explain.views.timeline_labels import fault_label, request_label
 MAX_MARKS = 100
 
 
-def marks_of(cluster: Cluster) -> tuple[Mark, ...]:
-    """Return time-axis markers for the user's recent commands and injected faults, in time order."""
-    entries = (*cluster.told, *cluster.journal)
+def marks_of(cluster: Cluster, namespace: str = "", past: int | None = None) -> tuple[Mark, ...]:
+    """Return time-axis markers for the user's recent commands and injected faults, in time order.
+
+    With ``namespace``, the requests to other namespaces are left out, and with ``past`` all that came later.
+    """
+    entries = [entry for entry in (*cluster.told, *cluster.journal) if past is None or entry.time <= past]
     faults = list(filter(is_marked_fault, entries))
     commands = [entry for entry in entries if entry.kind in ("request", "traffic")]
+    commands = [entry for entry in commands if not namespace or _namespace_of(entry) in ("", namespace)]
     chosen = sorted((*commands[-MAX_MARKS:], *faults[-MAX_MARKS:]), key=lambda entry: entry.time)
     return tuple(Mark(seconds(entry.time), _text(entry), entry.kind == "fault") for entry in chosen)
+
+
+def _namespace_of(entry: Entry) -> str:
+    return entry.name if entry.data.get("resource") == "namespaces" else str(entry.data.get("namespace") or "")
 
 
 def _text(entry: Entry) -> str:

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from math import ceil, floor, log10
 from typing import Any, NamedTuple, TypeVar
 
 from k8slab.base.i18n import N_
 from k8slab.base.sim.clock import SECOND
 from k8slab.engine.cluster.cluster import Cluster
+from k8slab.engine.cluster.history import Change
 
 T = TypeVar("T")
 STEP, DOTS, BARS, AREA = "step", "dots", "bars", "area"
@@ -76,6 +77,29 @@ class Chart(NamedTuple):
         return [round(step * index, 6) for index in range(ceil(highest / step - 1e-9) + 1)]
 
 
+class ChartInput(NamedTuple):
+    """What to chart: a cluster's history up to the lab time ``past`` or up to now, in one namespace or in all."""
+
+    cluster: Cluster
+    namespace: str = ""
+    past: int | None = None
+
+    @property
+    def time(self) -> int:
+        """The lab time at which the charts end, in microseconds."""
+        return self.cluster.clock.now if self.past is None else self.past
+
+    @property
+    def end(self) -> float:
+        """The end of the time axis, in seconds."""
+        return max(1.0, seconds(self.time))
+
+    def changes(self) -> Iterator[Change]:
+        """Iterate over the changes up to the charts' end."""
+        history = self.cluster.history
+        return history.changes(until=None if self.past is None else history.revision_at(self.past))
+
+
 def thin(points: Sequence[T], most: int = POINTS) -> tuple[T, ...]:
     """Return at most ``most`` evenly spaced points, including the first and the last."""
     if len(points) <= most:
@@ -86,8 +110,3 @@ def thin(points: Sequence[T], most: int = POINTS) -> tuple[T, ...]:
 def seconds(time: int) -> float:
     """Convert a lab time from microseconds to seconds."""
     return round(max(0, time) / SECOND, 2)
-
-
-def end_of(cluster: Cluster) -> float:
-    """Return the end of the time axis, in seconds."""
-    return max(1.0, seconds(cluster.clock.now))

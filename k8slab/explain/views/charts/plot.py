@@ -13,7 +13,7 @@ from k8slab.base.sim.duration import format_duration
 from k8slab.explain.views.charts.model import AREA, DOTS, STEP, Chart, Line, Mark
 from k8slab.explain.views.frame import Svg, details, esc, text_width
 from k8slab.explain.views.panel import div, legend, span, swatch
-from k8slab.explain.views.theme import colour
+from k8slab.explain.views.theme import Theme, colour
 
 #: The pixel heights of the margin above the plot (for mark numbers), the plot and the margin below (for times), and the
 #: plot's width in stretched units.
@@ -52,16 +52,21 @@ def plot_html(chart: Chart, cursor: float | None = None, bands: Sequence[tuple[f
 
 def plot_svg(chart: Chart, width: float = 960) -> str:
     """Return the chart as a standalone SVG image."""
-    bottom = 36 + _TOP + _PLOT + _BELOW
-    svg = Svg(width, bottom + 28)
+    svg = Svg(width, 36 + _TOP + _PLOT + _BELOW + 28)
     svg.rect(0, 0, width, svg.height, "panel", radius=10)
     svg.text(16, 26, f"{chart.title} ({_(chart.unit)})", 14, weight=600)
-    content = "".join(_plot(chart._replace(marks=()), None, ()))
-    svg.add(f'<svg x="62" y="36" width="{width - 96}" overflow="visible" font-size="11">{content}</svg>')
+    bottom = draw_plot(svg, chart._replace(marks=()), 36)
     for index, line in enumerate(chart.lines):
         svg.rect(62 + 120 * index, bottom + 4, 11, 11, line.colour, radius=3)
         svg.text(79 + 120 * index, bottom + 14, line.name)
     return svg.render(chart.title)
+
+
+def draw_plot(svg: Svg, chart: Chart, top: float) -> float:
+    """Draw a chart's axes, data and marks across an image, from the height ``top`` on. Return where they end."""
+    content = "".join(_plot(chart, None, (), svg.theme))
+    svg.add(f'<svg x="62" y="{top:g}" width="{svg.width - 96}" overflow="visible" font-size="11">{content}</svg>')
+    return top + _TOP + _PLOT + _BELOW
 
 
 def sparkline(chart: Chart, top: float) -> str:
@@ -71,24 +76,29 @@ def sparkline(chart: Chart, top: float) -> str:
     return f'<svg {box} fill="none" aria-hidden="true">{"".join(paths)}</svg>'
 
 
-def marks_html(chart: Chart) -> str:
+def marks_html(chart: Chart, unfolded: int = _UNFOLDED) -> str:
     """Return the HTML legend for the numbered command and fault markers on a chart's time axis.
 
-    A long legend is folded.
+    A legend of more than ``unfolded`` pixels is folded.
     """
-    entries = []
-    for index, group in enumerate(mark_groups(chart), 1):
-        # Faults are named in preference to commands, because they explain more of a chart.
-        texts = list(dict.fromkeys(mark.text for mark in sorted(group, key=lambda mark: not mark.fault)))
-        named = dict.fromkeys(mark.text for mark in group if mark.text in texts[:_NAMED])
-        more = _(" and {n} more").format(n=len(texts) - _NAMED) if len(texts) > _NAMED else ""
-        first, last = _time(group[0].time), _time(group[-1].time)
-        when = first if group[-1].time - group[0].time < 1 else _("{first} to {last}").format(first=first, last=last)
-        flag = span("flag bad" if any(mark.fault for mark in group) else "flag muted", index)
-        entries.append((flag, f"{when}: {', '.join(named)}{more}"))
-    if sum(40 + text_width(text, 12) for _flag, text in entries) > _UNFOLDED:
+    entries = [
+        (span("flag bad" if any(mark.fault for mark in group) else "flag muted", index), group_text(group))
+        for index, group in enumerate(mark_groups(chart), 1)
+    ]
+    if sum(40 + text_width(text, 12) for _flag, text in entries) > unfolded:
         return details(_("Commands and faults at the numbered marks"), legend(entries))
     return legend(entries) if entries else ""
+
+
+def group_text(group: Sequence[Mark]) -> str:
+    """Return the time of a numbered group of marks, and the first of its commands and faults."""
+    # Faults are named in preference to commands, because they explain more of a chart.
+    texts = list(dict.fromkeys(mark.text for mark in sorted(group, key=lambda mark: not mark.fault)))
+    named = dict.fromkeys(mark.text for mark in group if mark.text in texts[:_NAMED])
+    more = _(" and {n} more").format(n=len(texts) - _NAMED) if len(texts) > _NAMED else ""
+    first, last = _time(group[0].time), _time(group[-1].time)
+    when = first if group[-1].time - group[0].time < 1 else _("{first} to {last}").format(first=first, last=last)
+    return f"{when}: {', '.join(named)}{more}"
 
 
 def mark_groups(chart: Chart) -> list[list[Mark]]:
@@ -137,19 +147,17 @@ def _symbol(chart: Chart, line: Line) -> str:
     return span("dash", "", style=f"border-top-style:{style};color:var(--k8s-{line.colour}-line)")
 
 
-def _paint(token: str) -> str:
-    return colour(token, "auto")
-
-
 def _share(chart: Chart, time: float) -> float:
     return min(max((time - chart.begin) / (chart.end - chart.begin), 0), 1)
 
 
-def _plot(chart: Chart, cursor: float | None, bands: Sequence[tuple[float, float]]) -> Iterator[str]:
-    values, base, muted = chart.y_ticks(), _TOP + _PLOT, _paint("muted")
+def _plot(
+    chart: Chart, cursor: float | None, bands: Sequence[tuple[float, float]], theme: Theme = "auto"
+) -> Iterator[str]:
+    values, base, muted = chart.y_ticks(), _TOP + _PLOT, colour("muted", theme)
     for value in values:
         y = round(base - _PLOT * value / values[-1], 1)
-        yield f'<line x2="100%" y1="{y}" y2="{y}" stroke="{_paint("line" if value else "faint")}"/>'
+        yield f'<line x2="100%" y1="{y}" y2="{y}" stroke="{colour("line" if value else "faint", theme)}"/>'
         text = number(value) if value < 10_000 else f"{value / 1000:g}k"
         yield f'<text x="-8" y="{y + 4}" text-anchor="end" fill="{muted}">{text}</text>'
     times = ticks(round(chart.begin * SECOND), round(chart.end * SECOND))
@@ -160,30 +168,30 @@ def _plot(chart: Chart, cursor: float | None, bands: Sequence[tuple[float, float
     for start, end in bands:
         left = _share(chart, start)
         size = f'width="{max(_share(chart, end) - left, 0.003):.2%}" height="{_PLOT}"'
-        yield f'<rect x="{left:.2%}" y="{_TOP}" {size} fill="{_paint("vermillion")}" fill-opacity=".18"/>'
+        yield f'<rect x="{left:.2%}" y="{_TOP}" {size} fill="{colour("vermillion", theme)}" fill-opacity=".18"/>'
     box = f'viewBox="0 0 {_WIDE} {_PLOT}" preserveAspectRatio="none" overflow="visible"'
     yield f'<svg y="{_TOP}" width="100%" height="{_PLOT}" {box} style="height:{_PLOT}px" fill="none">'
-    yield from _areas(chart, values[-1]) if chart.kind == AREA else _lines(chart, values[-1])
+    yield from (_areas if chart.kind == AREA else _lines)(chart, values[-1], theme)
     yield "</svg>"
-    yield from _marks(chart)
+    yield from _marks(chart, theme)
     if cursor is not None and chart.begin <= cursor < chart.end:
         x = f"{_share(chart, cursor):.2%}"
-        yield f'<line x1="{x}" x2="{x}" y1="{_TOP}" y2="{base}" stroke="{_paint("ink")}" stroke-width="2"/>'
+        yield f'<line x1="{x}" x2="{x}" y1="{_TOP}" y2="{base}" stroke="{colour("ink", theme)}" stroke-width="2"/>'
 
 
-def _marks(chart: Chart) -> Iterator[str]:
+def _marks(chart: Chart, theme: Theme) -> Iterator[str]:
     for index, group in enumerate(mark_groups(chart), 1):
         for x, fault in dict.fromkeys((f"{_share(chart, mark.time):.1%}", mark.fault) for mark in group):
-            stroke = f'stroke="{_paint("vermillion-line" if fault else "faint")}" stroke-dasharray="2 3"'
+            stroke = f'stroke="{colour("vermillion-line" if fault else "faint", theme)}" stroke-dasharray="2 3"'
             yield f'<line x1="{x}" x2="{x}" y1="19" y2="{_TOP + _PLOT}" {stroke}/>'
         x = f"{_share(chart, group[0].time):.1%}"
-        ink = _paint("vermillion-line" if any(mark.fault for mark in group) else "muted")
+        ink = colour("vermillion-line" if any(mark.fault for mark in group) else "muted", theme)
         yield f"<g><title>{esc(', '.join(mark.text for mark in group[:10]))}</title>"
-        yield f'<circle cx="{x}" cy="10" r="8.5" fill="{_paint("panel")}" stroke="{ink}"/>'
+        yield f'<circle cx="{x}" cy="10" r="8.5" fill="{colour("panel", theme)}" stroke="{ink}"/>'
         yield f'<text x="{x}" y="14" text-anchor="middle" fill="{ink}">{index}</text></g>'
 
 
-def _lines(chart: Chart, top: float) -> Iterator[str]:
+def _lines(chart: Chart, top: float, theme: Theme = "auto") -> Iterator[str]:
     for line in chart.lines:
         points = [(f"{_WIDE * _share(chart, x):.1f}", f"{_PLOT * (1 - y / top):.1f}") for x, y in line.points]
         if chart.kind == DOTS:
@@ -191,11 +199,11 @@ def _lines(chart: Chart, top: float) -> Iterator[str]:
         else:
             path = "M{} {}".format(*points[0]) + "".join(f"H{x}V{y}" for x, y in points[1:]) + f"H{_WIDE}"
             style = 'stroke-width="2" stroke-dasharray="5 4"' if line.dashed else 'stroke-width="2.5"'
-        stroke = _paint(f"{line.colour}-line")
+        stroke = colour(f"{line.colour}-line", theme)
         yield f'<path d="{path}" stroke="{stroke}" {style} vector-effect="non-scaling-stroke"/>'
 
 
-def _areas(chart: Chart, top: float) -> Iterator[str]:
+def _areas(chart: Chart, top: float, theme: Theme = "auto") -> Iterator[str]:
     """Yield the SVG paths of a stacked area chart. Each value holds until the next point."""
     xs = [_WIDE * _share(chart, x) for x, _ in chart.lines[0].points]
     floors = [float(_PLOT)] * len(xs)
@@ -206,5 +214,6 @@ def _areas(chart: Chart, top: float) -> Iterator[str]:
         forward = "".join(f"H{x:.1f}V{y:.1f}" for x, y in zip(xs, tops, strict=True))
         back = "".join(f"V{y:.1f}H{x:.1f}" for x, y in reversed(list(zip(xs, floors, strict=True))))
         if xs:
-            yield f'<path d="M{xs[0]:.1f} {floors[0]:.1f}{forward}{back}z" fill="{_paint(line.colour)}" opacity=".8"/>'
+            fill = colour(line.colour, theme)
+            yield f'<path d="M{xs[0]:.1f} {floors[0]:.1f}{forward}{back}z" fill="{fill}" opacity=".8"/>'
         floors = tops

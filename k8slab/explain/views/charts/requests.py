@@ -19,7 +19,7 @@ from k8slab.engine.cluster.cluster import Cluster
 from k8slab.engine.cluster.faults.power import power_changes
 from k8slab.engine.cluster.metrics.traffic import Flight, Traffic
 from k8slab.engine.network.tally import Tally
-from k8slab.explain.views.charts.model import AREA, DOTS, POINTS, Chart, Line, end_of, seconds, thin
+from k8slab.explain.views.charts.model import AREA, DOTS, POINTS, Chart, ChartInput, Line, seconds, thin
 from k8slab.explain.views.charts.plot import number as rounded
 
 LATELY = 60 * SECOND
@@ -37,9 +37,12 @@ class Asked(NamedTuple):
     good: bool
 
 
-def load_chart(tally: Tally, title: str, end: int) -> Chart:
-    """Chart answered and lost requests per second, up to the lab time ``end`` (microseconds)."""
-    every = tally.seconds
+def load_chart(tally: Tally, title: str, end: int, past: int | None = None) -> Chart:
+    """Chart answered and lost requests per second, up to the lab time ``end`` (microseconds).
+
+    With ``past``, only the seconds that had ended by that lab time count.
+    """
+    every = [one for one in tally.seconds if past is None or one.time + SECOND <= past]
     step = max(1, -(-len(every) // MAX_INTERVALS))
     answered, lost = [], []
     # The last second may be incomplete. It joins the interval before it, so it does not look like a drop or peak.
@@ -58,8 +61,11 @@ def load_chart(tally: Tally, title: str, end: int) -> Chart:
     return Chart(title, "requests per second", AREA, lines, max(seconds(end), begin + 1), begin)
 
 
-def requests_chart(cluster: Cluster, namespace: str = "") -> Chart:
-    """Chart the response times of requests that Pods (of one namespace, if given) send in loops."""
+def requests_chart(cluster: Cluster, namespace: str = "", until: int | None = None) -> Chart:
+    """Chart the response times of requests that Pods (of one namespace, if given) send in loops.
+
+    With ``until``, the chart ends at that earlier lab time. It has only the loops that still run.
+    """
     now = cluster.clock.now
     lately = max(0, now - LATELY)
     found, total = Traffic(cluster).between(lately, now, POINTS)
@@ -74,18 +80,15 @@ def requests_chart(cluster: Cluster, namespace: str = "") -> Chart:
     first = min((one.time for one in before), default=lately)
     room = max(1, round(POINTS * (now - lately) / max(1, now - first)))
     newest = [Asked(one.time, one.took, one.good) for one in flights]
-    points = [*before, *thin(newest, room)]
+    points = [one for one in (*before, *thin(newest, room)) if until is None or one.time <= until]
     lines = tuple(
         Line(name, thin([(seconds(one.time), one.took / 1000) for one in points if one.good == good]), not good, colour)
         for name, good, colour in ((_("answered"), True, "blue"), (_("failed"), False, "vermillion"))
     )
-    return Chart(
-        _("Response time of requests from Pods, about {rate} per second").format(rate=rounded(rate)),
-        "ms",
-        DOTS,
-        lines,
-        end_of(cluster),
-    )
+    title = _("Response time of requests from Pods, about {rate} per second").format(rate=rounded(rate))
+    if until is not None:  # The rate is known only for the present.
+        title = _("Response time of requests from Pods")
+    return Chart(title, "ms", DOTS, lines, ChartInput(cluster, namespace, until).end)
 
 
 def _earlier(past: _Past, flights: list[Flight], until: int, share: float) -> Iterator[Asked]:

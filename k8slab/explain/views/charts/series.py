@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from typing import Any
+from urllib.parse import SplitResult
 
 from k8slab.base.i18n import _
 from k8slab.engine.cluster.cluster import Cluster
+from k8slab.errors import CommandError
 from k8slab.explain.views.charts.marks import marks_of
-from k8slab.explain.views.charts.model import BARS, DOTS, LINES, PALETTE, STEP, Chart, Line, end_of, seconds, thin
+from k8slab.explain.views.charts.model import BARS, DOTS, LINES, PALETTE, STEP, Chart, ChartInput, Line, seconds, thin
 from k8slab.explain.views.charts.requests import load_chart, requests_chart
 from k8slab.explain.views.scores import plugin_colours, weights
 from k8slab.kube.api.podphase import is_terminal
@@ -20,31 +22,44 @@ _SYSTEM = "kube-system"
 MAX_LOADS = 4
 
 
-def charts_of(cluster: Cluster, names: tuple[str, ...] = (), namespace: str = "") -> list[Chart]:
-    """Return the named charts (default: all) that have data, optionally for one namespace only."""
-    marks, found = marks_of(cluster), []
+def charts_of(
+    cluster: Cluster, names: tuple[str, ...] = (), namespace: str = "", past: int | None = None
+) -> list[Chart]:
+    """Return the named charts (default: all) that have data, optionally for one namespace only.
+
+    With ``past``, they end at that lab time, in microseconds.
+    """
+    source, marks, found = ChartInput(cluster, namespace, past), marks_of(cluster, namespace, past), []
     for name in dict.fromkeys(ALIASES.get(name, name) for name in names or CHARTS):
-        for chart in CHARTS[name](cluster, namespace):
+        for chart in CHARTS[name](source):
             lines = tuple(line for line in chart.lines if line.points)
             if lines:
                 found.append(chart._replace(lines=lines, marks=() if chart.kind == BARS else marks))
     return found
 
 
+# i18n: engine-errors
+def check_names(names: Iterable[str]) -> None:
+    """Raise CommandError if a name is not that of a chart."""
+    for name in names:
+        if name not in CHARTS and name not in ALIASES:
+            raise CommandError(f"there is no chart {name!r}: choose from {', '.join(CHARTS)}")
+
+
 def _included(obj: Any, namespace: str) -> bool:
     return bool(obj.metadata.namespace == namespace if namespace else obj.metadata.namespace != _SYSTEM)
 
 
-def _replicas(cluster: Cluster, namespace: str) -> Iterator[Chart]:
+def _replicas(source: ChartInput) -> Iterator[Chart]:
     """Chart the desired and ready replicas of Deployments and StatefulSets."""
     desired: dict[str, list[tuple[float, float]]] = {}
     ready: dict[str, list[tuple[float, float]]] = {}
-    for change in cluster.history.changes():
+    for change in source.changes():
         obj = change.object
-        if obj is None or obj.kind not in ("Deployment", "StatefulSet") or not _included(obj, namespace):
+        if obj is None or obj.kind not in ("Deployment", "StatefulSet") or not _included(obj, source.namespace):
             continue
         there, meta, time = change.after is not None, obj.metadata, seconds(change.write.time)
-        name = meta.name if meta.namespace in ("default", namespace) else f"{meta.namespace}/{meta.name}"
+        name = meta.name if meta.namespace in ("default", source.namespace) else f"{meta.namespace}/{meta.name}"
         _add(desired.setdefault(name, []), time, (1 if obj.spec.replicas is None else obj.spec.replicas) * there)
         _add(ready.setdefault(name, []), time, ((obj.status and obj.status.readyReplicas) or 0) * there)
     # If there are many workloads, show those that changed most often.
@@ -60,28 +75,37 @@ def _replicas(cluster: Cluster, namespace: str) -> Iterator[Chart]:
         if len(busiest) < len(desired)
         else ""
     )
-    yield Chart(
-        _("Desired and ready replicas{some}").format(some=some), "replicas", STEP, tuple(lines), end_of(cluster)
-    )
+    yield Chart(_("Desired and ready replicas{some}").format(some=some), "replicas", STEP, tuple(lines), source.end)
 
 
-def _requests(cluster: Cluster, namespace: str) -> Iterator[Chart]:
+def _requests(source: ChartInput) -> Iterator[Chart]:
     """Yield a chart for each recent `lab.traffic` run, then one of the requests that Pods send."""
-    for load in cluster.senders.loads[-MAX_LOADS:]:
-        chart = load_chart(
-            load.result(), _("Traffic to {url}").format(url=load.target.geturl()), load.ended or cluster.clock.now
-        )
-        yield chart._replace(begin=0.0, end=end_of(cluster))
-    yield requests_chart(cluster, namespace)
+    loads = [one for one in source.cluster.senders.loads if one.began <= source.time]
+    for load in [one for one in loads if _sends_within(one.target, source.namespace)][-MAX_LOADS:]:
+        # Credentials and a query may be confidential, and a chart may be exported.
+        url = load.target._replace(netloc=load.target.netloc.rpartition("@")[2], query="").geturl()
+        end = min(load.ended or source.time, source.time)
+        chart = load_chart(load.result(), _("Traffic to {url}").format(url=url), end, source.past)
+        yield chart._replace(begin=0.0, end=source.end)
+    yield requests_chart(source.cluster, source.namespace, source.past)
 
 
-def _nodes(cluster: Cluster, _namespace: str) -> Iterator[Chart]:
+def _sends_within(target: SplitResult, namespace: str) -> bool:
+    """Return False if a namespace is chosen, and a load's URL names a Service of another one."""
+    service, is_service, _domain = (target.hostname or "").partition(".svc")
+    return not (namespace and is_service) or service.endswith(f".{namespace}")
+
+
+def _nodes(source: ChartInput) -> Iterator[Chart]:
     """Chart each node's CPU requests as a share of its allocatable CPU."""
-    rooms = {node.metadata.name: milli(node.status.allocatable["cpu"]) for node in cluster.snapshot().list("nodes")}
+    rooms = {
+        node.metadata.name: milli(node.status.allocatable["cpu"])
+        for node in source.cluster.snapshot(source.past).list("nodes")
+    }
     asked = dict.fromkeys(rooms, 0)
     points: dict[str, list[tuple[float, float]]] = {name: [(0.0, 0.0)] for name in rooms}
     held: dict[str, tuple[str, int]] = {}
-    for change in cluster.history.changes():
+    for change in source.changes():
         pod = change.object
         if pod is None or pod.kind != "Pod":
             continue
@@ -97,33 +121,37 @@ def _nodes(cluster: Cluster, _namespace: str) -> Iterator[Chart]:
     busiest = sorted(points, key=lambda name: (-max(y for _, y in points[name]), name))
     lines = tuple(Line(name, thin(points[name]), False, colour) for name, colour in zip(busiest, PALETTE, strict=False))
     some = _(" ({n} busiest nodes)").format(n=len(lines)) if len(lines) < len(busiest) else ""
-    yield Chart(_("CPU requests per node{some}").format(some=some), "% of allocatable", STEP, lines, end_of(cluster))
+    yield Chart(_("CPU requests per node{some}").format(some=some), "% of allocatable", STEP, lines, source.end)
 
 
-def _pending(cluster: Cluster, namespace: str) -> Iterator[Chart]:
+def _pending(source: ChartInput) -> Iterator[Chart]:
     """Chart how long each Pod was Pending, as one dot at its creation time."""
     created: dict[str, int] = {}
     started: dict[str, int] = {}
-    for change in cluster.history.changes():
+    for change in source.changes():
         pod = change.object
-        if pod is None or pod.kind != "Pod" or not _included(pod, namespace):
+        if pod is None or pod.kind != "Pod" or not _included(pod, source.namespace):
             continue
         created.setdefault(pod.metadata.uid, change.write.time)
         if change.after is None or (pod.status is not None and pod.status.phase not in (None, "Pending")):
             started.setdefault(pod.metadata.uid, change.write.time)
-    now = cluster.clock.now
+    now = source.time
     done = [(seconds(at), seconds(started[uid] - at)) for uid, at in created.items() if uid in started]
     still = [(seconds(at), seconds(now - at)) for uid, at in created.items() if uid not in started]
     lines = (Line(_("started"), thin(done)), Line(_("still Pending"), thin(still), True, "vermillion"))
-    yield Chart(_("Time that Pods spent Pending"), "seconds", DOTS, lines, end_of(cluster))
+    yield Chart(_("Time that Pods spent Pending"), "seconds", DOTS, lines, source.end)
 
 
-def _scores(cluster: Cluster, namespace: str) -> Iterator[Chart]:
+def _scores(source: ChartInput) -> Iterator[Chart]:
     """Chart the scheduler plugins' scores per node, for the newest Pod that had a choice of nodes."""
-    pods = [pod for pod in cluster.snapshot().list("pods") if _included(pod, namespace) and pod.spec.nodeName]
+    pods = [
+        pod
+        for pod in source.cluster.snapshot(source.past).list("pods")
+        if _included(pod, source.namespace) and pod.spec.nodeName
+    ]
     for pod in sorted(pods, key=lambda pod: (pod.metadata.creationTimestamp, pod.metadata.name), reverse=True)[:20]:
         try:
-            found = cluster.scheduler.explain(pod.metadata.namespace, pod.metadata.name, -1, pod.metadata.uid)
+            found = source.cluster.scheduler.explain(pod.metadata.namespace, pod.metadata.name, -1, pod.metadata.uid)
         except (LookupError, AttributeError):  # The Pod had a nodeName, or another scheduler placed it.
             continue
         nodes = sorted((one for one in found.nodes if one.scores), key=lambda one: (-(one.total or 0), one.name))
@@ -132,13 +160,11 @@ def _scores(cluster: Cluster, namespace: str) -> Iterator[Chart]:
             for name, colour in plugin_colours(weights(found)).items()
         )
         if lines:
-            yield Chart(
-                _("Node scores for {name}").format(name=pod.metadata.name), "score", BARS, lines, end_of(cluster)
-            )
+            yield Chart(_("Node scores for {name}").format(name=pod.metadata.name), "score", BARS, lines, source.end)
             return
 
 
-CHARTS: dict[str, Callable[[Cluster, str], Iterator[Chart]]] = {
+CHARTS: dict[str, Callable[[ChartInput], Iterator[Chart]]] = {
     "replicas": _replicas,
     "requests": _requests,
     "nodes": _nodes,

@@ -17,6 +17,7 @@ from k8slab.explain.views.theme import Theme
 EMPTY = N_("Nothing to chart yet. Create a Deployment or start lab.traffic(...), then let time pass.")
 #: The tables show at most this many points of each line.
 MAX_ROWS = 60
+CSS = plot.CSS + scores.CSS
 
 
 class Charts(Display):
@@ -52,8 +53,7 @@ def charts_html(charts: Sequence[Chart], theme: Theme = "auto", cursor: float | 
     # All charts share one time axis, so the marks are explained once, below the first chart.
     first = next((chart for chart in charts if chart.kind != BARS), None)
     for chart in charts:
-        parts.append(heading(chart.title, "" if chart.unit in ("replicas", "score") else f"({_(chart.unit)})"))
-        parts += _bars(chart) if chart.kind == BARS else [plot.plot_html(chart, cursor)]
+        parts.append(chart_html(chart, cursor))
         if chart is first:
             parts.append(plot.marks_html(chart))
         rows = [(one.name, x, f"{y:g}") for one in chart.lines for x, y in thin(one.points, MAX_ROWS)]
@@ -62,7 +62,18 @@ def charts_html(charts: Sequence[Chart], theme: Theme = "auto", cursor: float | 
                 (_("Line"), _("Node") if chart.kind == BARS else _("Seconds"), _(chart.unit)), rows, chart.title, (1, 2)
             )
         )
-    return panel(*parts, tables(_("Tables of the data"), *data), css=plot.CSS + scores.CSS, theme=theme)
+    return panel(*parts, tables(_("Tables of the data"), *data), css=CSS, theme=theme)
+
+
+def chart_html(chart: Chart, cursor: float | None = None) -> str:
+    """Return one chart with its heading and legend, for a `panel` that includes `CSS`."""
+    picture = "".join(_bars(chart)) if chart.kind == BARS else plot.plot_html(chart, cursor)
+    return heading(chart.title, unit_note(chart)) + picture
+
+
+def unit_note(chart: Chart) -> str:
+    """Return the unit that follows a chart's title, or "" if the title says it."""
+    return "" if chart.unit in ("replicas", "score") else f"({_(chart.unit)})"
 
 
 def _last(chart: Chart, one: Line) -> float:

@@ -8,13 +8,15 @@ from k8slab.base.sim.clock import SECOND
 from k8slab.engine.cluster.controlplane.processes import ETCD
 from k8slab.explain.views.ring import MOST, Flight, Seat, ring_html, ring_text
 from k8slab.kube.etcd.renewal import key_of
-from k8slab.notebook.lab.ring import about, state_of
 
 if TYPE_CHECKING:
     from k8slab.engine.cluster.cluster import Cluster
+    from k8slab.kube.raft import Entry, Message, Node
+    from k8slab.kube.raft.group import Disk
 
 ACTS = frozenset(("drop_message", "cut_link", "mend_link", "time_out", "crash", "start", "recover_node"))
 """The faults that a user can inject by clicking in the etcd members diagram."""
+ROLES = {"StateLeader": "leader", "StateFollower": "follower"}
 PATIENCE = 3 * SECOND
 NOTED = 4
 """The number of newest log entries for which the diagram shows the written key."""
@@ -52,14 +54,7 @@ class MemberRing:
     @property
     def cut(self) -> list[tuple[str, str]]:
         """The pairs of members whose link is cut."""
-        etcd = self._cluster.etcd
-        names = sorted(etcd.group.disks)
-        return [
-            (one, other)
-            for at, one in enumerate(names)
-            for other in names[at + 1 :]
-            if not etcd.links.reaches(one, other)
-        ]
+        return list(self._cluster.etcd.cut_links)
 
     @property
     def notes(self) -> dict[str, str]:
@@ -122,3 +117,26 @@ class MemberRing:
 
 def _name(seat: Seat) -> str:
     return seat.name
+
+
+def state_of(node: Node | None, disk: Disk, last: int = 0) -> tuple[str, int, str, tuple[tuple[int, str], ...], int]:
+    """Return a member's role, term, vote, log (or its last entries) and commit index."""
+    log = tuple((entry.term, _text(entry)) for entry in disk.entries[-last:])
+    if node is None:
+        return "down", disk.hard_state.term, disk.hard_state.vote, log, disk.hard_state.commit
+    return ROLES.get(node.role, "candidate"), node.term, node.vote, log, node.log.committed
+
+
+def _text(entry: Entry) -> str:
+    return "" if entry.data is None else str(entry.data)
+
+
+# i18n: engine-words
+def about(message: Message) -> str:
+    """Summarize a message in a few words."""
+    if message.entries:
+        told = [_text(entry) or "·" for entry in message.entries]
+        return "entries " + ", ".join(told if len(told) < 4 else (told[0], "…", told[-1]))
+    if message.reject:
+        return "rejected"
+    return f"term {message.term}" + (f", committed {message.commit}" if message.commit else "")

@@ -1,0 +1,71 @@
+"""Charts as a standalone SVG image, and as a graph."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any
+
+from k8slab.explain.views.charts.model import BARS, STEP, Chart
+from k8slab.explain.views.charts.plot import draw_plot, group_text, mark_groups
+from k8slab.explain.views.charts.static import unit_note
+from k8slab.explain.views.digraph import digraph
+from k8slab.explain.views.frame import fit, text_width
+from k8slab.explain.views.svg_page import MARGIN, SvgPage
+from k8slab.explain.views.theme import Theme
+
+#: The widths in pixels of a bar's name and of its total.
+_NAME, _TOTAL = 140, 50
+
+
+def charts_svg(charts: Sequence[Chart], theme: Theme) -> str:
+    """Draw charts one below the other, and then the legend of the marks that they share."""
+    page = SvgPage(theme)
+    for chart in charts:
+        page.heading(f"{chart.title} {unit_note(chart)}")
+        if chart.kind == BARS:
+            _bars(page, chart)
+        else:
+            page.y = draw_plot(page, chart, page.y)
+        _legend(page, chart)
+    for number, group in enumerate(next(filter(None, map(mark_groups, charts)), []), 1):
+        page.paragraph(f"{number}. {group_text(group)}", "muted")
+    return page.finish(", ".join(chart.title for chart in charts))
+
+
+def charts_digraph(charts: Sequence[Chart]) -> Any:
+    """Return a graph in which each chart plots its lines. A line is named ``TITLE/NAME``, and has its points."""
+    graph = digraph((chart.title, {"unit": chart.unit}) for chart in charts)
+    for chart in charts:
+        for line in chart.lines:
+            graph.add_node(f"{chart.title}/{line.name}", points=line.points)
+            graph.add_edge(chart.title, f"{chart.title}/{line.name}", relation="plots")
+    return graph
+
+
+def _bars(page: SvgPage, chart: Chart) -> None:
+    totals = chart.totals()
+    scale = (page.width - 2 * MARGIN - _NAME - _TOTAL) / (max(totals) or 1)
+    for index, (name, _score) in enumerate(chart.lines[0].points):
+        page.text(MARGIN, page.y + 14, fit(name, _NAME - 8, 12))
+        x: float = MARGIN + _NAME
+        for line in chart.lines:
+            width = scale * line.points[index][1]
+            page.rect(x, page.y, width, 20, line.colour)
+            x += width
+        page.text(x + 8, page.y + 14, f"{totals[index]:g}", weight=600)
+        page.y += 26
+
+
+def _legend(page: SvgPage, chart: Chart) -> None:
+    x: float = MARGIN
+    for line in chart.lines:
+        width = 40 + text_width(line.name, 12)
+        if x > MARGIN and x + width > page.width:
+            x, page.y = MARGIN, page.y + 18
+        if chart.kind == STEP:
+            page.line(x, page.y + 10, x + 18, page.y + 10, f"{line.colour}-line", 2, "5 4" * line.dashed)
+        else:
+            page.rect(x + 7, page.y + 4, 11, 11, line.colour, radius=3)
+        page.text(x + 24, page.y + 14, line.name)
+        x += width
+    page.y += 24
