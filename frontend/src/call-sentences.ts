@@ -1,4 +1,4 @@
-// What the calls of a lab do, as the sentences that lessons and slides show in place of Python.
+// What the calls of a lab do, as the sentences that lessons show in place of Python.
 
 import { _, N_, ngettext } from "./i18n";
 

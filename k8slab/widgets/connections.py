@@ -60,7 +60,7 @@ class Connections:
         for name, load in self._loads(time):
             source = load.source.place.rpartition("/")[2]
             note = _("{rate} requests/s from {source}").format(rate=f"{load.rate:g}", source=source)
-            clients.append(Box(name, "lab.traffic", note, f"lab.traffic\n{load.target.geturl()}\n{note}"))
+            clients.append(Box(name, _("Load generator"), note, f"lab.traffic\n{load.target.geturl()}\n{note}"))
             service = self._service_of(load)
             calls += [(name, target) for target in ([service] if service else load.result().answered)]
         self.changed = False

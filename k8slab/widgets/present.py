@@ -182,7 +182,8 @@ class Presentation(Panel):
         text = page.question.question if page.asks else page.say if page.number else self.performance.scenario.about
         hint = _("Slide {number} of {last}. Run the cell to present.").format(number=page.number, last=page.last)
         paragraphs = (line("", part) for part in translate(text).replace("`", "").replace("**", "").split("\n\n"))
-        slide = panel(line("title", title), *paragraphs, line("muted", hint), self.board.html, theme=self.board.theme)
+        view = self.board.html if page.number else ""
+        slide = panel(line("title", title), *paragraphs, line("muted", hint), view, theme=self.board.theme)
         return {"text/plain": self.performance.text(), "text/html": slide}
 
     def _ipython_display_(self, **_options: Any) -> None:
@@ -198,7 +199,8 @@ class Presentation(Panel):
 def plain(page: Any) -> dict[str, Any]:
     """Convert a slide to JSON data for the front end.
 
-    Each command of ``expect`` comes with the spans of its output that are highlighted.
+    Each command of ``expect`` comes with the spans of its output that are highlighted. A line that a sentence
+    describes has that in place of its command, and True as a fourth item.
     """
     checks = {check.command: check.output for check in page.checks}
     spans = {
@@ -210,7 +212,7 @@ def plain(page: Any) -> dict[str, Any]:
         "last": page.last,
         "say": translate(page.say),
         "notes": translate(page.notes),
-        "lines": [[line.command, line.output, []] for line in page.lines]
+        "lines": [[one.sentence, "", [], True] if one.sentence else [one.command, one.output, []] for one in page.lines]
         + [[command, output, spans[command]] for command, output in checks.items()],
         "missed": [f"{check.command}: {check.text}" for check in page.checks if not check.holds],
         "question": page.question and _question(page),

@@ -23,7 +23,7 @@ steps:
   - kubectl create deployment web --image=nginx:1.29 --replicas=%d
   - kubectl expose deployment web --port=80
   wait: 1m30s
-- {say: traffic, view: traffic, do: traffic svc/web rps=5, wait: 2s}
+- {say: traffic, view: traffic, do: traffic svc/web rps=5 retries=1, wait: 2s}
 - {say: owners, view: owners}
 - {say: control-plane, view: control-plane, do: kubectl label service web tier=front, wait: 2s}
 - {say: map, view: map}
@@ -39,6 +39,14 @@ steps:
 SCROLLED = """root => [...root.querySelectorAll("*")].filter(one => /auto|scroll/.test(getComputedStyle(one).overflow)
     && (one.scrollHeight > one.clientHeight + 8 || one.scrollWidth > one.clientWidth + 8))
   .map(one => [one.className, getComputedStyle(one, "::after").content.includes("Scroll for more")])"""
+#: Returns the shares of its height and width that the content of a diagram or an interactive view takes.
+FILLED = """root => {
+  const part = root.querySelector(":is(.k8slab-diagram, .k8slab-interactive):not([hidden])");
+  const [space, content] = [part, part.lastElementChild].map(one => one.getBoundingClientRect());
+  const cards = [...part.querySelectorAll(".k8slab-card")].map(one => one.getBoundingClientRect());
+  const width = Math.max(0, ...cards.map(one => one.right)) - Math.min(Infinity, ...cards.map(one => one.left));
+  return [content.height / part.parentElement.getBoundingClientRect().height, width / space.width];
+}"""
 FRAME = "new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))"
 
 
@@ -54,6 +62,10 @@ def faults_of(page, mode, is_small):
         found += geometry.small_text(main, 20)
         texts = Drawing(page.locator("canvas")).texts if mode == "board" else []
         found += [f"{one.text} is {one.size} px high" for one in texts if one.size < 20]
+        height_share, width_share = main.evaluate(FILLED) if mode != "board" and mode in MODES else (1, 1)
+        # A picture of one row, such as the owners, can fill only the width.
+        if height_share < 0.5 and width_share < 0.9:
+            found.append(f"the picture takes {height_share:.0%} of its height")
     return found
 
 
@@ -67,7 +79,7 @@ def test_every_mode_fits_every_frame(cluster, open_page, tmp_path):
     for mode in (*MODES, "refusal"):
         page.get_by_role("button", name="Next").click()
         expect(page.locator(".say")).to_have_text(mode)
-        assert "lab." not in page.locator(".slide").inner_text()
+        assert "lab." not in page.locator("main").inner_text()
         if mode == "board":
             expect(page.locator(".log")).to_contain_text("Wait 1 minute 30 seconds")
         for width, height in FRAMES:

@@ -24,6 +24,7 @@ import { INTERACTIVE, Interactive } from "./interactive";
 import { loadKey } from "./load-generators";
 import { MapTools } from "./map";
 import { MOMENT_EVENT, type Moment } from "./moment";
+import { ReplayZoom } from "./replay-zoom";
 import { SlideZoom, slideWidth } from "./slide-zoom";
 import { type Step, StepThrough } from "./step-through";
 import { type Mirror, Toolbar } from "./toolbar";
@@ -120,6 +121,7 @@ export class View {
   private stepPods: { step?: Step; pods: number; found: Uint8Array | null } = { pods: 0, found: null };
   private readonly still = matchMedia("(prefers-reduced-motion: reduce)");
   private readonly slideZoom = new SlideZoom();
+  private readonly replayZoom = new ReplayZoom();
   private readonly closing = new AbortController();
   private readonly timers = { frame: 0, speech: 0, toast: 0 };
   /** Hosts render a widget before they attach it, so a view starts as not visible. */
@@ -421,6 +423,7 @@ export class View {
   private paintInteractive(space: Space): void {
     fitInto(this.interactive.element, space);
     this.interactive.show(this.model.get("mode"), this.session.drawing);
+    this.replayZoom.fit(this.interactive.element, space.height, this.session.drawing);
     if (space.fit === "fill") this.slideZoom.fit(this.interactive.element, space.height, this.session.drawing);
     // Views of one model may differ in width, so each reports only its own changes.
     const width = space.fit === "fill" ? slideWidth(this.mode) : this.interactive.width;
@@ -437,6 +440,7 @@ export class View {
   private paintStage(now: number, space: Space): boolean {
     fitInto(this.stage.element, space);
     this.showStage();
+    this.replayZoom.fit(this.stage.element, space.height, this.staged);
     if (space.fit === "fill") this.slideZoom.fit(this.stage.element, space.height, this.staged);
     this.stage.mark(this.model.get("selected"));
     const passed = Math.min(100, now - (this.stagedAt || now));

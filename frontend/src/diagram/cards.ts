@@ -39,6 +39,12 @@ export function columnCount(diagram: Diagram, width: number): number {
   return Math.max(1, Math.min(fitting, diagram.cards[0]?.columns.length ?? 1));
 }
 
+/** Return the smallest width at which a diagram has all the columns that it uses. */
+export function minWidth(diagram: Diagram): number {
+  const used = new Set(diagram.cards.map((card) => card.columns.at(-1)));
+  return used.size * (diagram.card_width + TYPICAL_GUTTER);
+}
+
 export function layOut(diagram: Diagram, count: number): Layout {
   const used = [...new Set(diagram.cards.map((card) => card.columns[count - 1]))].sort();
   const sections: HTMLElement[] = [];

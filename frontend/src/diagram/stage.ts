@@ -2,7 +2,7 @@
 
 import { el, svgEl } from "../../../k8slab/widgets/static/elements.js";
 import { _ } from "../i18n";
-import { columnCount, type Layout, layOut } from "./cards";
+import { columnCount, type Layout, layOut, minWidth } from "./cards";
 import { labelClients } from "./clients";
 import css from "./diagram.css";
 import { Dots, type Pace } from "./dots";
@@ -116,6 +116,7 @@ export class Stage {
 
   private arrange(): void {
     if (!this.diagram) return;
+    this.element.dataset.minWidth = String(minWidth(this.diagram));
     const count = columnCount(this.diagram, this.canvas.clientWidth);
     const built = JSON.stringify([count, this.diagram]);
     if (built !== this.built) this.build(this.diagram, count);

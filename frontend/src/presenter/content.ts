@@ -1,6 +1,5 @@
 // The content of a slide as elements. Everything that a scenario or the cluster wrote is inserted as text.
 
-import { callSentence } from "../call-sentences";
 import { _ } from "../i18n";
 
 type Span = [start: number, end: number];
@@ -11,8 +10,8 @@ export interface Page {
   last: number;
   say: string;
   notes: string;
-  /** Each command, its output, and the parts of the output to highlight. */
-  lines: [command: string, output: string, highlights: Span[]][];
+  /** Each command or sentence, its output, and the parts of the output to highlight. */
+  lines: [command: string, output: string, highlights: Span[], isSentence?: boolean][];
   missed: string[];
   question: Question | null;
   /** Whether the board steps through this slide's walkthrough. */
@@ -68,16 +67,14 @@ function highlighted(output: string, spans: Span[]): (Node | string)[] {
 /** Return whether an output is a table, whose columns would break if its lines wrapped. */
 export const isTable = (output: string) => /^[A-Z][A-Z -]+ {2,}[A-Z]/.test(output);
 
-/** Return a command as it is typed, or a call of the lab as what it does. */
-export function commandLine(command: string): HTMLElement {
-  const sentence = command.startsWith("lab.") && callSentence(command.slice("lab.".length));
-  return element("pre", sentence ? "command sentence" : "command", sentence || command);
-}
+/** Return a command as it is typed, or the sentence that stands for a fault, a load or a wait. */
+export const commandLine = (text: string, isSentence = false) =>
+  element("pre", isSentence ? "command sentence" : "command", text);
 
 /** Return the commands of a slide with their output. */
 export function commandLog(page: Page): HTMLElement {
-  const entries = page.lines.flatMap(([command, output, spans]) => [
-    commandLine(command),
+  const entries = page.lines.flatMap(([command, output, spans, isSentence]) => [
+    commandLine(command, isSentence),
     output ? element("pre", isTable(output) ? "table" : "", ...highlighted(output, spans)) : "",
   ]);
   const log = element("div", "log", ...entries);

@@ -154,8 +154,9 @@ def draw_ring(
 ) -> Svg:
     """Draw the members with their links, and the messages in flight."""
     angles = {seat.name: 2 * pi * number / len(seats) - pi / 2 for number, seat in enumerate(seats)}
-    places = {name: (WIDTH / 2 + RADIUS * cos(angle), MIDDLE + RADIUS * sin(angle)) for name, angle in angles.items()}
-    svg = Svg(WIDTH, max(y for _, y in places.values()) + SEAT + 24, theme)
+    width = WIDTH if len(seats) > 1 else 4 * SEAT
+    places = {name: (width / 2 + RADIUS * cos(angle), MIDDLE + RADIUS * sin(angle)) for name, angle in angles.items()}
+    svg = Svg(width, max(y for _, y in places.values()) + SEAT + 24, theme)
     _links(svg, places, cut, live)
     _flights(svg, places, flights, live)
     for seat in seats:
@@ -172,7 +173,7 @@ def draw_ring(
         svg.text(x, y + 13, _("term {term}").format(term=seat.term), 11, ink, anchor="middle")
         # Names go on the outer side of the ring, clear of the links.
         half = 0.62 * text_width(seat.name, 12)
-        centre = min(max(x + half * cos(angles[seat.name]) / 2, half), WIDTH - half)
+        centre = min(max(x + half * cos(angles[seat.name]) / 2, half), width - half)
         svg.text(centre, y - SEAT - 7 if y < MIDDLE else y + SEAT + 16, seat.name, weight=600, anchor="middle")
         svg.close()
     return svg

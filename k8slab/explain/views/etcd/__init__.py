@@ -15,6 +15,7 @@ from k8slab.explain.views.panel import bold, div, heading, line, panel, span
 _CSS = """
 .k8s-summary{display:flex;flex-wrap:wrap;gap:0 12px;align-items:baseline}
 .k8s-raft{align-items:center}
+.k8s-ring{flex-basis:auto}
 .k8s-logs{display:grid;grid-template-columns:auto minmax(0,1fr);gap:3px 10px;align-items:center;container-type:normal}
 .k8s-logs>:is(.k8s-heading,.k8s-legend){grid-column:1/-1;margin:0}
 .k8s-logs :is(.k8s-older,.k8s-heading .k8s-muted),.k8s-log:not(:has(.k8s-entry:not(.k8s-older))){display:none}

@@ -10,7 +10,7 @@ from k8slab.engine.cluster.history import seconds
 from k8slab.explain.views.digraph import digraph
 from k8slab.explain.views.etcd.model import EtcdState
 from k8slab.explain.views.frame import columns, fit
-from k8slab.explain.views.ring import WIDTH, draw_ring
+from k8slab.explain.views.ring import draw_ring
 from k8slab.explain.views.svg_page import MARGIN, SvgPage
 from k8slab.explain.views.theme import Theme
 
@@ -35,11 +35,11 @@ def etcd_svg(state: EtcdState, theme: Theme) -> str:
     page = SvgPage(theme)
     page.heading(state.title or "etcd")
     page.paragraph(state.quorum_text or state.remark, "muted")
-    left, bottom = MARGIN, page.y
+    left, bottom = float(MARGIN), page.y
     if state.members:
         ring = draw_ring(state.members, (), state.cut_links, page.theme, live=False)
         page.add(f'<g transform="translate({MARGIN} {page.y:g})">{ring.elements()}</g>')
-        left, bottom = WIDTH + 3 * MARGIN, page.y + ring.height
+        left, bottom = ring.width + 3 * MARGIN, page.y + ring.height
     page.y += 8
     page.paragraph(_("Latest writes") if state.writes else _("Nothing has been written yet."), x=left, weight=600)
     for one in state.writes:

@@ -26,6 +26,7 @@ from k8slab.base.sim.clock import SECOND
 from k8slab.engine.cluster.faults.injection import VERBS
 from k8slab.errors import CommandError
 from k8slab.kube.api import yaml_reader
+from k8slab.notebook.lab.scenario import sentences
 from k8slab.notebook.terminal.caller import Caller
 from k8slab.notebook.terminal.command_line import without_pause
 from k8slab.notebook.terminal.typed_paths import Composed
@@ -41,11 +42,16 @@ _INNER = re.compile(r"\$\((kubectl [^()]*)\)")
 
 
 class Line(NamedTuple):
-    """A command that was run, as a user would type it, with its output and exit code."""
+    """A command that was run, as a user would type it, with its output and exit code.
+
+    For a fault, a load, an add-on or a wait, ``sentence`` says what the command does, in the current language. A slide
+    shows it in place of the command, which may be Python.
+    """
 
     command: str
     output: str
     exit_code: int = 0
+    sentence: str = ""
 
 
 def check_line(line: str) -> None:
@@ -81,13 +87,22 @@ def run_line(lab: Any, line: str, wait: Callable[[str], object] | None = None, t
         targets = words[: len(words) - len(pairs)]
         name = {TRAFFIC: "traffic", WAIT: "run"}.get(verb, f"faults.{verb}")
         method = lab.traffic if verb == TRAFFIC else lab.run if verb == WAIT else getattr(lab.faults, verb)
-        inspect.signature(method).bind(*targets, **options)
+        bound = inspect.signature(method).bind(*targets, **options)
     except (ValueError, TypeError) as error:
         usage = " Write options as name=value." if line.startswith(TRAFFIC) else ""
         raise CommandError(f"{line!r} has invalid arguments: {error}.{usage}") from None
     (wait if wait and verb == WAIT else method)(*targets, **options)
     shown = [*map(json.dumps, targets), *(f"{key}={json.dumps(value, default=str)}" for key, value in options.items())]
-    return Line(f"lab.{name}({', '.join(shown)})", "")
+    bound.apply_defaults()
+    return Line(f"lab.{name}({', '.join(shown)})", "", sentence=_sentence(verb, bound, options))
+
+
+def _sentence(verb: str, bound: inspect.BoundArguments, options: dict[str, Any]) -> str:
+    if verb == TRAFFIC:
+        return sentences.traffic_sentence(bound.arguments["target"], bound.arguments["rps"], options)
+    if verb == WAIT:
+        return sentences.wait_sentence(str(bound.args[0]))
+    return sentences.fault_sentence(verb, bound.arguments)
 
 
 def _on_node(lab: Any, text: str) -> Line:
@@ -101,7 +116,7 @@ def _on_node(lab: Any, text: str) -> Line:
 
 def _install(lab: Any, name: str) -> Line:
     lab.install(name, echo=False)
-    return Line(f"lab.install({json.dumps(name)})", "")
+    return Line(f"lab.install({json.dumps(name)})", "", sentence=sentences.install_sentence(name))
 
 
 def _stop_traffic(lab: Any, number: str) -> Line:
@@ -110,7 +125,7 @@ def _stop_traffic(lab: Any, number: str) -> Line:
     if number not in loads:
         raise CommandError(f"{STOP_TRAFFIC} needs the number of a load, counted from 1. This lab has {len(loads)}")
     senders.stop(loads[number])
-    return Line(f"{STOP_TRAFFIC} {number}", "")
+    return Line(f"{STOP_TRAFFIC} {number}", "", sentence=sentences.stop_traffic_sentence(number))
 
 
 _OWN_SYNTAX = {NODE: _on_node, INSTALL: _install, STOP_TRAFFIC: _stop_traffic}

@@ -14,6 +14,7 @@ from k8slab.notebook.lab.scenario.highlights import Span, highlights, named_valu
 from k8slab.notebook.lab.scenario.lines import Line, printed, run_line
 from k8slab.notebook.lab.scenario.paths import folder_of, on_node
 from k8slab.notebook.lab.scenario.script import Question, Scenario, ScenarioError, ScenarioStep
+from k8slab.notebook.lab.scenario.sentences import install_sentence, wait_sentence
 from k8slab.notebook.terminal.files.record import has_copy
 from k8slab.notebook.terminal.host_disk import relative_to
 from k8slab.notebook.terminal.typed_paths import in_script
@@ -141,14 +142,14 @@ class Performance:
         if step.install:
             cast("Lab", self.lab).install(step.install, echo=False)
             self.lab.run(-self.lab.now % 1)  # slides show times and rates in whole seconds
-            yield Line(f'lab.install("{step.install}")', "")
+            yield Line(f'lab.install("{step.install}")', "", sentence=install_sentence(step.install))
         if step.apply:
             yield self._apply(step)
         for line in step.lines:
             yield self._run(line)
         if step.wait:
             self.wait(step.wait)
-            yield Line(f'lab.run("{step.wait}")', "")
+            yield Line(f'lab.run("{step.wait}")', "", sentence=wait_sentence(step.wait))
 
     def _walkthrough(self, start: int) -> Walkthrough | None:
         """Explain the step that began at a lab time. If it took no time, explain the last command instead."""

@@ -112,17 +112,19 @@ def _page_within(lab: Lab, slide: _Slide, scope: Scope) -> dict[str, Any]:
     from k8slab.widgets.present import plain
 
     page, lines = plain(slide.page._replace(notes="")), []
-    for number, (command, output, spans) in enumerate(page["lines"]):
+    for number, (command, output, spans, *rest) in enumerate(page["lines"]):
         contexts = slide.contexts[number : number + 2] or slide.contexts[-1:]
         shown = output_within(scope, lab.cluster.server.scheme, command, output, contexts)
         if shown is not None:
             # The positions of the highlights fit only the whole output.
-            lines.append((command, shown, spans if shown == output else []))
+            lines.append((command, shown, spans if shown == output else [], *rest))
     return {**page, "lines": lines}
 
 
 def _masked_page(page: dict[str, Any], scan: SecretScan) -> dict[str, Any]:
-    lines = [(command, output, spans * (scan.masked(output) == output)) for command, output, spans in page["lines"]]
+    lines = [
+        (text, output, spans * (scan.masked(output) == output), *rest) for text, output, spans, *rest in page["lines"]
+    ]
     return mapped({**page, "lines": lines}, scan.masked)
 
 
