@@ -49,7 +49,6 @@ def slides(live, shown):
 def open_stage(live, shown, full):
     live.page.evaluate("document.fullscreenElement && document.exitFullscreen()")
     live.show(STAGE, slides=shown.slides, board=shown.board)
-    live.drawing()
     live.page.locator(".say").click()
     if full:
         live.page.keyboard.press("f")
@@ -83,7 +82,9 @@ def test_every_slide_fits_every_screen(live, name):
             live.resize(width, height)
             live.page.emulate_media(color_scheme=scheme)
             where = f"{name}-{page.number}-{height}-{scheme}"
-            if shown.board.mode == "board":
+            if not page.number:
+                assert stage.locator(".k8slab-view").is_hidden()
+            elif shown.board.mode == "board":
                 drawing = live.drawing()
                 assert drawing.faults() == [], where
                 assert min(each.size for each in names_on(drawing, lab)) >= (20 if height == 1080 else 12), where

@@ -24,6 +24,8 @@ _TEXTS = {
 #: An audience cannot open a folded legend of marks, so it is folded only above this many pixels, about four lines.
 _UNFOLDED = 2800
 _CSS = """
+.k8s-panel{padding-block:6px 2px}
+.k8s-legend{margin:3px 0}
 .k8s-charts{display:grid;grid-template-columns:repeat(auto-fit,minmax(min(340px,100%),1fr));gap:8px 12px}
 .k8s-chart{display:grid;grid-template-rows:subgrid;grid-row:span 3;row-gap:0;align-items:start;min-width:0}
 .k8s-chart:has(.k8s-scored){display:block;grid-column:1/-1}

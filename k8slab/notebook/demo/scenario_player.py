@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
+from k8slab.explain.views.walkthrough import walkthrough_text
 from k8slab.notebook.demo.story import Story
 from k8slab.notebook.lab import Lab
 from k8slab.notebook.lab.scenario import Page, Performance, Scenario, ScenarioError, missed
@@ -55,6 +56,8 @@ def _tell(story: Story, page: Page, answer: str) -> None:
         story.line(_plain(page.say))
     for line in page.lines:
         story.line(f"\n$ {line.command}\n{line.output}".rstrip())
+    if page.walkthrough is not None:
+        story.line(f"\n{walkthrough_text(page.walkthrough)}")
     for command, output in {check.command: check.output for check in page.checks}.items():
         story.line(f"\n$ {command}\n{output}")
     for check in page.checks:

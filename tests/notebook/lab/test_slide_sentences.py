@@ -24,7 +24,7 @@ steps:
 def test_each_line_that_is_not_a_shell_command_has_a_sentence():
     assert [line.sentence for line in rehearse(Lab(workers=0), read(SCENARIO))[1].lines] == [
         "",
-        "Start sending 1 → 4 requests per second to svc/web (timeout: 2s)",
+        "Start sending up to 4 requests per second to svc/web (timeout: 2s)",
         "Delay the disk of control-plane-1 by 500ms",
         "Stop load 1",
         "Wait 1 second",

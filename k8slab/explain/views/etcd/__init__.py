@@ -22,7 +22,7 @@ _CSS = """
 .k8s-member{grid-column:1/-1;margin:0;font-size:12px}
 .k8s-member:has(+.k8s-log .k8s-entry:not(.k8s-older)){grid-column:1}
 .k8s-member:has(+.k8s-log .k8s-entry:not(.k8s-older)) .k8s-muted{display:none}
-.k8s-store{flex:1 1 380px;min-width:0;display:grid;gap:6px}
+.k8s-store{flex:1 1 340px;min-width:0;display:grid;gap:6px}
 .k8s-writes{display:grid;grid-template-columns:auto minmax(0,1fr) auto;gap:1px 10px;align-items:baseline;font-size:12px}
 .k8s-writes .k8s-heading{grid-column:1/-1;font-size:13px}
 """

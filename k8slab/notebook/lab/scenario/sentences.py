@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from typing import Any
 
 from k8slab.base.i18n import N_, _, ngettext
 from k8slab.engine.cluster.faults.names import METHODS
+from k8slab.engine.network.load_schedule import parse_schedule
 
 #: What each fault of `lab.faults` does. The placeholders are its parameters, without those that hold a file's content.
 FAULTS = {
@@ -77,10 +78,11 @@ def traffic_sentence(target: str, rate: Any, options: Mapping[str, Any]) -> str:
     """Return the sentence of a load, from its rate or schedule and the options that its line names.
 
     >>> traffic_sentence("svc/web", "0s=10,1m=50", {"retries": 2})
-    'Start sending 10 → 50 requests per second to svc/web (retries: 2)'
+    'Start sending up to 50 requests per second to svc/web (retries: 2)'
     """
-    rates = rate.values() if isinstance(rate, Mapping) else (one.rpartition("=")[2] for one in str(rate).split(","))
-    values = {"target": target, "rate": " → ".join(_without_repeats([str(one).strip() for one in rates]))}
+    rates = {one for _time, one in parse_schedule(rate)}
+    peak = f"{max(rates):g}"
+    values = {"target": target, "rate": _("up to {rate}").format(rate=peak) if len(rates) > 1 else peak}
     if duration := options.get("duration"):
         text = _("Send {rate} requests per second to {target} for {duration}")
         text = text.format(**values, duration=_in_words(str(duration)))
@@ -123,7 +125,3 @@ def _count(number: int, unit: str) -> str:
         "h": ngettext("{n} hour", "{n} hours", number),
     }
     return phrases[unit].format(n=number)
-
-
-def _without_repeats(values: Sequence[str]) -> list[str]:
-    return [value for index, value in enumerate(values) if not index or value != values[index - 1]]

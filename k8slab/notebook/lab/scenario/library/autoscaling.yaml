@@ -60,7 +60,8 @@ steps:
   wait: 1m
   expect:
     kubectl get hpa php-apache -o jsonpath='{.status.conditions[0].reason}': ScaleDownStabilized
-- say: After the stabilization window, it scales down to one replica.
+- view: {mode: chart, selected: replicas}
+  say: After the stabilization window, it scales down to one replica.
   wait: 7m
   expect:
     kubectl get deployment php-apache: 1/1

@@ -64,10 +64,11 @@ steps:
   wait: 8m
   expect:
     kubectl get nodes: Unable to connect
-- say: |
-    Both nodes are back. The controllers read the desired state and reconcile the cluster.
+- view: etcd
+  say: |
+    Both nodes are back, and etcd still has the desired state.
 
-    For high availability, production clusters have three control plane nodes.
+    Its only member is a single point of failure, so production clusters have three control plane nodes.
   do:
   - recover_node control-plane-1
   - recover_node worker-1

@@ -32,7 +32,8 @@ steps:
   expect:
     kubectl get deployment web: 3/3
     kubectl get pod writer: Running
-- predict:
+- view: walkthrough
+  predict:
     question: The file takes 95 GB of the node's 100 GB. Which Pods are evicted?
     choices:
     - text: None. The application gets a write error
@@ -43,14 +44,15 @@ steps:
       right: true
       why: Among Pods of equal priority, the kubelet evicts that one first.
   say: |
-    The kubelet evicts `writer` and deletes its files.
+    Only `writer` is evicted, and its files are deleted.
 
     No controller owns this Pod, so it is not replaced.
   wait: 2m
   expect:
     kubectl get pod writer -o jsonpath='{.status.reason}': Evicted
     kubectl get deployment web: 3/3
-- say: |
+- view: board
+  say: |
     The node reports `DiskPressure` for five minutes after the eviction.
 
     During that time, a taint keeps new Pods away from it.

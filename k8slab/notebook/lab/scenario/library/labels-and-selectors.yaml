@@ -30,7 +30,8 @@ steps:
   wait: 10s
   expect:
     kubectl get pods -L app: debug
-- predict:
+- view: walkthrough
+  predict:
     question: You change the label back to `app=web`. What does the ReplicaSet do?
     choices:
     - text: Nothing, because it no longer owns the Pod
@@ -38,7 +39,10 @@ steps:
     - text: It adopts the Pod, and then deletes one
       right: true
       why: Three Pods now match, and the desired state is two.
-  say: The ReplicaSet has two Pods again. It deleted the newest one.
+  say: |
+    The ReplicaSet has two Pods again.
+
+    Of three matching Pods, it gives up the newest.
   do:
   - kubectl label pods -l app=debug app=web --overwrite
   - wait 10s

@@ -52,12 +52,14 @@ steps:
   expect:
     kubectl get deployment shop: 3/6
     traffic: {Lost: "*"}
-- say: After three minutes, the node joins, and the scheduler places the Pending Pods.
+- view: walkthrough
+  say: After three minutes, the new node joins.
   wait: 105s
   expect:
     kubectl get deployment shop: 6/6
     traffic: "Lost: 0%"
-- say: The sale ends, and we return to two replicas. A colleague has left a single Pod on the new node.
+- view: board
+  say: The sale ends, and we return to two replicas. A colleague has left a single Pod on the new node.
   do:
   - kubectl cordon pool-1
   - kubectl run preview --image=nginx:1.29
@@ -80,7 +82,8 @@ steps:
   wait: 12m
   expect:
     kubectl logs -n kube-system deploy/cluster-autoscaler --tail=1: default/preview is not replicated
-- say: Without that Pod, the node is unneeded, and the autoscaler removes it.
+- view: walkthrough
+  say: Without that Pod, the node is unneeded.
   notes: The autoscaler checks a blocked node every 5 minutes. Then the 10 minutes begin.
   do: kubectl delete pod preview
   wait: 15m

@@ -58,12 +58,14 @@ steps:
   expect:
     kubectl get deployment shop: 4/7
     traffic: {Lost: "*"}
-- say: The shop recovers after more than two minutes.
+- view: {mode: chart, selected: replicas}
+  say: The shop recovers after more than two minutes.
   wait: 80s
   expect:
     kubectl get deployment shop: 7/7
     traffic: "Lost: 0%"
-- say: The spike ends. Before the next one, we raise the minimum to six replicas.
+- view: board
+  say: The spike ends. Before the next one, we raise the minimum to six replicas.
   do: |
     kubectl patch hpa shop -p '{"spec": {"minReplicas": 6}}'
   wait: 6m

@@ -61,7 +61,8 @@ steps:
   wait: 1m
   expect:
     traffic: "Lost: 0%"
-- say: |
+- view: {mode: chart, selected: requests}
+  say: |
     We delete a Pod again. Responses are slow for a while, but no container restarts.
 
     A liveness probe should fail only if a restart would help.

@@ -44,7 +44,8 @@ steps:
       sideEffects: None
       admissionReviewVersions: [v1]
   wait: 5s
-- predict:
+- view: walkthrough
+  predict:
     question: You drain the worker that runs the policy server. What happens to the evicted Pods?
     choices:
     - text: They are replaced on other workers
@@ -59,7 +60,8 @@ steps:
   wait: 20s
   expect:
     kubectl get deployments -A: [shop 2/3, policy 0/1]
-- say: The maintenance continues on the other workers. Now the shop has no Pods.
+- view: board
+  say: The maintenance continues on the other workers. Now the shop has no Pods.
   do:
   - kubectl drain worker-1 worker-2 worker-3 --ignore-daemonsets 2>&1 | grep drained
   - kubectl uncordon worker-1 worker-2 worker-3 >/dev/null

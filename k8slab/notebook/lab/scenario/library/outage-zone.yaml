@@ -19,12 +19,14 @@ steps:
   - kubectl uncordon worker-3
   - kubectl create poddisruptionbudget shop --selector=app=shop --min-available=5
   wait: 10s
-- say: Zone `a` loses power. No replica is ready, and Kubernetes waits five minutes before it replaces them.
+- view: walkthrough
+  say: Zone `a` loses power, and no replica is ready.
   do: [fail_node worker-1, fail_node worker-2]
   wait: 1m
   expect:
     kubectl get deployment shop: 0/6
-- predict:
+- view: board
+  predict:
     question: You drain both failed nodes. None of the six Pods is ready, and their budget requires five. How many are evicted?
     choices:
     - text: All six, because they serve no requests anyway
@@ -38,7 +40,8 @@ steps:
   expect:
     kubectl drain worker-1 worker-2 --ignore-daemonsets --timeout=5s 2>&1 | grep -m 1 budget: Cannot evict pod
     kubectl get deployment shop: 0/6
-- say: With `AlwaysAllow`, the drain evicts the failed Pods, and their replacements start in zone `b`.
+- view: walkthrough
+  say: With `AlwaysAllow`, the drain succeeds, and the shop runs in zone `b`.
   notes: A failed node never confirms that its Pods have stopped, so the old Pods stay Terminating.
   do:
   - >-
@@ -47,7 +50,8 @@ steps:
   wait: 5s
   expect:
     kubectl get deployment shop: 6/6
-- say: Zone `a` is back, but all replicas stay in zone `b`.
+- view: board
+  say: Zone `a` is back, but all replicas stay in zone `b`.
   do:
   - recover_node worker-1
   - recover_node worker-2

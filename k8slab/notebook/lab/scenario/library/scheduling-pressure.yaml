@@ -21,7 +21,8 @@ steps:
   wait: 10s
   expect:
     kubectl get deployment crunch: 6/6
-- predict:
+- view: walkthrough
+  predict:
     question: Each worker has about 2 CPUs left, 6 in total. A seventh Pod requests 3. What happens to it?
     choices:
     - text: It is split across two workers
@@ -34,7 +35,7 @@ steps:
   say: |
     The Pod stays `Pending`.
 
-    The scheduler reports why, and tries again when the cluster changes.
+    The scheduler tries again when the cluster changes.
   notes: |
     `lab.explain("pod/crunch")` shows which filter rejected each node.
   do: kubectl scale deployment crunch --replicas=7
@@ -50,10 +51,7 @@ steps:
     - text: It takes the place of a running Pod
       right: true
       why: The scheduler removes as few lower-priority Pods as it can. This is called preemption.
-  say: |
-    A running Pod was preempted.
-
-    Its ReplicaSet created a replacement, which is `Pending` too.
+  say: A running Pod is preempted.
   apply: |
     apiVersion: scheduling.k8s.io/v1
     kind: PriorityClass
@@ -71,7 +69,8 @@ steps:
   expect:
     kubectl get pod urgent: Running
     kubectl get deployment crunch: 5/7
-- say: |
+- view: board
+  say: |
     With a request of 1 CPU each, all seven replicas fit.
   do: kubectl set resources deployment crunch --requests=cpu=1
   wait: 2m

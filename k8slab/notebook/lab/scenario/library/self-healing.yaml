@@ -12,7 +12,8 @@ steps:
   wait: 10s
   expect:
     kubectl get deployment web: 3/3
-- predict:
+- view: walkthrough
+  predict:
     question: You delete one of the three Pods. What is running ten seconds later?
     choices:
     - text: Two Pods
@@ -22,10 +23,7 @@ steps:
     - text: Three Pods, one of them new
       right: true
       why: The ReplicaSet controller counted two Pods and created a third.
-  say: |
-    A new Pod has replaced the deleted one.
-
-    Kubernetes replaces Pods instead of repairing them.
+  say: Kubernetes replaces Pods instead of repairing them.
   notes: |
     Compare the names before and after. `lab.why("pod/web")` shows which controller created the new Pod, and why.
   do: kubectl delete pod $(kubectl get pods -l app=web -o jsonpath='{.items[0].metadata.name}')
@@ -49,11 +47,8 @@ steps:
   wait: 10s
   expect:
     kubectl get pods -l app=web: {RESTARTS: "1"}
-- view: board
-  say: |
-    The same control loop removes extra Pods.
-
-    The desired state is now one replica, so two Pods are deleted.
+- view: walkthrough
+  say: The same control loop removes extra Pods.
   do: kubectl scale deployment web --replicas=1
   wait: 10s
   expect:

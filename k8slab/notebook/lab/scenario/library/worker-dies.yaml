@@ -26,17 +26,15 @@ steps:
   wait: 30s
   expect:
     kubectl get node worker-1: Ready
-- say: |
-    After 50 seconds without a heartbeat, the node is `NotReady`.
+- view: walkthrough
+  say: |
+    Now the control plane notices.
 
-    Services stop sending traffic to its Pods. The Pods are not replaced yet, because they tolerate an unreachable node for five minutes.
+    Services stop sending traffic to Pods that are not ready.
   wait: 30s
   expect:
     kubectl get node worker-1: NotReady
-- say: |
-    Five minutes later, the Pods on `worker-1` are evicted and replaced.
-
-    They stay `Terminating`, because the kubelet cannot confirm that they have stopped.
+- say: Five minutes later, the Pods on `worker-1` are replaced.
   notes: |
     `lab.recovery("deployment/web")` draws the gap. For a faster failover, set a lower `tolerationSeconds` in the Pod.
   wait: 5m30s
@@ -44,7 +42,7 @@ steps:
     kubectl get deployment web: 4/4
     kubectl get pods -l app=web: Terminating
 - say: |
-    The node is back, and its kubelet cleans up the evicted Pods.
+    The node is back.
 
     The new Pods stay where they are. Kubernetes does not rebalance running Pods.
   do: recover_node worker-1
