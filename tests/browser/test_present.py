@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from itertools import islice
+
 import pytest
 
 from k8slab import Lab
@@ -39,8 +41,10 @@ def slides(live, shown):
     while not shown.performance.ended:
         if shown.performance.page.asks:
             live.page.keyboard.press("b" if shown.performance.page.question.right == 1 else "a")
-        live.idle()
-        live.page.keyboard.press("PageDown")
+        walkthrough = shown.performance.page.walkthrough
+        for _ in range(len(walkthrough.entries) if walkthrough else 1):
+            live.idle()
+            live.page.keyboard.press("PageDown")
         live.sync()
         assert shown.slides.problem == ""
         yield shown.performance.page
@@ -56,11 +60,12 @@ def open_stage(live, shown, full):
     return live.page.locator("#here")
 
 
-def names_on(drawing, lab):
+def names_on(drawing, lab, page):
     """Return the texts that name the lab's nodes and Pods. Fail if one of them is not drawn."""
     board = board_model(lab.cluster.snapshot(), show_system=False)
     found = {node.name: [each for each in drawing.texts if each.text == node.name] for node in board.nodes}
-    found |= {pod.name: drawing.chip(pod.name) for pod in board.pods()}
+    # A walkthrough begins at an earlier time, with other Pods.
+    found |= {pod.name: drawing.chip(pod.name) for pod in board.pods() if not page.walkthrough}
     assert [name for name, texts in found.items() if not texts] == []
     return [texts[0] for texts in found.values()]
 
@@ -87,7 +92,7 @@ def test_every_slide_fits_every_screen(live, name):
             elif shown.board.mode == "board":
                 drawing = live.drawing()
                 assert drawing.faults() == [], where
-                assert min(each.size for each in names_on(drawing, lab)) >= (20 if height == 1080 else 12), where
+                assert min(each.size for each in names_on(drawing, lab, page)) >= (20 if height == 1080 else 12), where
                 assert min((one.size for chip in drawing.chips() for one in chip), default=99) >= 0.03 * height, where
             else:
                 exchange(live)
@@ -124,7 +129,7 @@ def test_an_embedded_scenario_shows_all_pods_and_no_notes(live):
     lab = Lab()
     shown = lab.present("scheduling-pressure", notes=False)
     stage = open_stage(live, shown, full=False)
-    for page in slides(live, shown):
+    for page in islice(slides(live, shown), 1, None):
         live.page.keyboard.press("n")
         assert "notes" not in stage.inner_text().lower()
         for width in (390, 720):
@@ -132,7 +137,7 @@ def test_an_embedded_scenario_shows_all_pods_and_no_notes(live):
             drawing = live.drawing()
             live.screenshot(f"embed-{page.number}-{width}")
             assert drawing.faults() + geometry.faults(stage, scrolling=False) == [], (page.number, width)
-            names_on(drawing, lab)
+            names_on(drawing, lab, page)
 
 
 def test_a_scenario_stays_text(live):

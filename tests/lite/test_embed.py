@@ -41,7 +41,7 @@ def open_page(chromium, address, scenario, elsewhere):
 def test_a_scenario_is_played_in_a_page(chromium, address, shot):
     elsewhere = []
     page = open_page(chromium, address, "self-healing", elsewhere)
-    page.locator(".k8slab-view").wait_for(timeout=120_000)
+    page.locator(".say").wait_for(timeout=120_000)
     for place in ("1 / 6", "2 / 6"):
         page.get_by_role("button", name="Next").click()
         page.get_by_text(place, exact=True).wait_for(timeout=60_000)
