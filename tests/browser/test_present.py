@@ -64,8 +64,9 @@ def names_on(drawing, lab, page):
     """Return the texts that name the lab's nodes and Pods. Fail if one of them is not drawn."""
     board = board_model(lab.cluster.snapshot(), show_system=False)
     found = {node.name: [each for each in drawing.texts if each.text == node.name] for node in board.nodes}
-    # A walkthrough begins at an earlier time, with other Pods.
-    found |= {pod.name: drawing.chip(pod.name) for pod in board.pods() if not page.walkthrough}
+    # A walkthrough begins at an earlier time, with other Pods. A load generator lacks the icon that marks a chip.
+    pods = [] if page.walkthrough else [pod.name for pod in board.pods() if not pod.name.startswith("load-")]
+    found |= {name: drawing.chip(name) for name in pods}
     assert [name for name, texts in found.items() if not texts] == []
     return [texts[0] for texts in found.values()]
 
@@ -165,6 +166,8 @@ def test_keys_turn_the_pages_and_never_reach_the_notebook(chromium, server, fold
     page.keyboard.press("n")
     assert "desired state" in shown.locator(".notes").inner_text()
     press("PageDown", "2 / 6")
+    press("ArrowLeft", "1 / 6")
+    press("PageDown", "2 / 6")
     shown.locator(".choice").nth(0).click()
     press("PageDown", "3 / 6")
     assert "Three Pods, one of them new" in shown.locator(".verdict.right").inner_text()
@@ -176,7 +179,6 @@ def test_keys_turn_the_pages_and_never_reach_the_notebook(chromium, server, fold
     assert "0/0" in shown.locator(".what-if .table").inner_text()
     page.keyboard.press("PageUp")
     shown.locator(".verdict.right").wait_for()
-    press("ArrowLeft", "2 / 6")
     press("r", "0 / 6")
     page.wait_for_function("document.querySelector('.k8slab-clock').textContent === '0.0s'")
     assert page.locator(".jp-Cell").count() == 1

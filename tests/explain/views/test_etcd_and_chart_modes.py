@@ -41,6 +41,13 @@ def test_etcd_has_the_members_and_writes_of_the_time_shown(lab):
     assert "/registry/secrets/vault/key" in now.html and "vault" not in before.html
 
 
+def test_the_only_member_is_down_while_its_node_is():
+    lab = Lab(workers=0)
+    lab.run("2s")
+    lab.fail_node("control-plane-1")
+    assert "0 of 1" in drawn(lab, "etcd").text and "1 of 1" in drawn(lab, "etcd", 1).text
+
+
 def test_a_chart_of_the_past_ends_there(lab):
     (chart,) = drawn(lab, "chart", 15, selected="replicas, requests").graph
     assert (chart.end, chart.y_ticks(), [mark.time for mark in chart.marks]) == (15, [0, 1], [0])

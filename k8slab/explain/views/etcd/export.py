@@ -6,7 +6,7 @@ from itertools import permutations
 from typing import Any
 
 from k8slab.base.i18n import _
-from k8slab.engine.cluster.history import seconds
+from k8slab.explain.views.charts.model import seconds
 from k8slab.explain.views.digraph import digraph
 from k8slab.explain.views.etcd.model import EtcdState
 from k8slab.explain.views.frame import columns, fit
@@ -18,7 +18,7 @@ from k8slab.explain.views.theme import Theme
 def etcd_text(state: EtcdState) -> str:
     """Return the leader, the quorum, and tables of the members and the latest writes."""
     members = [(one.name, _(one.role), one.term) for one in state.members]
-    writes = [(one.revision, seconds(one.time), one.operation, one.key, one.actor) for one in state.writes]
+    writes = [(one.revision, f"{seconds(one.time):g}s", one.operation, one.key, one.actor) for one in state.writes]
     parts = [
         state.title,
         state.quorum_text,
@@ -45,7 +45,7 @@ def etcd_svg(state: EtcdState, theme: Theme) -> str:
     for one in state.writes:
         page.text(left, page.y + 16, one.revision, weight=600)
         page.text(left + 52, page.y + 16, fit(one.key, page.width - left - 52 - MARGIN, 12, mono=True), mono=True)
-        page.text(left + 52, page.y + 31, f"{one.operation} · {one.actor} · {seconds(one.time)}", 11, "muted")
+        page.text(left + 52, page.y + 31, f"{one.operation} · {one.actor} · {seconds(one.time):g}s", 11, "muted")
         page.y += 35
     page.y = max(page.y, bottom)
     return page.finish(state.title or "etcd")

@@ -9,12 +9,14 @@ from typing import NamedTuple
 from msgspec import structs
 
 from k8slab.base.i18n import _
+from k8slab.engine.cluster.controlplane.processes import ETCD
+from k8slab.engine.cluster.faults.stopped import stopped
 from k8slab.explain.views.interactive import ViewInput
 from k8slab.explain.views.member_ring import ROLES, MemberRing
 from k8slab.explain.views.ring import Seat, headline
 from k8slab.kube.raft.quorum import majority
 
-#: The number of writes that are listed, and of the newest writes among which they are looked for.
+#: The number of keys that are listed, and of the newest writes among which they are looked for.
 LISTED, SEARCHED = 5, 3000
 #: Heartbeats and Events would soon push every other write off the list.
 _ROUTINE = ("/registry/leases/", "/registry/events/", "/registry/masterleases/")
@@ -61,8 +63,8 @@ def etcd_state(view: ViewInput) -> EtcdState:
         return EtcdState(writes, remark=_("The members are hidden, because help is limited in this lab."))
     if view.past is None:
         etcd.catch_up()
-        members = tuple(map(_without_keys, MemberRing(view.cluster).seats))
-        return EtcdState(writes, members, etcd.cut_links, bool(etcd.serving))
+        found = EtcdState(writes, tuple(map(_without_keys, MemberRing(view.cluster).seats)), etcd.cut_links)
+        return _with_stops(view, found._replace(has_quorum=bool(etcd.serving)))
     state = next((one for one in reversed(etcd.states) if one.time <= view.past), None)
     if state is None:
         return EtcdState(writes, remark=_("The lab has no record of the members at this time."))
@@ -70,7 +72,14 @@ def etcd_state(view: ViewInput) -> EtcdState:
         Seat(name, ROLES.get(role, "candidate") if role else "down", term) for name, role, term in state.members
     )
     remark = _("The members' logs are shown only for the present.") if len(members) > 1 else ""
-    return EtcdState(writes, members, state.cut_links, bool(state.serving), remark)
+    return _with_stops(view, EtcdState(writes, members, state.cut_links, bool(state.serving), remark))
+
+
+def _with_stops(view: ViewInput, state: EtcdState) -> EtcdState:
+    """Mark a cluster's only member as down while its process is stopped. Raft does not simulate that member."""
+    if len(state.members) > 1 or ETCD not in stopped(view.cluster, view.snapshot.time):
+        return state
+    return state._replace(members=tuple(structs.replace(one, role="down") for one in state.members), has_quorum=False)
 
 
 def _without_keys(member: Seat) -> Seat:
@@ -79,13 +88,15 @@ def _without_keys(member: Seat) -> Seat:
 
 
 def _newest_writes(view: ViewInput) -> Iterator[KeyWrite]:
-    cluster, last = view.cluster, view.snapshot.revision
+    """Yield the latest write of each key, newest first."""
+    cluster, last, seen = view.cluster, view.snapshot.revision, set[str]()
     earlier = (write for write in reversed(cluster.trace.writes.values()) if write.revision <= last)
     for write in islice(earlier, SEARCHED):
         if write.revision <= cluster.store.compacted or write.time < 0:
             return
-        if write.key.startswith(_ROUTINE):
+        if write.key.startswith(_ROUTINE) or write.key in seen:
             continue
+        seen.add(write.key)
         change = next(cluster.history.changes(write.revision - 1, write.revision))
         if _is_shown(view, change.object):
             operation = "delete" if change.after is None else "put"

@@ -21,8 +21,7 @@ steps:
   wait: 10s
   expect:
     kubectl get deployment crunch: 6/6
-- view: walkthrough
-  predict:
+- predict:
     question: Each worker has about 2 CPUs left, 6 in total. A seventh Pod requests 3. What happens to it?
     choices:
     - text: It is split across two workers
@@ -35,7 +34,7 @@ steps:
   say: |
     The Pod stays `Pending`.
 
-    The scheduler tries again when the cluster changes.
+    The scheduler reports why, and tries again when the cluster changes.
   notes: |
     `lab.explain("pod/crunch")` shows which filter rejected each node.
   do: kubectl scale deployment crunch --replicas=7
@@ -43,7 +42,8 @@ steps:
   expect:
     kubectl get deployment crunch: 6/7
     kubectl get events --field-selector=reason=FailedScheduling -o jsonpath='{.items[0].message}': 3 Insufficient cpu
-- predict:
+- view: walkthrough
+  predict:
     question: A Pod with a higher priority also requests 3 CPUs. What happens to it?
     choices:
     - text: It waits behind the Pod that is already Pending
