@@ -28,7 +28,7 @@ EXPECTED = {
     "access": ("deployments.apps", "user/jane", "may", "pods"),
     "reachability": ("svc/web:80", "pod/default/client", "reaches", "service/default/web:80"),
     "request-path": ("Authorization", "etcd", "precedes", "watchers"),
-    "etcd": ("is the leader", "kubelet/worker-1", "writes", "/registry/minions/worker-1"),
+    "etcd": ("is the leader", "deployment-controller", "writes", "/registry/deployments/default/web"),
     "chart": ("web desired", "Desired and ready replicas", "plots", "Desired and ready replicas/web ready"),
 }
 

@@ -16,8 +16,10 @@ from k8slab.explain.views.member_ring import ROLES, MemberRing
 from k8slab.explain.views.ring import Seat, headline
 from k8slab.kube.raft.quorum import majority
 
-#: The number of keys that are listed, and of the newest writes among which they are looked for.
-LISTED, SEARCHED = 5, 3000
+#: The number of keys that are listed beside several members, whose logs need room too, and beside a single one.
+MAX_KEYS, MAX_KEYS_ALONE = 5, 8
+#: The keys are looked for among this many of the newest writes.
+SEARCHED = 3000
 #: Heartbeats and Events would soon push every other write off the list.
 _ROUTINE = ("/registry/leases/", "/registry/events/", "/registry/masterleases/")
 
@@ -58,7 +60,8 @@ class EtcdState(NamedTuple):
 
 def etcd_state(view: ViewInput) -> EtcdState:
     """Read etcd at the time that is shown. The caller holds the lab's lock."""
-    etcd, writes = view.cluster.etcd, list(islice(_newest_writes(view), LISTED))[::-1]
+    etcd = view.cluster.etcd
+    writes = list(islice(_newest_writes(view), MAX_KEYS if len(etcd.hosts) > 1 else MAX_KEYS_ALONE))[::-1]
     if not view.policy.shows_causes:
         return EtcdState(writes, remark=_("The members are hidden, because help is limited in this lab."))
     if view.past is None:
