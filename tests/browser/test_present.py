@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from itertools import islice
+
 import pytest
 from playwright.sync_api import expect
 
@@ -52,7 +54,6 @@ def slides(live, shown):
 def open_stage(live, shown, full):
     live.page.evaluate("document.fullscreenElement && document.exitFullscreen()")
     live.show(STAGE, slides=shown.slides, board=shown.board)
-    live.drawing()
     live.page.locator(".say").click()
     if full:
         live.page.keyboard.press("f")
@@ -60,11 +61,13 @@ def open_stage(live, shown, full):
     return live.page.locator("#here")
 
 
-def names_on(drawing, lab):
+def names_on(drawing, lab, page):
     """Return the texts that name the lab's nodes and Pods. Fail if one of them is not drawn."""
     board = board_model(lab.cluster.snapshot(), show_system=False)
     found = {node.name: [each for each in drawing.texts if each.text == node.name] for node in board.nodes}
-    found |= {pod.name: drawing.chip(pod.name) for pod in board.pods()}
+    # A walkthrough begins at an earlier time, with other Pods. A load generator lacks the icon that marks a chip.
+    pods = [] if page.walkthrough else [pod.name for pod in board.pods() if not pod.name.startswith("load-")]
+    found |= {name: drawing.chip(name) for name in pods}
     assert [name for name, texts in found.items() if not texts] == []
     return [texts[0] for texts in found.values()]
 
@@ -86,10 +89,12 @@ def test_every_slide_fits_every_screen(live, name):
             live.resize(width, height)
             live.page.emulate_media(color_scheme=scheme)
             where = f"{name}-{page.number}-{height}-{scheme}"
-            if shown.board.mode == "board":
+            if not page.number:
+                assert stage.locator(".k8slab-view").is_hidden()
+            elif shown.board.mode == "board":
                 drawing = live.drawing()
                 assert drawing.faults() == [], where
-                assert min(each.size for each in names_on(drawing, lab)) >= (20 if height == 1080 else 12), where
+                assert min(each.size for each in names_on(drawing, lab, page)) >= (20 if height == 1080 else 12), where
                 assert min((one.size for chip in drawing.chips() for one in chip), default=99) >= 0.03 * height, where
             else:
                 exchange(live)
@@ -142,7 +147,7 @@ def test_an_embedded_scenario_shows_all_pods_and_no_notes(live):
     lab = Lab()
     shown = lab.present("scheduling-pressure", notes=False)
     stage = open_stage(live, shown, full=False)
-    for page in slides(live, shown):
+    for page in islice(slides(live, shown), 1, None):
         live.page.keyboard.press("n")
         assert "notes" not in stage.inner_text().lower()
         for width in (390, 720):
@@ -150,7 +155,7 @@ def test_an_embedded_scenario_shows_all_pods_and_no_notes(live):
             drawing = live.drawing()
             live.screenshot(f"embed-{page.number}-{width}")
             assert drawing.faults() + geometry.faults(stage, scrolling=False) == [], (page.number, width)
-            names_on(drawing, lab)
+            names_on(drawing, lab, page)
 
 
 def test_a_scenario_stays_text(live):
@@ -178,6 +183,8 @@ def test_keys_turn_the_pages_and_never_reach_the_notebook(chromium, server, fold
     page.keyboard.press("n")
     assert "desired state" in shown.locator(".notes").inner_text()
     press("PageDown", "2 / 6")
+    press("ArrowLeft", "1 / 6")
+    press("PageDown", "2 / 6")
     shown.locator(".choice").nth(0).click()
     press("PageDown", "3 / 6")
     assert "Three Pods, one of them new" in shown.locator(".verdict.right").inner_text()
@@ -189,7 +196,6 @@ def test_keys_turn_the_pages_and_never_reach_the_notebook(chromium, server, fold
     assert "0/0" in shown.locator(".what-if .table").inner_text()
     page.keyboard.press("PageUp")
     shown.locator(".verdict.right").wait_for()
-    press("ArrowLeft", "2 / 6")
     press("r", "0 / 6")
     page.wait_for_function("document.querySelector('.k8slab-clock').textContent === '0.0s'")
     assert page.locator(".jp-Cell").count() == 1

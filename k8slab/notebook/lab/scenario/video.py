@@ -28,7 +28,6 @@ from k8slab.notebook.export.video.frames import (
 from k8slab.notebook.export.video.progress import progress
 from k8slab.notebook.lab.scenario.playback import Page, Performance
 from k8slab.notebook.lab.scenario.replay import PlayedSlides, page_within, play_slides, shows_other
-from k8slab.notebook.lab.scenario.sentences import sentence
 
 if TYPE_CHECKING:
     from k8slab.notebook.lab.lab import Lab
@@ -155,9 +154,8 @@ def _time_for(action: Action) -> float:
     return max(LOOK, reading_time([action.text[:_SKIMMED], action.output[:_SKIMMED]]) - GLANCE)
 
 
-def _action(command: str, output: str, highlights: Sequence[Sequence[int]]) -> Action:
-    said = sentence(command)
-    return Action(said or command, output, highlights, is_command=not said)
+def _action(text: str, output: str, highlights: Sequence[Sequence[int]], is_sentence: bool = False) -> Action:
+    return Action(text, output, highlights, is_command=not is_sentence)
 
 
 def _caption(page: Mapping[str, Any]) -> list[str]:

@@ -42,7 +42,8 @@ steps:
   expect:
     kubectl get deployment crunch: 6/7
     kubectl get events --field-selector=reason=FailedScheduling -o jsonpath='{.items[0].message}': 3 Insufficient cpu
-- predict:
+- view: walkthrough
+  predict:
     question: A Pod with a higher priority also requests 3 CPUs. What happens to it?
     choices:
     - text: It waits behind the Pod that is already Pending
@@ -50,10 +51,7 @@ steps:
     - text: It takes the place of a running Pod
       right: true
       why: The scheduler removes as few lower-priority Pods as it can. This is called preemption.
-  say: |
-    A running Pod was preempted.
-
-    Its ReplicaSet created a replacement, which is `Pending` too.
+  say: A running Pod is preempted.
   apply: |
     apiVersion: scheduling.k8s.io/v1
     kind: PriorityClass
@@ -71,7 +69,8 @@ steps:
   expect:
     kubectl get pod urgent: Running
     kubectl get deployment crunch: 5/7
-- say: |
+- view: board
+  say: |
     With a request of 1 CPU each, all seven replicas fit.
   do: kubectl set resources deployment crunch --requests=cpu=1
   wait: 2m
