@@ -90,10 +90,10 @@ def _identity(entry: Entry) -> tuple[int, str, str]:
     return entry.time, str(entry.data.get("resource")), entry.name
 
 
-def outage_marks(lab: Any) -> list[Mark]:
-    """Return the marks of the times at which the API server stopped accepting writes, or began again."""
+def outage_marks(lab: Any, count: int | None = None) -> list[Mark]:
+    """Return the marks of the first ``count`` times at which the API server stopped accepting writes, or began again."""
     marks: list[Mark] = []
-    for time, cause in lab.cluster.trace.log.outages:
+    for time, cause in lab.cluster.trace.log.outages[:count]:
         if outage := outage_of(cause, lab._help.shows_causes):
             marks.append(Mark(time, "outage", outage.text, _("no quorum") if outage.part == "etcd" else _("API down")))
         elif not cause and marks and marks[-1].kind == "outage":

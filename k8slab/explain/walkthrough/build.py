@@ -17,7 +17,11 @@ if TYPE_CHECKING:
 
 
 def walkthrough(
-    cluster: Cluster, since: int | None = None, until: int | None = None, most_writes: int | None = None
+    cluster: Cluster,
+    since: int | None = None,
+    until: int | None = None,
+    most_writes: int | None = None,
+    skipped: int = 0,
 ) -> Walkthrough:
     """Explain the last command or fault, or everything from a lab time. The caller holds the lab's lock.
 
@@ -25,8 +29,9 @@ def walkthrough(
         cluster: the cluster, which does not change.
         since, until: lab times in microseconds. The default end is now.
         most_writes: the number of revisions after which to stop, for a view that redraws often.
+        skipped: the number of activities that belong to what came before, although they may have the time ``since``.
     """
-    span = span_of(cluster, since, until)
+    span = span_of(cluster, since, until, skipped)
     if span is None:
         return Walkthrough([], [], [_("There is no command or fault to explain yet.")])
     remarks = []

@@ -30,12 +30,16 @@ class Span(NamedTuple):
     commands: list[list[Input]]
 
 
-def span_of(cluster: Cluster, since: int | None, until: int | None) -> Span | None:
-    """Return the span from a lab time, or else from the last command, or None if there is no command."""
+def span_of(cluster: Cluster, since: int | None, until: int | None, skipped: int = 0) -> Span | None:
+    """Return the span from a lab time, or else from the last command, or None if there is no command.
+
+    ``skipped`` is the number of earlier activities, some of which may share the instant ``since``.
+    """
     end = cluster.clock.now if until is None else until
     last = cluster.store.revision if until is None else cluster.history.revision_at(until)
     log = cluster.trace.log
-    commands = _commands([one for one in log.inputs if (since or 0) <= one.time <= end and _counts(cluster, one)])
+    inputs = (one for one in log.inputs if (since or 0) <= one.time <= end and one.number >= skipped)
+    commands = _commands([one for one in inputs if _counts(cluster, one)])
     if since is None:
         if not commands:
             return None
@@ -46,7 +50,7 @@ def span_of(cluster: Cluster, since: int | None, until: int | None) -> Span | No
         return Span(since, end, commands[0][0].revision, last, commands[0][0].number, commands)
     after = cluster.history.revision_at(max(since - 1, 0))
     later = sum(one.time >= max(since, 1) for one in log.activities)
-    return Span(since, end, after, last, log.count - later, commands)
+    return Span(since, end, after, last, max(log.count - later, skipped), commands)
 
 
 def _counts(cluster: Cluster, one: Input) -> bool:

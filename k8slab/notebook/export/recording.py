@@ -78,7 +78,9 @@ class Recorder:
         inputs = self._inputs[self._end.inputs : end.inputs]
         events = self._events(changes)
         self._objects.advance(changes)
-        outages = [mark for mark in outage_marks(self._lab) if self._end.time <= mark.time <= end.time]
+        # The next slide's outage may begin at the very instant at which this one ends.
+        known = outage_marks(self._lab, end.records.outages if end.records else None)
+        outages = [mark for mark in known if self._end.time <= mark.time <= end.time]
         marks = sorted([*self._marks(inputs, events), *outages], key=lambda mark: mark.time)
         self._end = end
         return self._part(self._feed.advance(changes, inputs, end), events, marks)

@@ -1,5 +1,7 @@
 """The replay of a scenario, and the command `k8slab export`."""
 
+import json
+
 import pytest
 
 from k8slab import Lab
@@ -97,3 +99,16 @@ def test_every_bundled_scenario_is_exported_whole(name):
     parts = recording_of(page)["parts"]
     assert [part["page"]["number"] for part in parts] == list(range(parts[0]["page"]["last"] + 1))
     assert len(page) < 500_000
+
+
+def test_a_slide_has_nothing_of_its_neighbours_at_the_same_instant(tmp_path):
+    steps = [
+        {"do": "kubectl delete namespace default", "say": "This is refused."},
+        {"do": "stop etcd", "wait": "1s", "view": "walkthrough"},
+    ]
+    path = tmp_path / "talk.yaml"
+    path.write_text(json.dumps({"title": "Talk", "lab": {"workers": 1}, "steps": steps}))
+    _title, refusal, outage = recording_of(scenario_page(path))["parts"]
+    assert "Forbidden" in refusal["page"]["lines"][0][1] and refusal["marks"] == []
+    assert "outage" in [kind for _time, kind, *_texts in outage["marks"]]
+    assert "etcd" in outage["walkthrough"]["steps"][0]["text"]

@@ -22,6 +22,7 @@ from k8slab.programs.runtime.filesystem import ADDED_FILES
 from k8slab.widgets.options import WALKTHROUGH, on_board
 
 if TYPE_CHECKING:
+    from k8slab.engine.cluster.cluster import Cluster
     from k8slab.notebook.lab.explanation import Explanation
     from k8slab.notebook.lab.lab import Lab
 
@@ -112,7 +113,7 @@ class Performance:
                 for line in self._play(step):
                     page = page._replace(lines=(*page.lines, line))
                     show(page)
-                found = self._walkthrough(kept.clock.now) if self.has_walkthrough(page.number) else None
+                found = self._walkthrough(kept.cluster) if self.has_walkthrough(page.number) else None
                 page = page._replace(checks=tuple(self._check(step)), walkthrough=found)
             self._before.append(kept)
             self._shown.append(page)
@@ -151,10 +152,13 @@ class Performance:
             self.wait(step.wait)
             yield Line(f'lab.run("{step.wait}")', "", sentence=wait_sentence(step.wait))
 
-    def _walkthrough(self, start: int) -> Walkthrough | None:
-        """Explain the step that began at a lab time. If it took no time, explain the last command instead."""
+    def _walkthrough(self, before: Cluster) -> Walkthrough | None:
+        """Explain the step that began in the state ``before``. If it took no time, explain the last command instead."""
         with self.lab.lock:
-            found = walkthrough(self.lab.cluster, start if start < self.lab.clock.now else None)
+            if before.clock.now < self.lab.clock.now:
+                found = walkthrough(self.lab.cluster, before.clock.now, skipped=before.trace.log.count)
+            else:
+                found = walkthrough(self.lab.cluster)
         return self.lab._help.advice(found, None) if found.entries else None
 
     def _apply(self, step: ScenarioStep) -> Line:
