@@ -91,7 +91,7 @@ def _identity(entry: Entry) -> tuple[int, str, str]:
 
 
 def outage_marks(lab: Any, count: int | None = None) -> list[Mark]:
-    """Return the marks of the first ``count`` times at which the API server stopped accepting writes, or began again."""
+    """Return the marks of the first ``count`` times when the API server stopped accepting writes, or began again."""
     marks: list[Mark] = []
     for time, cause in lab.cluster.trace.log.outages[:count]:
         if outage := outage_of(cause, lab._help.shows_causes):
