@@ -329,6 +329,18 @@ def test_a_replay_skips_quiet_time_stops_at_each_command_and_steps_through(open_
     expect(page.locator(".k8slab-clock")).to_have_text("1h00m00s")
 
 
+def test_the_first_step_has_the_list_of_its_view_and_its_output_scrolls_by_key(open_page, tmp_path):
+    do = "[kubectl run a --image=nginx, kubectl describe node worker-1]"
+    (tmp_path / "a.yaml").write_text(f"title: T\nlab: {{workers: 1}}\nsteps: [{{view: control-plane, do: {do}}}]")
+    (tmp_path / "a.html").write_text(scenario_page(tmp_path / "a.yaml"), encoding="utf-8")
+    page = open_page(tmp_path / "a.html")
+    page.get_by_role("button", name="Next").click()
+    expect(page.locator(".k8slab-aside")).to_contain_text("creates Pod a")
+    expect(page.locator(".log")).to_have_attribute("data-more", re.compile("more ↓"))
+    page.keyboard.press("ArrowDown")
+    expect(page.locator(".log")).to_have_attribute("data-more", re.compile("more ↑"))
+
+
 def test_a_slides_keys_go_through_its_walkthrough_in_both_directions(open_page, tmp_path):
     steps = "[{say: One, view: walkthrough, do: kubectl run a --image=nginx, wait: 10s}, {say: Two, view: board}]"
     (tmp_path / "a.yaml").write_text(f"title: T\nlab: {{workers: 1}}\nsteps: {steps}")

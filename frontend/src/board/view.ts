@@ -12,6 +12,7 @@ import { Replay } from "../../../k8slab/widgets/static/replay.js";
 import { Search } from "../../../k8slab/widgets/static/search.js";
 import { Session } from "../../../k8slab/widgets/static/session.js";
 import { Tip } from "../../../k8slab/widgets/static/tip.js";
+import type { FlightMessage } from "../diagram/model";
 import { Stage } from "../diagram/stage";
 import { _ } from "../i18n";
 import { onRestartNotice, restartNotice } from "../restart-notice";
@@ -137,6 +138,7 @@ export class View {
   private inspected = "";
   private staged: unknown = null;
   private stagedAt = 0;
+  private unseenFlights: FlightMessage | undefined;
   private reportedWidth = 0;
   private wasPaused = true;
   private reportedMoment = "";
@@ -445,6 +447,7 @@ export class View {
   private paintStage(now: number, space: Space): boolean {
     fitInto(this.stage.element, space);
     this.showStage();
+    if (this.unseenFlights) this.fly(this.unseenFlights);
     this.replayZoom.fit(this.stage.element, space.height, this.staged);
     if (space.fit === "fill") this.slideZoom.fit(this.stage.element, space.height, this.staged);
     this.stage.mark(this.model.get("selected"));
@@ -464,8 +467,10 @@ export class View {
   }
 
   /** Send requests flying over the diagram. */
-  fly(message: Parameters<Stage["fly"]>[0]): void {
-    if (!this.visible || document.hidden) return;
+  fly(message: FlightMessage): void {
+    // The message also has the list beside the control plane, so the newest one waits until the view is in sight.
+    this.unseenFlights = this.visible && !document.hidden ? undefined : message;
+    if (this.unseenFlights) return;
     // The diagram may have arrived together with the requests, before any frame has shown it.
     this.showStage();
     const [playing, speed] = [!this.model.get("paused"), this.model.get("speed")];

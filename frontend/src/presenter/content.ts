@@ -67,9 +67,13 @@ function highlighted(output: string, spans: Span[]): (Node | string)[] {
 /** Return whether an output is a table, whose columns would break if its lines wrapped. */
 export const isTable = (output: string) => /^[A-Z][A-Z -]+ {2,}[A-Z]/.test(output);
 
+/** Return a command in parts, so that no line breaks at the hyphens of a flag. */
+const withWholeFlags = (text: string) =>
+  text.split(/(?<= )(--?\w[\w-]*)/).map((part, index) => (index % 2 ? element("span", "flag", part) : part));
+
 /** Return a command as it is typed, or the sentence that stands for a fault, a load or a wait. */
 export const commandLine = (text: string, isSentence = false) =>
-  element("pre", isSentence ? "command sentence" : "command", text);
+  element("pre", isSentence ? "command sentence" : "command", ...withWholeFlags(text));
 
 /** Return the commands of a slide with their output. */
 export function commandLog(page: Page): HTMLElement {

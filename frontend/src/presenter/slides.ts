@@ -23,6 +23,7 @@ const KEYS: Record<string, string> = {
   f: "full",
   w: "what-if",
 };
+const SCROLLS: Record<string, number> = { ArrowDown: 1, ArrowUp: -1 };
 /** Text shrinks to this share of its size to fit. Anything longer scrolls. */
 const SMALLEST = 0.5;
 
@@ -102,6 +103,7 @@ class Slides {
     const { question } = this.model.get("page") as Page;
     const choice = key.length === 1 && question && !question.right ? "abcde".indexOf(key) + 1 : 0;
     if (choice && choice <= (question?.choices.length ?? 0)) this.choose(choice);
+    else if (key in SCROLLS) this.scrollLog(SCROLLS[key]);
     else if (KEYS[key] && (key !== "w" || this.whatIf.isAvailable)) this.act(KEYS[key]);
     else return;
     event.preventDefault();
@@ -118,6 +120,11 @@ class Slides {
     else if (action !== "full") this.model.send({ k: action });
     else if (this.isFull) document.exitFullscreen();
     else this.stage?.requestFullscreen?.();
+  }
+
+  private scrollLog(direction: number): void {
+    const log = this.root.querySelector(".log");
+    log?.scrollBy(0, direction * 0.8 * log.clientHeight);
   }
 
   private choose(number: number): void {

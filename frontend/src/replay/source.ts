@@ -63,11 +63,6 @@ export class Source {
     this.log = new CommandLog(recording.log ?? []);
     const replay = () => new Playback(session, this.log, options.speed !== null);
     this.view = new View(session, catchUp, element, { ...RECORDED, replay });
-    // A view drops the requests that arrive while it is out of sight.
-    new IntersectionObserver(() => {
-      this.flights.message = undefined;
-      requestAnimationFrame(() => this.part && this.refresh());
-    }).observe(this.view.root);
   }
 
   /** Show the whole recording of a lab, at the time at which it opens. */

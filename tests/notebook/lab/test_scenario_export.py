@@ -69,6 +69,18 @@ def test_a_node_failure_becomes_captioned_steps(capsys):
     assert "as NotReady" in notice.say and "deletes Pod" in evict.say and "deletes Pod" not in fail.say
 
 
+def test_long_output_gets_its_own_step_and_a_caption_has_the_reason_of_a_refusal():
+    lab = Lab(workers=1)
+    lab.kubectl("create quota none --hard=pods=0", echo=False)
+    lab.kubectl("create deployment web --image=nginx:1.29", echo=False)
+    lab.run("5s")
+    for command in ("describe node worker-1", "get quota", "delete quota none"):
+        lab.kubectl(command, echo=False)
+    refusal, *later = assert_repeats(lab)[0].steps
+    assert "exceeded quota: none" in refusal.say
+    assert [[line.split()[1] for line in step.lines] for step in later] == [["describe"], ["get"], ["delete"]]
+
+
 def test_a_command_that_waits_ends_its_step():
     lab = Lab(workers=1)
     lab.kubectl("create deployment web --image=nginx:1.29", echo=False)
@@ -76,7 +88,7 @@ def test_a_command_that_waits_ends_its_step():
     lab.kubectl("create pdb web --selector=app=web --min-available=1", echo=False)
     lab.kubectl("drain worker-1 --ignore-daemonsets --timeout=6s", echo=False)
     lab.fail_node("worker-1")
-    _create, drain, fail = assert_repeats(lab)[0].steps
+    *_earlier, drain, fail = assert_repeats(lab)[0].steps
     assert "refuses" in drain.say and fail.lines == ("fail_node worker-1",)
 
 

@@ -36,12 +36,16 @@ Effect = tuple[int, Any]
 
 
 class Played(NamedTuple):
-    """An action as it is written, the lab times at which it starts and ends, and whether it is an input."""
+    """An action as it is written, the lab times at which it starts and ends, and whether it is an input.
+
+    ``rows`` is the number of lines that it takes on a slide, with its output.
+    """
 
     step: ScenarioStep
     start: int
     end: int
     changes: bool
+    rows: int = 1
 
 
 class Rehearsal:
@@ -121,8 +125,10 @@ class Rehearsal:
         node = next(iter(lab.cluster.kubelets.values()), None)
         new = {name: text for name, text in step.files.items() if not node or node.files.get(on_node(name)) != text}
         step = replace(step, files=new)
+        lab._command_history.clear()
         changes = bool(_play(lab, step) or step.files)
-        self.played.append(Played(step, start, lab.clock.now, changes))
+        rows = 1 + sum(len(command.printed.splitlines()) for command in lab._command_history)
+        self.played.append(Played(step, start, lab.clock.now, changes, rows))
 
 
 def first_difference(lab: Lab, steps: list[ScenarioStep], variants: list[ScenarioStep]) -> int:

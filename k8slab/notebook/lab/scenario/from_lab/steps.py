@@ -9,8 +9,9 @@ from itertools import pairwise
 from typing import TYPE_CHECKING
 
 from k8slab.base.i18n import _
-from k8slab.base.sim.activity import ACTION
+from k8slab.base.sim.activity import ACTION, REFUSAL
 from k8slab.base.sim.clock import HOUR, MINUTE, SECOND
+from k8slab.explain.views.walkthrough import why
 from k8slab.explain.walkthrough import Entry, walkthrough
 from k8slab.explain.walkthrough.model import FAULT, USER
 from k8slab.notebook.lab.recorded_cell import seconds
@@ -23,8 +24,8 @@ if TYPE_CHECKING:
 
 #: If nothing happens for this long during a wait, what happens next gets its own step.
 QUIET = 30 * SECOND
-#: A slide has room for this many sentences, and for this many commands.
-MAX_SENTENCES, MAX_COMMANDS = 4, 4
+#: A slide has room for this many sentences, and for this many lines of commands and output.
+MAX_SENTENCES, MAX_ROWS = 4, 12
 #: The names of Pods and the command, which a slide shows anyway.
 _PARENTHESES = re.compile(r" \([^()]*\)|（[^（）]*）")
 
@@ -39,16 +40,18 @@ class _Group:
         """Return whether a part belongs to this step. A step shows changes, what follows, and a look at it."""
         waits = [one for one in self.parts if one.step.wait]
         if part.step.wait:
-            return not (waits and part.changes)
+            return not (waits and part.changes and part.end - part.start >= QUIET // 3)
         commands = [one for one in self.parts if one.step.lines or one.step.apply]
         # These fields run before a step's lines.
         is_early = part.step.images or part.step.files or part.step.apply
         is_overwritten = any(name in one.step.files for one in self.parts for name in part.step.files)
-        if is_overwritten or (is_early and commands) or len(commands) >= MAX_COMMANDS:
+        is_full = commands and sum(one.rows for one in (*self.parts, part)) > MAX_ROWS
+        if is_overwritten or (is_early and commands) or is_full:
             return False
         # A command such as a drain waits by itself.
         has_waited = waits or any(one.end - one.start > SECOND for one in self.parts)
-        return not (part.changes and has_waited)
+        has_only_looked = commands and not any(one.changes for one in commands)
+        return not (part.changes and (has_waited or has_only_looked))
 
     def step(self, entries: list[Entry]) -> ScenarioStep:
         """Return the step, with a caption from the entries of its walkthrough."""
@@ -120,7 +123,13 @@ def _caption(entries: list[Entry]) -> list[Entry]:
 
 def _say(caption: list[Entry]) -> str:
     """Return a caption with one sentence on each line. A slide shows the first paragraph as its heading."""
-    heading, *rest = [_PARENTHESES.sub("", entry.text) for entry in caption] or [_("The cluster does not change.")]
+    sentences = []
+    for entry in caption:
+        sentences.append(_PARENTHESES.sub("", entry.text))
+        # A refusal's reason is usually the point of a demo.
+        if entry.kind == REFUSAL and entry.reason:
+            sentences.append(why(entry))
+    heading, *rest = sentences or [_("The cluster does not change.")]
     return "\n".join([heading, "", *rest, ""]) if rest else heading
 
 
