@@ -13,7 +13,7 @@ FRAMES = ((800, 500), (960, 600), (1920, 1080))
 #: The workers and the replicas of each cluster.
 CLUSTERS = {"small": (3, 3), "crowded": (12, 60)}
 #: These modes are whole with a small cluster, from the manual's frame of 960 by 600 pixels on.
-WHOLE = {"board", "traffic", "owners", "map", "access", "reachability", "request-path", "etcd", "chart"}
+WHOLE = {"board", "traffic", "owners", "map", "access", "reachability", "request-path", "etcd", "chart", "walkthrough"}
 SCENARIO = """
 title: Modes
 lab: {workers: %d}
@@ -34,6 +34,7 @@ steps:
 - {say: etcd, view: etcd}
 - {say: chart, view: {mode: chart, selected: "replicas, requests"}}
 - {say: refusal, view: board, do: [kubectl drain worker-1, kubectl drain worker-2, kubectl drain worker-3]}
+- {say: walkthrough, view: walkthrough, do: kubectl scale deployment web --replicas=1, wait: 5s}
 """
 #: Lists each part that hides some of its content, and whether it shows a sign.
 SCROLLED = """root => [...root.querySelectorAll("*")].filter(one => /auto|scroll/.test(getComputedStyle(one).overflow)
@@ -76,7 +77,7 @@ def test_every_mode_fits_every_frame(cluster, open_page, tmp_path):
     page, faults = open_page(tmp_path / "modes.html"), {}
     expect(page.locator(".say")).to_have_text("Modes")
     expect(page.locator(".k8slab-view")).to_be_hidden()
-    for mode in (*MODES, "refusal"):
+    for mode in (*MODES, "refusal", "walkthrough"):
         page.get_by_role("button", name="Next").click()
         expect(page.locator(".say")).to_have_text(mode)
         assert "lab." not in page.locator("main").inner_text()

@@ -6,6 +6,7 @@ Usage: python -m tests.windows [NAME ...], with names of lessons, exercises and 
 import difflib
 import json
 import os
+import shutil
 import subprocess
 import sys
 from pathlib import Path
@@ -13,6 +14,7 @@ from pathlib import Path
 from tests.windows.transcript import NAMES, ROOT
 
 FOLDER = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache", "k8slab", "windows")
+FONTS = "/usr/share/fonts/truetype/dejavu"
 WINE = {
     "WINEPREFIX": str(FOLDER / "prefix"),
     "WINEDEBUG": "-all",
@@ -44,6 +46,8 @@ def main(names):
         sys.exit(f"Unknown names: {', '.join(unknown)}. Choose from: {', '.join(NAMES)}")
     if subprocess.run([ROOT / "tests/windows/install", sys.executable, FOLDER], check=False).returncode:
         sys.exit("Wine or Python for Windows could not be installed.")
+    # Wine has none of the fonts of Windows, and a video needs one.
+    shutil.copytree(FONTS, FOLDER / "prefix/drive_c/windows/Fonts", dirs_exist_ok=True)
     linux = transcripts([sys.executable], {}, names)
     windows = transcripts(["wine", FOLDER / "python/python.exe"], WINE, names)
     equal = 0

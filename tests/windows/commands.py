@@ -131,7 +131,24 @@ def grade():
     print(Path("grades/grades.csv").read_text(encoding="utf-8-sig"))
 
 
+def export():
+    """Record a demo that reads a file by its absolute path, and export it in each format."""
+    from k8slab import Lab
+
+    Path("my pod.yaml").write_text(
+        "apiVersion: v1\nkind: Pod\nmetadata: {name: a}\nspec: {containers: [{name: a, image: nginx}]}\n",
+        newline="\r\n",
+    )
+    lab = Lab(workers=1)
+    lab.kubectl(["apply", "-f", str(Path("my pod.yaml").resolve())], echo=False)
+    lab.run("10s")
+    print(lab.export("demo.yaml").read_text(encoding="utf-8"))
+    for suffix in ("html", "png", "gif", "mp4"):
+        k8slab("export", "demo.yaml", "-o", f"demo.{suffix}")
+        print(Path(f"demo.{suffix}").read_bytes()[:8])
+
+
 COMMANDS = {
     one.__name__.replace("_", "-"): one
-    for one in (doctor, demo, chaos, files, serve, course_check, course_import, exercise_check, grade)
+    for one in (doctor, demo, chaos, files, serve, course_check, course_import, exercise_check, grade, export)
 }

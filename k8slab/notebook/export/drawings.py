@@ -9,7 +9,7 @@ from itertools import pairwise
 from typing import TYPE_CHECKING, Any
 
 from k8slab.base.sim.clock import SECOND
-from k8slab.explain.views.interactive import CHOICES, INTERACTIVE, MIRRORED, ViewInput, draw_mode
+from k8slab.explain.views.interactive import CHOICES, INTERACTIVE, ViewInput, draw_mode
 from k8slab.notebook.export.findings import PublicFindings
 from k8slab.notebook.export.masking import drawn_texts, mapped
 from k8slab.notebook.export.moment import Moment, changes_between, inputs_of
@@ -88,8 +88,6 @@ def drawings_over_time(lab: Lab, options: Mapping[str, Any], start: Moment, end:
     mode = options["mode"]
     if mode == BOARD:
         return []
-    if hasattr(lab, "_mirror_state") and mode not in (OWNERS, *MIRRORED):
-        raise ExportError(f"a mirror has no data for the mode {mode}: choose {', '.join((BOARD, OWNERS, *MIRRORED))}")
     changes = changes_between(lab.cluster, start, end)
     times = sorted({start.time, *(time for time, one in changes if not one.kv.key.startswith(EVENTS))})
     limit = MAX_DRAWINGS

@@ -7,6 +7,7 @@ import posixpath
 import re
 import shlex
 from math import inf
+from pathlib import PurePath
 from typing import TYPE_CHECKING, NamedTuple
 
 from k8slab.base.i18n import _
@@ -143,10 +144,11 @@ def _with_files(command: TypedCommand) -> tuple[str, dict[str, str]]:
     text, files = command.text.strip(), {}
     absolute = sorted(filter(os.path.isabs, in_script(text).readable), key=len, reverse=True) if command.files else []
     for path, content in command.files.items():
-        typed = next((one for one in absolute if f"{path}/".startswith(f"{one.rstrip('/')}/")), "").rstrip("/")
+        # On Windows, a typed path may have backslashes, while the recorded one has slashes.
+        typed = next((one for one in absolute if PurePath(path).is_relative_to(one)), "")
         if typed:
-            text = text.replace(typed, posixpath.basename(typed))
-        name = posixpath.relpath(path, posixpath.dirname(typed) or command.folder or "/")
+            text = text.replace(typed, PurePath(typed).name)
+        name = posixpath.relpath(path, PurePath(typed).parent.as_posix() if typed else command.folder or "/")
         if equivalents.is_text(content):
             files[posixpath.join(command.directory, name).removeprefix(f"{HOME}/")] = content
     return text, files
