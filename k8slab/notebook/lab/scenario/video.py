@@ -7,11 +7,12 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import closing
+from itertools import pairwise
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.base.i18n import _, translate
 from k8slab.explain.views.svg_page import file_theme
-from k8slab.notebook.export.moment import moment_at
+from k8slab.notebook.export.moment import inputs_of, moment_at
 from k8slab.notebook.export.options import ExportError, board_options
 from k8slab.notebook.export.picture import Painter, Picture
 from k8slab.notebook.export.video.entries import shown_entries
@@ -42,12 +43,16 @@ _SKIMMED = 60
 
 
 class _Shot(NamedTuple):
-    """A picture during a step, with the number of the step's lines that have begun, and that have ended."""
+    """A picture during a step, with the number of the step's lines that have begun, and that have ended.
+
+    ``is_cause`` says that the line which has just ended did more to the lab than look or wait.
+    """
 
     picture: Picture
     revision: int | None
     begun: int
     ended: int
+    is_cause: bool = False
 
 
 class _Filming(Performance):
@@ -74,7 +79,8 @@ class _Filming(Performance):
             for picture in map(painter.paint, times_of_change(cluster, since, now, _MAX_CHANGES)):
                 if not picture.looks_like(shots[-1].picture):
                     shots.append(_Shot(picture, None, count, count - 1))
-            shots.append(_Shot(painter.paint(now.time), now.revision, count, count))
+            is_cause = any(one.kind != "advance" for one in inputs_of(cluster)[since.inputs : now.inputs])
+            shots.append(_Shot(painter.paint(now.time), now.revision, count, count, is_cause))
             since = now
 
         view = {**self._options, **self.view_options(number), "theme": self._options["theme"]}
@@ -122,15 +128,16 @@ def _frames(
     # An export of one namespace leaves out the lines about the others.
     parts = (slide.page._replace(lines=slide.page.lines[:count], checks=()) for count in range(shots[-1].ended + 1))
     kept = [len(page_within(lab, slide._replace(page=part), mask.scope)["lines"]) for part in parts]
-    shots = [_Shot(one.picture.masked(mask), one.revision, kept[one.begun], kept[one.ended]) for one in shots]
+    shots = [one._replace(picture=one.picture.masked(mask), begun=kept[one.begun], ended=kept[one.ended]) for one in shots]
     # The commands of `expect` come last, and change nothing.
     shots += [shots[-1]._replace(begun=count + 1, ended=count + 1) for count in range(kept[-1], len(actions))]
     caption = _caption(page)
     if slide.page.walkthrough:
-        commands = [action._replace(output="") for action in actions[: kept[-1]]]
-        yield Frame(caption[:1], shots[0].picture, reading_time(caption[:1]) + GLANCE, commands)
+        causes = list(_causes(shots, actions[: kept[-1]]))
+        yield Frame(caption[:1], shots[0].picture, reading_time(caption[:1]) + GLANCE)
         for entry in shown_entries(lab.cluster, slide.page.walkthrough, mask):
             texts = [*map(hide, entry.caption)]
+            commands = [action for start, action in causes if start <= (entry.time, entry.revision)]
             yield Frame(texts, board.paint(entry.time, entry.revision), reading_time(texts), commands)
         # The entries have shown the changes, so only the output is left.
         printing = [count for count, action in enumerate(actions, 1) if action.output or count == len(actions)]
@@ -138,6 +145,15 @@ def _frames(
     *earlier, last = _with_actions(caption, shots[1:] or shots, actions)
     yield from earlier
     yield last._replace(seconds=max(last.seconds, reading_time(caption)), is_result=True)
+
+
+def _causes(shots: list[_Shot], actions: list[Action]) -> Iterator[tuple[tuple[int, int], Action]]:
+    """Yield the lines that changed the lab, without output, each with the lab time and revision at which it began."""
+    ends = [(shot, shot.revision) for shot in shots if shot.revision is not None]
+    for (before, revision), (after, _revision) in pairwise(ends):
+        if after.is_cause:
+            for action in actions[before.ended : after.ended]:
+                yield (before.picture.time, revision), action._replace(output="")
 
 
 def _with_actions(caption: Sequence[str], shots: list[_Shot], actions: list[Action]) -> Iterator[Frame]:

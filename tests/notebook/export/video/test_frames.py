@@ -126,3 +126,11 @@ def test_a_picture_has_no_part_of_a_secret_that_is_wrapped():
     lab.kubectl(f"run web --image=nginx --restart=Never --labels=key={value}", echo=False)
     assert "zqzq" in lab.view(mode="request-path").svg
     assert "zqzq" not in picture_svg(lab, mode="request-path")
+
+
+def test_an_entry_shows_its_cause_and_no_later_command():
+    lines = ["kubectl run a --image=nginx", "kubectl run b --image=nginx", *["kubectl get pods"] * 3, "wait 9s"]
+    shown = texts(filmed({"do": [*lines, "fail_node worker-1"], "view": "walkthrough"}))
+    created, started = (next(text for text in shown if part in text) for part in ("creates Pod a", "starts the"))
+    assert "$ kubectl run a" in created and "run b" not in created
+    assert "$ kubectl run b" in started and "get pods" not in started and "power" not in started
