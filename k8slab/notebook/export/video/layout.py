@@ -15,7 +15,7 @@ from k8slab.explain.views.board.layout import DETAILS
 from k8slab.explain.views.frame import Svg, fit, text_width
 from k8slab.notebook.export.picture import Picture
 from k8slab.notebook.export.video.caption import Caption
-from k8slab.notebook.export.video.frames import LOOK, Frame, Video
+from k8slab.notebook.export.video.frames import LOOK, Action, Video
 from k8slab.notebook.export.video.terminal import Terminal
 
 #: The size of a frame in pixels.
@@ -32,8 +32,10 @@ _SCALES = (1.5, 1.35, 1.2, 1.05, 0.9, 0.8)
 _SMALL_SCALES = (0.7, 0.6, 0.5)
 #: A picture grows from one frame to the next only by at least this factor.
 _GROWTH = 1.2
-#: A picture that is too tall at every magnification is shown in at most this many parts.
+#: Long output, or a picture that is too tall at every magnification, is shown in at most this many parts.
 _MAX_PARTS = 4
+#: The pixels below long output for the label of its part.
+_SIGN = 20
 #: The frame says how much lab time was skipped, if it is at least this much.
 _JUMP = 5 * SECOND
 _SIZE = re.compile(r'viewBox="0 0 ([\d.]+) ([\d.]+)"')
@@ -57,7 +59,7 @@ class _Fitted(NamedTuple):
 
 
 def images_of(video: Video) -> Iterator[Image]:
-    """Yield an image for each frame, and more for a picture that needs scrolling."""
+    """Yield an image for each frame, and more for long output and for a picture that needs scrolling."""
     previous, scale, is_still = None, 0.0, len(video.frames) == 1
     for number, frame in enumerate(video.frames, 1):
         page = Svg(WIDTH, HEIGHT, video.theme)
@@ -71,13 +73,25 @@ def images_of(video: Video) -> Iterator[Image]:
             continue
         _draw_header(page, video.title, frame.picture.time, previous)
         previous = frame.picture.time
-        caption, top, room = _draw_text(page, frame)
+        caption = Caption(frame.caption, _INNER, _CAPTION, (30, 27, 25))
+        caption.draw(page, _MARGIN, _HEADER)
+        used = max(caption.height, _SHORT_CAPTION)
+        top, terminal = _HEADER + used + _GAP, Terminal(frame.actions, _INNER, _TEXT - used)
+        outputs: list[str] = []
+        if terminal.overflows and not is_still:
+            *earlier, newest = frame.actions
+            outputs = list(_with_output(page, newest, top))
+            terminal = Terminal([*earlier, newest._replace(output="")], _INNER, _TEXT - used)
+        bottom = HEIGHT - _FOOTER - terminal.height
+        terminal.draw(page, _MARGIN, bottom)
+        room = bottom - top - _GAP * bool(terminal.height)
         fitted = _fitted(frame.picture, room, scale, is_still)
         scale = fitted.scale
         parts = _with_picture(page, fitted, top, room)
         yield Image(next(parts), frame.seconds, caption.is_cut)
         if frame.is_result and not is_still:
             yield from (Image(svg, 2 * LOOK) for svg in islice(parts, _MAX_PARTS - 1))
+        yield from (Image(svg, 3 * LOOK) for svg in outputs)
 
 
 def _draw_header(page: Svg, title: str, time: int, previous: int | None) -> None:
@@ -91,15 +105,16 @@ def _draw_header(page: Svg, title: str, time: int, previous: int | None) -> None
         page.text(right - width / 2, 32, jump, 20, "on-light", 700, "middle")
 
 
-def _draw_text(page: Svg, frame: Frame) -> tuple[Caption, float, float]:
-    """Draw a frame's caption and commands. Return the caption, and the top and height of the space between them."""
-    caption = Caption(frame.caption, _INNER, _CAPTION, (30, 27, 25))
-    caption.draw(page, _MARGIN, _HEADER)
-    used = max(caption.height, _SHORT_CAPTION)
-    terminal = Terminal(frame.actions, _INNER, _TEXT - used)
-    top, bottom = _HEADER + used + _GAP, HEIGHT - _FOOTER - terminal.height
-    terminal.draw(page, _MARGIN, bottom)
-    return caption, top, bottom - top - _GAP * bool(terminal.height)
+def _with_output(page: Svg, action: Action, top: float) -> Iterator[str]:
+    """Yield a page with each part of a long output, which takes the place of the picture."""
+    terminal = Terminal([action], _INNER, HEIGHT - _FOOTER - _SIGN - top, _MAX_PARTS)
+    for part in range(terminal.parts):
+        image = Svg(WIDTH, HEIGHT, page.theme)
+        image.include(page)
+        terminal.draw(image, _MARGIN, top, part)
+        if terminal.parts > 1:
+            _draw_sign(image, part, terminal.parts, HEIGHT - _FOOTER)
+        yield image.render("")
 
 
 def _fitted(picture: Picture, room: float, previous: float, is_still: bool) -> _Fitted:
@@ -135,11 +150,12 @@ def _with_picture(page: Svg, fitted: _Fitted, top: float, room: float) -> Iterat
         image.include(page)
         image.add(f'<svg {box} viewBox="0 {offset:g} {fitted.width:g} {visible:g}">{fitted.svg}</svg>')
         if parts > 1:
-            _draw_sign(image, _("Part {number} of {count}").format(number=part + 1, count=parts), top + height)
+            _draw_sign(image, part, parts, top + height)
         yield image.render("")
 
 
-def _draw_sign(image: Svg, text: str, bottom: float) -> None:
+def _draw_sign(image: Svg, part: int, parts: int, bottom: float) -> None:
+    text = _("Part {number} of {count}").format(number=part + 1, count=parts)
     width = text_width(text, 18) + 24
     image.line(_MARGIN, bottom, WIDTH - _MARGIN, bottom, "faint", 2, "8 6")
     image.rect(WIDTH - _MARGIN - width, bottom - 20, width, 28, "ink", radius=14)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 from itertools import groupby
+from math import ceil
 from typing import NamedTuple
 
 from k8slab.base.i18n import ngettext
@@ -17,8 +18,8 @@ _FEW_ROWS = 3
 #: The font sizes in pixels. A smaller one is used if it keeps the lines from wrapping.
 _SIZES = (20, 18, 16, 15)
 _LEADING, _PADDING = 1.3, 10
-#: The most rows that one line takes.
-_MAX_WRAPPED = 4
+#: One line may take half of the rows, and at least this many.
+_LEAST_WRAPPED = 4
 _ERROR = re.compile(r"error\b|\S+: (error|.*(not found|denied|refused))|The \S+ .*is invalid", re.IGNORECASE)
 _TERMINAL_CODE = re.compile(r"\x1b\[[0-9;?]*[A-Za-z]")
 #: The colours of a command, a sentence, output, an error, a highlight, and the note on what is left out.
@@ -43,34 +44,46 @@ class _Line(NamedTuple):
 
 
 class Terminal:
-    """The newest action, as far as it fits into a box, after the earlier ones if it is short."""
+    """The newest action, as far as it fits into a box, after the earlier ones if it is short.
 
-    def __init__(self, actions: Sequence[Action], width: float, height: float) -> None:
+    The action may fill the box up to ``max_parts`` times.
+
+    Attributes:
+        parts: how many times it does.
+        overflows: whether the newest action has more rows than the box.
+    """
+
+    def __init__(self, actions: Sequence[Action], width: float, height: float, max_parts: int = 1) -> None:
         self._width, room = width, width - 2 * _PADDING - 8
         newest = actions[-1].output.splitlines() if actions else []
         widest = max((cell_width(line.expandtabs()) for line in newest if _is_table_row(line)), default=0)
         self._size = next((size for size in _SIZES if text_width(" " * widest, size, True) <= room), _SIZES[-1])
         columns = int(room / text_width(" ", self._size, True))
         most = int((height - 2 * _PADDING) / (self._size * _LEADING))
+        self.overflows = bool(newest) and sum(len(line.rows) for line in _lines(actions[-1], columns, most)) > most
+        total = most * max_parts
+        in_line = max(_LEAST_WRAPPED, total // 2) if self.overflows else most
         self._rows: list[_Row] = []
         for action in reversed(actions):
-            rows = _shortened(list(_lines(action, columns)), most)
+            rows = _shortened(list(_lines(action, columns, in_line)), total)
             if self._rows and len(rows) + len(self._rows) > _FEW_ROWS:
                 # The command is the cause of what follows, so it stays without its output.
-                rows = _shortened(list(_lines(action._replace(output=""), columns)), most)
+                rows = _shortened(list(_lines(action._replace(output=""), columns, in_line)), total)
                 if len(rows) + len(self._rows) > _FEW_ROWS:
                     break
             self._rows[:0] = rows
+        self._in_part = min(len(self._rows), most)
+        self.parts = ceil(len(self._rows) / most)
 
     @property
     def height(self) -> float:
         """The pixels that the box needs."""
-        return len(self._rows) * self._size * _LEADING + 2 * _PADDING if self._rows else 0
+        return self._in_part * self._size * _LEADING + 2 * _PADDING if self._rows else 0
 
-    def draw(self, svg: Svg, x: float, y: float) -> None:
-        """Draw the box below ``y``."""
+    def draw(self, svg: Svg, x: float, y: float, part: int = 0) -> None:
+        """Draw the box below ``y``, with one part of the rows."""
         svg.rect(x, y, self._width, self.height, "well", radius=10)
-        for number, row in enumerate(self._rows):
+        for number, row in enumerate(self._rows[part * self._in_part : (part + 1) * self._in_part]):
             spans = []
             for colour, run in groupby(row, key=lambda cell: cell[1]):
                 weight = 400 if colour in (_OUTPUT, _FAILURE, _GAP) else 700
@@ -86,11 +99,14 @@ def _is_table_row(line: str) -> bool:
     return line.strip().count("   ") > 1
 
 
-def _lines(action: Action, columns: int) -> Iterator[_Line]:
-    """Yield an action's lines. The command, highlights and errors rank first, and then the first and the last line."""
+def _lines(action: Action, columns: int, most: int) -> Iterator[_Line]:
+    """Yield an action's lines, each in at most that many rows.
+
+    The command, highlights and errors rank first, and then the first and the last line.
+    """
     text, colour = (f"$ {action.text}", _COMMAND) if action.is_command else (action.text, _SENTENCE)
     for number, line in enumerate(text.splitlines()):
-        yield _Line(_wrapped([(character, colour) for character in line], columns), 3 if number else 0)
+        yield _Line(_wrapped([(character, colour) for character in line], columns, most), 3 if number else 0)
     lines, start, seen = action.output.splitlines(keepends=True), 0, set()
     for number, line in enumerate(lines):
         colour = _FAILURE if _ERROR.match(line) else _OUTPUT
@@ -100,13 +116,13 @@ def _lines(action: Action, columns: int) -> Iterator[_Line]:
         codes = {at for code in _TERMINAL_CODE.finditer(line) for at in range(*code.span())}
         cells = [(one, _MARKED if at in marked else colour) for at, one in enumerate(line.rstrip()) if at not in codes]
         is_striking = marked or (colour == _FAILURE and line not in seen)
-        rows = _wrapped(cells, columns, 1 if _is_table_row(line) and not is_striking else _MAX_WRAPPED)
+        rows = _wrapped(cells, columns, most)
         yield _Line(rows, 1 if is_striking else 2 if number in (0, len(lines) - 1) else 3)
         start += len(line)
         seen.add(line)
 
 
-def _wrapped(cells: _Row, columns: int, most: int = _MAX_WRAPPED) -> list[_Row]:
+def _wrapped(cells: _Row, columns: int, most: int) -> list[_Row]:
     """Break a line into at most that many rows, between words if it can be."""
     rows: list[_Row] = [[]]
     used = 0

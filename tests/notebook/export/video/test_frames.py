@@ -108,8 +108,10 @@ def test_what_does_not_fit_is_marked_and_an_error_stays(outage):
     picture = lab_video(outage, True, mode="control-plane").frames[0].picture
     frame = Frame(["Heading", "word " * 400], picture, 1, [Action("kubectl drain", output)], is_result=True)
     video = Video("", "light", [frame, frame._replace(is_result=False)])
+    (still,) = texts(video._replace(frames=[frame]))
+    assert "the budget forbids it" in still and "more lines" in still
     shown = texts(video)
-    assert all(part in shown[0] for part in ("the budget forbids it", "more lines", " …\n", "Part 1 of"))
+    assert " …\n" in shown[0] and "Part 1 of" in shown[0]
     assert "Part 2 of" in shown[1] and next(images_of(video)).is_cut
 
 
@@ -134,3 +136,13 @@ def test_an_entry_shows_its_cause_and_no_later_command():
     created, started = (next(text for text in shown if part in text) for part in ("creates Pod a", "starts the"))
     assert "$ kubectl run a" in created and "run b" not in created
     assert "$ kubectl run b" in started and "get pods" not in started and "power" not in started
+
+
+@pytest.mark.parametrize("count", [15, 200])
+def test_long_output_wraps_and_continues_in_place_of_the_picture(outage, count):
+    output = "\n".join(f"1s   Warning   pod/web   {'word ' * 30}cause-{number}." for number in range(count))
+    frame = lab_video(outage, True).frames[0]._replace(actions=[Action("kubectl get events", output)])
+    first, *parts, _end = texts(Video("", "light", [frame, frame._replace(actions=())]))
+    assert "nodes Ready" in first and "nodes Ready" not in str(parts) and 1 < len(parts) <= 4
+    assert all(f"cause-{number}." in str(parts) for number in range(15))
+    assert ("more lines" in parts[-1]) == (count == 200)
