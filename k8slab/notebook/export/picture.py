@@ -10,24 +10,30 @@ from contextlib import closing
 from html import escape, unescape
 from typing import TYPE_CHECKING, Any, NamedTuple
 
+from k8slab.base.sim.clock import SECOND
 from k8slab.explain.analysis.secret_masking import MASK
 from k8slab.explain.views.board import Board, board_model, board_svg
 from k8slab.explain.views.diagram import diagram_data
 from k8slab.explain.views.diagram.export import diagram_svg
+from k8slab.explain.views.diagram.failures import with_failures
 from k8slab.explain.views.svg_page import file_theme, message_svg
 from k8slab.explain.views.theme import Theme
 from k8slab.notebook.export.command_log import lab_mask
 from k8slab.notebook.export.drawings import RECORDED_MODES, Drawer
 from k8slab.notebook.export.masking import ReplayMask, drawn_texts, texts_in
 from k8slab.notebook.export.options import ExportError, board_options, check_namespace, check_time, time_range
-from k8slab.widgets.options import BOARD, DIAGRAMS, on_board
+from k8slab.widgets.connections import SAMPLE
+from k8slab.widgets.options import BOARD, DIAGRAMS, TRAFFIC, on_board
 
 if TYPE_CHECKING:
+    from k8slab.engine.cluster.metrics.traffic import Flight
     from k8slab.notebook.export.namespace import Scope
     from k8slab.notebook.export.parts import Lab
 
 #: The options that mean nothing for a picture.
 _OF_REPLAYS = ("title", "speed", "paused", "height")
+#: A picture shows the requests of at least this much lab time, because a command takes too little to send any.
+_RECENT = 5 * SECOND
 _SVG_TEXT = re.compile(r"(?<=>)[^<>]+")
 
 
@@ -80,6 +86,24 @@ class Picture(NamedTuple):
 class Painter(Drawer):
     """Draws the pictures of one mode of a lab. The caller holds the lab's lock, and closes the painter."""
 
+    def __init__(self, lab: Lab, options: Mapping[str, Any]) -> None:
+        super().__init__(lab, options)
+        self._failed: list[Flight] = []
+        self._observed = self._painted = lab.cluster.clock.now
+
+    def observe(self) -> None:
+        """Collect the requests since the last call, from which the traffic diagram also learns its connections."""
+        since, self._observed = self._observed, self._lab.cluster.clock.now
+        if self._mode == TRAFFIC:
+            requests, _total = self._stage.connections.between(since, self._observed, SAMPLE)
+            self._failed += [one for one in requests if not one.good]
+
+    def _failed_until(self, time: int) -> list[Flight]:
+        """Return the requests that failed between the previous picture and a lab time."""
+        since, self._painted = min(self._painted, time - _RECENT), time
+        self._failed = [one for one in self._failed if one.time >= since]
+        return [one for one in self._failed if one.time <= time]
+
     def paint(self, time: int, revision: int | None = None) -> Picture:
         """Draw the mode at a lab time. For the board, a revision tells apart the writes of that instant."""
         cluster, namespace = self._lab.cluster, self._options["namespace"]
@@ -92,9 +116,10 @@ class Painter(Drawer):
             shown = {"show_system": self._options["system"], "shows_causes": self._lab._help.shows_causes}
             return picture._replace(board=board_model(snapshot, [namespace] if namespace else None, **shown))
         if self._mode in DIAGRAMS:
-            self._stage.flights()  # The traffic diagram learns its connections from the requests.
-            diagram = self._stage.diagram(self._mode, namespace, past)
-            return picture._replace(image=diagram_svg(diagram, theme), texts=tuple(texts_in(diagram_data(diagram))))
+            self.observe()
+            diagram, problems = with_failures(self._stage.diagram(self._mode, namespace, past), self._failed_until(time))
+            texts = (*texts_in(diagram_data(diagram)), *problems)
+            return picture._replace(image=diagram_svg(diagram, theme, problems), texts=texts)
         display = self.picture(past)
         image, texts = display.svg, (display.text, *drawn_texts(display.html))
         return picture._replace(image=image or message_svg(display.text, theme), texts=texts, is_empty=not image)

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import Any, NamedTuple
 
+from k8slab.explain.views.diagram.failures import FAILS
 from k8slab.explain.views.diagram.model import BAD, OFF, Box, Card, Diagram, Link
 from k8slab.explain.views.digraph import digraph
 from k8slab.explain.views.frame import Svg, wrap
@@ -22,6 +24,7 @@ _LOOKS = {
     "refers": ("faint", "7 2"),
     "routes": ("faint", "12 2"),
     "uses": ("purple-line", "2 3"),
+    FAILS: ("vermillion-line", "4 3"),
 }
 
 
@@ -40,13 +43,15 @@ def diagram_digraph(diagram: Diagram) -> Any:
     return digraph(nodes, [(link.source, link.target, {"relation": link.kind}) for link in diagram.links])
 
 
-def diagram_svg(diagram: Diagram, theme: Theme) -> str:
-    """Draw the cards in as many columns as the diagram can use, with the links between them."""
+def diagram_svg(diagram: Diagram, theme: Theme, problems: Sequence[str] = ()) -> str:
+    """Draw some problems, and the cards in as many columns as the diagram can use, with the links between them."""
     columns = sorted({card.columns[-1] for card in diagram.cards})
     width = _CARD if len(columns) <= 3 else _NARROW_CARD
     lefts = {column: MARGIN + _GUTTER / 2 + index * (width + _GUTTER) for index, column in enumerate(columns)}
     page = SvgPage(theme, 2 * MARGIN + max(len(columns), 2) * (width + _GUTTER))
     page.heading(diagram.title)
+    for problem in problems:
+        page.paragraph(problem, "vermillion-line")
     places: dict[str, _Place] = {}
     for section in sorted({card.section for card in diagram.cards}):
         ends = dict.fromkeys(columns, page.y + _GAP)
@@ -108,4 +113,7 @@ def _draw_link(svg: Svg, link: Link, source: _Place, target: _Place) -> None:
     svg.open(f"{link.source} {link.kind} {link.target}")
     svg.path(f"M{x1:g} {y1:g}C{bend:g} {y1:g} {bend:g} {y2:g} {back:g} {y2:g}", stroke=colour, width=1.5, dash=dash)
     svg.path(f"M{x2:g} {y2:g}L{back:g} {y2 - 3.5:g}v7z", colour)
+    if link.kind == FAILS:
+        middle = (x1 + 6 * bend + back) / 8
+        svg.path(f"M{middle - 6:g} {(y1 + y2) / 2 - 6:g}l12 12m0 -12l-12 12", stroke=colour, width=3)
     svg.close()

@@ -146,3 +146,12 @@ def test_long_output_wraps_and_continues_in_place_of_the_picture(outage, count):
     assert "nodes Ready" in first and "nodes Ready" not in str(parts) and 1 < len(parts) <= 4
     assert all(f"cause-{number}." in str(parts) for number in range(15))
     assert ("more lines" in parts[-1]) == (count == 200)
+
+
+def test_the_traffic_picture_says_where_and_why_requests_fail():
+    client = "kubectl run client --image=busybox -- sh -c 'while true; do wget -qO- web?key=zq-key; sleep 1; done'"
+    lines = ["kubectl run web --image=nginx", "kubectl expose pod web --port=80 --target-port=81", client, "wait 20s"]
+    video = filmed({"do": [*lines, "kubectl get pods"], "view": "traffic"})
+    assert "failed" not in texts(video)[1] and "client → web → web: connection refused" in texts(video)[-1]
+    image = video.frames[-1].picture.image
+    assert "fails service/default/web" in image and "key=" not in image
