@@ -126,7 +126,7 @@ def _draw(view: ViewInput, cluster: Any) -> Display:
     left = div("tight", table, matrix.marks_legend((*marks.values(), *underlined)), line("muted", " ".join(notes)))
     title = f"{names[row.key]} → {_label(head, names)}"
     probes = failures.get((row.key, head.key)) or cells[row.key, head.key]
-    card, explained = _explanation(view, snapshot, title, looks[row.key, head.key], probes)
+    card, explained, summary = _explanation(view, snapshot, title, looks[row.key, head.key], probes)
     corner, labels = _("From ↓ to →"), [_label(one, names) for one in heads]
     grid = [(names[one.key], [marks[kinds[one.key, each.key]] for each in heads]) for one in rows]
     lines = [columns([(corner, *labels), *((name, *(mark.symbol for mark in own)) for name, own in grid)], gap=2)]
@@ -135,7 +135,7 @@ def _draw(view: ViewInput, cluster: Any) -> Display:
     if view.width < matrix.NARROW and len(rows) > 6:
         controls += div("heading", esc(explained.partition("\n")[0]))
     html = panel(controls, div("columns", left, card), css=matrix.CSS + _CSS, theme=view.theme)
-    svg = partial(matrix.matrix_svg, corner, labels, grid, notes, view.theme)
+    svg = partial(matrix.matrix_svg, corner, labels, grid, [*summary, *notes], view.theme)
     return ModeDisplay("\n".join(lines), html, outcomes, svg, partial(_digraph, outcomes))
 
 
@@ -270,28 +270,33 @@ def _table(
     return matrix.matrix(esc(_("From ↓ to →")), top, body, chosen, size, groups)
 
 
-def _explanation(view: ViewInput, snapshot: Any, title: str, mark: Mark, probes: list[Probe]) -> tuple[str, str]:
-    """Return the explanation of a cell as HTML and text: the deciding policies, the labels, and the packet's path."""
+def _explanation(view: ViewInput, snapshot: Any, title: str, mark: Mark, probes: list[Probe]) -> tuple[str, str, list[str]]:
+    """Return the explanation of a cell as HTML, as text, and as a few sentences for a picture.
+
+    The HTML has the deciding policies, the labels, and the packet's path.
+    """
     title = _("{cell}: {outcome}").format(cell=title, outcome=mark.meaning)
     parts, text = [div("", bold(title))], title
+    sentences: list[str] = []
     if probes:
         probe = model.example(probes)
         journey, decided = probe.journey, _decisions(probe)
-        parts += [line("", _sentence(hop)) for hop in decided]
+        sentences += map(_sentence, decided)
         if not journey.arrived and journey.hops[-1] not in decided:
-            parts.append(line("", _sentence(journey.hops[-1])))
+            sentences.append(_sentence(journey.hops[-1]))
         elif not decided and journey.target != model.API_NAME:
-            parts.append(line("", _("No NetworkPolicy restricts this connection.")))
+            sentences.append(_("No NetworkPolicy restricts this connection."))
         spec = probe.client.spec
         if probe.is_unresolved and spec.hostNetwork and spec.dnsPolicy == "ClusterFirst":
-            parts.append(line("", _("This is expected: a Pod with hostNetwork uses its node's DNS server by default.")))
+            sentences.append(_("This is expected: a Pod with hostNetwork uses its node's DNS server by default."))
+        parts += [line("", sentence) for sentence in sentences]
         if decided:
             parts.append(div("ends", *_ends(snapshot, probe)))
         names = [name for hop in decided[::-1] for name in hop.rule.removeprefix("NetworkPolicy ").split(", ")]
         parts += [_policy(snapshot, name) for name in list(dict.fromkeys(names))[:6]]
         text += "\n" + journey_text(journey) if journey.hops else ""
     card = div("card answer", *parts, style=tone(mark.colour), role="status", data_reveal=view.detail)
-    return div("", card, _path(view, probe) if probes else ""), text
+    return div("", card, _path(view, probe) if probes else ""), text, [title, *sentences]
 
 
 def _sentence(hop: Hop) -> str:

@@ -155,3 +155,8 @@ def test_the_traffic_picture_says_where_and_why_requests_fail():
     assert "failed" not in texts(video)[1] and "client → web → web: connection refused" in texts(video)[-1]
     image = video.frames[-1].picture.image
     assert "fails service/default/web" in image and "key=" not in image
+
+
+def test_the_reachability_picture_explains_the_selected_cell(outage):
+    svg = picture_svg(outage, mode="reachability", time="9s", detail="web -> internet")
+    assert "web → Internet: arrives" in svg and "No NetworkPolicy restricts" in svg
