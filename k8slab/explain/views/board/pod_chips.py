@@ -11,7 +11,7 @@ from k8slab.explain.views.board.layout import CHIP, CHIP_GAP, TILE, TILE_GAP, La
 from k8slab.explain.views.frame import Svg, fit, text_width
 from k8slab.explain.views.icons import draw_icon, draw_load_icon, draw_overload_mark
 from k8slab.explain.views.short_names import shorten_name
-from k8slab.explain.views.state import RUNNING, STATES
+from k8slab.explain.views.state import FAILING, RUNNING, STATES
 
 _LEAST_CHIP = 190
 
@@ -60,7 +60,12 @@ def _draw_chip(svg: Svg, pod: PodCell, names: frozenset[str], label: str, x: flo
     parts = [(name, 12.0, "ink", 500)]
     forms = (more, more.removesuffix("BackOff").removeprefix("Container"), pod.suffix)
     shown = next((form for form in forms if form and text_width(form, 11) <= space), "")
-    if shown and name == pod.app:
+    if pod.state == FAILING and (shown not in forms[:2] or name != pod.app):
+        status = fit(more, room, 11)
+        space = room - text_width(status, 11) - 6
+        name = shorten_name(pod.app, names, space, 12)
+        parts = [(name, 12.0, "ink", 500)] * (text_width(name, 12) <= space) + [(status, 11.0, "muted", 400)]
+    elif shown and name == pod.app:
         parts.append((shown, 11.0, "muted", 400))
     svg.flow(left, y + 16.5, parts, gap=6)
     svg.close()

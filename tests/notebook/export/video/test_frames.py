@@ -160,3 +160,12 @@ def test_the_traffic_picture_says_where_and_why_requests_fail():
 def test_the_reachability_picture_explains_the_selected_cell(outage):
     svg = picture_svg(outage, mode="reachability", time="9s", detail="web -> internet")
     assert "web → Internet: arrives" in svg and "No NetworkPolicy restricts" in svg
+
+
+def test_a_failing_pod_shows_a_long_status_before_its_name():
+    lab = Lab(workers=3)
+    lab.kubectl("create deployment accounting --image=nginx", echo=False)
+    lab.kubectl("""patch deployment accounting --type=json -p '[{"op": "add",
+        "path": "/spec/template/spec/containers/0/envFrom", "value": [{"secretRef": {"name": "none"}}]}]'""", echo=False)
+    lab.run("20s")
+    assert "CreateContainerConfigError" in texts(lab_video(lab, True, start="19s"))[0].partition("nodes Ready")[2]
