@@ -53,9 +53,9 @@ class Picture(NamedTuple):
     texts: tuple[str, ...] = ()
     is_empty: bool = False
 
-    def svg(self, width: float = 960, most_detail: str = "chips") -> str:
+    def svg(self, width: float = 960, most_detail: str = "chips", has_clock: bool = True) -> str:
         """Return the SVG image. The arguments apply only to the board."""
-        return board_svg(self.board, self.theme, width, most_detail) if self.board else self.image
+        return board_svg(self.board, self.theme, width, most_detail, has_clock) if self.board else self.image
 
     def looks_like(self, other: Picture) -> bool:
         """Return whether two pictures differ only in their clocks."""

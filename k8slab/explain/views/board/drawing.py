@@ -22,12 +22,12 @@ from k8slab.explain.views.theme import Theme
 _TITLE = 44
 
 
-def board_svg(board: Board, theme: Theme = "auto", width: float = 960, most_detail: str = "chips") -> str:
+def board_svg(board: Board, theme: Theme = "auto", width: float = 960, most_detail: str = "chips", has_clock: bool = True) -> str:
     """Render the cluster overview as an SVG ``width`` pixels wide.
 
     The theme ``auto`` follows the page or the system. ``most_detail`` limits the `Layout`'s detail.
     """
-    return draw_board(board, theme, width, most_detail).render(picture_title(board), board.summary())
+    return draw_board(board, theme, width, most_detail, has_clock).render(picture_title(board), board.summary())
 
 
 def picture_title(board: Board) -> str:
@@ -35,12 +35,12 @@ def picture_title(board: Board) -> str:
     return _("Cluster at {time}").format(time=format_duration(board.time))
 
 
-def draw_board(board: Board, theme: Theme, width: float, most_detail: str = "chips") -> Svg:
+def draw_board(board: Board, theme: Theme, width: float, most_detail: str = "chips", has_clock: bool = True) -> Svg:
     """Draw the cluster overview, and return an `Svg` that can be rendered or embedded."""
     layout = plan(board, width, most_detail)
     svg = Svg(width, 0, theme)
     body = Svg(width, 0, theme)
-    y = draw_workload_strip(body, board, _draw_title(body, board))
+    y = draw_workload_strip(body, board, _draw_title(body, board, has_clock))
     y = draw_control_plane(body, board, layout, y)
     if board.waiting:
         y = _draw_waiting(body, board.waiting, layout, y) + GAP
@@ -60,8 +60,9 @@ def draw_board(board: Board, theme: Theme, width: float, most_detail: str = "chi
     return svg
 
 
-def _draw_title(svg: Svg, board: Board) -> float:
-    svg.text(svg.width - MARGIN, 27, format_duration(board.time), 15, weight=600, anchor="end", mono=True)
+def _draw_title(svg: Svg, board: Board, has_clock: bool) -> float:
+    if has_clock:
+        svg.text(svg.width - MARGIN, 27, format_duration(board.time), 15, weight=600, anchor="end", mono=True)
     nodes, _, pods = board.summary().partition(": ")[0].partition("; ")
     svg.flow(MARGIN, 27, [(nodes, 15, "ink", 600), (pods, 13, "muted", 400)], gap=12)
     return _TITLE

@@ -17,13 +17,22 @@ from k8slab.explain.views.svg_page import SvgPage
 from k8slab.explain.views.theme import Theme
 
 _COLUMN_WIDTH, _RED = 340, "vermillion-line"
+#: In pixels: the narrowest image, which leaves room for sentences, and the space beside the outer cards.
+_LEAST_WIDTH, _SIDE = 640, 24
 
 
 def map_svg(content: Map, grid: Grid, theme: Theme) -> str:
-    """Draw the cards, lines and problems."""
+    """Draw the cards, lines and problems, without the empty columns at the sides."""
     geometry = Geometry(grid, content, _COLUMN_WIDTH * len(grid.columns))
-    svg = SvgPage(theme, geometry.width)
-    for group, box in geometry.groups:
+    left = max(0, min((box.x for box in geometry.cards.values()), default=0) - _SIDE)
+    right = min(geometry.width, max((box.right for box in geometry.cards.values()), default=0) + _SIDE)
+    svg = SvgPage(theme, round(max(right - left, _LEAST_WIDTH)))
+    svg.add(f'<g transform="translate({-left:g} 0)">')
+    for group, whole in geometry.groups:
+        x = max(whole.x, left)
+        box = whole._replace(x=x, width=min(whole.right, left + svg.width) - x)
+        if box.width <= 0:
+            continue
         words, name = picture.group_title(group)
         svg.rect(*box, "well", radius=10)
         svg.flow(box.x + 14, box.y + 18, [(words, 11, "muted", 400), (name, 12, "ink", 600)], gap=4)
@@ -34,11 +43,12 @@ def map_svg(content: Map, grid: Grid, theme: Theme) -> str:
         svg.path(head, stroke=colour, width=1.5)
     for key, box in geometry.cards.items():
         _draw_card(svg, content.cards[key], box, content.names)
+    svg.close()
     y = geometry.height
     for number, problem in enumerate(content.problems, 1):
         y += 8
         _draw_number(svg, str(number), 23, y + 13)
-        for text in wrap(f"{problem.key}: {problem.text}".replace("`", ""), geometry.width - 54, 12):
+        for text in wrap(f"{problem.key}: {problem.text}".replace("`", ""), svg.width - 54, 12):
             y += 17
             svg.text(40, y, text)
     for text in picture.omissions(content, geometry):

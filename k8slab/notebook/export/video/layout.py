@@ -132,7 +132,7 @@ def _fitted(picture: Picture, room: float, previous: float, is_still: bool) -> _
 
 
 def _scaled(picture: Picture, detail: str, scale: float) -> _Fitted:
-    svg = picture.svg(_INNER / scale, detail)
+    svg = picture.svg(_INNER / scale, detail, has_clock=False)
     width, height = map(float, _SIZE.findall(svg)[0])
     return _Fitted(svg, width, height, min(scale, round(_INNER / width, 2)))
 

@@ -169,3 +169,8 @@ def test_a_failing_pod_shows_a_long_status_before_its_name():
         "path": "/spec/template/spec/containers/0/envFrom", "value": [{"secretRef": {"name": "none"}}]}]'""", echo=False)
     lab.run("20s")
     assert "CreateContainerConfigError" in texts(lab_video(lab, True, start="19s"))[0].partition("nodes Ready")[2]
+
+
+def test_a_frame_has_one_clock_and_a_map_no_empty_columns(outage):
+    assert texts(lab_video(outage, True, time="30s"))[0].splitlines().count("30s") == 0
+    assert float(ElementTree.fromstring(picture_svg(outage, mode="map")).get("viewBox").split()[2]) < 700
