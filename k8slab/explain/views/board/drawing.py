@@ -22,7 +22,9 @@ from k8slab.explain.views.theme import Theme
 _TITLE = 44
 
 
-def board_svg(board: Board, theme: Theme = "auto", width: float = 960, most_detail: str = "chips", has_clock: bool = True) -> str:
+def board_svg(
+    board: Board, theme: Theme = "auto", width: float = 960, most_detail: str = "chips", has_clock: bool = True
+) -> str:
     """Render the cluster overview as an SVG ``width`` pixels wide.
 
     The theme ``auto`` follows the page or the system. ``most_detail`` limits the `Layout`'s detail.

@@ -11,7 +11,7 @@ from k8slab.explain.views.board.layout import CHIP, CHIP_GAP, TILE, TILE_GAP, La
 from k8slab.explain.views.frame import Svg, fit, text_width
 from k8slab.explain.views.icons import draw_icon, draw_load_icon, draw_overload_mark
 from k8slab.explain.views.short_names import shorten_name
-from k8slab.explain.views.state import FAILING, RUNNING, STATES
+from k8slab.explain.views.state import CRASH_LOOP, FAILED, RUNNING, STATES
 
 _LEAST_CHIP = 190
 
@@ -60,7 +60,7 @@ def _draw_chip(svg: Svg, pod: PodCell, names: frozenset[str], label: str, x: flo
     parts = [(name, 12.0, "ink", 500)]
     forms = (more, more.removesuffix("BackOff").removeprefix("Container"), pod.suffix)
     shown = next((form for form in forms if form and text_width(form, 11) <= space), "")
-    if pod.state == FAILING and (shown not in forms[:2] or name != pod.app):
+    if pod.state in (CRASH_LOOP, FAILED) and (shown not in forms[:2] or name != pod.app):
         status = fit(more, room, 11)
         space = room - text_width(status, 11) - 6
         name = shorten_name(pod.app, names, space, 12)

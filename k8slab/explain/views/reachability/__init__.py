@@ -270,7 +270,9 @@ def _table(
     return matrix.matrix(esc(_("From ↓ to →")), top, body, chosen, size, groups)
 
 
-def _explanation(view: ViewInput, snapshot: Any, title: str, mark: Mark, probes: list[Probe]) -> tuple[str, str, list[str]]:
+def _explanation(
+    view: ViewInput, snapshot: Any, title: str, mark: Mark, probes: list[Probe]
+) -> tuple[str, str, list[str]]:
     """Return the explanation of a cell as HTML, as text, and as a few sentences for a picture.
 
     The HTML has the deciding policies, the labels, and the packet's path.
