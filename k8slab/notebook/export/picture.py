@@ -33,7 +33,7 @@ if TYPE_CHECKING:
 #: The options that mean nothing for a picture.
 _OF_REPLAYS = ("title", "speed", "paused", "height")
 #: A picture shows the requests of at least this much lab time, because a command takes too little to send any.
-_RECENT = 5 * SECOND
+RECENT = 5 * SECOND
 _SVG_TEXT = re.compile(r"(?<=>)[^<>]+")
 
 
@@ -100,7 +100,7 @@ class Painter(Drawer):
 
     def _failed_until(self, time: int) -> list[Flight]:
         """Return the requests that failed between the previous picture and a lab time."""
-        since, self._painted = min(self._painted, time - _RECENT), time
+        since, self._painted = min(self._painted, time - RECENT), time
         self._failed = [one for one in self._failed if one.time >= since]
         return [one for one in self._failed if one.time <= time]
 
@@ -117,7 +117,9 @@ class Painter(Drawer):
             return picture._replace(board=board_model(snapshot, [namespace] if namespace else None, **shown))
         if self._mode in DIAGRAMS:
             self.observe()
-            diagram, problems = with_failures(self._stage.diagram(self._mode, namespace, past), self._failed_until(time))
+            diagram, problems = with_failures(
+                self._stage.diagram(self._mode, namespace, past), self._failed_until(time)
+            )
             texts = (*texts_in(diagram_data(diagram)), *problems)
             return picture._replace(image=diagram_svg(diagram, theme, problems), texts=texts)
         display = self.picture(past)

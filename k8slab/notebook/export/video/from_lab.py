@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from contextlib import closing
+from contextlib import closing, suppress
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.base.i18n import _
@@ -14,8 +14,9 @@ from k8slab.explain.walkthrough import walkthrough
 from k8slab.explain.walkthrough.model import FAULT, USER
 from k8slab.notebook.export.command_log import CommandLog, LogEntry, lab_mask, log_level
 from k8slab.notebook.export.moment import moment_at
-from k8slab.notebook.export.options import check_time, time_range
-from k8slab.notebook.export.picture import Painter, exported, picture_options
+from k8slab.notebook.export.options import ExportError, check_time, time_range
+from k8slab.notebook.export.picture import RECENT, Painter, Picture, exported, picture_options
+from k8slab.notebook.export.rerun import rerun
 from k8slab.notebook.export.video.entries import ShownEntry, shown_entries
 from k8slab.notebook.export.video.frames import (
     LOOK,
@@ -27,6 +28,7 @@ from k8slab.notebook.export.video.frames import (
     reading_time,
     times_of_change,
 )
+from k8slab.widgets.options import TRAFFIC
 
 if TYPE_CHECKING:
     from k8slab.notebook.export.masking import ReplayMask
@@ -81,12 +83,23 @@ def lab_video(
         secrets = [*log.secrets, *log.scan.findings((_place(one.time), text) for one in plan for text in one.caption)]
         hide = log.scan.masked if mask else str
         frames = [Frame([str(title)], None, reading_time([str(title)]))] if title and not is_still else []
-        with closing(Painter(lab, options)) as painter:
-            for one in plan:
-                picture = exported(painter.paint(one.time, one.revision), replay_mask)
-                actions = [action._replace(text=hide(action.text)) for action in one.actions]
-                frames.append(Frame([*map(hide, one.caption)], picture, one.seconds, actions, one is plan[-1]))
+        for one, painted in zip(plan, _pictures(lab, options, first, plan), strict=True):
+            picture = exported(painted, replay_mask)
+            actions = [action._replace(text=hide(action.text)) for action in one.actions]
+            frames.append(Frame([*map(hide, one.caption)], picture, one.seconds, actions, one is plan[-1]))
         return Video(str(title), options["theme"], frames, log.remarks, secrets)
+
+
+def _pictures(lab: Lab, options: dict[str, Any], first: int, plan: list[_Planned]) -> list[Picture]:
+    """Return the picture of each frame. A lab does not keep its requests, so Traffic is drawn in a second run."""
+    if options["mode"] == TRAFFIC and not hasattr(lab, "_mirror_state"):
+        # A loaded lab cannot run the time before it was saved again, so its pictures show no failed requests.
+        with suppress(ExportError):
+            clusters = rerun(lab.cluster, [max(first, plan[0].time - RECENT), *(one.time for one in plan)])
+            with closing(Painter(lab._fork_with(next(clusters)), options)) as painter:
+                return [painter.paint(one.time) for one, _cluster in zip(plan, clusters, strict=True)]
+    with closing(Painter(lab, options)) as painter:
+        return [painter.paint(one.time, one.revision) for one in plan]
 
 
 def _plan(lab: Lab, first: int, last: int, mask: ReplayMask, log: list[LogEntry], is_still: bool) -> list[_Planned]:

@@ -128,7 +128,9 @@ def _frames(
     # An export of one namespace leaves out the lines about the others.
     parts = (slide.page._replace(lines=slide.page.lines[:count], checks=()) for count in range(shots[-1].ended + 1))
     kept = [len(page_within(lab, slide._replace(page=part), mask.scope)["lines"]) for part in parts]
-    shots = [one._replace(picture=one.picture.masked(mask), begun=kept[one.begun], ended=kept[one.ended]) for one in shots]
+    shots = [
+        one._replace(picture=one.picture.masked(mask), begun=kept[one.begun], ended=kept[one.ended]) for one in shots
+    ]
     # The commands of `expect` come last, and change nothing.
     shots += [shots[-1]._replace(begun=count + 1, ended=count + 1) for count in range(kept[-1], len(actions))]
     caption = _caption(page)
