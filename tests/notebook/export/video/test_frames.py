@@ -88,7 +88,7 @@ def test_a_scenario_shows_its_steps_without_notes_python_or_secrets():
     assert title == "Talk\nWhy?" and video.secrets
     first = [text for text in shown if "A <image href='x'/> Pod." in text]
     assert "ContainerCreating" in first[0] and 'pods "nobody" not found' in first[1]
-    assert "Wait 10s." in first[-1] and "1Running" in first[-1]
+    assert "Wait 10 seconds" in first[-1] and "1Running" in first[-1]
     asked, *answered = shown[len(first) :]
     assert "B. It stops" in asked and "Answer" not in asked and "It is off." not in asked
     assert any("marks Node worker-1 as NotReady" in text for text in answered)
@@ -108,14 +108,18 @@ def test_what_does_not_fit_is_marked_and_an_error_stays(outage):
     picture = lab_video(outage, True, mode="control-plane").frames[0].picture
     frame = Frame(["Heading", "word " * 400], picture, 1, [Action("kubectl drain", output)], is_result=True)
     video = Video("", "light", [frame, frame._replace(is_result=False)])
+    (still,) = texts(video._replace(frames=[frame]))
+    assert "the budget forbids it" in still and "more lines" in still
     shown = texts(video)
-    assert all(part in shown[0] for part in ("the budget forbids it", "more lines", " …\n", "Part 1 of"))
+    assert " …\n" in shown[0] and "Part 1 of" in shown[0]
     assert "Part 2 of" in shown[1] and next(images_of(video)).is_cut
 
 
 @pytest.mark.parametrize("mode", thorough_except(["traffic", "pod"], MODES))
 def test_a_picture_shows_any_mode(outage, mode):
-    svg = picture_svg(outage, mode=mode)
+    lab = outage.fork()
+    lab.kubectl("create deployment charted --image=nginx", echo=False)
+    svg = picture_svg(lab, mode=mode)
     assert len(ElementTree.fromstring(svg).findall(".//{*}text")) > 1 and "zq-hunter2" not in svg
 
 
@@ -126,3 +130,61 @@ def test_a_picture_has_no_part_of_a_secret_that_is_wrapped():
     lab.kubectl(f"run web --image=nginx --restart=Never --labels=key={value}", echo=False)
     assert "zqzq" in lab.view(mode="request-path").svg
     assert "zqzq" not in picture_svg(lab, mode="request-path")
+
+
+def test_an_entry_shows_its_cause_and_no_later_command():
+    lines = ["kubectl run a --image=nginx", "kubectl run b --image=nginx", *["kubectl get pods"] * 3, "wait 9s"]
+    shown = texts(filmed({"do": [*lines, "fail_node worker-1"], "view": "walkthrough"}))
+    created, started = (next(text for text in shown if part in text) for part in ("creates Pod a", "starts the"))
+    assert "$ kubectl run a" in created and "run b" not in created
+    assert "$ kubectl run b" in started and "get pods" not in started and "power" not in started
+
+
+@pytest.mark.parametrize("count", [15, 200])
+def test_long_output_wraps_and_continues_in_place_of_the_picture(outage, count):
+    output = "\n".join(f"1s   Warning   pod/web   {'word ' * 30}cause-{number}." for number in range(count))
+    frame = lab_video(outage, True).frames[0]._replace(actions=[Action("kubectl get events", output)])
+    first, *parts, _end = texts(Video("", "light", [frame, frame._replace(actions=())]))
+    assert "nodes Ready" in first and "nodes Ready" not in str(parts) and 1 < len(parts) <= 4
+    assert all(f"cause-{number}." in str(parts) for number in range(15))
+    assert ("more lines" in parts[-1]) == (count == 200)
+
+
+def test_the_traffic_picture_says_where_and_why_requests_fail():
+    client = "kubectl run client --image=busybox -- sh -c 'while true; do wget -qO- web?key=zq-key; sleep 1; done'"
+    lines = ["kubectl run web --image=nginx", "kubectl expose pod web --port=80 --target-port=81", client, "wait 20s"]
+    video = filmed({"do": [*lines, "kubectl get pods"], "view": "traffic"})
+    assert "failed" not in texts(video)[1] and "client → web → web: connection refused" in texts(video)[-1]
+    image = video.frames[-1].picture.image
+    assert "fails service/default/web" in image and "key=" not in image
+
+
+def test_the_reachability_picture_explains_the_selected_cell(outage):
+    svg = picture_svg(outage, mode="reachability", time="9s")
+    assert "web → " in svg and "No NetworkPolicy restricts" in svg
+
+
+def test_a_failing_pod_shows_a_long_status_before_its_name():
+    lab = Lab(workers=3)
+    lab.kubectl("create deployment accounting --image=nginx", echo=False)
+    lab.kubectl(
+        """patch deployment accounting --type=json -p '[{"op": "add",
+        "path": "/spec/template/spec/containers/0/envFrom", "value": [{"secretRef": {"name": "none"}}]}]'""",
+        echo=False,
+    )
+    lab.run("20s")
+    assert "CreateContainerConfigError" in texts(lab_video(lab, True, start="19s"))[0].partition("nodes Ready")[2]
+
+
+def test_a_frame_has_one_clock_and_a_map_no_empty_columns(outage):
+    assert texts(lab_video(outage, True, time="30s"))[0].splitlines().count("30s") == 0
+    assert float(ElementTree.fromstring(picture_svg(outage, mode="map")).get("viewBox").split()[2]) < 700
+
+
+def test_the_traffic_picture_of_a_lab_shows_past_failures():
+    lab = Lab(workers=1)
+    lab.kubectl("create service clusterip web --tcp=80", echo=False)
+    lab.kubectl("run client --image=busybox -- sh -c 'while true; do wget web; sleep 1; done'", echo=False)
+    lab.run("20s")
+    lab.kubectl("delete pod client --now", echo=False)
+    assert "client → web: connection refused" in texts(lab_video(lab, True, mode="traffic", time="15s"))[0]
