@@ -113,7 +113,8 @@ def drawings_over_time(lab: Lab, options: Mapping[str, Any], start: Moment, end:
 def _sampled(changes: list[int], end: int) -> list[int]:
     """Return the times at which to draw a mode that also changes without a write, such as a chart.
 
-    They are the start, the end of each burst of changes, a moment after it, and evenly spaced times in between.
+    They are evenly spaced times, the end of each burst of changes, and a moment before and after the burst. The requests
+    of a Pod's loop are judged by the state at such a time, so they would otherwise fail before their cause.
     """
     start = changes[0]
     times = {start, *(start + (end - start) * number // _EVEN_SAMPLES for number in range(_EVEN_SAMPLES + 1))}
@@ -121,9 +122,9 @@ def _sampled(changes: list[int], end: int) -> list[int]:
     for time, following in pairwise([*changes, end + _BURST]):
         if following - time >= _BURST or time - latest >= _SETTLED:
             times.add(latest := time)
-        if following - time > 2 * _SETTLED:
-            times.add(time + _SETTLED)
-    return sorted(times)
+        if following - time > _SETTLED:
+            times.update((time + _SETTLED, following - 1))
+    return sorted(time for time in times if time <= end)
 
 
 def _drawn(lab: Lab, options: Mapping[str, Any], times: list[int]) -> Iterator[tuple[int, Drawing | None]]:

@@ -87,6 +87,7 @@ def test_step_through_has_the_labs_walkthrough_also_after_hours_of_heartbeats(mo
 def test_moving_requests_and_writes_are_recorded_when_they_happened(mode):
     lab = Lab(workers=1)
     lab.kubectl("run web --image=nginx --port=80 --expose", echo=False)
+    lab.kubectl("run loop --image=busybox -- sh -c 'while true; do wget -qO- web; sleep 0.2; done'", echo=False)
     lab.run(10 - lab.now)
     lab.traffic("svc/web", rps=2)
     lab.run("5s")
@@ -98,7 +99,7 @@ def test_moving_requests_and_writes_are_recorded_when_they_happened(mode):
     if mode == "traffic":
         # Without its label, the Pod is no endpoint of the Service.
         assert {(flight["time"] // (5 * SECOND), flight["good"]) for flight in flights} >= {(2, True), (3, False)}
-        assert all(flight["time"] >= 15 * SECOND for flight in flights if not flight["good"])
+        assert not [one for one in flights if 10 * SECOND < one["time"] < 15 * SECOND and not one["good"]]
     else:
         assert [one["time"] for one in flights if one["way"][0] == YOU and one["title"].endswith("Pod web")] == [
             0,

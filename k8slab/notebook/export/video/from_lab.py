@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from contextlib import closing, suppress
+from contextlib import closing
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.base.i18n import _
@@ -14,7 +14,7 @@ from k8slab.explain.walkthrough import walkthrough
 from k8slab.explain.walkthrough.model import FAULT, USER
 from k8slab.notebook.export.command_log import CommandLog, LogEntry, lab_mask, log_level
 from k8slab.notebook.export.moment import moment_at
-from k8slab.notebook.export.options import ExportError, check_time, time_range
+from k8slab.notebook.export.options import check_time, time_range
 from k8slab.notebook.export.picture import RECENT, Painter, Picture, exported, picture_options
 from k8slab.notebook.export.rerun import rerun
 from k8slab.notebook.export.video.entries import ShownEntry, shown_entries
@@ -92,12 +92,10 @@ def lab_video(
 
 def _pictures(lab: Lab, options: dict[str, Any], first: int, plan: list[_Planned]) -> list[Picture]:
     """Return the picture of each frame. A lab does not keep its requests, so Traffic is drawn in a second run."""
-    if options["mode"] == TRAFFIC and not hasattr(lab, "_mirror_state"):
-        # A loaded lab cannot run the time before it was saved again, so its pictures show no failed requests.
-        with suppress(ExportError):
-            clusters = rerun(lab.cluster, [max(first, plan[0].time - RECENT), *(one.time for one in plan)])
-            with closing(Painter(lab._fork_with(next(clusters)), options)) as painter:
-                return [painter.paint(one.time) for one, _cluster in zip(plan, clusters, strict=True)]
+    if options["mode"] == TRAFFIC:
+        clusters = rerun(lab.cluster, [max(first, plan[0].time - RECENT), *(one.time for one in plan)])
+        with closing(Painter(lab._fork_with(next(clusters)), options)) as painter:
+            return [painter.paint(one.time) for one, _cluster in zip(plan, clusters, strict=True)]
     with closing(Painter(lab, options)) as painter:
         return [painter.paint(one.time, one.revision) for one in plan]
 

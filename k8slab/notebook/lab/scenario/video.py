@@ -7,10 +7,13 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import closing
+from functools import partial
 from itertools import pairwise
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.base.i18n import _, translate
+from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.duration import parse_duration
 from k8slab.explain.views.svg_page import file_theme
 from k8slab.notebook.export.moment import inputs_of, moment_at
 from k8slab.notebook.export.options import ExportError, board_options
@@ -29,6 +32,7 @@ from k8slab.notebook.export.video.frames import (
 from k8slab.notebook.export.video.progress import progress
 from k8slab.notebook.lab.scenario.playback import Page, Performance
 from k8slab.notebook.lab.scenario.replay import PlayedSlides, page_within, play_slides, shows_other
+from k8slab.widgets.options import TRAFFIC
 
 if TYPE_CHECKING:
     from k8slab.notebook.lab.lab import Lab
@@ -38,6 +42,8 @@ if TYPE_CHECKING:
 _OPTIONS = ("namespace", "system", "theme")
 #: The most pictures of what happens during one command or wait.
 _MAX_CHANGES = 5
+#: The most times at which the requests are collected during one wait.
+_MAX_SLICES = 300
 #: A viewer skims output, so at most this many of its characters count for the reading time.
 _SKIMMED = 60
 
@@ -85,12 +91,22 @@ class _Filming(Performance):
 
         view = {**self._options, **self.view_options(number), "theme": self._options["theme"]}
         with closing(Painter(self._lab, board_options(view))) as painter:
+            self.wait = partial(_observed_wait, self._lab, painter) if view.get("mode") == TRAFFIC else self._lab.run
             page = super().next(shoot)
             if page.asks:
                 shots.append(_Shot(painter.paint(since.time), since.revision, 0, 0))
         if self.ended:
             next(self._steps, None)
         return page
+
+
+def _observed_wait(lab: Lab, painter: Painter, duration: str) -> None:
+    """Wait in slices, because the requests of a Pod's loop are judged by the state in which they are collected."""
+    length = parse_duration(duration)
+    end = lab.clock.now + length
+    for left in range(min(_MAX_SLICES, length // SECOND + 1), 0, -1):
+        lab.cluster.advance((end - lab.clock.now) // left)
+        painter.observe()
 
 
 def scenario_video(
