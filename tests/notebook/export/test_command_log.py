@@ -87,7 +87,6 @@ def test_step_through_has_the_labs_walkthrough_also_after_hours_of_heartbeats(mo
 def test_moving_requests_and_writes_are_recorded_when_they_happened(mode):
     lab = Lab(workers=1)
     lab.kubectl("run web --image=nginx --port=80 --expose", echo=False)
-    lab.kubectl("run loop --image=busybox -- sh -c 'while true; do wget -qO- web; sleep 0.2; done'", echo=False)
     lab.run(10 - lab.now)
     lab.traffic("svc/web", rps=2)
     lab.run("5s")
@@ -99,10 +98,23 @@ def test_moving_requests_and_writes_are_recorded_when_they_happened(mode):
     if mode == "traffic":
         # Without its label, the Pod is no endpoint of the Service.
         assert {(flight["time"] // (5 * SECOND), flight["good"]) for flight in flights} >= {(2, True), (3, False)}
-        assert not [one for one in flights if 10 * SECOND < one["time"] < 15 * SECOND and not one["good"]]
+        assert all(flight["time"] >= 15 * SECOND for flight in flights if not flight["good"])
     else:
         assert [one["time"] for one in flights if one["way"][0] == YOU and one["title"].endswith("Pod web")] == [
             0,
             15 * SECOND,
         ]
     assert lab.history.digest() == digest
+
+
+def test_the_requests_of_a_loop_do_not_fail_before_their_cause():
+    lab = Lab(workers=2)
+    lab.kubectl("run web --image=nginx --port=80 --expose", echo=False)
+    lab.run("10s")
+    lab.kubectl("run loop --image=busybox -- sh -c 'while true; do wget -qO- web; sleep 1; done'", echo=False)
+    lab.run(100 - lab.now)
+    lab.fail_node(lab.get("pod/web").spec.nodeName)
+    lab.run("10s")
+    drawings = recording_of(replay_page(lab, mode="traffic"))["drawings"]
+    failed = [flight["time"] for _time, one in drawings for flight in one.get("flights", ()) if not flight["good"]]
+    assert 100 * SECOND <= min(failed) <= 102 * SECOND
