@@ -77,7 +77,7 @@ def test_long_output_gets_its_own_step_and_a_caption_has_the_reason_of_a_refusal
     for command in ("describe node worker-1", "get quota", "delete quota none"):
         lab.kubectl(command, echo=False)
     refusal, *later = assert_repeats(lab)[0].steps
-    assert "exceeded quota: none" in refusal.say
+    assert "exceeded quota: none" in refusal.say and "limited: pods=0." in refusal.say
     assert [[line.split()[1] for line in step.lines] for step in later] == [["describe"], ["get"], ["delete"]]
 
 

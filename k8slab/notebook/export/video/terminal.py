@@ -67,7 +67,9 @@ class Terminal:
         for action in reversed(actions):
             rows = _shortened(list(_lines(action, columns, in_line)), total)
             if self._rows and len(rows) + len(self._rows) > _FEW_ROWS:
-                # The command is the cause of what follows, so it stays without its output.
+                # A change is the cause of what follows, so it stays. A listing without its rows would look empty.
+                if "\n" in action.output and not any(map(_ERROR.match, action.output.splitlines())):
+                    continue
                 rows = _shortened(list(_lines(action._replace(output=""), columns, in_line)), total)
                 if len(rows) + len(self._rows) > _FEW_ROWS:
                     break

@@ -7,11 +7,13 @@ import pytest
 
 from k8slab import Lab
 from k8slab.errors import K8sLabError
+from k8slab.explain.views.frame import Svg
 from k8slab.notebook.export.picture import picture_svg
 from k8slab.notebook.export.video import frames
 from k8slab.notebook.export.video.frames import Action, Frame, Video
 from k8slab.notebook.export.video.from_lab import lab_video
 from k8slab.notebook.export.video.layout import images_of
+from k8slab.notebook.export.video.terminal import Terminal
 from k8slab.notebook.lab.scenario import lab_for, read
 from k8slab.notebook.lab.scenario.video import scenario_video
 from k8slab.widgets.options import MODES
@@ -188,3 +190,11 @@ def test_the_traffic_picture_of_a_lab_shows_past_failures():
     lab.run("20s")
     lab.kubectl("delete pod client --now", echo=False)
     assert "client → web: connection refused" in texts(lab_video(lab, True, mode="traffic", time="15s"))[0]
+
+
+def test_an_earlier_listing_does_not_stay_without_its_rows():
+    listing = Action("kubectl get pods", "NAME   STATUS\na      Error\nb      Running")
+    actions = [Action("kubectl run a", "pod/a created"), listing, Action("Wait", is_command=False)]
+    svg = Svg(1000, 300, "light")
+    Terminal(actions, 1000, 300).draw(svg, 0, 0)
+    assert "kubectl run a" in svg.render("") and "kubectl get pods" not in svg.render("")

@@ -105,8 +105,17 @@ def _waits(cluster: Cluster, start: int, end: int) -> Iterator[Played]:
 
 
 def _entries(cluster: Cluster, start: int, end: int) -> list[Entry]:
-    """Return the walkthrough from one time up to another, whose commands belong to the next step."""
-    return walkthrough(cluster, start, end - 1).entries if end > start else []
+    """Return the walkthrough from one time up to another, whose commands belong to the next step.
+
+    Only refusals and error messages keep their reasons, because they are usually the point of a demo.
+    """
+    if end <= start:
+        return []
+    found = walkthrough(cluster, start, end - 1)
+    return [
+        entry if entry.kind == REFUSAL or group[0].details.get("message") else entry._replace(reason="")
+        for entry, group in zip(found.entries, found.groups, strict=True)
+    ]
 
 
 def _caption(entries: list[Entry]) -> list[Entry]:
@@ -126,9 +135,8 @@ def _say(caption: list[Entry]) -> str:
     sentences = []
     for entry in caption:
         sentences.append(_PARENTHESES.sub("", entry.text))
-        # A refusal's reason is usually the point of a demo.
-        if entry.kind == REFUSAL and entry.reason:
-            sentences.append(why(entry))
+        if entry.reason:
+            sentences.append(why(entry).rstrip(".。") + ".")
     heading, *rest = sentences or [_("The cluster does not change.")]
     return "\n".join([heading, "", *rest, ""]) if rest else heading
 
