@@ -114,7 +114,7 @@ def _sampled(changes: list[int], end: int) -> list[int]:
     """Return the times at which to draw a mode that also changes without a write, such as a chart.
 
     They are evenly spaced times, the end of each burst of changes, and a moment before and after the burst.
-    The requests of a Pod's loop are judged by the state at such a time, so they would otherwise fail before their cause.
+    The requests of a Pod's loop are judged by the state at such a time, and must not fail before their cause.
     """
     start = changes[0]
     times = {start, *(start + (end - start) * number // _EVEN_SAMPLES for number in range(_EVEN_SAMPLES + 1))}
