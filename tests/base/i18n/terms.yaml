@@ -41,7 +41,7 @@ terms:
 optional: [cluster, container, deployment, desired, event, incident, ingress, namespace, node, object, owner, pod, release, service, shop]
 
 # These English phrases do not need the term that they contain.
-exceptions: ["queues? drains?", protection finalizer, drift apart]
+exceptions: ["queues? drains?", protection finalizer, drift apart, "^Chart$"]
 
 # Words that must not appear where the English has the term.
 rivals:
