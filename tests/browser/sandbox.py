@@ -36,7 +36,7 @@ class SandboxPage:
             self.press(button)
         download.value.save_as(path)
 
-    def export(self, path, legend):
+    def export(self, path, legend, secret=""):
         """Export a replay after one mistake, and check that it has its title and ends with this text in its legend."""
         self.press("Export…")
         self.root.get_by_label("Title (optional)").fill("My <outage>")
@@ -44,6 +44,9 @@ class SandboxPage:
         self.press("Download replay")
         self.sees("this lab has no time")
         self.root.get_by_label("End at").fill("")
+        if secret:  # The first click only lists what looks secret.
+            self.press("Download replay")
+            self.sees(secret)
         self.download("Download replay", path)
         self.press("Close")
         replay = self.page.context.browser.new_page()

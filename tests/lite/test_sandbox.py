@@ -55,7 +55,7 @@ def test_work_survives_a_link_a_reload_and_a_reset(sandbox, shot, tmp_path):
     sandbox.sees("default/key")
     shot(sandbox.page, "sandbox-share")
     sandbox.press("Close")
-    sandbox.export(tmp_path / "replay.html", "4 Running")
+    sandbox.export(tmp_path / "replay.html", "4 Running", secret="a Secret's value in the command at")
     sandbox.run("echo $((6*7))mine > note; kubectl scale deploy/shop --replicas=5", "6 Running")
 
     sandbox.page.goto(link[:-9])

@@ -13,7 +13,7 @@ import resvg_py
 from PIL import Image
 
 from k8slab.explain.views.frame import Svg
-from k8slab.explain.views.theme import FONT, MONO
+from k8slab.explain.views.theme import FONT, MONO, colour
 from k8slab.notebook.export.options import ExportError
 
 #: resvg does not ask the system for a substitute, so the usual fonts of each system are named.
@@ -45,7 +45,7 @@ def rasterize(svg: str, zoom: float = 1) -> Image.Image:
     for old, new in ((FONT, _SANS), (MONO, _MONO)):
         svg = svg.replace(f'font-family="{old}"', f'font-family="{new}"')
     svg = _CONTENT.sub(lambda text: _LIGATURE.sub("\u200c", text[0]), svg)
-    png = resvg_py.svg_to_bytes(svg_string=_NOT_IN_XML.sub("?", svg), zoom=zoom, background="#ffffff")
+    png = resvg_py.svg_to_bytes(svg_string=_NOT_IN_XML.sub("?", svg), zoom=zoom, background=colour("card", "light"))
     return Image.open(BytesIO(png)).convert("RGB")
 
 
