@@ -15,13 +15,13 @@ from msgspec.structs import replace
 
 from benchmarks.measure import Figure, number, wall
 from k8slab.classroom.gradebook.demo import SECOND
-from k8slab.classroom.grader.assignment_rules import Assignment
 from k8slab.classroom.grader.checks.rubric import Outline
+from k8slab.classroom.grader.intake.assignment_rules import Assignment
+from k8slab.classroom.grader.model.late_penalty import Rule
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Key, open_gradebook
 from k8slab.classroom.grader.record.definitions import outline_of
 from k8slab.classroom.grader.record.standings import Standings
-from k8slab.classroom.grader.reports.late_penalty import Rule
 from tests.classroom.gradebook.serving import served
 
 ASSIGNMENTS, DUE = 20, datetime(2026, 3, 10, 23, 59)

@@ -26,9 +26,9 @@ from benchmarks.homework import EXERCISES, NAME, hand_in, notebook
 from benchmarks.measure import Figure, detail
 from k8slab.classroom.grader.authoring.wrong_solutions import load_right
 from k8slab.classroom.grader.checks.rubric import load_rubrics
-from k8slab.classroom.grader.grade import Settings, grade_one
-from k8slab.classroom.grader.jail.session import Template
-from k8slab.classroom.grader.submission import Submission
+from k8slab.classroom.grader.model.submission import Submission
+from k8slab.classroom.grader.run.grade import Settings, grade_one
+from k8slab.classroom.grader.workers.forks import Template
 from k8slab.course.structure.release import read_exercise
 from k8slab.course.structure.syllabus import read_course
 

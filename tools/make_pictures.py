@@ -20,7 +20,7 @@ from PIL import Image
 from playwright.sync_api import sync_playwright
 
 from k8slab.classroom.grader.authoring.wrong_solutions import load_right, load_wrong
-from k8slab.classroom.grader.batch import grade_folder
+from k8slab.classroom.grader.commands.batch import grade_folder
 from k8slab.course import Exam, Incident
 from k8slab.course.lessons.path import CoursePath
 from k8slab.course.publishing.folder import prepare

@@ -13,8 +13,8 @@ from pathlib import Path
 import yaml
 
 from k8slab.classroom.grader.authoring.skeleton import new_cell, notebook_text, write_files
-from k8slab.classroom.grader.jail.session import Template
 from k8slab.classroom.grader.mutation.run import FILE, mutate_exercise
+from k8slab.classroom.grader.workers.forks import Template
 from k8slab.cli.authoring import add_mutation_options, mutation_options
 from k8slab.cli.common import say
 from k8slab.course.exam_tasks import templates

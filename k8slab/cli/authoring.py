@@ -200,7 +200,7 @@ def _release(arguments: argparse.Namespace) -> int:
     from k8slab.classroom.grader.authoring.autograder import write_autograder
     from k8slab.classroom.grader.authoring.extra_time import add_extra_time, extra_minutes
     from k8slab.classroom.grader.authoring.nbgrader_cells import write_source
-    from k8slab.classroom.grader.sources import open_exercise
+    from k8slab.classroom.grader.intake.sources import open_exercise
 
     with open_exercise(exercise, rubrics) as sources:
         ((name, rubric),) = sources.load().items()
@@ -251,8 +251,8 @@ def _release_handout(exercise: Path, rubrics: Path, arguments: argparse.Namespac
 
 def _check(arguments: argparse.Namespace) -> int:
     from k8slab.classroom.grader.authoring.selfcheck import check_exercise
+    from k8slab.classroom.grader.intake.sources import open_exercise
     from k8slab.classroom.grader.mutation.run import mutate_exercise
-    from k8slab.classroom.grader.sources import open_exercise
 
     exercise, options = _folder(arguments.exercise).resolve(), mutation_options(arguments)
     with open_exercise(exercise, arguments.rubrics) as sources:

@@ -14,7 +14,7 @@ from k8slab.cli.diagnose import ERROR, FOUND
 from k8slab.errors import K8sLabError
 
 if TYPE_CHECKING:
-    from k8slab.classroom.grader.reports.result import Result
+    from k8slab.classroom.grader.model.result import Result
 
 
 def add(commands: Commands) -> None:
@@ -42,8 +42,8 @@ def _check(arguments: argparse.Namespace) -> int:
     if sys.platform == "emscripten":
         raise K8sLabError("the checks run in a process, which a browser cannot start: run this on a computer")
     from k8slab.base import storage
-    from k8slab.classroom.grader.gradebook.formats import junit
-    from k8slab.classroom.grader.repository.public_checks import check_folder
+    from k8slab.classroom.grader.commands.public_checks import check_folder
+    from k8slab.classroom.grader.export.formats import junit
 
     result = check_folder(arguments.folder, arguments.exercise, arguments.login)
     if arguments.junit:

@@ -12,7 +12,7 @@ from k8slab.cli.common import Commands, say
 from k8slab.errors import K8sLabError
 
 if TYPE_CHECKING:
-    from k8slab.classroom.grader.jail.forks import Template
+    from k8slab.classroom.grader.workers.forks import Template
 
 
 def add(commands: Commands) -> None:
@@ -183,7 +183,7 @@ def _gradebook(arguments: argparse.Namespace) -> int:
 def _grade(arguments: argparse.Namespace) -> int:
     if sys.platform == "emscripten":
         raise K8sLabError("grading runs each notebook in a process, which a browser cannot start: grade on a computer")
-    from k8slab.classroom.grader.jail.forks import Template
+    from k8slab.classroom.grader.workers.forks import Template
 
     # The template processes warm up while the remaining modules are imported.
     with nullcontext() if arguments.dask else closing(Template()) as template:
@@ -212,8 +212,8 @@ def _grade_with(template: Template | None, arguments: argparse.Namespace) -> int
     from k8slab.base.sim.gc_tuning import undisturbed
 
     with undisturbed(lasting=True):
-        from k8slab.classroom.grader.batch import grade_folder
-        from k8slab.classroom.grader.reports.late_penalty import rule
+        from k8slab.classroom.grader.commands.batch import grade_folder
+        from k8slab.classroom.grader.model.late_penalty import rule
 
     course, exercises, rubrics = _sources(arguments)
     return grade_folder(
@@ -240,10 +240,10 @@ def _grade_with(template: Template | None, arguments: argparse.Namespace) -> int
 
 
 def _regrade(arguments: argparse.Namespace) -> int:
-    from k8slab.classroom.grader import batch_options
-    from k8slab.classroom.grader.batch_options import absolute
+    from k8slab.classroom.grader.commands.regrade import regrade
+    from k8slab.classroom.grader.intake import batch_options
+    from k8slab.classroom.grader.intake.batch_options import absolute
     from k8slab.classroom.grader.record import values
-    from k8slab.classroom.grader.regrade import regrade
 
     _refuse_both(arguments)
     given: dict[str, Any] = {name: absolute(getattr(arguments, name)) for name in ("course", "exercises", "rubrics")}
@@ -273,7 +273,7 @@ def _regrade(arguments: argparse.Namespace) -> int:
 
 
 def _return(arguments: argparse.Namespace) -> int:
-    from k8slab.classroom.grader.record.returning import return_grades
+    from k8slab.classroom.grader.commands.returning import return_grades
 
     exports = [Path(path) for path in arguments.exports]
     options = arguments.column, arguments.formats, arguments.include_doubtful, arguments.assignment

@@ -101,7 +101,7 @@ def _hub(arguments: argparse.Namespace) -> int:
 
 def _check_solutions(with_checks: bool) -> list[str]:
     """Raise K8sLabError if learners could read the installed solutions, and return a warning for a checkout's."""
-    from k8slab.classroom.grader.sources import PACKAGE, TABLES, bundled_solutions, installed_solutions
+    from k8slab.classroom.grader.intake.sources import PACKAGE, TABLES, bundled_solutions, installed_solutions
     from k8slab.classroom.hub.hidden_checks import is_public
 
     solutions = bundled_solutions()

@@ -38,8 +38,8 @@ def test_grading_imports_no_cluster():
     # Notebooks and hidden checks run in processes of their own, which have imported one.
     program = """
 import sys
-from k8slab.classroom.grader import batch
-from k8slab.classroom.grader.grade import load_papermill
+from k8slab.classroom.grader.commands import batch
+from k8slab.classroom.grader.run.grade import load_papermill
 load_papermill()
 heavy = ("k8slab.notebook.lab", "k8slab.engine.cluster.cluster", "k8slab.kube.apiserver")
 heavy += ("k8slab.programs.kubectl", "IPython")

@@ -7,9 +7,9 @@ import zipfile
 
 import pytest
 
-from k8slab.classroom.grader.gradebook.return_replays import with_replays
-from k8slab.classroom.grader.origin import Origin
-from k8slab.classroom.grader.reports import replays
+from k8slab.classroom.grader.export import replays
+from k8slab.classroom.grader.export.return_replays import with_replays
+from k8slab.classroom.grader.model.origin import Origin
 from k8slab.course.checks.check import Case
 from tests.browser.test_hub import log_in
 from tests.classroom.gradebook.serving import served

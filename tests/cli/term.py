@@ -8,7 +8,7 @@ import io
 import json
 import zipfile
 
-from k8slab.classroom.grader.reports.feedback import with_code
+from k8slab.classroom.grader.export.feedback import with_code
 from k8slab.course import Exam
 from k8slab.course.checks.task import type_lines
 from k8slab.course.lessons.learner_values import own_values, values_note

@@ -1,7 +1,7 @@
 """The output of `k8slab check`. `tests/classroom/grader/repository/` runs the command on real folders."""
 
-from k8slab.classroom.grader.reports.result import Result
-from k8slab.classroom.grader.repository import public_checks
+from k8slab.classroom.grader.commands import public_checks
+from k8slab.classroom.grader.model.result import Result
 from k8slab.cli import main
 
 

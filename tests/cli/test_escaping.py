@@ -7,7 +7,7 @@ import sys
 import pytest
 
 from k8slab.base.terminal_escaping import escape
-from k8slab.classroom.grader.batch import _progress
+from k8slab.classroom.grader.commands.batch import _progress
 from k8slab.cli import cluster, main
 from k8slab.engine.serve.auditing import FileLog
 from k8slab.widgets.progress import _TerminalBar

@@ -10,7 +10,7 @@ import pytest
 pytest.importorskip("IPython")
 
 from k8slab import Lab
-from k8slab.classroom.grader.jail.worker import make_shell
+from k8slab.classroom.grader.workers.worker import make_shell
 from k8slab.errors import K8sLabError
 from k8slab.kernel.cells import speak_kubernetes
 from k8slab.kernel.install import install

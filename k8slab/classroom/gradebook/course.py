@@ -6,10 +6,10 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from k8slab.classroom.grader.assignment_rules import read_assignments
+from k8slab.classroom.grader.intake.assignment_rules import read_assignments
+from k8slab.classroom.grader.intake.sources import TABLES, Sources, open_sources
 from k8slab.classroom.grader.record.database import Gradebook
 from k8slab.classroom.grader.record.definitions import follow_course, read_definitions
-from k8slab.classroom.grader.sources import TABLES, Sources, open_sources
 
 
 class Course:

@@ -17,8 +17,8 @@ from k8slab.classroom.gradebook.pages.uploads import digest_of
 from k8slab.classroom.gradebook.runner import Options
 from k8slab.classroom.gradebook.web import Site, Visit
 from k8slab.classroom.grader.authoring.wrong_solutions import load_wrong
+from k8slab.classroom.grader.intake.sources import NOT_INSTALLED, TABLES, bundled_solutions
 from k8slab.classroom.grader.record.database import open_gradebook
-from k8slab.classroom.grader.sources import NOT_INSTALLED, TABLES, bundled_solutions
 from k8slab.course.structure.release import read_exercise
 from k8slab.errors import K8sLabError
 

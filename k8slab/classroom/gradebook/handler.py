@@ -12,7 +12,7 @@ from tornado.http1connection import HTTP1Connection
 
 from k8slab.classroom.gradebook import rendering, routes
 from k8slab.classroom.gradebook.web import Site, Visit
-from k8slab.classroom.grader.reports import replays
+from k8slab.classroom.grader.export import replays
 
 MAX_UPLOAD_BYTES, MAX_FORM_BYTES, UPLOAD_SECONDS = 2**30, 2**23, 1800
 

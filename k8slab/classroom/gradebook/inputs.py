@@ -5,13 +5,13 @@ from __future__ import annotations
 from pathlib import Path
 from typing import NamedTuple
 
-from k8slab.classroom.grader import batch_options, decisions, earlier_batches, identities
-from k8slab.classroom.grader.batch_options import Order
-from k8slab.classroom.grader.record import values
+from k8slab.classroom.grader.intake import batch_options, decisions, identities
+from k8slab.classroom.grader.intake.batch_options import Order
+from k8slab.classroom.grader.intake.sources import TABLES, Sources, as_toml, read_tables
+from k8slab.classroom.grader.record import earlier_batches, values
 from k8slab.classroom.grader.record.database import Gradebook
 from k8slab.classroom.grader.record.standings import Standings
 from k8slab.classroom.grader.record.values import Definition, Upload
-from k8slab.classroom.grader.sources import TABLES, Sources, as_toml, read_tables
 from k8slab.errors import K8sLabError
 
 #: The hub's folder of versions, beside the database.

@@ -15,9 +15,9 @@ from typing import IO
 
 import msgspec
 
-from k8slab.classroom.grader.batch_options import Order
+from k8slab.classroom.grader.intake.batch_options import Order
 from k8slab.classroom.grader.record.instructions import Instructions
-from k8slab.classroom.grader.record.outcome import Outcome
+from k8slab.classroom.grader.record.storing import Outcome
 
 FILE = "job.json"
 

@@ -24,8 +24,9 @@ from k8slab.classroom.gradebook.course import Course
 from k8slab.classroom.gradebook.handler import GradebookHandler
 from k8slab.classroom.gradebook.runner import Options
 from k8slab.classroom.gradebook.web import Site, Visit
-from k8slab.classroom.grader import batch_options
-from k8slab.classroom.grader.record import returning, values
+from k8slab.classroom.grader.commands import returning
+from k8slab.classroom.grader.intake import batch_options
+from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Gradebook, local_author, open_gradebook
 from k8slab.errors import K8sLabError
 

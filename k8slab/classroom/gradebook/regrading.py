@@ -8,11 +8,12 @@ from pathlib import Path
 from k8slab.base import storage
 from k8slab.classroom.gradebook.local import Folders, open_site
 from k8slab.classroom.gradebook.runner import Options
-from k8slab.classroom.grader.record import importing, publication, tables
+from k8slab.classroom.grader.commands.regrade import changes
+from k8slab.classroom.grader.commands.returning import marks_of_batch
+from k8slab.classroom.grader.export import publication
+from k8slab.classroom.grader.model.result import Result
+from k8slab.classroom.grader.record import importing, tables
 from k8slab.classroom.grader.record.database import Gradebook, local_author, open_gradebook
-from k8slab.classroom.grader.record.returning import marks_of_batch
-from k8slab.classroom.grader.regrade import changes
-from k8slab.classroom.grader.reports.result import Result
 
 
 def regrade_all(folder: Path, workers: int, course: Folders) -> Iterator[str]:

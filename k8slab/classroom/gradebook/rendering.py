@@ -12,9 +12,9 @@ from jinja2 import Environment, PackageLoader, StrictUndefined
 from markupsafe import Markup
 
 from k8slab.classroom.gradebook.advice import for_pages
+from k8slab.classroom.grader.export.feedback import sentence, with_code
 from k8slab.classroom.grader.intake.file_names import is_yaml
-from k8slab.classroom.grader.reports.feedback import sentence, with_code
-from k8slab.classroom.grader.reports.late_penalty import Rule
+from k8slab.classroom.grader.model.late_penalty import Rule
 from k8slab.explain.views.theme import report_css
 from k8slab.widgets.frontend_bundles import bundle
 

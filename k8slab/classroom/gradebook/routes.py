@@ -19,9 +19,9 @@ from k8slab.classroom.gradebook.pages import (
     uploads,
 )
 from k8slab.classroom.gradebook.web import Request, Response, Site, Visit
+from k8slab.classroom.grader.export.feedback import sentence
 from k8slab.classroom.grader.record.database import Gradebook, open_gradebook
 from k8slab.classroom.grader.record.tables import unused_rows
-from k8slab.classroom.grader.reports.feedback import sentence
 from k8slab.errors import K8sLabError
 
 View = Callable[[Request], Response]

@@ -22,8 +22,8 @@ from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Gradebook, open_gradebook
 from k8slab.classroom.grader.record.definitions import find_definition
 from k8slab.classroom.grader.record.instructions import read_recorded_ids
-from k8slab.classroom.grader.record.outcome import Outcome, store
 from k8slab.classroom.grader.record.standings import Standings, read_learners
+from k8slab.classroom.grader.record.storing import Outcome, store
 from k8slab.errors import K8sLabError
 
 #: The number of times that a job is started if its process dies.

@@ -16,11 +16,11 @@ from k8slab.classroom.gradebook import rendering
 from k8slab.classroom.gradebook.course import Course
 from k8slab.classroom.gradebook.jobs import Report
 from k8slab.classroom.gradebook.runner import Options, Runner
+from k8slab.classroom.grader.model.plaintext import clean
 from k8slab.classroom.grader.record.database import Gradebook
 from k8slab.classroom.grader.record.definitions import find_definition
 from k8slab.classroom.grader.record.importing import follow_folder
 from k8slab.classroom.grader.record.standings import Standings, read_learners
-from k8slab.classroom.grader.reports.plaintext import clean
 from k8slab.errors import K8sLabError
 
 

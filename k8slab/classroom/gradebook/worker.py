@@ -18,15 +18,15 @@ import msgspec
 from k8slab.base import storage
 from k8slab.classroom.gradebook import jobs
 from k8slab.classroom.gradebook.jobs import Job, Report
-from k8slab.classroom.grader import decisions, identities
-from k8slab.classroom.grader.batch import Progress, grade_all
-from k8slab.classroom.grader.grade import Settings
+from k8slab.classroom.grader.commands.batch import Progress, grade_all
+from k8slab.classroom.grader.commands.regrade import regrade
+from k8slab.classroom.grader.intake import decisions, identities
 from k8slab.classroom.grader.jail import isolation
+from k8slab.classroom.grader.model.result import TABLE, Result
 from k8slab.classroom.grader.record.instructions import Instructions
-from k8slab.classroom.grader.record.outcome import Outcome
-from k8slab.classroom.grader.regrade import regrade
-from k8slab.classroom.grader.reports.manual_points import Entry
-from k8slab.classroom.grader.reports.result import TABLE, Result
+from k8slab.classroom.grader.record.manual_points import Entry
+from k8slab.classroom.grader.record.storing import Outcome
+from k8slab.classroom.grader.run.grade import Settings
 from k8slab.errors import K8sLabError
 
 

@@ -12,8 +12,8 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from k8slab.base import storage
-from k8slab.classroom.grader.assignment_rules import read_assignments
-from k8slab.classroom.grader.sources import NOT_INSTALLED, TABLES, Sources, open_sources
+from k8slab.classroom.grader.intake.assignment_rules import read_assignments
+from k8slab.classroom.grader.intake.sources import NOT_INSTALLED, TABLES, Sources, open_sources
 from k8slab.course.structure.syllabus import read_course
 
 FOLDER = "checks"

@@ -9,15 +9,15 @@ from datetime import datetime
 from urllib.parse import quote
 
 from k8slab.base.hub_client.protocol import Assigned, AssignedExercise, CountedVersion, Deadline, PublishedMark, Refused
-from k8slab.classroom.grader.origin import Terms
+from k8slab.classroom.grader.export import replays
+from k8slab.classroom.grader.model.late_penalty import Rule
+from k8slab.classroom.grader.model.origin import Terms
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Gradebook
 from k8slab.classroom.grader.record.definitions import read_definitions
 from k8slab.classroom.grader.record.instructions import read_instructions
 from k8slab.classroom.grader.record.standings import counted_version
 from k8slab.classroom.grader.record.values import Definition, Version
-from k8slab.classroom.grader.reports import replays
-from k8slab.classroom.grader.reports.late_penalty import Rule
 from k8slab.classroom.hub.catalogue import Catalogue
 from k8slab.classroom.hub.class_gradebook import as_stored
 from k8slab.classroom.hub.submissions import Submissions

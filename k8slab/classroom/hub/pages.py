@@ -13,7 +13,7 @@ from k8slab.base.hub_client.protocol import Refused
 from k8slab.classroom.gradebook import routes
 from k8slab.classroom.gradebook.handler import GradebookHandler
 from k8slab.classroom.gradebook.web import Visit
-from k8slab.classroom.grader.reports import replays
+from k8slab.classroom.grader.export import replays
 from k8slab.classroom.hub.feedback import MAX_ZIP_BYTES, ZIP_NAME
 from k8slab.classroom.hub.handler import Handler, Upload
 from k8slab.classroom.hub.learner_view import LearnerView

@@ -1,7 +1,7 @@
 """The learner's side of a rehearsal: find the saved notebook, and have the grader check it in a new process.
 
 The running kernel may still hold variables from cells that were since changed or deleted, so only the saved bytes
-count. ``k8slab.classroom.grader.rehearsal`` grades them.
+count. ``k8slab.classroom.grader.commands.rehearsal`` grades them.
 """
 
 # i18n: results
@@ -110,7 +110,7 @@ def rehearse(submission: bytes, exercise: Path, learner: str = "") -> Rehearsed:
         arguments = [str(notebook), str(exercise.resolve()), learner, str(LIMIT), str(out)]
         try:
             notebook.write_bytes(submission)
-            command = [sys.executable, "-P", "-m", "k8slab.classroom.grader.rehearsal", *arguments]
+            command = [sys.executable, "-P", "-m", "k8slab.classroom.grader.commands.rehearsal", *arguments]
             subprocess.run(command, env=environment, stdin=subprocess.DEVNULL, capture_output=True, check=False)
             return msgspec.json.decode(out.read_bytes(), type=Rehearsed)
         except (OSError, ValueError, msgspec.MsgspecError):

@@ -9,11 +9,11 @@ from k8slab.classroom.gradebook import routes
 from k8slab.classroom.gradebook.local import open_site
 from k8slab.classroom.gradebook.runner import Options
 from k8slab.classroom.gradebook.web import Visit
-from k8slab.classroom.grader.origin import Origin
+from k8slab.classroom.grader.model.origin import Origin
+from k8slab.classroom.grader.model.result import Result
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import open_gradebook
-from k8slab.classroom.grader.record.outcome import Outcome, store
-from k8slab.classroom.grader.reports.result import Result
+from k8slab.classroom.grader.record.storing import Outcome, store
 
 NAME, DUE = "self-healing", "2026-03-10T23:59"
 CHECKS = """

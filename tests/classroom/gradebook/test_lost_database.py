@@ -4,9 +4,9 @@ import sqlite3
 
 import pytest
 
+from k8slab.classroom.grader.model.result import write_all
 from k8slab.classroom.grader.record import database
 from k8slab.classroom.grader.record.database import FILE, open_gradebook
-from k8slab.classroom.grader.reports.result import write_all
 from k8slab.cli import main
 from k8slab.errors import K8sLabError
 from tests.classroom.gradebook.classes import NAME, Instructor, result, write_course

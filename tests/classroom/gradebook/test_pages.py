@@ -6,7 +6,7 @@ from contextlib import closing
 
 import pytest
 
-from k8slab.classroom.grader.origin import Origin
+from k8slab.classroom.grader.model.origin import Origin
 from k8slab.cli import main
 from tests.classroom.gradebook.classes import NAME, Instructor, result, write_course
 

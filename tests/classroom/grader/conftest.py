@@ -4,10 +4,10 @@ import pytest
 
 pytest.importorskip("papermill")
 
-from k8slab.classroom.grader import batch
 from k8slab.classroom.grader.checks.rubric import load_rubrics
-from k8slab.classroom.grader.grade import Settings
-from k8slab.classroom.grader.jail.session import Template
+from k8slab.classroom.grader.commands import batch
+from k8slab.classroom.grader.run.grade import Settings
+from k8slab.classroom.grader.workers.forks import Template
 from tests.classroom.grader.submitting import EXERCISES, RUBRICS
 
 

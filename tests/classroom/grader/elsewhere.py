@@ -2,7 +2,8 @@
 
 import resource
 
-from k8slab.classroom.grader.jail import isolation, template
+from k8slab.classroom.grader.jail import isolation
+from k8slab.classroom.grader.workers import template
 
 
 def refuse(which, limits):

@@ -5,8 +5,8 @@ import json
 import re
 import zlib
 
-from k8slab.classroom.grader.batch import grade_folder
-from k8slab.classroom.grader.reports.result import read_all
+from k8slab.classroom.grader.commands.batch import grade_folder
+from k8slab.classroom.grader.model.result import read_all
 from tests.classroom.grader.submitting import GOOD, notebook
 
 CHECKS = """

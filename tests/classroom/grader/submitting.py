@@ -5,9 +5,9 @@ from __future__ import annotations
 import json
 from pathlib import Path
 
-from k8slab.classroom.grader.grade import grade_one
-from k8slab.classroom.grader.reports.result import Result
-from k8slab.classroom.grader.submission import Submission
+from k8slab.classroom.grader.model.result import Result
+from k8slab.classroom.grader.model.submission import Submission
+from k8slab.classroom.grader.run.grade import grade_one
 from k8slab.course.structure.release import with_version
 
 ROOT = Path(__file__).parents[3]

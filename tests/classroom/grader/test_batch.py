@@ -3,11 +3,11 @@
 import csv
 import json
 
-from k8slab.classroom.grader import batch
-from k8slab.classroom.grader.batch import grade_folder
-from k8slab.classroom.grader.jail import forks
-from k8slab.classroom.grader.jail.forks import Template
-from k8slab.classroom.grader.submission import Submission
+from k8slab.classroom.grader.commands import batch
+from k8slab.classroom.grader.commands.batch import grade_folder
+from k8slab.classroom.grader.model.submission import Submission
+from k8slab.classroom.grader.workers import forks
+from k8slab.classroom.grader.workers.forks import Template
 from k8slab.cli import main
 from tests.classroom.grader.submitting import EXERCISES, GOOD, REFERENCE, RUBRICS, notebook
 

@@ -3,7 +3,8 @@
 import json
 
 from k8slab import Lab
-from k8slab.classroom.grader import batch, grade
+from k8slab.classroom.grader.commands import batch
+from k8slab.classroom.grader.run import grade
 from k8slab.engine.cluster.cache import booted
 from k8slab.engine.cluster.cluster import Cluster
 from tests.classroom.grader.submitting import EXERCISES, RUBRICS, notebook

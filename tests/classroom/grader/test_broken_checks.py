@@ -2,7 +2,7 @@
 
 import pytest
 
-from k8slab.classroom.grader.checks.broken_checks import report
+from k8slab.classroom.grader.run.broken_checks import report
 from tests.classroom.grader.submitting import GOOD, grade, notebook
 
 MISTAKES = {

@@ -12,14 +12,14 @@ from pathlib import Path
 import pytest
 
 from k8slab.classroom.grader.authoring.selfcheck import check_exercise
-from k8slab.classroom.grader.batch import grade_folder
 from k8slab.classroom.grader.checks import server
 from k8slab.classroom.grader.checks.messages import Evidence
 from k8slab.classroom.grader.checks.rubric import load_rubrics
+from k8slab.classroom.grader.commands.batch import grade_folder
+from k8slab.classroom.grader.commands.regrade import regrade
 from k8slab.classroom.grader.jail import isolation
-from k8slab.classroom.grader.jail.session import Template
-from k8slab.classroom.grader.regrade import regrade
-from k8slab.classroom.grader.reports.result import read_all
+from k8slab.classroom.grader.model.result import read_all
+from k8slab.classroom.grader.workers.forks import Template
 from k8slab.course.lessons.exercise import Exercise
 from k8slab.errors import K8sLabError
 from tests.classroom.grader.submitting import GOOD, grade, lost, notebook

@@ -9,12 +9,12 @@ from pathlib import Path
 import pytest
 
 from k8slab.classroom.grader import intake
-from k8slab.classroom.grader.assignments import mismatches
-from k8slab.classroom.grader.batch import grade_folder
-from k8slab.classroom.grader.gradebook import give_back
-from k8slab.classroom.grader.regrade import regrade
-from k8slab.classroom.grader.reports.late_penalty import rule
-from k8slab.classroom.grader.reports.result import read_all
+from k8slab.classroom.grader.commands.batch import grade_folder
+from k8slab.classroom.grader.commands.regrade import regrade
+from k8slab.classroom.grader.export.fill_export import give_back
+from k8slab.classroom.grader.intake.assignments import mismatches
+from k8slab.classroom.grader.model.late_penalty import rule
+from k8slab.classroom.grader.model.result import read_all
 from k8slab.cli import main
 from k8slab.errors import K8sLabError
 from tests.classroom.grader.intake.test_systems import collect, pack

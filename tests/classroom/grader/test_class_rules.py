@@ -5,14 +5,14 @@ from datetime import datetime
 import pytest
 
 from k8slab.classroom.grader import intake
-from k8slab.classroom.grader.assignment_rules import read_assignments
-from k8slab.classroom.grader.gradebook import ClassList, enrol
-from k8slab.classroom.grader.gradebook.enrol import Scope
-from k8slab.classroom.grader.gradebook.return_grades import return_all
-from k8slab.classroom.grader.identities import Identities
-from k8slab.classroom.grader.reports.late_penalty import charge, rule
-from k8slab.classroom.grader.reports.result import Result, write_all
-from k8slab.classroom.grader.sources import open_sources
+from k8slab.classroom.grader.export.return_grades import return_all
+from k8slab.classroom.grader.intake.assignment_rules import read_assignments
+from k8slab.classroom.grader.intake.enrol import Scope, enrol
+from k8slab.classroom.grader.intake.identities import Identities
+from k8slab.classroom.grader.intake.sources import open_sources
+from k8slab.classroom.grader.lms.class_list import ClassList
+from k8slab.classroom.grader.model.late_penalty import charge, rule
+from k8slab.classroom.grader.model.result import Result, write_all
 from k8slab.errors import K8sLabError
 from tests.classroom.grader.intake.test_systems import collect, pack
 

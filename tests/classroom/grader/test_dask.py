@@ -7,9 +7,9 @@ import time
 
 import pytest
 
-from k8slab.classroom.grader.batch import grade_folder
+from k8slab.classroom.grader.commands.batch import grade_folder
+from k8slab.classroom.grader.model.result import read_all
 from k8slab.classroom.grader.mutation.run import Options, mutate_exercise
-from k8slab.classroom.grader.reports.result import read_all
 from k8slab.errors import K8sLabError
 from tests.classroom.grader.submitting import EXERCISES, GOOD, ROOT, RUBRICS, notebook
 
@@ -73,7 +73,7 @@ def _plain(out):
 
 
 def test_nobody_answers(tmp_path, monkeypatch):
-    from k8slab.classroom.grader.backends import dask_cluster as afar
+    from k8slab.classroom.grader.run import dask_cluster as afar
 
     monkeypatch.setattr(afar, "ANSWERING", 0.2)
     (tmp_path / "ada.ipynb").write_bytes(b"")

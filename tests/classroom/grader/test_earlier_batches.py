@@ -6,9 +6,10 @@ from pathlib import Path
 
 import pytest
 
-from k8slab.classroom.grader import batch, batch_report
-from k8slab.classroom.grader.regrade import regrade
-from k8slab.classroom.grader.reports.result import read_all
+from k8slab.classroom.grader.commands import batch
+from k8slab.classroom.grader.commands.regrade import regrade
+from k8slab.classroom.grader.export import grades_folder as batch_report
+from k8slab.classroom.grader.model.result import read_all
 from k8slab.errors import K8sLabError
 from tests.base.storage.kinds.grades import BY_HAND, CHECKS
 from tests.classroom.grader.submitting import EXERCISES, notebook

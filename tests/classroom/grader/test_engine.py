@@ -8,7 +8,7 @@ import nbformat
 import papermill
 import pytest
 
-from k8slab.classroom.grader import engine
+from k8slab.classroom.grader.workers import engine
 
 
 @pytest.fixture

@@ -2,7 +2,7 @@
 
 import pytest
 
-from k8slab.classroom.grader.checks import submitted_files
+from k8slab.classroom.grader.jail import submitted_files
 from tests.classroom.grader.submitting import GOOD, grade, lost, notebook
 
 

@@ -10,8 +10,8 @@ from importlib import metadata
 
 import pytest
 
-from k8slab.classroom.grader import gradescope
 from k8slab.classroom.grader.authoring import autograder
+from k8slab.classroom.grader.commands import gradescope
 from k8slab.classroom.grader.jail import isolation
 from k8slab.cli import main
 from k8slab.errors import K8sLabError

@@ -4,9 +4,9 @@ import json
 
 import pytest
 
-from k8slab.classroom.grader import grade
-from k8slab.classroom.grader.run_cache import key_of
-from k8slab.classroom.grader.submission import Submission
+from k8slab.classroom.grader.model.submission import Submission
+from k8slab.classroom.grader.run import grade
+from k8slab.classroom.grader.workers.run_cache import key_of
 from tests.classroom.grader.submitting import GOOD, notebook
 
 CODE = f"manifest = {GOOD!r}\nprint('applied')"

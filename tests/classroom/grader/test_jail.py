@@ -7,10 +7,11 @@ from contextlib import closing
 
 import pytest
 
-from k8slab.classroom.grader.batch import grade_folder
+from k8slab.classroom.grader.commands.batch import grade_folder
 from k8slab.classroom.grader.jail import isolation, landlock
 from k8slab.classroom.grader.jail.child import Child
-from k8slab.classroom.grader.jail.session import Session, Template
+from k8slab.classroom.grader.workers.forks import Template
+from k8slab.classroom.grader.workers.session import Session
 from k8slab.errors import K8sLabError
 from tests.classroom.grader.submitting import EXERCISES, REFERENCE, ROOT, RUBRICS, grade, lost
 from tests.notebook.terminal.file_server import file_server

@@ -6,7 +6,8 @@ from pathlib import Path
 import pytest
 
 from k8slab.classroom.grader.jail.meter import Meter
-from k8slab.classroom.grader.jail.session import Session, Template
+from k8slab.classroom.grader.workers.forks import Template
+from k8slab.classroom.grader.workers.session import Session
 from tests.classroom.grader.submitting import grade, notebook, reference_cells
 
 

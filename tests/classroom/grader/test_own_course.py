@@ -7,7 +7,7 @@ import re
 import pytest
 
 from k8slab.classroom.grader.authoring import course_check
-from k8slab.classroom.grader.sources import open_sources
+from k8slab.classroom.grader.intake.sources import open_sources
 from k8slab.cli import main
 from k8slab.course import Exercise
 from k8slab.course.structure.release import ReleaseError, release_notebook

@@ -7,7 +7,8 @@ import pytest
 
 PROGRAM = """
 import sys
-from k8slab.classroom.grader.backends.papermill_import import Later, load_papermill
+from k8slab.classroom.grader.workers.papermill_import import Later
+from k8slab.classroom.grader.workers.papermill_import import load_papermill
 papermill = load_papermill()
 assert load_papermill() is papermill
 print([name for name in ("requests", "urllib3", "rfc3987_syntax") if name in sys.modules])
@@ -18,7 +19,8 @@ assert type(iorw.requests) is Later and iorw.requests.get is requests.get
 # As storage libraries do that papermill imports.
 SUBMODULE = """
 import sys
-from k8slab.classroom.grader.backends.papermill_import import Later, _instead
+from k8slab.classroom.grader.workers.papermill_import import Later
+from k8slab.classroom.grader.workers.papermill_import import _instead
 with _instead({"wsgiref": Later("wsgiref"), "csv": None}):
     import wsgiref.util
     try:
@@ -43,11 +45,11 @@ def test_who_imports_a_part_of_what_comes_later_gets_it():
 
 
 @pytest.mark.thorough(keep_every=2)
-@pytest.mark.parametrize("first", ["papermill", "k8slab.classroom.grader.engine"])
+@pytest.mark.parametrize("first", ["papermill", "k8slab.classroom.grader.workers.engine"])
 def test_the_engine_can_be_imported_before_or_after_papermill(first):
     program = f"""
 import {first}
-from k8slab.classroom.grader.engine import LabEngine
+from k8slab.classroom.grader.workers.engine import LabEngine
 from papermill.engines import Engine, papermill_engines
 print(papermill_engines.get_engine("k8slab") is LabEngine, issubclass(LabEngine, Engine))
 """

@@ -11,7 +11,8 @@ import pytest
 
 from k8slab.classroom.grader.jail import child, frames, isolation
 from k8slab.classroom.grader.jail.meter import Allowance
-from k8slab.classroom.grader.jail.session import Session, Template
+from k8slab.classroom.grader.workers.forks import Template
+from k8slab.classroom.grader.workers.session import Session
 from tests.classroom.grader.submitting import EXERCISES, grade, lost
 from tests.classroom.grader.without_fork import with_prelude
 

@@ -2,7 +2,8 @@
 
 import pytest
 
-from k8slab.classroom.grader.checks.case import Evidence, PastCase
+from k8slab.classroom.grader.checks.case import PastCase
+from k8slab.classroom.grader.checks.messages import Evidence
 from k8slab.course.checks.prepared import FOREIGN
 from tests.classroom.grader.submitting import grade, lost, notebook
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from k8slab.classroom.grader.checks import reference
+from k8slab.classroom.grader.workers import reference
 from k8slab.engine.cluster.cache.disk import Shelf
 from tests.classroom.grader.submitting import EXERCISES
 

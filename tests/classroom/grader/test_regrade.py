@@ -6,10 +6,10 @@ import json
 import pytest
 
 from k8slab.base import storage
-from k8slab.classroom.grader.batch import grade_folder
-from k8slab.classroom.grader.jail.session import Template
-from k8slab.classroom.grader.regrade import regrade
-from k8slab.classroom.grader.reports.result import read_all
+from k8slab.classroom.grader.commands.batch import grade_folder
+from k8slab.classroom.grader.commands.regrade import regrade
+from k8slab.classroom.grader.model.result import read_all
+from k8slab.classroom.grader.workers.forks import Template
 from k8slab.errors import K8sLabError
 from tests.classroom.grader.submitting import EXERCISES, notebook
 

@@ -6,10 +6,10 @@ import pytest
 
 from k8slab.classroom.grader.authoring.selfcheck import rubric_of, settings_for, submitted
 from k8slab.classroom.grader.authoring.wrong_solutions import RightSolution, WrongSolution, load_right, load_wrong
-from k8slab.classroom.grader.grade import grade_one
-from k8slab.classroom.grader.rehearsal import grade_public, rehearsed
-from k8slab.classroom.grader.reports import overview
-from k8slab.classroom.grader.submission import Submission
+from k8slab.classroom.grader.commands.rehearsal import grade_public, rehearsed
+from k8slab.classroom.grader.export import overview
+from k8slab.classroom.grader.model.submission import Submission
+from k8slab.classroom.grader.run.grade import grade_one
 from k8slab.course.lessons import stored_files
 from k8slab.course.lessons.exercise import CHECK_SEED
 from k8slab.course.structure.release import FILES_CELL, read_exercise, release, write_notebook

@@ -13,14 +13,14 @@ import pytest
 from k8slab.base.i18n import using
 from k8slab.classroom.gradebook.local import open_site
 from k8slab.classroom.gradebook.runner import Options
-from k8slab.classroom.grader import batch
 from k8slab.classroom.grader.checks import judge, server
 from k8slab.classroom.grader.checks.messages import Answer, Evidence, Question
-from k8slab.classroom.grader.gradebook.return_grades import return_all
+from k8slab.classroom.grader.commands import batch
+from k8slab.classroom.grader.commands.returning import return_grades
+from k8slab.classroom.grader.export import feedback, replays
+from k8slab.classroom.grader.export.return_grades import return_all
+from k8slab.classroom.grader.model.result import Result, read_all, write_all
 from k8slab.classroom.grader.record import database, values
-from k8slab.classroom.grader.record.returning import return_grades
-from k8slab.classroom.grader.reports import feedback, replays
-from k8slab.classroom.grader.reports.result import Result, read_all, write_all
 from k8slab.course.checks.check import Case, Check, Failed
 from k8slab.notebook.export import reduced, replay_page
 from tests.classroom.gradebook.classes import Instructor
@@ -169,7 +169,7 @@ def test_a_picture_that_is_dropped_has_no_replay(recording):
 @pytest.mark.thorough
 def test_recording_does_not_use_the_checks_time(template, rubric):
     slow = "lambda *_: any(time.process_time() > 3 for _ in itertools.count()) and ''"
-    lines = "import itertools, time", "from k8slab.classroom.grader.reports import replays", f"replays.record = {slow}"
+    lines = "import itertools, time", "from k8slab.classroom.grader.export import replays", f"replays.record = {slow}"
     one = rubric("; ".join((*lines, "case.lab(workers=1).run('5s')", "case.expect(False, 'no')")))
     (verdict,) = template.bench.judge(one.rubrics["self-healing"], Evidence({}, {}, None), 2)
     assert verdict["output"] == "no"

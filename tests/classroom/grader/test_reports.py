@@ -5,9 +5,9 @@ import json
 import msgspec
 
 from k8slab import Lab
-from k8slab.classroom.grader.reports import feedback, overview
-from k8slab.classroom.grader.reports.result import Result
-from k8slab.classroom.grader.reports.similarity import alike
+from k8slab.classroom.grader.export import feedback, overview
+from k8slab.classroom.grader.model.result import Result
+from k8slab.classroom.grader.run.similarity import alike
 from k8slab.course.structure.syllabus import read_course
 from tests.classroom.grader.submitting import GOOD, grade, notebook
 

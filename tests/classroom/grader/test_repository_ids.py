@@ -8,16 +8,16 @@ import pytest
 
 from k8slab.classroom.gradebook.local import open_site
 from k8slab.classroom.gradebook.runner import Options
-from k8slab.classroom.grader import repository_ids
-from k8slab.classroom.grader.batch import grade_folder
-from k8slab.classroom.grader.identities import Identities
-from k8slab.classroom.grader.origin import Origin
+from k8slab.classroom.grader.commands.batch import grade_folder
+from k8slab.classroom.grader.commands.regrade import regrade
+from k8slab.classroom.grader.intake import repository_ids
+from k8slab.classroom.grader.intake.identities import Identities
+from k8slab.classroom.grader.intake.repository_ids import Named
+from k8slab.classroom.grader.model.origin import Origin
+from k8slab.classroom.grader.model.result import read_all, write_all
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Key, open_gradebook
-from k8slab.classroom.grader.record.outcome import Outcome, store
-from k8slab.classroom.grader.regrade import regrade
-from k8slab.classroom.grader.reports.result import read_all, write_all
-from k8slab.classroom.grader.repository_ids import Named
+from k8slab.classroom.grader.record.storing import Outcome, store
 from k8slab.cli import main
 from tests.classroom.gradebook.classes import Instructor, result
 from tests.classroom.grader.intake.test_owners import clones, read

@@ -8,8 +8,8 @@ import papermill.iorw
 import pytest
 from papermill.exceptions import missing_dependency_generator
 
-from k8slab.classroom.grader.backends import storage
-from k8slab.classroom.grader.batch import grade_folder
+from k8slab.classroom.grader.commands.batch import grade_folder
+from k8slab.classroom.grader.intake import cloud_storage as storage
 from k8slab.errors import K8sLabError
 from tests.classroom.grader import clouds
 from tests.classroom.grader.submitting import EXERCISES, RUBRICS, notebook

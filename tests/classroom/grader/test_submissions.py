@@ -6,8 +6,8 @@ import json
 import pytest
 
 from k8slab.classroom.grader import intake
-from k8slab.classroom.grader.grade import grade_one
-from k8slab.classroom.grader.submission import Unreadable, claimed, exercise_of, handed_in, read
+from k8slab.classroom.grader.model.submission import Unreadable, claimed, exercise_of, handed_in, read
+from k8slab.classroom.grader.run.grade import grade_one
 from tests.classroom.grader.submitting import GOOD, REFERENCE, grade, notebook
 
 BROKEN = {

@@ -4,9 +4,9 @@ from collections import Counter
 
 import pytest
 
-from k8slab.classroom.grader.grade import grade_one
-from k8slab.classroom.grader.owner import candidates
-from k8slab.classroom.grader.submission import Submission
+from k8slab.classroom.grader.model.submission import Submission
+from k8slab.classroom.grader.run.grade import grade_one
+from k8slab.classroom.grader.run.owner import candidates
 from k8slab.course import Exercise
 from tests.classroom.grader.submitting import EXERCISES, notebook
 

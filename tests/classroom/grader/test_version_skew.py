@@ -6,8 +6,8 @@ import pytest
 
 from k8slab.base.i18n import translate, using
 from k8slab.base.kubernetes_version import GIT_VERSION, MINOR
-from k8slab.classroom.grader.reports import version_skew
-from k8slab.classroom.grader.submission import Submission, read
+from k8slab.classroom.grader.model.submission import Submission, read
+from k8slab.classroom.grader.run import version_skew
 from k8slab.course import Exam
 from k8slab.course.exams.attempt import VARIABLE
 from k8slab.course.exams.panel import ExamPanel

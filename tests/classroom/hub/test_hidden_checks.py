@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from k8slab.classroom.grader import sources
+from k8slab.classroom.grader.intake import sources
 from k8slab.classroom.hub import hidden_checks
 from k8slab.cli import main
 from k8slab.errors import K8sLabError

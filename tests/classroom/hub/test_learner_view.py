@@ -10,8 +10,8 @@ import pytest
 pytest.importorskip("jupyterhub")
 
 from k8slab.base.hub_client.protocol import Deadline, Refused
+from k8slab.classroom.grader.export import feedback
 from k8slab.classroom.grader.jail import isolation
-from k8slab.classroom.grader.reports import feedback
 from k8slab.classroom.hub.classroom import Classroom
 from k8slab.errors import K8sLabError
 from tests.classroom.gradebook.classes import NAME, Instructor, result, write_course

@@ -3,7 +3,7 @@
 import pytest
 
 from k8slab import Lab
-from k8slab.classroom.grader.run_cache import _read
+from k8slab.classroom.grader.workers.run_cache import _read
 from k8slab.course.checks.answers import objects_in
 from k8slab.course.checks.check import Case, Failed
 from k8slab.course.lessons.shell import make_shell, plain_answers

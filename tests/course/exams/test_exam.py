@@ -6,7 +6,7 @@ from collections import Counter
 import pytest
 
 from k8slab.base.i18n import translate, using
-from k8slab.classroom.grader.exam_checks import exam_checks
+from k8slab.classroom.grader.checks.exam_checks import exam_checks
 from k8slab.course import Case, Exam
 from k8slab.course.checks.task import type_lines
 from k8slab.course.exams import exam as exam_module

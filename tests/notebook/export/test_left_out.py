@@ -9,7 +9,7 @@ import pytest
 
 from k8slab import Lab, Program
 from k8slab.base import i18n
-from k8slab.classroom.grader.reports import replays
+from k8slab.classroom.grader.export import replays
 from k8slab.notebook.export import replay_page
 from k8slab.notebook.export.drawings import Drawer
 from k8slab.notebook.export.options import board_options

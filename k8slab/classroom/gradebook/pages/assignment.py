@@ -10,14 +10,14 @@ from k8slab.classroom.gradebook.advice import for_pages
 from k8slab.classroom.gradebook.pages.settings import read_time
 from k8slab.classroom.gradebook.rendering import time_text
 from k8slab.classroom.gradebook.web import Request, Response
-from k8slab.classroom.grader.gradebook.dates import ORDERS
-from k8slab.classroom.grader.origin import Terms
+from k8slab.classroom.grader.export.term_table import cell_of
+from k8slab.classroom.grader.lms.dates import ORDERS
+from k8slab.classroom.grader.model.late_penalty import unknown_times
+from k8slab.classroom.grader.model.origin import Terms
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Key
+from k8slab.classroom.grader.record.manual_points import PLACE
 from k8slab.classroom.grader.record.standings import Standings
-from k8slab.classroom.grader.record.term_table import cell_of
-from k8slab.classroom.grader.reports.late_penalty import unknown_times
-from k8slab.classroom.grader.reports.manual_points import PLACE
 from k8slab.errors import K8sLabError
 
 #: The starts of the warnings that depend on marks and deadlines. The pages compute them anew.

@@ -14,17 +14,17 @@ from msgspec.structs import replace
 from k8slab.base import storage
 from k8slab.classroom.gradebook import inputs
 from k8slab.classroom.gradebook.web import Request, Response
-from k8slab.classroom.grader.gradebook import Roster, give_back
-from k8slab.classroom.grader.gradebook.fill_export import titled_columns
-from k8slab.classroom.grader.gradebook.formats import FORMATS
-from k8slab.classroom.grader.gradebook.return_grades import return_all
-from k8slab.classroom.grader.record import publication
+from k8slab.classroom.grader.export import publication
+from k8slab.classroom.grader.export.fill_export import give_back, titled_columns
+from k8slab.classroom.grader.export.formats import FORMATS
+from k8slab.classroom.grader.export.return_grades import return_all
+from k8slab.classroom.grader.export.term_table import read_table
+from k8slab.classroom.grader.lms.roster import Roster
+from k8slab.classroom.grader.model.result import Result
+from k8slab.classroom.grader.model.submission import file_stem
 from k8slab.classroom.grader.record import standings as states
 from k8slab.classroom.grader.record.definitions import read_definitions
 from k8slab.classroom.grader.record.standings import Standing, Standings
-from k8slab.classroom.grader.record.term_table import read_table
-from k8slab.classroom.grader.reports.result import Result
-from k8slab.classroom.grader.submission import file_stem
 from k8slab.errors import K8sLabError
 
 _PAGES = "feedback-pages.zip"

@@ -10,9 +10,9 @@ from typing import Any, NamedTuple
 
 from k8slab.classroom.gradebook.pages.marking import edited, picture_page, read_mark
 from k8slab.classroom.gradebook.web import Request, Response
+from k8slab.classroom.grader.export.publication import details_of
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Key
-from k8slab.classroom.grader.record.publication import details_of
 from k8slab.classroom.grader.record.standings import Standing, Standings, submission_of
 from k8slab.classroom.grader.record.values import Mark
 from k8slab.errors import K8sLabError

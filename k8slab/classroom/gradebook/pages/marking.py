@@ -9,16 +9,16 @@ from typing import Any, NamedTuple
 from k8slab.classroom.gradebook import rendering
 from k8slab.classroom.gradebook.rendering import points
 from k8slab.classroom.gradebook.web import Request, Response, url
+from k8slab.classroom.grader.export import replays
+from k8slab.classroom.grader.export.feedback import HEADINGS, safe_picture, with_replay_links
+from k8slab.classroom.grader.export.publication import details_of, feedback_of
+from k8slab.classroom.grader.export.term_table import cell_of
 from k8slab.classroom.grader.record import standings as states
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Key
-from k8slab.classroom.grader.record.publication import details_of, feedback_of
+from k8slab.classroom.grader.record.manual_points import read_points
 from k8slab.classroom.grader.record.standings import Part, Standing, Standings, submission_of
-from k8slab.classroom.grader.record.term_table import cell_of
 from k8slab.classroom.grader.record.values import Mark
-from k8slab.classroom.grader.reports import replays
-from k8slab.classroom.grader.reports.feedback import HEADINGS, safe_picture, with_replay_links
-from k8slab.classroom.grader.reports.manual_points import read_points
 from k8slab.classroom.grader.repository.report import PLUS
 from k8slab.errors import K8sLabError
 

@@ -6,7 +6,7 @@ from k8slab.classroom.gradebook import inputs
 from k8slab.classroom.gradebook.pages.assignment import warnings_of
 from k8slab.classroom.gradebook.pages.exports import returned_files
 from k8slab.classroom.gradebook.web import Request, Response
-from k8slab.classroom.grader.record import publication
+from k8slab.classroom.grader.export import publication
 from k8slab.errors import K8sLabError
 
 

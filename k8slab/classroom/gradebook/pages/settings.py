@@ -9,14 +9,14 @@ from functools import cache
 from zoneinfo import available_timezones
 
 from k8slab.classroom.gradebook.web import Request, Response
-from k8slab.classroom.grader.assignment_rules import Assignment
+from k8slab.classroom.grader.intake.assignment_rules import Assignment
+from k8slab.classroom.grader.model.late_penalty import Rule
+from k8slab.classroom.grader.model.submission import safe_name
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Key
 from k8slab.classroom.grader.record.definitions import read_definitions
+from k8slab.classroom.grader.record.manual_points import read_points
 from k8slab.classroom.grader.record.values import Definition
-from k8slab.classroom.grader.reports.late_penalty import Rule
-from k8slab.classroom.grader.reports.manual_points import read_points
-from k8slab.classroom.grader.submission import safe_name
 from k8slab.errors import K8sLabError
 
 

@@ -11,11 +11,11 @@ from k8slab.base.sim.gc_tuning import seldom
 from k8slab.classroom.gradebook import rendering
 from k8slab.classroom.gradebook.inputs import uploads_of
 from k8slab.classroom.gradebook.web import Request, Response
-from k8slab.classroom.grader.gradebook.formats import FORMATS
+from k8slab.classroom.grader.export.formats import FORMATS
+from k8slab.classroom.grader.export.term_table import Cell, Row, read_table
+from k8slab.classroom.grader.model.submission import as_id
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Key
-from k8slab.classroom.grader.record.term_table import Cell, Row, read_table
-from k8slab.classroom.grader.submission import as_id
 from k8slab.errors import K8sLabError
 
 

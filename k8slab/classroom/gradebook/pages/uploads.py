@@ -8,13 +8,13 @@ import re
 from k8slab.base import storage
 from k8slab.classroom.gradebook.inputs import path_of
 from k8slab.classroom.gradebook.web import Request, Response
-from k8slab.classroom.grader.gradebook import ClassList
+from k8slab.classroom.grader.lms.class_list import ClassList
+from k8slab.classroom.grader.model.plaintext import clean
+from k8slab.classroom.grader.model.submission import as_id
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Key
 from k8slab.classroom.grader.record.tables import current_ids
 from k8slab.classroom.grader.record.values import Upload
-from k8slab.classroom.grader.reports.plaintext import clean
-from k8slab.classroom.grader.submission import as_id
 from k8slab.errors import K8sLabError
 
 _LISTS = ".csv", ".tsv", ".txt", ".xlsx", ".xls"

@@ -21,8 +21,8 @@ from pathlib import Path
 from packaging.requirements import Requirement
 
 from k8slab.base import package_data, storage
-from k8slab.classroom.grader.gradescope import SETTINGS
-from k8slab.classroom.grader.sources import Sources
+from k8slab.classroom.grader.commands.gradescope import SETTINGS
+from k8slab.classroom.grader.intake.sources import Sources
 from k8slab.course.lessons.assessment import assessment_of
 from k8slab.errors import K8sLabError
 
@@ -57,7 +57,7 @@ cd "$root/source"
 """
 
 RUN = f"""{_FIND_ROOT}
-exec "$root/venv/bin/python" -I -m k8slab.classroom.grader.gradescope "$root"
+exec "$root/venv/bin/python" -I -m k8slab.classroom.grader.commands.gradescope "$root"
 """
 
 

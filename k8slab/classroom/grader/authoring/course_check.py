@@ -13,8 +13,9 @@ from urllib.parse import unquote, urlsplit
 
 from k8slab.base import textfile
 from k8slab.classroom.grader.authoring.selfcheck import NOTE, check_exercise
-from k8slab.classroom.grader.jail.session import Session, Template
-from k8slab.classroom.grader.sources import NOT_INSTALLED, bundled_solutions, open_exercise
+from k8slab.classroom.grader.intake.sources import NOT_INSTALLED, bundled_solutions, open_exercise
+from k8slab.classroom.grader.workers.forks import Template
+from k8slab.classroom.grader.workers.session import Session
 from k8slab.course.importer.markdown_parser import Link, Page, Tag
 from k8slab.course.lessons.action_counts import count_actions, describe
 from k8slab.course.lessons.command_errors import SHOWS_ERROR, command_error

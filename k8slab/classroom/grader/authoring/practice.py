@@ -65,7 +65,7 @@ def own(random):
 ''',
     "checks.py": '''"""One check for each task of the exam."""
 
-from k8slab.classroom.grader.exam_checks import exam_checks
+from k8slab.classroom.grader.checks.exam_checks import exam_checks
 
 CHECKS = exam_checks("{kind}")
 ''',

@@ -10,12 +10,12 @@ from pathlib import Path
 from typing import Any
 
 from k8slab.classroom.grader.authoring.wrong_solutions import FILE, RIGHT_FILE, WrongSolution, load_right, load_wrong
-from k8slab.classroom.grader.checks.broken_checks import EXCUSED
 from k8slab.classroom.grader.checks.rubric import Rubric, load_rubrics
-from k8slab.classroom.grader.grade import Settings, grade_one
-from k8slab.classroom.grader.jail.session import Template
-from k8slab.classroom.grader.reports.result import Result
-from k8slab.classroom.grader.submission import Submission
+from k8slab.classroom.grader.model.result import Result
+from k8slab.classroom.grader.model.submission import Submission
+from k8slab.classroom.grader.run.broken_checks import EXCUSED
+from k8slab.classroom.grader.run.grade import Settings, grade_one
+from k8slab.classroom.grader.workers.forks import Template
 from k8slab.course.structure.release import read_exercise, release_notebook, with_version, write_notebook
 from k8slab.errors import K8sLabError
 

@@ -21,7 +21,7 @@ from k8slab.base.sim.journal import Entry
 from k8slab.classroom.grader.checks.replay import is_components
 from k8slab.classroom.grader.jail import frames
 from k8slab.classroom.grader.jail.extension_host import POINTS
-from k8slab.classroom.grader.reports.plaintext import clean
+from k8slab.classroom.grader.model.plaintext import clean
 from k8slab.course.checks.check import NO_CODE, Failed
 from k8slab.engine.cluster.gate import load_request
 from k8slab.engine.controllers.custom import ControllerError, Watching

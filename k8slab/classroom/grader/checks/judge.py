@@ -26,11 +26,10 @@ import msgspec
 
 from k8slab.base.i18n import ENGLISH, using
 from k8slab.base.sim.gc_tuning import seldom
-from k8slab.classroom.grader.checks import submitted_files
 from k8slab.classroom.grader.checks.case import PastCase, Together
 from k8slab.classroom.grader.checks.messages import PATIENCE, Answer, Question
-from k8slab.classroom.grader.jail import frames, isolation, seccomp, warm
-from k8slab.classroom.grader.reports import replays
+from k8slab.classroom.grader.export import replays
+from k8slab.classroom.grader.jail import frames, isolation, seccomp, submitted_files, warm
 from k8slab.classroom.grader.repository.applying import needs_all_objects
 from k8slab.course.checks.check import Case, Check, Failed, Verdict
 from k8slab.course.lessons.exercise import load_checks

@@ -31,9 +31,9 @@ import msgspec
 from k8slab.classroom.grader.checks.messages import APPLIED, CODE, PATIENCE, Answer, Evidence, Question
 from k8slab.classroom.grader.checks.rubric import Rubric
 from k8slab.classroom.grader.checks.verdict_cache import Verdicts
+from k8slab.classroom.grader.export import replays
+from k8slab.classroom.grader.export.feedback import safe_picture
 from k8slab.classroom.grader.jail import frames, isolation
-from k8slab.classroom.grader.reports import replays
-from k8slab.classroom.grader.reports.feedback import safe_picture
 from k8slab.errors import K8sLabError
 
 #: Maximum number of check servers running at once. The least recently used one is stopped first.

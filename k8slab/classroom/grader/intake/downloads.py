@@ -13,7 +13,7 @@ from k8slab.classroom.grader.intake.file_names import is_notebook, is_yaml, why_
 from k8slab.classroom.grader.intake.repositories import is_one_repository
 from k8slab.classroom.grader.intake.systems import BY_HAND, System, canvas, recognised
 from k8slab.classroom.grader.intake.wrapper_folder import find_wrapper, without_wrapper
-from k8slab.classroom.grader.submission import Unreadable, read_bytes
+from k8slab.classroom.grader.model.submission import Unreadable, read_bytes
 from k8slab.errors import K8sLabError
 
 #: The number of paths that tell a learning system's archive from a learner's, which may have any number of files.

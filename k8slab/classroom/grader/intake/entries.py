@@ -20,8 +20,8 @@ from k8slab.classroom.grader.intake.archives import MAX_RATIO as MAX_RATIO
 from k8slab.classroom.grader.intake.archives import Broken as Broken
 from k8slab.classroom.grader.intake.file_names import TOOL_FOLDERS, is_notebook, is_yaml
 from k8slab.classroom.grader.intake.name_encoding import decode_path
-from k8slab.classroom.grader.reports.plaintext import clean
-from k8slab.classroom.grader.submission import MAX_BYTES
+from k8slab.classroom.grader.model.plaintext import clean
+from k8slab.classroom.grader.model.submission import MAX_BYTES
 from k8slab.errors import K8sLabError
 
 #: The bytes that one hand-in may unpack: its archive, the decompressed tar in that, and the files.

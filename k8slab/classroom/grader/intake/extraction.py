@@ -9,16 +9,10 @@ from typing import NamedTuple
 
 from k8slab.classroom.grader.intake.archives import is_archive
 from k8slab.classroom.grader.intake.entries import Broken, Entry, Unpacking, is_zip
-from k8slab.classroom.grader.intake.file_names import (
-    HIDDEN,
-    SETTINGS_FILE,
-    is_notebook,
-    is_yaml,
-    why_no_work,
-)
+from k8slab.classroom.grader.intake.file_names import HIDDEN, SETTINGS_FILE, is_notebook, is_yaml, why_no_work
 from k8slab.classroom.grader.intake.handin import File, LeftOut
 from k8slab.classroom.grader.intake.repositories import ROOT_FILES
-from k8slab.classroom.grader.submission import MAX_BYTES, MAX_FILES
+from k8slab.classroom.grader.model.submission import MAX_BYTES, MAX_FILES
 
 #: The maximum number of YAML files in a repository. One for a whole term may include large charts.
 MAX_YAML_FILES = 10_000

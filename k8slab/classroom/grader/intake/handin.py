@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from k8slab.classroom.grader.intake.file_names import is_yaml
-from k8slab.classroom.grader.origin import Terms
+from k8slab.classroom.grader.model.origin import Terms
 
 #: The end of the reason for leaving out an earlier attempt.
 REPLACED = "a newer one counts"

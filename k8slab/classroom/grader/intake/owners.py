@@ -11,7 +11,7 @@ from k8slab.classroom.grader.intake.entries import Broken, Entry, Unpacking
 from k8slab.classroom.grader.intake.file_names import is_notebook, is_yaml, why_no_work
 from k8slab.classroom.grader.intake.handin import LeftOut, NotNeeded
 from k8slab.classroom.grader.intake.systems import BY_HAND, SYSTEMS, About, Claim, Person, System, folders_above
-from k8slab.classroom.grader.reports.plaintext import clean
+from k8slab.classroom.grader.model.plaintext import clean
 
 #: Maximum size of a learning system's metadata file, in bytes. These are short text files.
 MAX_NOTE_BYTES = 4 * 2**20

@@ -23,18 +23,11 @@ from k8slab.classroom.grader.intake.extraction import (
     with_contents,
     without_checkpoint,
 )
-from k8slab.classroom.grader.intake.file_names import (
-    HIDDEN,
-    SETTINGS_FILE,
-    is_notebook,
-    is_yaml,
-    original,
-    why_no_work,
-)
+from k8slab.classroom.grader.intake.file_names import HIDDEN, SETTINGS_FILE, is_notebook, is_yaml, original, why_no_work
 from k8slab.classroom.grader.intake.handin import File, LeftOut, NotNeeded, OfAnotherLearner
+from k8slab.classroom.grader.model.submission import Unreadable, claimed, read, read_bytes
 from k8slab.classroom.grader.repository.report import may_be_manifest
 from k8slab.classroom.grader.repository.settings_file import named_exercise
-from k8slab.classroom.grader.submission import Unreadable, claimed, read, read_bytes
 from k8slab.course.structure.release import LESSON, read_exercise, release_notebook
 from k8slab.errors import K8sLabError
 

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Sequence
 from k8slab.classroom.grader.intake.archives import is_archive
 from k8slab.classroom.grader.intake.entries import Broken, Entry, Unpacking
 from k8slab.classroom.grader.intake.file_names import SETTINGS_FILE, is_notebook, is_yaml, why_no_work, without_branch
-from k8slab.classroom.grader.submission import Unreadable, read_bytes
+from k8slab.classroom.grader.model.submission import Unreadable, read_bytes
 
 ROOT_FILES = frozenset({".git", SETTINGS_FILE})
 #: The files that a project has in its top folder, and that the folder of a class rarely has.

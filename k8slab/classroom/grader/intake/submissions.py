@@ -9,9 +9,9 @@ from pathlib import Path, PurePath
 from k8slab.classroom.grader.intake.file_names import is_work, why_no_work
 from k8slab.classroom.grader.intake.handin import HandIn, NotNeeded, OfAnotherLearner
 from k8slab.classroom.grader.intake.systems import nbgrader
-from k8slab.classroom.grader.origin import Origin
-from k8slab.classroom.grader.reports.plaintext import clean
-from k8slab.classroom.grader.submission import Submission, as_id, file_stem, safe_name
+from k8slab.classroom.grader.model.origin import Origin
+from k8slab.classroom.grader.model.plaintext import clean
+from k8slab.classroom.grader.model.submission import Submission, as_id, file_stem, safe_name
 
 
 def submissions(hand_ins: list[HandIn]) -> list[Submission]:
@@ -67,5 +67,5 @@ def _submission(one: HandIn, several: bool, used: set[str]) -> Submission:
 def __getattr__(name: str) -> object:
     """Return `write_list`, which k8slab 1.1 had here. Its module imports this one, so it is loaded on demand."""
     if name == "write_list":
-        return import_module("k8slab.classroom.grader.intake.file_list").write_list
+        return import_module("k8slab.classroom.grader.run.file_list").write_list
     raise AttributeError(f"module {__name__!r} has no attribute {name!r}")

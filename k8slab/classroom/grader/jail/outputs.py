@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from k8slab.classroom.grader.reports.plaintext import clean, clean_all
+from k8slab.classroom.grader.model.plaintext import clean, clean_all
 
 #: The limits for one cell in the executed notebook: the number of outputs, and their total size in characters.
 MAX_OUTPUTS = 500

@@ -14,11 +14,11 @@ from typing import NamedTuple
 
 from k8slab.base import textfile
 from k8slab.classroom.grader.authoring.selfcheck import NOTE, crashes, failed, rubric_of, settings_for, submitted
-from k8slab.classroom.grader.batch import Grade, grade_batch
-from k8slab.classroom.grader.jail.session import Template
+from k8slab.classroom.grader.commands.batch import Grade, grade_batch
+from k8slab.classroom.grader.model.result import Result
 from k8slab.classroom.grader.mutation.edits import EQUIVALENT, STEP
 from k8slab.classroom.grader.mutation.mutants import Mutant, Notebook, equivalents_of, mutants_of
-from k8slab.classroom.grader.reports.result import Result
+from k8slab.classroom.grader.workers.forks import Template
 from k8slab.course.structure.release import BEGIN, END, read_exercise, read_notebook
 from k8slab.errors import K8sLabError
 from k8slab.kube.api import yaml_reader

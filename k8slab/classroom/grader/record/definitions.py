@@ -6,8 +6,8 @@ import math
 from collections.abc import Collection, Iterable, Mapping
 from typing import Any
 
-from k8slab.classroom.grader.assignment_rules import Assignment
 from k8slab.classroom.grader.checks.rubric import Outline
+from k8slab.classroom.grader.intake.assignment_rules import Assignment
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Gradebook, Key, Kind
 from k8slab.classroom.grader.record.values import Definition

@@ -15,23 +15,23 @@ from urllib.parse import quote
 import msgspec
 
 from k8slab.base.i18n import language_code
-from k8slab.classroom.grader import batch_options, earlier_batches
-from k8slab.classroom.grader.assignment_rules import Assignment, read_assignments
-from k8slab.classroom.grader.batch_options import Order
 from k8slab.classroom.grader.checks.rubric import Item, Outline
-from k8slab.classroom.grader.gradebook.roster import read_sheets
-from k8slab.classroom.grader.record import tables, values
+from k8slab.classroom.grader.export import overview, replays
+from k8slab.classroom.grader.intake import batch_options
+from k8slab.classroom.grader.intake.assignment_rules import Assignment, read_assignments
+from k8slab.classroom.grader.intake.batch_options import Order
+from k8slab.classroom.grader.intake.repository_ids import named_in, other_ids
+from k8slab.classroom.grader.intake.sources import open_sources
+from k8slab.classroom.grader.lms.roster import read_sheets
+from k8slab.classroom.grader.model.result import NOT_SUBMITTED, UNDECIDED, Result, lab_file, who
+from k8slab.classroom.grader.model.submission import as_id, same_id
+from k8slab.classroom.grader.record import earlier_batches, tables, values
 from k8slab.classroom.grader.record.database import Files, Gradebook, Key
 from k8slab.classroom.grader.record.definitions import follow_course, read_definitions
-from k8slab.classroom.grader.record.outcome import Outcome, store
-from k8slab.classroom.grader.record.shown_work import cells_of
 from k8slab.classroom.grader.record.standings import Standings
+from k8slab.classroom.grader.record.storing import Outcome, store
 from k8slab.classroom.grader.record.values import Automatic, Details
-from k8slab.classroom.grader.reports import overview, replays
-from k8slab.classroom.grader.reports.result import NOT_SUBMITTED, UNDECIDED, Result, lab_file, who
-from k8slab.classroom.grader.repository_ids import named_in, other_ids
-from k8slab.classroom.grader.sources import open_sources
-from k8slab.classroom.grader.submission import as_id, same_id
+from k8slab.classroom.grader.run.shown_work import cells_of
 from k8slab.errors import K8sLabError
 
 _CHECK = re.compile(r'^<article class="(?:passed|failed)">$', re.MULTILINE)

@@ -9,15 +9,15 @@ from collections.abc import Mapping
 
 from msgspec import Struct
 
-from k8slab.classroom.grader.assignment_rules import Assignment
-from k8slab.classroom.grader.gradebook.class_list import merged
-from k8slab.classroom.grader.origin import Terms
+from k8slab.classroom.grader.intake.assignment_rules import Assignment
+from k8slab.classroom.grader.intake.repository_ids import Named, named_in
+from k8slab.classroom.grader.lms.class_list import merged
+from k8slab.classroom.grader.model.origin import Terms
+from k8slab.classroom.grader.model.plaintext import as_text
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Gradebook, Key
+from k8slab.classroom.grader.record.manual_points import PLACE, Entry
 from k8slab.classroom.grader.record.values import Definition, Mark
-from k8slab.classroom.grader.reports.manual_points import PLACE, Entry
-from k8slab.classroom.grader.reports.plaintext import as_text
-from k8slab.classroom.grader.repository_ids import Named, named_in
 
 
 class Instructions(Struct):

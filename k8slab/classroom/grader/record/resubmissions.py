@@ -7,9 +7,9 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
+from k8slab.classroom.grader.model.late_penalty import Rule
+from k8slab.classroom.grader.model.submission import HUB_SYSTEM
 from k8slab.classroom.grader.record.values import Automatic
-from k8slab.classroom.grader.reports.late_penalty import Rule
-from k8slab.classroom.grader.submission import HUB_SYSTEM
 
 
 def _timestamp(one: Automatic) -> float:

@@ -9,19 +9,19 @@ from dataclasses import dataclass
 
 import msgspec
 
-from k8slab.classroom.grader.origin import Origin, Terms
+from k8slab.classroom.grader.model.late_penalty import Rule, refund
+from k8slab.classroom.grader.model.origin import Origin, Terms
+from k8slab.classroom.grader.model.result import NOT_SUBMITTED, UNDECIDED, Result
+from k8slab.classroom.grader.model.submission import file_stem, same_id
 from k8slab.classroom.grader.record import resubmissions, values
+from k8slab.classroom.grader.record.assignment_total import total_of
 from k8slab.classroom.grader.record.database import Gradebook, Key
 from k8slab.classroom.grader.record.definitions import outline_of
 from k8slab.classroom.grader.record.instructions import as_entry, read_instructions
+from k8slab.classroom.grader.record.manual_points import ByHand, Entry
+from k8slab.classroom.grader.record.marks import complete
 from k8slab.classroom.grader.record.tables import manual_rows
 from k8slab.classroom.grader.record.values import Automatic, Definition, Mark, Published, Version
-from k8slab.classroom.grader.reports.assignment_total import total_of
-from k8slab.classroom.grader.reports.final_grade import complete
-from k8slab.classroom.grader.reports.late_penalty import Rule, refund
-from k8slab.classroom.grader.reports.manual_points import ByHand, Entry
-from k8slab.classroom.grader.reports.result import NOT_SUBMITTED, UNDECIDED, Result
-from k8slab.classroom.grader.submission import file_stem, same_id
 
 #: The states of a learner's work. The marks of ungraded and undecided work are withheld.
 MISSING, UNGRADED, WAITING, UNPUBLISHED, PUBLISHED = "missing", "not graded", "undecided", "unpublished", "published"

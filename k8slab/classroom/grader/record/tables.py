@@ -9,17 +9,16 @@ from collections.abc import Iterable
 from pathlib import Path
 
 from k8slab.base import storage
-from k8slab.classroom.grader import decisions, identities
-from k8slab.classroom.grader.gradebook.roster import read_sheets
-from k8slab.classroom.grader.record import values
+from k8slab.classroom.grader.intake import decisions, identities
+from k8slab.classroom.grader.intake.repository_ids import named_in, other_ids
+from k8slab.classroom.grader.lms.roster import read_sheets
+from k8slab.classroom.grader.model.result import Result
+from k8slab.classroom.grader.model.submission import same_id
+from k8slab.classroom.grader.record import manual_points, values
 from k8slab.classroom.grader.record.database import Files, Gradebook, Key
 from k8slab.classroom.grader.record.definitions import outline_of, read_definitions
+from k8slab.classroom.grader.record.manual_points import Entry
 from k8slab.classroom.grader.record.values import Mark, Table
-from k8slab.classroom.grader.reports import manual_points
-from k8slab.classroom.grader.reports.manual_points import Entry
-from k8slab.classroom.grader.reports.result import Result
-from k8slab.classroom.grader.repository_ids import named_in, other_ids
-from k8slab.classroom.grader.submission import same_id
 from k8slab.course.lessons.learner_values import identity
 
 NAMES = manual_points.FILE, manual_points.WORKBOOK, identities.FILE, decisions.FILE

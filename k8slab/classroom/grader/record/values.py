@@ -6,13 +6,13 @@ from datetime import datetime
 
 from msgspec import Struct
 
-from k8slab.classroom.grader.assignment_rules import Assignment
 from k8slab.classroom.grader.checks.rubric import Outline
-from k8slab.classroom.grader.origin import Terms
+from k8slab.classroom.grader.intake.assignment_rules import Assignment
+from k8slab.classroom.grader.model.late_penalty import Rule
+from k8slab.classroom.grader.model.origin import Terms
+from k8slab.classroom.grader.model.result import Result
 from k8slab.classroom.grader.record.database import Kind
-from k8slab.classroom.grader.reports.late_penalty import Rule
-from k8slab.classroom.grader.reports.manual_points import Entry
-from k8slab.classroom.grader.reports.result import Result
+from k8slab.classroom.grader.record.manual_points import Entry
 
 #: The sources of assignments and results.
 PAGE, COURSE, COMMAND = "page", "course.toml", "command"

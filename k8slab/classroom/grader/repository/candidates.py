@@ -8,7 +8,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from functools import cache, partial
 from typing import NamedTuple
 
-from k8slab.classroom.grader.checks.submitted_files import texts_in
+from k8slab.classroom.grader.jail.submitted_files import texts_in
 from k8slab.classroom.grader.repository.file_tree import FileTree, folder_of, is_below
 from k8slab.classroom.grader.repository.report import (
     CHART,

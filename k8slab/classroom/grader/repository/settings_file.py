@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from k8slab.base import textfile
-from k8slab.classroom.grader.submission import Unreadable, read_bytes
+from k8slab.classroom.grader.model.submission import Unreadable, read_bytes
 
 SETTINGS_FILE = "k8slab.toml"
 MAX_BYTES = 64 * 2**10

@@ -11,7 +11,7 @@ from tornado.web import HTTPError
 from traitlets.config import Config
 
 from k8slab import Lab
-from k8slab.classroom.grader import submission
+from k8slab.classroom.grader.model import submission
 from k8slab.course import Exam, Incident
 from k8slab.course.incidents.record import Record
 from k8slab.errors import K8sLabError

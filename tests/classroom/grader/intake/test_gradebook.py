@@ -10,11 +10,14 @@ from xml.etree import ElementTree
 
 import pytest
 
-from k8slab.classroom.grader.gradebook import ClassList, Roster, enrol, give_back
-from k8slab.classroom.grader.gradebook.formats.nbgrader import write_gradebook, write_table
-from k8slab.classroom.grader.gradebook.return_grades import return_all
-from k8slab.classroom.grader.origin import Origin
-from k8slab.classroom.grader.reports.result import Result, write_all
+from k8slab.classroom.grader.export.fill_export import give_back
+from k8slab.classroom.grader.export.formats.nbgrader import write_gradebook, write_table
+from k8slab.classroom.grader.export.return_grades import return_all
+from k8slab.classroom.grader.intake.enrol import enrol
+from k8slab.classroom.grader.lms.class_list import ClassList
+from k8slab.classroom.grader.lms.roster import Roster
+from k8slab.classroom.grader.model.origin import Origin
+from k8slab.classroom.grader.model.result import Result, write_all
 from k8slab.cli import main
 from k8slab.errors import K8sLabError
 from tests.classroom.grader.intake.test_systems import collect, pack

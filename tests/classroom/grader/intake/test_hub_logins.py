@@ -2,11 +2,12 @@
 
 import pytest
 
-from k8slab.classroom.grader import earlier_ids
-from k8slab.classroom.grader.gradebook import ClassList, enrol
-from k8slab.classroom.grader.gradebook.fill_export import _row
-from k8slab.classroom.grader.gradebook.roster import Roster
-from k8slab.classroom.grader.reports.manual_points import ByHand, Entry
+from k8slab.classroom.grader.export.fill_export import _row
+from k8slab.classroom.grader.intake import earlier_ids
+from k8slab.classroom.grader.intake.enrol import enrol
+from k8slab.classroom.grader.lms.class_list import ClassList
+from k8slab.classroom.grader.lms.roster import Roster
+from k8slab.classroom.grader.record.manual_points import ByHand, Entry
 from tests.classroom.grader.intake.test_properties import HUB, grade, notebook
 from tests.classroom.grader.intake.test_systems import collect
 from tests.classroom.grader.repository.samples import write

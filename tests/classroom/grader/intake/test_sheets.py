@@ -5,10 +5,11 @@ from datetime import datetime, timedelta, timezone
 
 import pytest
 
-from k8slab.classroom.grader.gradebook import Roster, give_back
-from k8slab.classroom.grader.gradebook.dates import DateError, read_time
-from k8slab.classroom.grader.origin import Origin
-from k8slab.classroom.grader.reports.manual_points import ByHand
+from k8slab.classroom.grader.export.fill_export import give_back
+from k8slab.classroom.grader.lms.dates import DateError, read_time
+from k8slab.classroom.grader.lms.roster import Roster
+from k8slab.classroom.grader.model.origin import Origin
+from k8slab.classroom.grader.record.manual_points import ByHand
 from k8slab.errors import K8sLabError
 from tests.classroom.grader.intake.test_gradebook import result
 

@@ -7,10 +7,10 @@ from pathlib import Path
 
 import pytest
 
-from k8slab.classroom.grader.batch import grade_folder
-from k8slab.classroom.grader.decisions import Decisions
-from k8slab.classroom.grader.regrade import regrade
-from k8slab.classroom.grader.reports.result import UNDECIDED, Result, best, read_all
+from k8slab.classroom.grader.commands.batch import grade_folder
+from k8slab.classroom.grader.commands.regrade import regrade
+from k8slab.classroom.grader.intake.decisions import Decisions
+from k8slab.classroom.grader.model.result import UNDECIDED, Result, best, read_all
 from k8slab.cli import main
 from k8slab.errors import K8sLabError
 from tests.classroom.grader.repository.samples import below, write

@@ -9,8 +9,8 @@ import pytest
 
 from k8slab.classroom.grader import intake
 from k8slab.classroom.grader.checks.rubric import Rubric
+from k8slab.classroom.grader.intake.conversion import convert
 from k8slab.classroom.grader.repository import answer as answers
-from k8slab.classroom.grader.repository.conversion import convert
 from k8slab.classroom.grader.repository.report import Report
 from k8slab.kube.api import documents
 from tests.classroom.grader.repository.samples import CHART, JOB, KUSTOMIZED, OTHER, POD, below, write, zipped

@@ -11,7 +11,7 @@ from datetime import UTC, datetime
 from urllib.parse import unquote
 
 from k8slab.classroom.grader.intake.systems.claim import ABOVE, About, Claim, Person, System
-from k8slab.classroom.grader.submission import HUB_SYSTEM
+from k8slab.classroom.grader.model.submission import HUB_SYSTEM
 
 TIMESTAMP, SECRET = RECEIPT = "timestamp.txt", "submission_secret.txt"
 _MOMENT = r"\d{4}-\d\d-\d\d \d\d[:_]\d\d[:_]\d\d(?:\.\d+)? ?\w*"

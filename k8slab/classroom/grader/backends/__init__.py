@@ -1,1 +1,0 @@
-"""Back ends for grading: Dask, cloud storage and papermill."""

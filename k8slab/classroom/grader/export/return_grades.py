@@ -1,0 +1,141 @@
+"""Files for returning grades: filled-in exports, feedback zips, and results in other formats."""
+
+from __future__ import annotations
+
+import io
+import re
+import secrets
+import zipfile
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from pathlib import Path
+
+from msgspec.structs import replace
+
+from k8slab.base import storage
+from k8slab.base.hub_client.logins import folder_name
+from k8slab.classroom.grader.export.fill_export import give_back
+from k8slab.classroom.grader.export.formats import FORMATS
+from k8slab.classroom.grader.export.return_replays import with_replays
+from k8slab.classroom.grader.intake import identities
+from k8slab.classroom.grader.intake.systems import SYSTEMS, nbgrader
+from k8slab.classroom.grader.model.plaintext import clean
+from k8slab.classroom.grader.model.result import UNDECIDED, Result, lab_file, read_all, who
+from k8slab.errors import K8sLabError
+
+_HUB_VERSION = re.compile(r" UTC\+v\d+/")
+
+
+def return_all(
+    grades: Path, exports: Sequence[Path], out: Path, column: str, formats: Sequence[str], doubtful: bool = False
+) -> Iterator[str]:
+    """Write the files for the results in ``grades`` to ``out``. Yield a line per file and per problem.
+
+    Results whose login is in doubt are held back, unless ``doubtful`` is true. Raises K8sLabError for an export that
+    cannot be filled, or that would be overwritten.
+    """
+    everything = read_all(grades)
+    for result in everything if doubtful else ():
+        result.doubt = ""
+    results = [one for one in everything if not one.part_of]
+    for path in exports:
+        if path.resolve().parent == out.resolve():
+            raise K8sLabError(f"{path} is in {out}: choose another folder with --out, so that it is not overwritten")
+    filled = [(path, give_back(results, path, column)) for path in exports]
+    out.mkdir(parents=True, exist_ok=True)
+    for path, one in filled:
+        storage.write(out / path.name, one.data)
+        yield f"wrote {out / path.name} with {one.entered} grades"
+        yield from (f"  {clean(note)}" for note in one.notes)
+    sakai = next((out / path.name for path, one in filled if one.system == "Sakai"), None)
+    settled = [one for one in everything if not one.doubt and one.verdict != UNDECIDED]
+    if undecided := dict.fromkeys(who(one) for one in results if one.verdict == UNDECIDED):
+        yield (
+            f"warning: held back the grade and feedback of {', '.join(undecided)}, because each needs a decision. "
+            f"{grades / 'class.html'} says what to decide."
+        )
+    is_hub = any(_HUB_VERSION.search(one.origin.place) for one in everything)
+    yield from (lines := list(_feedback(settled, grades, out, sakai, is_hub)))
+    if settled and not (lines or filled or formats):
+        yield (
+            "wrote nothing, because these submissions came from no learning system that takes feedback. Send each "
+            f"learner the files in {grades / 'feedback'} that begin with their name. The points are in "
+            f"{grades / 'grades.csv'}."
+        )
+    for name in formats:
+        yield f"wrote {FORMATS[name]([one for one in settled if not one.parts], out)}"
+    if held := dict.fromkeys(who(one) for one in results if one.doubt):
+        yield (
+            f"warning: held back the grade and feedback of {', '.join(held)}, because their logins are in doubt. "
+            f"Settle them in {grades / identities.FILE} and regrade, or add --include-doubtful."
+        )
+
+
+def _feedback(results: Sequence[Result], grades: Path, out: Path, sakai: Path | None, is_hub: bool) -> Iterator[str]:
+    """Write a feedback zip for each learning system that accepts one, with the file names it expects."""
+    back = {system.name: system.back for system in SYSTEMS}
+    pages: dict[str, dict[str, Path | str]] = defaultdict(dict)
+    by_name = {one.learner: one for one in results}
+    recipients: dict[tuple[str, str], list[Result]] = defaultdict(list)
+    unsent = []
+    for one in _with_hub_places([result for result in results if not result.part_of], by_name, is_hub):
+        is_shared = one.origin.system == "Moodle" and one.origin.terms.group and one.origin.place
+        recipients[one.exercise, one.origin.place if is_shared else one.learner].append(one)
+    for one, *others in recipients.values():
+        if any((other.score, other.comments) != (one.score, one.comments) for other in others):
+            yield (
+                f"warning: the members of {clean(one.origin.terms.group)} have different points or comments, but "
+                f"Moodle gives a group's files to all members. Upload their pages from {grades / 'feedback'} by hand."
+            )
+            continue
+        way = back.get(one.origin.system)
+        title = one.exercise or "feedback"
+        if not (way and way(one.origin.place, title)):
+            unsent.append(who(one))
+            continue
+        if one.origin.system == nbgrader.SYSTEM.name:
+            # nbgrader finds a page by the name of its notebook and the submission's secret.
+            title = Path(one.submission).stem or title
+            receipt = dict(one.origin.receipt)
+            if nbgrader.SECRET not in receipt and not is_hub:
+                yield f"  {who(one)} has no {nbgrader.SECRET}, so cannot fetch the feedback"
+            # `nbgrader release_feedback` stops for the whole class at the first missing file.
+            receipt = {nbgrader.TIMESTAMP: one.origin.when, nbgrader.SECRET: secrets.token_hex(), **receipt}
+            pages[one.origin.system] |= {way(one.origin.place, name): text for name, text in receipt.items()}
+        names = {f"{title}.html": Path(one.feedback).name} if one.feedback else {}
+        # The feedback page links to the clusters of failed checks, so those files go beside it.
+        parts = [by_name[name] for name in one.parts] or [one]
+        names |= {name: name for name in (Path(lab_file(part, test)).name for part in parts for test in part.tests)}
+        for theirs, ours in names.items():
+            name, file = way(one.origin.place, theirs), grades / "feedback" / ours
+            if name and file.is_file():
+                pages[one.origin.system][name] = file
+        if page := pages[one.origin.system].get(way(one.origin.place, f"{title}.html")):
+            pages[one.origin.system] |= with_replays(Path(page), title, one, parts, is_hub)
+    if sakai and pages["Sakai"]:
+        # Sakai expects grades and feedback in one zip, with the same folder structure as its download.
+        top = next(iter(pages["Sakai"])).partition("/")[0]
+        pages["Sakai"][f"{top}/grades.csv"] = sakai
+    for system, files in pages.items():
+        path = out / f"feedback-{system.lower()}.zip"
+        buffer = io.BytesIO()
+        with zipfile.ZipFile(buffer, "w", zipfile.ZIP_DEFLATED) as archive:
+            for name, content in files.items():
+                archive.writestr(name, content if isinstance(content, str) else content.read_bytes())
+        storage.write(path, buffer.getvalue())
+        yield f"wrote {path} with {len(files)} files"
+    if pages and unsent:
+        yield (
+            f"warning: no zip has the feedback of {', '.join(unsent)}, because the learning system has no submission "
+            "to attach it to. Send them their pages from the folder `feedback` yourself."
+        )
+
+
+def _with_hub_places(results: Sequence[Result], by_name: Mapping[str, Result], is_hub: bool) -> Iterator[Result]:
+    """Yield the results. A hub also takes feedback for learners who handed in nothing, so these get a place there."""
+    for one in results:
+        if is_hub and not one.origin.place:
+            exercise = by_name[one.parts[0]].exercise if one.parts else one.exercise
+            place = f"submitted/{folder_name(one.student)}/{exercise}/exercise.ipynb"
+            one = replace(one, origin=replace(one.origin, system=nbgrader.SYSTEM.name, place=place))
+        yield one

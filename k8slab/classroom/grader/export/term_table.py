@@ -1,0 +1,149 @@
+"""The marks of a whole term as a table of learners by assignments."""
+
+from __future__ import annotations
+
+import csv
+import hashlib
+import io
+import sqlite3
+import time
+from contextlib import suppress
+from datetime import UTC, datetime
+from typing import NamedTuple
+
+import msgspec
+
+from k8slab.classroom.grader.intake.assignment_rules import Assignment
+from k8slab.classroom.grader.model.plaintext import as_text
+from k8slab.classroom.grader.model.submission import same_id
+from k8slab.classroom.grader.record import standings as states
+from k8slab.classroom.grader.record import values
+from k8slab.classroom.grader.record.database import Gradebook
+from k8slab.classroom.grader.record.definitions import read_definitions
+from k8slab.classroom.grader.record.standings import Standing, Standings
+from k8slab.classroom.grader.record.tables import manual_rows
+from k8slab.classroom.grader.record.values import Definition
+from k8slab.engine.cluster.build import version
+
+#: The state of missing work before the learner's deadline.
+NOT_DUE = "not due"
+#: The key of the cell for the learners about whom an assignment has nothing.
+_ANYONE_ELSE = ""
+
+
+class Cell(NamedTuple):
+    """A learner's state in an assignment, with their points unless those are withheld."""
+
+    state: str
+    score: float | None = None
+    is_late: bool = False
+
+
+class Column(NamedTuple):
+    """An assignment with its maximum (0 if that is unknown) and its cells by learner."""
+
+    assignment: Assignment
+    maximum: float
+    cells: dict[str, Cell]
+
+
+class Row(NamedTuple):
+    """A learner with a cell for each assignment. The total is provisional while a mark is withheld."""
+
+    learner: str
+    name: str
+    cells: list[Cell]
+
+    @property
+    def total(self) -> float:
+        """The sum of the learner's points."""
+        return sum(cell.score or 0 for cell in self.cells)
+
+    @property
+    def is_provisional(self) -> bool:
+        """Whether the learner has work without points."""
+        return any(cell.score is None and cell.state not in (states.MISSING, NOT_DUE) for cell in self.cells)
+
+
+class Table(NamedTuple):
+    """The columns and rows of a term."""
+
+    columns: list[Column]
+    rows: list[Row]
+
+    def as_csv(self) -> bytes:
+        """Return the table with two columns for each assignment: the points, and the state."""
+        titles = [one.assignment.title + (f" ({one.maximum:g})" if one.maximum else "") for one in self.columns]
+        pairs = [(title, f"{one.assignment.title}: state") for title, one in zip(titles, self.columns, strict=True)]
+        table = csv.writer(text := io.StringIO())
+        table.writerow(map(as_text, ["student_id", "name", *(name for pair in pairs for name in pair), "total"]))
+        for row in self.rows:
+            cells = [part for one in row.cells for part in (_number(one.score), one.state + ", late" * one.is_late)]
+            total = "" if row.is_provisional else _number(row.total)
+            table.writerow([as_text(row.learner), as_text(row.name), *cells, total])
+        return text.getvalue().encode("utf-8-sig")
+
+
+def _number(score: float | None) -> str:
+    return "" if score is None else f"{round(score, 2):g}"
+
+
+def cell_of(one: Standing) -> Cell:
+    """Return the cell for a learner's standing."""
+    if (
+        one.state == states.MISSING
+        and (late := one.parts[0].late)
+        and not late.days_late(datetime.fromtimestamp(time.time(), UTC))
+    ):
+        return Cell(NOT_DUE)
+    grade = one.grade
+    return Cell(one.state, grade.score if grade else None, one.is_late)
+
+
+class _Cached(NamedTuple):
+    """A column, a digest of what it was computed from, and the timestamp of its next deadline."""
+
+    column: Column
+    inputs: str
+    expires: float | None
+
+
+def _computed(standings: Standings, inputs: str) -> _Cached:
+    cells, deadlines = {}, []
+    extended = (learner for some in standings.instructions.extensions.values() for learner in some)
+    for one in map(standings.of, dict.fromkeys([_ANYONE_ELSE, *standings.names, *extended])):
+        cells[one.learner] = cell_of(one)
+        if cells[one.learner].state == NOT_DUE and (late := one.parts[0].late):
+            deadlines.append(late.moment.timestamp())
+    column = Column(standings.assignment._replace(late=standings.late), standings.maximum, cells)
+    return _Cached(column, inputs, min(deadlines, default=None))
+
+
+def _column(book: Gradebook, definition: Definition, learners: dict[str, str]) -> Column:
+    """Return an assignment's column. It is cached in the gradebook, because a term has thousands of marks."""
+    rows = manual_rows(book, definition.subjects)
+    # Only the learners whom `by-hand.csv` names matter, so a new learner outdates no column.
+    named = {same_id(row.student) for row in rows}
+    learners = {learner: "" for learner in sorted(learners) if named and same_id(learner) in named}
+    changes = list(map(book.latest_of, definition.subjects))
+    inputs = version(), time.tzname, definition, changes, rows, learners, list(book.all(values.LOGIN).items())
+    digest, note = hashlib.sha256(msgspec.json.encode(inputs)).hexdigest(), f"column {definition.assignment.name}"
+    with suppress(msgspec.MsgspecError):
+        known = msgspec.json.decode(book.note(note), type=_Cached)
+        if known.inputs == digest and (known.expires is None or time.time() < known.expires):
+            return known.column
+    made = _computed(Standings(book, definition, learners), digest)
+    with suppress(sqlite3.OperationalError):  # The marks can be read on a full disk too.
+        book.set_note(note, msgspec.json.encode(made).decode())
+    return made.column
+
+
+def read_table(book: Gradebook, learners: dict[str, str]) -> Table:
+    """Return the table of a gradebook. ``learners`` is from `read_learners`."""
+    columns = [_column(book, definition, learners) for definition in read_definitions(book)]
+    names = {learner: "" for column in columns for learner in column.cells if learner != _ANYONE_ELSE} | learners
+    rows = [
+        Row(learner, names[learner], [column.cells.get(learner) or column.cells[_ANYONE_ELSE] for column in columns])
+        for learner in sorted(names, key=lambda one: ((names[one] or one).casefold(), one))
+    ]
+    return Table(columns, rows)

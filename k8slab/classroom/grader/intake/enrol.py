@@ -1,0 +1,232 @@
+"""Matching of submissions to the learners and groups in the rosters."""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from datetime import datetime
+from typing import NamedTuple
+
+from msgspec.structs import replace
+
+from k8slab.classroom.grader.intake.file_names import is_yaml
+from k8slab.classroom.grader.intake.handin import HandIn, HandIns, LeftOut
+from k8slab.classroom.grader.intake.repositories import endings
+from k8slab.classroom.grader.lms.class_list import ClassList, Learner, merged
+from k8slab.classroom.grader.lms.dates import DateError, read_time
+from k8slab.classroom.grader.lms.roster import Roster
+from k8slab.classroom.grader.lms.terms import Row, misspelled_columns
+from k8slab.classroom.grader.model.origin import Terms
+from k8slab.classroom.grader.model.result import named
+from k8slab.classroom.grader.model.submission import HUB_SYSTEM, is_lookalike, safe_name, same_id
+from k8slab.errors import K8sLabError
+
+
+class Enrolment(NamedTuple):
+    """The result of matching rosters: learners without a submission (ID to name), warnings, and unreadable cells."""
+
+    missing: dict[str, str]
+    warnings: list[str]
+    bad_cells: list[str]
+
+
+class Scope(NamedTuple):
+    """What a submission is for: its exercise and assignment, and whether ``course.toml`` makes it group work."""
+
+    exercise: str = ""
+    assignment: str = ""
+    groups: bool = False
+
+
+class _Match(NamedTuple):
+    hand_in: HandIn
+    learner: Learner
+    roster: Roster
+    scope: Scope
+
+
+def enrol(
+    hand_ins: HandIns,
+    learners: ClassList,
+    date_order: str = "",
+    *,
+    scope_of: Callable[[HandIn], Scope] = lambda one: Scope(),
+    accepted: Mapping[str, Sequence[str]] | None = None,
+    every_attempt: bool = False,
+) -> Enrolment:
+    """Give each submission its learner's ID, name and rules, and copy a group's submission to each member.
+
+    Some systems renumber learners in each assignment, so only a roster links their exercises. Moodle's worksheet also
+    has the submission times, which its downloads lack. ``accepted`` has further logins by ``same_id`` of the learner.
+    Raises K8sLabError.
+    """
+    matcher = _Matcher(learners, date_order, accepted or {})
+    made: list[HandIn] = []
+    unknown: dict[str, None] = {}
+    groups: dict[tuple[str, str, str], list[_Match]] = defaultdict(list)
+    for one in hand_ins:
+        match = matcher.match(one, scope_of(one))
+        if match is None or (one.system == HUB_SYSTEM and is_lookalike(one.id, match.learner.logins)):
+            made.append(one._replace(logins=tuple(matcher.accepted.get(same_id(one.id), ()))))
+            unknown[named(one.name, one.id)] = None
+        elif group := _group(match.learner, match):
+            groups[group.casefold(), one.assignment, match.scope.exercise].append(match)
+        else:
+            made.append(matcher.for_learner(match, match.learner, [match.learner]))
+    warnings = [warning for roster in learners.rosters if (warning := roster.sheet.encoding_warning())]
+    warnings += [warning for roster in learners.rosters for warning in misspelled_columns(roster)]
+    for matches in groups.values():
+        for match in matches if every_attempt else [_newest(matches, hand_ins.left_out, warnings)]:
+            made += matcher.for_group(match, matches)
+    if matcher.guesses:
+        warnings.append(f"Found in the roster by the end of a repository's name: {', '.join(matcher.guesses)}")
+    if learners.rosters and unknown:
+        warnings.append(f"Not in the roster: {', '.join(unknown)}")
+    hand_ins[:] = sorted(made, key=lambda one: (one.id.casefold(), one.source, one.attempt))
+    present = {one.id for one in made}
+    missing = [learner for learner in learners.learners if learner.id not in present]
+    # With a learning system's list, an ID that is only in the instructor's own list is a mistake, not a learner.
+    strangers = [one for one in missing if not learners.is_enrolled(one)]
+    missing = [one for one in missing if one not in strangers]
+    warnings += _unused_rules(missing, strangers, set(map(scope_of, hand_ins)), has_groups=bool(groups))
+    return Enrolment({one.id: one.name for one in missing}, warnings, list(matcher.bad_cells))
+
+
+class _Matcher:
+    """Finds the learner of a hand-in, and collects the roster cells that it cannot read."""
+
+    def __init__(self, learners: ClassList, date_order: str, accepted: Mapping[str, Sequence[str]]) -> None:
+        self._learners, self._date_order, self.accepted = learners, date_order, accepted
+        self._aliases = {same_id(login): student for student, logins in accepted.items() for login in logins}
+        self.guesses: list[str] = []
+        self.bad_cells: dict[str, None] = {}
+        self._groups: dict[tuple[Roster, Scope], dict[str, list[Learner]]] = {}
+        self._moodle_groups: dict[str, dict[Roster, Row]] = defaultdict(dict)
+        for row in (row for learner in learners.learners for row in learner.rows):
+            if row.group and row.roster.layout.system == "Moodle":
+                self._moodle_groups[_folder_name(row.group)][row.roster] = row
+
+    def match(self, one: HandIn, scope: Scope) -> _Match | None:
+        """Return the learner of a hand-in, or one member of its group."""
+        # Two learning systems may use the same number for different learners.
+        same_system = [roster for roster in self._learners.rosters if roster.layout.system == one.system]
+        if row := self._moodle_group(one):
+            one = one._replace(key=row.roster.ids(row.number)[0])
+        for roster in same_system or self._learners.rosters:
+            if (number := roster.find(one.key, one.repository, one.id, one.name)) is not None:
+                one = one._replace(when=one.when or self._time(roster, number))
+                return _Match(one, self._learners.at(roster, number), roster, scope)
+        learner = self._learners.find(self._aliases.get(same_id(one.id), ""), one.id)
+        if learner is None and one.repository:
+            learner = self._learners.find(*endings(one.repository))
+            self.guesses += [f"{one.repository} as {learner.id}"] if learner else []
+        return _Match(one, learner, learner.rows[0].roster, scope) if learner else None
+
+    def for_learner(self, match: _Match, learner: Learner, members: list[Learner]) -> HandIn:
+        """Return a hand-in for one of the ``members``, who share their logins, extensions and waivers."""
+        group = _group(match.learner, match)
+        logins = [login for one in members for login in (one.id, *one.logins, *self.accepted.get(same_id(one.id), ()))]
+        terms = replace(merged([self._terms(one, match) for one in members]), group=group)
+        name = learner.name or (match.hand_in.name if not group else "")
+        return match.hand_in._replace(
+            id=learner.id, name=name, logins=tuple(filter(None, (group, *logins))), terms=terms
+        )
+
+    def for_group(self, match: _Match, matches: list[_Match]) -> Iterator[HandIn]:
+        """Yield a group's hand-in once for each member, with the member's own key in the learning system."""
+        if (match.roster, match.scope) not in self._groups:
+            groups = self._groups[match.roster, match.scope] = defaultdict(list)
+            for learner in self._learners.learners:
+                groups[_group(learner, match).casefold()].append(learner)
+        members = self._groups[match.roster, match.scope][_group(match.learner, match).casefold()]
+        for member in members:
+            one = self.for_learner(match, member, members)
+            own = next((each.hand_in for each in matches if each.learner is member), one._replace(key="", place=""))
+            row = next((row for row in member.rows if row.roster is match.roster), None)
+            key = own.key or (row.roster.ids(row.number)[0] if row and one.key else "")
+            place = own.place
+            # Moodle finds the recipients of a feedback file by the number in its folder's name. That is the group's
+            # number if the download has a folder for each group, and otherwise the participant's.
+            if self._moodle_group(match.hand_in):
+                place = match.hand_in.place
+            elif one.system == "Moodle" and key:
+                place = f"{one.name.replace('_', ' ').replace('/', ' ')}_{key}_assignsubmission_file/exercise.ipynb"
+            yield one._replace(key=key, place=place)
+
+    def _moodle_group(self, one: HandIn) -> Row | None:
+        """Return a member's row if a Moodle folder is named after a group. Its number is then the group's."""
+        found = self._moodle_groups.get(_folder_name(one.name), {}) if one.system == "Moodle" else {}
+        if len(found) > 1:
+            raise K8sLabError(f"several worksheets have the group {one.name!r}: grade one assignment at a time")
+        return next(iter(found.values()), None)
+
+    def _terms(self, learner: Learner, match: _Match) -> Terms:
+        try:
+            return learner.terms(match.scope[:2], match.roster, self._date_order)
+        except K8sLabError as error:
+            self.bad_cells[str(error)] = None
+            return Terms()
+
+    def _time(self, roster: Roster, row: int) -> datetime | None:
+        try:
+            return read_time(roster.sheet.value(row, roster.layout.when), self._date_order)
+        except DateError as error:
+            self.bad_cells[f"{roster.path}, row {row + 1}: {error}"] = None
+            return None
+
+
+def _folder_name(group: str) -> str:
+    """Return a group's name without the characters that Moodle replaces or removes in a folder's name."""
+    return safe_name(re.sub(r"""[&<>"`|':\\/]""", "", group).replace("_", " ")).casefold()
+
+
+def _group(learner: Learner, match: _Match) -> str:
+    """Return a learner's group for a submission, or "" if it is individual work.
+
+    A `group` column may also list tutorial groups, so it counts only if it is meant for this assignment. Moodle's
+    worksheet has the column only for group submissions.
+    """
+    for row in learner.rows_for(match.scope[:2], match.roster):
+        if row.group and (match.scope.groups or row.assignment or row.roster.layout.system == "Moodle"):
+            return row.group
+    return ""
+
+
+def _newest(matches: list[_Match], left_out: list[LeftOut], warnings: list[str]) -> _Match:
+    """Return a group's newest submission, and report the others if they differ from it."""
+
+    def order(match: _Match) -> tuple[bool, float, bool]:
+        one = match.hand_in
+        return one.notebook is not None or one.has_yaml, one.when.timestamp() if one.when else 0, bool(one.late)
+
+    def content(match: _Match) -> bytes:
+        one = match.hand_in
+        files = [one.notebook] if one.notebook else [file for file in one.files if is_yaml(file.name)]
+        return b"".join(file.path.read_bytes() for file in files if file.path.is_file())
+
+    newest = max(matches, key=order)
+    group, who = _group(newest.learner, newest), named(newest.learner.name, newest.learner.id)
+    others = [match for match in matches if match is not newest]
+    left_out += [LeftOut(match.hand_in.place, f"the submission of {who} counts for {group}") for match in others]
+    if any(content(match) not in (b"", content(newest)) for match in others):
+        warnings.append(
+            f"The members of {group} submitted different notebooks, and that of {who} counts. "
+            "To count the best one, grade with --attempt best."
+        )
+    return newest
+
+
+def _unused_rules(missing: list[Learner], strangers: list[Learner], scopes: set[Scope], has_groups: bool) -> list[str]:
+    """Return warnings about the rules for learners without a submission, where a list may have a mistake."""
+    names = {name for scope in scopes for name in scope[:2]}
+    lines = [
+        f"{row.place} was not used: the learning system's list has no {learner.id}; add an ID that it has"
+        for learner in strangers
+        for row in learner.rows_for(names)
+        if row.has_rules
+    ]
+    unused = (row for one in missing for row in one.rows if row.group and not row.assignment and row.roster.is_own_list)
+    if not has_groups and (row := next(unused, None)):
+        lines.append(f"The groups in {row.roster.path} were not used. For group work, set groups = true in course.toml")
+    return lines

@@ -1,0 +1,96 @@
+"""The learners of a class, merged from all rosters."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Sequence
+from dataclasses import dataclass, field
+from pathlib import Path
+
+from k8slab.classroom.grader.lms.roster import Roster
+from k8slab.classroom.grader.lms.terms import Row, rows_of
+from k8slab.classroom.grader.model.origin import Terms
+from k8slab.classroom.grader.model.submission import same_id
+
+
+@dataclass(eq=False)
+class Learner:
+    """A learner: the ID that is the same in every exercise, the name, all other IDs, and the roster rows."""
+
+    id: str
+    name: str = ""
+    logins: list[str] = field(default_factory=list)
+    rows: list[Row] = field(default_factory=list)
+
+    def rows_for(self, names: Collection[str], roster: Roster | None = None) -> list[Row]:
+        """Return the rows that apply to an exercise or assignment with one of these names, the most specific first.
+
+        A learning system's export describes one assignment, so only that of the submission (``roster``) applies.
+        """
+        wanted = {same_id(name) for name in names}
+        rows = [row for row in self.rows if not row.assignment or same_id(row.assignment) in wanted]
+        rows = [row for row in rows if roster in (None, row.roster) or row.roster.is_own_list]
+        return sorted(rows, key=lambda row: not row.assignment)
+
+    def terms(self, names: Collection[str], roster: Roster | None = None, date_order: str = "") -> Terms:
+        """Return the rules of the rows that `rows_for` selects. Raises K8sLabError."""
+        return merged([row.terms(date_order) for row in self.rows_for(names, roster)])
+
+
+def merged(terms: Sequence[Terms]) -> Terms:
+    """Combine rules: every extension and waiver counts, and the first group and extra time."""
+    return Terms(
+        group=next((one.group for one in terms if one.group), ""),
+        extensions=tuple(dict.fromkeys(extension for one in terms for extension in one.extensions)),
+        is_waived=any(one.is_waived for one in terms),
+        extra_time=next((one.extra_time for one in terms if one.extra_time), ""),
+    )
+
+
+class ClassList:
+    """The learners in some rosters. Rows that share an ID are the same learner. Raises K8sLabError."""
+
+    def __init__(self, paths: Iterable[Path]) -> None:
+        # Learning systems' exports come first, because grades are returned under their IDs.
+        self.rosters = sorted(map(Roster, paths), key=lambda roster: roster.is_own_list)
+        self.learners: list[Learner] = []
+        self._by_row: dict[tuple[Roster, int], Learner] = {}
+        self._by_id: dict[str, set[Learner]] = defaultdict(set)
+        self._by_local_part: dict[str, set[Learner]] = defaultdict(set)
+        for roster in self.rosters:
+            self._add(roster)
+
+    def is_enrolled(self, learner: Learner) -> bool:
+        """Return whether a learner is in a learning system's list, or there is no such list."""
+        return self.rosters[0].is_own_list or not learner.rows[0].roster.is_own_list
+
+    def at(self, roster: Roster, row: int) -> Learner:
+        """Return the learner in a row of a roster."""
+        return self._by_row[roster, row]
+
+    def find(self, *ids: str) -> Learner | None:
+        """Return the learner for the first ID that only one learner has. A login matches an email address."""
+        for one in filter(None, ids):
+            key, local_part = same_id(one), same_id(one.partition("@")[0])
+            found = self._by_id.get(key) or self._by_local_part.get(key) or self._by_id.get(local_part, set())
+            if len(found) == 1:
+                return next(iter(found))
+        return None
+
+    def _add(self, roster: Roster) -> None:
+        added: dict[str, Learner] = {}
+        for row in rows_of(roster):
+            person, ids = roster.person(row.number), roster.ids(row.number)
+            learner = added.get(person.casefold()) or self.find(person, *(ids if roster.is_own_list else ()))
+            if learner is None:
+                self.learners.append(learner := Learner(person or next(filter(None, ids))))
+            learner.name = learner.name or roster.name(row.number)
+            learner.logins = list(dict.fromkeys(filter(None, (*learner.logins, *ids))))
+            learner.rows.append(row)
+            self._by_row[roster, row.number] = added[learner.id.casefold()] = learner
+        # The index grows only now, so that two learners of one roster with similar IDs are not merged.
+        for row_number in roster.rows:
+            # Moodle's participant numbers are left out, because they may equal the IDs of another list.
+            for one in filter(None, (roster.sheet.value(row_number, column) for column in roster.layout.ids)):
+                self._by_id[same_id(one)].add(self.at(roster, row_number))
+                self._by_local_part[same_id(one.partition("@")[0])].add(self.at(roster, row_number))

@@ -1,0 +1,25 @@
+"""Layouts of the gradebook exports of learning management systems, with one module per system."""
+
+from __future__ import annotations
+
+from k8slab.classroom.grader.lms.exports import blackboard, canvas, lists, moodle, sakai
+from k8slab.classroom.grader.lms.exports.layout import Column, Layout, points
+from k8slab.classroom.grader.lms.sheet import Sheet
+from k8slab.errors import K8sLabError
+
+__all__ = ["Column", "Layout", "layout_of", "points"]
+
+#: The layouts with the most specific column titles come first.
+_FINDERS = moodle.layout, canvas.layout, blackboard.layout, sakai.layout, lists.layout
+
+
+def layout_of(sheets: list[Sheet], name: str) -> tuple[Sheet, Layout]:
+    """Return the first sheet that lists learners, and its layout. Raises K8sLabError if there is none."""
+    for find in _FINDERS:
+        for sheet in sheets:
+            if found := find(sheet):
+                return sheet, found
+    if any(sheet.is_doubtful for sheet in sheets):
+        raise K8sLabError(sheets[0].encoding_problem())
+    start = ", ".join(cell.value for sheet in sheets[:1] for cell in sheet.rows[0][:8])
+    raise K8sLabError(f"{name} has no column that names learners (Identifier, Username, ID); it begins: {start}")

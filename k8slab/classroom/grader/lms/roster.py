@@ -1,0 +1,86 @@
+"""Rosters: a learning system's list of learners, and the lookup of a learner in it."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable, Iterable
+from pathlib import Path
+
+from k8slab.classroom.grader.lms.exports import layout_of
+from k8slab.classroom.grader.lms.sheet import Sheet
+from k8slab.classroom.grader.lms.workbook import worksheets
+from k8slab.errors import K8sLabError
+
+
+def read_sheets(path: Path) -> list[Sheet]:
+    """Return the table in a CSV file, or the worksheets of an .xlsx workbook. Raises K8sLabError."""
+    try:
+        data = path.read_bytes()
+    except OSError as error:
+        raise K8sLabError(f"cannot read {path}: {error.strerror}") from None
+    return worksheets(data, str(path)) if data.startswith(b"PK\x03\x04") else [Sheet(data, str(path))]
+
+
+class Roster:
+    """The learners in a roster file, with lookup by ID or name. Raises K8sLabError."""
+
+    def __init__(self, path: Path) -> None:
+        self.path = path
+        self.sheet, self.layout = layout_of(read_sheets(path), str(path))
+        rows = range(self.layout.header + 1, len(self.sheet.rows))
+        # Skip rows without an ID, such as totals, units and points possible.
+        self.rows = [row for row in rows if any(self.ids(row))]
+        self._by_id = self._index(self.ids, _normalize_name)
+        self._by_exact_id = self._index(self.ids, str.casefold)
+        self._by_name = self._index(self._other_names, _normalize_name)
+
+    @property
+    def is_own_list(self) -> bool:
+        """Whether the file is a plain list, and not a learning system's gradebook or worksheet."""
+        return self.layout.system == "list"
+
+    def find(self, key: str, *names: str) -> int | None:
+        """Return a learner's row by the system's ``key``, or None.
+
+        Names may be ambiguous, so they are used only if there is no key.
+        """
+        found = self._by_exact_id.get(key.casefold(), self._by_id.get(_normalize_name(key)))
+        if found is not None or key:
+            return found
+        known = (index.get(_normalize_name(name)) for name in names for index in (self._by_id, self._by_name))
+        return next((row for row in known if row is not None), None)
+
+    def person(self, row: int) -> str:
+        """Return the learner's ID that is the same for every exercise."""
+        return self.sheet.value(row, self.layout.person) or self.sheet.value(row, self.layout.ids[0])
+
+    def name(self, row: int) -> str:
+        """Return a learner's full name, or an empty string if the file's encoding is uncertain."""
+        if self.sheet.is_doubtful:
+            return ""
+        return " ".join(filter(None, (self.sheet.value(row, column) for column in self.layout.names)))
+
+    def _index(self, names_of: Callable[[int], Iterable[str]], normalize: Callable[[str], str]) -> dict[str, int]:
+        """Return a map from names to rows, without names that several learners share."""
+        rows: dict[str, set[int]] = defaultdict(set)
+        for row in self.rows:
+            for name in names_of(row):
+                rows[normalize(name)].add(row)
+        return {name: min(found) for name, found in rows.items() if name and len(found) == 1}
+
+    def ids(self, row: int) -> tuple[str, ...]:
+        """Return all of a learner's identifiers: keys, logins and email addresses."""
+        key, *others = (self.sheet.value(row, column) for column in self.layout.ids)
+        return self.layout.key(key), *others
+
+    def _other_names(self, row: int) -> list[str]:
+        """Return alternative names: the local part of each email address, and the full name in either order."""
+        full = self.name(row)
+        surname, _, first = full.partition(", ")
+        logins = [each.partition("@")[0] for each in self.ids(row) if "@" in each]
+        return [*logins, full, f"{first} {surname}".strip()]
+
+
+def _normalize_name(name: str) -> str:
+    """Normalize the case, spaces and underscores of a name for comparison."""
+    return " ".join(name.replace("_", " ").split()).casefold()

@@ -1,0 +1,135 @@
+"""CSV files in which single cells can be changed while every other byte stays the same.
+
+Learning systems refuse files whose header, order, encoding or quoting has changed.
+"""
+
+from __future__ import annotations
+
+import codecs
+import re
+from typing import NamedTuple
+
+from k8slab.classroom.grader.lms import code_pages
+from k8slab.classroom.grader.model.plaintext import from_cell
+from k8slab.errors import K8sLabError
+
+_MARKS = {codecs.BOM_UTF8: "utf-8", codecs.BOM_UTF16_LE: "utf-16-le", codecs.BOM_UTF16_BE: "utf-16-be"}
+MAX_BYTES = 64 * 2**20
+
+
+class Cell(NamedTuple):
+    """A cell's value, and its position in the text, including quotes."""
+
+    value: str
+    start: int
+    end: int
+    quoted: bool
+
+
+class Sheet:
+    """The cells of a file of comma, semicolon or tab separated values. Raises K8sLabError for any other file.
+
+    ``is_doubtful`` means that the file is in an unidentified legacy code page, so only its ASCII text is reliable.
+    """
+
+    is_doubtful = False
+    _code_page: code_pages.CodePage | None = None
+
+    def __init__(self, data: bytes, name: str = "the table") -> None:
+        if len(data) > MAX_BYTES or data.startswith((b"PK\x03\x04", b"\xd0\xcf\x11\xe0")):
+            raise K8sLabError(f"{name} is not a CSV or .xlsx file: export it as CSV")
+        self.name, self._data = name, data
+        self._mark = next((mark for mark in _MARKS if data.startswith(mark)), b"")
+        content = data[len(self._mark) :]
+        self._encoding = _MARKS.get(self._mark) or (
+            "utf-16-le" if content[3:] and not any(content[1:64:2]) else "utf-8"
+        )
+        try:
+            self._text = content.decode(self._encoding)
+        except UnicodeDecodeError:
+            self._code_page = code_pages.certain(content)
+            self.is_doubtful = self._code_page is None
+            self._encoding = self._code_page.codec if self._code_page else "ascii"
+            self._text = content.decode(self._encoding, "surrogateescape")
+        self.separator = _separator(self._text)
+        self.rows = _cells(self._text, self.separator, name)
+        self._changed: dict[tuple[int, int], str] = {}
+
+    def encoding_problem(self) -> str:
+        """Return the error message for a file whose encoding is uncertain."""
+        likely = " or ".join(page.name for page in code_pages.candidates(self._data))
+        guess = (
+            f"it may be {likely}" if likely else "it is damaged or in a legacy code page, such as GBK or Windows-1251"
+        )
+        return f'{self.name} is not UTF-8 ({guess}): save it as "CSV UTF-8"'
+
+    def encoding_warning(self) -> str:
+        """Return a warning for the instructor about the file's encoding, or an empty string for Unicode."""
+        if self.is_doubtful:
+            return f"{self.encoding_problem()}. Its names were not used."
+        if self._code_page is None:
+            return ""
+        sample = next((cell.value for row in self.rows for cell in row if not cell.value.isascii()), "")
+        advice = 'If that is garbled, save the file as "CSV UTF-8".'
+        return f"{self.name} was read as {self._code_page.name}, for example {sample[:40]!r}. {advice}"
+
+    def can_hold(self, value: str) -> bool:
+        """Return whether the file's encoding can represent every character of a string."""
+        # Python reads GBK as GB18030, whose additional characters a GBK reader would garble.
+        encoding = "gbk" if self._encoding == "gb18030" else self._encoding
+        return value.encode(encoding, "replace").decode(encoding) == value
+
+    def value(self, row: int, column: int | None) -> str:
+        """Return a cell's text; empty if the row is too short."""
+        cells = self.rows[row]
+        if column is None or column >= len(cells):
+            return ""
+        return from_cell(self._changed.get((row, column), cells[column].value).strip())
+
+    def put(self, row: int, column: int, value: str) -> None:
+        """Set a cell's value. Raises K8sLabError if the row has no such cell."""
+        if column >= len(self.rows[row]):
+            raise K8sLabError(f"row {row + 1} of {self.name} has no column {column + 1}")
+        self._changed[row, column] = value
+
+    def data(self) -> bytes:
+        """Return the file's bytes with the changed cells. All other bytes are preserved."""
+        parts, at = [], 0
+        for (row, column), value in sorted(self._changed.items()):
+            cell = self.rows[row][column]
+            if value == cell.value:
+                continue
+            parts += [self._text[at : cell.start], self._written(value, cell)]
+            at = cell.end
+        return self._mark + "".join([*parts, self._text[at:]]).encode(self._encoding, "surrogateescape")
+
+    def _written(self, value: str, cell: Cell) -> str:
+        if cell.quoted or re.search(rf'["\r\n{self.separator}]', value):
+            return '"' + value.replace('"', '""') + '"'
+        return value
+
+
+def _separator(text: str) -> str:
+    """Return the most frequent separator outside quotes in the first lines."""
+    start = re.sub(r'"(?:[^"]|"")*"', "", text[:20_000])
+    return max(",;\t", key=start.count)
+
+
+def _cells(text: str, separator: str, name: str) -> list[list[Cell]]:
+    field = re.compile(rf'("(?:[^"]|"")*"[^{separator}\r\n]*|(?!")[^{separator}\r\n]*)({separator}|\r\n|\n|\r|\Z)')
+    rows: list[list[Cell]] = [[]]
+    at = 0
+    while at < len(text):
+        match = field.match(text, at)
+        if match is None:
+            raise K8sLabError(f"a quote in line {text.count(chr(10), 0, at) + 1} of {name} is not closed")
+        raw, end = match.groups()
+        quoted = raw.startswith('"')
+        value = raw[1 : raw.rindex('"')].replace('""', '"') if quoted else raw
+        rows[-1].append(Cell(value, match.start(1), match.end(1), quoted))
+        at = match.end()
+        if end == separator and at == len(text):
+            rows[-1].append(Cell("", at, at, False))
+        elif end != separator and at < len(text):
+            rows.append([])
+    return rows

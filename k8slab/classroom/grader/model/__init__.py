@@ -1,0 +1,1 @@
+"""The values that the stages share: submissions, results, deadlines and warnings."""

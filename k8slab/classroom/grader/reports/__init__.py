@@ -1,1 +1,0 @@
-"""Results, feedback pages and the class overview, written by the trusted supervisor."""

@@ -1,0 +1,1 @@
+"""The second stage: it runs submissions and their checks, and returns results."""

@@ -1,0 +1,171 @@
+"""Grading on a Dask cluster: the workers run notebooks and checks, and the client writes all output files.
+
+Workers need the same k8slab release but no shared disk, because exercises, checks and submissions are sent to them.
+They run notebooks and checks in the same jail as local grading.
+"""
+
+from __future__ import annotations
+
+import atexit
+import tempfile
+import threading
+from collections.abc import Iterator, Sequence
+from functools import cache, partial
+from pathlib import Path
+from typing import Any, NamedTuple
+from uuid import uuid4
+
+import msgspec
+
+from k8slab.base.installer import install_command
+from k8slab.classroom.grader.model.result import Result
+from k8slab.classroom.grader.model.submission import Submission, handed_in
+from k8slab.classroom.grader.run.grade import GradingTask, Settings, attempt, finish, look, run, save_executed
+from k8slab.classroom.grader.run.result_cache import keep
+from k8slab.classroom.grader.workers.forks import Template
+from k8slab.classroom.grader.workers.papermill_import import load_papermill
+from k8slab.engine.cluster.build import version
+from k8slab.errors import K8sLabError
+
+#: The number of submissions in flight per Dask thread, enough to keep all threads busy.
+AHEAD = 3
+#: The timeout in seconds for connecting to the Dask scheduler.
+ANSWERING = 15
+
+Files = dict[str, bytes]
+
+
+class Course(NamedTuple):
+    """The data that all submissions share: the files of each exercise and its checks, and the settings.
+
+    ``release`` is the client's k8slab version, and ``number`` is a unique ID of this course.
+    """
+
+    number: str
+    release: str
+    exercises: dict[str, Files]
+    checks: dict[str, Files]
+    settings: Settings
+
+
+def grade_afar(address: str, found: Sequence[Submission], settings: Settings) -> Iterator[Result]:
+    """Grade submissions on the Dask cluster whose scheduler is at ``address``, and yield results as they finish.
+
+    Raises K8sLabError if Dask is not installed or the scheduler does not respond.
+    """
+    try:
+        import distributed
+    except ModuleNotFoundError:
+        raise K8sLabError(f"grading on a Dask cluster needs Dask: {install_command('k8slab[dask]')}") from None
+    try:
+        client = distributed.Client(address, timeout=ANSWERING, set_as_default=False)
+    except (OSError, ValueError) as error:
+        raise K8sLabError(f"no Dask scheduler answers at {address}: {error}") from None
+    with client:
+        # Sending the course as a task also works on a cluster that starts its workers on demand.
+        course = client.submit(_itself, _course(settings), pure=False)
+        room = AHEAD * max(sum(client.nthreads().values()), 1)
+        asked: dict[Any, GradingTask] = {}
+        coming = distributed.as_completed(loop=client.loop)
+        for one in found:
+            task = attempt(partial(look, one, settings), one, settings)
+            if isinstance(task, Result):
+                yield finish(task, one, settings)
+                continue
+            future = client.submit(_grade, course, task, list(handed_in(one)), pure=False)
+            asked[future] = task
+            coming.add(future)
+            if len(asked) >= room:
+                yield _received(next(coming), asked, settings)
+        while asked:
+            yield _received(next(coming), asked, settings)
+
+
+def _course(settings: Settings) -> Course:
+    exercises = {name: _files(settings.exercises / name) for name in settings.rubrics}
+    checks = {name: _files(rubric.folder) for name, rubric in settings.rubrics.items()}
+    limits = Settings(Path(), Path(), settings.rubrics, timeout=settings.timeout, trust=settings.trust, many=True)
+    limits = limits._replace(coming=settings.coming)
+    return Course(uuid4().hex, version(), exercises, checks, limits._replace(check_seconds=settings.check_seconds))
+
+
+def _files(folder: Path) -> Files:
+    return {path.name: path.read_bytes() for path in sorted(folder.glob("*")) if path.is_file()}
+
+
+def _received(future: Any, asked: dict[Any, GradingTask], settings: Settings) -> Result:
+    """Unpack a finished future, write its output files locally, and return its result."""
+    task = asked.pop(future)
+
+    def unpack() -> Result:
+        text, executed = future.result()
+        result = msgspec.json.decode(text, type=Result)
+        save_executed(settings.out / result.executed, executed)
+        return result
+
+    result = attempt(unpack, task.one, settings)
+    if settings.many:
+        keep(settings.out, task.key, result)
+    return finish(result, task.one, settings)
+
+
+# --- on a worker of the cluster
+
+_LOCK = threading.Lock()
+
+
+def _itself(course: Course) -> Course:
+    return course
+
+
+def _grade(course: Course, task: GradingTask, handed: list[tuple[str, bytes | str]]) -> tuple[bytes, bytes]:
+    """Grade a submission on a Dask worker. Return the result as JSON, and the executed notebook."""
+    if course.release != version():
+        raise K8sLabError(f"a worker of the Dask cluster has a different release of k8slab: {version()}")
+    with _LOCK:
+        template, place = _template(), _place(course)
+    with tempfile.TemporaryDirectory(prefix="k8slab-") as folder:
+        out = Path(folder)
+        (out / "executed").mkdir()
+        files, left_out = [], []
+        for number, (name, data) in enumerate(handed):
+            if isinstance(data, str):
+                left_out.append((name, data))
+                continue
+            (out / str(number)).write_bytes(data)
+            files.append((name, out / str(number)))
+        one = task.one._replace(files=tuple(files), left_out=tuple(left_out))
+        name = task.rubric.exercise
+        rubric = task.rubric._replace(folder=place / "checks" / name, public=place / "exercises" / name, private=())
+        settings = course.settings._replace(exercises=place / "exercises", out=out)
+        result = run(task._replace(one=one, rubric=rubric), settings, template)
+        return msgspec.json.encode(result), (out / result.executed).read_bytes()
+
+
+@cache
+def _template() -> Template:
+    """Return this Dask worker's template process, which runs until the worker exits."""
+    template = Template()
+    atexit.register(template.close)
+    load_papermill()
+    return template.__enter__()
+
+
+#: The temporary folders of the most recent courses, by ID. Several are kept because batches may overlap.
+_PLACES: dict[str, tempfile.TemporaryDirectory[str]] = {}
+MAX_PLACES = 4
+
+
+def _place(course: Course) -> Path:
+    """Return the folder with a course's files, and write them on first use."""
+    if course.number not in _PLACES:
+        _PLACES[course.number] = tempfile.TemporaryDirectory(prefix="k8slab-")
+        while len(_PLACES) > MAX_PLACES:
+            del _PLACES[next(iter(_PLACES))]
+        for part, exercises in (("exercises", course.exercises), ("checks", course.checks)):
+            for exercise, files in exercises.items():
+                folder = Path(_PLACES[course.number].name, part, exercise)
+                folder.mkdir(parents=True)
+                for name, data in files.items():
+                    (folder / name).write_bytes(data)
+    return Path(_PLACES[course.number].name)
