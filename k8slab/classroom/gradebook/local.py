@@ -27,7 +27,7 @@ from k8slab.classroom.gradebook.web import Site, Visit
 from k8slab.classroom.grader.commands import returning
 from k8slab.classroom.grader.intake import batch_options
 from k8slab.classroom.grader.record import values
-from k8slab.classroom.grader.record.database import Gradebook, local_author, open_gradebook
+from k8slab.classroom.grader.record.database import SHORT_WAIT, Gradebook, local_author, open_gradebook
 from k8slab.errors import K8sLabError
 
 Folders = tuple[Path | None, Path | None, Path | None]
@@ -61,7 +61,7 @@ def open_site(
     Its course is the ``given`` one, or else the one that the folder was last used with, or else the ``nearby`` one.
     """
     folder.mkdir(parents=True, exist_ok=True)
-    with open_gradebook(folder) as book:
+    with open_gradebook(folder, wait=SHORT_WAIT) as book:
         course = Course(*(next(filter(any, (given, _earlier_course(book), nearby)), BUNDLED)))
         if any(given):
             course.follow(book)

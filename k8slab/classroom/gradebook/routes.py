@@ -20,7 +20,7 @@ from k8slab.classroom.gradebook.pages import (
 )
 from k8slab.classroom.gradebook.web import Request, Response, Site, Visit
 from k8slab.classroom.grader.export.feedback import sentence
-from k8slab.classroom.grader.record.database import Gradebook, open_gradebook
+from k8slab.classroom.grader.record.database import SHORT_WAIT, Gradebook, explaining_errors, open_gradebook
 from k8slab.classroom.grader.record.tables import unused_rows
 from k8slab.errors import K8sLabError
 
@@ -71,7 +71,7 @@ def respond(site: Site, page: str, visit: Visit, is_post: bool = False) -> Respo
     if page == PROGRESS:
         return Response(json.dumps(progress and [progress.done, progress.total]), filename="progress.json")
     try:
-        with open_gradebook(site.folder) as book:
+        with open_gradebook(site.folder, wait=SHORT_WAIT) as book:
             problems = _follow(site, book)
             request = Request(site, book, visit, page, book.latest(), problems, progress)
             return _act(request) if is_post else PAGES[page](request)
@@ -84,10 +84,11 @@ def _follow(site: Site, book: Gradebook) -> list[str]:
     problems = []
     for follow in (site.follow, site.course.follow):
         try:
-            follow(book)
+            with explaining_errors(site.folder):
+                follow(book)
         except (K8sLabError, OSError) as error:
             problems.append(str(error))
-    return problems + unused_rows(book)[:5]
+    return list(dict.fromkeys(problems)) + unused_rows(book)[:5]
 
 
 def _act(request: Request) -> Response:
@@ -96,9 +97,11 @@ def _act(request: Request) -> Response:
     try:
         if name not in ACTIONS:
             raise K8sLabError("this form is outdated: reload the page")
-        response = ACTIONS[name](request)
+        with explaining_errors(request.site.folder):
+            response = ACTIONS[name](request)
     except (K8sLabError, OSError) as error:
         request.error = str(error)
+        request.problems = [one for one in request.problems if one != request.error]
         if name != UPLOAD:
             return PAGES[request.page](request)
         return Response(sentence(for_pages(request.error)), 400, filename="error.txt")

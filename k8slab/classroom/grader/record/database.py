@@ -28,8 +28,8 @@ MARKER = ".has-gradebook"
 #: The patterns of the files that exist only beside a database. k8slab 1.2.0 wrote no marker.
 _COMPANIONS = MARKER, f"{FILE}-journal", f"uploads/{'[0-9a-f]' * 64}", "runs/open.html", "runs/assignments"
 FORMAT = 1
-#: The seconds for which a writer waits for another one.
-PATIENCE = 60
+#: The seconds to wait for a lock: short if a person can simply try again, and long if work would be lost.
+SHORT_WAIT, LONG_WAIT = 4.0, 60.0
 T = TypeVar("T")
 
 _SCHEMA = f"""
@@ -132,27 +132,59 @@ def _fill_if_new(folder: Path, connection: sqlite3.Connection) -> None:
     connection.executescript(_SCHEMA)
 
 
+class LockedError(K8sLabError):
+    """Another connection has held the database's lock for the whole wait."""
+
+
+def _is_locked(error: sqlite3.Error) -> bool:
+    return getattr(error, "sqlite_errorname", "").startswith("SQLITE_BUSY")
+
+
 @contextmanager
-def open_gradebook(folder: Path) -> Iterator[Gradebook]:
-    """Yield the gradebook in a folder, for one thread. It is created if there has been none. Raises K8sLabError."""
+def explaining_errors(folder: Path) -> Iterator[None]:
+    """Turn an error of SQLite into a K8sLabError that says what to do."""
+    path = folder / FILE
+    try:
+        yield
+    except sqlite3.OperationalError as error:
+        if _is_locked(error):
+            raise LockedError(
+                f"the gradebook is locked by another program: close any database tool that has {path} open, or wait "
+                "for a backup or a grading run to finish, and then try again"
+            ) from None
+        raise K8sLabError(f"cannot use {path} ({error}): check its permissions and the disk's free space") from None
+    except sqlite3.DatabaseError as error:
+        raise K8sLabError(f"{path} is damaged ({error}): restore it from a backup") from None
+
+
+def require_unlocked(folder: Path) -> None:
+    """Raise LockedError within seconds if a folder has a gradebook that is locked against writing."""
+    if (folder / FILE).exists():
+        with open_gradebook(folder, wait=SHORT_WAIT) as book, book.change("", ""):
+            pass
+
+
+@contextmanager
+def open_gradebook(folder: Path, *, wait: float = LONG_WAIT) -> Iterator[Gradebook]:
+    """Yield the gradebook in a folder, for one thread. It is created if there has been none. Raises K8sLabError.
+
+    ``wait`` is the number of seconds to wait for a lock. After one write has waited in vain, nothing waits again.
+    """
     path = folder / FILE
     try:
         if not path.exists():
             _create(folder)
     except (OSError, sqlite3.Error) as error:
         raise K8sLabError(f"cannot create {path} ({error}): check its permissions and the disk's free space") from None
-    try:
-        with closing(sqlite3.connect(path, timeout=PATIENCE, isolation_level=None)) as connection:
-            (found,) = connection.execute("PRAGMA user_version").fetchone()
-            if found > FORMAT:
-                raise K8sLabError(f"{path} was written by a newer release: upgrade k8slab to open it")
-            if not found:
-                _fill_if_new(folder, connection)
-            yield Gradebook(Path(os.path.abspath(folder)), connection)
-    except sqlite3.OperationalError as error:
-        raise K8sLabError(f"cannot use {path} ({error}): check its permissions and the disk's free space") from None
-    except sqlite3.DatabaseError as error:
-        raise K8sLabError(f"{path} is damaged ({error}): restore it from a backup") from None
+    with explaining_errors(folder), closing(sqlite3.connect(path, timeout=wait, isolation_level=None)) as connection:
+        (found,) = connection.execute("PRAGMA user_version").fetchone()
+        if found > FORMAT:
+            raise K8sLabError(f"{path} was written by a newer release: upgrade k8slab to open it")
+        if not found:
+            _fill_if_new(folder, connection)
+        # A large change that spills to the file would wait for a reader at each statement, and would block the pages.
+        connection.execute("PRAGMA cache_spill = OFF")
+        yield Gradebook(Path(os.path.abspath(folder)), connection)
 
 
 class Gradebook:
@@ -162,6 +194,16 @@ class Gradebook:
         self.folder, self._sql = folder, connection
         self._number = 0
         self._seen: int | None = None
+
+    @contextmanager
+    def _waiting_once(self) -> Iterator[None]:
+        """Stop waiting after a write has timed out, because a caller that goes on may try many more."""
+        try:
+            yield
+        except sqlite3.OperationalError as error:
+            if _is_locked(error):
+                self._sql.execute("PRAGMA busy_timeout = 0")
+            raise
 
     def write_marker(self) -> None:
         """Make a later loss of the database noticeable. A folder that cannot be written still opens."""
@@ -211,7 +253,7 @@ class Gradebook:
 
         ``seen`` is the newest change that the author knew. Replacing a newer value then raises ConflictError.
         """
-        with self._sql:
+        with self._waiting_once(), self._sql:
             self._sql.execute("BEGIN IMMEDIATE")
             number = self.latest() + 1
             self._number, self._seen = number, seen
@@ -297,4 +339,5 @@ class Gradebook:
     def set_note(self, name: str, text: str) -> None:
         """Write a note."""
         if self.note(name) != text:
-            self._sql.execute("REPLACE INTO notes VALUES (?, ?)", (name, text))
+            with self._waiting_once():
+                self._sql.execute("REPLACE INTO notes VALUES (?, ?)", (name, text))
