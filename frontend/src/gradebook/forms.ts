@@ -17,12 +17,35 @@ export function enhanceForms(): void {
     const choice = selects && document.querySelector<HTMLInputElement>(selects);
     if (choice) choice.checked = true;
   });
-  document.addEventListener("submit", ({ target }) => edited.delete(target as HTMLFormElement));
+  document.addEventListener("submit", sendIfAnswered);
+  if ("unsaved" in document.body.dataset) {
+    const actionOf = (url: string) => new URL(url).searchParams.get("action");
+    for (const form of document.forms) if (actionOf(form.action) === actionOf(location.href)) edited.add(form);
+  }
   addEventListener("beforeunload", (event) => {
     if (hasEdits()) event.preventDefault();
   });
   const zone = document.querySelector<HTMLInputElement>("[data-own-zone]");
   if (zone && !zone.value) zone.value = Intl.DateTimeFormat().resolvedOptions().timeZone;
+}
+
+/** Send typed text only to a server that answers, because the browser's error page would replace it. */
+async function sendIfAnswered(event: SubmitEvent): Promise<void> {
+  const form = event.target as HTMLFormElement;
+  if (event.defaultPrevented || !edited.has(form)) return;
+  event.preventDefault();
+  const response = await fetch(document.body.dataset.probe ?? "").catch(() => null);
+  // A hub answers with its login page after a login has expired.
+  const isAnswered = response?.headers.get("Content-Type") === "application/octet-stream";
+  showNoAnswer(!isAnswered);
+  if (isAnswered && edited.delete(form)) form.requestSubmit(event.submitter);
+}
+
+/** Show or remove the notice that the server does not answer. */
+export function showNoAnswer(isShown: boolean): void {
+  document.querySelector(".notice.floating")?.remove();
+  const notice = document.querySelector<HTMLTemplateElement>("#no-answer")?.content.cloneNode(true);
+  if (isShown && notice) document.querySelector("main")?.append(notice);
 }
 
 function showMatches(rows: string, text: string): void {

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+import logging
 from asyncio import Future, to_thread
 from typing import Any, cast
 from urllib.parse import parse_qs, quote
@@ -11,7 +12,7 @@ from tornado import web
 from tornado.http1connection import HTTP1Connection
 
 from k8slab.classroom.gradebook import rendering, routes
-from k8slab.classroom.gradebook.web import Site, Visit
+from k8slab.classroom.gradebook.web import Response, Site, Visit
 from k8slab.classroom.grader.export import replays
 
 MAX_UPLOAD_BYTES, MAX_FORM_BYTES, UPLOAD_SECONDS = 2**30, 2**23, 1800
@@ -54,10 +55,23 @@ class GradebookHandler(web.RequestHandler):
         if not self._admitted:
             raise web.HTTPError(403)
         site, visit = self._admitted
+        visit = visit._replace(arguments=self.sent_arguments(), body=self._body.getvalue())
+        try:
+            response = await to_thread(routes.respond, site, page, visit, is_post)
+        except Exception:
+            # A damaged value or a bug must not cost the marker's text either.
+            logging.exception("cannot answer a request for the page %r", page)
+            message = "k8slab has failed: its log has the details"
+            response = routes.failure(site, page, visit, is_post, message)._replace(status=500)
+        self.send(response)
+
+    def sent_arguments(self) -> dict[str, list[str]]:
+        """Return the values of the query and the form."""
         form = "" if self._is_upload else self._body.getvalue().decode(errors="replace")
-        arguments = parse_qs(f"{self.request.query}&{form}", keep_blank_values=True)
-        visit = visit._replace(arguments=arguments, body=self._body.getvalue())
-        response = await to_thread(routes.respond, site, page, visit, is_post)
+        return parse_qs(f"{self.request.query}&{form}", keep_blank_values=True)
+
+    def send(self, response: Response) -> None:
+        """Finish the request with a response and its security headers."""
         self.set_status(response.status)
         self.set_header("Cache-Control", "no-store")
         self.set_header("X-Content-Type-Options", "nosniff")

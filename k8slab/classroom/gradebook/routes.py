@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from collections.abc import Callable
 
-from k8slab.classroom.gradebook import rendering
+from k8slab.classroom.gradebook import rendering, unsaved
 from k8slab.classroom.gradebook.advice import for_pages
 from k8slab.classroom.gradebook.pages import (
     assignment,
@@ -18,7 +18,7 @@ from k8slab.classroom.gradebook.pages import (
     term,
     uploads,
 )
-from k8slab.classroom.gradebook.web import Request, Response, Site, Visit
+from k8slab.classroom.gradebook.web import Request, Response, Site, Visit, url
 from k8slab.classroom.grader.export.feedback import sentence
 from k8slab.classroom.grader.record.database import SHORT_WAIT, Gradebook, explaining_errors, open_gradebook
 from k8slab.classroom.grader.record.tables import unused_rows
@@ -76,7 +76,18 @@ def respond(site: Site, page: str, visit: Visit, is_post: bool = False) -> Respo
             request = Request(site, book, visit, page, book.latest(), problems, progress)
             return _act(request) if is_post else PAGES[page](request)
     except (K8sLabError, OSError) as error:
-        return Response(rendering.render("error", {"site": site, "message": str(error)}), 400)
+        return failure(site, page, visit, is_post, str(error))
+
+
+def failure(site: Site, page: str, visit: Visit, is_post: bool, message: str) -> Response:
+    """Answer without reading the gradebook. The page has the form that was sent, so that it can be sent again."""
+    in_url = {name: visit.arguments.get(name, [""])[-1] for name in unsaved.IN_URL}
+    if is_post and in_url["action"] == UPLOAD:
+        return Response(sentence(message), 400, filename="error.txt")
+    fields = unsaved.fields_of(visit.arguments) if is_post else []
+    values = {"site": site, "visit": visit, "url": url, "message": message, "fields": fields}
+    values |= {"again": url(page, **in_url) if is_post else "", "has_unsaved": any(one.is_typed for one in fields)}
+    return Response(rendering.render("error", values), 400)
 
 
 def _follow(site: Site, book: Gradebook) -> list[str]:

@@ -12,7 +12,7 @@ from urllib.parse import urlencode
 
 from markupsafe import Markup
 
-from k8slab.classroom.gradebook import rendering
+from k8slab.classroom.gradebook import rendering, unsaved
 from k8slab.classroom.gradebook.course import Course
 from k8slab.classroom.gradebook.jobs import Report
 from k8slab.classroom.gradebook.runner import Options, Runner
@@ -137,7 +137,12 @@ class Request:
         return Response(status=303, location=url(page, **{"done": self._made, **arguments}))
 
     def show(self, template: str, **values: object) -> Response:
-        """Render a page."""
+        """Render a page. If it has no field for something that a refused form had, it shows that text for copying."""
         done = self.book.history(1, self.number("done")) if self.number("done") else []
-        shared = {"request": self, "site": self.site, "url": url, "done": next(iter(done), None)}
-        return Response(rendering.render(template, shared | values), 400 if self.error else 200)
+        typed = unsaved.typed_in(self.visit.arguments) if self.error else []
+        shared = {"request": self, "site": self.site, "visit": self.visit, "url": url, "done": next(iter(done), None)}
+        values = shared | {"has_unsaved": bool(typed), "lost": []} | values
+        page = rendering.render(template, values)
+        if typed and (lost := unsaved.missing_from(page, typed)):
+            page = rendering.render(template, values | {"lost": lost})
+        return Response(page, 400 if self.error else 200)
