@@ -23,10 +23,16 @@ class GradebookHandler(web.RequestHandler):
     """Answers instructors. A subclass calls `admit` in its ``prepare``, once it knows that the visitor is one."""
 
     _admitted: tuple[Site, Visit] | None = None
+    _is_kept = False
 
     def admit(self, site: Site, visit: Visit) -> None:
         """Let a visitor use a gradebook, and send a large body."""
-        self._admitted, self._body = (site, visit), io.BytesIO()
+        self._admitted = site, visit
+        self.read_body(is_kept=True)
+
+    def read_body(self, *, is_kept: bool) -> None:
+        """Accept a large body. Even a refused one must be read, or its sender may not see the answer."""
+        self._body, self._is_kept = io.BytesIO(), is_kept
         self._is_upload = self.get_query_argument("action", "") == routes.UPLOAD
         connection = cast(HTTP1Connection, self.request.connection)
         connection.set_max_body_size(MAX_UPLOAD_BYTES if self._is_upload else MAX_FORM_BYTES)
@@ -34,7 +40,7 @@ class GradebookHandler(web.RequestHandler):
 
     def data_received(self, chunk: bytes) -> None:
         """Keep a part of the body."""
-        if self._admitted:
+        if self._is_kept:
             self._body.write(chunk)
 
     def finish(self, chunk: str | bytes | dict[str, Any] | None = None) -> Future[None]:

@@ -19,11 +19,11 @@ from tornado import netutil, web
 from tornado.httpserver import HTTPServer
 
 from k8slab.base import storage
-from k8slab.classroom.gradebook import routes
+from k8slab.classroom.gradebook import origins, rendering, routes, unsaved
 from k8slab.classroom.gradebook.course import Course
 from k8slab.classroom.gradebook.handler import GradebookHandler
 from k8slab.classroom.gradebook.runner import Options
-from k8slab.classroom.gradebook.web import Site, Visit
+from k8slab.classroom.gradebook.web import Response, Site, Visit
 from k8slab.classroom.grader.commands import returning
 from k8slab.classroom.grader.intake import batch_options
 from k8slab.classroom.grader.record import values
@@ -33,24 +33,51 @@ from k8slab.errors import K8sLabError
 Folders = tuple[Path | None, Path | None, Path | None]
 BUNDLED: Folders = None, None, None
 _COURSE = "course"
-_REFUSAL = (
+_NO_TOKEN = (
     "This address has no valid token. Open the one that `k8slab gradebook` has printed; it changes at each start."
 )
 
 
 class _Handler(GradebookHandler):
+    """Admits a request that has the token, and names no other host or origin."""
+
     def prepare(self) -> None:
+        request = self.request
+        foreign = origins.refusal(request.method or "", request.host, request.headers)
+        self._refusal = foreign or ("" if self._has_token() else _NO_TOKEN)
+        if self._refusal:
+            # A page from before a restart has an old token, and its marker gets the typed text back.
+            self.read_body(is_kept=not foreign and self.get_query_argument("action", "") != routes.UPLOAD)
+        else:
+            self.admit(self.settings["site"], Visit(local_author(), {}))
+
+    def _has_token(self) -> bool:
         token = self.request.path.split("/")[1]
-        if not secrets.compare_digest(token.encode(), self.settings["token"].encode()):
-            self.set_status(403)
-            raise web.Finish(_REFUSAL)
-        self.admit(self.settings["site"], Visit(local_author(), {}))
+        return secrets.compare_digest(token.encode(), self.settings["token"].encode())
+
+    async def get(self, page: str = "") -> None:
+        if self._refusal:
+            self._refuse([])
+        else:
+            await super().get(page)
+
+    async def post(self, page: str = "") -> None:
+        if self._refusal:
+            self._refuse(unsaved.typed_in(self.sent_arguments()) if self._refusal == _NO_TOKEN else [])
+        else:
+            await super().post(page)
+
+    def _refuse(self, fields: list[unsaved.Field]) -> None:
+        site = {"title": "k8slab", "is_hub": False}
+        shown = {"site": site, "message": self._refusal, "fields": fields, "has_unsaved": bool(fields)}
+        self.send(Response(rendering.render("refusal", shown), 403))
 
 
-class _Elsewhere(web.RequestHandler):
-    def prepare(self) -> None:
-        self.set_status(403)
-        raise web.Finish(_REFUSAL)
+class _Elsewhere(_Handler):
+    """Refuses a path that is no page."""
+
+    def _has_token(self) -> bool:
+        return False
 
 
 def open_site(
