@@ -2,11 +2,13 @@
 
 import { enhanceForms } from "../gradebook/forms";
 import { listenToKeys } from "../gradebook/keys";
+import { enhanceMarkerName } from "../gradebook/marker-name";
 import { fitPictures } from "../gradebook/pictures";
 import { followProgress } from "../gradebook/progress";
 import { acceptFiles } from "../gradebook/uploads";
 
 enhanceForms();
+enhanceMarkerName();
 listenToKeys();
 fitPictures();
 acceptFiles();

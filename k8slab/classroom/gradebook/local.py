@@ -1,6 +1,7 @@
 """The gradebook on the instructor's computer: a server on the loopback interface that requires a token.
 
-The token is the first part of every path. A cookie would also be sent to other servers on this computer.
+The token is the first part of every path. A cookie would also be sent to other servers on this computer, so the
+only cookie has the marker's name.
 """
 
 from __future__ import annotations
@@ -14,16 +15,17 @@ import webbrowser
 from contextlib import suppress
 from html import escape
 from pathlib import Path
+from urllib.parse import quote, unquote
 
 from tornado import netutil, web
 from tornado.httpserver import HTTPServer
 
 from k8slab.base import storage
-from k8slab.classroom.gradebook import origins, rendering, routes, unsaved
+from k8slab.classroom.gradebook import marker_names, origins, rendering, routes, unsaved
 from k8slab.classroom.gradebook.course import Course
 from k8slab.classroom.gradebook.handler import GradebookHandler
 from k8slab.classroom.gradebook.runner import Options
-from k8slab.classroom.gradebook.web import Response, Site, Visit
+from k8slab.classroom.gradebook.web import Response, Site, Visit, url
 from k8slab.classroom.grader.commands import returning
 from k8slab.classroom.grader.intake import batch_options
 from k8slab.classroom.grader.record import values
@@ -49,7 +51,8 @@ class _Handler(GradebookHandler):
             # A page from before a restart has an old token, and its marker gets the typed text back.
             self.read_body(is_kept=not foreign and self.get_query_argument("action", "") != routes.UPLOAD)
         else:
-            self.admit(self.settings["site"], Visit(local_author(), {}))
+            name = marker_names.as_name(unquote(self.get_cookie(marker_names.COOKIE) or ""))
+            self.admit(self.settings["site"], Visit(name or local_author(), {}, login=local_author()))
 
     def _has_token(self) -> bool:
         token = self.request.path.split("/")[1]
@@ -64,8 +67,17 @@ class _Handler(GradebookHandler):
     async def post(self, page: str = "") -> None:
         if self._refusal:
             self._refuse(unsaved.typed_in(self.sent_arguments()) if self._refusal == _NO_TOKEN else [])
+        elif self.get_query_argument("action", "") == marker_names.ACTION:
+            self._set_name(page)
         else:
             await super().post(page)
+
+    def _set_name(self, page: str) -> None:
+        form = {key: texts[-1] for key, texts in self.sent_arguments().items()}
+        name = marker_names.as_name(form.get(marker_names.FIELD, ""))
+        # A strict cookie would be missing from the first page, which a local file opens.
+        self.set_cookie(marker_names.COOKIE, quote(name, safe=""), expires_days=365, httponly=True, samesite="Lax")
+        self.send(Response(status=303, location=url(page, name=form.get("name"), learner=form.get("learner"))))
 
     def _refuse(self, fields: list[unsaved.Field]) -> None:
         site = {"title": "k8slab", "is_hub": False}
@@ -137,12 +149,12 @@ async def _serve(site: Site, port: int, browser: bool, page: str) -> None:
     )
     HTTPServer(application, max_body_size=4096).add_sockets(sockets)
     site.runner.resume()
-    url = f"http://127.0.0.1:{sockets[0].getsockname()[1]}/{token}/{page}"
-    print(f"The gradebook in {site.folder} is at\n\n    {url}\n\nPress Ctrl-C to stop it.", flush=True)
+    address = f"http://127.0.0.1:{sockets[0].getsockname()[1]}/{token}/{page}"
+    print(f"The gradebook in {site.folder} is at\n\n    {address}\n\nPress Ctrl-C to stop it.", flush=True)
     if browser:
         # Other accounts can read a browser's command line, so it gets a private file that has the token.
         link = site.folder / values.RUNS / "open.html"
         link.parent.mkdir(exist_ok=True)
-        storage.write(link, f'<meta http-equiv="refresh" content="0;url={escape(url)}">', private=True)
+        storage.write(link, f'<meta http-equiv="refresh" content="0;url={escape(address)}">', private=True)
         threading.Thread(target=webbrowser.open, args=[link.as_uri()], daemon=True).start()
     await asyncio.Event().wait()

@@ -42,6 +42,7 @@ class Visit(NamedTuple):
     """What a server knows about a request.
 
     ``xsrf`` is the token that forms must send. A hub also gives its learners' logins, and a panel for the term's page.
+    ``login`` is set where a marker can give a name: it is the ``author`` of those who give none.
     """
 
     author: str
@@ -50,6 +51,7 @@ class Visit(NamedTuple):
     xsrf: str = ""
     enrolled: Collection[str] = ()
     panel: Markup = Markup()
+    login: str = ""
 
 
 class Response(NamedTuple):
