@@ -50,6 +50,8 @@ class _Handler(GradebookHandler):
         if self._refusal:
             # A page from before a restart has an old token, and its marker gets the typed text back.
             self.read_body(is_kept=not foreign and self.get_query_argument("action", "") != routes.UPLOAD)
+            if request.method not in ("GET", "POST"):
+                self._refuse([])
         else:
             name = marker_names.as_name(unquote(self.get_cookie(marker_names.COOKIE) or ""))
             self.admit(self.settings["site"], Visit(name or local_author(), {}, login=local_author()))
