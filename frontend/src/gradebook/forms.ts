@@ -44,8 +44,16 @@ async function sendIfAnswered(event: SubmitEvent): Promise<void> {
 /** Show or remove the notice that the server does not answer. */
 export function showNoAnswer(isShown: boolean): void {
   document.querySelector(".notice.floating")?.remove();
-  const notice = document.querySelector<HTMLTemplateElement>("#no-answer")?.content.cloneNode(true);
-  if (isShown && notice) document.querySelector("main")?.append(notice);
+  if (!isShown) return;
+  const advice =
+    "hub" in document.body.dataset
+      ? "Open the class page in another tab, log in if it asks, and copy your text there."
+      : "If it has stopped, start it again. Open its new address in another tab, and copy your text there.";
+  const notice = document.createElement("p");
+  notice.classList.add("notice", "bad", "floating");
+  notice.setAttribute("role", "alert");
+  notice.textContent = `Not saved: the gradebook does not answer at this address. ${advice}`;
+  document.querySelector("main")?.append(notice);
 }
 
 function showMatches(rows: string, text: string): void {

@@ -55,7 +55,8 @@ def client(tmp_path_factory):
     you.store(result("a", 0))
     with served(you.site.folder) as url:
         # The first page records the course, as a change of its own.
-        assert (made := Client(url, you)).request("GET", "") == 200
+        made = Client(url, you)
+        assert made.request("GET", "") == 200
         yield made
 
 
