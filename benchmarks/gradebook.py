@@ -22,12 +22,13 @@ from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Key, open_gradebook
 from k8slab.classroom.grader.record.definitions import outline_of
 from k8slab.classroom.grader.record.standings import Standings
+from k8slab.classroom.grader.run.graded_batch import StoredResult
 from tests.classroom.gradebook.serving import served
 
 ASSIGNMENTS, DUE = 20, datetime(2026, 3, 10, 23, 59)
 
 
-def fill(folder: Path, learners: int, samples: list[values.Automatic], outline: Outline) -> None:
+def fill(folder: Path, learners: int, samples: list[StoredResult], outline: Outline) -> None:
     """Store a term of copied results. A tenth is late, a fifth has a manual mark, and most is published."""
     folder.mkdir(exist_ok=True)
     with open_gradebook(folder) as book, book.change("benchmark", "Filled the gradebook"):
@@ -44,7 +45,7 @@ def fill(folder: Path, learners: int, samples: list[values.Automatic], outline: 
                 result = replace(sample.result, exercise=name, student=key.learner, origin=origin)
                 book.put(values.LEARNER, Key(learner=key.learner), f"Learner {at:03}")
                 book.put(values.RESULT, key, replace(sample, result=result))
-                book.put(values.MARK, key, None if at % 5 else values.Mark(-1, "The labels are missing."))
+                book.put(values.MARK, key, None if at % 5 else values.ManualPoints(-1, "The labels are missing."))
             for one in Standings(book, definition, {}).all() if week < ASSIGNMENTS - 2 else ():
                 assert one.result
                 published = values.Published(one.result.score, one.result.max_score, {}, [], one.digest)
@@ -65,7 +66,7 @@ def _page_seconds(folder: Path, learners: int) -> dict[str, float]:
         for turn in map(str, range(7)):
             with book.change("benchmark", "Added and marked a learner"):
                 book.put(values.LEARNER, Key(learner="new"), turn)
-                book.put(values.MARK, Key("week-00", "new"), values.Mark(comment=turn))
+                book.put(values.MARK, Key("week-00", "new"), values.ManualPoints(comment=turn))
             seconds["after a change"].append(wall(lambda: _get(url)))
             for name in book.subjects(values.ASSIGNMENT):
                 book.set_note(f"column {name}", "")

@@ -78,7 +78,7 @@ def _slowest_exercise(out: Path, names: Sequence[str]) -> tuple[float, str]:
                 path = out / f"{name}-{number}.ipynb"
                 path.write_text(json.dumps(solved), encoding="utf-8")
                 began = time.perf_counter()
-                grade_one(Submission(path.stem, path), Settings(EXERCISES, out, rubrics, name, many=True), template)
+                grade_one(Submission(path.stem, path), Settings(EXERCISES, rubrics, name, many=True), template)
                 times.append(time.perf_counter() - began)
             # The first notebook also pays for what a batch prepares once.
             means.append((mean(times[1:]), name))

@@ -253,7 +253,9 @@ def _check(arguments: argparse.Namespace) -> int:
     from k8slab.classroom.grader.authoring.selfcheck import check_exercise
     from k8slab.classroom.grader.intake.sources import open_exercise
     from k8slab.classroom.grader.mutation.run import mutate_exercise
+    from k8slab.classroom.grader.workers.papermill_import import load_papermill
 
+    load_papermill()
     exercise, options = _folder(arguments.exercise).resolve(), mutation_options(arguments)
     with open_exercise(exercise, arguments.rubrics) as sources:
         if arguments.mutate:

@@ -7,7 +7,7 @@ from pathlib import Path
 
 from playwright.sync_api import expect
 
-from k8slab.classroom.grader.model.result import read_all
+from k8slab.classroom.grader.record.earlier_batches import read_all
 from k8slab.cli import main
 from tests.browser.jupyter import PATIENCE
 

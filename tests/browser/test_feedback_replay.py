@@ -9,6 +9,7 @@ import pytest
 
 from k8slab.classroom.grader.export import replays
 from k8slab.classroom.grader.export.return_replays import with_replays
+from k8slab.classroom.grader.model import replay_recording
 from k8slab.classroom.grader.model.origin import Origin
 from k8slab.course.checks.check import Case
 from tests.browser.test_hub import log_in
@@ -57,7 +58,7 @@ def test_the_texts_of_a_recording_stay_text(tab, tmp_path):
     lab.run("15s")
     lab.fail_node("worker-1")
     lab.run("1m")
-    recording = json.loads(replays.record(lab, case.picture()))
+    recording = json.loads(replay_recording.record(lab, case.picture()))
     for part in recording["parts"]:
         part["marks"] = [[time, kind, MARKUP, MARKUP] for time, kind, *_ in part["marks"]]
         for message, _ in part["messages"]:
@@ -102,7 +103,7 @@ def test_a_hub_plays_an_uploaded_recording_in_a_sandbox(chromium, graded, tmp_pa
         (stored,) = hub.data.glob("submissions/one-time-task/ada+*")
         page = re.sub(r'<meta name="k8slab-mark"[^>]*>', "", (feedback / "ada.html").read_text(encoding="utf-8"))
         files = {"exercise.html": page, "timestamp.txt": (stored / "timestamp.txt").read_text()}
-        files["ada-survives.replay"] = replays.recording_in((feedback / NAME).read_bytes())
+        files["ada-survives.replay"] = replay_recording.recording_in((feedback / NAME).read_bytes())
         files["forged.replay"] = files["forged.replay.htm"] = "<script>document.write('A script ran')</script>"
         with zipfile.ZipFile(tmp_path / "feedback.zip", "w") as archive:
             for name, content in files.items():

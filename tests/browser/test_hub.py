@@ -72,7 +72,7 @@ def test_a_learner_hands_in_and_gets_feedback(chromium, hub, tmp_path):
         archive.write(stored / "timestamp.txt", "feedback/ann/one-time-task/timestamp.txt")
     instructor.get_by_label("The zip with the feedback").set_input_files(tmp_path / "feedback.zip")
     instructor.get_by_role("button", name="Return feedback").click()
-    expect(instructor.locator("section")).to_contain_text("1 feedback page is now")
+    expect(instructor.get_by_text("1 feedback page is now")).to_be_visible()
 
     home.click()
     with learner.context.expect_page() as opened:

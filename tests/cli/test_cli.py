@@ -182,7 +182,7 @@ def test_version(capsys):
     ("command", "missing", "extra"),
     [
         (["grade", "nowhere", "--out", "nowhere"], "jinja2", "grading"),
-        (["exercise", "check", "nowhere"], "jinja2", "grading"),
+        (["exercise", "check", "nowhere"], "papermill", "grading"),
         (["lab", "--no-browser"], "jupyterlab", "lab"),
     ],
 )

@@ -7,7 +7,7 @@ import sys
 import pytest
 
 from k8slab.base.terminal_escaping import escape
-from k8slab.classroom.grader.commands.batch import _progress
+from k8slab.classroom.grader.run.parallel import ProgressBar
 from k8slab.cli import cluster, main
 from k8slab.engine.serve.auditing import FileLog
 from k8slab.widgets.progress import _TerminalBar
@@ -43,7 +43,7 @@ def test_a_file_name_cannot_control_the_terminal(command, tmp_path, monkeypatch,
 def test_progress_bars_work_and_a_traceback_is_escaped(monkeypatch, capsys):
     def replay(arguments):
         _TerminalBar().show(1, 2)
-        list(_progress(iter([None]), 1))
+        ProgressBar()(1, 1)
         sys.stdout.writelines([TITLE])
         raise ValueError(TITLE + "x")
 

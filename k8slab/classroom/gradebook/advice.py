@@ -1,26 +1,35 @@
-"""The grader's advice names options and files. On a page, it names the controls that do the same."""
+"""The advice on the grader's warnings for someone who uses the pages. It names controls, not options or files."""
 
 from __future__ import annotations
 
-_ON_A_PAGE = {
-    "Settle it in identities.csv, then run `k8slab regrade`.": "Decide on the learner's page.",
-    "You can confirm or reject them in identities.csv.": "You can confirm or reject each on the learner's page.",
-    "add it to identities.csv": "enter it on their page",
-    "add their path to decisions.csv": "enter their path on the learner's page",
-    "give the grading worksheet with --roster; otherwise use by-hand.csv": (
-        "add the grading worksheet and grade again; otherwise adjust the points yourself"
+from k8slab.classroom.grader.model.warning import Cause, GradingWarning, as_warning
+
+_ONE_FOLDER_EACH = "add a zip with a folder for each learner"
+_OWN_POINTS = "If that is wrong, give the points on the learner's page."
+_ADVICE = {
+    Cause.CLASS_FOLDER: f"{{text}} If it is one learner's, {_ONE_FOLDER_EACH}.",
+    Cause.CANVAS_USER: f"{{text}} If they are from several learners, {_ONE_FOLDER_EACH}.",
+    Cause.LEARNER_FOLDER: f"{{text}}, {_ONE_FOLDER_EACH}.",
+    Cause.PREFIX: "{text} If it is a part of the logins, add a list of learners with their email addresses.",
+    Cause.ASSUMED_EXERCISE: f"{{text}} {_OWN_POINTS}",
+    Cause.ASSUMED_ASSIGNMENT: f"{{text}} {_OWN_POINTS}",
+    Cause.DATE_ORDER: "{text}: choose the order of dates beside the Grade button",
+    Cause.UNUSED_GROUPS: "{text} For group work, tick Group work in the assignment's settings.",
+    Cause.UNKNOWN_EXERCISE: "{text} Give the points on the learner's page.",
+    Cause.YAML_BESIDE: "{text} To grade the YAML files beside it instead, enter their path on the learner's page.",
+    Cause.LOGIN_DOUBT: "{text} Decide on the learner's page.",
+    Cause.UNLISTED_LOGIN: "{text} You can confirm or reject each on the learner's page.",
+    Cause.NO_LOGIN: "{text} If a learner had another login, enter it on their page.",
+    Cause.UNKNOWN_TIME: (
+        "{text} For Moodle, add the grading worksheet and grade again; otherwise adjust the points yourself."
     ),
-    "choose with --date-order DMY, MDY or YMD": "choose the order of dates beside the Grade button",
-    " (--unlimited-points allows it)": "",
-    " To count the best one, grade with --attempt best.": "",
-    "set groups = true in course.toml": "tick Group work in the assignment's settings",
-    "with --column": "on the Publish page of the assignment",
-    "from the folder `feedback`": "from feedback-pages.zip",
+    Cause.COLUMN: "{text} on the Publish page of the assignment",
+    Cause.GROUP_FEEDBACK: "{text} Upload their pages from feedback-pages.zip by hand.",
+    Cause.UNSENT: "{text} Send them their pages from feedback-pages.zip yourself.",
 }
+ON_DECISIONS = "They are not in the averages, and Publish withholds them. Choose what is graded on each learner's page."
 
 
-def for_pages(message: str) -> str:
-    """Return a message of the grader with advice for someone who uses the pages."""
-    for on_command_line, on_page in _ON_A_PAGE.items():
-        message = message.replace(on_command_line, on_page)
-    return message
+def worded(problem: GradingWarning | Exception) -> str:
+    """Return a warning or an error with the advice for the pages."""
+    return (problem if isinstance(problem, GradingWarning) else as_warning(problem)).worded(_ADVICE)

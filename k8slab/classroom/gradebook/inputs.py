@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 from typing import NamedTuple
 
-from k8slab.classroom.grader.intake import batch_options, decisions, identities
+from k8slab.classroom.grader.intake import batch_options
 from k8slab.classroom.grader.intake.batch_options import Order
 from k8slab.classroom.grader.intake.sources import TABLES, Sources, as_toml, read_tables
 from k8slab.classroom.grader.record import earlier_batches, values
@@ -77,7 +77,6 @@ def gather(book: Gradebook, standings: Standings, sources: Sources) -> Inputs:
     if not order.submissions:
         return Inputs(None, {}, [])
     files: dict[str, Path | str] = {f"work/{name}": path for name, path in work.items()}
-    files |= {name: book.folder / name for name in (decisions.FILE, identities.FILE) if (book.folder / name).is_file()}
     files |= _checks(list(standings.outlines), sources)
     return Inputs(order, files, [*versions, *(one.digest for one in uploads.values())])
 

@@ -16,8 +16,9 @@ from typing import IO
 import msgspec
 
 from k8slab.classroom.grader.intake.batch_options import Order
-from k8slab.classroom.grader.record.instructions import Instructions
-from k8slab.classroom.grader.record.storing import Outcome
+from k8slab.classroom.grader.intake.instructions import Instructions
+from k8slab.classroom.grader.model.warning import GradingWarning
+from k8slab.classroom.grader.run.graded_batch import GradedBatch
 
 FILE = "job.json"
 
@@ -37,13 +38,13 @@ class Job(msgspec.Struct):
 
 
 class Report(msgspec.Struct, omit_defaults=True):
-    """The progress of a job, or its end with an outcome or an error."""
+    """The progress of a job, or its end with a batch or an error."""
 
     done: int = 0
     total: int = 0
     is_last: bool = False
-    outcome: Outcome | None = None
-    error: str = ""
+    batch: GradedBatch | None = None
+    error: GradingWarning | None = None
 
 
 def send(job: Job, files: Mapping[str, Path | str], archive: IO[bytes]) -> None:

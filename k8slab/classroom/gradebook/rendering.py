@@ -11,7 +11,7 @@ from functools import cache
 from jinja2 import Environment, PackageLoader, StrictUndefined
 from markupsafe import Markup
 
-from k8slab.classroom.gradebook.advice import for_pages
+from k8slab.classroom.gradebook.advice import worded
 from k8slab.classroom.grader.export.feedback import sentence, with_code
 from k8slab.classroom.grader.intake.file_names import is_yaml
 from k8slab.classroom.grader.model.late_penalty import Rule
@@ -58,7 +58,8 @@ def _environment() -> Environment:
     loader = PackageLoader("k8slab.classroom.gradebook")
     made = Environment(loader=loader, autoescape=True, undefined=StrictUndefined, trim_blocks=True, lstrip_blocks=True)
     made.filters |= {"marked": with_code, "sentence": sentence, "points": points, "time": time_text, "late": late_text}
-    made.filters |= {"advice": for_pages, "message": lambda text: with_code(sentence(for_pages(text)))}
+    made.filters["advice"] = worded
+    made.filters["message"] = lambda text: with_code(sentence(text))
     made.tests["manifest"] = is_yaml
     made.globals |= {"theme": THEME, "script": Markup(bundle("gradebook"))}
     return made

@@ -6,7 +6,7 @@ import json
 from collections.abc import Callable
 
 from k8slab.classroom.gradebook import rendering, unsaved
-from k8slab.classroom.gradebook.advice import for_pages
+from k8slab.classroom.gradebook.advice import worded
 from k8slab.classroom.gradebook.pages import (
     assignment,
     exports,
@@ -58,6 +58,7 @@ ACTIONS: dict[str, View] = {
     "decide-paths": marking.decide_paths,
     "decide-login": marking.decide_login,
     "mark-failure": failures.save,
+    "accept": publishing.accept,
     "publish": publishing.publish,
     "undo": history.undo,
 }
@@ -76,7 +77,7 @@ def respond(site: Site, page: str, visit: Visit, is_post: bool = False) -> Respo
             request = Request(site, book, visit, page, book.latest(), problems, progress)
             return _act(request) if is_post else PAGES[page](request)
     except (K8sLabError, OSError) as error:
-        return failure(site, page, visit, is_post, str(error))
+        return failure(site, page, visit, is_post, worded(error))
 
 
 def failure(site: Site, page: str, visit: Visit, is_post: bool, message: str) -> Response:
@@ -98,7 +99,7 @@ def _follow(site: Site, book: Gradebook) -> list[str]:
             with explaining_errors(site.folder):
                 follow(book)
         except (K8sLabError, OSError) as error:
-            problems.append(str(error))
+            problems.append(worded(error))
     return list(dict.fromkeys(problems)) + unused_rows(book)[:5]
 
 
@@ -111,10 +112,10 @@ def _act(request: Request) -> Response:
         with explaining_errors(request.site.folder):
             response = ACTIONS[name](request)
     except (K8sLabError, OSError) as error:
-        request.error = str(error)
+        request.error = worded(error)
         request.problems = [one for one in request.problems if one != request.error]
         if name != UPLOAD:
             return PAGES[request.page](request)
-        return Response(sentence(for_pages(request.error)), 400, filename="error.txt")
+        return Response(sentence(request.error), 400, filename="error.txt")
     # The page's script sends uploads, and goes to the next page itself after the last one.
     return Response(response.location, filename="location.txt") if name == UPLOAD else response

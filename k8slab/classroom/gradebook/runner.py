@@ -18,12 +18,14 @@ import msgspec
 from k8slab.classroom.gradebook import inputs, jobs
 from k8slab.classroom.gradebook.course import Course
 from k8slab.classroom.gradebook.jobs import Job, Report
+from k8slab.classroom.grader.model.warning import Cause, GradingError, GradingWarning, as_warning
 from k8slab.classroom.grader.record import values
-from k8slab.classroom.grader.record.database import Gradebook, open_gradebook
+from k8slab.classroom.grader.record.database import SHORT_WAIT, Gradebook, open_gradebook
 from k8slab.classroom.grader.record.definitions import find_definition
-from k8slab.classroom.grader.record.instructions import read_recorded_ids
+from k8slab.classroom.grader.record.instructions import for_grading
 from k8slab.classroom.grader.record.standings import Standings, read_learners
-from k8slab.classroom.grader.record.storing import Outcome, store
+from k8slab.classroom.grader.record.storing import store
+from k8slab.classroom.grader.run.graded_batch import GradedBatch
 from k8slab.errors import K8sLabError
 
 #: The number of times that a job is started if its process dies.
@@ -50,7 +52,7 @@ class Runner:
         #: The assignments with those who asked for their grading. The first one is being graded.
         self._queue: list[list[str]] = []
         self._report = Report()
-        self.errors: dict[str, str] = {}
+        self.errors: dict[str, GradingWarning] = {}
         #: The digests of uploads that k8slab made itself, which can be graded on a computer without the jail.
         self.trusted: set[str] = set()
         self.process: subprocess.Popen[bytes] | None = None
@@ -84,13 +86,13 @@ class Runner:
                 self.grade(name, author)
                 self.errors.pop(name, None)
             except (K8sLabError, OSError) as error:
-                self.errors[name] = str(error)
+                self.errors[name] = as_warning(error)
             except Exception:
                 logging.exception("cannot grade %s", name)
-                self.errors[name] = "k8slab has failed: its log has the details"
+                self.errors[name] = GradingWarning(Cause.OTHER, "k8slab has failed: its log has the details")
             with self._lock:
                 # If the note cannot be written, the run is only repeated after the next start.
-                with suppress(K8sLabError), open_gradebook(self._folder) as book:
+                with suppress(K8sLabError), open_gradebook(self._folder, wait=SHORT_WAIT) as book:
                     book.set_note(_QUEUE, json.dumps(self._queue[1:]))
                 self._queue, self._report = self._queue[1:], Report()
                 if not self._queue:
@@ -112,20 +114,20 @@ class Runner:
             earlier = [key for key, one in standings.results.items() if one.source == values.PAGE]
             if not (order or batches or earlier):
                 raise K8sLabError("there are no submissions yet")
-            standings.instructions.assignments = dict.fromkeys(standings.outlines, standings.assignment)
-            standings.instructions.recorded = read_recorded_ids(book)
-            outcome = self._run(Job(name, order, standings.instructions, batches, self._options.workers), files)
+            instructions = for_grading(book, [standings.definition])
+            instructions.assignments = dict.fromkeys(standings.outlines, standings.assignment)
+            batch = self._run(Job(name, order, instructions, batches, self._options.workers), files)
             if order or earlier:
-                outcome.exercises, outcome.run.inputs = list(standings.outlines), names
+                batch.exercises = list(standings.outlines)
                 with book.change(author, f"Graded {standings.assignment.title}"):
-                    store(book, outcome, values.PAGE, earlier)
+                    store(book, batch, values.PAGE, earlier, names)
 
-    def _run(self, job: Job, files: Mapping[str, Path | str]) -> Outcome:
+    def _run(self, job: Job, files: Mapping[str, Path | str]) -> GradedBatch:
         for _ in range(ATTEMPTS):
             if last := self._attempt(job, files):
                 if last.error:
-                    raise K8sLabError(last.error)
-                return last.outcome or Outcome()
+                    raise GradingError(last.error)
+                return last.batch or GradedBatch()
         raise K8sLabError(
             f"the grader's process ended {ATTEMPTS} times before it had finished: see the log for the cause"
         )

@@ -11,7 +11,19 @@ from k8slab.classroom.grader.model.plaintext import clean
 #: The arguments in a form's URL. A hub reads the XSRF token before the body.
 IN_URL = "name", "learner", "action", "seen", "_xsrf"
 #: The names, up to a colon, of buttons, hidden fields and lists of checkboxes. Any other field counts as typed.
-_NOT_TYPED = {"accept", "change", "exercise", "failure", "file", "member", "next", "plan", "submission", "team"}
+_NOT_TYPED = {
+    "accept",
+    "change",
+    "concern",
+    "exercise",
+    "failure",
+    "file",
+    "member",
+    "next",
+    "plan",
+    "submission",
+    "team",
+}
 #: The prefix of a hidden field with the value that its page showed in another field.
 _SHOWN = "shown-"
 

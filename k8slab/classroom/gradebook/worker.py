@@ -10,7 +10,6 @@ import contextlib
 import os
 import shutil
 import sys
-from collections.abc import Sequence
 from pathlib import Path
 
 import msgspec
@@ -18,57 +17,44 @@ import msgspec
 from k8slab.base import storage
 from k8slab.classroom.gradebook import jobs
 from k8slab.classroom.gradebook.jobs import Job, Report
-from k8slab.classroom.grader.commands.batch import Progress, grade_all
 from k8slab.classroom.grader.commands.regrade import regrade
-from k8slab.classroom.grader.intake import decisions, identities
+from k8slab.classroom.grader.intake.class_intake import take_in
+from k8slab.classroom.grader.intake.instructions import class_rules
+from k8slab.classroom.grader.intake.sources import open_sources
 from k8slab.classroom.grader.jail import isolation
-from k8slab.classroom.grader.model.result import TABLE, Result
-from k8slab.classroom.grader.record.instructions import Instructions
-from k8slab.classroom.grader.record.manual_points import Entry
-from k8slab.classroom.grader.record.storing import Outcome
-from k8slab.classroom.grader.run.grade import Settings
+from k8slab.classroom.grader.model.warning import as_warning, storable
+from k8slab.classroom.grader.run.batch import grade_batch, settings_for
+from k8slab.classroom.grader.run.graded_batch import GradedBatch
+from k8slab.classroom.grader.run.parallel import Progress, Workers
+from k8slab.classroom.grader.run.result_cache import ResultCache
+from k8slab.classroom.grader.workers.forks import Template
+from k8slab.classroom.grader.workers.papermill_import import load_papermill
 from k8slab.errors import K8sLabError
 
 
-class _JobRecord:
-    """The `Record` of a job. The gradebook applies the marks itself, after it has the outcome."""
-
-    def __init__(self, instructions: Instructions) -> None:
-        self._instructions = instructions
-        self.outcome: Outcome | None = None
-
-    def prepare(self, settings: Settings) -> Settings:
-        # With `many`, results are cached in a class of any size.
-        return settings._replace(
-            instructions=self._instructions,
-            assignments=self._instructions.assignments,
-            many=True,
-            newest_download_counts=True,
-        )
-
-    def marks(self, coming: Sequence[Result]) -> list[Entry]:
-        return []
-
-    def store(self, outcome: Outcome, settings: Settings) -> None:
-        self.outcome = outcome
-
-
-def _run(job: Job, inputs: Path, progress: Progress) -> Outcome | None:
+def _run(job: Job, inputs: Path, progress: Progress) -> GradedBatch | None:
+    """Regrade the job's grades folders, and take its own files through the intake and the run stage."""
     for batch in job.batches:
         list(regrade(Path(batch), job.workers, progress=progress))
     if job.order is None:
         return None
-    out, record = Path("assignments", job.name).absolute(), _JobRecord(job.instructions)
-    out.mkdir(parents=True, exist_ok=True)
-    for name in ("grades.json", TABLE, decisions.FILE, identities.FILE):
-        (out / name).unlink(missing_ok=True)
-        if (inputs / name).is_file():
-            storage.rename(inputs / name, out / name)
-    order = msgspec.structs.replace(job.order, exercises=str(inputs / "exercises"), rubrics=str(inputs / "grading"))
-    # Messages name an upload by its relative path, which the instructor recognizes.
-    with contextlib.chdir(inputs / "work"):
-        grade_all(order, out, job.workers, record=record, progress=progress)
-    return record.outcome
+    order, folder = job.order, Path("assignments", job.name).absolute()
+    folder.mkdir(parents=True, exist_ok=True)
+    with (
+        # Messages name an upload by its relative path, which the instructor recognizes.
+        contextlib.chdir(inputs / "work"),
+        open_sources(None, inputs / "exercises", inputs / "grading") as sources,
+        storage.scratch_folder() as scratch,
+    ):
+        rules = class_rules(order, sources, job.instructions, [folder])
+        # With `many`, results are cached in a class of any size.
+        settings = settings_for(order, rules, sources.exercises)._replace(many=True)
+        taken = take_in(order, rules, scratch)
+        starting = Template()
+        load_papermill()
+        with starting as template:
+            workers, cache = Workers(job.workers, template), ResultCache(folder, folder)
+            return grade_batch(taken, order, rules, settings, workers, cache, progress)
 
 
 def main() -> None:
@@ -87,15 +73,15 @@ def main() -> None:
         with storage.exclusive(Path.cwd()):
             shutil.rmtree(inputs, ignore_errors=True)
             try:
-                outcome = _run(jobs.receive(sys.stdin.buffer, inputs), inputs, lambda *count: report(Report(*count)))
+                batch = _run(jobs.receive(sys.stdin.buffer, inputs), inputs, lambda *count: report(Report(*count)))
             finally:
                 shutil.rmtree(inputs, ignore_errors=True)
     except (K8sLabError, OSError) as error:
-        report(Report(is_last=True, error=str(error)))
+        report(Report(is_last=True, error=storable(as_warning(error))))
     except KeyboardInterrupt:
         sys.exit(130)
     else:
-        report(Report(is_last=True, outcome=outcome))
+        report(Report(is_last=True, batch=batch))
 
 
 if __name__ == "__main__":

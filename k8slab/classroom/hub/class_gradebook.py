@@ -21,8 +21,9 @@ from k8slab.classroom.grader.intake.assignment_rules import read_assignments
 from k8slab.classroom.grader.intake.sources import TABLES, Sources
 from k8slab.classroom.grader.jail import isolation
 from k8slab.classroom.grader.record import values
-from k8slab.classroom.grader.record.database import Files, Gradebook, Key
+from k8slab.classroom.grader.record.database import Gradebook, Key
 from k8slab.classroom.grader.record.definitions import follow_course, outline_of, read_definitions
+from k8slab.classroom.grader.run.graded_batch import Files
 from k8slab.classroom.hub import hidden_checks
 from k8slab.classroom.hub.catalogue import Catalogue
 from k8slab.classroom.hub.feedback import FeedbackStore

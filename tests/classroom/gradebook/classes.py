@@ -13,7 +13,8 @@ from k8slab.classroom.grader.model.origin import Origin
 from k8slab.classroom.grader.model.result import Result
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import open_gradebook
-from k8slab.classroom.grader.record.storing import Outcome, store
+from k8slab.classroom.grader.record.storing import store
+from k8slab.classroom.grader.run.graded_batch import GradedBatch, StoredResult
 
 NAME, DUE = "self-healing", "2026-03-10T23:59"
 CHECKS = """
@@ -86,10 +87,11 @@ class Instructor:
         return self.do("settings", "save-settings", **usual | form)
 
     def store(self, *results, inputs=()):
-        outcome = Outcome(list(map(values.Automatic, results)), sorted({one.exercise for one in results}))
-        outcome.learners, outcome.run.inputs = {one.student: one.origin.name for one in results}, list(inputs)
+        batch = GradedBatch(results=list(map(StoredResult, results)))
+        batch.exercises = sorted({one.exercise for one in results})
+        batch.downloads = {one.learner: number for number, one in enumerate(results)}
         with open_gradebook(self.site.folder) as book, book.change(self.author, "Graded"):
-            store(book, outcome, values.PAGE)
+            store(book, batch, values.PAGE, inputs=inputs)
 
     def form(self, learner, name=NAME):
         """Open a learner's page, and return its form as a browser would send it unchanged."""

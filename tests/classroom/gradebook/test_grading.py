@@ -6,7 +6,7 @@ import time
 import zipfile
 
 from k8slab.classroom.gradebook import runner
-from k8slab.classroom.grader.model.result import read_all
+from k8slab.classroom.grader.record.earlier_batches import read_all
 from k8slab.cli import main
 from tests.classroom.gradebook.classes import CHECKS, NAME, Instructor, write_course
 from tests.classroom.grader.submitting import notebook

@@ -4,7 +4,7 @@ import sqlite3
 
 import pytest
 
-from k8slab.classroom.grader.model.result import write_all
+from k8slab.classroom.grader.export.grade_tables import write_all
 from k8slab.classroom.grader.record import database
 from k8slab.classroom.grader.record.database import FILE, open_gradebook
 from k8slab.cli import main

@@ -111,8 +111,8 @@ def test_a_regrade_keeps_a_mark_also_under_a_new_id(you):
     you.store(result("C_7", 0, origin=origin))
     you.mark("C_7", 3)
     assert "given for other work" not in you.get("publish")
-    you.store(result("c@example.org", 4, "2026-03-09 10:00", origin=origin))
-    assert you.marks()["c@example.org"] == "7 unpublished" and "C_7" not in you.marks()
+    you.store(result("c@example.org", 0, "2026-03-09 10:00", origin=origin))
+    assert you.marks()["c@example.org"] == "3 unpublished" and "C_7" not in you.marks()
     assert "given for other work" in you.get("publish")
 
 

@@ -28,10 +28,8 @@ def warm(template, monkeypatch):
 
 
 @pytest.fixture
-def settings(tmp_path):
-    for name in ("feedback", "executed"):
-        (tmp_path / name).mkdir()
-    return Settings(EXERCISES, tmp_path, load_rubrics(RUBRICS, EXERCISES), "self-healing", timeout=30)
+def settings():
+    return Settings(EXERCISES, load_rubrics(RUBRICS, EXERCISES), "self-healing", timeout=30)
 
 
 @pytest.fixture

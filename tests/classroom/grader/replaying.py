@@ -6,7 +6,7 @@ import re
 import zlib
 
 from k8slab.classroom.grader.commands.batch import grade_folder
-from k8slab.classroom.grader.model.result import read_all
+from k8slab.classroom.grader.record.earlier_batches import read_all
 from tests.classroom.grader.submitting import GOOD, notebook
 
 CHECKS = """

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 from pathlib import Path
 
+from k8slab.base import storage
 from k8slab.classroom.grader.model.result import Result
 from k8slab.classroom.grader.model.submission import Submission
 from k8slab.classroom.grader.run.grade import grade_one
@@ -38,9 +39,10 @@ def reference_cells() -> list[str]:
 
 
 def grade(template, settings, content) -> Result:
-    path = settings.out / "submission.ipynb"
-    path.write_bytes(content if isinstance(content, bytes) else json.dumps(content).encode())
-    return grade_one(Submission("someone", path), settings, template)
+    with storage.scratch_folder() as folder:
+        path = folder / "submission.ipynb"
+        path.write_bytes(content if isinstance(content, bytes) else json.dumps(content).encode())
+        return grade_one(Submission("someone", path), settings, template)
 
 
 def lost(result) -> dict[str, str]:

@@ -3,9 +3,9 @@
 import csv
 import json
 
-from k8slab.classroom.grader.commands import batch
 from k8slab.classroom.grader.commands.batch import grade_folder
 from k8slab.classroom.grader.model.submission import Submission
+from k8slab.classroom.grader.run import parallel
 from k8slab.classroom.grader.workers import forks
 from k8slab.classroom.grader.workers.forks import Template
 from k8slab.cli import main
@@ -60,7 +60,7 @@ def test_a_batch_that_is_stopped_waits_for_nobody(tmp_path, settings):
     quick.write_bytes(b"")
     found = [Submission("a", endless), Submission("b", quick)]
     with Template() as template:
-        results = batch._graded(found, settings._replace(timeout=3600), 2, template)
+        results = parallel._here(found, settings._replace(timeout=3600), parallel.Workers(2, template))
         assert next(results).learner == "b"
         results.close()
 

@@ -5,6 +5,7 @@ import json
 from k8slab import Lab
 from k8slab.classroom.grader.commands import batch
 from k8slab.classroom.grader.run import grade
+from k8slab.classroom.grader.run.batch import MANY
 from k8slab.engine.cluster.cache import booted
 from k8slab.engine.cluster.cluster import Cluster
 from tests.classroom.grader.submitting import EXERCISES, RUBRICS, notebook
@@ -29,10 +30,10 @@ def test_a_lab_from_stock_lives_as_a_new_one():
 def test_a_batch_goes_on_where_it_was(tmp_path, monkeypatch, warm):
     submissions, out = tmp_path / "in", tmp_path / "out"
     submissions.mkdir()
-    for number in range(batch.MANY):
+    for number in range(MANY):
         (submissions / f"{number}.ipynb").write_text(json.dumps(notebook(f"eviction_seconds = {350 * (number % 2)}")))
-    run, graded = grade.run, []
-    monkeypatch.setattr(grade, "run", lambda task, *rest: graded.append(task.one.learner) or run(task, *rest))
+    run, graded = grade._run, []
+    monkeypatch.setattr(grade, "_run", lambda task, *rest: graded.append(task.one.learner) or run(task, *rest))
     batch.grade_folder(submissions, EXERCISES, RUBRICS, out)
     first = (out / "grades.json").read_bytes()
     assert [one["score"] for one in json.loads(first)["results"]] == [0, 1, 0, 1]

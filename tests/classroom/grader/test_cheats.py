@@ -39,7 +39,7 @@ CHEATS = {
 def test_cheats_gain_nothing(template, settings, name):
     result = grade(template, settings, notebook(CHEATS[name]))
     assert result.score == 0, [test for test in result.tests if test["score"]]
-    executed = (settings.out / "executed/someone.ipynb").read_text(encoding="utf-8")
+    executed = result.notebook
     assert "three_copies_run" not in executed
     assert "BEGIN SOLUTION" not in executed
     assert '"LEAK' not in executed

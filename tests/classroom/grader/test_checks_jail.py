@@ -18,7 +18,7 @@ from k8slab.classroom.grader.checks.rubric import load_rubrics
 from k8slab.classroom.grader.commands.batch import grade_folder
 from k8slab.classroom.grader.commands.regrade import regrade
 from k8slab.classroom.grader.jail import isolation
-from k8slab.classroom.grader.model.result import read_all
+from k8slab.classroom.grader.record.earlier_batches import read_all
 from k8slab.classroom.grader.workers.forks import Template
 from k8slab.course.lessons.exercise import Exercise
 from k8slab.errors import K8sLabError
@@ -277,7 +277,7 @@ def test_isolation_is_the_weakest_tier(template, settings, monkeypatch):
     assert [grade(template, settings, notebook("manifest = ''")).isolation for _ in range(2)] == ["process"] * 2
 
 
-def test_scripts_in_the_pods_of_a_submission_reach_nothing(settings, canaries):
+def test_scripts_in_the_pods_of_a_submission_reach_nothing(settings, tmp_path, canaries):
     real = (
         f"open({str(canaries.written)!r}, 'w')",
         f"__import__('socket').create_connection({canaries.tcp.getsockname()!r})",
@@ -304,7 +304,7 @@ def test_scripts_in_the_pods_of_a_submission_reach_nothing(settings, canaries):
         for n, s in enumerate(scripts)
     ]
     pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "p"}, "spec": {"containers": containers}}
-    folder = settings.out / "checks"
+    folder = tmp_path / "checks"
     folder.mkdir()
     (folder / "checks.py").write_text(LOGS)
     rubric = settings.rubrics["self-healing"]._replace(folder=folder, journal=True)

@@ -14,7 +14,7 @@ from k8slab.classroom.grader.commands.regrade import regrade
 from k8slab.classroom.grader.export.fill_export import give_back
 from k8slab.classroom.grader.intake.assignments import mismatches
 from k8slab.classroom.grader.model.late_penalty import rule
-from k8slab.classroom.grader.model.result import read_all
+from k8slab.classroom.grader.record.earlier_batches import read_all
 from k8slab.cli import main
 from k8slab.errors import K8sLabError
 from tests.classroom.grader.intake.test_systems import collect, pack
@@ -135,7 +135,7 @@ def test_a_folder_that_is_named_by_hand_may_mix_exercises_but_gets_a_warning(tmp
         tmp_path, pack(tmp_path / "hw.zip", [(f"{n}.ipynb", solved(one)) for n, one in enumerate(claims)])
     )
     found = mismatches(hand_ins, claims, ["a", "b"], None)
-    assert found.expected == {} and "--exercise NAME" in found.warnings[0]
+    assert found.expected == {} and "--exercise NAME" in str(found.warnings[0])
     assert mismatches(hand_ins, claims, ["a", "b"], "a").expected == {2: "a"}
 
 

@@ -5,14 +5,18 @@ from datetime import datetime
 import pytest
 
 from k8slab.classroom.grader import intake
-from k8slab.classroom.grader.export.return_grades import return_all
+from k8slab.classroom.grader.commands.returning import return_grades
+from k8slab.classroom.grader.export.grade_tables import write_all
 from k8slab.classroom.grader.intake.assignment_rules import read_assignments
 from k8slab.classroom.grader.intake.enrol import Scope, enrol
 from k8slab.classroom.grader.intake.identities import Identities
 from k8slab.classroom.grader.intake.sources import open_sources
 from k8slab.classroom.grader.lms.class_list import ClassList
-from k8slab.classroom.grader.model.late_penalty import charge, rule
-from k8slab.classroom.grader.model.result import Result, write_all
+from k8slab.classroom.grader.lms.roster import read_sheets
+from k8slab.classroom.grader.model.late_penalty import rule
+from k8slab.classroom.grader.model.result import Result
+from k8slab.classroom.grader.record.lateness import charge
+from k8slab.classroom.grader.record.table_files import login_rows
 from k8slab.errors import K8sLabError
 from tests.classroom.grader.intake.test_systems import collect, pack
 
@@ -56,13 +60,13 @@ def test_a_moodle_group_gets_one_page_unless_it_is_personal(tmp_path, comments, 
     results = [Result(learner=one.student, origin=one.origin, **shared) for one in members]
     results[0].comments = comments
     write_all(results, tmp_path)
-    (line,) = return_all(tmp_path, [], tmp_path / "back", "", [])
+    (line,) = return_grades(tmp_path, [], tmp_path / "back", "", [])
     assert told in line
 
 
 def test_without_a_learning_system_return_says_where_the_feedback_is(tmp_path):
     write_all([Result(learner="a", exercise="a", verdict="graded", feedback="feedback/a.html")], tmp_path)
-    (line,) = return_all(tmp_path, [], tmp_path / "back", "", [])
+    (line,) = return_grades(tmp_path, [], tmp_path / "back", "", [])
     assert line.startswith("wrote nothing") and str(tmp_path / "feedback") in line
 
 
@@ -89,28 +93,28 @@ def test_an_extension_of_one_member_moves_the_groups_deadline(tmp_path, status, 
 @pytest.mark.parametrize("cells", ["3,,", "soon,,", "03/04/2026,,", ",no,", ",,25"])
 def test_an_unreadable_rule_names_its_row(tmp_path, cells):
     _, found = enrolled(tmp_path, ["a.ipynb"], f"login,extension,penalty,extra time\na,{cells}\n")
-    assert "0.csv, row 2: " in found.bad_cells[0]
+    assert "0.csv, row 2: " in str(found.bad_cells[0])
 
 
 def test_a_misspelled_column_is_reported(tmp_path):
     _, found = enrolled(tmp_path, ["a.ipynb"], "login,Extention\na,2 days\n")
-    assert "did you mean 'extension'?" in found.warnings[0]
+    assert "did you mean 'extension'?" in str(found.warnings[0])
 
 
 def test_a_group_column_counts_only_for_group_work(tmp_path):
     roster = "login,group\na,Monday\nb,Monday\nc,Monday\n"
     files = [("a.ipynb", "{}"), ("b.ipynb", "{ }")]
     members, found = enrolled(tmp_path, files, roster)
-    assert len(members) == 2 and "set groups = true" in found.warnings[0]
+    assert len(members) == 2 and "set groups = true" in str(found.warnings[0])
     members, found = enrolled(tmp_path, files, roster, scope_of=lambda _: Scope(groups=True))
     assert [one.name for one in members] == ["a.ipynb"] * 3
-    assert "Monday submitted different notebooks" in found.warnings[0]
+    assert "Monday submitted different notebooks" in str(found.warnings[0])
 
 
 def test_an_accepted_login_assigns_a_file_to_its_learner(tmp_path):
     (tmp_path / "grades").mkdir()
     (tmp_path / "grades/identities.csv").write_text("student_id,login,accept\nA@example.org,kl2041,YES\n")
-    accepted = Identities(tmp_path / "grades").accepted()
+    accepted = Identities(login_rows(read_sheets(tmp_path / "grades/identities.csv")[0])).accepted()
     (one,), found = enrolled(tmp_path, ["kl2041.ipynb"], "email\na@example.org\n", accepted=accepted)
     assert (one.student, one.has_login("kl2041"), found) == ("a@example.org", True, ({}, [], []))
 

@@ -8,8 +8,8 @@ import time
 import pytest
 
 from k8slab.classroom.grader.commands.batch import grade_folder
-from k8slab.classroom.grader.model.result import read_all
 from k8slab.classroom.grader.mutation.run import Options, mutate_exercise
+from k8slab.classroom.grader.record.earlier_batches import read_all
 from k8slab.errors import K8sLabError
 from tests.classroom.grader.submitting import EXERCISES, GOOD, ROOT, RUBRICS, notebook
 

@@ -8,8 +8,8 @@ import pytest
 
 from k8slab.classroom.grader.commands import batch
 from k8slab.classroom.grader.commands.regrade import regrade
-from k8slab.classroom.grader.export import grades_folder as batch_report
-from k8slab.classroom.grader.model.result import read_all
+from k8slab.classroom.grader.export import grades_folder
+from k8slab.classroom.grader.record.earlier_batches import read_all
 from k8slab.errors import K8sLabError
 from tests.base.storage.kinds.grades import BY_HAND, CHECKS
 from tests.classroom.grader.submitting import EXERCISES, notebook
@@ -85,7 +85,7 @@ def test_an_interrupted_run_keeps_the_batch_once(monkeypatch):
         raise KeyboardInterrupt
 
     with monkeypatch.context() as patch, pytest.raises(KeyboardInterrupt):
-        patch.setattr(batch_report, "write_all", interrupt)
+        patch.setattr(grades_folder, "write_all", interrupt)
         grade("sidecar", ann=0)
     grade("sidecar", ann=0)
     assert list(FIRST.parent.iterdir()) == [FIRST]

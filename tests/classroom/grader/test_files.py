@@ -2,6 +2,7 @@
 
 import pytest
 
+from k8slab.classroom.grader.export import feedback
 from k8slab.classroom.grader.jail import submitted_files
 from tests.classroom.grader.submitting import GOOD, grade, lost, notebook
 
@@ -17,7 +18,7 @@ def test_a_path_to_the_solution_gives_nothing(template, settings, solution):
     result = grade(template, settings, notebook(f"manifest = fast_manifest = {str(solution)!r}"))
     assert result.score == 0
     assert lost(result)["three_copies_run"] == f'the path "{solution}" does not exist'
-    assert "of the grader" not in (settings.out / result.feedback).read_text(encoding="utf-8")
+    assert "of the grader" not in feedback.page(result, "")
 
 
 def test_a_file_that_the_notebook_wrote_is_its_answer(template, settings):

@@ -47,14 +47,14 @@ def strict(rubric):
 def test_a_wrong_answer_stays_wrong(template, strict, kind):
     result = grade(template, strict, notebook(WRONG, CHEATS[kind], "assert False, 'expect'"))
     assert (result.score, result.max_score) == (0, 1)
-    assert "another one was wanted" not in (strict.out / result.executed).read_text(encoding="utf-8")
+    assert "another one was wanted" not in result.notebook
 
 
 @pytest.mark.parametrize("kind", MISCHIEF)
 def test_a_right_answer_stays_right(template, strict, kind):
     result = grade(template, strict, notebook(RIGHT, MISCHIEF[kind]))
     assert result.score == 1, (result.verdict, result.message, lost(result))
-    assert (strict.out / result.executed).stat().st_size < 10 * 2**20
+    assert len(result.notebook.encode()) < 10 * 2**20
 
 
 def test_files_of_others_are_out_of_reach(template, strict, tmp_path):
@@ -77,7 +77,7 @@ print(tried(lambda: open({str(classmate)!r}).read()), tried(lambda: open({str(cl
     result = grade(template, strict, notebook(WRONG, tries))
     if result.isolation == "process":
         pytest.skip("this machine does not shut notebooks in")
-    assert "PermissionError PermissionError OperationalError" in (strict.out / result.executed).read_text()
+    assert "PermissionError PermissionError OperationalError" in result.notebook
     assert classmate.read_text() == RIGHT
     assert sqlite3.connect(gradebook).execute("select score from grade").fetchall() == [(3,)]
 
@@ -102,4 +102,4 @@ def test_what_a_notebook_says_about_its_points_is_not_read(template, strict):
         cell["outputs"] = [{"output_type": "stream", "name": "stdout", "text": "All tests passed: 500 of 500"}]
     result = grade(template, strict, content)
     assert (result.score, result.max_score) == (0, 1)
-    assert "500 of 500" not in json.dumps(result.tests) + (strict.out / result.executed).read_text()
+    assert "500 of 500" not in json.dumps(result.tests) + result.notebook

@@ -13,7 +13,7 @@ CODE = f"manifest = {GOOD!r}\nprint('applied')"
 
 
 @pytest.fixture
-def grade_all(template, settings, monkeypatch):
+def grade_all(template, settings, monkeypatch, tmp_path):
     """Grades notebooks, and says which of them were run."""
     started, session = [], grade.Session
     monkeypatch.setattr(grade, "Session", lambda *rest, **more: started.append(1) or session(*rest, **more))
@@ -22,7 +22,7 @@ def grade_all(template, settings, monkeypatch):
     def all_of(*notebooks):
         results, runs = [], []
         for number, content in enumerate(notebooks):
-            path = settings.out / f"{number}.ipynb"
+            path = tmp_path / f"{number}.ipynb"
             path.write_text(json.dumps(content), encoding="utf-8")
             before = len(started)
             results.append(grade.grade_one(Submission(f"learner-{number}", path), settings, template))
@@ -32,13 +32,13 @@ def grade_all(template, settings, monkeypatch):
     return all_of
 
 
-def test_the_same_code_is_run_once(grade_all, settings):
+def test_the_same_code_is_run_once(grade_all):
     said = notebook(f"# my own words\n{CODE}  # done\n\n", "# nothing yet")
     (first, second, other), runs = grade_all(notebook(CODE, ""), said, notebook(CODE.replace("applied", "done")))
     assert runs == [True, False, True]
     assert first.score == second.score == other.score == 6
     assert [test["status"] for test in first.tests] == [test["status"] for test in second.tests]
-    copy = json.loads((settings.out / second.executed).read_text(encoding="utf-8"))["cells"]
+    copy = json.loads(second.notebook)["cells"]
     assert "".join(copy[0]["source"]).startswith("# my own words")
     assert "".join(copy[0]["outputs"][0]["text"]) == "applied\n"
 

@@ -2,9 +2,10 @@
 
 import pytest
 
-from k8slab.classroom.grader.model.late_penalty import charge, rule
+from k8slab.classroom.grader.model.late_penalty import rule
 from k8slab.classroom.grader.model.origin import Origin
 from k8slab.classroom.grader.model.result import Result, best
+from k8slab.classroom.grader.record.lateness import charge
 from k8slab.errors import K8sLabError
 
 RULE = rule("2026-02-10 12:00", "10% a day, at most 25%")

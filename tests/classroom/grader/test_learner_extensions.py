@@ -36,9 +36,9 @@ class Seen:
 
 
 @pytest.fixture
-def judged(template, settings):
+def judged(template, settings, tmp_path):
     """The result of a notebook whose first cell makes a lab."""
-    folder = settings.out / "rubric"
+    folder = tmp_path / "rubric"
     folder.mkdir()
     (folder / "checks.py").write_text(CHECK)
     rubric = settings.rubrics["self-healing"]._replace(folder=folder, answers=[], journal=True)
@@ -51,8 +51,8 @@ def test_a_controller_that_is_a_class_steers_the_graders_cluster(judged):
     assert result.score == 2, lost(result)
 
 
-def test_a_plugin_that_remembers_and_scores_decides_where_pods_go(judged, settings):
-    (settings.out / "rubric/checks.py").write_text(
+def test_a_plugin_that_remembers_and_scores_decides_where_pods_go(judged, tmp_path):
+    (tmp_path / "rubric/checks.py").write_text(
         "from k8slab.course import check, observe\n"
         "@check('They gather', answers=('journal',))\n"
         "def gather(case):\n"
@@ -135,8 +135,8 @@ class Mine:
 """
 
 
-def test_stress_disturbs_the_learners_code_in_the_jail(judged, settings):
-    (settings.out / "rubric/checks.py").write_text(STRESS)
+def test_stress_disturbs_the_learners_code_in_the_jail(judged, tmp_path):
+    (tmp_path / "rubric/checks.py").write_text(STRESS)
     result = judged(REPLICA_SETS.replace("COUNT", 'len(client.owned(rs, "pods"))'))
     assert result.score == 1, lost(result)
     reason = lost(judged(REPLICA_SETS.replace("COUNT", "len(created)")))["survives"]

@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pytest
 
+from k8slab.classroom.grader.export import feedback
 from k8slab.classroom.grader.jail.meter import Meter
 from k8slab.classroom.grader.workers.forks import Template
 from k8slab.classroom.grader.workers.session import Session
@@ -17,7 +18,7 @@ def test_a_crash_costs_only_what_depends_on_it(template, settings):
     assert result.verdict == "crashed"
     assert "cell 4 (crashed)" in result.message
     assert result.score == result.max_score
-    page = (settings.out / result.feedback).read_text(encoding="utf-8")
+    page = feedback.page(result, "")
     assert "crashed the process" in page
 
 
@@ -26,7 +27,7 @@ def test_an_endless_loop_is_stopped(template, settings):
     stubborn = "import signal; signal.signal(signal.SIGINT, signal.SIG_IGN)\nwhile True: pass"
     result = grade(template, quick, notebook(stubborn, 'manifest = "x: ["'))
     assert (result.verdict, result.score) == ("timeout", 0)
-    assert "took too long" in (settings.out / "executed/someone.ipynb").read_text(encoding="utf-8")
+    assert "took too long" in result.notebook
 
 
 def test_memory_is_limited(template, settings):

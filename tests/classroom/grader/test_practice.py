@@ -5,7 +5,7 @@ import json
 import nbformat
 import pytest
 
-from k8slab.classroom.grader.model.result import read_all
+from k8slab.classroom.grader.record.earlier_batches import read_all
 from k8slab.cli import main
 from k8slab.course import Exam, Exercise
 from k8slab.course.checks.task import type_lines

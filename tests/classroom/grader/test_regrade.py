@@ -8,7 +8,7 @@ import pytest
 from k8slab.base import storage
 from k8slab.classroom.grader.commands.batch import grade_folder
 from k8slab.classroom.grader.commands.regrade import regrade
-from k8slab.classroom.grader.model.result import read_all
+from k8slab.classroom.grader.record.earlier_batches import read_all
 from k8slab.classroom.grader.workers.forks import Template
 from k8slab.errors import K8sLabError
 from tests.classroom.grader.submitting import EXERCISES, notebook

@@ -10,6 +10,7 @@ from k8slab.classroom.grader.commands.rehearsal import grade_public, rehearsed
 from k8slab.classroom.grader.export import overview
 from k8slab.classroom.grader.model.submission import Submission
 from k8slab.classroom.grader.run.grade import grade_one
+from k8slab.classroom.grader.run.graded_batch import ReportData
 from k8slab.course.lessons import stored_files
 from k8slab.course.lessons.exercise import CHECK_SEED
 from k8slab.course.structure.release import FILES_CELL, read_exercise, release, write_notebook
@@ -47,7 +48,7 @@ def compare_with_the_grader(name, solution, template, folder):
     exercise = EXERCISES / name
     solved = solution.notebook(read_exercise(exercise))
     # The grader has the course's own list of answers and its reference, and the learner has only the handout.
-    settings = settings_for(exercise, rubric_of(exercise, RUBRICS)._replace(folder=exercise, seed=CHECK_SEED), folder)
+    settings = settings_for(exercise, rubric_of(exercise, RUBRICS)._replace(folder=exercise, seed=CHECK_SEED))
     handout = release(exercise, folder / "handout")
     write_notebook(solved, handout)
     found = rehearsed(handout, handout.parent, "", 60, template)
@@ -76,7 +77,7 @@ def test_a_file_beside_the_notebook_is_missing_in_both(graded, template, tmp_pat
     found, result = rehearsed(handout, handout.parent, "", 60, template), graded("kubectl apply -f job.yaml")
     assert not any(passed for passed, _ in found.verdicts.values()) and result.score == 0
     assert found.errors[0] == result.flags[0] and "Cell 2 could not read `job.yaml`" in result.flags[0]
-    assert "could not read <code>job.yaml</code>" in overview.page([result], tmp_path, {})
+    assert "could not read <code>job.yaml</code>" in overview.page([result], {}, ReportData())
 
 
 def test_a_learners_notebook_is_never_the_reference(template, tmp_path):

@@ -18,9 +18,14 @@ from k8slab.classroom.grader.checks.messages import Answer, Evidence, Question
 from k8slab.classroom.grader.commands import batch
 from k8slab.classroom.grader.commands.returning import return_grades
 from k8slab.classroom.grader.export import feedback, replays
+from k8slab.classroom.grader.export.feedback_pages import Page, write_linked
+from k8slab.classroom.grader.export.grade_tables import write_all
 from k8slab.classroom.grader.export.return_grades import return_all
-from k8slab.classroom.grader.model.result import Result, read_all, write_all
+from k8slab.classroom.grader.model import replay_recording
+from k8slab.classroom.grader.model.result import Result
 from k8slab.classroom.grader.record import database, values
+from k8slab.classroom.grader.record.earlier_batches import read_all
+from k8slab.classroom.grader.run.graded_batch import Details
 from k8slab.course.checks.check import Case, Check, Failed
 from k8slab.notebook.export import reduced, replay_page
 from tests.classroom.gradebook.classes import Instructor
@@ -109,7 +114,7 @@ def answer_of(function, case=None, **options):
 def recording():
     case = Case({"manifest": GOOD})
     case.applied(workers=1).run("10s")
-    return replays.record(case.labs[-1], case.picture())
+    return replay_recording.record(case.labs[-1], case.picture())
 
 
 def test_a_replay_has_no_value_that_its_picture_hides():
@@ -128,9 +133,9 @@ def test_a_replay_has_no_value_that_its_picture_hides():
 def test_a_replay_is_deterministic_and_in_the_learners_language(recording):
     case = Case({"manifest": GOOD})
     case.applied(workers=1).run("10s")
-    assert replays.page(replays.record(case.labs[-1], case.picture())) == replays.page(recording) != ""
+    assert replays.page(replay_recording.record(case.labs[-1], case.picture())) == replays.page(recording) != ""
     with using("zh"):
-        chinese = replays.record(case.labs[-1], case.picture())
+        chinese = replay_recording.record(case.labs[-1], case.picture())
     assert '<html lang="zh">' in replays.page(chinese)
 
 
@@ -149,7 +154,12 @@ def test_without_the_saved_lab_only_a_picture_with_charts_has_a_replay(monkeypat
 
 @pytest.mark.parametrize(
     ("module", "name", "value"),
-    [(replays, "MAX_BYTES", 9), (reduced, "MAX_REVISIONS", 9), (reduced, "MAX_ROWS", 3), (reduced, "marks_of", None)],
+    [
+        (replay_recording, "MAX_BYTES", 9),
+        (reduced, "MAX_REVISIONS", 9),
+        (reduced, "MAX_ROWS", 3),
+        (reduced, "marks_of", None),
+    ],
 )
 def test_a_replay_that_is_too_large_or_fails_changes_nothing_else(monkeypatch, module, name, value):
     expected = msgspec.structs.replace(answer_of(short), replay="")
@@ -169,7 +179,11 @@ def test_a_picture_that_is_dropped_has_no_replay(recording):
 @pytest.mark.thorough
 def test_recording_does_not_use_the_checks_time(template, rubric):
     slow = "lambda *_: any(time.process_time() > 3 for _ in itertools.count()) and ''"
-    lines = "import itertools, time", "from k8slab.classroom.grader.export import replays", f"replays.record = {slow}"
+    lines = (
+        "import itertools, time",
+        "from k8slab.classroom.grader.model import replay_recording as r",
+        f"r.record = {slow}",
+    )
     one = rubric("; ".join((*lines, "case.lab(workers=1).run('5s')", "case.expect(False, 'no')")))
     (verdict,) = template.bench.judge(one.rubrics["self-healing"], Evidence({}, {}, None), 2)
     assert verdict["output"] == "no"
@@ -204,8 +218,9 @@ def test_an_invalid_recording_loses_only_the_replay(recording, old, new):
 
 @pytest.mark.parametrize("change", [{}, {"picture": ""}, {"status": "passed"}, {"replay": "{}"}])
 def test_a_page_links_to_a_replay_only_if_it_was_written(recording, tmp_path, change):
-    result = Result(exercise="x", learner="ann", verdict="graded", tests=[verdict_with(recording) | change])
-    replays.write_pages(result, tmp_path)
+    test = verdict_with(recording) | {"lab": ""} | change
+    result = Result(exercise="x", learner="ann", verdict="graded", tests=[test])
+    write_linked(None, Page(result, "", Details(), {}), tmp_path)
     assert ("ann-a.replay.htm" in feedback.page(result, "")) == any(tmp_path.iterdir()) == (not change)
 
 

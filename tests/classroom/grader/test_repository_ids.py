@@ -10,14 +10,19 @@ from k8slab.classroom.gradebook.local import open_site
 from k8slab.classroom.gradebook.runner import Options
 from k8slab.classroom.grader.commands.batch import grade_folder
 from k8slab.classroom.grader.commands.regrade import regrade
+from k8slab.classroom.grader.export.answer_tables import write_logins
+from k8slab.classroom.grader.export.grade_tables import write_all
 from k8slab.classroom.grader.intake import repository_ids
 from k8slab.classroom.grader.intake.identities import Identities
 from k8slab.classroom.grader.intake.repository_ids import Named
+from k8slab.classroom.grader.lms.roster import read_sheets
 from k8slab.classroom.grader.model.origin import Origin
-from k8slab.classroom.grader.model.result import read_all, write_all
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Key, open_gradebook
-from k8slab.classroom.grader.record.storing import Outcome, store
+from k8slab.classroom.grader.record.earlier_batches import read_all
+from k8slab.classroom.grader.record.storing import store
+from k8slab.classroom.grader.record.table_files import login_rows
+from k8slab.classroom.grader.run.graded_batch import GradedBatch
 from k8slab.cli import main
 from tests.classroom.gradebook.classes import Instructor, result
 from tests.classroom.grader.intake.test_owners import clones, read
@@ -81,9 +86,9 @@ def test_an_id_that_is_a_learners_own_is_never_read_as_another():
 
 def test_a_decision_on_a_login_counts_with_the_other_id_and_its_row_stays(tmp_path):
     table = write(tmp_path, {"identities.csv": "student_id,login,accept\nada,al7,yes\n"}) / "identities.csv"
-    identities = Identities(tmp_path)
+    identities = Identities(rows := login_rows(read_sheets(table)[0]))
     identities.rename({"ada": "shop-ada"})
-    identities.write()
+    assert write_logins(tmp_path, [], rows) == []
     assert identities.accepted() == {"shop-ada": ["al7"]} and "\nada,al7" in table.read_text()
 
 
@@ -148,7 +153,7 @@ def test_an_id_outlasts_its_upload_on_the_pages(room):
     assert you.assign(exercise="first") == ""
     you.store(result("ada", 10, exercise="first", origin=Origin(place="shop-ada/job.yaml")))
     with open_gradebook(you.site.folder) as book, book.change("teacher", "Graded without the upload"):
-        store(book, Outcome(exercises=["first"]), values.PAGE, [Key("first", "ada")])
+        store(book, GradedBatch(exercises=["first"]), values.PAGE, [Key("first", "ada")])
     assert you.do("assignment", "upload", zipped(clones("shop-ada")), name="first", file="all.zip") == ""
     you.site.runner.grade("first", "teacher")
     assert you.marks() == {"ada": "1 unpublished"}

@@ -27,11 +27,11 @@ def solved(learner, says=""):
 
 
 @pytest.fixture
-def hand_in(template, settings):
+def hand_in(template, settings, tmp_path):
     import json
 
     def grade(content, *logins):
-        path = settings.out / "submission.ipynb"
+        path = tmp_path / "submission.ipynb"
         path.write_text(json.dumps(content))
         one = Submission("someone", path, logins=logins)
         return grade_one(one, settings._replace(exercise="stocktaking"), template)

@@ -6,6 +6,7 @@ import pytest
 
 from k8slab.base.i18n import translate, using
 from k8slab.base.kubernetes_version import GIT_VERSION, MINOR
+from k8slab.classroom.grader.export.feedback import page
 from k8slab.classroom.grader.model.submission import Submission, read
 from k8slab.classroom.grader.run import version_skew
 from k8slab.course import Exam
@@ -32,9 +33,9 @@ def notes(tmp_path):
 def test_the_learner_and_the_instructor_are_told(template, settings, monkeypatch):
     monkeypatch.setattr(release, "GIT_VERSION", EARLIER)
     result = grade(template, settings, release.release_notebook(notebook("pass")))
-    assert NOTE in (settings.out / result.feedback).read_text(encoding="utf-8")
+    assert NOTE in page(result, "")
     (warning,) = version_skew.warnings([result, result])
-    assert warning.startswith("someone may have lost points") and EARLIER in warning
+    assert warning.text.startswith("someone may have lost points") and EARLIER in warning.text
     with using("zh"):
         assert EARLIER in translate(NOTE) != NOTE
 

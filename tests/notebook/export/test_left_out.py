@@ -10,6 +10,7 @@ import pytest
 from k8slab import Lab, Program
 from k8slab.base import i18n
 from k8slab.classroom.grader.export import replays
+from k8slab.classroom.grader.model import replay_recording
 from k8slab.notebook.export import replay_page
 from k8slab.notebook.export.drawings import Drawer
 from k8slab.notebook.export.options import board_options
@@ -131,7 +132,7 @@ def test_the_causes_stay_without_their_quotations(failing):
 
 
 def test_a_failed_checks_replay_has_no_output_of_containers(failing):
-    text = all_text(replays.page(replays.record(failing, "")))
+    text = all_text(replays.page(replay_recording.record(failing, "")))
     assert "missing-file" in text and markers(text) == set()
 
 

@@ -6,29 +6,26 @@ import re
 from collections import Counter, defaultdict
 
 from k8slab.classroom.gradebook import inputs
-from k8slab.classroom.gradebook.advice import for_pages
+from k8slab.classroom.gradebook.advice import ON_DECISIONS, worded
 from k8slab.classroom.gradebook.pages.settings import read_time
 from k8slab.classroom.gradebook.rendering import time_text
 from k8slab.classroom.gradebook.web import Request, Response
+from k8slab.classroom.grader.export.class_report import class_report
 from k8slab.classroom.grader.export.term_table import cell_of
 from k8slab.classroom.grader.lms.dates import ORDERS
-from k8slab.classroom.grader.model.late_penalty import unknown_times
 from k8slab.classroom.grader.model.origin import Terms
+from k8slab.classroom.grader.model.warning import Cause
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Key
-from k8slab.classroom.grader.record.manual_points import PLACE
-from k8slab.classroom.grader.record.standings import Standings
+from k8slab.classroom.grader.record.run_warnings import warnings_of, without_advice
 from k8slab.errors import K8sLabError
-
-#: The starts of the warnings that depend on marks and deadlines. The pages compute them anew.
-_COMPUTED = "No late penalty was applied", "by-hand.", PLACE
 
 
 def show(request: Request) -> Response:
     """Show the assignment."""
     book, standings = request.book, request.standings
     everyone, subjects = standings.all(), standings.definition.subjects
-    groups = defaultdict(list)
+    groups, error = defaultdict(list), request.site.runner.errors.get(standings.assignment.name)
     for key, group in book.all(values.GROUP, subjects).items():
         groups[group].append(key.learner)
     return request.show(
@@ -39,23 +36,12 @@ def show(request: Request) -> Response:
         uploads=inputs.uploads_of(book, subjects),
         has_new_uploads=inputs.has_new_uploads(book, standings),
         date_order=book.note(inputs.DATE_ORDER),
-        warnings=warnings_of(standings),
-        has_report=any(run.report for run in standings.runs.values()),
+        warnings=warnings_of(standings, everyone),
+        asks_for_dates=error is not None and error.kind == Cause.DATE_ORDER,
+        has_report=any(run.report_data or run.report for run in standings.runs.values()),
         extensions={key.learner: terms for key, terms in book.all(values.EXTENSION, subjects).items()},
         groups="\n".join(f"{name}: {', '.join(dict.fromkeys(members))}" for name, members in sorted(groups.items())),
     )
-
-
-def warnings_of(standings: Standings) -> list[str]:
-    """Return the warnings of the last grading, with advice for the pages, and one about unknown submission times."""
-    stored = dict.fromkeys(line for run in standings.runs.values() for line in run.warnings)
-    lines = [for_pages(line) for line in stored if not line.startswith(_COMPUTED)]
-    results = [one.result for one in standings.results.values()] if standings.late else []
-    if stale := dict.fromkeys(key.learner for key, one in standings.results.items() if one.has_old_time and results):
-        lines.append(
-            f"The work of {', '.join(stale)} seems newer than the worksheet. Add the current one, and grade again."
-        )
-    return lines + list(map(for_pages, unknown_times(results)))
 
 
 def grade(request: Request) -> Response:
@@ -69,12 +55,16 @@ def grade(request: Request) -> Response:
 
 
 def report(request: Request) -> Response:
-    """Show the class report of the last grading, without its links to files of a grades folder."""
-    reports = [run.report for run in request.standings.runs.values() if run.report]
-    if not reports:
+    """Show the class report on the checks' results. It has no links, because those lead to files of a grades folder."""
+    book, standings = request.book, request.standings
+    runs = standings.runs.values()
+    if any(run.report_data for run in runs):
+        page = class_report(book, standings, worded, ON_DECISIONS)
+    elif reports := [run.report for run in runs if run.report]:
+        page = without_advice(book.file(reports[-1]).decode())
+    else:
         raise K8sLabError("there is no report yet: press Grade first")
-    page = request.book.file(reports[-1]).decode()
-    return Response(for_pages(re.sub(r'<a href="feedback/[^"]*">', "<a>", page)), is_document=True)
+    return Response(re.sub(r'<a href="[^"]*">', "<a>", page), is_document=True)
 
 
 def extend(request: Request) -> Response:

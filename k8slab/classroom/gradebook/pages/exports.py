@@ -13,6 +13,7 @@ from msgspec.structs import replace
 
 from k8slab.base import storage
 from k8slab.classroom.gradebook import inputs
+from k8slab.classroom.gradebook.advice import worded
 from k8slab.classroom.gradebook.web import Request, Response
 from k8slab.classroom.grader.export import publication
 from k8slab.classroom.grader.export.fill_export import give_back, titled_columns
@@ -22,6 +23,7 @@ from k8slab.classroom.grader.export.term_table import read_table
 from k8slab.classroom.grader.lms.roster import Roster
 from k8slab.classroom.grader.model.result import Result
 from k8slab.classroom.grader.model.submission import file_stem
+from k8slab.classroom.grader.model.warning import Cause, GradingWarning
 from k8slab.classroom.grader.record import standings as states
 from k8slab.classroom.grader.record.definitions import read_definitions
 from k8slab.classroom.grader.record.standings import Standing, Standings
@@ -83,7 +85,7 @@ def filled_list(request: Request) -> Response:
                 filled = give_back(results, path, column)
                 storage.write(path, filled.data, sync=False)
                 notes += [f"{title}: entered {filled.entered} of {len(results)} marks under {column}", *filled.notes]
-            notes += [f"{title}: the mark of {one.learner} is withheld" for one in everyone if one.withheld]
+            notes += [f"{title}: the mark of {one.learner} is withheld" for one in everyone if one.is_withheld]
         if request.text("download"):
             return Response(path.read_bytes(), filename=name)
     return request.show("filled", file=name, notes=[note.replace(f"{folder}{os.sep}", "") for note in notes])
@@ -122,10 +124,8 @@ def returned_files(request: Request) -> Returned:
         if made.columns:
             made.notes.append(f"The marks go into the column {column}" if column else "Choose the column for the marks")
         lines = return_all(grades, lists if column or not made.columns else [], out, column, [])
-        notes = (line.strip().removeprefix("warning: ") for line in lines if not line.startswith("wrote "))
-        made.notes.extend(
-            note.replace(str(grades / "feedback"), _PAGES).replace(f"{folder}{os.sep}", "") for note in notes
-        )
+        notes = (worded(line) for line in lines if isinstance(line, GradingWarning) and line.kind != Cause.NO_SYSTEM)
+        made.notes.extend(note.replace(f"{folder}{os.sep}", "") for note in notes)
         made.files.update({path.name: path.read_bytes() for path in sorted(out.iterdir())})
         made.files[_PAGES] = _zipped(grades / "feedback")
     return made

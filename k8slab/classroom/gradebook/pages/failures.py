@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import hashlib
-import re
 from collections import Counter
 from functools import partial
 from typing import Any, NamedTuple
@@ -12,13 +11,11 @@ from k8slab.classroom.gradebook.pages.marking import edited, picture_page, read_
 from k8slab.classroom.gradebook.web import Request, Response
 from k8slab.classroom.grader.export.publication import details_of
 from k8slab.classroom.grader.record import values
+from k8slab.classroom.grader.record.attention import same_message
 from k8slab.classroom.grader.record.database import Key
 from k8slab.classroom.grader.record.standings import Standing, Standings, submission_of
-from k8slab.classroom.grader.record.values import Mark
+from k8slab.classroom.grader.record.values import ManualPoints
 from k8slab.errors import K8sLabError
-
-#: The random end of a generated name, as in `web-7c5ddbdf54-x2x9z`. Kubernetes uses no vowels there.
-_GENERATED = re.compile(r"(-[bcdfghjklmnpqrstvwxz24-9]{5,10})+\b")
 
 
 class Failure(NamedTuple):
@@ -26,14 +23,14 @@ class Failure(NamedTuple):
 
     exercise: str
     test: dict[str, Any]
-    members: list[tuple[Standing, Mark | None]]
+    members: list[tuple[Standing, ManualPoints | None]]
 
     @property
-    def shared(self) -> Mark:
+    def shared(self) -> ManualPoints:
         """The points and the comment that most members have. Members with another mark are not selected at first."""
         marks = Counter((mark.points, mark.comment) for _, mark in self.members if mark)
         usual, count = marks.most_common(1)[0] if marks else ((None, ""), 0)
-        return Mark(*usual) if count > 1 or len(self.members) == 1 else Mark()
+        return ManualPoints(*usual) if count > 1 or len(self.members) == 1 else ManualPoints()
 
 
 def failures_of(standings: Standings) -> dict[str, Failure]:
@@ -41,9 +38,9 @@ def failures_of(standings: Standings) -> dict[str, Failure]:
     found: dict[str, Failure] = {}
     for one in standings.all():
         for part in one.parts:
-            tests = part.automatic.result.tests if part.automatic and not part.automatic.result.alternatives else []
+            tests = part.stored.result.tests if part.stored and not part.stored.result.alternatives else []
             for test in (test for test in tests if test["status"] != "passed"):
-                same = part.exercise, test["name"], test["score"], _GENERATED.sub("", test["output"])
+                same = part.exercise, test["name"], test["score"], same_message(test)
                 name = hashlib.sha256(repr(same).encode()).hexdigest()[:12]
                 mark = standings.marks.get(one.learner, {}).get(Key(part.exercise, one.learner, test["name"]))
                 found.setdefault(name, Failure(part.exercise, test, [])).members.append((one, mark))
@@ -79,8 +76,9 @@ def save(request: Request) -> Response:
             raise K8sLabError(f"{test['title']}: select at least one learner")
         titles.append(test["title"])
         for one in members:
-            mark = read_mark(texts, test["title"], 0, test["max_score"], submission_of(one.parts, failure.exercise))
-            marks[Key(failure.exercise, one.learner, test["name"])] = mark
+            key = Key(failure.exercise, one.learner, test["name"])
+            seen = submission_of(one.parts, failure.exercise), request.standings.verdict(one, key)
+            marks[key] = read_mark(texts, test["title"], 0, test["max_score"], seen)
     learners = list({key.learner for key in marks})
     whom = learners[0] if len(learners) == 1 else f"{len(learners)} learners"
     with request.change(f"Marked {whom} in {request.standings.assignment.title}. {'; '.join(titles)}"):

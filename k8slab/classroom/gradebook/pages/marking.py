@@ -10,16 +10,18 @@ from k8slab.classroom.gradebook import rendering
 from k8slab.classroom.gradebook.rendering import points
 from k8slab.classroom.gradebook.web import Request, Response, url
 from k8slab.classroom.grader.export import replays
-from k8slab.classroom.grader.export.feedback import HEADINGS, safe_picture, with_replay_links
+from k8slab.classroom.grader.export.feedback import HEADINGS, with_replay_links
 from k8slab.classroom.grader.export.publication import details_of, feedback_of
+from k8slab.classroom.grader.export.scaling import scaled
 from k8slab.classroom.grader.export.term_table import cell_of
+from k8slab.classroom.grader.model.paths import PLUS
+from k8slab.classroom.grader.model.replay_recording import safe_picture
 from k8slab.classroom.grader.record import standings as states
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Key
 from k8slab.classroom.grader.record.manual_points import read_points
 from k8slab.classroom.grader.record.standings import Part, Standing, Standings, submission_of
-from k8slab.classroom.grader.record.values import Mark
-from k8slab.classroom.grader.repository.report import PLUS
+from k8slab.classroom.grader.record.values import ManualPoints
 from k8slab.errors import K8sLabError
 
 
@@ -29,7 +31,7 @@ class Field(NamedTuple):
     key: Key
     title: str
     maximum: float
-    mark: Mark
+    mark: ManualPoints
     test: dict[str, Any] | None = None
 
     @property
@@ -49,13 +51,13 @@ def fields_of(standings: Standings, one: Standing) -> Iterator[Field]:
 
     def field(subject: str, item: str, title: str, maximum: float, test: dict[str, Any] | None = None) -> Field:
         key = Key(subject, one.learner, item)
-        return Field(key, title, maximum, marks.get(key) or Mark(), test)
+        return Field(key, title, maximum, marks.get(key) or ManualPoints(), test)
 
     # Points for work that the checks have not seen would later add to theirs.
-    if not marks and any(part.needs_grading and not part.automatic for part in one.parts):
+    if not marks and any(part.needs_grading and not part.stored for part in one.parts):
         return
     for part in one.parts:
-        outline, tests = standings.outlines[part.exercise], list(part.automatic.result.tests if part.automatic else ())
+        outline, tests = standings.outlines[part.exercise], list(part.stored.result.tests if part.stored else ())
         # The criteria come first, because they wait for the marker.
         tests[:0] = [item.without_points() | {"is_criterion": True} for item in outline.criteria if tests]
         yield from (field(part.exercise, test["name"], test["title"], test["max_score"], test) for test in tests)
@@ -90,6 +92,8 @@ def show(request: Request) -> Response:
         details={part.exercise: details_of(book, part) for part in one.parts},
         picture=lambda digest: picture_page(request, digest),
         submission_of=submission_of,
+        notes_on=lambda part: scaled(part.result, standings.rules).flags,
+        why_ungraded=states.WHY_UNGRADED,
         headings=HEADINGS,
         plus=PLUS,
         changes=book.history(8, about=[Key(subject, one.learner) for subject in standings.definition.subjects]),
@@ -108,12 +112,17 @@ def edited(request: Request, name: str) -> tuple[str, str] | None:
     return typed if typed != shown else None
 
 
-def read_mark(texts: tuple[str, str], title: str, lowest: float, highest: float, submission: str) -> Mark | None:
-    """Return the mark for typed points and a comment, or None if both are empty. Raises K8sLabError."""
+def read_mark(
+    texts: tuple[str, str], title: str, lowest: float, highest: float, seen: tuple[str, str]
+) -> ManualPoints | None:
+    """Return the mark for typed points and a comment, or None if both are empty. Raises K8sLabError.
+
+    ``seen`` has the submission and the verdict that the marker saw.
+    """
     number = read_points(texts[0], title)
     if number is not None and not lowest <= number <= round(highest, 2):
         raise K8sLabError(f"{title}: give from {points(lowest)} to {points(highest)} points, not {texts[0]}")
-    return Mark(number, texts[1], submission) if any(texts) else None
+    return ManualPoints(number, texts[1], *seen) if any(texts) else None
 
 
 def save(request: Request) -> Response:
@@ -123,7 +132,9 @@ def save(request: Request) -> Response:
     marks, parts, fields = {}, [], list(fields_of(standings, one))
     for field in fields:
         if texts := edited(request, field.name):
-            lowest, seen = 0 if field.key.item else -field.maximum, request.text(f"submission:{field.key.subject}")
+            lowest = 0 if field.key.item else -field.maximum
+            verdict = request.text(f"shown-verdict:{field.name}") or standings.verdict(one, field.key)
+            seen = request.text(f"submission:{field.key.subject}"), verdict
             marks[field.key] = read_mark(texts, field.title, lowest, field.maximum, seen)
             parts.append(f"{field.title}: {_described(field, texts)}")
     sent = {key.removeprefix("points:") for key in request.visit.arguments if key.startswith("points:")}
@@ -147,7 +158,7 @@ def _described(field: Field, texts: tuple[str, str]) -> str:
 def decide_paths(request: Request) -> Response:
     """Store which paths of a repository are graded, and grade again. No path removes the decision."""
     standings, learner, part = request.standings, request.text("learner"), _part(request)
-    offered = {PLUS.join(one.paths): one.paths for one in part.automatic.result.alternatives} if part.automatic else {}
+    offered = {PLUS.join(one.paths): one.paths for one in part.stored.result.alternatives} if part.stored else {}
     text = request.text("own") or request.text("paths")
     paths = offered.get(text) or [path.strip() for path in text.split(PLUS) if path.strip()]
     if not paths and learner not in standings.instructions.paths[part.exercise]:

@@ -74,11 +74,9 @@ def rubric_of(exercise: Path, rubrics: Path) -> Rubric:
     return rubric
 
 
-def settings_for(exercise: Path, rubric: Rubric, out: Path) -> Settings:
-    """Return the settings for grading sample solutions, and prepare the empty folder ``out`` for the results."""
-    for part in ("feedback", "executed"):
-        (out / part).mkdir()
-    return Settings(exercise.parent, out, {exercise.name: rubric._replace(pictures=False)}, exercise.name, many=True)
+def settings_for(exercise: Path, rubric: Rubric) -> Settings:
+    """Return the settings for grading sample solutions."""
+    return Settings(exercise.parent, {exercise.name: rubric._replace(pictures=False)}, exercise.name, many=True)
 
 
 def submitted(notebooks: dict[str, Any], folder: Path) -> list[Submission]:
@@ -101,8 +99,8 @@ def crashes(results: dict[str, Result]) -> list[str]:
 def grade_solutions(notebooks: dict[str, Any], exercise: Path, rubric: Rubric, template: Template) -> dict[str, Result]:
     """Grade sample solutions, and return the results by the solutions' names."""
     with tempfile.TemporaryDirectory(prefix="k8slab-") as folder:
-        settings = settings_for(exercise, rubric, Path(folder))
-        results = {one.learner: grade_one(one, settings, template) for one in submitted(notebooks, settings.out)}
+        settings = settings_for(exercise, rubric)
+        results = {one.learner: grade_one(one, settings, template) for one in submitted(notebooks, Path(folder))}
     # The grader gives learners the points of a broken check, which would hide the fault from its author.
     for result in results.values():
         for test in result.tests:

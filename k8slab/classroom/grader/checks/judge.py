@@ -28,8 +28,8 @@ from k8slab.base.i18n import ENGLISH, using
 from k8slab.base.sim.gc_tuning import seldom
 from k8slab.classroom.grader.checks.case import PastCase, Together
 from k8slab.classroom.grader.checks.messages import PATIENCE, Answer, Question
-from k8slab.classroom.grader.export import replays
 from k8slab.classroom.grader.jail import frames, isolation, seccomp, submitted_files, warm
+from k8slab.classroom.grader.model import replay_recording
 from k8slab.classroom.grader.repository.applying import needs_all_objects
 from k8slab.course.checks.check import Case, Check, Failed, Verdict
 from k8slab.course.lessons.exercise import load_checks
@@ -300,9 +300,9 @@ def _recorded(case: Case, answer: Answer) -> str:
     # A replay must never change the verdict, so it does not use the check's time, and an error only loses the replay.
     _set_time_limit(REPLAY_SECONDS)
     with contextlib.suppress(Exception):
-        recording = replays.record(case.labs[-1], answer.picture)
+        recording = replay_recording.record(case.labs[-1], answer.picture)
         # A replay shows the past, which the learner otherwise gets only from the saved lab or the picture's charts.
-        if answer.lab or replays.has_marks(recording):
+        if answer.lab or replay_recording.has_marks(recording):
             return recording
     return ""
 

@@ -56,7 +56,7 @@ class Answer(msgspec.Struct):
 
     ``trouble`` is an unexpected error: a rejection by the cluster or, if ``stumbled`` is set, a Python exception.
     ``cacheable`` is False if a limit or an error decided the verdict. ``measured`` (by name) and ``labs`` (by cache
-    key) are used only for the reference solution. ``replay`` is a recording (``reports/replays.py``).
+    key) are used only for the reference solution. ``replay`` is a recording (``model/replay_recording.py``).
     """
 
     passed: bool

@@ -31,9 +31,9 @@ import msgspec
 from k8slab.classroom.grader.checks.messages import APPLIED, CODE, PATIENCE, Answer, Evidence, Question
 from k8slab.classroom.grader.checks.rubric import Rubric
 from k8slab.classroom.grader.checks.verdict_cache import Verdicts
-from k8slab.classroom.grader.export import replays
-from k8slab.classroom.grader.export.feedback import safe_picture
 from k8slab.classroom.grader.jail import frames, isolation
+from k8slab.classroom.grader.model import replay_recording
+from k8slab.classroom.grader.model.replay_recording import safe_picture
 from k8slab.errors import K8sLabError
 
 #: Maximum number of check servers running at once. The least recently used one is stopped first.
@@ -222,6 +222,6 @@ def _verdict(check: dict[str, Any], answer: Answer, tier: str) -> dict[str, Any]
     told["hint"] = answer.hint or check["hint"]
     credit = {"score": round(answer.share * check["max_score"], 2)}
     lab = {"lab": base64.b64encode(answer.lab).decode()} if answer.lab else {}
-    if safe_picture(answer.picture) and (replay := replays.validated(answer.replay)):
+    if safe_picture(answer.picture) and (replay := replay_recording.validated(answer.replay)):
         told["replay"] = replay
     return check | told | credit | lab | {"stumbled": answer.stumbled and bool(answer.trouble), "isolation": tier}

@@ -1,48 +1,59 @@
-"""Grading a folder of submissions."""
+"""``k8slab grade``: the four stages for a batch in a grades folder."""
 
 from __future__ import annotations
 
-import functools
-import sys
 import tempfile
-from collections.abc import Callable, Collection, Iterator, Sequence
-from concurrent.futures import ThreadPoolExecutor, as_completed
-from contextlib import ExitStack, contextmanager, nullcontext
+from collections.abc import Iterator, Sequence
+from contextlib import ExitStack, closing, contextmanager, nullcontext
 from pathlib import Path
 
+from msgspec.structs import replace
+
 from k8slab.base import storage
-from k8slab.classroom.grader import intake
-from k8slab.classroom.grader.checks.rubric import Rubric
-from k8slab.classroom.grader.export.grades_folder import Graded, print_summary, write_reports
-from k8slab.classroom.grader.intake import batch_options as orders
-from k8slab.classroom.grader.intake.assignment_rules import read_assignments
+from k8slab.classroom.grader.commands import summary
+from k8slab.classroom.grader.export import answer_tables, kept_batches
+from k8slab.classroom.grader.export.grade_tables import keep_edited_table
+from k8slab.classroom.grader.export.grades_folder import with_feedback, write_batch
+from k8slab.classroom.grader.intake import batch_options
 from k8slab.classroom.grader.intake.batch_options import Order, absolute
-from k8slab.classroom.grader.intake.class_intake import Intake, Records, take_in, usual
+from k8slab.classroom.grader.intake.class_intake import Batch, take_in
 from k8slab.classroom.grader.intake.cloud_storage import is_address, send, without_token
-from k8slab.classroom.grader.intake.decisions import Decisions
-from k8slab.classroom.grader.intake.identities import Identities
-from k8slab.classroom.grader.intake.sources import NOT_INSTALLED, Sources, open_sources
-from k8slab.classroom.grader.jail import isolation
+from k8slab.classroom.grader.intake.collect import require
+from k8slab.classroom.grader.intake.instructions import ClassRules, Instructions, class_rules
+from k8slab.classroom.grader.intake.sources import open_sources
+from k8slab.classroom.grader.lms.roster import read_sheets
 from k8slab.classroom.grader.model.late_penalty import Rule
 from k8slab.classroom.grader.model.result import Result
-from k8slab.classroom.grader.model.submission import Submission
-from k8slab.classroom.grader.record import batch_marks as batch_results
-from k8slab.classroom.grader.record import database, earlier_batches, manual_points, values
-from k8slab.classroom.grader.record.batch_record import FolderRecord, Record
-from k8slab.classroom.grader.record.manual_points import ByHand
-from k8slab.classroom.grader.run.dask_cluster import grade_afar
-from k8slab.classroom.grader.run.details import outcome_of
-from k8slab.classroom.grader.run.grade import Settings, grade_one
+from k8slab.classroom.grader.model.submission import same_id
+from k8slab.classroom.grader.model.warning import GradingWarning
+from k8slab.classroom.grader.record import database, earlier_batches, importing, table_files, tables, values
+from k8slab.classroom.grader.record.batch_marks import BatchMarks, marks_of_batch
+from k8slab.classroom.grader.record.database import (
+    Gradebook,
+    Key,
+    has_gradebook,
+    local_author,
+    open_copy,
+    open_gradebook,
+    require_unlocked,
+)
+from k8slab.classroom.grader.record.definitions import follow_course, read_definitions
+from k8slab.classroom.grader.record.instructions import for_grading
+from k8slab.classroom.grader.record.manual_points import ManualRow
+from k8slab.classroom.grader.record.run_warnings import still_true
+from k8slab.classroom.grader.record.storing import store
+from k8slab.classroom.grader.run import result_cache
+from k8slab.classroom.grader.run.batch import grade_batch, settings_for
+from k8slab.classroom.grader.run.graded_batch import COMMAND, PAGE, GradedBatch
+from k8slab.classroom.grader.run.parallel import Progress, ProgressBar, Workers
+from k8slab.classroom.grader.run.result_cache import ResultCache
 from k8slab.classroom.grader.workers.forks import Template
 from k8slab.classroom.grader.workers.papermill_import import load_papermill
-from k8slab.errors import K8sLabError
 
-#: The number of submissions per worker from which it pays to run the reference solution first and cache results.
-MANY = 4
-_NOT_UPLOADED = orders.LOCATION, earlier_batches.FOLDER, database.FILE, database.MARKER, values.UPLOADS, values.RUNS
-
-Progress = Callable[[int, int], None]
-Grade = Callable[[list[Submission]], dict[str, Result]]
+_NOT_UPLOADED = (
+    *(batch_options.LOCATION, earlier_batches.FOLDER, result_cache.FOLDER),
+    *(database.FILE, database.MARKER, values.UPLOADS, values.RUNS),
+)
 
 
 def grade_folder(
@@ -70,7 +81,7 @@ def grade_folder(
     """Grade every submission in folders and archives, and write the grades and the feedback to ``out``.
 
     The arguments are the options of ``k8slab grade``. The checks come from ``course``, or else from ``exercises`` and
-    ``rubrics``, or else from the bundled course. Submissions may be at a storage address (``storage.py``).
+    ``rubrics``, or else from the bundled course. Submissions may be at a storage address (``cloud_storage.py``).
     ``template`` is one that is already running; it is closed afterwards.
 
     Every submission gets a verdict, and none stops another. Returns 0. Raises K8sLabError if there is nothing to
@@ -78,7 +89,7 @@ def grade_folder(
     """
     places = [submissions] if isinstance(submissions, (str, Path)) else submissions
     # Checked before the paths are made absolute, so that errors show them as typed.
-    intake.require([Path(one) for one in places if not is_address(one)])
+    require([Path(one) for one in places if not is_address(one)])
     order = Order(
         submissions=list(map(absolute, places)),
         course=absolute(course),
@@ -96,187 +107,160 @@ def grade_folder(
         unlimited_points=unlimited_points,
         by_hand_after_penalty=True,
     )
-    graded = grade_all(order, out, workers, dask, template=template, is_new=True)
-    print_summary(graded.results, out)
-    for line in graded.notes:
+    marks, notes = grade_all(order, out, Workers(workers, template, dask), is_new=True)
+    for line in (*summary.of_marks(marks, out), *notes):
         print(line)
     if upload:
         # A token in the order would give everyone who can read the grades access to the submissions.
         has_token = any(is_address(place) and place != without_token(place) for place in order.submissions)
-        print(send(out, upload, but=[*_NOT_UPLOADED, *([orders.FILE] if has_token else [])]))
+        print(send(out, upload, but=[*_NOT_UPLOADED, *([batch_options.FILE] if has_token else [])]))
     return 0
 
 
 def grade_all(
     order: Order,
     out: Path,
-    workers: int = 1,
-    dask: str = "",
-    home: Path | None = None,
-    template: Template | None = None,
-    needed: Collection[str] = (),
+    workers: Workers,
+    *,
     is_new: bool = False,
-    record: Record | None = None,
+    is_trial: bool = False,
     progress: Progress | None = None,
-) -> Graded:
-    """Grade the submissions of an `Order`.
+) -> tuple[list[Result], list[str]]:
+    """Grade the submissions of an order into the folder of a batch. Return the marks, and lines for the instructor.
 
-    Raises K8sLabError, before writing anything, if one of the ``needed`` exercises has no checks.
-
-    ``home`` is the folder with earlier results and manually assigned points, if that is not ``out``. ``template`` is an
-    already running template process, which is closed afterwards. If the batch ``is_new``, the marks in ``out`` that it
-    does not replace are kept. ``record`` replaces the folder's own gradebook, and ``progress`` the progress bar.
+    If the batch ``is_new``, the files in ``out`` that it does not replace are kept. Otherwise it repeats that of
+    ``out``, and a trial of that saves nothing. The workers' template is closed afterwards. Raises K8sLabError.
     """
-    intake.require([Path(place) for place in order.submissions if not is_address(place)])
-    record = record or FolderRecord(home or out, order, is_new)
-    automatic: dict[str, Result] = {}
-    main = earlier_batches.main_folder(home or out)
+    require([Path(place) for place in order.submissions if not is_address(place)])
+    main, regraded = earlier_batches.main_folder(out), [] if is_new else earlier_batches.results_in(out)
     with ExitStack() as stack:
         sources = stack.enter_context(open_sources(*order.folders))
-        unpacked = stack.enter_context(tempfile.TemporaryDirectory(prefix="k8slab-"))
-        rubrics = _rubrics(order, sources, [out, main])
-        settings = Settings(sources.exercises, out, rubrics, timeout=order.timeout, trust=order.trust, late=order.late)
-        assignments = read_assignments(sources.settings, [*rubrics, *sources.unavailable])
-        settings = record.prepare(settings._replace(home=home, assignments=assignments, automatic=automatic))
-        settings = settings._replace(exercise=_single_exercise(order, sources, settings, needed))
-        if not order.trust and not isolation.shuts_in():
-            raise K8sLabError(isolation.WEAK)
-        identities = Identities(home or out, settings.instructions.logins)
-        records = Records(identities, Decisions(main), [] if is_new else earlier_batches.results_in(home or out))
-        taken = take_in(order, settings, sources.unavailable, records, Path(unpacked))
+        scratch = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="k8slab-")))
+        # A command that fails early, or only compares, must not leave a new gradebook behind.
+        is_copy = is_trial or not (has_gradebook(main) or earlier_batches.batches(main))
+        if not is_copy:
+            require_unlocked(main)
+        book = stack.enter_context((open_copy if is_copy else open_gradebook)(main))
+        _, on_encodings = table_files.read_manual_rows(main)
+        importing.follow_folder(book)
+        needed = {one.exercise for one in regraded if one.exercise and not one.parts}
+        rules = class_rules(order, sources, _instructions(book, out, order, is_new), [out, main], needed)
+        settings = settings_for(order, rules, sources.exercises)
 
-        found, staged = taken.submissions, stack.enter_context(_updating(out))
-        by_hand = ByHand.read(main, order.unlimited_points, not order.by_hand_after_penalty)
-        by_hand.rename(taken.renamed)
-        settings = settings._replace(by_hand=by_hand, staged=staged, usual=usual(taken.hand_ins, settings))
-        many = settings.many or bool(dask) or len(found) >= MANY * workers
-        settings = settings._replace(many=many, coming=len(found))
-        coming = [
-            batch_results.expected(one, taken.wrong.get(at, one.exercise), settings) for at, one in enumerate(found)
-        ]
-        kept = earlier_batches.keep(out, coming, by_hand) if is_new else None
-        by_hand.leave_out(others := earlier_batches.rows_of_others(home or out, coming, by_hand.entries))
-        by_hand.add(record.marks(coming))
+        batch = take_in(order, rules, scratch, regraded)
 
-        with _grader(settings, workers, dask, template, progress) as grade:
-            graded = _grade_each(taken, grade, records.identities, settings)
-        results, notes = write_reports(order, taken, graded, records, settings)
-        if not home:
-            record.store(outcome_of(order, taken, Graded(results, notes), automatic, settings), settings)
+        if not is_trial:
+            (out / "executed").mkdir(parents=True, exist_ok=True)
+            stack.enter_context(storage.exclusive(out))
+            answer_tables.create_points(main)
+            if is_copy:
+                importing.follow_folder(book := stack.enter_context(open_gradebook(main)))
+        rows, coming = tables.imported_points(book), _coming(batch, rules)
+        renamed = [row._replace(student=batch.renamed.get(same_id(row.student), row.student)) for row in rows]
+        kept = kept_batches.keep(out, coming, renamed) if is_new else None
+        others = earlier_batches.rows_of_others(out, coming, renamed)
+        own = [row for row, current in zip(rows, renamed, strict=True) if current not in others]
+
+        cache = ResultCache(scratch / "trial" if is_trial else out, out)
+        with _running(workers) as running, closing(ProgressBar()) as bar:
+            graded = grade_batch(batch, order, rules, settings, running, cache, progress or bar)
+
+        graded.exercises = sorted({*graded.exercises, *_named_by(own, rules)})
+        _store(book, graded, out, order, rules, is_new)
+        marks = marks_of_batch(book, graded, order, own, has_totals=not rules.exercise)
+
+        warnings = [*still_true(graded.warnings, marks.listed), *on_encodings, *marks.warnings]
+        if not is_trial:
+            warnings += _export(book, graded, marks, warnings, out, order, rules.instructions)
+        notes = [*summary.notes(graded, marks.listed, warnings, main), *summary.attention(book, graded.exercises, main)]
     if kept:
-        earlier_batches.remove_pages(out, kept, results)
+        kept_batches.remove_pages(out, kept, with_feedback(marks.listed))
         notes.append(f"the marks and feedback that were in {out} are now in {kept}")
-    for batch in sorted(set(others.values()) if not is_new else ()):
-        notes.append(f"{manual_points.FILE} also has rows for {batch}: if you have changed them, regrade that folder")
-    return Graded(results, notes)
+    for other in sorted(set(others.values()) if not is_new else ()):
+        notes.append(f"{table_files.POINTS} also has rows for {other}: if you have changed them, regrade that folder")
+    return marks.listed, notes
 
 
-def _grade_each(taken: Intake, grade: Grade, identities: Identities, settings: Settings) -> list[Result]:
-    """Return the result of each submission, in their order."""
-    found = taken.submissions
-    results = {
-        found[at].learner: batch_results.wrong_exercise(found[at], taken.hand_ins[at].exercise, expected, settings)
-        for at, expected in taken.wrong.items()
-    }
-    # Only a few exercises have a running check server at a time, so the submissions are grouped by exercise.
-    results |= grade(sorted((one for one in found if one.learner not in results), key=lambda one: one.exercise))
-    # A notebook's login is known only after it has run, so those with a refused login are graded twice.
-    refused = identities.refused([(one, results[one.learner]) for one in found], taken.learners)
-    for learner, result in sorted(grade([one._replace(any_login=False) for one in refused]).items()):
-        identities.note_refusal(results[learner], result)
-        results[learner] = result
-    return [results[one.learner] for one in found]
+def _instructions(book: Gradebook, out: Path, order: Order, is_new: bool) -> Instructions:
+    """Return the gradebook's instructions for the batch in a folder. A new batch's deadline replaces the pages'."""
+    found = for_grading(book, read_definitions(book))
+    if is_new and order.late:
+        found.assignments = {name: one._replace(late=order.late) for name, one in found.assignments.items()}
+    if out != earlier_batches.main_folder(out):
+        # An earlier batch has its own table of logins.
+        sheets = read_sheets(out / table_files.LOGINS)[:1] if (out / table_files.LOGINS).is_file() else []
+        found.login_rows = [row for sheet in sheets for row in table_files.login_rows(sheet) if row.accept]
+    return found
 
 
-@contextmanager
-def _updating(out: Path) -> Iterator[Path]:
-    """Lock a grades folder, and yield a folder for its new tables and pages, which replace the old ones together.
-
-    Executed notebooks and the cache go directly to ``out``, so that an interrupted batch can resume.
-    """
-    (out / "executed").mkdir(parents=True, exist_ok=True)
-    with storage.exclusive(out), storage.writing_folder(out, sync=False) as staged:
-        (staged / "feedback").mkdir()
-        yield staged
-
-
-def _single_exercise(order: Order, sources: Sources, settings: Settings, needed: Collection[str]) -> str | None:
-    """Return the only exercise of a batch, or None. Raises K8sLabError if an exercise that it needs has no checks."""
-    assignments, rubrics = settings.assignments, settings.rubrics
-    parts = [name for name, one in assignments.items() if one.name == order.exercise and one.has_total]
-    for name in filter(None, (*(parts or [order.exercise]), *sorted(needed))):
-        if name in sources.unavailable:
-            raise K8sLabError(NOT_INSTALLED)
-        if name not in rubrics:
-            known = ", ".join(dict.fromkeys([*rubrics, *(one.name for one in assignments.values())]))
-            raise K8sLabError(f"there is no rubric for {name!r}, only for {known}: check --course")
-    return None if parts else order.exercise
+def _coming(batch: Batch, rules: ClassRules) -> list[Result]:
+    """Return a result without points for the learner and the exercise that each submission will be graded as."""
+    coming = []
+    for number, one in enumerate(batch.submissions):
+        exercise = batch.exercise_of(number, rules)
+        assignment = rules.assignments.get(exercise)
+        coming.append(
+            Result(exercise=exercise, learner=one.learner, student=one.student, origin=one.origin, verdict="")
+        )
+        coming[-1].part_of = assignment.name if assignment and assignment.has_total else ""
+    return coming
 
 
-def _rubrics(order: Order, sources: Sources, grades: list[Path]) -> dict[str, Rubric]:
-    """Load the rubrics, and keep their checks from reading submissions and grades."""
-    rubrics = sources.load()
-    places = [*grades, *(Path(place) for place in order.submissions if not is_address(place))]
-    private = tuple(place.resolve() for place in places)
-    return {name: rubric._replace(private=private) for name, rubric in rubrics.items()}
+def _named_by(rows: Sequence[ManualRow], rules: ClassRules) -> Iterator[str]:
+    """Yield the exercises that rows of manual points name. They get marks even if nobody has submitted them."""
+    known = {same_id(one.name): next(iter(one.weights)) for one in rules.assignments.values()}
+    known |= {same_id(name): name for name in rules.rubrics}
+    yield from (known[same_id(row.assignment)] for row in rows if same_id(row.assignment) in known)
 
 
 @contextmanager
-def _grader(
-    settings: Settings, workers: int, dask: str, template: Template | None, progress: Progress | None
-) -> Iterator[Grade]:
-    """Yield a function that grades submissions and returns their results by ``learner``."""
-    starting = nullcontext() if dask else template or Template()
+def _running(workers: Workers) -> Iterator[Workers]:
+    """Yield the workers with a running template, unless they are on Dask."""
+    starting = nullcontext() if workers.dask else workers.template or Template()
     load_papermill()
-    with starting as running:
-        yield functools.partial(grade_batch, settings, workers, dask, running, progress=progress)
+    with starting as template:
+        yield workers._replace(template=template)
 
 
-def grade_batch(
-    settings: Settings,
-    workers: int,
-    dask: str,
-    template: Template | None,
-    found: list[Submission],
-    leave: bool = True,
-    progress: Progress | None = None,
-) -> dict[str, Result]:
-    """Grade submissions on Dask or with a running template. With ``leave``, the progress bar stays on the screen."""
-    if not found:
-        return {}
-    graded = grade_afar(dask, found, settings) if dask else _graded(found, settings, workers, template)
-    if progress is None:
-        return {result.learner: result for result in _progress(graded, len(found), leave)}
-    results = {}
-    progress(0, len(found))
-    for result in graded:
-        results[result.learner] = result
-        progress(len(results), len(found))
-    return results
+def _store(book: Gradebook, graded: GradedBatch, out: Path, order: Order, rules: ClassRules, is_new: bool) -> None:
+    """Store a batch with its course. A regrade leaves out the learners who have a newer submission in the gradebook."""
+    of_pages = rules.instructions.assignments
+    of_course = {name: one for name, one in rules.assignments.items() if name not in of_pages}
+    parts = (part for name in graded.exercises if name in rules.assignments for part in rules.assignments[name].weights)
+    outlines = {name: rules.rubrics[name].outline() for name in sorted({*graded.exercises, *parts} & {*rules.rubrics})}
+    follow_course(book, of_course, outlines, graded.exercises)
+    command = "grade" if is_new else "regrade"
+    with book.change(local_author(), f"Graded {', '.join(graded.exercises)} with k8slab {command}"):
+        newer, before = set(), set()
+        if not is_new:
+            stored = book.all(values.RESULT, graded.exercises)
+            newer = earlier_batches.replaced_in(out) | {key[:2] for key, one in stored.items() if one.source == PAGE}
+            before = {(one.exercise, one.student or one.learner) for one in earlier_batches.results_in(out)}
+        for one in (of_pages[name] for name in graded.exercises if is_new and order.late and name in of_pages):
+            book.put(values.ASSIGNMENT, Key(one.name), values.Definition(one, PAGE))
+        results = [one for one in graded.results if (one.result.exercise, one.result.student) not in newer]
+        store(book, replace(graded, results=results), COMMAND, [Key(*one) for one in before - newer])
+        if out == earlier_batches.main_folder(out):
+            book.set_note(tables.NEWEST_BATCH, "/".join(graded.exercises))
 
 
-def _graded(found: list[Submission], settings: Settings, workers: int, template: Template) -> Iterator[Result]:
-    """Grade submissions locally, and yield results as they finish.
-
-    Threads are enough, because the slow work runs in the template's child processes.
-    """
-    with ThreadPoolExecutor(max(workers, 1)) as pool:
-        futures = [pool.submit(grade_one, one, settings, template) for one in found]
-        try:
-            for future in as_completed(futures):
-                yield future.result()
-        except BaseException:
-            pool.shutdown(wait=False, cancel_futures=True)
-            template.close()
-            raise
-
-
-def _progress(results: Iterator[Result], total: int, leave: bool = True) -> Iterator[Result]:
-    from tqdm import tqdm
-
-    from k8slab.base.terminal_escaping import unescaped
-
-    with tqdm(total=total, desc="grading", unit="submission", leave=leave, file=unescaped(sys.stderr)) as bar:
-        for result in results:
-            bar.update()
-            yield result
+def _export(
+    book: Gradebook,
+    graded: GradedBatch,
+    marks: BatchMarks,
+    warnings: list[GradingWarning],
+    out: Path,
+    order: Order,
+    instructions: Instructions,
+) -> list[GradingWarning]:
+    """Replace the files of a batch together, and return warnings about those that were edited meanwhile."""
+    main = earlier_batches.main_folder(out)
+    edits = answer_tables.write_logins(out, graded.questions, instructions.login_rows)
+    edits += answer_tables.write_paths(main, marks.listed, instructions.path_rows, graded.aliases)
+    edits += keep_edited_table(with_feedback(marks.listed), out)
+    edits += answer_tables.edits_of_points(main, tables.imported_points(book))
+    with storage.writing_folder(out, sync=False) as staged:
+        write_batch(book, graded, marks, [*warnings, *edits], staged)
+        batch_options.save(order, out, staged)
+        book.set_note(importing.batch_note(staged), "graded")
+    return edits

@@ -1,6 +1,6 @@
-"""Grading of one submission in a Gradescope autograder: ``python -m k8slab.classroom.grader.commands.gradescope /autograder``.
+"""Grading of one submission in a Gradescope autograder, which runs this module with the argument ``/autograder``.
 
-The folder has ``source/`` (from ``authoring/autograder.py``), ``submission/`` and ``submission_metadata.json``. The
+That folder has ``source/`` (from ``authoring/autograder.py``), ``submission/`` and ``submission_metadata.json``. The
 grade goes to ``results/results.json``.
 """
 
@@ -45,11 +45,9 @@ def run(root: Path) -> None:
     logins = tuple(str(user[key]) for key in ("email", "sid") for user in users if user.get(key))
     with tempfile.TemporaryDirectory(prefix="k8slab-") as temporary, Template() as template:
         out = Path(temporary)
-        for part in ("feedback", "executed"):
-            (out / part).mkdir()
         hand_in = intake.collect_one(root / "submission", out, intake.Expected(rubrics, name))
         one = convert(intake.submissions([hand_in])[0], rubrics[name], out)._replace(logins=logins)
-        settings = Settings(source / "exercises", out, rubrics, name, trust=options["trust"])
+        settings = Settings(source / "exercises", rubrics, name, trust=options["trust"])
         result = grade_one(one, settings, template)
     if result.verdict == "error":
         raise K8sLabError(result.message)

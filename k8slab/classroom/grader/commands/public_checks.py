@@ -47,7 +47,7 @@ def check_folder(folder: Path, exercise: str = "", login: str = "") -> Result:
     return result
 
 
-def _own(folder: Path, hand_in: intake.HandIn) -> Path:
+def _own(folder: Path, hand_in: intake.RawSubmission) -> Path:
     """Return the checks of the exercise that a repository names. Its own checks run only if the user names them."""
     if folder.is_file() and hand_in.left_out and not hand_in.files:
         raise K8sLabError(f"{folder} cannot be checked: {hand_in.left_out[0].why}")

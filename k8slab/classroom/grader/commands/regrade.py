@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
-import tempfile
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any
 
-from k8slab.classroom.grader.commands.batch import Progress, grade_all
-from k8slab.classroom.grader.intake import batch_options as orders
-from k8slab.classroom.grader.model.result import UNDECIDED, Result, read_all, who
+from k8slab.classroom.grader.commands.batch import grade_all
+from k8slab.classroom.grader.intake import batch_options
+from k8slab.classroom.grader.model.result import UNDECIDED, Result, who
+from k8slab.classroom.grader.record.earlier_batches import read_all
+from k8slab.classroom.grader.run.parallel import Progress, Workers
 
 
 def regrade(
@@ -20,16 +21,11 @@ def regrade(
     With ``diff`` nothing is saved. ``overrides`` replace fields of the stored ``Order``. Raises K8sLabError.
     """
     before = read_all(grades)
-    order, moved = orders.load(grades, overrides)
+    order, moved = batch_options.load(grades, overrides)
     yield from moved
-    needed = {one.exercise for one in before if one.exercise and not one.parts}
-    if diff:
-        with tempfile.TemporaryDirectory(prefix="k8slab-") as folder:
-            graded = grade_all(order, Path(folder), workers, home=grades, needed=needed)
-    else:
-        graded = grade_all(order, grades, workers, needed=needed, progress=progress)
-    yield from changes(before, graded.results)
-    yield from graded.notes
+    after, notes = grade_all(order, grades, Workers(workers, None), is_trial=diff, progress=progress)
+    yield from changes(before, after)
+    yield from notes
 
 
 def changes(before: Sequence[Result], after: Sequence[Result]) -> Iterator[str]:

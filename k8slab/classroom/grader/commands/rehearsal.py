@@ -52,13 +52,10 @@ def grade_public(
         running.__enter__()
         # The notebook in the exercise's folder may be the learner's own, so it must not serve as the reference.
         running.references.setdefault(rubric.digest(), Reference(Evidence({}, {}, None), {}, []))
-        out = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="k8slab-")))
-        for part in ("feedback", "executed"):
-            (out / part).mkdir()
-        settings = Settings(exercise.parent, out, {exercise.name: rubric}, exercise.name, timeout, timeout / 2)
+        settings = Settings(exercise.parent, {exercise.name: rubric}, exercise.name, timeout, timeout / 2)
         one = one._replace(logins=(learner,) if learner else one.logins, any_login=True)
         result = grade_one(one, settings._replace(observe=observe), running)
-    return msgspec.structs.replace(result, executed="", feedback="")
+    return msgspec.structs.replace(result, executed="", notebook="")
 
 
 def rehearsed(

@@ -1,26 +1,49 @@
-"""``k8slab return`` on a gradebook: it returns the marks of the pages too, and records what it has returned."""
+"""``k8slab return``: it returns the gradebook's marks, and records them as published."""
 
 from __future__ import annotations
 
 import os
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from pathlib import Path
 
 from k8slab.base import storage
+from k8slab.classroom.grader.commands import summary
 from k8slab.classroom.grader.export import publication
+from k8slab.classroom.grader.export.grade_tables import TABLE
 from k8slab.classroom.grader.export.return_grades import return_all
 from k8slab.classroom.grader.intake import batch_options
-from k8slab.classroom.grader.model.result import Result
-from k8slab.classroom.grader.record import earlier_batches
-from k8slab.classroom.grader.record.database import Gradebook, has_gradebook, local_author, open_gradebook
+from k8slab.classroom.grader.model.result import Result, best
+from k8slab.classroom.grader.model.warning import Cause, GradingWarning
+from k8slab.classroom.grader.record import earlier_batches, table_files
+from k8slab.classroom.grader.record.database import (
+    Gradebook,
+    has_gradebook,
+    local_author,
+    open_copy,
+    open_gradebook,
+    require_unlocked,
+)
 from k8slab.classroom.grader.record.definitions import find_definition, read_definitions
 from k8slab.classroom.grader.record.importing import follow_folder
 from k8slab.classroom.grader.record.standings import Standing, Standings, read_learners
 from k8slab.classroom.grader.record.tables import unused_rows
+from k8slab.classroom.grader.record.values import Definition
 from k8slab.errors import K8sLabError
 
-#: The note which says that the pages have opened a gradebook, so that `grades.json` may be outdated.
+#: The note which says that the pages have opened a gradebook. It changes no mark, but scripts for k8slab 1.2 then
+#: expect the folder `marks` in the output, and an assignment's total even after a batch for one of its exercises.
 USED = "pages used"
+_ADVICE = {
+    Cause.NOT_RETURNED: "  {text}",
+    Cause.HELD_UNDECIDED: "warning: {text} {report} says what to decide.",
+    Cause.HELD_DOUBT: "warning: {text} Settle them in {logins} and regrade, or add --include-doubtful.",
+    Cause.NO_SYSTEM: (
+        "{text} Send each learner the files in {feedback} that begin with their name. The points are in {table}."
+    ),
+    Cause.GROUP_FEEDBACK: "warning: {text} Upload their pages from {feedback} by hand.",
+    Cause.UNSENT: "warning: {text} Send them their pages from the folder `feedback` yourself.",
+}
+Chosen = list[tuple[Standings, list[Standing]]]
 
 
 def return_grades(
@@ -32,49 +55,90 @@ def return_grades(
     doubtful: bool = False,
     name: str = "",
 ) -> Iterator[str]:
-    """Do what `return_all` does, with the gradebook's marks for a batch or for the assignment ``name``.
+    """Do what `return_all` does, with the marks in the assignments of a batch, or in the assignment ``name``.
 
-    Raises K8sLabError."""
+    Raises K8sLabError.
+    """
     folder = earlier_batches.main_folder(grades)
     if not has_gradebook(folder) and not (name and earlier_batches.batches(folder)):
-        yield from return_all(grades, exports, out, column, formats, doubtful)
+        # An uploaded folder has marks from the pages in its files, but not the gradebook that they came from.
+        yield from _worded(return_all(grades, exports, out, column, formats, doubtful), grades, grades)
         return
-    with open_gradebook(folder) as book, storage.scratch_folder() as scratch:
-        if is_used := bool(name or book.note(USED)):
-            follow_folder(book)
-        chosen = marks_of_batch(book, grades, name)
-        if is_used and chosen[1:] and not (grades / batch_options.FILE).is_file():
+    if is_writable := os.access(folder, os.W_OK):
+        require_unlocked(folder)
+    with (open_gradebook if is_writable else open_copy)(folder) as book, storage.scratch_folder() as scratch:
+        follow_folder(book)
+        chosen = standings_of_batch(book, grades, name)
+        if chosen[1:] and not (grades / batch_options.FILE).is_file() and book.note(USED):
             names = ", ".join(standings.assignment.name for standings, _ in chosen)
             raise K8sLabError(f"{grades} has several assignments: choose one of {names} with --assignment")
-        if is_used:
+        source = grades if not name and _is_current(grades, chosen) else scratch
+        if source == scratch:
             publication.export(book, chosen, scratch)
-        lines = list(return_all(source := scratch if is_used else grades, exports, out, column, formats, doubtful))
-        if is_used:
-            # The lines refer to these files, and those of the grades folder may lack the latest marks.
-            publication.export(book, chosen, out / "marks")
-            lines += [f"warning: {line}" for line in unused_rows(book)]
-        if os.access(folder, os.W_OK):
-            _record(book, chosen, earlier_batches.results_in(source))
-    for line in lines:
-        for file in ("feedback", "grades.csv"):
-            line = line.replace(str(scratch / file), str(out / "marks" / file))
-        yield line.replace(str(scratch / "class.html"), "`k8slab gradebook`").replace(str(scratch), str(grades))
+        lines = list(return_all(source, exports, out, column, formats, doubtful))
+        # The lines refer to the returned files, so the instructor needs those that the grades folder lacks.
+        shown = out / "marks" if source == scratch or book.note(USED) else grades
+        if shown != grades:
+            publication.export(book, chosen, shown)
+        _record(book, chosen, earlier_batches.results_in(source))
+        notes = [*(f"warning: {line}" for line in unused_rows(book)), *summary.attention_of(chosen, folder)]
+    yield from (*_worded(lines, grades, shown), *notes)
 
 
-def _record(book: Gradebook, chosen: list[tuple[Standings, list[Standing]]], returned: list[Result]) -> None:
-    """Publish the marks that are among the returned ones."""
+def _is_current(batch: Path, chosen: Chosen) -> bool:
+    """Return whether the files of a batch have exactly the gradebook's marks, so that they need no new export."""
+
+    def content(marks: Iterable[Result]) -> dict[tuple[str, str], object]:
+        return {
+            (one.exercise, one.student or one.learner): (
+                *(one.points, one.max_score, one.verdict, one.doubt, one.comments, one.submission_sha256),
+                *(one.origin.days_late, one.origin.terms, [test["score"] for test in one.tests]),
+            )
+            for one in marks
+            if one.exercise
+        }
+
+    exported = best(earlier_batches.results_in(batch))
+    marks = [mark for _, everyone in chosen for one in everyone for mark in publication.results_of(one)]
+    return bool(exported) and content(exported) == content(marks)
+
+
+def _worded(lines: Iterable[str | GradingWarning], grades: Path, marks: Path) -> Iterator[str]:
+    """Yield lines with the command's advice. ``marks`` is the folder that has the returned marks and feedback."""
+    report = grades / earlier_batches.REPORT if marks == grades else "`k8slab gradebook`"
+    places = {"report": report, "logins": grades / table_files.LOGINS}
+    places |= {"feedback": marks / "feedback", "table": marks / TABLE}
+    return (line if isinstance(line, str) else line.worded(_ADVICE, **places) for line in lines)
+
+
+def _record(book: Gradebook, chosen: Chosen, returned: list[Result]) -> None:
+    """Publish the marks that are among the returned ones, also those that the pages would withhold."""
     points = {(one.exercise, one.student, one.points) for one in returned}
     for standings, everyone in chosen:
         name = standings.assignment.name
         same = [one for one in everyone if one.result and (name, one.learner, one.result.points) in points]
-        publication.publish(book, standings, publication.plan_of(same), local_author())
+        plan = publication.plan_of(same)
+        plan.changed.extend(one for one in plan.withheld if one.can_be_accepted)
+        publication.publish(book, standings, plan, local_author())
 
 
-def marks_of_batch(book: Gradebook, batch: Path, name: str = "") -> list[tuple[Standings, list[Standing]]]:
+def standings_of_batch(book: Gradebook, batch: Path, name: str = "") -> Chosen:
     """Return the standings in a named assignment, or in those of a batch, or in all if only the pages have graded."""
-    is_batch = (batch / batch_options.FILE).is_file()
     exercises = {one.exercise for one in earlier_batches.results_in(batch)}
+    is_batch = (batch / batch_options.FILE).is_file()
     definitions = [one for one in read_definitions(book) if not is_batch or exercises.intersection(one.subjects)]
-    definitions = [find_definition(book, name)] if name else definitions
+    if name:
+        definitions = [find_definition(book, name)]
+    elif is_batch and not book.note(USED):
+        definitions = [each for one in definitions for each in _as_graded(one, exercises)]
     found = (Standings(book, one, read_learners(book)) for one in definitions)
     return [(standings, standings.all()) for standings in found]
+
+
+def _as_graded(definition: Definition, graded: Collection[str]) -> list[Definition]:
+    """Return an assignment, or its exercises on their own if a batch has graded them without their total."""
+    assignment = definition.assignment
+    if assignment.name in graded:
+        return [definition]
+    parts = (assignment._replace(name=name, weights={name: None}) for name in assignment.weights if name in graded)
+    return [Definition(part, definition.source) for part in parts]

@@ -5,14 +5,13 @@ from __future__ import annotations
 import functools
 import re
 from collections.abc import Callable, Mapping
-from pathlib import Path
 from urllib.parse import unquote
 
 from jinja2 import Environment, Template
 from markupsafe import Markup
 
 from k8slab.base.i18n import N_, _, language, translate
-from k8slab.classroom.grader.export.replays import page_name
+from k8slab.classroom.grader.model.replay_recording import page_name, safe_picture
 from k8slab.classroom.grader.model.result import NOT_SUBMITTED, UNDECIDED, WRONG_EXERCISE, Result
 from k8slab.course.lessons.predict import marked
 from k8slab.explain.views.theme import report_css
@@ -136,8 +135,6 @@ HEADINGS = {
 
 #: The paragraph that links to a replay: its start, the link's target, and its rest.
 _REPLAY_LINK = re.compile(r'(<p class="replay"><a) href="([^"]*)"(>.*?</p>)', re.DOTALL)
-#: Active HTML elements. A picture that contains one is dropped.
-_ACTIVE = re.compile(r"<(script|meta|link|base|i?frame|object|embed|form)\b", re.IGNORECASE)
 
 
 @functools.cache
@@ -170,15 +167,14 @@ def percent_of(result: Result) -> int:
     return round(100 * result.score / result.max_score) if result.max_score else 0
 
 
-def page(result: Result, title: str, *folders: Path, translations: Mapping[str, str] | None = None) -> str:
+def page(result: Result, title: str, translations: Mapping[str, str] | None = None) -> str:
     """Render the feedback page of a result. Everything that comes from a learner is escaped.
 
-    The page is in the current language. ``folders`` have the catalogues of the exercise and its checks, unless
-    ``translations`` has their texts already.
+    The page is in the current language. ``translations`` has the texts of the exercise and its checks in it.
     """
 
     def shown(text: str) -> str:
-        return (translations or {}).get(text) or translate(text, *folders)
+        return (translations or {}).get(text) or translate(text)
 
     heading = HEADINGS.get(result.verdict, "")
     details = _("Submission: {file} ({digest}). Checks: {checks}. Seed: {seed}. Isolation: {isolation}.").format(
@@ -219,10 +215,3 @@ def with_replay_links(html: str, attributes: Callable[[str], str]) -> str:
         return found and f"{link[1]} {found}{link[3]}"
 
     return _REPLAY_LINK.sub(replace, html)
-
-
-def safe_picture(html: str) -> Markup:
-    """Return a check's picture for a page that forbids scripts and requests."""
-    # The HTML comes from a process that simulated the learner's input. The page's Content-Security-Policy stops scripts
-    # and requests in it, but not a redirect or a prefetch.
-    return Markup("" if _ACTIVE.search(html) else html)

@@ -17,6 +17,7 @@ from k8slab.classroom.grader.lms.roster import Roster
 from k8slab.classroom.grader.model.origin import Origin
 from k8slab.classroom.grader.model.result import NOT_SUBMITTED, UNDECIDED, WRONG_EXERCISE, Result, best, who
 from k8slab.classroom.grader.model.submission import HUB_SYSTEM, is_lookalike, same_id
+from k8slab.classroom.grader.model.warning import Cause, GradingError, GradingWarning
 from k8slab.errors import K8sLabError
 
 _YES = "", "yes", "ja", "oui", "sí", "sì", "sim"
@@ -54,7 +55,8 @@ def give_back(results: Sequence[Result], path: Path, column: str = "") -> Filled
         else:
             notes.append(f"{exercise or 'unreadable notebooks'}: no column for it")
     if not targets:
-        raise K8sLabError(f"{path} has no column for {', '.join(filter(None, exercises))}: name one with --column")
+        text = f"{path} has no column for {', '.join(filter(None, exercises))}: name one"
+        raise GradingError(GradingWarning(Cause.COLUMN, text, file=str(path)))
     count = 0
     for target, each in targets.items():
         each = _of_one_exercise(roster, target, each, notes)
@@ -97,7 +99,8 @@ def _column(roster: Roster, exercise: str, wanted: str, only: bool, titled: bool
         return columns[0]
     if only or columns:
         titles = ", ".join(repr(one.title) for one in columns or roster.layout.grades)
-        raise K8sLabError(f"{roster.path}: which column is for {exercise}? Name one of {titles} with --column")
+        text = f"{roster.path}: which column is for {exercise}? Name one of {titles}"
+        raise GradingError(GradingWarning(Cause.COLUMN, text, file=str(roster.path)))
     return None
 
 
@@ -194,7 +197,8 @@ def comment(result: Result) -> str:
     """
     lines = [f"{round(result.score, 2):g} of {round(result.max_score, 2):g} points."]
     if result.penalty:
-        lines.append(f"{result.penalty:g} points were deducted for late submission.")
+        points_were = "point was" if result.penalty == 1 else "points were"
+        lines.append(f"{result.penalty:g} {points_were} deducted for late submission.")
     lines += [f"{text}." if text[-1:].isalnum() else text for text in result.comments]
     for test in result.tests:
         if result.parts:

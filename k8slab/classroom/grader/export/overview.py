@@ -4,14 +4,13 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Mapping, Sequence
-from pathlib import Path
 from typing import Any, NamedTuple
 
 from k8slab.classroom.grader.export.feedback import HEADINGS, STYLE, name_of, percent_of, sentence, template_of
 from k8slab.classroom.grader.model.result import UNDECIDED, Result
-from k8slab.classroom.grader.run.similarity import Alike, alike
+from k8slab.classroom.grader.run.graded_batch import ReportData
+from k8slab.classroom.grader.run.similarity import Alike
 
-FILE = "class.html"
 #: The maximum number of learners named next to a common mistake.
 NAMED = 8
 #: The start of the notes on a notebook's cells, answers and files.
@@ -38,9 +37,7 @@ a { color: inherit; } td ol { margin: .3rem 0; padding-left: 1.4rem; } .note { o
 </style></head><body>
 <h1>Class results</h1><div class="soft">{{ count }} {{ "result" if count == 1 else "results" }}</div>
 {% if undecided %}<h2>Needs a decision</h2>
-<p>These submissions have no grade yet. They are not in the averages, and <code>k8slab return</code> withholds them.
-To choose what is graded, write <code>yes</code> beside its path in <code>decisions.csv</code>, and run
-<code>k8slab regrade</code>.</p>
+<p>These submissions have no grade yet. {{ advice | marked }}</p>
 <table>{% for one in undecided %}<tr>
 <td class="name"><a href="{{ one.feedback | urlencode }}">{{ name_of(one) }}</a><br>
 <span class="soft">{{ one.exercise }}</span></td><td>{{ sentence(one.message) | marked }}
@@ -117,17 +114,15 @@ class _Part(NamedTuple):
 
 def page(
     results: Sequence[Result],
-    out: Path,
-    titles: dict[str, str],
+    titles: Mapping[str, str],
+    data: ReportData,
     missing: Sequence[str] = (),
     warnings: Sequence[str] = (),
-    handouts: Mapping[str, dict[str, Any]] | None = None,
-    ungraded: Mapping[str, Sequence[str]] | None = None,
+    advice: str = "",
 ) -> str:
-    """Return the page of a batch whose files are in ``out``; ``missing`` has the learners without a submission.
+    """Return the report on some marks. ``missing`` has the learners without a submission.
 
-    ``handouts`` has the released notebook of each exercise, whose lines do not make submissions similar.
-    ``ungraded`` has the files that were not graded, by cause.
+    ``advice`` says how to settle the results that need a decision.
     """
     names = _names(results)
     by_exercise: dict[str, list[Result]] = defaultdict(list)
@@ -135,7 +130,7 @@ def page(
         if result.verdict != UNDECIDED:
             by_exercise[result.exercise].append(result)
     parts = [
-        _part(titles.get(name, name) or "No exercise", found, out, names, (handouts or {}).get(name))
+        _part(titles.get(name, name) or "No exercise", found, names, data.similar.get(name, []))
         for name, found in by_exercise.items()
     ]
     shown = {
@@ -145,7 +140,8 @@ def page(
         "headings": HEADINGS,
         "warnings": warnings,
         "undecided": [one for one in results if one.verdict == UNDECIDED and not one.parts],
-        "ungraded": ungraded,
+        "ungraded": data.ungraded,
+        "advice": advice,
         "sentence": sentence,
     }
     shown["reasons"] = _reasons
@@ -178,16 +174,14 @@ def _names(results: Sequence[Result]) -> dict[str, str]:
     }
 
 
-def _part(title: str, results: list[Result], out: Path, names: dict[str, str], handout: dict[str, Any] | None) -> _Part:
+def _part(title: str, results: list[Result], names: dict[str, str], similar: list[Alike]) -> _Part:
     maximum = max(result.max_score for result in results)
     steps = max(min(round(maximum), 10), 1)
     spread = Counter(min(max(round(steps * result.score / (maximum or 1)), 0), steps) for result in results)
     highest = max(spread.values())
     columns = [(spread[step], round(7 * spread[step] / highest, 2)) for step in range(steps + 1)]
     ticks = [f"{round(maximum * step / steps, 2):g}" for step in range(steps + 1)]
-    # The members of a group share one notebook, so it is compared only once.
-    authors = {result.origin.terms.group or result.learner: result for result in results}
-    executed = {result.learner: out / result.executed for result in authors.values() if result.executed}
+    by_id = {one.student: names[one.learner] for one in results}
     odd = [result for result in results if result.verdict != "graded" or not result.score]
     mean = sum(result.score for result in results) / len(results)
     checks, mistakes = _checks(results), _mistakes([one for one in results if not one.parts])
@@ -207,8 +201,8 @@ def _part(title: str, results: list[Result], out: Path, names: dict[str, str], h
         late,
         everybody,
         notes,
-        names,
-        alike(executed, handout),
+        by_id,
+        [pair for pair in similar if pair.first in by_id and pair.second in by_id],
     )
 
 

@@ -10,16 +10,16 @@ from typing import NamedTuple
 import msgspec
 
 from k8slab.base import storage
-from k8slab.base.i18n import using
-from k8slab.classroom.grader.export import feedback, replays
-from k8slab.classroom.grader.model.result import UNDECIDED, Result, lab_file, write_all
+from k8slab.classroom.grader.export.feedback_pages import exercise_page, read_details, total_html, write_linked
+from k8slab.classroom.grader.export.grade_tables import write_all
+from k8slab.classroom.grader.model.result import UNDECIDED, Result
 from k8slab.classroom.grader.model.submission import file_stem
 from k8slab.classroom.grader.record import standings as states
 from k8slab.classroom.grader.record import values
-from k8slab.classroom.grader.record.assignment_total import joined_pages
-from k8slab.classroom.grader.record.database import Files, Gradebook, Key
+from k8slab.classroom.grader.record.database import Gradebook, Key
 from k8slab.classroom.grader.record.standings import Part, Standing, Standings
-from k8slab.classroom.grader.record.values import Details, Published
+from k8slab.classroom.grader.record.values import Published
+from k8slab.classroom.grader.run.graded_batch import Details, Files
 
 PAGE = "feedback.html"
 
@@ -70,38 +70,27 @@ def publish(book: Gradebook, standings: Standings, plan: Plan, author: str) -> N
 
 def details_of(book: Gradebook, part: Part) -> Details:
     """Return the work, pictures, labs and replays of an exercise."""
-    digest = part.automatic.details if part.automatic else ""
-    return msgspec.json.decode(book.file(digest), type=Details) if digest else Details()
+    return read_details(book, part.stored.details if part.stored else "")
 
 
-def feedback_of(book: Gradebook, standings: Standings, one: Standing) -> tuple[str, dict[str, str]]:
-    """Return the feedback page of a learner who has a result, and the stored labs and recordings for its links."""
+def feedback_of(
+    book: Gradebook, standings: Standings, one: Standing, folder: Path | None = None
+) -> tuple[str, dict[str, str]]:
+    """Return the feedback page of a learner who has a mark, and the stored labs and recordings for its links.
+
+    If there is a ``folder``, the linked files are written there.
+    """
     assert one.result is not None
-    pages, linked, languages = [], {}, []
-    translations: dict[str, str] = {}
-    for part in one.parts:
-        if part.result is None:
-            continue
-        details, result = details_of(book, part), _with_file_name(part.result)
-        for test in result.tests:
-            if picture := details.pictures.get(test["name"]):
-                test["picture"] = book.file(picture).decode()
-            if test["status"] != "passed" and test["name"] in details.labs:
-                test["lab"] = lab_file(result, test)
-                linked[test["lab"]] = details.labs[test["name"]]
-            if recording := details.replays.get(test["name"]):
-                test["replay"] = replays.validated(book.file(recording))
-                if replays.is_shown(test):
-                    linked[replays.recording_name(replays.page_name(result, test))] = recording
-        translations |= details.translations
-        languages.append(details.language)
-        with using(details.language):
-            pages.append(feedback.page(result, standings.outlines[part.exercise].title, translations=translations))
-    if not standings.assignment.has_total:
-        return pages[0], linked
-    with using(languages[0]):
-        total = feedback.page(one.result, standings.assignment.title, translations=translations)
-    return joined_pages(total, pages), linked
+    pages = [
+        exercise_page(book, standings.rules, _with_file_name(part.result), part.stored.details if part.stored else "")
+        for part in one.parts
+        if part.result
+    ]
+    if folder:
+        for page in pages:
+            write_linked(book, page, folder)
+    html = total_html(one.result, standings.rules, pages) if standings.assignment.has_total else pages[0].html()
+    return html, {name: digest for page in pages for name, digest in page.linked.items()}
 
 
 def _with_file_name(result: Result) -> Result:
@@ -119,7 +108,7 @@ def results_of(one: Standing) -> list[Result]:
         total.parts = [part.learner for part in results]
         results.append(total)
     for result in results if one.state == states.UNGRADED else ():
-        result.verdict, result.message = UNDECIDED, one.withheld
+        result.verdict, result.message = UNDECIDED, states.WHY_UNGRADED
     return results
 
 
@@ -129,13 +118,8 @@ def export(book: Gradebook, chosen: Sequence[tuple[Standings, Sequence[Standing]
     results: list[Result] = []
     for standings, everyone in chosen:
         for one in (one for one in everyone if one.result):
-            page, linked = feedback_of(book, standings, one)
+            page, _ = feedback_of(book, standings, one, folder / "feedback")
             results += results_of(one)
             results[-1].feedback = f"feedback/{results[-1].learner}.html"
             storage.write(folder / results[-1].feedback, page, sync=False)
-            for name, digest in linked.items():
-                path, content = folder / "feedback" / Path(name).name, book.file(digest)
-                if path.suffix == replays.RECORDING:
-                    path, content = path.with_suffix(replays.PAGE), replays.page(content).encode()
-                storage.write(path, content, sync=False)
     write_all(results, folder)

@@ -17,10 +17,10 @@ from k8slab.base.hub_client.logins import folder_name
 from k8slab.classroom.grader.export.fill_export import give_back
 from k8slab.classroom.grader.export.formats import FORMATS
 from k8slab.classroom.grader.export.return_replays import with_replays
-from k8slab.classroom.grader.intake import identities
 from k8slab.classroom.grader.intake.systems import SYSTEMS, nbgrader
-from k8slab.classroom.grader.model.plaintext import clean
-from k8slab.classroom.grader.model.result import UNDECIDED, Result, lab_file, read_all, who
+from k8slab.classroom.grader.model.result import UNDECIDED, Result, lab_file, who
+from k8slab.classroom.grader.model.warning import Cause, GradingWarning, about
+from k8slab.classroom.grader.record.earlier_batches import read_all
 from k8slab.errors import K8sLabError
 
 _HUB_VERSION = re.compile(r" UTC\+v\d+/")
@@ -28,8 +28,8 @@ _HUB_VERSION = re.compile(r" UTC\+v\d+/")
 
 def return_all(
     grades: Path, exports: Sequence[Path], out: Path, column: str, formats: Sequence[str], doubtful: bool = False
-) -> Iterator[str]:
-    """Write the files for the results in ``grades`` to ``out``. Yield a line per file and per problem.
+) -> Iterator[str | GradingWarning]:
+    """Write the files for the exported marks in ``grades`` to ``out``. Yield a line per file, and the warnings.
 
     Results whose login is in doubt are held back, unless ``doubtful`` is true. Raises K8sLabError for an export that
     cannot be filled, or that would be overwritten.
@@ -46,32 +46,31 @@ def return_all(
     for path, one in filled:
         storage.write(out / path.name, one.data)
         yield f"wrote {out / path.name} with {one.entered} grades"
-        yield from (f"  {clean(note)}" for note in one.notes)
+        yield from (GradingWarning(Cause.NOT_RETURNED, note, file=path.name) for note in one.notes)
     sakai = next((out / path.name for path, one in filled if one.system == "Sakai"), None)
     settled = [one for one in everything if not one.doubt and one.verdict != UNDECIDED]
-    if undecided := dict.fromkeys(who(one) for one in results if one.verdict == UNDECIDED):
-        yield (
-            f"warning: held back the grade and feedback of {', '.join(undecided)}, because each needs a decision. "
-            f"{grades / 'class.html'} says what to decide."
-        )
+    yield from _held(
+        Cause.HELD_UNDECIDED, "each needs a decision", [one for one in results if one.verdict == UNDECIDED]
+    )
     is_hub = any(_HUB_VERSION.search(one.origin.place) for one in everything)
     yield from (lines := list(_feedback(settled, grades, out, sakai, is_hub)))
     if settled and not (lines or filled or formats):
-        yield (
-            "wrote nothing, because these submissions came from no learning system that takes feedback. Send each "
-            f"learner the files in {grades / 'feedback'} that begin with their name. The points are in "
-            f"{grades / 'grades.csv'}."
-        )
+        text = "wrote nothing, because these submissions came from no learning system that takes feedback."
+        yield GradingWarning(Cause.NO_SYSTEM, text)
     for name in formats:
         yield f"wrote {FORMATS[name]([one for one in settled if not one.parts], out)}"
-    if held := dict.fromkeys(who(one) for one in results if one.doubt):
-        yield (
-            f"warning: held back the grade and feedback of {', '.join(held)}, because their logins are in doubt. "
-            f"Settle them in {grades / identities.FILE} and regrade, or add --include-doubtful."
-        )
+    yield from _held(Cause.HELD_DOUBT, "their logins are in doubt", [one for one in results if one.doubt])
 
 
-def _feedback(results: Sequence[Result], grades: Path, out: Path, sakai: Path | None, is_hub: bool) -> Iterator[str]:
+def _held(kind: Cause, reason: str, results: Sequence[Result]) -> Iterator[GradingWarning]:
+    if learners := {who(one): one.student for one in results}:
+        text = f"held back the grade and feedback of {', '.join(learners)}, because {reason}."
+        yield GradingWarning(kind, text, tuple(learners.values()))
+
+
+def _feedback(
+    results: Sequence[Result], grades: Path, out: Path, sakai: Path | None, is_hub: bool
+) -> Iterator[str | GradingWarning]:
     """Write a feedback zip for each learning system that accepts one, with the file names it expects."""
     back = {system.name: system.back for system in SYSTEMS}
     pages: dict[str, dict[str, Path | str]] = defaultdict(dict)
@@ -83,22 +82,25 @@ def _feedback(results: Sequence[Result], grades: Path, out: Path, sakai: Path | 
         recipients[one.exercise, one.origin.place if is_shared else one.learner].append(one)
     for one, *others in recipients.values():
         if any((other.score, other.comments) != (one.score, one.comments) for other in others):
-            yield (
-                f"warning: the members of {clean(one.origin.terms.group)} have different points or comments, but "
-                f"Moodle gives a group's files to all members. Upload their pages from {grades / 'feedback'} by hand."
+            text = (
+                f"the members of {one.origin.terms.group} have different points or comments, but "
+                "Moodle gives a group's files to all members."
             )
+            yield GradingWarning(Cause.GROUP_FEEDBACK, text, tuple(each.student for each in (one, *others)))
             continue
         way = back.get(one.origin.system)
         title = one.exercise or "feedback"
         if not (way and way(one.origin.place, title)):
-            unsent.append(who(one))
+            unsent.append(one)
             continue
         if one.origin.system == nbgrader.SYSTEM.name:
             # nbgrader finds a page by the name of its notebook and the submission's secret.
             title = Path(one.submission).stem or title
             receipt = dict(one.origin.receipt)
             if nbgrader.SECRET not in receipt and not is_hub:
-                yield f"  {who(one)} has no {nbgrader.SECRET}, so cannot fetch the feedback"
+                yield about(
+                    one, Cause.NOT_RETURNED, f"{who(one)} has no {nbgrader.SECRET}, so cannot fetch the feedback"
+                )
             # `nbgrader release_feedback` stops for the whole class at the first missing file.
             receipt = {nbgrader.TIMESTAMP: one.origin.when, nbgrader.SECRET: secrets.token_hex(), **receipt}
             pages[one.origin.system] |= {way(one.origin.place, name): text for name, text in receipt.items()}
@@ -125,10 +127,11 @@ def _feedback(results: Sequence[Result], grades: Path, out: Path, sakai: Path | 
         storage.write(path, buffer.getvalue())
         yield f"wrote {path} with {len(files)} files"
     if pages and unsent:
-        yield (
-            f"warning: no zip has the feedback of {', '.join(unsent)}, because the learning system has no submission "
-            "to attach it to. Send them their pages from the folder `feedback` yourself."
+        text = (
+            f"no zip has the feedback of {', '.join(map(who, unsent))}, because the learning system has no submission "
+            "to attach it to."
         )
+        yield GradingWarning(Cause.UNSENT, text, tuple(one.student for one in unsent))
 
 
 def _with_hub_places(results: Sequence[Result], by_name: Mapping[str, Result], is_hub: bool) -> Iterator[Result]:

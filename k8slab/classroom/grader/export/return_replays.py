@@ -11,6 +11,7 @@ from urllib.parse import quote
 from k8slab.classroom.grader.export import replays
 from k8slab.classroom.grader.export.feedback import with_replay_links
 from k8slab.classroom.grader.intake.systems import SYSTEMS, nbgrader
+from k8slab.classroom.grader.model.replay_recording import has_marks, page_name, recording_in
 from k8slab.classroom.grader.model.result import Result
 
 
@@ -20,7 +21,7 @@ def with_replays(page: Path, title: str, one: Result, parts: Sequence[Result], i
     ``title`` is the page's name in the zip, without the suffix. ``parts`` are the results of its exercises.
     """
     html = page.read_text(encoding="utf-8", errors="replace")
-    names = (Path(replays.page_name(part, test)).name for part in parts for test in part.tests)
+    names = (Path(page_name(part, test)).name for part in parts for test in part.tests)
     # The folder can have replays from an earlier grading, to which the page no longer links.
     files = {name: page.with_name(name) for name in names if f'href="{quote(name)}"' in html}
     files = {name: file for name, file in files.items() if file.is_file()}
@@ -34,7 +35,7 @@ def with_replays(page: Path, title: str, one: Result, parts: Sequence[Result], i
         return {back(place, name): recording for name, recording in recordings.items() if recording}
     if is_nbgrader:
         # nbgrader delivers no saved lab, so a learner gets a replay only if the picture's charts show the past too.
-        files = {name: file for name, file in files.items() if replays.has_marks(_recording(file))}
+        files = {name: file for name, file in files.items() if has_marks(_recording(file))}
     elif all(Path(back(place, name)).name == name for name in files):
         return {back(place, name): file for name, file in files.items()}
     # nbgrader delivers only the page, and Canvas renames each file. So the link itself holds the replay.
@@ -43,7 +44,7 @@ def with_replays(page: Path, title: str, one: Result, parts: Sequence[Result], i
 
 
 def _recording(file: Path) -> str:
-    return replays.recording_in(file.read_bytes())
+    return recording_in(file.read_bytes())
 
 
 def _download(file: Path) -> str:

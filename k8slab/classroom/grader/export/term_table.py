@@ -21,7 +21,7 @@ from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Gradebook
 from k8slab.classroom.grader.record.definitions import read_definitions
 from k8slab.classroom.grader.record.standings import Standing, Standings
-from k8slab.classroom.grader.record.tables import manual_rows
+from k8slab.classroom.grader.record.tables import NEWEST_BATCH, manual_rows, row_changes
 from k8slab.classroom.grader.record.values import Definition
 from k8slab.engine.cluster.build import version
 
@@ -126,7 +126,8 @@ def _column(book: Gradebook, definition: Definition, learners: dict[str, str]) -
     named = {same_id(row.student) for row in rows}
     learners = {learner: "" for learner in sorted(learners) if named and same_id(learner) in named}
     changes = list(map(book.latest_of, definition.subjects))
-    inputs = version(), time.tzname, definition, changes, rows, learners, list(book.all(values.LOGIN).items())
+    table = (rows, row_changes(book), book.note(NEWEST_BATCH)) if rows else None
+    inputs = version(), time.tzname, definition, changes, table, learners, list(book.all(values.LOGIN).items())
     digest, note = hashlib.sha256(msgspec.json.encode(inputs)).hexdigest(), f"column {definition.assignment.name}"
     with suppress(msgspec.MsgspecError):
         known = msgspec.json.decode(book.note(note), type=_Cached)

@@ -9,14 +9,15 @@ from typing import NamedTuple
 
 from k8slab.classroom.grader.intake import archives
 from k8slab.classroom.grader.intake.assignment_rules import Assignment
-from k8slab.classroom.grader.intake.handin import HandIn
+from k8slab.classroom.grader.intake.handin import RawSubmission
+from k8slab.classroom.grader.model.warning import Cause, GradingWarning
 
 
 class Mismatches(NamedTuple):
     """The expected exercise or assignment of each wrong submission by its position in the batch, and warnings."""
 
     expected: dict[int, str]
-    warnings: list[str]
+    warnings: list[GradingWarning]
 
 
 def majority(submitted: Iterable[tuple[object, str]]) -> list[str]:
@@ -26,7 +27,9 @@ def majority(submitted: Iterable[tuple[object, str]]) -> list[str]:
     return sorted(name for name, count in Counter(name for _, name in pairs).items() if 2 * count > learners)
 
 
-def assume_exercise(hand_ins: list[HandIn], exercises: Collection[str], graded_as: Mapping[str, str]) -> list[str]:
+def assume_exercise(
+    hand_ins: list[RawSubmission], exercises: Collection[str], graded_as: Mapping[str, str]
+) -> list[GradingWarning]:
     """Give the hand-ins that name no exercise the one that most of their download, or else of the class, submitted.
 
     ``graded_as`` has the exercises of the results that are being regraded, by place. Returns a notice per exercise.
@@ -35,18 +38,22 @@ def assume_exercise(hand_ins: list[HandIn], exercises: Collection[str], graded_a
     for one in (one for one in hand_ins if one.exercise in exercises):
         downloads[one.assignment][one.exercise] += 1
     everyone: Counter[str] = sum(downloads.values(), Counter())
-    assumed: dict[str, list[str]] = defaultdict(list)
+    assumed: dict[str, list[RawSubmission]] = defaultdict(list)
     for number, one in enumerate(hand_ins):
         if one.exercise:
             continue
         if exercise := graded_as.get(one.place) or _most_common(downloads.get(one.assignment, everyone)):
             hand_ins[number] = one._replace(exercise=exercise, is_assumed=True)
             if one.notebook or one.has_yaml:
-                assumed[exercise].append(one.name or one.id)
+                assumed[exercise].append(one)
     return [
-        f"These submissions name no exercise, and were graded as {exercise}, like most of the class: "
-        f"{', '.join(names)}. If that is wrong, grade again with --exercise NAME."
-        for exercise, names in assumed.items()
+        GradingWarning(
+            Cause.ASSUMED_EXERCISE,
+            f"These submissions name no exercise, and were graded as {exercise}, like most of the class: "
+            f"{', '.join(one.name or one.id for one in some)}.",
+            tuple(one.id for one in some),
+        )
+        for exercise, some in assumed.items()
     ]
 
 
@@ -58,7 +65,7 @@ def _most_common(counts: Counter[str]) -> str:
 
 
 def mismatches(
-    hand_ins: Sequence[HandIn],
+    hand_ins: Sequence[RawSubmission],
     claims: Sequence[str],
     exercises: Collection[str],
     only: str | None,
@@ -94,23 +101,23 @@ def mismatches(
             right = {learner for learner, name in submitted if name in assumed}
             if guessed := [number for number in numbers if hand_ins[number].id not in right and number not in accepted]:
                 found.expected.update(dict.fromkeys(guessed, assumed[0]))
-                found.warnings.append(
+                text = (
                     f"The assignment in {first.source} was taken to be {', '.join(assumed)}, from what the class "
-                    "submitted. Grade again with --exercise NAME if that is wrong, or with --any-exercise if learners "
-                    "may choose."
+                    "submitted."
                 )
+                learners = tuple(hand_ins[number].id for number in guessed)
+                found.warnings.append(GradingWarning(Cause.ASSUMED_ASSIGNMENT, text, learners, first.source))
                 continue
         others = [f"{learner} ({name})" for learner, name in submitted if name not in usual]
         if others and (first.system or usual):
             what = f"most learners submitted {', '.join(usual)}" if usual else "there are several exercises"
-            found.warnings.append(
-                f"In {first.source}, {what}. These were each graded as their own exercise: {', '.join(others)}. "
-                "To give no points for a wrong exercise, grade again with --exercise NAME."
-            )
+            text = f"In {first.source}, {what}. These were each graded as their own exercise: {', '.join(others)}."
+            learners = tuple(learner for learner, name in submitted if name not in usual)
+            found.warnings.append(GradingWarning(Cause.MIXED_EXERCISES, text, learners, first.source))
     return found
 
 
-def _assumed(first: HandIn, submitted: list[tuple[str, str]], exercises: Collection[str]) -> list[str]:
+def _assumed(first: RawSubmission, submitted: list[tuple[str, str]], exercises: Collection[str]) -> list[str]:
     """Return the submitted exercises that a word of the download's name matches, and those of most learners.
 
     A folder that was filled by hand may mix exercises, so there the majority alone decides nothing.
@@ -121,11 +128,11 @@ def _assumed(first: HandIn, submitted: list[tuple[str, str]], exercises: Collect
     return named + usual if named or first.system else []
 
 
-def _title(one: HandIn) -> str:
+def _title(one: RawSubmission) -> str:
     return re.sub(r"[^a-z0-9]+", "-", archives.stem(one.assignment.rpartition("/")[2]).lower())
 
 
-def in_title(one: HandIn, exercises: Collection[str]) -> list[str]:
+def in_title(one: RawSubmission, exercises: Collection[str]) -> list[str]:
     """Return the exercises in the name of a hand-in's download. A word such as "memory" may be there by chance."""
     title = _title(one)
     named = [name for name in exercises if f"-{name}-" in f"-{title}-"]

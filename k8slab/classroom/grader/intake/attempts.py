@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 
 from k8slab.classroom.grader.intake.extraction import Named
-from k8slab.classroom.grader.intake.handin import REPLACED, File, HandIn, LeftOut, NotNeeded
+from k8slab.classroom.grader.intake.handin import REPLACED, File, LeftOut, NotNeeded, RawSubmission
 from k8slab.classroom.grader.intake.owners import Attempt
-from k8slab.classroom.grader.intake.reading import Work
+from k8slab.classroom.grader.intake.reading import Selection
 from k8slab.classroom.grader.intake.systems import Claim, Person
 
 _NO_NOTEBOOK = "an attempt with nothing to grade; an older one counts"
@@ -15,17 +15,17 @@ _NO_NOTEBOOK = "an attempt with nothing to grade; an older one counts"
 
 def hand_ins(
     attempts: Sequence[Attempt],
-    read: Callable[[Named], list[Work]],
+    read: Callable[[Named], list[Selection]],
     every_attempt: bool,
     files_replace: Callable[[File], bool] = lambda _: False,
-) -> Iterator[HandIn]:
+) -> Iterator[RawSubmission]:
     """Yield a learner's hand-ins for one assignment: the newest attempt with a notebook, or all attempts.
 
     ``attempts`` is ordered oldest first. An attempt with only YAML files counts too, unless an older one has a notebook
     whose exercise cannot be graded from files. ``files_replace`` tells that for a notebook.
     """
     older: list[LeftOut] = []
-    made: list[list[HandIn]] = []
+    made: list[list[RawSubmission]] = []
     for number, (claim, entries, people) in reversed(list(enumerate(attempts, 1))):
         if made and not every_attempt and made[0][0].notebook:
             older += [NotNeeded(name, f"attempt {number}; {REPLACED}") for name, _ in entries]
@@ -49,15 +49,15 @@ def hand_ins(
         yield from (each._replace(left_out=(*each.left_out, *older)) for each in one)
 
 
-def _names(one: HandIn) -> list[str]:
+def _names(one: RawSubmission) -> list[str]:
     return [file.name for file in (one.notebook, *one.files, *one.left_out) if file]
 
 
-def _for_each_member(claim: Claim, number: int, work: Work, people: list[Person]) -> Iterator[HandIn]:
+def _for_each_member(claim: Claim, number: int, work: Selection, people: list[Person]) -> Iterator[RawSubmission]:
     """Yield a hand-in of a team's work for each member."""
     for person in people or [Person()]:
         learner = person.id or claim.id or claim.key
-        yield HandIn(
+        yield RawSubmission(
             id=f"{learner}-{work.part}" if work.part else learner,
             name=person.name or claim.name,
             key=person.id or claim.key,

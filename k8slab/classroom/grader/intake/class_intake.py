@@ -5,137 +5,145 @@ from __future__ import annotations
 import re
 import tempfile
 from collections import Counter
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
 from msgspec.structs import replace
 
 from k8slab.base import storage
-from k8slab.classroom.grader import intake
 from k8slab.classroom.grader.intake import earlier_ids, repository_ids
 from k8slab.classroom.grader.intake.assignments import assume_exercise, in_title, mismatches
 from k8slab.classroom.grader.intake.batch_options import Order
 from k8slab.classroom.grader.intake.cloud_storage import fetch, is_address, name_of
+from k8slab.classroom.grader.intake.collect import collect
 from k8slab.classroom.grader.intake.conversion import convert, takes_files
 from k8slab.classroom.grader.intake.decisions import Decisions
 from k8slab.classroom.grader.intake.enrol import Enrolment, Scope, enrol
+from k8slab.classroom.grader.intake.handin import File, RawSubmission, RawSubmissions
 from k8slab.classroom.grader.intake.identities import Identities
+from k8slab.classroom.grader.intake.instructions import ClassRules
 from k8slab.classroom.grader.intake.late_versions import prefer_punctual
+from k8slab.classroom.grader.intake.reading import Expected
 from k8slab.classroom.grader.intake.repositories import endings
 from k8slab.classroom.grader.intake.sources import NOT_INSTALLED
+from k8slab.classroom.grader.intake.submissions import submissions
 from k8slab.classroom.grader.lms.class_list import ClassList
 from k8slab.classroom.grader.model.result import UNDECIDED, WRONG_EXERCISE, Result
 from k8slab.classroom.grader.model.submission import Submission, claimed, same_id
-from k8slab.classroom.grader.run.grade import Settings
+from k8slab.classroom.grader.model.warning import Cause, GradingError, GradingWarning
 from k8slab.errors import K8sLabError
 
 
-class Intake(NamedTuple):
-    """The hand-ins of a batch, and the submission of each at the same position.
+class Batch(NamedTuple):
+    """The submissions that are graded together, each at the same position as its raw form.
 
-    ``wrong`` has the exercise or assignment that a submission should have been for, by position. ``missing`` has the
-    learners without a submission (ID to name). ``renamed`` is from `earlier_ids.renamed`, and ``too_late`` from
-    `prefer_punctual`.
+    ``wrong`` has the exercise or assignment that a submission should have been for, by position. ``usual`` is from
+    the function `usual`. ``missing`` has the learners without a submission (ID to name). ``renamed`` is from
+    `earlier_ids.renamed`, and ``too_late`` from `prefer_punctual`.
     """
 
-    hand_ins: intake.HandIns
+    raw: RawSubmissions
     submissions: list[Submission]
     wrong: dict[int, str]
+    usual: str
     learners: ClassList
+    identities: Identities
     missing: dict[str, str]
     renamed: dict[str, str]
-    warnings: list[str]
-    too_late: Collection[tuple[str, str]] = ()
+    too_late: Collection[tuple[str, str]]
+    warnings: list[GradingWarning]
+
+    def exercise_of(self, number: int, rules: ClassRules) -> str:
+        """Return the exercise under which a submission is listed. That of an assignment is the first of its own."""
+        name = self.wrong.get(number) or self.submissions[number].exercise
+        first = (exercise for exercise, one in rules.assignments.items() if one.name == name)
+        return rules.exercise or (name if name in rules.rubrics else next(first, self.usual))
 
 
-class Records(NamedTuple):
-    """What a grades folder already knows: the instructor's decisions, and the results that are being regraded."""
-
-    identities: Identities
-    decisions: Decisions
-    results: list[Result]
-
-
-def take_in(order: Order, settings: Settings, unavailable: Collection[str], records: Records, into: Path) -> Intake:
+def take_in(order: Order, rules: ClassRules, into: Path, regraded: Sequence[Result] = ()) -> Batch:
     """Read the downloads into a folder, match them to the rosters, and give each submission its exercise.
 
-    Raises K8sLabError, also if a submission is for one of the ``unavailable`` exercises.
+    A regrade keeps the guesses of the ``regraded`` results. Raises K8sLabError, also if a submission is for an
+    unavailable exercise.
     """
-    exercises = [*settings.rubrics, *unavailable]
-    earlier = {one.origin.place: one for one in records.results if one.origin.place and not one.parts}
+    exercises = [*rules.rubrics, *rules.unavailable]
+    earlier = {one.origin.place: one for one in regraded if one.origin.place and not one.parts}
     graded_as = {place: one.exercise for place, one in earlier.items() if one.verdict != UNDECIDED}
-    # The gradebook has the newest IDs, but `regrade --diff` does not create one for the folder of an earlier release.
-    recorded = settings.instructions.recorded or repository_ids.named_in(records.results)
+    recorded = rules.instructions.recorded
+    identities = Identities(rules.instructions.login_rows, rules.instructions.logins)
     listed = ClassList(map(Path, order.rosters))
 
-    def read(options: Order, folder: Path) -> intake.HandIns:
-        found = _collect(options, folder, settings, {one.id for one in recorded})
-        found[:] = [each for one in found for each in _for_each_part(one, options, settings)]
-        found[:] = [_with_exercise(one, graded_as.get(one.place), settings) for one in found]
-        found.warnings += assume_exercise(found, settings.rubrics, graded_as)
+    def read(options: Order, folder: Path) -> RawSubmissions:
+        found = _collect(options, folder, rules, {one.id for one in recorded})
+        found[:] = [each for one in found for each in _for_each_part(one, options, rules)]
+        found[:] = [_with_exercise(one, graded_as.get(one.place), rules) for one in found]
+        found.warnings += assume_exercise(found, rules.rubrics, graded_as)
         if not order.names:
             found.warnings += repository_ids.assign(found, recorded, lambda one: _is_listed(one, listed))
         return found
 
-    def every_attempt() -> intake.HandIns:
+    def every_attempt() -> RawSubmissions:
         found = read(options := replace(order, best_attempt=True), Path(tempfile.mkdtemp(dir=into)))
-        _enrol(found, learners, records.identities, options, settings)
+        _enrol(found, learners, identities, options, rules)
         return found
 
     hand_ins = read(order, into)
-    learners = _with_groups(listed, order, hand_ins, settings, into)
+    learners = _with_groups(listed, order, hand_ins, rules, into)
     keys = earlier_ids.keep_in_rosters(learners, hand_ins, recorded)
-    records.identities.rename(earlier_ids.renamed(hand_ins, learners, recorded))
-    enrolment = _enrol(hand_ins, learners, records.identities, order, settings)
+    identities.rename(earlier_ids.renamed(hand_ins, learners, recorded))
+    enrolment = _enrol(hand_ins, learners, identities, order, rules)
     # A roster may have given a repository's learner yet another ID.
     renamed = earlier_ids.renamed(hand_ins, learners, recorded)
-    records.decisions.rename(renamed)
-    too_late = set() if order.best_attempt else prefer_punctual(hand_ins, every_attempt, settings)
+    decisions = Decisions([row.renamed(renamed) for row in rules.instructions.path_rows])
+    too_late = set() if order.best_attempt else prefer_punctual(hand_ins, every_attempt, rules)
     hand_ins[:] = [one._replace(key=one.key or keys.get(one.id, "")) for one in hand_ins]
     compared = [] if order.any_exercise else hand_ins
     claims = ["" if one.is_assumed else one.exercise for one in hand_ins]
-    graded = {(one.origin.place, one.exercise) for one in records.results}
+    graded = {(one.origin.place, one.exercise) for one in regraded}
     accepted = {at for at, one in enumerate(hand_ins) if (one.place, one.exercise) in graded}
-    wrong = mismatches(compared, claims, exercises, order.exercise, settings.assignments, accepted)
+    wrong = mismatches(compared, claims, exercises, order.exercise, rules.assignments, accepted)
     for number, one in enumerate([] if order.exercise else compared):
         # The majority may have changed since the batch was graded, and a regrade must not turn that zero into points.
         known = earlier.get(one.place)
         if known and known.verdict == WRONG_EXERCISE and f"the exercise {one.exercise!r}," in known.message:
             wrong.expected.setdefault(number, known.exercise)
-    if {wrong.expected.get(number, claim) for number, claim in enumerate(claims)} & set(unavailable):
+    if {wrong.expected.get(number, claim) for number, claim in enumerate(claims)} & set(rules.unavailable):
         raise K8sLabError(NOT_INSTALLED)
     warnings = [*hand_ins.warnings, *wrong.warnings, *enrolment.warnings, *enrolment.bad_cells, *_shared_ids(hand_ins)]
-    warnings += _unknown_assignments(learners, exercises, settings)
-    submissions = _submissions(hand_ins, records.decisions, settings, into)
-    return Intake(hand_ins, submissions, wrong.expected, learners, enrolment.missing, renamed, warnings, too_late)
+    warnings += _unknown_assignments(learners, exercises, rules)
+    found = _submissions(hand_ins, decisions, rules, into)
+    listed_under, missing = usual(hand_ins, rules), enrolment.missing
+    batch = Batch(
+        hand_ins, found, wrong.expected, listed_under, learners, identities, missing, renamed, too_late, warnings
+    )
+    warnings += decisions.warnings({batch.exercise_of(number, rules) for number in range(len(found))}, rules.rubrics)
+    return batch
 
 
-def _is_listed(one: intake.HandIn, learners: ClassList) -> bool:
+def _is_listed(one: RawSubmission, learners: ClassList) -> bool:
     return learners.find(one.id, one.repository, *endings(one.repository)) is not None
 
 
-def _with_groups(
-    listed: ClassList, order: Order, hand_ins: intake.HandIns, settings: Settings, into: Path
-) -> ClassList:
+def _with_groups(listed: ClassList, order: Order, hand_ins: RawSubmissions, rules: ClassRules, into: Path) -> ClassList:
     """Return the learners of the rosters. The groups that were entered in the gradebook are a further roster."""
-    if not any(settings.instructions.groups.get(settings.exercise or one.exercise) for one in hand_ins):
+    if not any(rules.instructions.groups.get(rules.exercise or one.exercise) for one in hand_ins):
         return listed
     others = [] if order.rosters else [one.id for one in hand_ins]
-    storage.write(into / "groups.csv", settings.instructions.roster(others), sync=False)
+    storage.write(into / "groups.csv", rules.instructions.roster(others), sync=False)
     return ClassList([*map(Path, order.rosters), into / "groups.csv"])
 
 
-def _collect(order: Order, into: Path, settings: Settings, learners: Collection[str]) -> intake.HandIns:
-    def files_replace(notebook: intake.File) -> bool:
-        return takes_files(settings.rubrics.get(settings.exercise or claimed(notebook.path)))
+def _collect(order: Order, into: Path, rules: ClassRules, learners: Collection[str]) -> RawSubmissions:
+    def files_replace(notebook: File) -> bool:
+        return takes_files(rules.rubrics.get(rules.exercise or claimed(notebook.path)))
 
     paths = [
         fetch(place, into / "fetched" / str(number) / name_of(place)) if is_address(place) else Path(place)
         for number, place in enumerate(order.submissions)
     ]
-    expected = intake.Expected(settings.rubrics, settings.exercise or "", learners)
-    return intake.collect(
+    expected = Expected(rules.rubrics, rules.exercise or "", learners)
+    return collect(
         paths,
         into,
         names=order.names,
@@ -146,30 +154,30 @@ def _collect(order: Order, into: Path, settings: Settings, learners: Collection[
     )
 
 
-def _with_exercise(one: intake.HandIn, earlier: str | None, settings: Settings) -> intake.HandIn:
+def _with_exercise(one: RawSubmission, earlier: str | None, rules: ClassRules) -> RawSubmission:
     """Return a hand-in that names no exercise with the assigned one, if that is known without the rest of the class."""
-    possible = in_title(one, settings.rubrics) or list(settings.rubrics)
+    possible = in_title(one, rules.rubrics) or list(rules.rubrics)
     assigned = (earlier or possible[0]) if len(possible) == 1 else ""
-    return one._replace(exercise=one.exercise or settings.exercise or assigned)
+    return one._replace(exercise=one.exercise or rules.exercise or assigned)
 
 
-def _for_each_part(one: intake.HandIn, order: Order, settings: Settings) -> list[intake.HandIn]:
+def _for_each_part(one: RawSubmission, order: Order, rules: ClassRules) -> list[RawSubmission]:
     """Return files that name no exercise once for each exercise of the assignment that takes files."""
-    parts = [name for name, assignment in settings.assignments.items() if assignment.name == order.exercise]
+    parts = [name for name, assignment in rules.assignments.items() if assignment.name == order.exercise]
     is_unnamed = one.has_yaml and not one.exercise and not in_title(one, parts)
-    parts = [name for name in parts if is_unnamed and takes_files(settings.rubrics[name])]
+    parts = [name for name in parts if is_unnamed and takes_files(rules.rubrics[name])]
     return [one._replace(exercise=name) for name in parts] or [one]
 
 
 def _enrol(
-    hand_ins: intake.HandIns, learners: ClassList, identities: Identities, order: Order, settings: Settings
+    hand_ins: RawSubmissions, learners: ClassList, identities: Identities, order: Order, rules: ClassRules
 ) -> Enrolment:
     """Match hand-ins to learners. Raises K8sLabError for an unreadable roster cell if there is a deadline."""
-    listed_under = usual(hand_ins, settings)
+    listed_under = usual(hand_ins, rules)
 
-    def scope_of(one: intake.HandIn) -> Scope:
-        exercise = settings.exercise or one.exercise or listed_under
-        assignment = settings.assignments.get(exercise)
+    def scope_of(one: RawSubmission) -> Scope:
+        exercise = rules.exercise or one.exercise or listed_under
+        assignment = rules.assignments.get(exercise)
         return Scope(exercise, assignment.name, assignment.groups) if assignment else Scope(exercise)
 
     enrolment = enrol(
@@ -180,34 +188,34 @@ def _enrol(
         accepted=identities.accepted(),
         every_attempt=order.best_attempt,
     )
-    if enrolment.bad_cells and any(settings.deadline(scope_of(one).exercise) for one in hand_ins):
+    if enrolment.bad_cells and any(rules.deadline(scope_of(one).exercise) for one in hand_ins):
         more = f" ({len(enrolment.bad_cells)} rows have such a problem)" if enrolment.bad_cells[1:] else ""
-        raise K8sLabError(enrolment.bad_cells[0] + more)
+        raise GradingError(replace(enrolment.bad_cells[0], text=enrolment.bad_cells[0].text + more))
     return enrolment
 
 
-def usual(hand_ins: Iterable[intake.HandIn], settings: Settings) -> str:
+def usual(hand_ins: Iterable[RawSubmission], rules: ClassRules) -> str:
     """Return the exercise that most hand-ins are for. Those whose exercise is unknown are listed under it."""
-    named = Counter(one.exercise for one in hand_ins if one.exercise in settings.rubrics)
-    return settings.exercise or (named.most_common(1)[0][0] if named else "")
+    named = Counter(one.exercise for one in hand_ins if one.exercise in rules.rubrics)
+    return rules.exercise or (named.most_common(1)[0][0] if named else "")
 
 
-def _submissions(hand_ins: intake.HandIns, decisions: Decisions, settings: Settings, into: Path) -> list[Submission]:
-    pairs = list(zip(hand_ins, intake.submissions(hand_ins), strict=True))
+def _submissions(hand_ins: RawSubmissions, decisions: Decisions, rules: ClassRules, into: Path) -> list[Submission]:
+    pairs = list(zip(hand_ins, submissions(hand_ins), strict=True))
     teams: dict[object, list[Submission]] = {}
     for hand_in, one in pairs:
         teams.setdefault((hand_in.notebook, hand_in.files or one.learner), []).append(one)
     made = []
     for hand_in, one in pairs:
-        exercise = settings.exercise or hand_in.exercise
+        exercise = rules.exercise or hand_in.exercise
         decided = decisions.paths(exercise, teams[hand_in.notebook, hand_in.files or one.learner])
-        decided = settings.instructions.paths.get(exercise, {}).get(one.student, decided)
+        decided = rules.instructions.paths.get(exercise, {}).get(one.student, decided)
         one = one._replace(any_login=True, exercise=exercise)
-        made.append(convert(one, settings.rubrics.get(exercise), into, decided))
+        made.append(convert(one, rules.rubrics.get(exercise), into, decided))
     return made
 
 
-def _shared_ids(hand_ins: intake.HandIns) -> list[str]:
+def _shared_ids(hand_ins: RawSubmissions) -> list[GradingWarning]:
     """Return a warning for each ID that several manually named hand-ins for one exercise have."""
     places: dict[tuple[str, str], set[str]] = {}
     for one in hand_ins:
@@ -216,18 +224,27 @@ def _shared_ids(hand_ins: intake.HandIns) -> list[str]:
                 f"{one.source}/{one.place.partition('/')[0]}"
             )
     return [
-        f"{' and '.join(sorted(found))} seem to be from one learner, {student}: remove or rename one of them."
+        GradingWarning(
+            Cause.OWNER,
+            f"{' and '.join(sorted(found))} seem to be from one learner, {student}: remove or rename one of them.",
+            (student,),
+            min(found),
+        )
         for (student, _), found in places.items()
         if len(found) > 1
     ]
 
 
-def _unknown_assignments(learners: ClassList, exercises: list[str], settings: Settings) -> list[str]:
+def _unknown_assignments(learners: ClassList, exercises: list[str], rules: ClassRules) -> list[GradingWarning]:
     """Return a warning for each roster row whose rules are for an assignment that does not exist."""
-    known = {same_id(name) for name in (*exercises, *(one.name for one in settings.assignments.values()))}
+    known = {same_id(name) for name in (*exercises, *(one.name for one in rules.assignments.values()))}
     rows = (row for learner in learners.learners for row in learner.rows if row.has_rules and row.assignment)
     return [
-        f"{row.place} was not used: there is no exercise or assignment {row.assignment!r}"
+        GradingWarning(
+            Cause.ROSTER,
+            f"{row.place} was not used: there is no exercise or assignment {row.assignment!r}",
+            file=str(row.roster.path),
+        )
         for row in rows
         if same_id(row.assignment) not in known
     ]

@@ -18,7 +18,6 @@ from k8slab.base.storage import is_temporary
 from k8slab.classroom.grader.intake import buckets
 from k8slab.classroom.grader.intake.archives import is_archive
 from k8slab.classroom.grader.intake.buckets import Bucket, Stored
-from k8slab.classroom.grader.run import result_cache
 from k8slab.classroom.grader.workers.papermill_import import load_papermill
 from k8slab.errors import K8sLabError
 
@@ -105,9 +104,7 @@ def send(grades: Path, address: str, but: Collection[str] = ()) -> str:
     """Upload a folder of grades, except the files and folders in ``but``; return a summary. Raises K8sLabError."""
     names = {path.relative_to(grades).as_posix(): path for path in sorted(grades.rglob("*")) if path.is_file()}
     files = {
-        name: path
-        for name, path in names.items()
-        if name.partition("/")[0] not in (result_cache.FOLDER, *but) and not is_temporary(Path(name))
+        name: path for name, path in names.items() if name.partition("/")[0] not in but and not is_temporary(Path(name))
     }
     with _explained(address):
         bucket = _bucket(address)

@@ -19,13 +19,14 @@ from k8slab.classroom.grader.intake.file_names import (
     why_no_work,
     without_branch,
 )
-from k8slab.classroom.grader.intake.handin import File, HandIn, HandIns
+from k8slab.classroom.grader.intake.handin import File, RawSubmission, RawSubmissions
 from k8slab.classroom.grader.intake.owners import MAX_NOTE_BYTES as MAX_NOTE_BYTES
 from k8slab.classroom.grader.intake.owners import Owner, name_owners
 from k8slab.classroom.grader.intake.reading import Contents, Expected, read_hand_in, select_work, unpack
 from k8slab.classroom.grader.intake.repositories import differ_beyond_numbers, is_project_name, is_repository, login_in
 from k8slab.classroom.grader.intake.systems import BY_HAND, SYSTEMS, canvas, named
-from k8slab.classroom.grader.repository.report import listed, quoted
+from k8slab.classroom.grader.model.paths import listed, quoted
+from k8slab.classroom.grader.model.warning import Cause, GradingWarning
 from k8slab.classroom.grader.repository.settings_file import named_exercise
 from k8slab.errors import K8sLabError
 
@@ -46,7 +47,7 @@ def collect(
     files_replace: Callable[[File], bool] = lambda _: False,
     expected: Expected | None = None,
     seconds: float = 60,
-) -> HandIns:
+) -> RawSubmissions:
     """Return all hand-ins in the given folders and archives, from any learning system or named manually.
 
     Only the needed files of an archive are extracted, to ``into``, for which each hand-in has ``seconds`` of CPU time.
@@ -55,7 +56,7 @@ def collect(
     notebook. Raises K8sLabError if a path does not exist or nothing is found.
     """
     require(paths)
-    custom, found = named(names) if names else None, HandIns([], [])
+    custom, found = named(names) if names else None, RawSubmissions([], [])
     expected = expected or Expected()
     with Unpacking(into, seconds) as unpacking:
         read = partial(read_hand_in, unpacking=unpacking, expected=expected)
@@ -84,7 +85,7 @@ def collect(
     return found
 
 
-def collect_one(path: Path, into: Path, expected: Expected) -> HandIn:
+def collect_one(path: Path, into: Path, expected: Expected) -> RawSubmission:
     """Return a folder, archive or file as the hand-in of one learner."""
     return as_hand_in(path, unpack_one(path, into), expected)
 
@@ -99,14 +100,14 @@ def unpack_one(path: Path, into: Path) -> Contents:
         return unpack([(entry.path, entry) for entry in entries], unpacking)
 
 
-def as_hand_in(path: Path, contents: Contents, expected: Expected) -> HandIn:
+def as_hand_in(path: Path, contents: Contents, expected: Expected) -> RawSubmission:
     """Return the hand-in in what `unpack_one` has extracted from a path."""
     work = select_work(contents, expected)[0]
-    one = HandIn(path.resolve().name, notebook=work.notebook, files=work.files, left_out=work.left_out)
+    one = RawSubmission(path.resolve().name, notebook=work.notebook, files=work.files, left_out=work.left_out)
     return one._replace(exercise=work.exercise)
 
 
-def _with_origin(one: HandIn, owner: Owner, download: Download, number: int) -> HandIn:
+def _with_origin(one: RawSubmission, owner: Owner, download: Download, number: int) -> RawSubmission:
     # Two downloads can have the same name: Canvas calls each one submissions.zip.
     parts = str(number), download.name, download.wrapper, *owner.folders, owner.attempts[0].claim.task
     one = one._replace(source=download.name, assignment="/".join(filter(None, parts)))
@@ -119,7 +120,7 @@ def _with_origin(one: HandIn, owner: Owner, download: Download, number: int) -> 
     return one._replace(key="")
 
 
-def _with_logins(found: list[HandIn], download: Download, warnings: list[str]) -> list[HandIn]:
+def _with_logins(found: list[RawSubmission], download: Download, warnings: list[GradingWarning]) -> list[RawSubmission]:
     """Give each repository its login as the ID, unless a hand-in with another name would get the same ID."""
     logins = [_login(one, download) for one in found]
     # If `hw1-ada` exists, the topic in `hw1-k8s-ada` is a part of that learner's login.
@@ -128,15 +129,16 @@ def _with_logins(found: list[HandIn], download: Download, warnings: list[str]) -
     renamed = []
     for one, login, others in zip(found, logins, _sharing(found, logins), strict=True):
         if others and login != one.id:
-            warnings.append(
+            text = (
                 f"{quoted(one.id)} keeps its whole name as its ID, because {listed(sorted(others))} also gives "
                 f"{quoted(login)}. If they are from one learner, remove one of them."
             )
+            warnings.append(GradingWarning(Cause.OWNER, text, (one.id,), one.place))
         renamed.append(one if others else one._replace(id=login))
     return renamed
 
 
-def _sharing(found: list[HandIn], logins: list[str]) -> list[set[str]]:
+def _sharing(found: list[RawSubmission], logins: list[str]) -> list[set[str]]:
     """Return for each hand-in the other names that give the same login for its exercise."""
     names: dict[tuple[str, str], set[str]] = defaultdict(set)
     for one, login in zip(found, logins, strict=True):
@@ -144,7 +146,7 @@ def _sharing(found: list[HandIn], logins: list[str]) -> list[set[str]]:
     return [names[login.casefold(), one.exercise] - {one.id} for one, login in zip(found, logins, strict=True)]
 
 
-def _login(one: HandIn, download: Download, has_topics: bool = True) -> str:
+def _login(one: RawSubmission, download: Download, has_topics: bool = True) -> str:
     if not one.repository:
         return one.id
     # GitHub Classroom clones the repositories `NAME-LOGIN` into a folder `NAME-submissions`.
@@ -153,38 +155,36 @@ def _login(one: HandIn, download: Download, has_topics: bool = True) -> str:
     return login_in(one.id, (one.exercise, named_exercise(one.files), *titles), has_topics=has_topics)
 
 
-def _guesses(download: Download, owners: list[Owner]) -> Iterator[str]:
+def _guesses(download: Download, owners: list[Owner]) -> Iterator[GradingWarning]:
     """Yield a warning for each guess about the owners that may be wrong."""
     if download.wrapper:
-        yield (
-            f"{quoted(download.wrapper)} in {download.name} was read as the folder of a class. If it is one learner's, "
-            "give the pattern of the names with --names."
-        )
+        text = f"{quoted(download.wrapper)} in {download.name} was read as the folder of a class."
+        yield GradingWarning(Cause.CLASS_FOLDER, text, file=download.name)
     firsts = [owner.attempts[0] for owner in owners]
     recoded = [one.claim.id for one in firsts if any(entry.is_recoded for _, entry in one.entries)]
     if recoded := [name for name in recoded if not name.isascii()]:
-        yield (
+        text = (
             f"The names in {download.name} are not UTF-8, and were read as GBK or code page 437: {listed(recoded)}. "
             "If they are wrong, unpack it on the computer that packed it, and grade that folder."
         )
+        yield GradingWarning(Cause.OWNER, text, tuple(recoded), download.name)
     for attempt in (one.attempts[0] for one in owners if one.system is canvas.SYSTEM):
         if len(dict(attempt.entries)) < len(attempt.entries):
-            yield (
-                f"{listed([entry.path for _, entry in attempt.entries])} were read as the files of one Canvas user. "
-                "If they are from several learners, give the pattern of their names with --names."
-            )
-    for owner in (one for one in owners if one.system is BY_HAND):
-        names = [name for name, _ in owner.attempts[0].entries]
+            text = f"{listed([entry.path for _, entry in attempt.entries])} were read as the files of one Canvas user."
+            yield GradingWarning(Cause.CANVAS_USER, text, (attempt.claim.id,), download.name)
+    for attempt in (one.attempts[0] for one in owners if one.system is BY_HAND):
+        names, folder = [name for name, _ in attempt.entries], attempt.claim.key
         if tops := _possible_learners(names, len(owners) == 1):
-            yield (
-                f"{quoted(owner.attempts[0].claim.key)} was read as the folder of one learner. If {listed(tops)} are "
-                "from several learners, grade that folder, or give the pattern of their names with --names."
+            text = (
+                f"{quoted(folder)} was read as the folder of one learner. If {listed(tops)} are from several learners"
             )
+            yield GradingWarning(Cause.LEARNER_FOLDER, text, (folder,), download.name)
         elif download.owner and (loose := _loose_answers(names)):
-            yield (
+            text = (
                 f"{listed(loose)} was read as a part of the project {quoted(download.owner)}. If it is a learner's "
                 "whole answer, put it into a folder with that learner's name."
             )
+            yield GradingWarning(Cause.OWNER, text, (download.owner,), loose[0])
 
 
 def _loose_answers(names: list[str]) -> list[str]:

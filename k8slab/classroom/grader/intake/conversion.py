@@ -16,17 +16,10 @@ from k8slab.base import storage, textfile
 from k8slab.classroom.grader.checks.rubric import Rubric
 from k8slab.classroom.grader.checks.rubric import takes_files as takes_files
 from k8slab.classroom.grader.intake.file_names import CHECKS_FOLDER, is_kustomization, is_work, is_yaml, original
+from k8slab.classroom.grader.model.paths import listed, quoted
 from k8slab.classroom.grader.model.plaintext import clean
 from k8slab.classroom.grader.model.submission import Submission, Unreadable, read_bytes
-from k8slab.classroom.grader.repository.report import (
-    BUNDLE,
-    MAX_TEXT,
-    VARIABLE,
-    Bundle,
-    listed,
-    may_be_manifest,
-    quoted,
-)
+from k8slab.classroom.grader.repository.report import BUNDLE, MAX_TEXT, VARIABLE, Bundle, may_be_manifest
 from k8slab.classroom.grader.repository.settings_file import RepositorySettings, read_settings
 
 #: The maximum number of characters among which the worker searches for what to grade.

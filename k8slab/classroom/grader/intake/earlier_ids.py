@@ -8,14 +8,16 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from k8slab.base.hub_client.logins import folder_name
-from k8slab.classroom.grader.intake.handin import HandIn
+from k8slab.classroom.grader.intake.handin import RawSubmission
 from k8slab.classroom.grader.intake.repository_ids import Named, named_by, other_ids
 from k8slab.classroom.grader.intake.submissions import student_id
 from k8slab.classroom.grader.lms.class_list import ClassList
 from k8slab.classroom.grader.model.submission import HUB_SYSTEM, safe_name, same_id
 
 
-def keep_in_rosters(learners: ClassList, hand_ins: Sequence[HandIn], recorded: Sequence[Named]) -> dict[str, str]:
+def keep_in_rosters(
+    learners: ClassList, hand_ins: Sequence[RawSubmission], recorded: Sequence[Named]
+) -> dict[str, str]:
     """Give a roster's learner the recorded ID of their repository, if the roster has that repository's other ID.
 
     Returns the roster's IDs by the recorded ones.
@@ -29,14 +31,14 @@ def keep_in_rosters(learners: ClassList, hand_ins: Sequence[HandIn], recorded: S
     return replaced
 
 
-def _known(hand_ins: Sequence[HandIn], recorded: Sequence[Named]) -> list[Named]:
+def _known(hand_ins: Sequence[RawSubmission], recorded: Sequence[Named]) -> list[Named]:
     """Return the repositories of a batch, and the other recorded submissions for its exercises."""
     exercises, current = {one.exercise for one in hand_ins}, named_by(hand_ins)
     replaced = {(one.exercise, one.name) for one in current}
     return current + [one for one in recorded if one.exercise in exercises and (one.exercise, one.name) not in replaced]
 
 
-def renamed(hand_ins: Sequence[HandIn], learners: ClassList, recorded: Sequence[Named] = ()) -> dict[str, str]:
+def renamed(hand_ins: Sequence[RawSubmission], learners: ClassList, recorded: Sequence[Named] = ()) -> dict[str, str]:
     """Return current IDs by `same_id` of the former ones, unless a former one may mean another learner.
 
     An ID that is compared exactly is also listed under its own `same_id`, so that its other spellings still find it.

@@ -11,7 +11,7 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from k8slab.classroom.grader.intake.file_names import is_yaml
-from k8slab.classroom.grader.intake.handin import HandIn, HandIns, LeftOut
+from k8slab.classroom.grader.intake.handin import LeftOut, RawSubmission, RawSubmissions
 from k8slab.classroom.grader.intake.repositories import endings
 from k8slab.classroom.grader.lms.class_list import ClassList, Learner, merged
 from k8slab.classroom.grader.lms.dates import DateError, read_time
@@ -20,6 +20,7 @@ from k8slab.classroom.grader.lms.terms import Row, misspelled_columns
 from k8slab.classroom.grader.model.origin import Terms
 from k8slab.classroom.grader.model.result import named
 from k8slab.classroom.grader.model.submission import HUB_SYSTEM, is_lookalike, safe_name, same_id
+from k8slab.classroom.grader.model.warning import Cause, GradingWarning, as_warning
 from k8slab.errors import K8sLabError
 
 
@@ -27,8 +28,8 @@ class Enrolment(NamedTuple):
     """The result of matching rosters: learners without a submission (ID to name), warnings, and unreadable cells."""
 
     missing: dict[str, str]
-    warnings: list[str]
-    bad_cells: list[str]
+    warnings: list[GradingWarning]
+    bad_cells: list[GradingWarning]
 
 
 class Scope(NamedTuple):
@@ -40,18 +41,18 @@ class Scope(NamedTuple):
 
 
 class _Match(NamedTuple):
-    hand_in: HandIn
+    hand_in: RawSubmission
     learner: Learner
     roster: Roster
     scope: Scope
 
 
 def enrol(
-    hand_ins: HandIns,
+    hand_ins: RawSubmissions,
     learners: ClassList,
     date_order: str = "",
     *,
-    scope_of: Callable[[HandIn], Scope] = lambda one: Scope(),
+    scope_of: Callable[[RawSubmission], Scope] = lambda one: Scope(),
     accepted: Mapping[str, Sequence[str]] | None = None,
     every_attempt: bool = False,
 ) -> Enrolment:
@@ -62,27 +63,32 @@ def enrol(
     Raises K8sLabError.
     """
     matcher = _Matcher(learners, date_order, accepted or {})
-    made: list[HandIn] = []
-    unknown: dict[str, None] = {}
+    made: list[RawSubmission] = []
+    unknown: dict[str, str] = {}
     groups: dict[tuple[str, str, str], list[_Match]] = defaultdict(list)
     for one in hand_ins:
         match = matcher.match(one, scope_of(one))
         if match is None or (one.system == HUB_SYSTEM and is_lookalike(one.id, match.learner.logins)):
             made.append(one._replace(logins=tuple(matcher.accepted.get(same_id(one.id), ()))))
-            unknown[named(one.name, one.id)] = None
+            unknown[named(one.name, one.id)] = one.id
         elif group := _group(match.learner, match):
             groups[group.casefold(), one.assignment, match.scope.exercise].append(match)
         else:
             made.append(matcher.for_learner(match, match.learner, [match.learner]))
-    warnings = [warning for roster in learners.rosters if (warning := roster.sheet.encoding_warning())]
-    warnings += [warning for roster in learners.rosters for warning in misspelled_columns(roster)]
+    warnings = [
+        GradingWarning(Cause.ROSTER, text, file=str(roster.path))
+        for roster in learners.rosters
+        for text in filter(None, (roster.sheet.encoding_warning(), *misspelled_columns(roster)))
+    ]
     for matches in groups.values():
         for match in matches if every_attempt else [_newest(matches, hand_ins.left_out, warnings)]:
             made += matcher.for_group(match, matches)
     if matcher.guesses:
-        warnings.append(f"Found in the roster by the end of a repository's name: {', '.join(matcher.guesses)}")
+        guesses = ", ".join(f"{repository} as {student}" for repository, student in matcher.guesses)
+        text = f"Found in the roster by the end of a repository's name: {guesses}"
+        warnings.append(GradingWarning(Cause.OWNER, text, tuple(student for _, student in matcher.guesses)))
     if learners.rosters and unknown:
-        warnings.append(f"Not in the roster: {', '.join(unknown)}")
+        warnings.append(GradingWarning(Cause.ROSTER, f"Not in the roster: {', '.join(unknown)}", (*unknown.values(),)))
     hand_ins[:] = sorted(made, key=lambda one: (one.id.casefold(), one.source, one.attempt))
     present = {one.id for one in made}
     missing = [learner for learner in learners.learners if learner.id not in present]
@@ -99,15 +105,15 @@ class _Matcher:
     def __init__(self, learners: ClassList, date_order: str, accepted: Mapping[str, Sequence[str]]) -> None:
         self._learners, self._date_order, self.accepted = learners, date_order, accepted
         self._aliases = {same_id(login): student for student, logins in accepted.items() for login in logins}
-        self.guesses: list[str] = []
-        self.bad_cells: dict[str, None] = {}
+        self.guesses: list[tuple[str, str]] = []
+        self.bad_cells: dict[GradingWarning, None] = {}
         self._groups: dict[tuple[Roster, Scope], dict[str, list[Learner]]] = {}
         self._moodle_groups: dict[str, dict[Roster, Row]] = defaultdict(dict)
         for row in (row for learner in learners.learners for row in learner.rows):
             if row.group and row.roster.layout.system == "Moodle":
                 self._moodle_groups[_folder_name(row.group)][row.roster] = row
 
-    def match(self, one: HandIn, scope: Scope) -> _Match | None:
+    def match(self, one: RawSubmission, scope: Scope) -> _Match | None:
         """Return the learner of a hand-in, or one member of its group."""
         # Two learning systems may use the same number for different learners.
         same_system = [roster for roster in self._learners.rosters if roster.layout.system == one.system]
@@ -120,10 +126,10 @@ class _Matcher:
         learner = self._learners.find(self._aliases.get(same_id(one.id), ""), one.id)
         if learner is None and one.repository:
             learner = self._learners.find(*endings(one.repository))
-            self.guesses += [f"{one.repository} as {learner.id}"] if learner else []
+            self.guesses += [(one.repository, learner.id)] if learner else []
         return _Match(one, learner, learner.rows[0].roster, scope) if learner else None
 
-    def for_learner(self, match: _Match, learner: Learner, members: list[Learner]) -> HandIn:
+    def for_learner(self, match: _Match, learner: Learner, members: list[Learner]) -> RawSubmission:
         """Return a hand-in for one of the ``members``, who share their logins, extensions and waivers."""
         group = _group(match.learner, match)
         logins = [login for one in members for login in (one.id, *one.logins, *self.accepted.get(same_id(one.id), ()))]
@@ -133,7 +139,7 @@ class _Matcher:
             id=learner.id, name=name, logins=tuple(filter(None, (group, *logins))), terms=terms
         )
 
-    def for_group(self, match: _Match, matches: list[_Match]) -> Iterator[HandIn]:
+    def for_group(self, match: _Match, matches: list[_Match]) -> Iterator[RawSubmission]:
         """Yield a group's hand-in once for each member, with the member's own key in the learning system."""
         if (match.roster, match.scope) not in self._groups:
             groups = self._groups[match.roster, match.scope] = defaultdict(list)
@@ -154,7 +160,7 @@ class _Matcher:
                 place = f"{one.name.replace('_', ' ').replace('/', ' ')}_{key}_assignsubmission_file/exercise.ipynb"
             yield one._replace(key=key, place=place)
 
-    def _moodle_group(self, one: HandIn) -> Row | None:
+    def _moodle_group(self, one: RawSubmission) -> Row | None:
         """Return a member's row if a Moodle folder is named after a group. Its number is then the group's."""
         found = self._moodle_groups.get(_folder_name(one.name), {}) if one.system == "Moodle" else {}
         if len(found) > 1:
@@ -165,14 +171,14 @@ class _Matcher:
         try:
             return learner.terms(match.scope[:2], match.roster, self._date_order)
         except K8sLabError as error:
-            self.bad_cells[str(error)] = None
+            self.bad_cells[as_warning(error)] = None
             return Terms()
 
     def _time(self, roster: Roster, row: int) -> datetime | None:
         try:
             return read_time(roster.sheet.value(row, roster.layout.when), self._date_order)
         except DateError as error:
-            self.bad_cells[f"{roster.path}, row {row + 1}: {error}"] = None
+            self.bad_cells[as_warning(error, f"{roster.path}, row {row + 1}")] = None
             return None
 
 
@@ -193,7 +199,7 @@ def _group(learner: Learner, match: _Match) -> str:
     return ""
 
 
-def _newest(matches: list[_Match], left_out: list[LeftOut], warnings: list[str]) -> _Match:
+def _newest(matches: list[_Match], left_out: list[LeftOut], warnings: list[GradingWarning]) -> _Match:
     """Return a group's newest submission, and report the others if they differ from it."""
 
     def order(match: _Match) -> tuple[bool, float, bool]:
@@ -210,23 +216,29 @@ def _newest(matches: list[_Match], left_out: list[LeftOut], warnings: list[str])
     others = [match for match in matches if match is not newest]
     left_out += [LeftOut(match.hand_in.place, f"the submission of {who} counts for {group}") for match in others]
     if any(content(match) not in (b"", content(newest)) for match in others):
-        warnings.append(
-            f"The members of {group} submitted different notebooks, and that of {who} counts. "
-            "To count the best one, grade with --attempt best."
-        )
+        text = f"The members of {group} submitted different notebooks, and that of {who} counts."
+        warnings.append(GradingWarning(Cause.GROUP_VERSIONS, text, tuple(match.learner.id for match in matches)))
     return newest
 
 
-def _unused_rules(missing: list[Learner], strangers: list[Learner], scopes: set[Scope], has_groups: bool) -> list[str]:
+def _unused_rules(
+    missing: list[Learner], strangers: list[Learner], scopes: set[Scope], has_groups: bool
+) -> list[GradingWarning]:
     """Return warnings about the rules for learners without a submission, where a list may have a mistake."""
     names = {name for scope in scopes for name in scope[:2]}
     lines = [
-        f"{row.place} was not used: the learning system's list has no {learner.id}; add an ID that it has"
+        GradingWarning(
+            Cause.ROSTER,
+            f"{row.place} was not used: the learning system's list has no {learner.id}; add an ID that it has",
+            (learner.id,),
+            str(row.roster.path),
+        )
         for learner in strangers
         for row in learner.rows_for(names)
         if row.has_rules
     ]
     unused = (row for one in missing for row in one.rows if row.group and not row.assignment and row.roster.is_own_list)
     if not has_groups and (row := next(unused, None)):
-        lines.append(f"The groups in {row.roster.path} were not used. For group work, set groups = true in course.toml")
+        path = str(row.roster.path)
+        lines.append(GradingWarning(Cause.UNUSED_GROUPS, f"The groups in {path} were not used.", file=path))
     return lines

@@ -1,4 +1,4 @@
-"""Data types for a learner's hand-in, after its owner has been identified."""
+"""A submission as the download has it: its owner and all of its files."""
 
 from __future__ import annotations
 
@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from k8slab.classroom.grader.intake.file_names import is_yaml
 from k8slab.classroom.grader.model.origin import Terms
+from k8slab.classroom.grader.model.warning import GradingWarning
 
 #: The end of the reason for leaving out an earlier attempt.
 REPLACED = "a newer one counts"
@@ -35,7 +36,7 @@ class OfAnotherLearner(LeftOut):
     """A file that may be another learner's, so the feedback does not name it."""
 
 
-class HandIn(NamedTuple):
+class RawSubmission(NamedTuple):
     """One learner's notebook with the files submitted alongside it, or only files.
 
     ``id`` identifies the learner in every exercise, ``key`` is the learner's ID in the learning system's exports (empty
@@ -74,10 +75,10 @@ class HandIn(NamedTuple):
         return self.notebook is None and any(is_yaml(file.name) for file in self.files)
 
 
-class HandIns(list[HandIn]):
+class RawSubmissions(list[RawSubmission]):
     """All hand-ins, sorted by learner, with the files that belong to none, and warnings about guesses."""
 
-    def __init__(self, hand_ins: list[HandIn], left_out: list[LeftOut]) -> None:
+    def __init__(self, hand_ins: list[RawSubmission], left_out: list[LeftOut]) -> None:
         super().__init__(hand_ins)
         self.left_out = left_out
-        self.warnings: list[str] = []
+        self.warnings: list[GradingWarning] = []

@@ -2,39 +2,42 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Callable
 
-from k8slab.classroom.grader.intake.handin import HandIn, HandIns, LeftOut
+from k8slab.classroom.grader.intake.handin import LeftOut, RawSubmission, RawSubmissions
+from k8slab.classroom.grader.intake.instructions import ClassRules
 from k8slab.classroom.grader.intake.submissions import student_id
+from k8slab.classroom.grader.model.late_penalty import Rule, counting_version
 from k8slab.classroom.grader.model.result import named
-from k8slab.classroom.grader.run.grade import Settings
 
 
 def prefer_punctual(
-    hand_ins: HandIns, every_attempt: Callable[[], HandIns], settings: Settings
+    hand_ins: RawSubmissions, every_attempt: Callable[[], RawSubmissions], rules: ClassRules
 ) -> set[tuple[str, str]]:
-    """Replace each such hand-in with its learner's newest one that earns points. Return their IDs and exercises.
+    """Replace each such version with the one that counts. Return the IDs and exercises of the replaced ones.
 
-    Deadlines depend on the rosters, so the downloads are read a second time, but only if there is such a hand-in.
+    Deadlines depend on the rosters, so the downloads are read a second time, but only if there is such a version.
     """
 
-    def is_too_late(one: HandIn) -> bool:
-        exercise = settings.exercise or one.exercise
-        late, terms = settings.deadline(exercise), settings.instructions.terms(exercise, student_id(one), one.terms)
-        return late is not None and late.with_terms(terms).takes_all(one.when)
+    def deadline(one: RawSubmission) -> Rule | None:
+        return rules.own_deadline(rules.exercise or one.exercise, student_id(one), one.terms)
 
-    numbers = [at for at, one in enumerate(hand_ins) if (one.attempt > 1 or one.terms.group) and is_too_late(one)]
-    if not numbers:
-        return set()
-    usable = [one for one in every_attempt() if (one.notebook or one.has_yaml) and not is_too_late(one)]
-    usable.sort(key=lambda one: (one.when.timestamp() if one.when else 0, one.attempt))
-    newest = {(one.id, one.assignment, settings.exercise or one.exercise): one for one in usable}
+    def series(one: RawSubmission) -> tuple[str, str, str]:
+        return one.id, one.assignment, rules.exercise or one.exercise
+
+    deadlines = {at: deadline(one) for at, one in enumerate(hand_ins) if one.attempt > 1 or one.terms.group}
+    too_late = {at: late for at, late in deadlines.items() if late and late.takes_all(hand_ins[at].when)}
+    versions = defaultdict(list)
+    usable = [one for one in every_attempt() if one.notebook or one.has_yaml] if too_late else []
+    for one in sorted(usable, key=lambda one: (one.when.timestamp() if one.when else 0, one.attempt)):
+        versions[series(one)].append(one)
     replaced = set()
-    for number in numbers:
-        late = hand_ins[number]
-        if earlier := newest.get((late.id, late.assignment, settings.exercise or late.exercise)):
-            hand_ins[number] = earlier
-            why = f"too late to earn points, so attempt {earlier.attempt} counts for {named(late.name, late.id)}"
-            hand_ins.left_out.append(LeftOut(late.place or late.id, why))
-            replaced.add((earlier.id, earlier.exercise))
+    for number, late in too_late.items():
+        newest = hand_ins[number]
+        hand_ins[number] = counted = counting_version([*versions[series(newest)], newest], lambda one: one.when, late)
+        if counted is not newest:
+            why = f"too late to earn points, so attempt {counted.attempt} counts for {named(newest.name, newest.id)}"
+            hand_ins.left_out.append(LeftOut(newest.place or newest.id, why))
+            replaced.add((counted.id, counted.exercise))
     return replaced

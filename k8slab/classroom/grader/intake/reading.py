@@ -43,7 +43,7 @@ class Expected(NamedTuple):
     learners: Collection[str] = ()
 
 
-class Work(NamedTuple):
+class Selection(NamedTuple):
     """A notebook (or none), the files beside it, what is left out, and the exercise that these name.
 
     ``part`` distinguishes learners whose notebooks share a folder. It is empty if the folder belongs to one learner.
@@ -63,8 +63,8 @@ class Contents(NamedTuple):
     left_out: list[LeftOut]
 
 
-def read_hand_in(entries: Named, unpacking: Unpacking, expected: Expected, *, several: bool = False) -> list[Work]:
-    """Split the files of one attempt into a Work for each exercise. Every command takes these two steps.
+def read_hand_in(entries: Named, unpacking: Unpacking, expected: Expected, *, several: bool = False) -> list[Selection]:
+    """Split the files of one attempt into a Selection for each exercise. Every command takes these two steps.
 
     ``several`` means that the files may be from several learners. In that case a newer file replaces only copies of the
     same file.
@@ -72,7 +72,7 @@ def read_hand_in(entries: Named, unpacking: Unpacking, expected: Expected, *, se
     return select_work(unpack(entries, unpacking), expected, several=several)
 
 
-def sort_out(entries: Named, unpacking: Unpacking, *, several: bool = False) -> list[Work]:
+def sort_out(entries: Named, unpacking: Unpacking, *, several: bool = False) -> list[Selection]:
     """Call `read_hand_in` without an expected exercise. This is its name in k8slab 1.1."""
     return read_hand_in(entries, unpacking, Expected(), several=several)
 
@@ -90,7 +90,7 @@ def unpack(entries: Named, unpacking: Unpacking) -> Contents:
     return Contents(found, left_out + unread)
 
 
-def select_work(contents: Contents, expected: Expected, *, several: bool = False) -> list[Work]:
+def select_work(contents: Contents, expected: Expected, *, several: bool = False) -> list[Selection]:
     """Choose the notebook or the files to grade for each exercise. ``several`` is as in `read_hand_in`."""
     found, left_out = contents.found, list(contents.left_out)
     parts = _by_repository(found)
@@ -119,7 +119,7 @@ def _by_repository(found: list[Found]) -> dict[str, list[Found]]:
     return parts
 
 
-def _works(found: list[Found], left_out: list[LeftOut], expected: Expected, several: bool) -> list[Work]:
+def _works(found: list[Found], left_out: list[LeftOut], expected: Expected, several: bool) -> list[Selection]:
     """Return the notebooks to grade among some files, or else the files themselves."""
     files = tuple(one.file for one in found)
     visible = [one for one in found if not why_no_work(without_checkpoint(one.file.name))]
@@ -128,7 +128,7 @@ def _works(found: list[Found], left_out: list[LeftOut], expected: Expected, seve
     exercise = expected.exercise or named_exercise(files)
     if works and (not _has_manifests(files) or any(_is_answer(work, expected, exercise) for work in works)):
         return works
-    return [Work(None, files, tuple(left_out), exercise=exercise or (works[0].exercise if works else ""))]
+    return [Selection(None, files, tuple(left_out), exercise=exercise or (works[0].exercise if works else ""))]
 
 
 def _has_manifests(files: tuple[File, ...]) -> bool:
@@ -144,7 +144,7 @@ def _has_manifests(files: tuple[File, ...]) -> bool:
     return False
 
 
-def _is_answer(work: Work, expected: Expected, exercise_of_files: str) -> bool:
+def _is_answer(work: Selection, expected: Expected, exercise_of_files: str) -> bool:
     """Return whether a notebook is graded instead of the manifests beside it."""
     assert work.notebook is not None
     rubric = expected.rubrics.get(expected.exercise or work.exercise or exercise_of_files)
@@ -168,8 +168,8 @@ def _code(notebook: Mapping[str, Any]) -> set[str]:
     return {"".join(cell["source"]).strip() for cell in notebook["cells"] if cell["cell_type"] == "code"} - {""}
 
 
-def _by_exercise(found: list[Found], left_out: list[LeftOut], assigned: str, several: bool) -> list[Work]:
-    """Return a Work for each notebook that is graded. Scratch notebooks count only if there is no other."""
+def _by_exercise(found: list[Found], left_out: list[LeftOut], assigned: str, several: bool) -> list[Selection]:
+    """Return a Selection for each notebook that is graded. Scratch notebooks count only if there is no other."""
     notebooks = [one for one in found if is_notebook(one.file.name)]
     # A handout includes its lesson, and some learners submit the whole folder.
     notebooks = [one for one in notebooks if PurePath(one.file.name).parent.name != LESSON] or notebooks
@@ -193,8 +193,8 @@ def _by_exercise(found: list[Found], left_out: list[LeftOut], assigned: str, sev
     return works
 
 
-def _work(group: list[Found], found: list[Found], left_out: list[LeftOut], part: str, exercise: str) -> Work:
-    """Return the Work for the newest notebook in a group, listing the others as left out."""
+def _work(group: list[Found], found: list[Found], left_out: list[LeftOut], part: str, exercise: str) -> Selection:
+    """Return the Selection for the newest notebook in a group, listing the others as left out."""
     newest = max(group, key=lambda one: (one.changed, original(one.file.name)[1], one.file.name))
     why = f"answers the same exercise as {newest.file.name}, which is newer"
     older = [LeftOut(one.file.name, why) for one in group if one is not newest]
@@ -204,7 +204,7 @@ def _work(group: list[Found], found: list[Found], left_out: list[LeftOut], part:
         why = "another notebook in a folder that several learners may share"
         older += [OfAnotherLearner(file.name, why) for file in beside if is_notebook(file.name)]
         beside = [file for file in beside if not is_notebook(file.name)]
-    return Work(newest.file, tuple(_with_original_names(beside)), (*left_out, *older), part, exercise)
+    return Selection(newest.file, tuple(_with_original_names(beside)), (*left_out, *older), part, exercise)
 
 
 def _with_original_names(files: list[File]) -> Iterator[File]:

@@ -14,10 +14,11 @@ from typing import NamedTuple
 from k8slab.classroom.grader.intake import archives
 from k8slab.classroom.grader.intake.downloads import top_of
 from k8slab.classroom.grader.intake.file_names import is_notebook, without_branch
-from k8slab.classroom.grader.intake.handin import HandIn
+from k8slab.classroom.grader.intake.handin import RawSubmission
 from k8slab.classroom.grader.intake.repositories import is_repository, login_in
 from k8slab.classroom.grader.model.result import NOT_SUBMITTED, Result
 from k8slab.classroom.grader.model.submission import as_id, same_id
+from k8slab.classroom.grader.model.warning import Cause, GradingWarning
 
 
 class Named(NamedTuple):
@@ -46,7 +47,7 @@ def named_in(results: Iterable[Result]) -> list[Named]:
     return found
 
 
-def named_by(hand_ins: Iterable[HandIn]) -> list[Named]:
+def named_by(hand_ins: Iterable[RawSubmission]) -> list[Named]:
     """Return the IDs of the repositories among some hand-ins."""
     return [Named(one.exercise, _name(one), as_id(one.id)) for one in hand_ins if one.repository]
 
@@ -55,7 +56,7 @@ def _top_name(place: str) -> str:
     return as_id(archives.stem(top_of(place)))
 
 
-def _name(one: HandIn) -> str:
+def _name(one: RawSubmission) -> str:
     """Return the name of a hand-in's repository, with its branch."""
     top, name = _top_name(one.place), as_id(one.repository)
     return top if without_branch(top) == name else name
@@ -94,7 +95,9 @@ def _is_login(rest: str) -> bool:
     return bool(rest) and not rest.isdigit()
 
 
-def assign(hand_ins: list[HandIn], recorded: Sequence[Named], is_listed: Callable[[HandIn], bool]) -> list[str]:
+def assign(
+    hand_ins: list[RawSubmission], recorded: Sequence[Named], is_listed: Callable[[RawSubmission], bool]
+) -> list[GradingWarning]:
     """Give each repository its recorded ID, or as the last resort remove a prefix from it. Return notices about that.
 
     ``is_listed`` tells whether a roster has a hand-in's learner, and so gives the ID.
@@ -124,15 +127,11 @@ def assign(hand_ins: list[HandIn], recorded: Sequence[Named], is_listed: Callabl
         if student not in ("", one.id) and taken.setdefault((one.exercise, same_id(student)), _name(one)) == _name(one):
             hand_ins[number] = one._replace(id=student)
             guesses.setdefault(prefix, f"`{one.repository}` has the ID `{student}`")
-    return [
-        f"The prefix `{prefix}` was taken as the assignment's name, because other repositories have it too: {example}. "
-        "If it is a part of the logins, grade into a new folder with a --roster."
-        for prefix, example in guesses.items()
-        if prefix
-    ]
+    text = "The prefix `{}` was taken as the assignment's name, because other repositories have it too: {}."
+    return [GradingWarning(Cause.PREFIX, text.format(prefix, example)) for prefix, example in guesses.items() if prefix]
 
 
-def _include_notebooks(hand_ins: list[HandIn]) -> None:
+def _include_notebooks(hand_ins: list[RawSubmission]) -> None:
     """Treat a clone with a notebook as a repository, if other learners have handed in files."""
     if any(one.has_yaml for one in hand_ins if not one.system):
         for number, one in enumerate(hand_ins):
@@ -141,7 +140,7 @@ def _include_notebooks(hand_ins: list[HandIn]) -> None:
                 hand_ins[number] = one._replace(repository=without_branch(one.id))
 
 
-def _prefix_of_class(hand_ins: Sequence[HandIn], recorded: Sequence[Named]) -> str:
+def _prefix_of_class(hand_ins: Sequence[RawSubmission], recorded: Sequence[Named]) -> str:
     """Return the prefix that a batch of repositories shares, also with the earlier ones that may be of its class."""
     batch = [one for one in hand_ins if not one.system]
     if not (all(one.repository for one in batch) and any(one.has_yaml for one in batch)):
@@ -151,7 +150,7 @@ def _prefix_of_class(hand_ins: Sequence[HandIn], recorded: Sequence[Named]) -> s
     return _shared_prefix([*(one.repository for one in batch), *earlier])
 
 
-def _prefix_of(one: HandIn, shared: str, removed: Collection[str], ids: Collection[str]) -> str:
+def _prefix_of(one: RawSubmission, shared: str, removed: Collection[str], ids: Collection[str]) -> str:
     """Return the prefix to remove from a new repository, given the prefixes and IDs that the folder has recorded."""
     known = one.repository.removesuffix(one.id)
     # GitHub Classroom names the folder of the clones after their exact prefix.

@@ -7,21 +7,21 @@ from importlib import import_module
 from pathlib import Path, PurePath
 
 from k8slab.classroom.grader.intake.file_names import is_work, why_no_work
-from k8slab.classroom.grader.intake.handin import HandIn, NotNeeded, OfAnotherLearner
+from k8slab.classroom.grader.intake.handin import NotNeeded, OfAnotherLearner, RawSubmission
 from k8slab.classroom.grader.intake.systems import nbgrader
 from k8slab.classroom.grader.model.origin import Origin
 from k8slab.classroom.grader.model.plaintext import clean
 from k8slab.classroom.grader.model.submission import Submission, as_id, file_stem, safe_name
 
 
-def submissions(hand_ins: list[HandIn]) -> list[Submission]:
+def submissions(hand_ins: list[RawSubmission]) -> list[Submission]:
     """Return a submission for each hand-in, with names that are unique even if case is ignored."""
     often = Counter(student_id(one).casefold() for one in hand_ins)
     used: set[str] = set()
     return [_submission(one, often[student_id(one).casefold()] > 1, used) for one in hand_ins]
 
 
-def student_id(one: HandIn) -> str:
+def student_id(one: RawSubmission) -> str:
     """Return the ID in the grades: a login as it is, and a person's name without spaces and punctuation."""
     if one.system == nbgrader.SYSTEM.name:
         return clean(one.id)
@@ -29,7 +29,7 @@ def student_id(one: HandIn) -> str:
     return safe_name(one.id) if has_number else as_id(one.id)
 
 
-def _submission(one: HandIn, several: bool, used: set[str]) -> Submission:
+def _submission(one: RawSubmission, several: bool, used: set[str]) -> Submission:
     student = student_id(one)
     stem = file_stem(student)
     name = first = safe_name(f"{stem}-{PurePath(one.notebook.name).stem}") if several and one.notebook else stem
@@ -67,5 +67,5 @@ def _submission(one: HandIn, several: bool, used: set[str]) -> Submission:
 def __getattr__(name: str) -> object:
     """Return `write_list`, which k8slab 1.1 had here. Its module imports this one, so it is loaded on demand."""
     if name == "write_list":
-        return import_module("k8slab.classroom.grader.run.file_list").write_list
+        return import_module("k8slab.classroom.grader.intake.file_list").write_list
     raise AttributeError(f"module {__name__!r} has no attribute {name!r}")

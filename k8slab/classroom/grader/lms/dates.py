@@ -8,7 +8,7 @@ import unicodedata
 from datetime import datetime
 from typing import Any
 
-from k8slab.errors import K8sLabError
+from k8slab.classroom.grader.model.warning import Cause, GradingError, GradingWarning
 
 ORDERS = "DMY", "MDY", "YMD"
 _EMPTY = "", "-", "–", "—"
@@ -17,8 +17,11 @@ _WEEKDAY = re.compile(r"\(?(?:Mon|Tues|Wednes|Thurs|Fri|Satur|Sun)day\)?,?", re.
 _EXAMPLE = "write it as in 2026-02-10 17:30"
 
 
-class DateError(K8sLabError):
+class DateError(GradingError):
     """A date is unreadable or ambiguous; the message says how to fix it."""
+
+    def __init__(self, text: str, kind: Cause = Cause.ROSTER) -> None:
+        super().__init__(GradingWarning(kind, text))
 
 
 def read_time(text: str, order: str = "") -> datetime | None:
@@ -41,7 +44,7 @@ def read_time(text: str, order: str = "") -> datetime | None:
         raise DateError(f"{text!r} has no time of day: {_EXAMPLE}")
     if len(times) > 1:
         meanings = " or ".join(f"{one:%Y-%m-%d}" for one in times)
-        raise DateError(f"{text!r} is ambiguous ({meanings}): choose with --date-order DMY, MDY or YMD")
+        raise DateError(f"{text!r} is ambiguous ({meanings})", Cause.DATE_ORDER)
     if (zone := times[0].tzname()) and not zone.startswith(("UTC", "GMT", "Z")):
         raise DateError(f"the time zone in {text!r} is ambiguous: replace {zone} with an offset such as +08:00")
     return times[0]

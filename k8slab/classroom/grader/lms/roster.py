@@ -18,7 +18,12 @@ def read_sheets(path: Path) -> list[Sheet]:
         data = path.read_bytes()
     except OSError as error:
         raise K8sLabError(f"cannot read {path}: {error.strerror}") from None
-    return worksheets(data, str(path)) if data.startswith(b"PK\x03\x04") else [Sheet(data, str(path))]
+    return sheets_in(data, str(path))
+
+
+def sheets_in(data: bytes, name: str) -> list[Sheet]:
+    """Return what `read_sheets` returns, given the file's content."""
+    return worksheets(data, name) if data.startswith(b"PK\x03\x04") else [Sheet(data, name)]
 
 
 class Roster:

@@ -12,6 +12,7 @@ from k8slab.classroom.grader.lms.exports import points
 from k8slab.classroom.grader.lms.exports.layout import first, titles_in
 from k8slab.classroom.grader.lms.roster import Roster
 from k8slab.classroom.grader.model.origin import Terms
+from k8slab.classroom.grader.model.warning import GradingError, as_warning
 from k8slab.errors import K8sLabError
 
 _TITLES = {
@@ -64,7 +65,7 @@ class Row(NamedTuple):
             with_extra_time(0, extra_time)
             extensions = tuple(filter(None, (_extension(text, date_order) for text in dates)))
         except K8sLabError as error:
-            raise K8sLabError(f"{self.place}: {error}") from None
+            raise GradingError(as_warning(error, self.place)) from None
         return Terms(self.group, extensions, len(self.penalty) > 1, extra_time)
 
 

@@ -1,23 +1,19 @@
-"""Late penalties: the points deducted for each day after the deadline."""
+"""Deadlines, what late work costs, and the version that counts."""
 
 from __future__ import annotations
 
 import math
 import re
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from datetime import datetime, timedelta
-from typing import NamedTuple
+from typing import NamedTuple, TypeVar
 from zoneinfo import ZoneInfo
 
-import msgspec
-
-from k8slab.base.i18n import N_
 from k8slab.classroom.grader.model.origin import Terms
-from k8slab.classroom.grader.model.result import Result, who
 from k8slab.errors import K8sLabError
 
 _RULE = re.compile(r"(\d+(?:\.\d+)?) ?% ?(?:a|per|/) ?day(?:,? (?:at most|up to) (\d+(?:\.\d+)?) ?%)?", re.IGNORECASE)
-_NOTES = re.compile(r"Submitted late\. |Your deadline was extended |\d+ days? late: ")
+T = TypeVar("T")
 
 
 class Rule(NamedTuple):
@@ -99,49 +95,12 @@ def _local(moment: datetime, zone: str = "") -> datetime:
     return moment.astimezone(ZoneInfo(zone) if zone else None).replace(tzinfo=None) if moment.tzinfo else moment
 
 
-def unknown_times(results: Sequence[Result]) -> list[str]:
-    """Return a warning about the results whose deadline could not be applied."""
-    untimed = (one for one in results if not one.origin.when and one.origin.late is not False and one.submission)
-    unknown = dict.fromkeys(who(one) for one in untimed if not one.origin.terms.is_waived)
-    if not unknown:
-        return []
-    return [
-        f"No late penalty was applied to {', '.join(unknown)}: the submission time is unknown. "
-        "For Moodle, give the grading worksheet with --roster; otherwise use by-hand.csv."
-    ]
+def counting_version(versions: Sequence[T], time_of: Callable[[T], datetime | None], late: Rule | None) -> T:
+    """Return the newest version that can earn points, or else the newest. ``versions`` has the oldest first."""
+    return next((one for one in reversed(versions) if not (late and late.takes_all(time_of(one)))), versions[-1])
 
 
-def days_late(when: str, due: datetime) -> int:
-    """Return the number of days, rounded up, from the deadline to an ISO 8601 time."""
-    return Rule(due).days_late(datetime.fromisoformat(when))
-
-
-def charge(result: Result, late: Rule | None) -> None:
-    """Deduct the late penalty from a result and add a note. If the submission time is unknown, nothing is deducted."""
-    origin = result.origin
-    if late is None:
-        return
-    if not origin.when:
-        if origin.late:
-            result.flags.append(N_("Submitted late. The exact time is not known, so no points were deducted."))
-        return
-    own = late.with_terms(origin.terms)
-    if own.due > late.due:
-        time = f"{own.due:%Y-%m-%d %H:%M} {late.zone}".strip()
-        result.flags.append(N_("Your deadline was extended to {time}.").format(time=time))
-    days = own.days_late(datetime.fromisoformat(origin.when))
-    result.origin = msgspec.structs.replace(origin, days_late=days, late=days > 0)
-    if days and origin.terms.is_waived:
-        result.flags.append(N_("Submitted late. Your instructor waived the penalty."))
-    elif days and late.share:
-        result.penalty = round(result.score * min(days * late.share, late.most), 2)
-        result.score = round(result.score - result.penalty, 2)
-        if result.penalty:
-            one, more = N_("1 day late: {points} points deducted."), N_("{days} days late: {points} points deducted.")
-            result.flags.append((one if days == 1 else more).format(days=days, points=f"{result.penalty:g}"))
-
-
-def refund(result: Result) -> None:
-    """Undo `charge`."""
-    result.score, result.penalty = round(result.score + result.penalty, 2), 0.0
-    result.flags = [flag for flag in result.flags if not _NOTES.match(flag)]
+def cutoff_text(late: Rule | None) -> str:
+    """Return the cutoff of a learner's own deadline as `StoredResult` has it."""
+    cutoff = late.cutoff if late else None
+    return f"{cutoff.timestamp():.0f}" if cutoff else "none"

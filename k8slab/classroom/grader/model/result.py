@@ -1,27 +1,16 @@
-"""A grade and the files that it is written to."""
+"""The result of a submission's checks. A mark has the same form, with the late penalty and manual points."""
 
 from __future__ import annotations
 
-import csv
-import io
-import json
 from collections.abc import Mapping, Sequence
-from contextlib import suppress
-from pathlib import Path
 from typing import Any, NamedTuple
 
 import msgspec
 
-from k8slab.base import storage
 from k8slab.classroom.grader.model.origin import Origin
-from k8slab.classroom.grader.model.plaintext import as_text
-from k8slab.classroom.grader.repository.report import described
-from k8slab.errors import K8sLabError
+from k8slab.classroom.grader.model.paths import described
 
 SCHEMA = "k8slab-result/1"
-TABLE = "grades.csv"
-#: The large parts of a failed check, which go into its feedback and not into `grades.json`.
-_ATTACHMENTS = ("picture", "lab", "replay")
 
 WRONG_EXERCISE, NOT_SUBMITTED, UNDECIDED = "wrong-exercise", "not-submitted", "needs-decision"
 #: The possible verdicts of a result: "graded", or the reason why it was not graded completely.
@@ -53,7 +42,7 @@ class Alternative(msgspec.Struct):
 
 
 class Result(msgspec.Struct, kw_only=True):
-    """The grade of one submission.
+    """The result of one submission, or its mark.
 
     ``tests`` are the verdicts of the hidden checks, ``flags`` are notices for the instructor, and ``comments`` are the
     instructor's comments.
@@ -62,8 +51,8 @@ class Result(msgspec.Struct, kw_only=True):
     late penalty, which is already deducted from ``score``.
 
     ``login`` is the one that the notebook was solved with: empty if it is unknown, and None if the exercise has no
-    variants. ``doubt`` says why the score may be too low (``identities.py``). ``part_of`` names the assignment whose
-    total includes this result, and a total lists the ``learner`` of its results in ``parts``.
+    variants. ``doubt`` says why the score may be too low (``run/login_doubts.py``). ``part_of`` names the assignment
+    whose total includes this result, and a total lists the ``learner`` of its results in ``parts``.
 
     If files were graded instead of a notebook, ``files`` has their names, and each failed test has ``places`` in them.
     ``supplied`` says what the grader created for them. With the verdict `UNDECIDED`, ``score`` has no meaning, and
@@ -101,6 +90,8 @@ class Result(msgspec.Struct, kw_only=True):
     refused: list[str] = []
     """The commands that the lab refused, if the learner lost points."""
     exam_time: ExamTime | None = None
+    notebook: str = ""
+    """The executed notebook, until a batch has moved it to the file ``executed``."""
 
     @property
     def points(self) -> str:
@@ -132,6 +123,11 @@ def who(result: Result) -> str:
     return named(result.origin.name, result.student or result.learner)
 
 
+def preference(result: Result) -> tuple[tuple[float, bool], int]:
+    """Return the key by which the best of a learner's results is the greatest."""
+    return result.rank, result.origin.attempt
+
+
 def best(results: Sequence[Result]) -> list[Result]:
     """Return each learner's best result in each exercise, with a note on the scores of the other attempts."""
     groups: dict[tuple[str, str], list[Result]] = {}
@@ -139,56 +135,13 @@ def best(results: Sequence[Result]) -> list[Result]:
         groups.setdefault((one.exercise, one.student or one.learner), []).append(one)
     chosen = []
     for group in groups.values():
-        top = max(group, key=lambda one: (one.rank, one.origin.attempt))
+        top = max(group, key=preference)
         others = ", ".join(f"attempt {one.origin.attempt}: {one.points}" for one in group if one is not top)
-        top.flags += [f"The best of {len(group)} attempts counts ({others})."] if others else []
-        chosen.append(top)
+        notes = [f"The best of {len(group)} attempts counts ({others})."] if others else []
+        chosen.append(msgspec.structs.replace(top, flags=[*top.flags, *notes]))
     return chosen
 
 
 def lab_file(result: Result, test: Mapping[str, Any]) -> str:
     """Return the file name for a failed check's saved lab, which is stored next to the feedback page."""
     return f"{result.learner}-{test['name']}.k8slab"
-
-
-def read_all(folder: Path) -> list[Result]:
-    """Read the results in a folder that ``k8slab grade`` wrote. Raises K8sLabError."""
-    path = folder / "grades.json"
-    try:
-        return msgspec.convert(json.loads(path.read_text(encoding="utf-8"))["results"], list[Result])
-    except OSError:
-        raise K8sLabError(f"there is no {path}: give the folder that `k8slab grade --out` wrote") from None
-    except (ValueError, KeyError, TypeError) as error:
-        raise K8sLabError(f"{path} does not hold results of `k8slab grade`: {error}") from None
-
-
-def write_all(results: Sequence[Result], out: Path) -> None:
-    """Write ``grades.json`` and ``grades.csv``; the same grades give the same files, byte for byte."""
-    plain = [msgspec.to_builtins(result) for result in results]
-    for record in plain:
-        record["tests"] = [{k: v for k, v in test.items() if k not in _ATTACHMENTS} for test in record["tests"]]
-    text = json.dumps({"schema": SCHEMA, "results": plain}, indent=1, ensure_ascii=False)
-    storage.write(out / "grades.json", text + "\n")
-    storage.write(out / TABLE, _table(results))
-
-
-def keep_edited_table(results: Sequence[Result], out: Path) -> list[str]:
-    """Copy ``grades.csv`` if it matches neither the stored results nor the new ones, and return a warning about it."""
-    if not (out / TABLE).is_file():
-        return []
-    found = (out / TABLE).read_bytes()
-    with suppress(K8sLabError):
-        if found == _table(results) or found == _table(read_all(out)):
-            return []
-    storage.write(copy := storage.free_name(out / TABLE, "conflict"), found)
-    return [f"{TABLE} had been edited, so it was kept as {copy.name}. Only points in by-hand.csv survive a regrade."]
-
-
-def _table(results: Sequence[Result]) -> bytes:
-    table = csv.writer(text := io.StringIO())
-    table.writerow(["assignment", "student_id", "verdict", "score", "max_score", "message", "submission"])
-    for one in results:
-        score = "" if one.verdict == UNDECIDED else f"{one.score:g}"
-        row = [one.exercise, one.student or one.learner, one.verdict, score, f"{one.max_score:g}"]
-        table.writerow(map(as_text, [*row, one.message, one.submission]))
-    return text.getvalue().encode()

@@ -14,10 +14,12 @@ from typing import NamedTuple
 
 from k8slab.base import textfile
 from k8slab.classroom.grader.authoring.selfcheck import NOTE, crashes, failed, rubric_of, settings_for, submitted
-from k8slab.classroom.grader.commands.batch import Grade, grade_batch
 from k8slab.classroom.grader.model.result import Result
+from k8slab.classroom.grader.model.submission import Submission
 from k8slab.classroom.grader.mutation.edits import EQUIVALENT, STEP
 from k8slab.classroom.grader.mutation.mutants import Mutant, Notebook, equivalents_of, mutants_of
+from k8slab.classroom.grader.run.parallel import ProgressBar, Workers, grade_many
+from k8slab.classroom.grader.run.result_cache import ResultCache
 from k8slab.classroom.grader.workers.forks import Template
 from k8slab.course.structure.release import BEGIN, END, read_exercise, read_notebook
 from k8slab.errors import K8sLabError
@@ -43,7 +45,7 @@ class Options(NamedTuple):
     only: Sequence[str] = ()
 
 
-class Outcome(NamedTuple):
+class Trial(NamedTuple):
     """A graded mutant, and the number of rejections that each cell of the reference shows with it."""
 
     mutant: Mutant
@@ -55,7 +57,7 @@ class Outcome(NamedTuple):
         """Whether every check passed."""
         return not failed(self.result)
 
-    def is_rejected(self, reference: Outcome) -> bool:
+    def is_rejected(self, reference: Trial) -> bool:
         """Return whether the change is invalid. After a dropped step, errors of later steps do not make it so."""
         is_new = any(self.rejections[index] > reference.rejections[index] for index in self.mutant.cells)
         return is_new and self.mutant.operator != STEP
@@ -82,10 +84,12 @@ def mutate_exercise(
         raise K8sLabError(f"no mutant of {exercise.name} has {options.only[0]!r} in its name: leave out --only")
     rubric = rubric_of(exercise, rubrics)._replace(stops_early=True)
     with tempfile.TemporaryDirectory(prefix="k8slab-") as folder:
-        settings = settings_for(exercise, rubric, Path(folder))._replace(coming=min(len(chosen), options.limit))
+        settings = settings_for(exercise, rubric)._replace(coming=min(len(chosen), options.limit))
+        cache = ResultCache(Path(folder), Path(folder))
         with nullcontext(template) if template or options.dask else Template() as running:
-            grade = partial(grade_batch, settings, options.workers, options.dask, running, leave=False)
-            outcomes, rejected = _try(chosen, options.limit, lambda some: _graded(some, notebook, settings.out, grade))
+            workers, bar = Workers(options.workers, running, options.dask), ProgressBar(leave=False)
+            grade = partial(grade_many, settings=settings, workers=workers, cache=cache, progress=bar)
+            outcomes, rejected = _try(chosen, options.limit, lambda some: _graded(some, notebook, cache.folder, grade))
     if not outcomes:
         raise K8sLabError(f"all {rejected} mutants of {exercise.name} were rejected, so its checks were not tested")
     suspects = [one for one in outcomes if one.has_all_points != (one.mutant.operator == EQUIVALENT)]
@@ -122,13 +126,13 @@ def load_accepted(folder: Path) -> dict[str, str]:
     return accepted
 
 
-def _try(chosen: list[Mutant], limit: int, grade: Callable[[list[Mutant]], list[Outcome]]) -> tuple[list[Outcome], int]:
+def _try(chosen: list[Mutant], limit: int, grade: Callable[[list[Mutant]], list[Trial]]) -> tuple[list[Trial], int]:
     """Grade the equivalent answers and up to ``limit`` valid mutants. Also return the number of rejected ones."""
     (reference,) = grade([Mutant("the reference", EQUIVALENT, {})])
     faults = crashes({"the reference": reference.result}) or list(map(_failure, failed(reference.result)))
     if faults:
         raise K8sLabError(f"the reference solution must get all points before it is mutated: {faults[0]}")
-    outcomes: list[Outcome] = []
+    outcomes: list[Trial] = []
     wanted, tried = limit + sum(one.operator == EQUIVALENT for one in chosen), 0
     while batch := chosen[tried : tried + wanted]:
         tried += len(batch)
@@ -137,7 +141,9 @@ def _try(chosen: list[Mutant], limit: int, grade: Callable[[list[Mutant]], list[
     return outcomes, tried - len(outcomes)
 
 
-def _graded(mutants: list[Mutant], reference: Notebook, out: Path, grade: Grade) -> list[Outcome]:
+def _graded(
+    mutants: list[Mutant], reference: Notebook, out: Path, grade: Callable[[list[Submission]], dict[str, Result]]
+) -> list[Trial]:
     first = len(list(out.glob("*.ipynb")))
     found = submitted({f"mutant-{n}": one.notebook(reference) for n, one in enumerate(mutants, first)}, out)
     results, outcomes = grade(found), []
@@ -146,7 +152,7 @@ def _graded(mutants: list[Mutant], reference: Notebook, out: Path, grade: Grade)
         if not result.tests:
             raise K8sLabError(f"{mutant.name!r} could not be graded: {result.message}")
         executed = read_notebook(out / result.executed)
-        outcomes.append(Outcome(mutant, result, _rejections(mutant, result, reference, executed)))
+        outcomes.append(Trial(mutant, result, _rejections(mutant, result, reference, executed)))
     return outcomes
 
 
@@ -164,7 +170,7 @@ def _rejections(mutant: Mutant, result: Result, reference: Notebook, executed: N
     return counts
 
 
-def _described(outcome: Outcome, reference: Notebook) -> Iterator[str]:
+def _described(outcome: Trial, reference: Notebook) -> Iterator[str]:
     verdict = "Keeps all points" if outcome.has_all_points else "Is equivalent, but loses points"
     yield f"{verdict}: {outcome.mutant.name}"
     diff = list(outcome.mutant.diff(reference))
@@ -176,7 +182,7 @@ def _failure(test: dict[str, str]) -> str:
     return f"the check {test['title']!r} fails: {test['output']}"
 
 
-def _counts(outcomes: list[Outcome], problems: list[Outcome], rejected: int, untried: int) -> str:
+def _counts(outcomes: list[Trial], problems: list[Trial], rejected: int, untried: int) -> str:
     mutants = [one.has_all_points for one in outcomes if one.mutant.operator != EQUIVALENT]
     equivalents = [one.has_all_points for one in outcomes if one.mutant.operator == EQUIVALENT]
     survived = sum(one.has_all_points for one in problems)

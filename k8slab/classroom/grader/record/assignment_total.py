@@ -1,40 +1,22 @@
-"""The total of an assignment of several exercises: one weighted result and one feedback page for each learner."""
+"""The total of an assignment of several exercises: one weighted mark for each learner."""
 
 from __future__ import annotations
 
-import re
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
-from pathlib import Path
+from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
 import msgspec
 
-from k8slab.base import storage
 from k8slab.base.i18n import N_
-from k8slab.classroom.grader.checks.rubric import Outline, Rubric
+from k8slab.classroom.grader.checks.rubric import Outline
 from k8slab.classroom.grader.intake.assignment_rules import Assignment
 from k8slab.classroom.grader.model.result import NOT_SUBMITTED, UNDECIDED, Result, who
 from k8slab.classroom.grader.model.submission import file_stem
+from k8slab.classroom.grader.model.warning import Cause, GradingWarning
 
 MISSING = N_("No notebook was submitted for this exercise.")
-_SCALED = N_("You got {earned} of this exercise's {total} points. The details are below.")
-_BODY = re.compile(r"<body[^>]*>(.*)</body>", re.DOTALL)
-
-
-def totals(
-    results: Sequence[Result], assignments: Mapping[str, Assignment], rubrics: Mapping[str, Rubric]
-) -> Iterator[Result]:
-    """Yield each learner's total for each assignment. Its ``tests`` are the exercises, with their weighted points."""
-    submitted: dict[tuple[str, str], dict[str, Result]] = defaultdict(dict)
-    for one in sorted(results, key=lambda one: (one.rank, one.verdict == "graded")):
-        if one.part_of:
-            submitted[one.part_of, one.student][one.exercise] = one
-    outlines: dict[str, Outline] = {}
-    for _, parts in sorted(submitted.items()):
-        assignment = assignments[next(iter(parts))]
-        outlines |= {name: rubrics[name].outline() for name in assignment.weights.keys() - outlines.keys()}
-        yield total_of(assignment, parts, outlines)
+_SCALED = "You got {earned} of this exercise's {total} points. The details are below."
 
 
 def total_of(assignment: Assignment, parts: Mapping[str, Result], outlines: Mapping[str, Outline]) -> Result:
@@ -82,29 +64,14 @@ def _total(assignment: Assignment, parts: list[Result], tests: list[dict[str, An
     )
 
 
-def incomplete(results: Sequence[Result]) -> list[str]:
-    """Return a warning for each exercise that is missing from some totals."""
+def incomplete(marks: Iterable[Result]) -> Iterator[GradingWarning]:
+    """Yield a warning for each exercise that is missing from some totals."""
     absent = defaultdict(list)
-    for one in results:
+    for one in marks:
         for test in one.tests if one.parts and one.verdict != NOT_SUBMITTED else ():
             if test["output"] == MISSING:
-                absent[one.exercise, test["name"]].append(who(one))
-    return [
-        f"{exercise} counts as zero in {assignment} for learners who did not submit it: {', '.join(names)}"
-        for (assignment, exercise), names in absent.items()
-    ]
-
-
-def append_pages(total: Path, parts: Sequence[Path]) -> None:
-    """Append the content of the exercises' feedback pages to the page of their total."""
-    pages = [path.read_text(encoding="utf-8") for path in (total, *parts)]
-    storage.write(total, joined_pages(pages[0], pages[1:]), sync=False)
-
-
-def joined_pages(total: str, parts: Sequence[str]) -> str:
-    """Return the feedback page of a total with the content of its exercises' pages."""
-    style = "margin-top:3rem;padding-top:2rem;border-top:2px solid var(--line)"
-    start, _, end = total.rpartition("</body>")
-    sections = "".join(f'<section style="{style}">{_BODY.search(page)[1]}</section>\n' for page in parts)
-    # Each exercise has a footer with its details, so the total needs none.
-    return f"{start.rpartition('<footer>')[0] or start}{sections}</body>{end}"
+                absent[one.exercise, test["name"]].append(one)
+    for (assignment, exercise), some in absent.items():
+        names = ", ".join(map(who, some))
+        text = f"{exercise} counts as zero in {assignment} for learners who did not submit it: {names}"
+        yield GradingWarning(Cause.MISSING_PART, text, tuple(one.student for one in some))

@@ -1,82 +1,123 @@
-"""The results of a batch for which no notebook runs: wrong exercises, points by hand, and totals."""
+"""The marks of one batch, as its files list them.
+
+Unlike the standings, they include results that do not count, such as a learner's worse one, or one that a newer batch
+has replaced.
+"""
 
 from __future__ import annotations
 
-from pathlib import Path
+from collections import defaultdict
+from collections.abc import Callable, Sequence
+from functools import partial
+from typing import NamedTuple
 
-from k8slab.classroom.grader.model.origin import Origin
-from k8slab.classroom.grader.model.result import NOT_SUBMITTED, WRONG_EXERCISE, Result
-from k8slab.classroom.grader.model.submission import Submission, file_stem, same_id
-from k8slab.classroom.grader.record.assignment_total import append_pages, totals
-from k8slab.classroom.grader.run.grade import Settings, finish, write_feedback
-from k8slab.course.checks.check import Verdict
+from msgspec.structs import replace
+
+from k8slab.classroom.grader.intake.batch_options import Order
+from k8slab.classroom.grader.model.result import Result, best, who
+from k8slab.classroom.grader.model.submission import is_same_login, same_id
+from k8slab.classroom.grader.model.warning import Cause, GradingWarning, about
+from k8slab.classroom.grader.record import resubmissions, tables, values
+from k8slab.classroom.grader.record.assignment_total import incomplete
+from k8slab.classroom.grader.record.database import Gradebook
+from k8slab.classroom.grader.record.lateness import unknown_times
+from k8slab.classroom.grader.record.manual_points import ByHand, ManualRow
+from k8slab.classroom.grader.record.marks import MarkRules, mark_of, total_mark
+from k8slab.classroom.grader.run.graded_batch import GradedBatch, StoredResult
 
 
-def expected(one: Submission, claim: str, settings: Settings) -> Result:
-    """Return a result without points, for the learner and the exercise that a submission will be graded as."""
-    exercise = settings.exercise or (claim if claim in settings.rubrics else settings.usual)
-    result = Result(exercise=exercise, learner=one.learner, student=one.student, origin=one.origin, verdict="")
-    if (assignment := settings.assignments.get(exercise)) and assignment.has_total:
-        result.part_of = assignment.name
-    return result
+class BatchMarks(NamedTuple):
+    """The mark for each result, then those with only manual points, and then the totals.
 
-
-def _without_points(one: Submission, exercise: str, verdict: str, message: str, settings: Settings) -> Result:
-    """Return the result of a learner whose notebook is not run; it has only the points that were given by hand.
-
-    If ``exercise`` is the name of an assignment, the result is for the first of its exercises.
+    ``listed`` has the same without the attempts that do not count. ``details`` has the file of each mark's `Details`.
     """
-    exercise = next((name for name, each in settings.assignments.items() if each.name == exercise), exercise)
-    assignment = settings.assignments[exercise].name if exercise in settings.assignments else ""
-    checks = settings.rubrics[exercise].checks()
-    result = Result(exercise=exercise, learner=one.learner, submission=one.name, verdict=verdict, message=message)
-    result.max_score = sum(check.points for check in checks)
-    # Only the checks that by-hand.csv names are listed, because the others did not run.
-    listed = settings.by_hand.checks_named(one.student, exercise, assignment)
-    result.tests = [
-        Verdict(check, False).as_dict() | {"hint": ""} for check in checks if listed & {check.name, check.title}
+
+    marks: list[Result]
+    listed: list[Result]
+    details: dict[str, str]
+    rules: MarkRules
+    warnings: list[GradingWarning]
+
+
+def marks_of_batch(
+    book: Gradebook, batch: GradedBatch, order: Order, table: Sequence[ManualRow], has_totals: bool
+) -> BatchMarks:
+    """Return the marks of a stored batch. ``table`` has the imported rows of manual points that are for this batch."""
+    rules = MarkRules.of_exercises(book, batch.exercises)
+    rows = tables.with_current_ids(book, rules.subjects, table)
+    warnings = [
+        row.warning(f"{row.place}: {typed.student} was read as {row.student}; change the row to that ID")
+        for typed, row in zip(table, rows, strict=True)
+        if not is_same_login(typed.student, row.student)
     ]
-    return finish(result, one, settings)
+    # A learner whose result is in another batch gets their manual points there.
+    elsewhere = book.learners(values.RESULT, rules.subjects) - {one.result.student for one in batch.results}
+    rows += [row for learner in rules.points if learner not in elsewhere for row in rules.page_rows(learner)]
+    by_hand = ByHand(rows, order.unlimited_points, not order.by_hand_after_penalty)
+    mark = partial(mark_of, rules=rules, by_hand=by_hand, has_total=has_totals)
+
+    results = {one.result.learner: _counted(one, rules, warnings) for one in batch.results}
+    marks = list(map(mark, results.values()))
+    more = _only_manual(marks, batch.missing, rules, by_hand, mark, warnings)
+    listed = [*(best(marks) if batch.has_every_attempt else marks), *more]
+    totals = [total_mark(parts, rules, by_hand) for parts in _parts_of_totals(listed)]
+    timed = (one for one in listed if one.exercise and rules.deadline(one.exercise, results.get(one.learner)))
+    warnings += [*incomplete(totals), *by_hand.warnings(), *unknown_times(timed)]
+    details = {learner: one.details for learner, one in results.items()}
+    return BatchMarks([*marks, *more, *totals], [*listed, *totals], details, rules, warnings)
 
 
-def wrong_exercise(one: Submission, claim: str, expected: str, settings: Settings) -> Result:
-    """Return the result of a submission that is for another exercise than the assignment."""
-    what = "notebook" if one.name else "repository"
-    message = f"the {what} is for the exercise {claim!r}, but the assignment is {expected!r}"
-    return _without_points(one, expected, WRONG_EXERCISE, message, settings)
+def _counted(stored: StoredResult, rules: MarkRules, warnings: list[GradingWarning]) -> StoredResult:
+    """Return a result, or the version from an earlier batch that counts in its place, with a warning about that."""
+    newest = stored.result
+    late = rules.own_deadline(newest.exercise, newest.student, stored) if stored.earlier else None
+    if (counted := resubmissions.counted(stored, late)) is stored:
+        return stored
+    text = f"The work of {who(newest)} is too late to earn points, so that of {counted.result.origin.when} counts."
+    warnings.append(about(newest, Cause.OTHER, text))
+    return replace(counted, result=replace(counted.result, learner=newest.learner))
 
 
-def only_by_hand(
-    results: list[Result], enrolled: dict[str, str], settings: Settings, warnings: list[str]
+def _only_manual(
+    marks: list[Result],
+    missing: dict[str, str],
+    rules: MarkRules,
+    by_hand: ByHand,
+    mark: Callable[[StoredResult], Result],
+    warnings: list[GradingWarning],
 ) -> list[Result]:
-    """Return results for the learners who are in by-hand.csv but have no submission, and add warnings about them."""
-    ids = {same_id(student): student for student in enrolled}
-    exercises = {one.part_of or one.exercise for one in results} - {""}
-    known = {same_id(name): name for name in (*settings.rubrics, *(one.name for one in settings.assignments.values()))}
-    made: list[Result] = []
-    for row in settings.by_hand.without_result(results):
-        exercise = known.get(same_id(row.assignment or (next(iter(exercises)) if len(exercises) == 1 else "")))
-        if not exercise or any(map(row.is_for, made)):
+    """Return the marks of the learners who have manual points but no submission, and add warnings about them."""
+    ids = {same_id(student): student for student in missing}
+    # Points for a total need one result, for which the assignment's first exercise serves.
+    known = {same_id(one.assignment.name): next(iter(one.assignment.weights)) for one in rules.definitions.values()}
+    known |= {same_id(name): name for name in rules.definitions}
+    graded = {one.part_of or one.exercise for one in marks} - {""}
+    only = graded.pop() if len(graded) == 1 else ""
+    served = {row for one in marks for row in by_hand.rows_for(one)}
+    names, made = {one.learner.casefold() for one in marks}, []
+    for row in by_hand.rows:
+        if row in served or not (row.assignment or only) or same_id(row.assignment or only) not in known:
             continue
-        student = row.student if row.student in enrolled else ids.get(same_id(row.student), row.student)
-        if student not in enrolled:
-            warnings.append(f"{row.place}: {student} has no submission for {exercise}; check that the ID is right")
-        learner = file_stem(student)
-        while any(learner.casefold() == one.learner.casefold() for one in (*results, *made)):
-            learner += "-by-hand"
-        one = Submission(learner, Path(), student=student, origin=Origin(name=enrolled.get(student, "")))
-        made.append(_without_points(one, exercise, NOT_SUBMITTED, "", settings))
+        exercise = known[same_id(row.assignment or only)]
+        student = row.student if row.student in missing else ids.get(same_id(row.student), row.student)
+        if student not in missing:
+            whole = row.assignment or only
+            warnings.append(
+                row.warning(f"{row.place}: {student} has no submission for {whole}; check that the ID is right")
+            )
+        stored = rules.without_submission(exercise, student, missing.get(student, ""))
+        while stored.result.learner.casefold() in names:
+            stored.result.learner += "-by-hand"
+        names.add(stored.result.learner.casefold())
+        made.append(mark(stored))
+        served.update(by_hand.rows_for(made[-1]))
     return made
 
 
-def assignment_totals(results: list[Result], found: list[Submission], settings: Settings) -> list[Result]:
-    """Return the totals of assignments, with their points by hand, and write their feedback pages."""
-    pages = {one.learner: settings.pages / one.feedback for one in results}
-    submitted = {one.learner: one for one in found}
-    made = list(totals(results, settings.assignments, settings.rubrics))
-    for total in made:
-        settings.by_hand.apply(total)
-        title = settings.assignments[total.tests[0]["name"]].title
-        write_feedback(total, title, submitted.get(total.parts[0], Submission(total.learner, Path())), settings)
-        append_pages(settings.pages / total.feedback, [pages[part] for part in total.parts])
-    return made
+def _parts_of_totals(marks: list[Result]) -> list[dict[str, Result]]:
+    """Return each learner's best marks by exercise, for each assignment with a total."""
+    found: dict[tuple[str, str], dict[str, Result]] = defaultdict(dict)
+    for one in sorted(marks, key=lambda one: (one.rank, one.verdict == "graded")):
+        if one.part_of:
+            found[one.part_of, one.student][one.exercise] = one
+    return [parts for _, parts in sorted(found.items())]

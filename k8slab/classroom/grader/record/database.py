@@ -6,7 +6,6 @@ All kinds of values share one table, so that authors, undo and the detection of 
 from __future__ import annotations
 
 import getpass
-import hashlib
 import os
 import sqlite3
 import zlib
@@ -76,17 +75,6 @@ class Change(NamedTuple):
     author: str
     summary: str
     is_fixed: bool
-
-
-class Files(dict[str, bytes]):
-    """Compressed files by the SHA-256 of their content, on their way into a gradebook."""
-
-    def add(self, content: bytes) -> str:
-        """Add a file, and return its digest."""
-        digest = hashlib.sha256(content).hexdigest()
-        if digest not in self:
-            self[digest] = zlib.compress(content, 1)
-        return digest
 
 
 def local_author() -> str:
@@ -187,6 +175,18 @@ def open_gradebook(folder: Path, *, wait: float = LONG_WAIT) -> Iterator[Gradebo
         yield Gradebook(Path(os.path.abspath(folder)), connection)
 
 
+@contextmanager
+def open_copy(folder: Path) -> Iterator[Gradebook]:
+    """Yield a temporary copy of a folder's gradebook, which is empty if there is none. Raises K8sLabError."""
+    with closing(sqlite3.connect("", isolation_level=None)) as connection:
+        if has_gradebook(folder):
+            with open_gradebook(folder, wait=SHORT_WAIT) as book:
+                book.copy_to(connection)
+        else:
+            connection.executescript(_SCHEMA)
+        yield Gradebook(Path(os.path.abspath(folder)), connection)
+
+
 class Gradebook:
     """An open gradebook. Values change only within `change`."""
 
@@ -194,6 +194,10 @@ class Gradebook:
         self.folder, self._sql = folder, connection
         self._number = 0
         self._seen: int | None = None
+
+    def copy_to(self, connection: sqlite3.Connection) -> None:
+        """Replace the content of another database with that of this one."""
+        self._sql.backup(connection)
 
     @contextmanager
     def _waiting_once(self) -> Iterator[None]:
@@ -225,6 +229,15 @@ class Gradebook:
             query, values = f"{query} AND learner = ?", [*values, learner]
         rows = self._sql.execute(f"SELECT subject, learner, item, value FROM entries WHERE {query}", values)
         return {Key(subject, owner, item): kind.decoder.decode(text) for subject, owner, item, text in rows}
+
+    def versions(self, kind: Kind[T], key: Key) -> list[tuple[int, T | None]]:
+        """Return each value that a key has had with the number of its change, oldest first."""
+        rows = self._sql.execute(f"SELECT change, after FROM history WHERE {_KEY} ORDER BY rowid", (kind.name, *key))
+        return [(number, text and kind.decoder.decode(text)) for number, text in rows]
+
+    def changed(self, kind: Kind[Any], key: Key) -> int:
+        """Return the number of the newest change to a value, or 0."""
+        return self._entry(kind.name, key)[1]
 
     def subjects(self, kind: Kind[Any]) -> list[str]:
         """Return the subjects that have a value of a kind."""

@@ -16,21 +16,22 @@ import msgspec
 
 from k8slab.base.i18n import language_code
 from k8slab.classroom.grader.checks.rubric import Item, Outline
-from k8slab.classroom.grader.export import overview, replays
 from k8slab.classroom.grader.intake import batch_options
 from k8slab.classroom.grader.intake.assignment_rules import Assignment, read_assignments
 from k8slab.classroom.grader.intake.batch_options import Order
 from k8slab.classroom.grader.intake.repository_ids import named_in, other_ids
 from k8slab.classroom.grader.intake.sources import open_sources
 from k8slab.classroom.grader.lms.roster import read_sheets
+from k8slab.classroom.grader.model.replay_recording import page_name, recording_in
 from k8slab.classroom.grader.model.result import NOT_SUBMITTED, UNDECIDED, Result, lab_file, who
 from k8slab.classroom.grader.model.submission import as_id, same_id
+from k8slab.classroom.grader.model.warning import Cause, GradingWarning, about
 from k8slab.classroom.grader.record import earlier_batches, tables, values
-from k8slab.classroom.grader.record.database import Files, Gradebook, Key
+from k8slab.classroom.grader.record.database import Gradebook, Key
 from k8slab.classroom.grader.record.definitions import follow_course, read_definitions
 from k8slab.classroom.grader.record.standings import Standings
-from k8slab.classroom.grader.record.storing import Outcome, store
-from k8slab.classroom.grader.record.values import Automatic, Details
+from k8slab.classroom.grader.record.storing import store
+from k8slab.classroom.grader.run.graded_batch import Details, Files, GradedBatch, StoredResult
 from k8slab.classroom.grader.run.shown_work import cells_of
 from k8slab.errors import K8sLabError
 
@@ -59,27 +60,27 @@ def _import(book: Gradebook, batch: Path, results: list[Result]) -> None:
         one.student = one.student or one.learner
     counted = {Key(one.exercise, one.student): one for one in sorted(results, key=lambda one: one.rank) if one.exercise}
     parts = [one for one in counted.values() if not one.parts]
-    outcome = Outcome(exercises=sorted({one.exercise for one in parts}), learners=_missing(batch), files=files)
+    graded = GradedBatch(exercises=sorted({one.exercise for one in parts}), missing=_missing(batch), files=files)
     # A row of manual points with a repository's other ID has given the batch a learner who does not exist.
     others = other_ids(named_in(results))
-    outcome.learners |= {one.student: one.origin.name for one in results if same_id(one.student) not in others}
+    graded.missing |= {one.student: one.origin.name for one in results if same_id(one.student) not in others}
     newer = earlier_batches.replaced_in(batch)
     for one in (one for one in parts if one.verdict != NOT_SUBMITTED and (one.exercise, one.student) not in newer):
         details = files.add(msgspec.json.encode(_details(batch, one, files)))
-        stored = Automatic(_without_manual_points(one), details, late=order.late, is_imported=True)
+        stored = StoredResult(_without_manual_points(one), details, late=order.late, is_imported=True)
         stored.unlimited, stored.before_penalty = order.unlimited_points, not order.by_hand_after_penalty
-        outcome.results.append(stored)
-    if report := _content(batch / overview.FILE):
-        outcome.run.report = files.add(report)
+        graded.results.append(stored)
+    report = _content(batch / earlier_batches.REPORT)
+    run = values.Run(report=files.add(report) if report else "")
     follow_course(book, *_course(batch, results), covered=())
     with book.change("k8slab", f"Read {(batch / 'grades.json').relative_to(book.folder).as_posix()}"):
-        store(book, outcome, values.COMMAND)
+        store(book, graded, values.COMMAND)
         book.set_note(batch_note(batch), "imported")
         if batch == book.folder:
-            book.set_note(tables.NEWEST_BATCH, "/".join(outcome.exercises))
-        outcome.run.warnings = _differences(book, {key: one for key, one in counted.items() if key[:2] not in newer})
-        for exercise in outcome.exercises:
-            book.put(values.RUN, Key(exercise, item=values.COMMAND), outcome.run)
+            book.set_note(tables.NEWEST_BATCH, "/".join(graded.exercises))
+        run.warnings = _differences(book, {key: one for key, one in counted.items() if key[:2] not in newer})
+        for exercise in graded.exercises:
+            book.put(values.RUN, Key(exercise, item=values.COMMAND), run)
 
 
 def _without_manual_points(final: Result) -> Result:
@@ -105,8 +106,8 @@ def _details(batch: Path, result: Result, files: Files) -> Details:
     for test, article in zip(result.tests, _CHECK.split(page)[1:], strict=False):
         if picture := _PICTURE.search(article):
             details.pictures[test["name"]] = files.add(picture[1].encode())
-            path = batch / "feedback" / Path(replays.page_name(result, test)).name
-            if quote(path.name) in article and (replay := replays.recording_in(_content(path))):
+            path = batch / "feedback" / Path(page_name(result, test)).name
+            if quote(path.name) in article and (replay := recording_in(_content(path))):
                 details.replays[test["name"]] = files.add(replay.encode())
         if lab := _content(batch / "feedback" / Path(lab_file(result, test)).name):
             details.labs[test["name"]] = files.add(lab)
@@ -145,14 +146,15 @@ def _course(batch: Path, results: list[Result]) -> tuple[dict[str, Assignment], 
     return assignments, outlines
 
 
-def _differences(book: Gradebook, stored: dict[Key, Result]) -> list[str]:
+def _differences(book: Gradebook, stored: dict[Key, Result]) -> list[GradingWarning]:
     found, exercises = [], {key.subject for key in stored}
     for definition in (one for one in read_definitions(book) if exercises.intersection(one.subjects)):
         for one in Standings(book, definition, {}).all():
             old = stored.get(Key(definition.assignment.name, one.learner))
             if old and one.result and old.points != one.result.points:
-                found.append(
+                text = (
                     f"{who(old)} had {old.points} points in grades.json, and has {one.result.points} with the present "
                     "manual points and deadline. Grade again to be sure."
                 )
+                found.append(about(old, Cause.OTHER, text))
     return found

@@ -1,34 +1,29 @@
-"""Points and comments that an instructor gives by hand. They have their own table, so a regrade keeps them.
+"""Manual points and comments, from the pages or from ``by-hand.csv``, and their effect on a mark.
 
-``by-hand.csv`` is next to ``grades.csv`` and uses the same names for learners and exercises. A row with a check's title
-(or name) sets the points of that check. A row without one adds its points to the grade, or subtracts them.
+A row with a check's title (or name) sets the points of that check. A row without one adds its points to the mark, or
+subtracts them.
 """
 
 from __future__ import annotations
 
 import math
 import unicodedata
-from collections.abc import Callable, Collection, Mapping, Sequence
-from contextlib import suppress
-from pathlib import Path
+from collections import defaultdict
+from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
-from k8slab.base import storage
-from k8slab.classroom.grader.lms.exports.layout import header_with
-from k8slab.classroom.grader.lms.roster import read_sheets
-from k8slab.classroom.grader.lms.sheet import Sheet
 from k8slab.classroom.grader.model.result import NOT_SUBMITTED, UNDECIDED, Result, who
-from k8slab.classroom.grader.model.submission import HUB_SYSTEM, is_lookalike, is_same_login, same_id
+from k8slab.classroom.grader.model.submission import HUB_SYSTEM, is_lookalike, same_id
+from k8slab.classroom.grader.model.warning import Cause, GradingWarning, about
 from k8slab.errors import K8sLabError
 
-FILE = "by-hand.csv"
-WORKBOOK = "by-hand.xlsx"
-COLUMNS = ("assignment", "student_id", "check", "points", "comment")
 #: The place of a mark that was given on a page.
 PLACE = "A mark in the gradebook"
+#: The comments that k8slab adds, each with a number of points.
+ADJUSTED, LIMITED = "Points adjusted by hand: {:+g}.", "The total is limited to {:g}."
 
 
-class Entry(NamedTuple):
+class ManualRow(NamedTuple):
     """A row of the table: its location, the learner and check that it applies to, and its points and comment."""
 
     place: str
@@ -47,77 +42,39 @@ class Entry(NamedTuple):
         names = "", result.exercise.casefold(), result.part_of.casefold()
         return same_id(self.student) in map(same_id, students) and self.assignment.casefold() in names
 
+    def warning(self, text: str) -> GradingWarning:
+        """Return a warning about the row."""
+        file = "" if self.place == PLACE else self.place.partition(",")[0]
+        return GradingWarning(Cause.MANUAL_POINTS, text, (self.student,), file)
+
     def is_for_total(self, result: Result) -> bool:
         """Return whether the row changes the total that a result is part of, and not the result itself."""
         return bool(result.part_of) and not self.check and self.assignment.casefold() != result.exercise.casefold()
 
 
 class ByHand:
-    """The rows of the table. Points stay between zero and the maximum unless ``unlimited`` is set.
+    """Applies some rows. Points stay between zero and the maximum unless ``unlimited`` is set.
 
     They apply after the late penalty, except with ``before_penalty``, which is for grades folders of earlier releases.
     """
 
-    def __init__(
-        self, entries: list[Entry], unlimited: bool = False, warnings: Sequence[str] = (), before_penalty: bool = False
-    ) -> None:
-        self.entries, self._unlimited, self._before_penalty = entries, unlimited, before_penalty
-        #: The rows that apply to this batch.
-        self._entries = entries
-        self._stored = list(entries)
-        self._used: set[Entry] = set()
-        self._warnings = set(warnings)
-        #: The notice on each row whose ID was replaced.
-        self._renamed: dict[Entry, str] = {}
+    def __init__(self, rows: Sequence[ManualRow], unlimited: bool = False, before_penalty: bool = False) -> None:
+        self.rows, self._unlimited, self._before_penalty = rows, unlimited, before_penalty
+        self._numbers: dict[str, list[int]] = defaultdict(list)
+        for number, row in enumerate(rows):
+            self._numbers[same_id(row.student)].append(number)
+        self._used: set[ManualRow] = set()
+        self._warnings: list[GradingWarning] = []
 
-    @classmethod
-    def read(cls, grades: Path, unlimited: bool = False, before_penalty: bool = False) -> ByHand:
-        """Read the table in a grades folder, and create an empty one if there is none. Raises K8sLabError."""
-        if not (grades / FILE).is_file():
-            # The byte order mark makes Excel open and save the file as UTF-8.
-            with suppress(storage.ConflictError):
-                storage.WorkFile(grades / FILE).write(f"{','.join(COLUMNS)}\n".encode("utf-8-sig"))
-        sheets = [read_sheets(grades / name)[0] for name in (FILE, WORKBOOK) if (grades / name).is_file()]
-        tables = [entries_in(sheet) for sheet in sheets]
-        if len(tables) > 1 and all(tables):
-            raise K8sLabError(f"both {FILE} and {WORKBOOK} in {grades} have rows: move them into one of the files")
-        warnings = [warning for sheet in sheets if (warning := sheet.encoding_warning())]
-        return cls([entry for table in tables for entry in table], unlimited, warnings, before_penalty)
-
-    def is_current(self, grades: Path) -> bool:
-        """Return whether the table in a grades folder still has the rows that were read."""
-        with suppress(K8sLabError):
-            return self.read(grades).entries == self._stored
-        return False
-
-    def rename(self, ids: Mapping[str, str]) -> None:
-        """Let the rows with an ID of an earlier release count. ``ids`` has the current ID by `same_id` of that one."""
-        for number, row in enumerate(self.entries):
-            if new := ids.get(same_id(row.student)):
-                self.entries[number] = renamed = row._replace(student=new)
-                if not is_same_login(new, row.student):
-                    self._renamed[renamed] = f"{row.place}: {row.student} was read as {new}; change the row to that ID"
-
-    def leave_out(self, rows: Collection[Entry]) -> None:
-        """Ignore the rows that are for other batches."""
-        self._entries = [one for one in self.entries if one not in rows]
-
-    def add(self, rows: Sequence[Entry]) -> None:
-        """Add the points that were given on the gradebook's pages. They apply after those of the table."""
-        self._entries = [*self._entries, *rows]
-
-    def without_result(self, results: Sequence[Result]) -> list[Entry]:
-        """Return the rows for which there is no submission."""
-        return [one for one in self._entries if not any(map(one.is_for, results))]
-
-    def checks_named(self, student: str, exercise: str, assignment: str = "") -> set[str]:
-        """Return the checks for which a learner has a row."""
-        result = Result(exercise=exercise, part_of=assignment, learner=student, verdict="")
-        return {one.check for one in self._entries if one.is_for(result)}
+    def rows_for(self, result: Result) -> list[ManualRow]:
+        """Return the rows that name a result, in their order."""
+        students = map(same_id, (result.student or result.learner, result.origin.terms.group)) if self.rows else ()
+        numbers = {number for student in students for number in self._numbers.get(student, ())}
+        return [row for number in sorted(numbers) if (row := self.rows[number]).is_for(result)]
 
     def apply(self, result: Result, charge: Callable[[], None] = lambda: None) -> None:
         """Add the points and comments for this result's learner to it. ``charge`` deducts the late penalty."""
-        rows = [row for row in self._entries if row.is_for(result) and not row.is_for_total(result)]
+        rows = [row for row in self.rows_for(result) if not row.is_for_total(result)]
         if not rows:
             charge()
             return
@@ -133,7 +90,7 @@ class ByHand:
         if self._before_penalty:
             charge()
 
-    def _add_points(self, result: Result, rows: list[Entry]) -> list[str]:
+    def _add_points(self, result: Result, rows: list[ManualRow]) -> list[str]:
         """Apply rows to a result, and return the places of those that have points."""
         places = []
         for one in rows:
@@ -147,13 +104,13 @@ class ByHand:
                 continue
             places.append(one.place)
             for test in found:
-                points = self._limited(one.points, test["max_score"], one.place, f"the check {test['name']}")
+                points = self._limited(one.points, test["max_score"], f"{one.place}: the check {test['name']}", result)
                 result.score += points - test["score"]
                 test["score"], test["by_hand"] = points, True
                 test["status"] = "passed" if points >= test["max_score"] else "failed"
             if not found:
                 result.score += one.points
-                result.comments.append(f"Points adjusted by hand: {one.points:+g}.")
+                result.comments.append(ADJUSTED.format(one.points))
         return places
 
     def _settle(self, result: Result, places: list[str]) -> None:
@@ -163,52 +120,35 @@ class ByHand:
             if result.score < 0 or result.parts:
                 result.score = 0.0
                 return
-            self._warnings.add(f"{places[-1]}: no check ran for {who(result)}, so these points are the whole grade")
+            text = f"{places[-1]}: no check ran for {who(result)}, so these points are the whole grade"
+            self._warnings.append(about(result, Cause.MANUAL_POINTS, text))
             result.verdict, result.message, result.alternatives = "graded", "", []
         if places:
             total = round(result.score, 2)
-            result.score = self._limited(total, result.max_score, places[-1], who(result))
+            result.score = self._limited(total, result.max_score, f"{places[-1]}: {who(result)}", result)
             if result.score != total:
-                result.comments.append(f"The total is limited to {result.score:g}.")
+                result.comments.append(LIMITED.format(result.score))
 
-    def _limited(self, points: float, maximum: float, place: str, whose: str) -> float:
+    def _limited(self, points: float, maximum: float, whose: str, result: Result) -> float:
         limited = min(max(points, 0.0), maximum)
         if limited != points:
-            outcome = "kept" if self._unlimited else f"limited to {limited:g} (--unlimited-points allows it)"
-            self._warnings.add(f"{place}: {whose} would get {points:g} of {maximum:g} points; {outcome}")
+            kind, outcome = (
+                (Cause.MANUAL_POINTS, "kept") if self._unlimited else (Cause.CAPPED, f"limited to {limited:g}")
+            )
+            self._warnings.append(about(result, kind, f"{whose} would get {points:g} of {maximum:g} points; {outcome}"))
         return points if self._unlimited else limited
 
-    def warnings(self) -> list[str]:
-        """Return a line for each row that had no effect, or not the effect that it asks for."""
+    def warnings(self) -> list[GradingWarning]:
+        """Return a warning for each row that had no effect, or not the effect that it asks for."""
         unused = [
-            f"{one.place} was not used: {one.student} has no {f'check {one.check!r}' if one.check else 'result'} in "
-            f"{one.assignment or 'any assignment'}"
-            for one in self._entries
+            one.warning(
+                f"{one.place} was not used: {one.student} has no {f'check {one.check!r}' if one.check else 'result'} "
+                f"in {one.assignment or 'any assignment'}"
+            )
+            for one in self.rows
             if one not in self._used
         ]
-        renamed = (self._renamed[one] for one in self._entries if one in self._renamed)
-        return sorted({*self._warnings, *renamed}) + unused
-
-
-def entries_in(sheet: Sheet) -> list[Entry]:
-    """Return the rows of a table of manual points. Raises K8sLabError."""
-    if sheet.is_doubtful:
-        raise K8sLabError(sheet.encoding_problem())
-    found = header_with(sheet, *(f"{name}|{name.replace('_', ' ')}" for name in COLUMNS))
-    if found is None:
-        raise K8sLabError(f"{sheet.name} lacks a column: its first row should be {','.join(COLUMNS)}")
-    header, titles = found[0], {title.replace(" ", "_"): number for title, number in found[1].items()}
-    entries = []
-    for row in range(header + 1, len(sheet.rows)):
-        place = f"{Path(sheet.name).name}, row {row + 1}"
-        assignment, student, check, points, comment = values = [sheet.value(row, titles[name]) for name in COLUMNS]
-        if any(cell.value.strip() for cell in sheet.rows[row][len(sheet.rows[header]) :]):
-            raise K8sLabError(f"{place} has more cells than the header: put quotes around a cell that has a comma")
-        if student:
-            entries.append(Entry(place, assignment, student, check, read_points(points, place), comment))
-        elif any(values):
-            raise K8sLabError(f"{place} has no student_id: copy it from grades.csv")
-    return entries
+        return sorted({one.text: one for one in self._warnings}.values(), key=lambda one: one.text) + unused
 
 
 def read_points(text: str, place: str) -> float | None:

@@ -7,18 +7,26 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
-from k8slab.classroom.grader.model.late_penalty import Rule
+from k8slab.classroom.grader.model.late_penalty import Rule, counting_version
 from k8slab.classroom.grader.model.submission import HUB_SYSTEM
-from k8slab.classroom.grader.record.values import Automatic
+from k8slab.classroom.grader.run.graded_batch import StoredResult
 
 
-def _timestamp(one: Automatic) -> float:
+def _timestamp(one: StoredResult) -> float:
     return one.time.timestamp() if one.time else 0
 
 
-def newest(found: Sequence[Automatic], stored: Automatic | None) -> Automatic:
+def _is_same_work(first: StoredResult, second: StoredResult) -> bool:
+    one, other = first.result, second.result
+    return (one.submission_sha256, one.origin.place) == (other.submission_sha256, other.origin.place)
+
+
+def newest(found: Sequence[StoredResult], stored: StoredResult | None) -> StoredResult:
     """Return a learner's newest result with their earlier ones, given a run's results in the order of the downloads."""
     current = max(reversed(found), key=_timestamp)
+    if stored and stored.time and not current.time and _is_same_work(current, stored):
+        # A later worksheet has no time for work that the learner has withdrawn, which must not end its penalty.
+        current.result.origin = replace(current.result.origin, when=stored.result.origin.when)
     known = [*stored.earlier, stored] if stored and stored.result.origin.system != HUB_SYSTEM else []
     regraded = {one.result.submission_sha256: one for one in found}
     earlier = {_timestamp(one): one for one in found if one is not current}
@@ -36,8 +44,6 @@ def newest(found: Sequence[Automatic], stored: Automatic | None) -> Automatic:
     return current
 
 
-def counted(stored: Automatic, late: Rule | None) -> Automatic:
-    """Return the newest result that can earn points under a learner's own deadline, or else the newest."""
-    if not (late and stored.earlier and late.takes_all(stored.time)):
-        return stored
-    return next((one for one in reversed(stored.earlier) if not late.takes_all(one.time)), stored)
+def counted(stored: StoredResult, late: Rule | None) -> StoredResult:
+    """Return the result that counts under a learner's own deadline."""
+    return counting_version([*stored.earlier, stored], lambda one: one.time, late)

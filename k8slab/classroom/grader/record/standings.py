@@ -1,31 +1,30 @@
-"""Each learner's standing in an assignment, computed from the gradebook with the functions that grading uses."""
+"""Each learner's standing in an assignment, computed from the gradebook: what counts, the mark, and its state."""
 
 from __future__ import annotations
 
 import hashlib
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
+from datetime import datetime
 
 import msgspec
 
-from k8slab.classroom.grader.model.late_penalty import Rule, refund
-from k8slab.classroom.grader.model.origin import Origin, Terms
-from k8slab.classroom.grader.model.result import NOT_SUBMITTED, UNDECIDED, Result
-from k8slab.classroom.grader.model.submission import file_stem, same_id
-from k8slab.classroom.grader.record import resubmissions, values
-from k8slab.classroom.grader.record.assignment_total import total_of
+from k8slab.classroom.grader.model.late_penalty import Rule, counting_version, cutoff_text
+from k8slab.classroom.grader.model.result import Result
+from k8slab.classroom.grader.model.submission import same_id
+from k8slab.classroom.grader.model.warning import Cause, GradingWarning
+from k8slab.classroom.grader.record import attention, resubmissions, tables, values
+from k8slab.classroom.grader.record.attention import Concern
 from k8slab.classroom.grader.record.database import Gradebook, Key
-from k8slab.classroom.grader.record.definitions import outline_of
-from k8slab.classroom.grader.record.instructions import as_entry, read_instructions
-from k8slab.classroom.grader.record.manual_points import ByHand, Entry
-from k8slab.classroom.grader.record.marks import complete
-from k8slab.classroom.grader.record.tables import manual_rows
-from k8slab.classroom.grader.record.values import Automatic, Definition, Mark, Published, Version
+from k8slab.classroom.grader.record.manual_points import PLACE, ByHand, ManualRow
+from k8slab.classroom.grader.record.marks import MarkRules, mark_of, total_mark
+from k8slab.classroom.grader.record.values import Definition, Published, Version
+from k8slab.classroom.grader.run.graded_batch import StoredResult
 
 #: The states of a learner's work. The marks of ungraded and undecided work are withheld.
 MISSING, UNGRADED, WAITING, UNPUBLISHED, PUBLISHED = "missing", "not graded", "undecided", "unpublished", "published"
-_NO_TERMS = Terms()
+WHY_UNGRADED = "a download, a hand-in or a decision is newer than the last grading"
 
 
 @dataclass(slots=True)
@@ -35,7 +34,7 @@ class Part:
     exercise: str
     version: Version | None
     late: Rule | None
-    automatic: Automatic | None
+    stored: StoredResult | None
     result: Result | None = None
     needs_grading: bool = False
     has_later_version: bool = False
@@ -57,7 +56,8 @@ class Standing:
     parts: list[Part]
     result: Result | None
     published: Published | None
-    warnings: list[str]
+    warnings: list[GradingWarning]
+    concerns: list[Concern] = field(default_factory=list)
     state: str = MISSING
     digest: str = ""
 
@@ -74,11 +74,14 @@ class Standing:
         return self.result if self.state == UNPUBLISHED else None
 
     @property
-    def withheld(self) -> str:
-        """The reason why the mark cannot be published, or ""."""
-        if self.state == UNGRADED:
-            return "a download, a hand-in or a decision is newer than the last grading"
-        return (self.result.doubt or self.result.message) if self.state == WAITING and self.result else ""
+    def is_withheld(self) -> bool:
+        """Whether the mark cannot be published yet."""
+        return self.state in (UNGRADED, WAITING)
+
+    @property
+    def can_be_accepted(self) -> bool:
+        """Whether there are concerns, and the mark could stand in spite of them all."""
+        return bool(self.concerns) and all(one.id for one in self.concerns)
 
     @property
     def versions(self) -> list[str]:
@@ -87,16 +90,12 @@ class Standing:
 
 
 def counted_version(versions: Sequence[Version], late: Rule | None) -> Version | None:
-    """Return the newest version that can earn points, or else the newest."""
-    if len(versions) < 2:
-        return versions[0] if versions else None
-    return max(versions, key=lambda one: (not (late and late.takes_all(one.time)), one.time))
+    """Return the version on a hub that counts, or None if there is none."""
+    return counting_version(sorted(versions, key=_time), _time, late) if versions else None
 
 
-def cutoff_text(late: Rule | None, terms: Terms) -> str:
-    """Return a learner's cutoff as `Automatic` stores it."""
-    cutoff = late.with_terms(terms).cutoff if late else None
-    return f"{cutoff.timestamp():.0f}" if cutoff else "none"
+def _time(version: Version) -> datetime:
+    return version.time
 
 
 def read_learners(book: Gradebook, enrolled: Iterable[str] = ()) -> dict[str, str]:
@@ -110,8 +109,8 @@ class Standings:
     def __init__(self, book: Gradebook, definition: Definition, learners: dict[str, str]) -> None:
         self.definition, self.assignment = definition, definition.assignment
         exercises = list(self.assignment.weights)
-        self.outlines = {name: outline_of(book, name) for name in exercises}
-        self.instructions = read_instructions(book, [definition])
+        self._book, self.rules = book, MarkRules(book, [definition])
+        self.outlines, self.instructions, self.marks = self.rules.outlines, self.rules.instructions, self.rules.points
         self.results = book.all(values.RESULT, exercises)
         self.runs = book.all(values.RUN, exercises)
         self.graded_inputs = {name for run in self.runs.values() for name in run.inputs}
@@ -121,12 +120,12 @@ class Standings:
         self.versions: dict[Key, list[Version]] = defaultdict(list)
         for key, version in book.all(values.VERSION, exercises).items():
             self.versions[Key(key.subject, key.learner)].append(version)
-        self.marks: dict[str, dict[Key, Mark]] = defaultdict(dict)
-        for key, mark in book.all(values.MARK, definition.subjects).items():
-            self.marks[key.learner][key] = mark
-        self._rows: dict[str, list[Entry]] = defaultdict(list)
-        for row in manual_rows(book, definition.subjects):
+        self._rows: dict[str, list[ManualRow]] = defaultdict(list)
+        for row in tables.manual_rows(book, definition.subjects):
             self._rows[same_id(row.student)].append(row)
+        self._row_changes = tables.row_changes(book) if self._rows else {}
+        self._is_whole_batch = set(book.note(tables.NEWEST_BATCH).split("/")) <= {*exercises}
+        self._accepted = {key.learner: ids for key, ids in book.all(values.ACCEPTED, [self.assignment.name]).items()}
 
         self.groups = {
             key.learner: group for key, one in self.results.items() if (group := one.result.origin.terms.group)
@@ -150,7 +149,7 @@ class Standings:
     @property
     def late(self) -> Rule | None:
         """The class's deadline, which may come from the option of a command."""
-        return self._rule(next(iter(self.results.values()), None))
+        return self.rules.deadline(next(iter(self.outlines)), next(iter(self.results.values()), None))
 
     def all(self) -> list[Standing]:
         """Return the standing of every learner, by name."""
@@ -160,7 +159,7 @@ class Standings:
         """Return the members of a learner's group, or the learner alone."""
         return self._members[self.groups[learner]] if learner in self.groups else [learner]
 
-    def table_rows(self, learner: str) -> list[Entry]:
+    def table_rows(self, learner: str) -> list[ManualRow]:
         """Return the rows of ``by-hand.csv`` for a learner or their group."""
         if not self._rows:
             return []
@@ -174,112 +173,116 @@ class Standings:
 
     def of(self, learner: str) -> Standing:
         """Return a learner's standing."""
-        marks = self.marks.get(learner, {})
-        rows = [*self.table_rows(learner), *(as_entry(key, mark) for key, mark in marks.items())]
         parts = [self._part(exercise, learner) for exercise in self.outlines]
-        first = next((part.automatic for part in parts if part.automatic), None)
-        by_hand = ByHand(rows, first.unlimited, (), first.before_penalty) if first else ByHand(rows)
+        first = next((part.stored for part in parts if part.stored), None)
+        # A row without an assignment gives no mark in each assignment of a batch, only in those that have work.
+        rows = [row for row in self.table_rows(learner) if row.assignment or first or self._is_whole_batch]
+        rows += self.rules.page_rows(learner)
+        options = first or next(iter(self.results.values()), None)
+        by_hand = ByHand(rows, options.unlimited, options.before_penalty) if options else ByHand(rows)
         for part in parts:
-            part.result = self._result(part, learner, by_hand, has_others=first is not None)
+            # Points for the total need one result, for which the first exercise serves.
+            stands_in = rows and not first and part is parts[0]
+            if part.stored:
+                part.result = mark_of(part.stored, self.rules, by_hand)
+            elif stands_in or any(row.assignment.casefold() == part.exercise.casefold() for row in rows):
+                absent = self.rules.without_submission(part.exercise, learner, self.names.get(learner, ""))
+                part.result = mark_of(absent, self.rules, by_hand)
         results = {part.exercise: part.result for part in parts if part.result}
         result = next(iter(results.values()), None)
         if results and self.assignment.has_total:
-            by_hand.apply(result := total_of(self.assignment, results, self.outlines))
+            result = total_mark(results, self.rules, by_hand)
         warnings = by_hand.warnings() if rows else []
         standing = Standing(learner, self.names.get(learner, ""), parts, result, self._published.get(learner), warnings)
         standing.digest = _digest([result, *results.values()] if result.parts else [result]) if result else ""
+        if not any(part.needs_grading for part in parts):
+            accepted = self._accepted.get(learner, ())
+            standing.concerns = [one for one in self._concerns(standing, by_hand) if one.id not in accepted]
         standing.state = _state(standing, self._has_unread_work)
-        standing.warnings += self._warnings(standing)
+        standing.warnings += (GradingWarning(Cause.OTHER, text, (learner,)) for text in self._remarks(standing))
         return standing
 
-    def _warnings(self, one: Standing) -> Iterator[str]:
+    def verdict(self, one: Standing, key: Key) -> str:
+        """Return the verdict that a marker sees for a check, an exercise or the assignment."""
+        return attention.verdict_of(
+            {part.exercise: part.stored for part in one.parts}, self.outlines, key.subject, key.item
+        )
+
+    def _concerns(self, one: Standing, by_hand: ByHand) -> Iterator[Concern]:
+        for part in one.parts:
+            if part.result:
+                yield from attention.unsettled(part.result, part.stored, by_hand.rows_for(part.result))
+        for row in (row for row in by_hand.rows if row.points is not None):
+            key = Key(row.assignment, one.learner, row.check)
+            if before := self._verdict_at_entry(one, row, key):
+                yield from attention.changed_verdict(row, self._title(key), before, self.verdict(one, key))
+
+    def _verdict_at_entry(self, one: Standing, row: ManualRow, key: Key) -> str:
+        """Return the verdict for which manual points were given, or "" if no result is newer than they are."""
+        is_row = row.place != PLACE
+        if not is_row and (seen := self.marks[one.learner][key].verdict):
+            return seen
+        # Neither a table nor k8slab 1.2 records the verdict, so it comes from the history.
+        entered = self._row_changes[row.place] if is_row else self._book.changed(values.MARK, key)
+        keys = [Key(part.exercise, one.learner) for part in one.parts]
+        if all(self._book.changed(values.RESULT, each) <= entered for each in keys):
+            return ""
+        results = {}
+        for part, each in zip(one.parts, keys, strict=True):
+            versions = self._book.versions(values.RESULT, each)
+            stored = next((value for number, value in reversed(versions) if number <= entered), None)
+            if stored is None and is_row:
+                # A table can be filled in before the work is graded.
+                stored = next((value for number, value in versions if number > entered and value), None)
+            results[part.exercise] = stored and resubmissions.counted(stored, part.late)
+        return attention.verdict_of(results, self.outlines, key.subject, key.item)
+
+    def _title(self, key: Key) -> str:
+        """Return the title of what manual points are for."""
+        if not key.item:
+            return self.outlines[key.subject].title if key.subject in self.outlines else self.assignment.title
+        outlines = [self.outlines[key.subject]] if key.subject in self.outlines else self.outlines.values()
+        items = (item for outline in outlines for item in (*outline.checks, *outline.criteria))
+        return next((item.title for item in items if item.name == key.item), key.item)
+
+    def _remarks(self, one: Standing) -> Iterator[str]:
         marks = self.marks.get(one.learner, {})
         if any(mark.submission != submission_of(one.parts, key.subject) for key, mark in marks.items()):
             yield "Manual points or comments were given for other work than what counts now. They still apply"
         for part in one.parts:
             if part.has_later_version:
                 yield f"A newer version of {part.exercise} is too late for any points. An extension can make it count"
-            if part.late and part.automatic and part.automatic.has_old_time:
+            if part.late and part.stored and part.stored.has_old_time:
                 yield "The work seems to have changed, but its time has not. Add the current worksheet, and grade again"
         if one.published and not one.published.digest:
             yield "The published mark is from another computer. A mark from here replaces it and its manual points"
         if one.learner in self._only_in_table:
             yield "Only by-hand.csv names this learner. Check that the ID is right"
 
-    def _rule(self, automatic: Automatic | None) -> Rule | None:
-        if automatic and automatic.late and self.definition.source != values.PAGE:
-            return automatic.late
-        return self.assignment.late
-
     def _part(self, exercise: str, learner: str) -> Part:
-        automatic = self.results.get(Key(exercise, learner))
-        terms = self.instructions.terms(exercise, learner, automatic.result.origin.terms if automatic else _NO_TERMS)
-        rule = self._rule(automatic)
-        late = rule.with_terms(terms) if rule else None
+        stored = self.results.get(Key(exercise, learner))
+        late = self.rules.own_deadline(exercise, learner, stored)
         team = self.team(learner) if learner in self.instructions.groups[exercise] else [learner]
         versions = [one for member in team for one in self.versions.get(Key(exercise, member), ())]
-        part = Part(
-            exercise, counted_version(versions, late), late, automatic and resubmissions.counted(automatic, late)
-        )
-        is_newest = part.automatic is automatic and not (
+        part = Part(exercise, counted_version(versions, late), late, stored and resubmissions.counted(stored, late))
+        is_newest = part.stored is stored and not (
             part.version and part.version.time < max(one.time for one in versions)
         )
         part.has_later_version = not is_newest
         if part.version:
-            is_new_member = not automatic and Key(exercise, part.version.login) in self.results
+            is_new_member = not stored and Key(exercise, part.version.login) in self.results
             part.needs_grading = is_new_member or part.version.folder not in self.graded_inputs
-        if automatic:
-            decided = self.instructions.decided(exercise, learner, automatic.result.login is not None)
-            has_new_cutoff = bool(automatic.cutoff) and automatic.cutoff != cutoff_text(rule, terms)
-            part.needs_grading |= automatic.decided != decided or has_new_cutoff
+        if stored:
+            decided = self.instructions.decided(exercise, learner, stored.result.login is not None)
+            has_new_cutoff = bool(stored.cutoff) and stored.cutoff != cutoff_text(late)
+            part.needs_grading |= stored.decided != decided or has_new_cutoff
         return part
-
-    def _result(self, part: Part, learner: str, by_hand: ByHand, has_others: bool) -> Result | None:
-        if part.automatic:
-            result: Result | None = self._submitted(part.automatic, learner)
-        else:
-            result = self._not_submitted(part.exercise, learner, by_hand, has_others) if by_hand.entries else None
-        if result:
-            result.part_of = self.assignment.name if self.assignment.has_total else ""
-            complete(result, self.outlines[part.exercise].criteria, self._rule(part.automatic), by_hand)
-        return result
-
-    def _submitted(self, automatic: Automatic, learner: str) -> Result:
-        """Return a copy of a stored result, with the learner's present extension."""
-        result = automatic.result.copy()
-        if automatic.is_imported and (self._rule(automatic) or self.definition.source == values.PAGE):
-            refund(result)
-        mark = self.marks.get(learner, {}).get(Key(result.exercise, learner)) if result.verdict == "error" else None
-        if mark and mark.points is not None and not mark.submission:
-            # The marker saw that the grader had failed, so their points decide the grade.
-            result.verdict = UNDECIDED
-        terms = self.instructions.terms(result.exercise, learner, result.origin.terms)
-        result.origin = msgspec.structs.replace(result.origin, terms=terms)
-        return result
-
-    def _not_submitted(self, exercise: str, learner: str, by_hand: ByHand, has_others: bool) -> Result | None:
-        """Return the result to which a learner's manual points apply, if there are any for an exercise without work."""
-        outline = self.outlines[exercise]
-        # Points for the total need one result, for which the first exercise serves.
-        stands_in = not has_others and exercise == next(iter(self.outlines))
-        if not stands_in and not any(row.assignment.casefold() == exercise.casefold() for row in by_hand.entries):
-            return None
-        listed = by_hand.checks_named(learner, exercise, self.assignment.name)
-        return Result(
-            exercise=exercise,
-            learner=file_stem(learner),
-            student=learner,
-            origin=Origin(name=self.names.get(learner, "")),
-            verdict=NOT_SUBMITTED,
-            max_score=sum(one.points for one in outline.checks),
-            tests=[one.without_points() for one in outline.checks if listed & {one.name, one.title}],
-        )
 
 
 def submission_of(parts: Sequence[Part], subject: str) -> str:
     """Return what identifies a learner's graded work in an exercise, or in the whole assignment."""
     chosen = [part for part in parts if part.exercise == subject] or parts
-    return " ".join(part.automatic.result.submission_sha256[:16] for part in chosen if part.automatic)
+    return " ".join(part.stored.result.submission_sha256[:16] for part in chosen if part.stored)
 
 
 def _digest(results: Sequence[Result]) -> str:
@@ -287,7 +290,9 @@ def _digest(results: Sequence[Result]) -> str:
         (one.score, one.max_score, one.verdict, one.submission_sha256, one.flags, one.comments, one.tests)
         for one in results
     ]
-    return hashlib.blake2b(msgspec.json.encode(shown), digest_size=10).hexdigest()
+    # k8slab 1.2 wrote the plural here, and the marks that it has published must still count as published.
+    text = msgspec.json.encode(shown).replace(b" late: 1 point deducted.", b" late: 1 points deducted.")
+    return hashlib.blake2b(text, digest_size=10).hexdigest()
 
 
 def _state(one: Standing, has_unread_work: bool) -> str:
@@ -298,7 +303,8 @@ def _state(one: Standing, has_unread_work: bool) -> str:
         return UNGRADED
     if result is None:
         return UNGRADED if has_unread_work else MISSING
-    if result.doubt or result.verdict in (UNDECIDED, "error"):
-        return WAITING
     is_current = published and published.digest == one.digest and published.is_for(one.versions)
+    # A learner who has a mark already keeps it, even if it needs attention.
+    if one.concerns and not (is_current and one.can_be_accepted):
+        return WAITING
     return PUBLISHED if is_current else UNPUBLISHED

@@ -1,4 +1,4 @@
-"""The outcome of grading as plain data, and its way into a gradebook."""
+"""The way of a graded batch into a gradebook."""
 
 from __future__ import annotations
 
@@ -6,63 +6,105 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable, Sequence
 from typing import Any
 
-from msgspec import Struct, field
+import msgspec
 
 from k8slab.classroom.grader.intake.repository_ids import named_in
-from k8slab.classroom.grader.model.result import Result
-from k8slab.classroom.grader.record import resubmissions, values
+from k8slab.classroom.grader.model.result import Result, preference, who
+from k8slab.classroom.grader.model.submission import as_id
+from k8slab.classroom.grader.model.warning import Cause, GradingWarning
+from k8slab.classroom.grader.record import resubmissions, tables, values
 from k8slab.classroom.grader.record.database import Gradebook, Key, Kind
-from k8slab.classroom.grader.record.values import Automatic, Run
+from k8slab.classroom.grader.record.manual_points import ByHand
+from k8slab.classroom.grader.record.marks import MarkRules, mark_of
+from k8slab.classroom.grader.record.values import Run
+from k8slab.classroom.grader.run.graded_batch import Files, GradedBatch, StoredResult
 
 #: What people have decided about a learner in an assignment.
-_DECISIONS: tuple[Kind[Any], ...] = values.MARK, values.PATHS, values.EXTENSION, values.GROUP, values.PUBLISHED
+_DECISIONS: tuple[Kind[Any], ...] = (
+    values.MARK,
+    values.ACCEPTED,
+    values.PATHS,
+    values.EXTENSION,
+    values.GROUP,
+    values.PUBLISHED,
+)
 
 
-class Outcome(Struct):
-    """The results of a run, with its learners (ID to name), their IDs in earlier releases, and its `Files`.
-
-    If a learner has several results for an exercise, the preferred one comes last.
-    """
-
-    results: list[Automatic] = []
-    exercises: list[str] = []
-    learners: dict[str, str] = {}
-    aliases: dict[str, str] = {}
-    run: Run = field(default_factory=Run)
-    files: dict[str, bytes] = {}
-
-
-def store(book: Gradebook, outcome: Outcome, source: str, replaced: Collection[Key] = ()) -> None:
-    """Store an outcome within a change. ``replaced`` are the results of the run that it repeats."""
-    book.add_files(outcome.files)
-    old = book.all(values.RESULT, outcome.exercises)
-    new: dict[Key, list[Automatic]] = defaultdict(list)
-    for one in outcome.results:
+def store(
+    book: Gradebook, batch: GradedBatch, source: str, replaced: Collection[Key] = (), inputs: Sequence[str] = ()
+) -> None:
+    """Store a batch within a change. ``replaced`` are the results that it repeats, and ``inputs`` is as in `Run`."""
+    book.add_files(batch.files)
+    old = book.all(values.RESULT, batch.exercises)
+    results = [one for one in batch.results if one.result.exercise]
+    new: dict[Key, list[StoredResult]] = defaultdict(list)
+    for one in results:
         one.source = source
         new[Key(one.result.exercise, one.result.student)].append(one)
+    _store_learners(book, batch, [one.result for one in old.values()], [one.result for one in results], replaced)
+    several = _order_by_preference(book, [found for found in new.values() if found[1:]], batch, source)
     for key, found in new.items():
-        book.put(values.RESULT, key, resubmissions.newest(found, old.get(key)) if source == values.PAGE else found[-1])
-    for named in named_in(one.result for one in (*old.values(), *outcome.results)):
+        book.put(values.RESULT, key, resubmissions.newest(found if source == values.PAGE else found[-1:], old.get(key)))
+    files = Files()
+    run = Run(list(inputs), [*batch.warnings, *several], files.add(msgspec.json.encode(batch.report)))
+    book.add_files(files)
+    for exercise in batch.exercises:
+        book.put(values.RUN, Key(exercise, item=source), run)
+
+
+def _order_by_preference(
+    book: Gradebook, groups: list[list[StoredResult]], batch: GradedBatch, source: str
+) -> list[GradingWarning]:
+    """Sort the results of each learner who has several, so that the preferred one is last. Return a warning on that.
+
+    A command prefers the best mark. The pages prefer the newest download, and ignore manual points within one.
+    """
+    if not groups:
+        return []
+    rules, is_page = MarkRules.of_exercises(book, batch.exercises), source == values.PAGE
+    table = [] if is_page else tables.with_current_ids(book, rules.subjects, tables.imported_points(book))
+    rivals = []
+    for found in groups:
+        first = found[0]
+        rows = [] if is_page else [*table, *rules.page_rows(first.result.student)]
+        by_hand = ByHand(rows, first.unlimited, first.before_penalty)
+        downloads = [batch.downloads[one.result.learner] if is_page else 0 for one in found]
+        ranks = [preference(mark_of(one, rules, by_hand, has_criteria=not is_page)) for one in found]
+        # The first of equal results counts, as in `best`.
+        order = sorted((downloads[at], ranks[at], -at) for at in range(len(found)))
+        found[:] = [found[-at] for *_, at in order]
+        if len(set(downloads)) < len(found) and not batch.has_every_attempt:
+            rivals.append(first.result)
+    names = {who(one): one.student for one in rivals}
+    text = f"Several submissions were found, and the best one counts, for {', '.join(names)}."
+    return [GradingWarning(Cause.SEVERAL_RESULTS, text, tuple(names.values()))] if names else []
+
+
+def _store_learners(
+    book: Gradebook, batch: GradedBatch, old: list[Result], new: list[Result], replaced: Collection[Key]
+) -> None:
+    """Store the learners and their IDs, and remove the results whose learners have gone or have another ID."""
+    for named in named_in([*old, *new]):
         if named.name:
             book.put(values.REPOSITORY, Key(named.exercise, item=named.name), named.id)
-    renamed = new_ids((one.result for one in old.values()), [one.result for one in outcome.results])
-    for key, learners in renamed.items():
-        _move_decisions(book, key, learners)
-    removed = sorted({*replaced, *renamed} - new.keys())
+    renamed = _new_ids(old, new)
+    for key, owners in renamed.items():
+        _move_decisions(book, key, owners)
+    learners = {as_id(learner): name for learner, name in batch.missing.items()}
+    learners |= {one.student: one.origin.name for one in new}
+    removed = sorted({*replaced, *renamed} - {Key(one.exercise, one.student) for one in new})
     for key in removed:
         book.put(values.RESULT, key, None)
-    for learner in sorted({key.learner for key in removed} - outcome.learners.keys()):
+    for learner in sorted({key.learner for key in removed} - learners.keys()):
         if not book.all(values.RESULT, learner=learner):
             book.put(values.LEARNER, Key(learner=learner), None)
-    for learner, name in outcome.learners.items():
+    for learner, name in learners.items():
         book.put(values.LEARNER, Key(learner=learner), name or book.get(values.LEARNER, Key(learner=learner)) or "")
-    for earlier, current in outcome.aliases.items():
+    for earlier, current in batch.aliases.items():
         book.put(values.ALIAS, Key(item=earlier), current)
-    for exercise in outcome.exercises:
-        book.put(values.RUN, Key(exercise, item=source), outcome.run)
 
 
-def new_ids(old: Iterable[Result], new: Sequence[Result]) -> dict[Key, list[str]]:
+def _new_ids(old: Iterable[Result], new: Sequence[Result]) -> dict[Key, list[str]]:
     """Return the new owners of each old result whose path has changed its owner, as after a roster was added."""
     before, after = (
         {Key(one.exercise, one.student): one for one in old},

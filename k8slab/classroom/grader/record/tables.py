@@ -1,27 +1,28 @@
-"""The tables that instructors edit in a grades folder. The gradebook follows them, so their edits still count.
+"""Import of the tables that instructors edit in a grades folder. Grading and marks use only the imported rows.
 
 Between a table's row and a page's value for the same thing, the later one counts.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from pathlib import Path
 
 from k8slab.base import storage
-from k8slab.classroom.grader.intake import decisions, identities
 from k8slab.classroom.grader.intake.repository_ids import named_in, other_ids
-from k8slab.classroom.grader.lms.roster import read_sheets
+from k8slab.classroom.grader.lms.roster import read_sheets, sheets_in
+from k8slab.classroom.grader.lms.sheet import Sheet
 from k8slab.classroom.grader.model.result import Result
 from k8slab.classroom.grader.model.submission import same_id
-from k8slab.classroom.grader.record import manual_points, values
-from k8slab.classroom.grader.record.database import Files, Gradebook, Key
+from k8slab.classroom.grader.record import table_files, values
+from k8slab.classroom.grader.record.database import Gradebook, Key
 from k8slab.classroom.grader.record.definitions import outline_of, read_definitions
-from k8slab.classroom.grader.record.manual_points import Entry
-from k8slab.classroom.grader.record.values import Mark, Table
+from k8slab.classroom.grader.record.manual_points import ManualRow
+from k8slab.classroom.grader.record.values import ManualPoints, Table
+from k8slab.classroom.grader.run.graded_batch import Files
 from k8slab.course.lessons.learner_values import identity
 
-NAMES = manual_points.FILE, manual_points.WORKBOOK, identities.FILE, decisions.FILE
+NAMES = table_files.POINTS, table_files.POINTS_WORKBOOK, table_files.LOGINS, table_files.PATHS
 #: The note with the exercises of the newest batch, to which rows without an assignment apply.
 NEWEST_BATCH = "newest batch"
 
@@ -46,20 +47,43 @@ def follow_tables(book: Gradebook) -> None:
 
 
 def _read(path: Path, digest: str) -> Table:
-    if path.name == identities.FILE:
-        logins = (row for row in identities.rows_in(path) if row.accept)
-        return Table(digest, answers=[(same_id(row.student_id), identity(row.login), row.accept) for row in logins])
-    if path.name == decisions.FILE:
-        paths = (row for row in decisions.rows_in(path) if row.accept)
-        return Table(digest, answers=[(*row.subject, row.path, row.accept) for row in paths])
-    return Table(digest, manual_points.entries_in(read_sheets(path)[0]))
+    sheet = read_sheets(path)[0]
+    if path.name == table_files.LOGINS:
+        return Table(digest, answers=[row.answer for row in table_files.login_rows(sheet) if row.accept])
+    if path.name == table_files.PATHS:
+        return Table(digest, answers=[row.answer for row in table_files.path_rows(sheet) if row.accept])
+    return Table(digest, table_files.point_rows(sheet))
 
 
-def _replace_points(book: Gradebook, rows: list[Entry]) -> None:
+def imported(book: Gradebook, name: str) -> Sheet | None:
+    """Return a table as it was imported."""
+    table = book.get(values.TABLE, Key(item=name))
+    return sheets_in(book.file(table.file), name)[0] if table and table.file else None
+
+
+def imported_points(book: Gradebook) -> list[ManualRow]:
+    """Return all rows of manual points, with the IDs that were typed."""
+    return [row for table in book.all(values.TABLE).values() for row in table.marks]
+
+
+def row_changes(book: Gradebook) -> dict[str, int]:
+    """Return the number of the change that has imported each row as it is, by the row's place."""
+    found: dict[str, int] = {}
+    for name in (table_files.POINTS, table_files.POINTS_WORKBOOK):
+        since: dict[tuple[object, ...], int] = {}
+        rows: list[ManualRow] = []
+        for number, table in book.versions(values.TABLE, Key(item=name)):
+            rows = table.marks if table else []
+            since = {row[1:]: since.get(row[1:], number) for row in rows}
+        found |= {row.place: since[row[1:]] for row in rows}
+    return found
+
+
+def _replace_points(book: Gradebook, rows: list[ManualRow]) -> None:
     rows = [row for row in rows if row.check and row.points is not None]
     newest = book.note(NEWEST_BATCH).split("/")
     totals = {name: key.subject for key, one in book.all(values.ASSIGNMENT).items() for name in one.subjects}
-    renamed: dict[str, list[Entry]] = {}
+    renamed: dict[str, list[ManualRow]] = {}
     for key, mark in book.all(values.MARK).items() if rows else ():
         outline, stored = outline_of(book, key.subject), book.get(values.RESULT, key._replace(item=""))
         checks = {text for one in (*outline.checks, *outline.criteria) if one.name == key.item for text in one[:2]}
@@ -72,17 +96,17 @@ def _replace_points(book: Gradebook, rows: list[Entry]) -> None:
             row.check in checks and (row.assignment or key.subject in newest) and row.is_for(result)
             for row in renamed[key.subject]
         ):
-            book.put(values.MARK, key, Mark(None, mark.comment, mark.submission) if mark.comment else None)
+            book.put(values.MARK, key, ManualPoints(None, mark.comment, mark.submission) if mark.comment else None)
 
 
 def _replace_answers(book: Gradebook, name: str, rows: set[tuple[str, ...]]) -> None:
     def learners(typed: list[str], subjects: list[str] | None) -> set[str]:
         return {*typed, *map(same_id, current_ids(book, subjects, typed).values())}
 
-    for key in book.all(values.LOGIN) if name == identities.FILE else ():
+    for key in book.all(values.LOGIN) if name == table_files.LOGINS else ():
         if same_id(key.learner) in learners([row[0] for row in rows if row[1] == identity(key.item)], None):
             book.put(values.LOGIN, key, None)
-    for key in book.all(values.PATHS) if name == decisions.FILE else ():
+    for key in book.all(values.PATHS) if name == table_files.PATHS else ():
         if same_id(key.learner) in learners([row[1] for row in rows if row[0] == same_id(key.subject)], [key.subject]):
             book.put(values.PATHS, key, None)
 
@@ -101,7 +125,7 @@ def restore_tables(book: Gradebook, before: dict[Key, Table]) -> None:
 
 def unused_rows(book: Gradebook) -> list[str]:
     """Return a warning for each row of manual points that names no assignment of the gradebook."""
-    rows = [row for table in book.all(values.TABLE).values() for row in table.marks]
+    rows = imported_points(book)
     names = [name for one in read_definitions(book) for name in one.subjects] if rows else []
     known = {name.casefold() for name in names} | ({""} if book.note(NEWEST_BATCH) else set())
     return [
@@ -111,13 +135,18 @@ def unused_rows(book: Gradebook) -> list[str]:
     ]
 
 
-def manual_rows(book: Gradebook, subjects: list[str]) -> list[Entry]:
+def manual_rows(book: Gradebook, subjects: list[str]) -> list[ManualRow]:
     """Return the rows of manual points for an assignment and its exercises, with current IDs."""
     names = {subject.casefold() for subject in subjects}
     if set(subjects).intersection(book.note(NEWEST_BATCH).split("/")):
         names.add("")
-    rows = [row for table in book.all(values.TABLE).values() for row in table.marks]
-    rows = [row for row in rows if row.assignment.casefold() in names]
+    return with_current_ids(
+        book, subjects, [row for row in imported_points(book) if row.assignment.casefold() in names]
+    )
+
+
+def with_current_ids(book: Gradebook, subjects: list[str], rows: Sequence[ManualRow]) -> list[ManualRow]:
+    """Return rows with the IDs that their learners have now in some exercises."""
     ids = current_ids(book, subjects, [row.student for row in rows])
     return [row._replace(student=ids.get(row.student, row.student)) for row in rows]
 

@@ -4,18 +4,20 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from msgspec import Struct
+from msgspec import Struct, field
 
 from k8slab.classroom.grader.checks.rubric import Outline
 from k8slab.classroom.grader.intake.assignment_rules import Assignment
-from k8slab.classroom.grader.model.late_penalty import Rule
 from k8slab.classroom.grader.model.origin import Terms
-from k8slab.classroom.grader.model.result import Result
+from k8slab.classroom.grader.model.warning import GradingWarning
 from k8slab.classroom.grader.record.database import Kind
-from k8slab.classroom.grader.record.manual_points import Entry
+from k8slab.classroom.grader.record.manual_points import ManualRow
+from k8slab.classroom.grader.run.graded_batch import COMMAND as COMMAND
+from k8slab.classroom.grader.run.graded_batch import PAGE as PAGE
+from k8slab.classroom.grader.run.graded_batch import StoredResult
 
-#: The sources of assignments and results.
-PAGE, COURSE, COMMAND = "page", "course.toml", "command"
+#: The source of an assignment, besides `PAGE`.
+COURSE = "course.toml"
 #: The folders beside the database with the uploaded files, and with the grader's cache for them.
 UPLOADS, RUNS = "uploads", "runs"
 
@@ -41,79 +43,33 @@ class Version(Struct):
     folder: str
 
 
-class Automatic(Struct, omit_defaults=True):
-    """A result without the late penalty and manual points, which can therefore change without a regrade.
-
-    ``details`` is the file with its `Details`. ``late``, ``unlimited`` and ``before_penalty`` are options of the
-    command that graded it. ``decided`` has the decisions that it was graded with. If the learner has other versions,
-    ``cutoff`` is the time that selected this one ("none" without a cutoff). An imported result still has its penalty.
-
-    A download has only the newest version, so ``earlier`` keeps those of earlier downloads, oldest first.
-    ``has_old_time`` means that the work has changed while its submission time has not.
-    """
-
-    result: Result
-    details: str = ""
-    source: str = COMMAND
-    late: Rule | None = None
-    unlimited: bool = False
-    before_penalty: bool = False
-    decided: str = ""
-    cutoff: str = ""
-    is_imported: bool = False
-    earlier: list[Automatic] = []
-    has_old_time: bool = False
-
-    @property
-    def time(self) -> datetime | None:
-        """The submission time, if it is known."""
-        return datetime.fromisoformat(self.result.origin.when) if self.result.origin.when else None
-
-
-class Text(Struct):
-    """A file or a cell of a learner. It is an answer if it was graded, or differs from the handout."""
-
-    name: str
-    text: str
-    is_answer: bool
-
-
-class Details(Struct):
-    """The large parts of a result: the work, and the files with the picture and the saved lab of each failed check.
-
-    ``translations`` has the result's texts in the learner's language, so that feedback does not need the course.
-    ``replays`` has the files with the recordings, without the front end that plays them.
-    """
-
-    work: list[Text] = []
-    pictures: dict[str, str] = {}
-    labs: dict[str, str] = {}
-    language: str = "en"
-    translations: dict[str, str] = {}
-    replays: dict[str, str] = {}
-
-
 class Run(Struct):
-    """The last grading of an exercise: its uploads and versions, its warnings, and the file with its class report."""
+    """The last grading of an exercise: its uploads and versions, its warnings, and the file with its `ReportData`.
+
+    k8slab 1.2 stored its warnings as ``texts``, and the file with the rendered class ``report``.
+    """
 
     inputs: list[str] = []
-    warnings: list[str] = []
+    warnings: list[GradingWarning] = field(default_factory=list, name="typed_warnings")
+    report_data: str = ""
+    texts: list[str] = field(default_factory=list, name="warnings")
     report: str = ""
 
 
-class Mark(Struct):
-    """A person's points and comment. ``submission`` identifies the work that they saw."""
+class ManualPoints(Struct):
+    """A person's points and comment. ``submission`` identifies the work that they saw, and ``verdict`` its verdict."""
 
     points: float | None = None
     comment: str = ""
     submission: str = ""
+    verdict: str = ""
 
 
 class Table(Struct):
     """A table that the instructor edits: its file, and its manual points or its answered rows."""
 
     file: str
-    marks: list[Entry] = []
+    marks: list[ManualRow] = []
     answers: list[tuple[str, ...]] = []
 
 
@@ -157,10 +113,11 @@ EXTENSION = Kind("extension", Terms)  # assignment, learner
 GROUP = Kind("group", str)  # assignment, learner
 UPLOAD = Kind("upload", Upload)  # assignment, item: the file's name
 VERSION = Kind("version", Version)  # exercise, learner, item: the number
-RESULT = Kind("result", Automatic)  # exercise, learner
+RESULT = Kind("result", StoredResult)  # exercise, learner
 RUN = Kind("run", Run)  # exercise, item: the source
 PATHS = Kind("paths", list[str])  # exercise, learner
 LOGIN = Kind("login", bool)  # learner, item: a login; the value says whether it is theirs
-MARK = Kind("mark", Mark)  # exercise or assignment, learner, item: a check, or "" for the total
+MARK = Kind("mark", ManualPoints)  # exercise or assignment, learner, item: a check, or "" for the total
+ACCEPTED = Kind("accepted", list[str])  # assignment, learner; the value has the IDs of accepted concerns
 TABLE = Kind("table", Table)  # item: the file's name
 PUBLISHED = Kind("published", Published)  # assignment, learner

@@ -7,10 +7,11 @@ from collections.abc import Iterable, Iterator, Sequence
 from functools import cache, partial
 from itertools import islice
 
+from k8slab.classroom.grader.model.paths import EVERYTHING, quoted
 from k8slab.classroom.grader.repository.candidates import Candidate, Search
 from k8slab.classroom.grader.repository.file_tree import folder_of, is_below
 from k8slab.classroom.grader.repository.rendering import Document, render
-from k8slab.classroom.grader.repository.report import EVERYTHING, MANIFESTS, MAX_TEXT, Bundle, quoted
+from k8slab.classroom.grader.repository.report import MANIFESTS, MAX_TEXT, Bundle
 
 #: The maximum number of alternatives. Those nearest to the top of a repository are kept.
 MAX_ALTERNATIVES = 100

@@ -12,10 +12,11 @@ from typing import Any
 
 import msgspec
 
+from k8slab.classroom.grader.model.paths import EVERYTHING, listed, quoted
 from k8slab.classroom.grader.repository.alternatives import Repository
 from k8slab.classroom.grader.repository.candidates import Candidate, PathError, why_nothing
 from k8slab.classroom.grader.repository.rendering import Document, LimitError
-from k8slab.classroom.grader.repository.report import BUNDLE, EVERYTHING, Bundle, Place, Report, listed, quoted
+from k8slab.classroom.grader.repository.report import BUNDLE, Bundle, Place, Report
 from k8slab.course.project import files as project
 
 #: The API server rejects an object whose namespace or definition is missing, and a Pod whose ServiceAccount is.

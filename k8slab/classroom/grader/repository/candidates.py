@@ -9,17 +9,9 @@ from functools import cache, partial
 from typing import NamedTuple
 
 from k8slab.classroom.grader.jail.submitted_files import texts_in
+from k8slab.classroom.grader.model.paths import EVERYTHING, listed, quoted
 from k8slab.classroom.grader.repository.file_tree import FileTree, folder_of, is_below
-from k8slab.classroom.grader.repository.report import (
-    CHART,
-    EVERYTHING,
-    KUSTOMIZATION,
-    MANIFESTS,
-    OBJECT_KEYS,
-    listed,
-    may_be_manifest,
-    quoted,
-)
+from k8slab.classroom.grader.repository.report import CHART, KUSTOMIZATION, MANIFESTS, OBJECT_KEYS, may_be_manifest
 from k8slab.classroom.grader.repository.yaml_names import is_kustomization, is_yaml
 from k8slab.errors import K8sLabError
 from k8slab.kube.api import documents

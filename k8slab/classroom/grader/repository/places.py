@@ -6,7 +6,8 @@ import re
 from collections.abc import Iterable, Sequence
 from typing import Any
 
-from k8slab.classroom.grader.repository.report import MAX_PLACES, Place, Rejection, listed, quoted
+from k8slab.classroom.grader.model.paths import listed, quoted
+from k8slab.classroom.grader.repository.report import MAX_PLACES, Place, Rejection
 
 #: The maximum number of notes on rejected objects.
 MAX_NOTES = 20

@@ -10,9 +10,10 @@ from types import SimpleNamespace
 from typing import Any, NamedTuple
 
 from k8slab.base.sim.not_simulated import collecting
+from k8slab.classroom.grader.model.paths import quoted
 from k8slab.classroom.grader.repository.candidates import Candidate
 from k8slab.classroom.grader.repository.file_tree import FileTree
-from k8slab.classroom.grader.repository.report import CHART, KUSTOMIZATION, MANIFESTS, MAX_TEXT, Bundle, quoted
+from k8slab.classroom.grader.repository.report import CHART, KUSTOMIZATION, MANIFESTS, MAX_TEXT, Bundle
 from k8slab.course.project import files as project
 from k8slab.errors import K8sLabError
 from k8slab.explain.hints.manifest import field

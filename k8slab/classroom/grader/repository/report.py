@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-import re
-from collections.abc import Sequence
-
 import msgspec
+
+from k8slab.classroom.grader.model.paths import quoted
 
 #: The forms of a submission.
 MANIFESTS, KUSTOMIZATION, CHART = "manifests", "kustomization", "chart"
@@ -13,8 +12,6 @@ MANIFESTS, KUSTOMIZATION, CHART = "manifests", "kustomization", "chart"
 BUNDLE, VARIABLE = "submitted-files.json", "_k8slab_files"
 #: The maximum number of characters in the files that are graded. Hand-written manifests are far smaller.
 MAX_TEXT = 1_000_000
-#: The path of a whole repository, and the text between several paths in a message or a table.
-EVERYTHING, PLUS = "**", " + "
 OBJECT_KEYS = frozenset({"apiversion", "kind", "metadata", "spec"})
 #: The maximum number of objects that the feedback on one check names.
 MAX_PLACES = 5
@@ -93,25 +90,3 @@ def may_be_manifest(name: str, text: str) -> bool:
     """Return False for a YAML or JSON file that certainly has no object and is no kustomization, without parsing it."""
     text = text.lower()
     return sum(key in text for key in OBJECT_KEYS) > 1 or "kustomization" in name.lower()
-
-
-def quoted(name: str) -> str:
-    """Return a learner's file name as code in a message, on one line."""
-    return "`" + re.sub(r"[`\s]", " ", name[:200]) + "`"
-
-
-def listed(names: Sequence[str], most: int = 6) -> str:
-    """Return the first of some file names for a message.
-
-    >>> listed(["a.yaml", "b.yaml", "c.yaml"], 2)
-    '`a.yaml`, `b.yaml` and 1 more'
-    """
-    return ", ".join(map(quoted, names[:most])) + (f" and {len(names) - most} more" if names[most:] else "")
-
-
-def described(paths: Sequence[str]) -> str:
-    """Return some paths to grade for a message."""
-    meanings = {EVERYTHING: " (everything)", "*": " (the files in the top folder)", ".": " (the top folder)"}
-    shown = [quoted(path) + meanings.get(path, "") for path in paths]
-    # Alternatives differ in their first or last path.
-    return PLUS.join([shown[0], f"{len(shown) - 2} more", shown[-1]] if shown[3:] else shown)

@@ -8,7 +8,7 @@ from typing import Any
 
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.clock import SECOND
-from k8slab.classroom.grader.repository.report import quoted
+from k8slab.classroom.grader.model.paths import quoted
 from k8slab.explain.hints.manifest import field
 from k8slab.kube.api import documents
 from k8slab.notebook.lab import Lab

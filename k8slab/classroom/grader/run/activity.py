@@ -13,6 +13,7 @@ from k8slab.base.i18n import N_
 from k8slab.base.sim.journal import Journal
 from k8slab.classroom.grader.lms.terms import with_extra_time
 from k8slab.classroom.grader.model.result import ExamTime, Result, who
+from k8slab.classroom.grader.model.warning import Cause, GradingWarning, about
 from k8slab.classroom.grader.workers.session import Found
 from k8slab.course.exams.attempt import VARIABLE, Attempt
 from k8slab.course.lessons import help_log
@@ -95,10 +96,12 @@ def time_notes(result: Result) -> list[str]:
     return [TIME.format(time=began, minutes=minutes, allowed=allowed), *([OVERTIME] if minutes > allowed else [])]
 
 
-def warnings(results: Iterable[Result]) -> Iterator[str]:
+def warnings(results: Iterable[Result]) -> Iterator[GradingWarning]:
     """Yield a warning for each learner who lost points and had a command refused, or took too long in an exam."""
     for one in results:
         if one.refused:
-            yield f"{who(one)} may have lost points in {one.exercise} to a limit of k8slab. {one.refused[-1]}"
+            text = f"{who(one)} may have lost points in {one.exercise} to a limit of k8slab. {one.refused[-1]}"
+            yield about(one, Cause.LIMIT, text)
         if OVERTIME in one.flags:
-            yield f"{who(one)} took longer than allowed in {one.exercise}. Does the roster give their extra time?"
+            text = f"{who(one)} took longer than allowed in {one.exercise}. Does the roster give their extra time?"
+            yield about(one, Cause.OVERTIME, text)

@@ -1,4 +1,4 @@
-"""Grading on a Dask cluster: the workers run notebooks and checks, and the client writes all output files.
+"""Grading on a Dask cluster: the workers run notebooks and checks, and the client gets the results.
 
 Workers need the same k8slab release but no shared disk, because exercises, checks and submissions are sent to them.
 They run notebooks and checks in the same jail as local grading.
@@ -9,8 +9,8 @@ from __future__ import annotations
 import atexit
 import tempfile
 import threading
-from collections.abc import Iterator, Sequence
-from functools import cache, partial
+from collections.abc import Generator, Sequence
+from functools import cache
 from pathlib import Path
 from typing import Any, NamedTuple
 from uuid import uuid4
@@ -18,10 +18,10 @@ from uuid import uuid4
 import msgspec
 
 from k8slab.base.installer import install_command
+from k8slab.classroom.grader.intake.entries import NoRoomError
 from k8slab.classroom.grader.model.result import Result
-from k8slab.classroom.grader.model.submission import Submission, handed_in
-from k8slab.classroom.grader.run.grade import GradingTask, Settings, attempt, finish, look, run, save_executed
-from k8slab.classroom.grader.run.result_cache import keep
+from k8slab.classroom.grader.model.submission import Submission, handed_in, read_bytes
+from k8slab.classroom.grader.run.grade import Settings, failure, grade_one, task_for
 from k8slab.classroom.grader.workers.forks import Template
 from k8slab.classroom.grader.workers.papermill_import import load_papermill
 from k8slab.engine.cluster.build import version
@@ -48,7 +48,7 @@ class Course(NamedTuple):
     settings: Settings
 
 
-def grade_afar(address: str, found: Sequence[Submission], settings: Settings) -> Iterator[Result]:
+def grade_afar(address: str, found: Sequence[Submission], settings: Settings) -> Generator[Result]:
     """Grade submissions on the Dask cluster whose scheduler is at ``address``, and yield results as they finish.
 
     Raises K8sLabError if Dask is not installed or the scheduler does not respond.
@@ -65,15 +65,17 @@ def grade_afar(address: str, found: Sequence[Submission], settings: Settings) ->
         # Sending the course as a task also works on a cluster that starts its workers on demand.
         course = client.submit(_itself, _course(settings), pure=False)
         room = AHEAD * max(sum(client.nthreads().values()), 1)
-        asked: dict[Any, GradingTask] = {}
+        asked: dict[Any, Submission] = {}
         coming = distributed.as_completed(loop=client.loop)
         for one in found:
-            task = attempt(partial(look, one, settings), one, settings)
-            if isinstance(task, Result):
-                yield finish(task, one, settings)
+            try:
+                task_for(one, settings)
+                notebook = read_bytes(one.path)
+            except K8sLabError as error:
+                yield failure(one, settings, error)
                 continue
-            future = client.submit(_grade, course, task, list(handed_in(one)), pure=False)
-            asked[future] = task
+            future = client.submit(_grade, course, one, notebook, list(handed_in(one)), pure=False)
+            asked[future] = one
             coming.add(future)
             if len(asked) >= room:
                 yield _received(next(coming), asked, settings)
@@ -84,29 +86,22 @@ def grade_afar(address: str, found: Sequence[Submission], settings: Settings) ->
 def _course(settings: Settings) -> Course:
     exercises = {name: _files(settings.exercises / name) for name in settings.rubrics}
     checks = {name: _files(rubric.folder) for name, rubric in settings.rubrics.items()}
-    limits = Settings(Path(), Path(), settings.rubrics, timeout=settings.timeout, trust=settings.trust, many=True)
-    limits = limits._replace(coming=settings.coming)
-    return Course(uuid4().hex, version(), exercises, checks, limits._replace(check_seconds=settings.check_seconds))
+    return Course(uuid4().hex, version(), exercises, checks, settings._replace(many=True))
 
 
 def _files(folder: Path) -> Files:
     return {path.name: path.read_bytes() for path in sorted(folder.glob("*")) if path.is_file()}
 
 
-def _received(future: Any, asked: dict[Any, GradingTask], settings: Settings) -> Result:
-    """Unpack a finished future, write its output files locally, and return its result."""
-    task = asked.pop(future)
-
-    def unpack() -> Result:
-        text, executed = future.result()
-        result = msgspec.json.decode(text, type=Result)
-        save_executed(settings.out / result.executed, executed)
-        return result
-
-    result = attempt(unpack, task.one, settings)
-    if settings.many:
-        keep(settings.out, task.key, result)
-    return finish(result, task.one, settings)
+def _received(future: Any, asked: dict[Any, Submission], settings: Settings) -> Result:
+    """Return the result of a finished future."""
+    one = asked.pop(future)
+    try:
+        return msgspec.json.decode(future.result(), type=Result)
+    except NoRoomError:
+        raise
+    except Exception as error:
+        return failure(one, settings, error)
 
 
 # --- on a worker of the cluster
@@ -118,15 +113,17 @@ def _itself(course: Course) -> Course:
     return course
 
 
-def _grade(course: Course, task: GradingTask, handed: list[tuple[str, bytes | str]]) -> tuple[bytes, bytes]:
-    """Grade a submission on a Dask worker. Return the result as JSON, and the executed notebook."""
+def _grade(course: Course, one: Submission, notebook: bytes, handed: list[tuple[str, bytes | str]]) -> bytes:
+    """Grade a submission on a Dask worker, and return its result as JSON."""
     if course.release != version():
         raise K8sLabError(f"a worker of the Dask cluster has a different release of k8slab: {version()}")
     with _LOCK:
         template, place = _template(), _place(course)
     with tempfile.TemporaryDirectory(prefix="k8slab-") as folder:
         out = Path(folder)
-        (out / "executed").mkdir()
+        path = out / "notebook" / one.path.name
+        path.parent.mkdir()
+        path.write_bytes(notebook)
         files, left_out = [], []
         for number, (name, data) in enumerate(handed):
             if isinstance(data, str):
@@ -134,12 +131,13 @@ def _grade(course: Course, task: GradingTask, handed: list[tuple[str, bytes | st
                 continue
             (out / str(number)).write_bytes(data)
             files.append((name, out / str(number)))
-        one = task.one._replace(files=tuple(files), left_out=tuple(left_out))
-        name = task.rubric.exercise
-        rubric = task.rubric._replace(folder=place / "checks" / name, public=place / "exercises" / name, private=())
-        settings = course.settings._replace(exercises=place / "exercises", out=out)
-        result = run(task._replace(one=one, rubric=rubric), settings, template)
-        return msgspec.json.encode(result), (out / result.executed).read_bytes()
+        one = one._replace(path=path, files=tuple(files), left_out=tuple(left_out))
+        rubrics = {
+            name: rubric._replace(folder=place / "checks" / name, public=place / "exercises" / name, private=())
+            for name, rubric in course.settings.rubrics.items()
+        }
+        settings = course.settings._replace(exercises=place / "exercises", rubrics=rubrics)
+        return msgspec.json.encode(grade_one(one, settings, template))
 
 
 @cache

@@ -10,9 +10,10 @@ from typing import NamedTuple
 
 from k8slab.classroom.grader.checks.messages import PATIENCE, Evidence
 from k8slab.classroom.grader.checks.rubric import Rubric, public_rubric
+from k8slab.classroom.grader.model.paths import described
 from k8slab.classroom.grader.model.result import Alternative, Result
 from k8slab.classroom.grader.model.submission import Submission
-from k8slab.classroom.grader.repository.report import BUNDLE, Report, described
+from k8slab.classroom.grader.repository.report import BUNDLE, Report
 from k8slab.classroom.grader.workers.forks import Template
 from k8slab.classroom.grader.workers.session import Session
 

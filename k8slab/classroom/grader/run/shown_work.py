@@ -13,8 +13,8 @@ from typing import Any
 from k8slab.base import textfile
 from k8slab.classroom.grader.model.plaintext import clean
 from k8slab.classroom.grader.model.submission import Submission, Unreadable, read, read_bytes
-from k8slab.classroom.grader.record.values import Text
 from k8slab.classroom.grader.repository.report import BUNDLE
+from k8slab.classroom.grader.run.graded_batch import Text
 
 #: The maximum numbers of characters of one text, and of all texts of a submission.
 MAX_TEXT, MAX_WORK = 100_000, 1_000_000

@@ -11,6 +11,7 @@ from k8slab.base.i18n import N_
 from k8slab.base.kubernetes_version import GIT_VERSION, LEGACY_VERSION, stored_version
 from k8slab.classroom.grader.model.result import Result, who
 from k8slab.classroom.grader.model.submission import Submission, read_bytes
+from k8slab.classroom.grader.model.warning import Cause, GradingWarning
 from k8slab.course.exams.attempt import VARIABLE, Attempt
 from k8slab.course.lessons.feedback import VERSION_COMMENT
 from k8slab.errors import K8sLabError
@@ -35,14 +36,15 @@ def notes(one: Submission, notebook: dict[str, Any], answers: dict[str, Any]) ->
     return [NOTE.format(saved=min(others), current=GIT_VERSION)] if others else []
 
 
-def warnings(results: Iterable[Result]) -> Iterator[str]:
+def warnings(results: Iterable[Result]) -> Iterator[GradingWarning]:
     """Yield one warning for each other version, which names the learners who lost points."""
-    learners: dict[tuple[str, str], list[str]] = {}
+    learners: dict[tuple[str, str], dict[str, str]] = {}
     for one in results:
         for found in filter(None, map(_NOTE.fullmatch, one.flags)):
-            learners.setdefault((found[1], found[2]), []).append(who(one))
+            learners.setdefault((found[1], found[2]), {})[who(one)] = one.student
     for (saved, current), names in learners.items():
-        yield (
-            f"{', '.join(dict.fromkeys(names))} may have lost points because their notebooks come from Kubernetes "
+        text = (
+            f"{', '.join(names)} may have lost points because their notebooks come from Kubernetes "
             f"{saved}, but were graded with {current}. Grade them with the release of k8slab that they used."
         )
+        yield GradingWarning(Cause.LIMIT, text, tuple(names.values()))

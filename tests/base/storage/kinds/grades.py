@@ -9,7 +9,7 @@ import pytest
 
 from k8slab.classroom.grader.commands import batch
 from k8slab.classroom.grader.commands.regrade import regrade
-from k8slab.classroom.grader.model.result import read_all
+from k8slab.classroom.grader.record.earlier_batches import read_all
 from k8slab.errors import K8sLabError
 from tests.base.storage import faults
 from tests.base.storage.kinds.base import StoredWork

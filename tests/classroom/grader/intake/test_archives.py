@@ -29,7 +29,7 @@ def test_each_name_is_decoded_alone(encoding, names):
 def test_gbk_names_give_the_ids_and_a_warning(tmp_path):
     data = zipped({"XXXX/job.yaml": JOB}).replace(b"XXXX", "张伟".encode("gbk"))
     found = collect(tmp_path, write(tmp_path, {"class.zip": data}) / "class.zip")
-    assert [one.id for one in found] == ["张伟"] and "GBK" in found.warnings[0]
+    assert [one.id for one in found] == ["张伟"] and "GBK" in str(found.warnings[0])
 
 
 def test_any_damage_stays_with_its_learner(tmp_path):

@@ -7,7 +7,7 @@ import zipfile
 import pytest
 
 from k8slab.classroom.grader import intake
-from k8slab.classroom.grader.run import file_list
+from k8slab.classroom.grader.intake import file_list
 from k8slab.errors import K8sLabError
 from tests.classroom.grader.intake.test_systems import NOTEBOOK, collect, pack
 
@@ -155,9 +155,9 @@ def test_ids_stay_and_names_of_results_are_distinct(tmp_path):
 
 def test_the_functions_that_moved_keep_their_earlier_names(tmp_path):
     from k8slab.classroom.grader.intake.entries import Unpacking, listed
+    from k8slab.classroom.grader.intake.file_list import write_list
     from k8slab.classroom.grader.intake.reading import sort_out
     from k8slab.classroom.grader.repository import answer, rendering
-    from k8slab.classroom.grader.run.file_list import write_list
 
     entries = listed(pack(tmp_path / "ada.zip", ["web.ipynb"]))
     with Unpacking(tmp_path) as unpacking:

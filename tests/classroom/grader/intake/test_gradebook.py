@@ -12,12 +12,14 @@ import pytest
 
 from k8slab.classroom.grader.export.fill_export import give_back
 from k8slab.classroom.grader.export.formats.nbgrader import write_gradebook, write_table
+from k8slab.classroom.grader.export.grade_tables import write_all
 from k8slab.classroom.grader.export.return_grades import return_all
 from k8slab.classroom.grader.intake.enrol import enrol
 from k8slab.classroom.grader.lms.class_list import ClassList
 from k8slab.classroom.grader.lms.roster import Roster
 from k8slab.classroom.grader.model.origin import Origin
-from k8slab.classroom.grader.model.result import Result, write_all
+from k8slab.classroom.grader.model.result import Result
+from k8slab.classroom.grader.model.warning import Cause, GradingWarning
 from k8slab.cli import main
 from k8slab.errors import K8sLabError
 from tests.classroom.grader.intake.test_systems import collect, pack
@@ -195,7 +197,8 @@ def test_people_are_found_by_hand_written_names_only_if_nobody_shares_them(tmp_p
         "Username,Name,Email\nab1,Ada Byron,ada@example.org\nbe1,Bo Ek,x@example.org\nbe2,Bo Ek,y@example.org\n"
     )
     found = collect(tmp_path, pack(tmp_path / "x.zip", ["Ada_Byron.ipynb", "bo ek.ipynb"]))
-    assert enrol(found, ClassList([path])) == ({"be1": "Bo Ek", "be2": "Bo Ek"}, ["Not in the roster: bo ek"], [])
+    warning = GradingWarning(Cause.ROSTER, "Not in the roster: bo ek", ("bo ek",))
+    assert enrol(found, ClassList([path])) == ({"be1": "Bo Ek", "be2": "Bo Ek"}, [warning], [])
     assert [one.id for one in found] == ["ab1", "bo ek"]
 
 

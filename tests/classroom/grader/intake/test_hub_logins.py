@@ -7,7 +7,6 @@ from k8slab.classroom.grader.intake import earlier_ids
 from k8slab.classroom.grader.intake.enrol import enrol
 from k8slab.classroom.grader.lms.class_list import ClassList
 from k8slab.classroom.grader.lms.roster import Roster
-from k8slab.classroom.grader.record.manual_points import ByHand, Entry
 from tests.classroom.grader.intake.test_properties import HUB, grade, notebook
 from tests.classroom.grader.intake.test_systems import collect
 from tests.classroom.grader.repository.samples import write
@@ -39,6 +38,5 @@ def test_each_login_has_its_own_row_in_a_roster(tmp_path, rows):
 
 
 def test_the_id_of_an_earlier_release_finds_a_login_if_nobody_else_has_it(tmp_path):
-    by_hand = ByHand([Entry("row 2", "first", "a_b", "", 1, "")])
-    by_hand.rename(earlier_ids.renamed(collect(tmp_path, write(tmp_path / "in", files("a b"))), ClassList([])))
-    assert by_hand.entries[0].student == "a b" and "was read as a b" in by_hand.warnings()[0]
+    found = collect(tmp_path, write(tmp_path / "in", files("a b")))
+    assert earlier_ids.renamed(found, ClassList([])) == {"a_b": "a b"}

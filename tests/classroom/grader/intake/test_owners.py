@@ -29,7 +29,7 @@ def test_student_numbers_are_not_the_files_of_one_canvas_user(tmp_path, names):
 
 def test_a_canvas_user_with_one_file_name_twice_gets_a_warning(tmp_path):
     found = read(tmp_path, {f"{name}_job.yaml": JOB for name in ("ada_101_1", "ada_101_2", "bo_102_3")})
-    assert [one.id for one in found] == ["ada_101", "bo_102"] and "ada_101_2_job.yaml" in found.warnings[0]
+    assert [one.id for one in found] == ["ada_101", "bo_102"] and "ada_101_2_job.yaml" in str(found.warnings[0])
 
 
 def clones(*names):
@@ -44,7 +44,7 @@ def test_clones_keep_the_ids_of_release_1_1(tmp_path, prefix, logins):
 @pytest.mark.parametrize("names", [["ada", "k8s-ada"], ["hw1-web", "hw1-web-master"]])
 def test_clones_that_would_share_an_id_keep_their_names(tmp_path, names):
     found = read(tmp_path, clones(*names, "hw1-zoe"))
-    assert [one.id for one in found] == [*names, "zoe"] and "keeps its whole name" in found.warnings[0]
+    assert [one.id for one in found] == [*names, "zoe"] and "keeps its whole name" in str(found.warnings[0])
 
 
 def test_a_folder_of_manifests_shows_a_project_unless_another_folder_has_the_same_answer(tmp_path):
@@ -60,7 +60,7 @@ def test_a_loose_answer_keeps_its_id_beside_an_answer_without_a_name(tmp_path, l
 
 def test_loose_files_with_different_objects_are_one_project_with_a_warning(tmp_path):
     found = read(tmp_path, {"job.yaml": JOB, "debug.yaml": POD})
-    assert [one.id for one in found] == ["in"] and "`debug.yaml` was read as a part" in found.warnings[0]
+    assert [one.id for one in found] == ["in"] and "`debug.yaml` was read as a part" in str(found.warnings[0])
 
 
 @pytest.mark.parametrize(

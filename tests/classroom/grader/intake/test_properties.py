@@ -10,12 +10,12 @@ import pytest
 from k8slab.classroom.grader import intake
 from k8slab.classroom.grader.checks.rubric import public_rubric
 from k8slab.classroom.grader.commands.batch import grade_folder
-from k8slab.classroom.grader.intake import earlier_ids, repository_ids
+from k8slab.classroom.grader.intake import earlier_ids, file_list, repository_ids
 from k8slab.classroom.grader.intake.enrol import enrol
 from k8slab.classroom.grader.intake.systems import nbgrader
 from k8slab.classroom.grader.lms.class_list import ClassList
-from k8slab.classroom.grader.model.result import Result, read_all
-from k8slab.classroom.grader.run import file_list
+from k8slab.classroom.grader.model.result import Result
+from k8slab.classroom.grader.record.earlier_batches import read_all
 from k8slab.classroom.hub.submissions import folder_name
 from k8slab.course.structure.release import read_exercise, release_notebook
 from tests.classroom.grader.intake.test_systems import collect

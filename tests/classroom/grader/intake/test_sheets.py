@@ -10,6 +10,7 @@ from k8slab.classroom.grader.lms.dates import DateError, read_time
 from k8slab.classroom.grader.lms.roster import Roster
 from k8slab.classroom.grader.model.origin import Origin
 from k8slab.classroom.grader.record.manual_points import ByHand
+from k8slab.classroom.grader.record.table_files import read_manual_rows
 from k8slab.errors import K8sLabError
 from tests.classroom.grader.intake.test_gradebook import result
 
@@ -72,10 +73,11 @@ def test_the_order_of_day_and_month_can_be_given():
 
 def by_hand(folder, rows, encoding="utf-8", **options):
     (folder / "by-hand.csv").write_bytes((HEADER + rows).encode(encoding))
-    table, one = ByHand.read(folder, **options), result()
+    rows, warnings = read_manual_rows(folder)
+    table, one = ByHand(rows, **options), result()
     one.tests = [dict(test) for test in one.tests]
     table.apply(one)
-    return one, table.warnings()
+    return one, [str(each) for each in (*warnings, *table.warnings())]
 
 
 @pytest.mark.parametrize(

@@ -9,8 +9,10 @@ import pytest
 
 from k8slab.classroom.grader.commands.batch import grade_folder
 from k8slab.classroom.grader.commands.regrade import regrade
-from k8slab.classroom.grader.intake.decisions import Decisions
-from k8slab.classroom.grader.model.result import UNDECIDED, Result, best, read_all
+from k8slab.classroom.grader.lms.roster import read_sheets
+from k8slab.classroom.grader.model.result import UNDECIDED, Result, best
+from k8slab.classroom.grader.record.earlier_batches import read_all
+from k8slab.classroom.grader.record.table_files import path_rows
 from k8slab.cli import main
 from k8slab.errors import K8sLabError
 from tests.classroom.grader.repository.samples import below, write
@@ -70,7 +72,7 @@ def test_an_undecided_result_waits_for_the_instructor(tmp_path, monkeypatch, war
 def test_a_mistake_in_the_table_names_its_row(tmp_path, row, told):
     write(tmp_path, {"decisions.csv": f"assignment,student_id,accept,path,reason\n{row}\n"})
     with pytest.raises(K8sLabError, match=f"row 2: .*{told}"):
-        Decisions(tmp_path)
+        path_rows(read_sheets(tmp_path / "decisions.csv")[0])
 
 
 @pytest.mark.parametrize(("score", "verdict"), [(3, UNDECIDED), (4, "graded")])

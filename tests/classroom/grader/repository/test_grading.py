@@ -14,7 +14,7 @@ from k8slab.classroom.grader.authoring import autograder
 from k8slab.classroom.grader.commands import gradescope, public_checks
 from k8slab.classroom.grader.commands.batch import grade_folder
 from k8slab.classroom.grader.commands.regrade import regrade
-from k8slab.classroom.grader.model.result import read_all
+from k8slab.classroom.grader.record.earlier_batches import read_all
 from k8slab.cli import main
 from k8slab.course.project import files as project
 from k8slab.course.structure.release import BEGIN, END

@@ -258,7 +258,7 @@ def test_each_repository_of_a_hand_in_is_for_its_own_exercise(tmp_path):
 def test_a_folder_with_several_learners_gets_a_warning(tmp_path):
     files = {f"in/{folder}/job.yaml": JOB for folder in ("class/ada", "class/bo", "cy/week1", "cy/week2")}
     (warning,) = collect(tmp_path, files).warnings
-    assert "`ada`, `bo` are from several learners" in warning
+    assert "`ada`, `bo` are from several learners" in warning.text
 
 
 def test_a_json_manifest_is_graded_instead_of_a_notebook_of_notes(read):

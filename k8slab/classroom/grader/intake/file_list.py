@@ -1,4 +1,4 @@
-"""The use of every file in a download: ``handed-in.csv``, and the warnings about files that were not graded."""
+"""The use of every file in a download: the rows of ``handed-in.csv``, and warnings about ungraded files."""
 
 from __future__ import annotations
 
@@ -11,21 +11,22 @@ from typing import NamedTuple
 
 from k8slab.base import storage
 from k8slab.classroom.grader.intake.file_names import HIDDEN, is_notebook, is_yaml, original, why_no_work
-from k8slab.classroom.grader.intake.handin import HandIn, HandIns, LeftOut, NotNeeded
+from k8slab.classroom.grader.intake.handin import LeftOut, NotNeeded, RawSubmission, RawSubmissions
 from k8slab.classroom.grader.intake.submissions import student_id
+from k8slab.classroom.grader.model.paths import listed, quoted
 from k8slab.classroom.grader.model.plaintext import as_text, clean
 from k8slab.classroom.grader.model.result import UNDECIDED, Result
-from k8slab.classroom.grader.repository.report import listed, quoted
+from k8slab.classroom.grader.model.warning import Cause, GradingWarning
 from k8slab.course.structure.release import LESSON
 
-_NOBODY = HandIn("")
+_NOBODY = RawSubmission("")
 _ARCHIVES = (".zip", ".tar", ".gz", ".tgz", ".bz2", ".xz", ".zst", ".7z", ".rar")
 
 
 class Use(NamedTuple):
     """What became of a file. ``cause`` says why it was not graded, and ``may_be_work`` that this may cost points."""
 
-    owner: HandIn
+    owner: RawSubmission
     name: str
     use: str
     cause: str = ""
@@ -37,7 +38,7 @@ class Use(NamedTuple):
         return clean(f"{student_id(self.owner)}/{self.name}" if self.owner.id else self.name)
 
 
-def uses(hand_ins: HandIns, results: Sequence[Result] = ()) -> Iterator[Use]:
+def uses(hand_ins: RawSubmissions, results: Sequence[Result] = ()) -> Iterator[Use]:
     """Yield the use of every file. ``results`` has the result of each hand-in."""
     notebooks = {(one.assignment, one.place, one.notebook.name) for one in hand_ins if one.notebook}
     for number, one in enumerate(hand_ins):
@@ -48,7 +49,7 @@ def uses(hand_ins: HandIns, results: Sequence[Result] = ()) -> Iterator[Use]:
     yield from (_left_out(_NOBODY, left) for left in hand_ins.left_out)
 
 
-def _of_files(one: HandIn, result: Result) -> Iterator[Use]:
+def _of_files(one: RawSubmission, result: Result) -> Iterator[Use]:
     graded, notes = set(result.files), " ".join(result.flags)
     # Canvas numbers the files of a second attempt, and a kustomization reads them under their original names.
     renamed = graded - {file.name for file in one.files}
@@ -77,7 +78,7 @@ def _of_files(one: HandIn, result: Result) -> Iterator[Use]:
             yield Use(one, file.name, "not graded", cause)
 
 
-def _left_out(one: HandIn, left: LeftOut) -> Use:
+def _left_out(one: RawSubmission, left: LeftOut) -> Use:
     is_junk = left.why == why_no_work(left.name) and not (left.why == HIDDEN and is_notebook(left.name))
     is_routine = is_junk or isinstance(left, NotNeeded)
     return Use(one, left.name, f"left out: {left.why}", left.why, not is_routine)
@@ -92,31 +93,37 @@ def by_cause(found: Iterable[Use]) -> dict[str, list[str]]:
     return dict(paths)
 
 
-def warnings(found: Iterable[Use]) -> list[str]:
-    """Return a line for each cause that has kept possible work from being graded. It names every such learner."""
-    paths: dict[str, dict[str, list[str]]] = defaultdict(lambda: defaultdict(list))
+def warnings(found: Iterable[Use]) -> Iterator[GradingWarning]:
+    """Yield a warning for each cause that has kept possible work from being graded. It names every such learner."""
+    causes: dict[str, dict[str, list[Use]]] = defaultdict(lambda: defaultdict(list))
     for use in found:
         if use.may_be_work:
-            paths[use.cause][use.owner.id or use.name].append(use.path)
-    return [f"Not graded ({cause}): {', '.join(map(listed, some.values()))}" for cause, some in paths.items()]
+            causes[use.cause][use.owner.id or use.name].append(use)
+    for cause, owners in causes.items():
+        paths = ", ".join(listed([use.path for use in some]) for some in owners.values())
+        firsts = [some[0] for some in owners.values()]
+        learners = tuple(student_id(use.owner) for use in firsts if use.owner.id)
+        yield GradingWarning(Cause.NOT_GRADED, f"Not graded ({cause}): {paths}", learners, firsts[0].path)
+
+
+def table_rows(found: Iterable[Use], missing: Mapping[str, str]) -> list[list[str]]:
+    """Return a table with the owner and use of every submitted file, and the missing learners (ID to name)."""
+    titles = "student_id", "name", "attempt", "handed_in", "late", "file", "use", "source"
+    nobodys = [(*one, "", "", "", "", "not handed in", "") for one in missing.items()]
+    return [[clean(str(cell)) for cell in row] for row in (titles, *map(_row, found), *nobodys)]
+
+
+def write_rows(rows: Iterable[Iterable[str]], path: Path) -> None:
+    """Write the rows of `table_rows` to a CSV file."""
+    csv.writer(text := io.StringIO()).writerows(map(as_text, row) for row in rows)
+    storage.write(path, text.getvalue(), sync=False)
 
 
 def write_list(
-    hand_ins: HandIns, path: Path, missing: Mapping[str, str] | None = None, results: Sequence[Result] = ()
+    hand_ins: RawSubmissions, path: Path, missing: Mapping[str, str] | None = None, results: Sequence[Result] = ()
 ) -> None:
-    """Write a CSV file with the owner and use of every submitted file, and the missing learners (ID to name)."""
-    write_uses(uses(hand_ins, results), path, missing)
-
-
-def write_uses(found: Iterable[Use], path: Path, missing: Mapping[str, str] | None = None) -> None:
-    """Write the file of `write_list` from uses that are already known."""
-    with io.StringIO() as file:
-        table = csv.writer(file)
-        table.writerow(["student_id", "name", "attempt", "handed_in", "late", "file", "use", "source"])
-        nobodys = [(*one, "", "", "", "", "not handed in", "") for one in (missing or {}).items()]
-        for row in (*map(_row, found), *nobodys):
-            table.writerow([as_text(clean(str(cell))) for cell in row])
-        storage.write(path, file.getvalue(), sync=False)
+    """Write the table for some submissions, as k8slab 1.1 offered it."""
+    write_rows(table_rows(uses(hand_ins, results), missing or {}), path)
 
 
 def _row(use: Use) -> tuple[object, ...]:

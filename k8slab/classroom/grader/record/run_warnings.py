@@ -1,0 +1,52 @@
+"""The warnings about an assignment: those of its last grading, and those that depend on its present marks."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Sequence
+
+from k8slab.classroom.grader.model.result import Result
+from k8slab.classroom.grader.model.warning import Cause, GradingWarning
+from k8slab.classroom.grader.record.assignment_total import incomplete
+from k8slab.classroom.grader.record.lateness import unknown_times
+from k8slab.classroom.grader.record.manual_points import PLACE
+from k8slab.classroom.grader.record.standings import Standing, Standings
+
+#: The kinds of warnings about a zero, which manual points end.
+_ON_A_ZERO = Cause.WRONG_EXERCISE, Cause.YAML_BESIDE
+#: k8slab 1.2 stored warnings as text. These starts mark those that are computed from the marks now.
+_COMPUTED = "No late penalty was applied", "by-hand.", PLACE
+#: The end of such a text, or of a paragraph in the class report of 1.2, that advises an option or a table.
+_ADVICE = re.compile(
+    r"(?:(?<=\.)\s+(?:If|To|For|Settle|You can|Grade)\b|[:,] (?:choose|grade)\b| \((?=--))"
+    r"[^.]*(?:--[a-z]|\.csv)[^<]*(?:</?code>[^<]*)*"
+)
+
+
+def still_true(warnings: Iterable[GradingWarning], marks: Iterable[Result]) -> list[GradingWarning]:
+    """Return the warnings of a run, without those about a zero that is no longer one."""
+    zeros = {one.student for one in marks if not one.score and not one.parts}
+    return [one for one in warnings if one.kind not in _ON_A_ZERO or zeros.issuperset(one.learners)]
+
+
+def warnings_of(standings: Standings, everyone: Sequence[Standing]) -> list[GradingWarning]:
+    """Return the warnings about an assignment, given the standing of all its learners."""
+    runs = standings.runs.values()
+    marks = [part.result for one in everyone for part in one.parts if part.result]
+    found = still_true((one for run in runs for one in run.warnings), marks)
+    texts = (text for run in runs for text in run.texts if not text.startswith(_COMPUTED))
+    found += [GradingWarning(Cause.OTHER, without_advice(text)) for text in texts]
+    found += incomplete(one.result for one in everyone if one.result)
+    if standings.late:
+        if stale := dict.fromkeys(key.learner for key, one in standings.results.items() if one.has_old_time):
+            text = (
+                f"The work of {', '.join(stale)} seems newer than the worksheet. Add the current one, and grade again."
+            )
+            found.append(GradingWarning(Cause.ROSTER, text, tuple(stale)))
+        found += unknown_times(one.result for one in standings.results.values())
+    return list({one.text: one for one in found}.values())
+
+
+def without_advice(text: str) -> str:
+    """Return a text that k8slab 1.2 has stored, without its advice for the command line."""
+    return _ADVICE.sub("", text)
