@@ -22,7 +22,7 @@ export function acceptFiles(): void {
     for (const file of files) {
       say(`Sending ${file.name}…`);
       try {
-        next = await send(`${zone.dataset.upload}&file=${encodeURIComponent(file.name)}`, file);
+        next = await send(`${zone.dataset.upload}&preview=1&file=${encodeURIComponent(file.name)}`, file);
       } catch (error) {
         refusals.push((error as Error).message);
       }

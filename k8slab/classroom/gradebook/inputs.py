@@ -68,7 +68,7 @@ def gather(book: Gradebook, standings: Standings, sources: Sources) -> Inputs:
     order = Order(submissions=[], exercise=standings.assignment.name, date_order=book.note(DATE_ORDER))
     order.by_hand_after_penalty = True
     uploads = graded_uploads(book, standings)
-    versions = sorted({folder for one in standings.all() for folder in one.versions})
+    versions = sorted({folder for one in standings.all(with_withdrawn=True) for folder in one.versions})
     work = {f"handed-in/{folder}": book.folder / SUBMISSIONS / folder for folder in versions}
     for name, upload in uploads.items():
         work[f"files/{name}" if name.lower().endswith(_SINGLE_FILES) else name] = path_of(book, upload)

@@ -13,6 +13,7 @@ from k8slab.classroom.gradebook.pages import (
     failures,
     history,
     marking,
+    person,
     publishing,
     settings,
     term,
@@ -28,6 +29,9 @@ View = Callable[[Request], Response]
 PROGRESS, UPLOAD = "progress", "upload"
 PAGES: dict[str, View] = {
     "": term.show,
+    "person": person.show,
+    "class-list": uploads.preview,
+    "totals": term.totals,
     "settings": settings.show,
     "assignment": assignment.show,
     "report": assignment.report,
@@ -46,6 +50,13 @@ PAGES: dict[str, View] = {
 #: A form is sent to its own page, which can then show it again if it is refused.
 ACTIONS: dict[str, View] = {
     "add-learner": term.add_learner,
+    "set-weights": term.set_weights,
+    "update-class": uploads.confirm,
+    "withdraw": person.withdraw,
+    "excuse": person.excuse,
+    "merge": person.merge,
+    "separate": person.separate,
+    "settle-duplicates": person.settle,
     "save-settings": settings.save,
     "delete": settings.delete,
     UPLOAD: uploads.add,

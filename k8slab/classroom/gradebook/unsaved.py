@@ -12,6 +12,12 @@ from k8slab.classroom.grader.model.plaintext import clean
 IN_URL = "name", "learner", "action", "seen", "_xsrf"
 #: The names, up to a colon, of buttons, hidden fields and lists of checkboxes. Any other field counts as typed.
 _NOT_TYPED = {
+    "all",
+    "digest",
+    "distinct",
+    "other",
+    "pair",
+    "same",
     "accept",
     "change",
     "concern",

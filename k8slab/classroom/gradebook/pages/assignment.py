@@ -5,9 +5,10 @@ from __future__ import annotations
 import re
 from collections import Counter, defaultdict
 
-from k8slab.classroom.gradebook import inputs
+from k8slab.classroom.gradebook import class_lists, inputs
 from k8slab.classroom.gradebook.advice import ON_DECISIONS, worded
 from k8slab.classroom.gradebook.pages.settings import read_time
+from k8slab.classroom.gradebook.pages.uploads import excuse_listed
 from k8slab.classroom.gradebook.rendering import time_text
 from k8slab.classroom.gradebook.web import Request, Response
 from k8slab.classroom.grader.export.class_report import class_report
@@ -50,6 +51,14 @@ def grade(request: Request) -> Response:
         raise K8sLabError("this hub does not have the hidden checks: grade on another computer")
     if request.texts("date_order") and request.text("date_order") in ("", *ORDERS):
         request.book.set_note(inputs.DATE_ORDER, request.text("date_order"))
+    # A list may be older than the assignment for which it has excused learners.
+    lists = [
+        listed for _, listed in class_lists.stored_lists(request.book, ["", *request.standings.definition.subjects])
+    ]
+    with request.book.change(
+        request.visit.author, f"Excused those whom Canvas excuses from {request.standings.assignment.title}"
+    ):
+        excuse_listed(request, lists, [request.standings])
     request.site.runner.start(request.book, request.standings.assignment.name, request.visit.author)
     return request.redirect("assignment", name=request.text("name"))
 

@@ -16,6 +16,7 @@ from k8slab.classroom.grader.export.scaling import scaled
 from k8slab.classroom.grader.export.term_table import cell_of
 from k8slab.classroom.grader.model.paths import PLUS
 from k8slab.classroom.grader.model.replay_recording import safe_picture
+from k8slab.classroom.grader.model.warning import Cause
 from k8slab.classroom.grader.record import standings as states
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Key
@@ -73,7 +74,7 @@ def fields_of(standings: Standings, one: Standing) -> Iterator[Field]:
 def show(request: Request) -> Response:
     """Show the learner whom the URL names, or else the first one who needs attention."""
     standings, book = request.standings, request.book
-    everyone = standings.all()
+    everyone = standings.all(with_withdrawn=request.text("learner") in standings.withdrawn)
     if not request.text("learner") and everyone:
         first = min(everyone, key=lambda one: (one.state != states.WAITING, one.result is None))
         return request.redirect("marking", name=standings.assignment.name, learner=first.learner)
@@ -93,11 +94,19 @@ def show(request: Request) -> Response:
         picture=lambda digest: picture_page(request, digest),
         submission_of=submission_of,
         notes_on=lambda part: scaled(part.result, standings.rules).flags,
+        matched_by_name=_matched_by_name(one),
         why_ungraded=states.WHY_UNGRADED,
         headings=HEADINGS,
         plus=PLUS,
         changes=book.history(8, about=[Key(subject, one.learner) for subject in standings.definition.subjects]),
     )
+
+
+def _matched_by_name(one: Standing) -> list[str]:
+    """Return the IDs under which work came that is in doubt because only its name has matched."""
+    is_in_doubt = any(concern.warning.kind == Cause.MATCHED_BY_NAME for concern in one.concerns)
+    results = (part.stored for part in one.parts if part.stored and is_in_doubt)
+    return sorted({stored.own_id for stored in results if stored.matched_name} - {""})
 
 
 def picture_page(request: Request, digest: str) -> str:

@@ -69,11 +69,11 @@ def save(request: Request) -> Response:
 def delete(request: Request) -> Response:
     """Remove an assignment that has no work yet."""
     old, standings = _editable(request), request.standings
-    if standings.results or standings.marks or any(one.published for one in standings.all()):
+    if standings.results or standings.marks or any(one.published for one in standings.all(with_withdrawn=True)):
         raise K8sLabError("this assignment has marks, so it cannot be deleted. You can change its exercises instead")
     with request.change(f"Deleted the assignment {old.title}"):
         request.book.put(values.ASSIGNMENT, Key(old.name), None)
-        for kind in (values.UPLOAD, values.EXTENSION, values.GROUP):
+        for kind in (values.UPLOAD, values.EXTENSION, values.GROUP, values.EXCUSED, values.WEIGHT):
             request.book.remove(kind, standings.definition.subjects)
     return request.redirect("")
 

@@ -10,12 +10,17 @@ from markupsafe import Markup
 from k8slab.base.sim.gc_tuning import seldom
 from k8slab.classroom.gradebook import rendering
 from k8slab.classroom.gradebook.inputs import uploads_of
+from k8slab.classroom.gradebook.pages.person import pair_id
 from k8slab.classroom.gradebook.web import Request, Response
 from k8slab.classroom.grader.export.formats import FORMATS
-from k8slab.classroom.grader.export.term_table import Cell, Row, read_table
+from k8slab.classroom.grader.export.term_table import Cell, Row, duplicates_in, read_table
+from k8slab.classroom.grader.intake.people import Matcher, Mention, as_identifier
 from k8slab.classroom.grader.model.submission import as_id
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Key
+from k8slab.classroom.grader.record.definitions import read_definitions
+from k8slab.classroom.grader.record.manual_points import read_points
+from k8slab.classroom.grader.record.people import read_people
 from k8slab.errors import K8sLabError
 
 
@@ -31,7 +36,15 @@ def show(request: Request) -> Response:
         cells = zip(names, map(_content, row.cells), strict=True)
         return Markup("".join(f'{start}{name}">{content}</a></td>' for name, content in cells))
 
-    return request.show("term", table=table, cells_of=cells_of, uploads=uploads_of(request.book, [""]), formats=FORMATS)
+    return request.show(
+        "term",
+        table=table,
+        cells_of=cells_of,
+        duplicates=duplicates_in(request.book, table),
+        pair_id=pair_id,
+        uploads=uploads_of(request.book, [""]),
+        formats=FORMATS,
+    )
 
 
 @lru_cache(maxsize=1000)
@@ -45,6 +58,28 @@ def add_learner(request: Request) -> Response:
     learner, name = request.text("id"), request.text("full_name")
     if not learner or (learner not in request.learners and as_id(learner) != learner):
         raise K8sLabError("give the learner's login or email address as their ID")
+    # An address that differs only in its letter case, or an earlier one, is not a new learner.
+    (match,) = Matcher(read_people(request.book)).add([Mention(learner, "", [as_identifier(learner)])])
+    learner = learner if learner in request.learners or request.site.is_hub else match.id
     with request.change(f"{'Named' if learner in request.learners else 'Added'} the learner {learner}"):
         request.book.put(values.LEARNER, Key(learner=learner), name or request.learners.get(learner, ""))
     return request.redirect("")
+
+
+def set_weights(request: Request) -> Response:
+    """Store each assignment's weight in the term's percentage. Without one, its points are its weight."""
+    weights = {}
+    for one in (each.assignment for each in read_definitions(request.book)):
+        if request.texts(f"weight:{one.name}"):
+            weights[one.name] = weight = read_points(request.text(f"weight:{one.name}").removesuffix("%"), one.title)
+            if weight is not None and weight < 0:
+                raise K8sLabError(f"the weight of {one.title} is below zero: give 0 to leave the assignment out")
+    with request.change("Changed the weights of the assignments"):
+        for name, weight in weights.items():
+            request.book.put(values.WEIGHT, Key(name), weight)
+    return request.redirect("")
+
+
+def totals(request: Request) -> Response:
+    """Download each learner's total and percentage."""
+    return Response(read_table(request.book, request.learners).totals_as_csv(), filename="totals.csv")

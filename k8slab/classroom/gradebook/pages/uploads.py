@@ -4,16 +4,19 @@ from __future__ import annotations
 
 import hashlib
 import re
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
 
 from k8slab.base import storage
+from k8slab.classroom.gradebook import class_lists
 from k8slab.classroom.gradebook.inputs import path_of
+from k8slab.classroom.gradebook.pages import exports
 from k8slab.classroom.gradebook.web import Request, Response
 from k8slab.classroom.grader.lms.class_list import ClassList
-from k8slab.classroom.grader.model.plaintext import clean
-from k8slab.classroom.grader.model.submission import as_id
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Key
-from k8slab.classroom.grader.record.tables import current_ids
+from k8slab.classroom.grader.record.definitions import read_definitions
+from k8slab.classroom.grader.record.standings import Standings
 from k8slab.classroom.grader.record.values import Upload
 from k8slab.errors import K8sLabError
 
@@ -22,38 +25,97 @@ _WORK = ".zip", ".tar", ".tar.gz", ".tgz", ".ipynb", ".yaml", ".yml"
 
 
 def add(request: Request) -> Response:
-    """Store the request's body as a file. It replaces an upload of the same name, and an earlier worksheet."""
-    name = re.sub(r'[\\/:*?"<>|\t\n]', "_", request.text("file")).encode()[-200:].decode(errors="ignore").lstrip(". ")
-    content, subjects = request.visit.body, _subjects(request)
-    is_roster, is_term = name.lower().endswith(_LISTS), not subjects[-1]
+    """Store the request's body as a file. A browser asks for a preview if it would change who is in the class."""
+    name, content, is_term = _name(request), request.visit.body, not request.page
+    is_roster = name.lower().endswith(_LISTS)
     if not is_roster and (is_term or not name.lower().endswith(_WORK)):
         wanted = "" if is_term else "the zip with all submissions, a notebook, a manifest, or "
         raise K8sLabError(f"{name} cannot be used here: add {wanted}a list of learners (CSV or .xlsx)")
     if not content:
         raise K8sLabError(f"{name} is empty: download it again")
-    learners, participants = _listed(name, content, is_term) if is_roster else ({}, [])
-    # Until the next grading, results without this list may have other IDs for the same learners.
-    if request.site.is_hub or (not is_term and request.standings.results):
-        learners = {}
-    upload = Upload(digest_of(name, content), len(content), is_roster, request.latest, participants)
+    listed = class_lists.read_list(name, content) if is_roster else None
+    upload = Upload(digest_of(name, content), len(content), is_roster, request.latest, _participants(listed))
+    if is_term and upload.participants:
+        raise K8sLabError(f"{name} is the worksheet of one assignment: add it on that assignment's page")
     path_of(request.book, upload).parent.mkdir(exist_ok=True)
     storage.write(path_of(request.book, upload), content)
+    update = class_lists.update_by(request.book, listed) if listed and is_term and not request.site.is_hub else None
+    if update and request.learners and any(update) and request.text("preview"):
+        return request.redirect("class-list", file=name, digest=upload.digest)
+    absent = list(update.absent) if update else []
+    remark = f". It does not list {', '.join(absent[:10])}{' and others' if absent[10:] else ''}" if absent else ""
+    with _adding(request, name, upload, listed, remark):
+        pass
+    return request.redirect(request.page, name=request.text("name"))
+
+
+def preview(request: Request) -> Response:
+    """Show who would join and leave the class with a list."""
+    name, _, listed = _previewed(request)
+    update = class_lists.update_by(request.book, listed)
+    # A list with few of the present learners is more likely another section's than an update.
+    is_update = 2 * len(update.absent) <= len(request.learners)
+    return request.show("class_list", file=name, update=update, is_update=is_update, count=len(listed.learners))
+
+
+def confirm(request: Request) -> Response:
+    """Add a previewed list. Its withdrawn learners return, and the selected ones who are not in it are withdrawn."""
+    name, upload, listed = _previewed(request)
+    update, leaving = class_lists.update_by(request.book, listed), request.texts("member")
+    leaving = [learner for learner in leaving if learner in update.absent]
+    remark = f". Joined: {len(update.joining) + len(update.returning)}. Withdrawn: {len(leaving)}"
+    with _adding(request, name, upload, listed, remark):
+        for learner in update.returning:
+            request.book.put(values.WITHDRAWN, Key(learner=update.renamed.get(learner, learner)), None)
+        for learner in leaving:
+            request.book.put(values.WITHDRAWN, Key(learner=learner), True)
+    return request.redirect("")
+
+
+def _previewed(request: Request) -> tuple[str, Upload, ClassList]:
+    name, digest = _name(request), request.text("digest")
+    path = path_of(request.book, Upload(digest, 0, True))
+    content = path.read_bytes() if re.fullmatch("[0-9a-f]{64}", digest) and path.is_file() else b""
+    if digest_of(name, content) != digest:
+        raise K8sLabError("this list is no longer here: drop it on the term's page again")
+    return name, Upload(digest, len(content), True, request.latest), class_lists.read_list(name, content)
+
+
+@contextmanager
+def _adding(request: Request, name: str, upload: Upload, listed: ClassList | None, remark: str) -> Iterator[None]:
+    """Add an upload in one change with the block. It replaces one of the same name, and an earlier worksheet."""
+    book, subjects, participants = request.book, _subjects(request), set(upload.participants)
     replaced = [
         key
-        for key, other in request.book.all(values.UPLOAD, subjects).items()
+        for key, other in book.all(values.UPLOAD, subjects).items()
         if key.item.casefold() == name.casefold()
-        or 2 * len({*other.participants} & {*participants}) > len(other.participants)
+        or 2 * len(participants.intersection(other.participants)) > len(other.participants)
     ]
-    with request.change(
-        f"Added the file {name}" + (f" in place of the earlier {replaced[0].item}" if replaced else "")
-    ):
+    summary = f"Added the file {name}" + (f" in place of the earlier {replaced[0].item}" if replaced else "")
+    with request.change(summary + remark):
         for key in replaced:
-            request.book.put(values.UPLOAD, key, None)
-        request.book.put(values.UPLOAD, Key(subjects[-1], item=name), upload)
-        new = learners.keys() - request.learners.keys()
-        for learner in sorted(new - current_ids(request.book, None, new).keys()):
-            request.book.put(values.LEARNER, Key(learner=learner), learners[learner])
-    return request.redirect(request.page, name=request.text("name"))
+            book.put(values.UPLOAD, key, None)
+        book.put(values.UPLOAD, Key(subjects[-1], item=name), upload)
+        if listed and not request.site.is_hub:
+            # An assignment's own list may have only exceptions. And until the next grading, results without a list may
+            # have other IDs for the same learners.
+            may_join = not subjects[-1] or not (listed.rosters[0].is_own_list or request.standings.results)
+            class_lists.enrol(book, listed, may_join=may_join)
+            excuse_listed(request, [listed], [request.standings] if subjects[-1] else _term(request))
+        yield
+
+
+def _term(request: Request) -> Iterator[Standings]:
+    return (Standings(request.book, one, {}) for one in read_definitions(request.book))
+
+
+def excuse_listed(request: Request, lists: Iterable[ClassList], assignments: Iterable[Standings]) -> None:
+    """Excuse the learners whom Canvas's lists excuse from some assignments, within a change."""
+    lists = [one for one in lists if one.rosters[0].layout.system == "Canvas"]
+    for standings in assignments if lists else ():
+        for listed in lists:
+            column = exports._column(listed.rosters[0], standings)
+            class_lists.excuse_listed(request.book, listed, standings.assignment.name, column)
 
 
 def digest_of(name: str, content: bytes) -> str:
@@ -61,29 +123,27 @@ def digest_of(name: str, content: bytes) -> str:
     return hashlib.sha256(name.encode() + hashlib.sha256(content).digest()).hexdigest()
 
 
-def _listed(name: str, content: bytes, is_term: bool) -> tuple[dict[str, str], list[str]]:
-    """Return the learners whom a list enrolls, and its participant numbers if it is Moodle's. Raises K8sLabError."""
-    with storage.scratch_folder() as folder:
-        storage.write(folder / name, content, sync=False)
-        try:
-            found = ClassList([folder / name])
-        except K8sLabError as error:
-            raise K8sLabError(str(error).replace(str(folder / name), name)) from None
-    (roster,) = found.rosters
-    participants = [roster.ids(row)[0] for row in roster.rows] if roster.layout.system == "Moodle" else []
-    if is_term and participants:
-        raise K8sLabError(f"{name} is the worksheet of one assignment: add it on that assignment's page")
-    # An instructor's own list may name learners by other IDs than the learning system's, which only grading matches.
-    return {as_id(one.id): clean(one.name) for one in found.learners if not roster.is_own_list}, participants
+def _name(request: Request) -> str:
+    return re.sub(r'[\\/:*?"<>|\t\n]', "_", request.text("file")).encode()[-200:].decode(errors="ignore").lstrip(". ")
+
+
+def _participants(listed: ClassList | None) -> list[str]:
+    """Return the participant numbers of a list if it is Moodle's worksheet."""
+    rosters = (one for one in listed.rosters if one.layout.system == "Moodle") if listed else ()
+    return [roster.ids(row)[0] for roster in rosters for row in roster.rows]
 
 
 def remove(request: Request) -> Response:
-    """Remove an upload. Its file stays, so that this can be undone."""
-    with request.change(f"Removed the file {request.text('file')}"):
-        for subject in _subjects(request):
-            request.book.put(values.UPLOAD, Key(subject, item=request.text("file")), None)
+    """Remove an upload, with the learners whom only it has added. Its file stays, so that this can be undone."""
+    book, subjects, name = request.book, _subjects(request), request.text("file")
+    lists = [listed for key, listed in class_lists.stored_lists(book, subjects) if key.item == name]
+    with request.change(f"Removed the file {name}"):
+        for subject in subjects:
+            book.put(values.UPLOAD, Key(subject, item=name), None)
+        for listed in lists:
+            class_lists.remove_those_only_in(book, listed)
     return request.redirect(request.page, name=request.text("name"))
 
 
 def _subjects(request: Request) -> list[str]:
-    return request.standings.definition.subjects if request.page else [""]
+    return request.standings.definition.subjects if request.text("name") and request.page else [""]

@@ -25,13 +25,14 @@ PAGE = "feedback.html"
 
 
 class Plan(NamedTuple):
-    """What publishing an assignment would do. A mark is withdrawn if its learner no longer has a result."""
+    """What publishing an assignment would do. A mark is withdrawn if its learner has none now, or is excused."""
 
     changed: list[Standing]
     withdrawn: list[Standing]
     withheld: list[Standing]
     unchanged: list[Standing]
     missing: list[Standing]
+    excused: list[Standing]
 
     @property
     def digest(self) -> str:
@@ -42,10 +43,11 @@ class Plan(NamedTuple):
 
 def plan_of(everyone: Iterable[Standing]) -> Plan:
     """Return the plan for some learners of an assignment."""
-    plan = Plan([], [], [], [], [])
+    plan = Plan([], [], [], [], [], [])
     for one in everyone:
         absent = plan.withdrawn if one.published else plan.missing
         lists = {states.UNPUBLISHED: plan.changed, states.PUBLISHED: plan.unchanged, states.MISSING: absent}
+        lists[states.EXCUSED] = plan.withdrawn if one.published else plan.excused
         lists.get(one.state, plan.withheld).append(one)
     return plan
 
@@ -102,7 +104,7 @@ def _with_file_name(result: Result) -> Result:
 
 def results_of(one: Standing) -> list[Result]:
     """Return a learner's results as ``grades.json`` lists them: each exercise, and then the total if there is one."""
-    results = [_with_file_name(part.result) for part in one.parts if part.result]
+    results = [_with_file_name(part.result) for part in one.parts if part.result and one.result]
     if one.result and one.result.parts:
         total = _with_file_name(one.result)
         total.parts = [part.learner for part in results]

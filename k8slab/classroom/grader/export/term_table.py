@@ -7,6 +7,7 @@ import hashlib
 import io
 import sqlite3
 import time
+from collections.abc import Sequence
 from contextlib import suppress
 from datetime import UTC, datetime
 from typing import NamedTuple
@@ -18,8 +19,10 @@ from k8slab.classroom.grader.model.plaintext import as_text
 from k8slab.classroom.grader.model.submission import same_id
 from k8slab.classroom.grader.record import standings as states
 from k8slab.classroom.grader.record import values
+from k8slab.classroom.grader.record.attention import accepted_names
 from k8slab.classroom.grader.record.database import Gradebook
 from k8slab.classroom.grader.record.definitions import read_definitions
+from k8slab.classroom.grader.record.people import SAME_NAME, possible_duplicates, read_people
 from k8slab.classroom.grader.record.standings import Standing, Standings
 from k8slab.classroom.grader.record.tables import NEWEST_BATCH, manual_rows, row_changes
 from k8slab.classroom.grader.record.values import Definition
@@ -27,6 +30,7 @@ from k8slab.engine.cluster.build import version
 
 #: The state of missing work before the learner's deadline.
 NOT_DUE = "not due"
+_WITHOUT_WORK = states.MISSING, NOT_DUE, states.EXCUSED
 #: The key of the cell for the learners about whom an assignment has nothing.
 _ANYONE_ELSE = ""
 
@@ -40,11 +44,12 @@ class Cell(NamedTuple):
 
 
 class Column(NamedTuple):
-    """An assignment with its maximum (0 if that is unknown) and its cells by learner."""
+    """An assignment with its maximum (0 if that is unknown), its cells by learner, and its weight if one is set."""
 
     assignment: Assignment
     maximum: float
     cells: dict[str, Cell]
+    weight: float | None = None
 
 
 class Row(NamedTuple):
@@ -62,14 +67,33 @@ class Row(NamedTuple):
     @property
     def is_provisional(self) -> bool:
         """Whether the learner has work without points."""
-        return any(cell.score is None and cell.state not in (states.MISSING, NOT_DUE) for cell in self.cells)
+        return any(cell.score is None and cell.state not in _WITHOUT_WORK for cell in self.cells)
+
+    def percentage(self, columns: Sequence[Column]) -> float | None:
+        """Return the weighted share of the points, or None. Excused, withheld and undue assignments are left out."""
+        earned = possible = 0.0
+        for cell, column in zip(self.cells, columns, strict=True):
+            if column.maximum and (cell.score is not None or cell.state == states.MISSING):
+                weight = column.maximum if column.weight is None else column.weight
+                earned, possible = earned + weight * (cell.score or 0) / column.maximum, possible + weight
+        return 100 * earned / possible if possible else None
 
 
 class Table(NamedTuple):
-    """The columns and rows of a term."""
+    """The columns and rows of a term. The rows of ``withdrawn`` learners are in no export."""
 
     columns: list[Column]
     rows: list[Row]
+    withdrawn: list[Row]
+
+    def totals_as_csv(self) -> bytes:
+        """Return each learner's total and percentage. Both are empty while one of their marks is withheld."""
+        table = csv.writer(text := io.StringIO())
+        table.writerow(["student_id", "name", "total", "percent"])
+        for row in self.rows:
+            numbers = (None, None) if row.is_provisional else (row.total, row.percentage(self.columns))
+            table.writerow([as_text(row.learner), as_text(row.name), *map(_number, numbers)])
+        return text.getvalue().encode("utf-8-sig")
 
     def as_csv(self) -> bytes:
         """Return the table with two columns for each assignment: the points, and the state."""
@@ -119,15 +143,18 @@ def _computed(standings: Standings, inputs: str) -> _Cached:
     return _Cached(column, inputs, min(deadlines, default=None))
 
 
-def _column(book: Gradebook, definition: Definition, learners: dict[str, str]) -> Column:
-    """Return an assignment's column. It is cached in the gradebook, because a term has thousands of marks."""
+def _column(book: Gradebook, definition: Definition, learners: dict[str, str], of_term: object) -> Column:
+    """Return an assignment's column. It is cached in the gradebook, because a term has thousands of marks.
+
+    ``of_term`` has the decisions for all assignments that marks depend on.
+    """
     rows = manual_rows(book, definition.subjects)
     # Only the learners whom `by-hand.csv` names matter, so a new learner outdates no column.
     named = {same_id(row.student) for row in rows}
     learners = {learner: "" for learner in sorted(learners) if named and same_id(learner) in named}
     changes = list(map(book.latest_of, definition.subjects))
     table = (rows, row_changes(book), book.note(NEWEST_BATCH)) if rows else None
-    inputs = version(), time.tzname, definition, changes, table, learners, list(book.all(values.LOGIN).items())
+    inputs = version(), time.tzname, definition, changes, table, learners, of_term
     digest, note = hashlib.sha256(msgspec.json.encode(inputs)).hexdigest(), f"column {definition.assignment.name}"
     with suppress(msgspec.MsgspecError):
         known = msgspec.json.decode(book.note(note), type=_Cached)
@@ -139,12 +166,36 @@ def _column(book: Gradebook, definition: Definition, learners: dict[str, str]) -
     return made.column
 
 
+def duplicates_in(book: Gradebook, table: Table) -> list[tuple[Row, Row, str]]:
+    """Return the pairs of rows that may be one person's, with what they share.
+
+    A shared name is no reason if both have handed in the same assignment, as two people would.
+    """
+    rows, found = {row.learner: row for row in table.rows}, []
+    names = {row.learner: row.name for row in table.rows}
+    for (first, second), shared in possible_duplicates(read_people(book), names).items():
+        pairs = zip(rows[first].cells, rows[second].cells, strict=True)
+        have_both_worked = any(
+            one.state not in _WITHOUT_WORK and other.state not in _WITHOUT_WORK for one, other in pairs
+        )
+        if not (have_both_worked and shared == SAME_NAME):
+            found.append((rows[first], rows[second], shared))
+    return found
+
+
 def read_table(book: Gradebook, learners: dict[str, str]) -> Table:
     """Return the table of a gradebook. ``learners`` is from `read_learners`."""
-    columns = [_column(book, definition, learners) for definition in read_definitions(book)]
+    of_term = list(book.all(values.LOGIN).items()), sorted(accepted_names(book))
+    weights = {key.subject: weight for key, weight in book.all(values.WEIGHT).items()}
+    columns = [
+        _column(book, one, learners, of_term)._replace(weight=weights.get(one.assignment.name))
+        for one in read_definitions(book)
+    ]
     names = {learner: "" for column in columns for learner in column.cells if learner != _ANYONE_ELSE} | learners
     rows = [
         Row(learner, names[learner], [column.cells.get(learner) or column.cells[_ANYONE_ELSE] for column in columns])
         for learner in sorted(names, key=lambda one: ((names[one] or one).casefold(), one))
     ]
-    return Table(columns, rows)
+    withdrawn = book.learners(values.WITHDRAWN)
+    enrolled = [row for row in rows if row.learner not in withdrawn]
+    return Table(columns, enrolled, [row for row in rows if row.learner in withdrawn])

@@ -21,9 +21,11 @@ from k8slab.classroom.grader.intake.conversion import convert, takes_files
 from k8slab.classroom.grader.intake.decisions import Decisions
 from k8slab.classroom.grader.intake.enrol import Enrolment, Scope, enrol
 from k8slab.classroom.grader.intake.handin import File, RawSubmission, RawSubmissions
+from k8slab.classroom.grader.intake.identification import Identification
 from k8slab.classroom.grader.intake.identities import Identities
 from k8slab.classroom.grader.intake.instructions import ClassRules
 from k8slab.classroom.grader.intake.late_versions import prefer_punctual
+from k8slab.classroom.grader.intake.people import Mention
 from k8slab.classroom.grader.intake.reading import Expected
 from k8slab.classroom.grader.intake.repositories import endings
 from k8slab.classroom.grader.intake.sources import NOT_INSTALLED
@@ -40,7 +42,7 @@ class Batch(NamedTuple):
 
     ``wrong`` has the exercise or assignment that a submission should have been for, by position. ``usual`` is from
     the function `usual`. ``missing`` has the learners without a submission (ID to name). ``renamed`` is from
-    `earlier_ids.renamed`, and ``too_late`` from `prefer_punctual`.
+    `earlier_ids.renamed`, ``too_late`` from `prefer_punctual`, and ``mentions`` from `Identification`.
     """
 
     raw: RawSubmissions
@@ -49,6 +51,7 @@ class Batch(NamedTuple):
     usual: str
     learners: ClassList
     identities: Identities
+    mentions: list[list[Mention]]
     missing: dict[str, str]
     renamed: dict[str, str]
     too_late: Collection[tuple[str, str]]
@@ -86,15 +89,20 @@ def take_in(order: Order, rules: ClassRules, into: Path, regraded: Sequence[Resu
     def every_attempt() -> RawSubmissions:
         found = read(options := replace(order, best_attempt=True), Path(tempfile.mkdtemp(dir=into)))
         _enrol(found, learners, identities, options, rules)
+        identification.of_submissions(found)
         return found
 
     hand_ins = read(order, into)
-    learners = _with_groups(listed, order, hand_ins, rules, into)
+    learners, identification = ClassList(map(Path, order.rosters)), Identification(rules.instructions.people, hand_ins)
     keys = earlier_ids.keep_in_rosters(learners, hand_ins, recorded)
-    identities.rename(earlier_ids.renamed(hand_ins, learners, recorded))
+    identification.of_lists(learners)
+    if any(rules.instructions.groups.get(rules.exercise or one.exercise) for one in hand_ins):
+        _add_groups(learners, identification, hand_ins, rules, into)
+    identities.rename(earlier_ids.renamed(hand_ins, learners, recorded) | identification.aliases)
     enrolment = _enrol(hand_ins, learners, identities, order, rules)
+    identification.of_submissions(hand_ins)
     # A roster may have given a repository's learner yet another ID.
-    renamed = earlier_ids.renamed(hand_ins, learners, recorded)
+    renamed = earlier_ids.renamed(hand_ins, learners, recorded) | identification.aliases
     decisions = Decisions([row.renamed(renamed) for row in rules.instructions.path_rows])
     too_late = set() if order.best_attempt else prefer_punctual(hand_ins, every_attempt, rules)
     hand_ins[:] = [one._replace(key=one.key or keys.get(one.id, "")) for one in hand_ins]
@@ -113,9 +121,19 @@ def take_in(order: Order, rules: ClassRules, into: Path, regraded: Sequence[Resu
     warnings = [*hand_ins.warnings, *wrong.warnings, *enrolment.warnings, *enrolment.bad_cells, *_shared_ids(hand_ins)]
     warnings += _unknown_assignments(learners, exercises, rules)
     found = _submissions(hand_ins, decisions, rules, into)
-    listed_under, missing = usual(hand_ins, rules), enrolment.missing
+    present = {one.id for one in hand_ins}
     batch = Batch(
-        hand_ins, found, wrong.expected, listed_under, learners, identities, missing, renamed, too_late, warnings
+        raw=hand_ins,
+        submissions=found,
+        wrong=wrong.expected,
+        usual=usual(hand_ins, rules),
+        learners=learners,
+        identities=identities,
+        mentions=identification.mentions,
+        missing={learner: name for learner, name in enrolment.missing.items() if learner not in present},
+        renamed=renamed,
+        too_late=too_late,
+        warnings=warnings,
     )
     warnings += decisions.warnings({batch.exercise_of(number, rules) for number in range(len(found))}, rules.rubrics)
     return batch
@@ -125,13 +143,15 @@ def _is_listed(one: RawSubmission, learners: ClassList) -> bool:
     return learners.find(one.id, one.repository, *endings(one.repository)) is not None
 
 
-def _with_groups(listed: ClassList, order: Order, hand_ins: RawSubmissions, rules: ClassRules, into: Path) -> ClassList:
-    """Return the learners of the rosters. The groups that were entered in the gradebook are a further roster."""
-    if not any(rules.instructions.groups.get(rules.exercise or one.exercise) for one in hand_ins):
-        return listed
-    others = [] if order.rosters else [one.id for one in hand_ins]
+def _add_groups(
+    learners: ClassList, identification: Identification, hand_ins: RawSubmissions, rules: ClassRules, into: Path
+) -> None:
+    """Add the gradebook's groups as a further roster. If that is the only one, it lists everyone."""
+    if not learners.rosters:
+        identification.of_submissions(hand_ins)
+    others = [] if learners.rosters else [one.id for one in hand_ins]
     storage.write(into / "groups.csv", rules.instructions.roster(others), sync=False)
-    return ClassList([*map(Path, order.rosters), into / "groups.csv"])
+    learners.add_own_list(into / "groups.csv")
 
 
 def _collect(order: Order, into: Path, rules: ClassRules, learners: Collection[str]) -> RawSubmissions:
@@ -187,6 +207,7 @@ def _enrol(
         scope_of=scope_of,
         accepted=identities.accepted(),
         every_attempt=order.best_attempt,
+        others=rules.instructions.people.others,
     )
     if enrolment.bad_cells and any(rules.deadline(scope_of(one).exercise) for one in hand_ins):
         more = f" ({len(enrolment.bad_cells)} rows have such a problem)" if enrolment.bad_cells[1:] else ""

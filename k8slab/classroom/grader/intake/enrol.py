@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from datetime import datetime
 from typing import NamedTuple
 
@@ -13,13 +13,14 @@ from msgspec.structs import replace
 from k8slab.classroom.grader.intake.file_names import is_yaml
 from k8slab.classroom.grader.intake.handin import LeftOut, RawSubmission, RawSubmissions
 from k8slab.classroom.grader.intake.repositories import endings
+from k8slab.classroom.grader.intake.submissions import student_id
 from k8slab.classroom.grader.lms.class_list import ClassList, Learner, merged
 from k8slab.classroom.grader.lms.dates import DateError, read_time
 from k8slab.classroom.grader.lms.roster import Roster
 from k8slab.classroom.grader.lms.terms import Row, misspelled_columns
 from k8slab.classroom.grader.model.origin import Terms
 from k8slab.classroom.grader.model.result import named
-from k8slab.classroom.grader.model.submission import HUB_SYSTEM, is_lookalike, safe_name, same_id
+from k8slab.classroom.grader.model.submission import HUB_SYSTEM, as_id, is_lookalike, safe_name, same_id
 from k8slab.classroom.grader.model.warning import Cause, GradingWarning, as_warning
 from k8slab.errors import K8sLabError
 
@@ -55,14 +56,15 @@ def enrol(
     scope_of: Callable[[RawSubmission], Scope] = lambda one: Scope(),
     accepted: Mapping[str, Sequence[str]] | None = None,
     every_attempt: bool = False,
+    others: Mapping[str, Collection[str]] | None = None,
 ) -> Enrolment:
     """Give each submission its learner's ID, name and rules, and copy a group's submission to each member.
 
     Some systems renumber learners in each assignment, so only a roster links their exercises. Moodle's worksheet also
     has the submission times, which its downloads lack. ``accepted`` has further logins by ``same_id`` of the learner.
-    Raises K8sLabError.
+    ``others`` is as in `People`. Raises K8sLabError.
     """
-    matcher = _Matcher(learners, date_order, accepted or {})
+    matcher = _Matcher(learners, date_order, accepted or {}, others or {})
     made: list[RawSubmission] = []
     unknown: dict[str, str] = {}
     groups: dict[tuple[str, str, str], list[_Match]] = defaultdict(list)
@@ -102,7 +104,14 @@ def enrol(
 class _Matcher:
     """Finds the learner of a hand-in, and collects the roster cells that it cannot read."""
 
-    def __init__(self, learners: ClassList, date_order: str, accepted: Mapping[str, Sequence[str]]) -> None:
+    def __init__(
+        self,
+        learners: ClassList,
+        date_order: str,
+        accepted: Mapping[str, Sequence[str]],
+        others: Mapping[str, Collection[str]],
+    ) -> None:
+        self._others = others
         self._learners, self._date_order, self.accepted = learners, date_order, accepted
         self._aliases = {same_id(login): student for student, logins in accepted.items() for login in logins}
         self.guesses: list[tuple[str, str]] = []
@@ -121,8 +130,13 @@ class _Matcher:
             one = one._replace(key=row.roster.ids(row.number)[0])
         for roster in same_system or self._learners.rosters:
             if (number := roster.find(one.key, one.repository, one.id, one.name)) is not None:
+                listed = self._learners.at(roster, number)
+                if _has_only_name(one, roster, number):
+                    if student_id(one) in self._others.get(as_id(listed.id), ()):
+                        continue
+                    one = one._replace(own_id=student_id(one), matched_name=one.name or one.id)
                 one = one._replace(when=one.when or self._time(roster, number))
-                return _Match(one, self._learners.at(roster, number), roster, scope)
+                return _Match(one, listed, roster, scope)
         learner = self._learners.find(self._aliases.get(same_id(one.id), ""), one.id)
         if learner is None and one.repository:
             learner = self._learners.find(*endings(one.repository))
@@ -135,9 +149,12 @@ class _Matcher:
         logins = [login for one in members for login in (one.id, *one.logins, *self.accepted.get(same_id(one.id), ()))]
         terms = replace(merged([self._terms(one, match) for one in members]), group=group)
         name = learner.name or (match.hand_in.name if not group else "")
-        return match.hand_in._replace(
+        one = match.hand_in._replace(
             id=learner.id, name=name, logins=tuple(filter(None, (group, *logins))), terms=terms
         )
+        if one.own_id and learner is match.learner:
+            return one
+        return one._replace(own_id=learner.own_id or as_id(learner.id), matched_name=learner.name * learner.is_by_name)
 
     def for_group(self, match: _Match, matches: list[_Match]) -> Iterator[RawSubmission]:
         """Yield a group's hand-in once for each member, with the member's own key in the learning system."""
@@ -180,6 +197,12 @@ class _Matcher:
         except DateError as error:
             self.bad_cells[as_warning(error, f"{roster.path}, row {row + 1}")] = None
             return None
+
+
+def _has_only_name(one: RawSubmission, roster: Roster, row: int) -> bool:
+    """Return whether a submission has none of the IDs of the row that it was matched to."""
+    ids = {same_id(form) for each in roster.ids(row) for form in (each, each.partition("@")[0]) if each}
+    return ids.isdisjoint(same_id(each) for each in (one.key, one.repository, one.id, one.name) if each)
 
 
 def _folder_name(group: str) -> str:

@@ -47,6 +47,9 @@ class RawSubmission(NamedTuple):
     and ``terms`` are as in ``Origin``. ``exercise`` is the one that the hand-in names, and ``repository`` is the
     name of a clone, which may have the assignment's name before the login. ``is_assumed`` means that the exercise was
     taken from the rest of the class.
+
+    After matching, ``own_id`` is the ID that the submission or its row gives by itself. ``matched_name`` is the name
+    if nothing else has led to the learner, and ``is_draft`` means that the learner has not confirmed the submission.
     """
 
     id: str
@@ -68,6 +71,9 @@ class RawSubmission(NamedTuple):
     exercise: str = ""
     repository: str = ""
     is_assumed: bool = False
+    own_id: str = ""
+    matched_name: str = ""
+    is_draft: bool = False
 
     @property
     def has_yaml(self) -> bool:

@@ -8,7 +8,7 @@ from collections.abc import Collection, Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
-from msgspec import Struct
+from msgspec import Struct, field
 from msgspec.structs import replace
 
 from k8slab.classroom.grader.checks.rubric import Rubric
@@ -17,6 +17,7 @@ from k8slab.classroom.grader.intake.batch_options import Order
 from k8slab.classroom.grader.intake.cloud_storage import is_address
 from k8slab.classroom.grader.intake.decisions import PathRow
 from k8slab.classroom.grader.intake.identities import LoginRow
+from k8slab.classroom.grader.intake.people import People
 from k8slab.classroom.grader.intake.repository_ids import Named
 from k8slab.classroom.grader.intake.sources import NOT_INSTALLED, Sources
 from k8slab.classroom.grader.lms.class_list import merged
@@ -29,7 +30,7 @@ from k8slab.errors import K8sLabError
 class Instructions(Struct):
     """Assignments by exercise; extensions, groups and paths by exercise and learner; logins by learner.
 
-    Only grading needs the rest: the ``recorded`` IDs, and the answered rows of the imported tables.
+    Only grading needs the rest: the ``recorded`` IDs, the ``people``, and the answered rows of the imported tables.
     """
 
     assignments: dict[str, Assignment] = {}
@@ -38,6 +39,7 @@ class Instructions(Struct):
     paths: dict[str, dict[str, list[str]]] = {}
     logins: dict[str, dict[str, bool]] = {}
     recorded: list[Named] = []
+    people: People = field(default_factory=People)
     login_rows: list[LoginRow] = []
     path_rows: list[PathRow] = []
 

@@ -15,12 +15,18 @@ from k8slab.classroom.grader.model.submission import same_id
 
 @dataclass(eq=False)
 class Learner:
-    """A learner: the ID that is the same in every exercise, the name, all other IDs, and the roster rows."""
+    """A learner: the ID that is the same in every exercise, the name, all other IDs, and the roster rows.
+
+    ``own_id`` is the ID that the rows give, which the gradebook's may replace. ``is_by_name`` means that only their
+    name has led to that.
+    """
 
     id: str
     name: str = ""
     logins: list[str] = field(default_factory=list)
     rows: list[Row] = field(default_factory=list)
+    own_id: str = ""
+    is_by_name: bool = False
 
     def rows_for(self, names: Collection[str], roster: Roster | None = None) -> list[Row]:
         """Return the rows that apply to an exercise or assignment with one of these names, the most specific first.
@@ -59,6 +65,16 @@ class ClassList:
         self._by_local_part: dict[str, set[Learner]] = defaultdict(set)
         for roster in self.rosters:
             self._add(roster)
+
+    def add_own_list(self, path: Path) -> None:
+        """Add a further list of the instructor's. Raises K8sLabError."""
+        self.rosters.append(roster := Roster(path))
+        self._add(roster)
+
+    def rename(self, learner: Learner, student: str) -> None:
+        """Give a learner another ID, under which later lists find them too."""
+        learner.id = student
+        self._by_id[same_id(student)].add(learner)
 
     def is_enrolled(self, learner: Learner) -> bool:
         """Return whether a learner is in a learning system's list, or there is no such list."""

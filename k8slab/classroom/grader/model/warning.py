@@ -48,6 +48,8 @@ class Cause(StrEnum):
     CAPPED = "capped"
     UNKNOWN_LEARNER = "unknown-learner"
     CHANGED_VERDICT = "changed-verdict"
+    MATCHED_BY_NAME = "matched-by-name"
+    DRAFT = "draft"
     UNREAD_WORK = "unread-work"
     UNDECIDED = "undecided"
     # The export

@@ -13,14 +13,19 @@ from typing import Any, NamedTuple
 from msgspec.structs import replace
 
 from k8slab.classroom.grader.checks.rubric import Outline
+from k8slab.classroom.grader.intake.people import name_key
 from k8slab.classroom.grader.model.paths import listed
 from k8slab.classroom.grader.model.result import UNDECIDED, WRONG_EXERCISE, Result
 from k8slab.classroom.grader.model.warning import Cause, GradingWarning, about
+from k8slab.classroom.grader.record import values
+from k8slab.classroom.grader.record.database import Gradebook
 from k8slab.classroom.grader.record.manual_points import ManualRow
 from k8slab.classroom.grader.run.graded_batch import StoredResult
 
 #: The random end of a generated name, as in `web-7c5ddbdf54-x2x9z`. Kubernetes uses no vowels there.
 _GENERATED = re.compile(r"(-[bcdfghjklmnpqrstvwxz24-9]{5,10})+\b")
+#: The start of the ID of a concern about a name. Accepting one holds for the whole term.
+NAME_MATCH = "name "
 #: A learner's results by exercise, with None where they have none.
 Results = Mapping[str, StoredResult | None]
 
@@ -30,6 +35,12 @@ class Concern(NamedTuple):
 
     warning: GradingWarning
     id: str = ""
+
+
+def accepted_names(book: Gradebook) -> set[tuple[str, str]]:
+    """Return the learners with the ID of each accepted concern about a name."""
+    accepted = book.all(values.ACCEPTED).items()
+    return {(key.learner, one) for key, ids in accepted for one in ids if one.startswith(NAME_MATCH)}
 
 
 def same_message(test: Mapping[str, Any]) -> str:
@@ -85,6 +96,12 @@ def changed_verdict(row: ManualRow, title: str, before: str, now: str) -> Iterat
 
 def unsettled(mark: Result, stored: StoredResult | None, rows: Sequence[ManualRow]) -> Iterator[Concern]:
     """Yield the concerns about the mark for one exercise, given the manual points that name it."""
+    if stored and stored.matched_name:
+        text = f"Only the name {stored.matched_name!r} shows that the work on {mark.exercise} is this learner's"
+        yield Concern(about(mark, Cause.MATCHED_BY_NAME, text), NAME_MATCH + _digest(name_key(stored.matched_name)))
+    if stored and stored.is_draft:
+        text = f"The work on {mark.exercise} is a draft, which the learner has not submitted in Moodle"
+        yield Concern(about(mark, Cause.DRAFT, text), _digest("draft", mark.exercise, mark.submission_sha256))
     if mark.doubt:
         yield Concern(about(mark, Cause.LOGIN_DOUBT, mark.doubt))
     if mark.verdict in (UNDECIDED, "error"):

@@ -235,6 +235,12 @@ class Gradebook:
         rows = self._sql.execute(f"SELECT change, after FROM history WHERE {_KEY} ORDER BY rowid", (kind.name, *key))
         return [(number, text and kind.decoder.decode(text)) for number, text in rows]
 
+    def changed_with(self, kind: Kind[Any], key: Key) -> set[tuple[str, str]]:
+        """Return the kinds and items of all that changed when a value was last created."""
+        query = f"SELECT max(change) FROM history WHERE {_KEY} AND before IS NULL"
+        (number,) = self._sql.execute(query, (kind.name, *key)).fetchone()
+        return set(self._sql.execute("SELECT DISTINCT kind, item FROM history WHERE change = ?", [number]))
+
     def changed(self, kind: Kind[Any], key: Key) -> int:
         """Return the number of the newest change to a value, or 0."""
         return self._entry(kind.name, key)[1]

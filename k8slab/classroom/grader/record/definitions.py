@@ -70,7 +70,7 @@ def follow_course(
 
 def _pass_on(book: Gradebook, old: Definition) -> None:
     """Give the extensions, groups and uploads of a replaced assignment to its exercises, where they still count."""
-    kinds: tuple[Kind[Any], ...] = values.EXTENSION, values.GROUP, values.UPLOAD
+    kinds: tuple[Kind[Any], ...] = values.EXTENSION, values.EXCUSED, values.GROUP, values.UPLOAD
     for kind in kinds if old.assignment.has_total else ():
         for key, value in book.all(kind, [old.assignment.name]).items():
             book.put(kind, key, None)
@@ -80,7 +80,7 @@ def _pass_on(book: Gradebook, old: Definition) -> None:
 
 def _move_marks(book: Gradebook, old: Assignment, successor: str) -> None:
     """Give the adjustments and published marks of a total to the assignment that takes its place."""
-    kinds: tuple[Kind[Any], ...] = values.MARK, values.PUBLISHED
+    kinds: tuple[Kind[Any], ...] = values.MARK, values.PUBLISHED, values.WEIGHT
     for kind in kinds if old.has_total else ():
         for key, value in book.all(kind, [old.name]).items():
             if book.get(kind, moved := key._replace(subject=successor)) is None:

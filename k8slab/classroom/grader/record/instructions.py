@@ -11,6 +11,7 @@ from k8slab.classroom.grader.lms.class_list import merged
 from k8slab.classroom.grader.model.origin import Terms
 from k8slab.classroom.grader.record import table_files, tables, values
 from k8slab.classroom.grader.record.database import Gradebook, Key
+from k8slab.classroom.grader.record.people import read_people
 from k8slab.classroom.grader.record.values import Definition
 
 
@@ -33,7 +34,7 @@ def read_instructions(book: Gradebook, definitions: list[Definition]) -> Instruc
 def for_grading(book: Gradebook, definitions: list[Definition]) -> Instructions:
     """Return the instructions for some assignments, with what only grading needs."""
     found = read_instructions(book, definitions)
-    found.recorded = _recorded_ids(book)
+    found.recorded, found.people = _recorded_ids(book), read_people(book)
     if sheet := tables.imported(book, table_files.LOGINS):
         found.login_rows = [row for row in table_files.login_rows(sheet) if row.accept]
     if sheet := tables.imported(book, table_files.PATHS):

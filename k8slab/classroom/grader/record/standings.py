@@ -24,6 +24,7 @@ from k8slab.classroom.grader.run.graded_batch import StoredResult
 
 #: The states of a learner's work. The marks of ungraded and undecided work are withheld.
 MISSING, UNGRADED, WAITING, UNPUBLISHED, PUBLISHED = "missing", "not graded", "undecided", "unpublished", "published"
+EXCUSED = "excused"
 WHY_UNGRADED = "a download, a hand-in or a decision is newer than the last grading"
 
 
@@ -100,7 +101,9 @@ def _time(version: Version) -> datetime:
 
 def read_learners(book: Gradebook, enrolled: Iterable[str] = ()) -> dict[str, str]:
     """Return the names of the gradebook's learners by ID. ``enrolled`` are further logins, such as a hub's users."""
-    return dict.fromkeys(enrolled, "") | {key.learner: name for key, name in book.all(values.LEARNER).items()}
+    merged = {key.item for key in book.all(values.MERGED)}
+    further = {login: "" for login in enrolled if login not in merged}
+    return further | {key.learner: name for key, name in book.all(values.LEARNER).items()}
 
 
 class Standings:
@@ -125,6 +128,12 @@ class Standings:
             self._rows[same_id(row.student)].append(row)
         self._row_changes = tables.row_changes(book) if self._rows else {}
         self._is_whole_batch = set(book.note(tables.NEWEST_BATCH).split("/")) <= {*exercises}
+        self.withdrawn = book.learners(values.WITHDRAWN)
+        self.excused = {
+            key.learner for key, is_excused in book.all(values.EXCUSED, definition.subjects).items() if is_excused
+        }
+        has_names = any(one.matched_name for one in self.results.values())
+        self._accepted_names = attention.accepted_names(book) if has_names else set()
         self._accepted = {key.learner: ids for key, ids in book.all(values.ACCEPTED, [self.assignment.name]).items()}
 
         self.groups = {
@@ -135,7 +144,7 @@ class Standings:
         for learner, group in self.groups.items():
             self._members[group].append(learner)
         with_work = [*(key.learner for key in (*self.results, *self.versions)), *self.marks, *self._published]
-        self.names = dict.fromkeys([*with_work, *self.groups], "") | learners
+        self.names = dict.fromkeys([*with_work, *self.groups, *self.excused], "") | learners
         known = set(map(same_id, (*self.names, *self._members))) if self._rows else set()
         self._only_in_table = {rows[0].student: "" for name, rows in self._rows.items() if name not in known}
         self.names |= self._only_in_table
@@ -151,9 +160,10 @@ class Standings:
         """The class's deadline, which may come from the option of a command."""
         return self.rules.deadline(next(iter(self.outlines)), next(iter(self.results.values()), None))
 
-    def all(self) -> list[Standing]:
+    def all(self, *, with_withdrawn: bool = False) -> list[Standing]:
         """Return the standing of every learner, by name."""
-        return [self.of(one) for one in sorted(self.names, key=lambda one: ((self.names[one] or one).casefold(), one))]
+        learners = (one for one in self.names if with_withdrawn or one not in self.withdrawn)
+        return [self.of(one) for one in sorted(learners, key=lambda one: ((self.names[one] or one).casefold(), one))]
 
     def team(self, learner: str) -> list[str]:
         """Return the members of a learner's group, or the learner alone."""
@@ -195,9 +205,16 @@ class Standings:
         warnings = by_hand.warnings() if rows else []
         standing = Standing(learner, self.names.get(learner, ""), parts, result, self._published.get(learner), warnings)
         standing.digest = _digest([result, *results.values()] if result.parts else [result]) if result else ""
+        if learner in self.excused:
+            standing.result, standing.digest, standing.state = None, "", EXCUSED
+            return standing
         if not any(part.needs_grading for part in parts):
             accepted = self._accepted.get(learner, ())
-            standing.concerns = [one for one in self._concerns(standing, by_hand) if one.id not in accepted]
+            standing.concerns = [
+                one
+                for one in self._concerns(standing, by_hand)
+                if one.id not in accepted and (learner, one.id) not in self._accepted_names
+            ]
         standing.state = _state(standing, self._has_unread_work)
         standing.warnings += (GradingWarning(Cause.OTHER, text, (learner,)) for text in self._remarks(standing))
         return standing

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Sequence
-from typing import Any
 
 import msgspec
 
@@ -13,21 +12,12 @@ from k8slab.classroom.grader.model.result import Result, preference, who
 from k8slab.classroom.grader.model.submission import as_id
 from k8slab.classroom.grader.model.warning import Cause, GradingWarning
 from k8slab.classroom.grader.record import resubmissions, tables, values
-from k8slab.classroom.grader.record.database import Gradebook, Key, Kind
+from k8slab.classroom.grader.record.database import Gradebook, Key
 from k8slab.classroom.grader.record.manual_points import ByHand
 from k8slab.classroom.grader.record.marks import MarkRules, mark_of
+from k8slab.classroom.grader.record.people import add_mentions, remove_learner
 from k8slab.classroom.grader.record.values import Run
 from k8slab.classroom.grader.run.graded_batch import Files, GradedBatch, StoredResult
-
-#: What people have decided about a learner in an assignment.
-_DECISIONS: tuple[Kind[Any], ...] = (
-    values.MARK,
-    values.ACCEPTED,
-    values.PATHS,
-    values.EXTENSION,
-    values.GROUP,
-    values.PUBLISHED,
-)
 
 
 def store(
@@ -35,8 +25,11 @@ def store(
 ) -> None:
     """Store a batch within a change. ``replaced`` are the results that it repeats, and ``inputs`` is as in `Run`."""
     book.add_files(batch.files)
-    old = book.all(values.RESULT, batch.exercises)
     results = [one for one in batch.results if one.result.exercise]
+    enrolled = {*map(as_id, batch.missing), *(one.result.student for one in results)}
+    renamed = add_mentions(book, batch.mentions, enrolled.__contains__).renamed
+    replaced = [key._replace(learner=renamed.get(key.learner, key.learner)) for key in replaced]
+    old = book.all(values.RESULT, batch.exercises)
     new: dict[Key, list[StoredResult]] = defaultdict(list)
     for one in results:
         one.source = source
@@ -97,7 +90,10 @@ def _store_learners(
         book.put(values.RESULT, key, None)
     for learner in sorted({key.learner for key in removed} - learners.keys()):
         if not book.all(values.RESULT, learner=learner):
-            book.put(values.LEARNER, Key(learner=learner), None)
+            person = book.get(values.PERSON, Key(learner=learner))
+            # A learner of a list stays in the class without their work.
+            if not (person and person.rank):
+                remove_learner(book, learner)
     for learner, name in learners.items():
         book.put(values.LEARNER, Key(learner=learner), name or book.get(values.LEARNER, Key(learner=learner)) or "")
     for earlier, current in batch.aliases.items():
@@ -126,7 +122,7 @@ def _names_its_owner(result: Result) -> bool:
 
 def _move_decisions(book: Gradebook, old: Key, learners: list[str]) -> None:
     totals = [key.subject for key, one in book.all(values.ASSIGNMENT).items() if old.subject in one.subjects]
-    for kind in (*_DECISIONS, values.LOGIN):
+    for kind in (*values.DECISIONS, values.LOGIN):
         for key, value in book.all(kind, ["", old.subject, *totals], old.learner).items():
             for moved in (key._replace(learner=learner) for learner in learners):
                 if book.get(kind, moved) is None:

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from datetime import datetime
+from typing import Any
 
 from msgspec import Struct, field
 
 from k8slab.classroom.grader.checks.rubric import Outline
 from k8slab.classroom.grader.intake.assignment_rules import Assignment
+from k8slab.classroom.grader.intake.people import Person
 from k8slab.classroom.grader.model.origin import Terms
 from k8slab.classroom.grader.model.warning import GradingWarning
 from k8slab.classroom.grader.record.database import Kind
@@ -65,6 +67,18 @@ class ManualPoints(Struct):
     verdict: str = ""
 
 
+class Merged(Struct):
+    """A learner as they were before they were merged into another, so that the two can be separated again.
+
+    ``subjects`` are those in which only they had entries. ``displaced`` has the results of either that do not count.
+    """
+
+    name: str
+    person: Person
+    subjects: list[str] = []
+    displaced: list[StoredResult] = []
+
+
 class Table(Struct):
     """A table that the instructor edits: its file, and its manual points or its answered rows."""
 
@@ -105,6 +119,12 @@ class Published(Struct):
 
 # Each comment names the parts of the kind's key.
 LEARNER = Kind("learner", str)  # learner; the value is the name
+PERSON = Kind("person", Person)  # learner
+MERGED = Kind("merged", Merged)  # learner, item: the ID that was merged into theirs
+OTHER_PERSON = Kind("other person", bool)  # learner, item: an ID that is somebody else's, although it may seem theirs
+WITHDRAWN = Kind("withdrawn", bool)  # learner
+EXCUSED = Kind("excused", bool)  # assignment, learner; False overrules a learning system's list
+WEIGHT = Kind("weight", float)  # assignment; the value is its weight in the term's percentage
 ALIAS = Kind("alias", str)  # item: an ID of an earlier release; the value is the current ID
 REPOSITORY = Kind("repository", str)  # exercise, item: its name; the value is the ID, which outlasts the result
 EXERCISE = Kind("exercise", Outline)  # exercise
@@ -121,3 +141,15 @@ MARK = Kind("mark", ManualPoints)  # exercise or assignment, learner, item: a ch
 ACCEPTED = Kind("accepted", list[str])  # assignment, learner; the value has the IDs of accepted concerns
 TABLE = Kind("table", Table)  # item: the file's name
 PUBLISHED = Kind("published", Published)  # assignment, learner
+
+
+#: What people have decided about a learner in an assignment.
+DECISIONS: tuple[Kind[Any], ...] = (
+    MARK,
+    ACCEPTED,
+    PATHS,
+    EXTENSION,
+    EXCUSED,
+    GROUP,
+    PUBLISHED,
+)

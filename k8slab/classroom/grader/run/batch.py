@@ -94,6 +94,7 @@ def grade_batch(
         },
         missing={clean(learner): clean(name) for learner, name in batch.missing.items()},
         aliases=batch.renamed,
+        mentions=batch.mentions,
         warnings=list(map(storable, warnings)),
         questions=list(doubts.questions.values()),
         report=ReportData(similar, file_list.by_cause(uses)),
@@ -132,6 +133,8 @@ def _stored(
     """Return a result with the options and decisions that it was graded with."""
     stored = StoredResult(result, details, late=order.late, unlimited=order.unlimited_points)
     stored.before_penalty = not order.by_hand_after_penalty
+    stored.own_id = raw.own_id if raw.own_id != result.student else ""
+    stored.matched_name, stored.is_draft = clean(raw.matched_name), raw.is_draft
     stored.decided = rules.instructions.decided(result.exercise, result.student, result.login is not None)
     if raw.attempt > 1 or (raw.id, raw.exercise) in batch.too_late:
         stored.cutoff = cutoff_text(rules.own_deadline(result.exercise, result.student, result.origin.terms))

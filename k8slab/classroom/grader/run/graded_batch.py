@@ -9,6 +9,7 @@ from datetime import datetime
 from msgspec import Struct, field
 
 from k8slab.classroom.grader.intake.identities import LoginRow
+from k8slab.classroom.grader.intake.people import Mention
 from k8slab.classroom.grader.model.late_penalty import Rule
 from k8slab.classroom.grader.model.result import Result
 from k8slab.classroom.grader.model.warning import GradingWarning
@@ -39,7 +40,7 @@ class StoredResult(Struct, omit_defaults=True):
     A download has only the newest version, so ``earlier`` keeps those of earlier downloads, oldest first.
     ``has_old_time`` means that the work has changed while its submission time has not. ``unread`` has the files
     that may be the work of a learner who got no points. ``scores_with_login`` has the checks' scores with a login that
-    is in doubt.
+    is in doubt. ``own_id``, ``matched_name`` and ``is_draft`` are as in `RawSubmission`.
     """
 
     result: Result
@@ -53,6 +54,9 @@ class StoredResult(Struct, omit_defaults=True):
     is_imported: bool = False
     earlier: list[StoredResult] = []
     has_old_time: bool = False
+    own_id: str = ""
+    matched_name: str = ""
+    is_draft: bool = False
     unread: list[str] = []
     scores_with_login: dict[str, float] = {}
 
@@ -106,6 +110,7 @@ class GradedBatch(Struct, kw_only=True):
     downloads: dict[str, int] = {}
     missing: dict[str, str] = {}
     aliases: dict[str, str] = {}
+    mentions: list[list[Mention]] = []
     warnings: list[GradingWarning] = []
     questions: list[LoginRow] = []
     report: ReportData = field(default_factory=ReportData)

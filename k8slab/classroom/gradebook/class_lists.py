@@ -1,0 +1,95 @@
+"""The lists of learners that were dropped on the pages, and what they change in the class."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import suppress
+from typing import NamedTuple
+
+from k8slab.base import storage
+from k8slab.classroom.gradebook.inputs import path_of
+from k8slab.classroom.grader.intake.people import Matcher, mentions_of
+from k8slab.classroom.grader.lms.class_list import ClassList
+from k8slab.classroom.grader.record import values
+from k8slab.classroom.grader.record.database import Gradebook, Key
+from k8slab.classroom.grader.record.people import add_mentions, read_people, remove_listed
+from k8slab.classroom.grader.record.tables import current_ids
+from k8slab.errors import K8sLabError
+
+
+class Update(NamedTuple):
+    """What a list would change, each by ID with the name: who joins, who returns, and whom it does not have.
+
+    ``renamed`` has the new IDs by the present ones.
+    """
+
+    joining: dict[str, str]
+    returning: dict[str, str]
+    absent: dict[str, str]
+    renamed: dict[str, str]
+
+
+def read_list(name: str, content: bytes) -> ClassList:
+    """Return the learners in a file. Raises K8sLabError."""
+    with storage.scratch_folder() as folder:
+        storage.write(folder / name, content, sync=False)
+        try:
+            return ClassList([folder / name])
+        except K8sLabError as error:
+            raise K8sLabError(str(error).replace(str(folder / name), name)) from None
+
+
+def stored_lists(book: Gradebook, subjects: list[str] | None = None) -> Iterator[tuple[Key, ClassList]]:
+    """Yield the lists of some or all subjects that can still be read."""
+    for key, upload in book.all(values.UPLOAD, subjects).items():
+        with suppress(K8sLabError, OSError):
+            if upload.is_roster:
+                yield key, read_list(key.item, path_of(book, upload).read_bytes())
+
+
+def ids_in(book: Gradebook, listed: ClassList) -> list[str]:
+    """Return the ID of each learner in a list, or "" if the class does not have them."""
+    matcher = Matcher(read_people(book))
+    matches = matcher.add(mentions_of(listed.learners))
+    stored = {new: old for old, new in matcher.renamed.items()}
+    return ["" if one.is_new else stored.get(one.id, one.id) for one in matches]
+
+
+def update_by(book: Gradebook, listed: ClassList) -> Update:
+    """Return what a list would change as the class list."""
+    people, withdrawn = read_people(book), book.learners(values.WITHDRAWN)
+    matcher, ids = Matcher(people), ids_in(book, listed)
+    mentions = mentions_of(listed.learners)
+    matcher.add(mentions)
+    known = {*ids, *withdrawn}
+    return Update(
+        {one.id: one.name for one, learner in zip(mentions, ids, strict=True) if not learner},
+        {learner: people.names[learner] for learner in ids if learner in withdrawn},
+        {learner: name for learner, name in people.names.items() if learner not in known},
+        matcher.renamed,
+    )
+
+
+def enrol(book: Gradebook, listed: ClassList, *, may_join: bool) -> None:
+    """Store a list's identifiers within a change. If they ``may_join``, its new people become learners."""
+    mentions = mentions_of(listed.learners)
+    # The list may have the ID that another release gives to a learner's repository.
+    aliases = current_ids(book, None, [one.id for one in mentions])
+    add_mentions(book, [mentions], lambda learner: may_join and learner not in aliases)
+
+
+def remove_those_only_in(book: Gradebook, listed: ClassList) -> None:
+    """Remove the learners whom only a removed list has added, within a change."""
+    named = {learner for _, other in stored_lists(book) for learner in ids_in(book, other)}
+    remove_listed(book, set(ids_in(book, listed)) - named - {""})
+
+
+def excuse_listed(book: Gradebook, listed: ClassList, assignment: str, column: str) -> None:
+    """Excuse the learners who have Canvas's `EX` in a column, within a change, unless the instructor has said no."""
+    (roster,) = listed.rosters
+    number = next((one.number for one in roster.layout.grades if one.title == column), None)
+    cells = [roster.sheet.value(one.rows[0].number, number) for one in listed.learners]
+    if roster.layout.system == "Canvas" and "EX" in map(str.upper, cells):
+        for learner, cell in zip(ids_in(book, listed), cells, strict=True):
+            if learner and cell.upper() == "EX" and book.get(values.EXCUSED, Key(assignment, learner)) is None:
+                book.put(values.EXCUSED, Key(assignment, learner), True)

@@ -1,0 +1,65 @@
+"""The learners of a batch's lists and submissions, with the IDs that the gradebook has for them."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+
+from k8slab.classroom.grader.intake.handin import RawSubmission, RawSubmissions
+from k8slab.classroom.grader.intake.people import Match, Matcher, Mention, People, mentions_of, system_identifiers
+from k8slab.classroom.grader.intake.submissions import student_id
+from k8slab.classroom.grader.lms.class_list import ClassList
+from k8slab.classroom.grader.model.plaintext import clean
+from k8slab.classroom.grader.model.submission import HUB_SYSTEM, as_id, same_id
+
+
+class Identification:
+    """Gives the learners of one batch their IDs. ``mentions`` has what the gradebook learns, a list at a time.
+
+    A hub's logins are exact, so a batch from a hub keeps all of its IDs.
+    """
+
+    def __init__(self, people: People, submissions: RawSubmissions) -> None:
+        self._matcher = Matcher(people)
+        self._is_hub = any(one.system == HUB_SYSTEM for one in submissions)
+        self.mentions: list[list[Mention]] = []
+        #: The match for each ID that a list or a submission has.
+        self._matches: dict[str, Match] = {}
+
+    @property
+    def aliases(self) -> dict[str, str]:
+        """The learners' IDs by `same_id` of those that the lists and the submissions have for them."""
+        return {same_id(own): self._id(own) for own in self._matches if self._id(own) != own}
+
+    def _id(self, own: str) -> str:
+        return self._matcher.current(self._matches[own].id)
+
+    def _add(self, mentions: list[Mention], taken: Collection[str] = ()) -> None:
+        self.mentions.append(mentions)
+        self._matches |= {
+            one.id: match for one, match in zip(mentions, self._matcher.add(mentions, taken), strict=True)
+        }
+
+    def of_lists(self, learners: ClassList) -> None:
+        """Give the learners of some lists their IDs."""
+        listed = [] if self._is_hub else list(filter(learners.is_enrolled, learners.learners))
+        for roster in learners.rosters:
+            self._add(mentions_of(one for one in listed if one.rows[0].roster is roster))
+        for learner in listed:
+            own = as_id(learner.id)
+            learners.rename(learner, learner.id if self._id(own) == own else self._id(own))
+            learner.own_id, learner.is_by_name = own, self._matches[own].is_by_name
+
+    def of_submissions(self, submissions: RawSubmissions) -> None:
+        """Give their IDs to the submissions that are in no list."""
+        unlisted = {student_id(one): one for one in submissions if not (self._is_hub or one.own_id)}
+        if new := [_mention(own, one) for own, one in unlisted.items() if own not in self._matches]:
+            self._add(new, {student_id(one) for one in submissions if one.own_id})
+        for number, one in enumerate(submissions):
+            own = student_id(one)
+            if own in unlisted and not one.own_id and self._id(own) != own:
+                logins, name = (one.id, *one.logins), one.name * self._matches[own].is_by_name
+                submissions[number] = one._replace(id=self._id(own), own_id=own, logins=logins, matched_name=name)
+
+
+def _mention(own: str, one: RawSubmission) -> Mention:
+    return Mention(own, clean(one.name), system_identifiers(one.system, one.key))

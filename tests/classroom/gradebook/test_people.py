@@ -1,0 +1,203 @@
+"""The class list, the matching of rows and work to people, and merging, withdrawing and excusing."""
+
+import csv
+import html
+import io
+import itertools
+import random
+import re
+
+import pytest
+
+from k8slab.classroom.grader.intake.people import OWN_LIST, SYSTEM_LIST, Matcher, Mention, People
+from tests.classroom.gradebook.classes import NAME, result
+from tests.classroom.gradebook.quick_grading import answer, instructor_at, worksheet, zipped  # noqa: F401
+
+MAIL, BOTH = "Email address", "ID number,Email address"
+CLASS = "Name,Email\nLearner A,a@example.edu\nLearner B,b@example.edu\nLearner C,c@example.edu\n"
+
+
+@pytest.fixture
+def you(instructor_at, tmp_path):  # noqa: F811
+    return instructor_at(tmp_path)
+
+
+def term(you):
+    """Return each learner's cells: the points, or else the state."""
+    rows = list(csv.reader(io.StringIO(you.get("export").decode("utf-8-sig"))))[1:]
+    return {row[0]: " ".join(points or state for points, state in (row[2:4], row[4:6])) for row in rows}
+
+
+def percentages(you):
+    return {
+        row["student_id"]: row["percent"] for row in csv.DictReader(io.StringIO(you.get("totals").decode("utf-8-sig")))
+    }
+
+
+def act(you, action, learner, **form):
+    return you.do("person", action, name="", learner=learner, **form)
+
+
+def accept_all(you, name=NAME):
+    concerns = re.findall(r'name="(concern:[^"]*)" value="([^"]*)"', you.get("publish", name=name))
+    return you.do("publish", "accept", name=name, **{html.unescape(key): value for key, value in concerns})
+
+
+def test_a_plain_list_enrols_its_learners_and_its_removal_keeps_only_those_with_another_reason(you):
+    you.do("", "add-learner", name="", id="c@example.edu")
+    you.drop("class.csv", CLASS + "Learner D,d@example.edu\n", name="")
+    you.drop("a.ipynb", answer(10))
+    you.drop("sheet.csv", worksheet(MAIL, "1,Learner B,b@example.edu"), name="quota")
+    you.grade()
+    assert term(you) == {"a@example.edu": "10 missing"} | {f"{one}@example.edu": "missing missing" for one in "bcd"}
+    you.do("", "remove-upload", name="", file="class.csv")
+    assert list(term(you)) == [f"{one}@example.edu" for one in "abc"]
+    assert you.undo() == "" and len(term(you)) == 4
+
+
+def test_an_update_is_previewed_and_withdraws_without_losing_work(you):
+    you.drop("class.csv", CLASS, name="", preview=1)
+    you.store(result("b@example.edu", 10))
+    you.drop("new.csv", CLASS.replace("B,b", "D,d").replace("a@", "A@"), name="", preview=1)
+    digest = re.search(r"digest=(\w+)", you.response.body)[1]
+    joining, absent = you.get("class-list", name="", file="new.csv", digest=digest).split("Not in this list")
+    assert re.findall(r"\w+@example.edu", joining) == ["d@example.edu"] and 'value="b@example.edu" checked' in absent
+    assert "d@example.edu" not in term(you)
+    assert you.do("class-list", "update-class", name="", file="new.csv", digest=digest, member="b@example.edu") == ""
+    assert list(term(you)) == [f"{one}@example.edu" for one in "acd"]
+    assert "b@example.edu" not in you.get("publish") and "It is 350" in you.get("marking", learner="b@example.edu")
+    act(you, "withdraw", "b@example.edu", accept="no")
+    assert term(you)["b@example.edu"] == "10 missing"
+
+
+def test_a_preview_reads_only_a_dropped_file(you):
+    assert "no longer here" in you.send("class-list", name="", file="a.csv", digest="../gradebook.sqlite").body
+
+
+def test_a_changed_address_or_letter_case_keeps_one_row_with_its_marks(you):
+    you.moodle(NAME, BOTH, {"1,Learner A,91,a@example.edu": 4, "2,Learner B,92,b@example.edu": 10})
+    you.mark("a@example.edu", 1)
+    you.publish()
+    you.moodle("quota", BOTH, {"7,Learner A,91,new@example.edu": 10, "8,Learner B,,B@Example.edu": 3})
+    expected = {"new@example.edu": "5 10", "b@example.edu": "10 3"}
+    assert term(you) == expected and you.marks()["new@example.edu"] == "5 published"
+    you.grade()
+    assert term(you) == expected and b"a@example.edu,Submitted for grading,5," in you.get(
+        "returned", file=f"{NAME}.csv"
+    )
+
+
+def test_a_match_by_name_alone_waits_once_and_can_be_refused(you):
+    you.moodle(NAME, "", {"1,Learner A": 4, "2,Learner B": 6})
+    you.moodle("quota", "", {"7,Learner A": 10, "8,Learner B": 3})
+    assert term(you) == {"Participant_1": "4 undecided", "Participant_2": "6 undecided"}
+    assert "This is somebody else" in you.get("marking", name="quota", learner="Participant_2")
+    assert act(you, "separate", "Participant_2", other="Participant_8") == accept_all(you, "quota") == ""
+    you.moodle("quota", "", {"7,Learner A": 9, "8,Learner B": 3})
+    assert term(you) == {"Participant_1": "4 9", "Participant_2": "6 missing", "Participant_8": "missing 3"}
+    assert "Needs attention" not in you.get("", name="")
+
+
+def test_a_file_with_only_a_persons_name_needs_attention_until_that_is_accepted(you):
+    you.drop("class.csv", CLASS, name="")
+    you.drop("work.zip", zipped({"Learner A.ipynb": answer(10), "b.ipynb": answer(5)}))
+    you.grade()
+    assert [term(you)[f"{one}@example.edu"] for one in "ab"] == ["undecided missing", "5 missing"]
+    assert accept_all(you) == ""
+    you.drop("Learner A.ipynb", answer(7, "quota"), name="quota")
+    you.grade("quota")
+    assert term(you)["a@example.edu"] == "10 7"
+
+
+def test_two_rows_of_one_person_are_offered_merged_and_separated(you):
+    you.moodle(NAME, MAIL, {"1,Learner A,a@example.edu": 4, "2,Twin,t1@example.edu": 1, "3,Twin,t2@example.edu": None})
+    you.moodle("quota", MAIL, {"7,Learner A,new@example.edu": 10})
+    you.mark("a@example.edu", 2, "Well explained")
+    apart = term(you)
+    (pair,) = re.findall(r'name="same" value="(\w+)"', you.get("", name=""))
+    assert you.do("", "settle-duplicates", name="", same=pair) == ""
+    assert you.undo() == "" and term(you) == apart
+    you.do("", "settle-duplicates", name="", same=pair)
+    you.grade()
+    assert term(you)["new@example.edu"] == "6 10" and "a@example.edu" not in term(you)
+    assert act(you, "separate", "new@example.edu", other="a@example.edu") == ""
+    you.grade()
+    assert term(you) == apart and "Needs attention" not in you.get("", name="")
+
+
+def test_a_merge_keeps_both_submissions_for_one_exercise(you):
+    you.store(result("a", 10, "2026-03-08 10:00"), result("a2", 4, "2026-03-09 10:00"))
+    assert act(you, "merge", "a", other="a2") == ""
+    assert term(you) == {"a": "4 missing"}
+    act(you, "separate", "a", other="a2")
+    assert term(you) == {"a": "10 missing", "a2": "4 missing"}
+    you.mark("a", -1), you.mark("a2", 1)
+    assert "clear one first" in act(you, "merge", "a", other="a2") and term(you)["a2"] == "5 missing"
+
+
+def test_rows_that_differ_in_letter_case_are_offered_also_without_a_list(you):
+    you.store(result("A@example.edu", 10), result("a@example.edu", 5, exercise="quota"), result("b", 1))
+    (pair,) = re.findall(r'name="distinct" value="(\w+)"', you.get("", name=""))
+    you.do("", "settle-duplicates", name="", distinct=pair)
+    assert "Needs attention" not in you.get("", name="") and len(term(you)) == 3
+
+
+def test_the_percentage_has_weights_and_leaves_out_what_is_excused(you):
+    you.store(result("a", 10), result("b", 5), result("a", 4, exercise="quota"), result("c", 8, exercise="quota"))
+    assert percentages(you) == {"a": "70", "b": "25", "c": "40"}
+    assert you.do("", "set-weights", name="", **{f"weight:{NAME}": "75 %", "weight:quota": "25"}) == ""
+    you.publish("quota")
+    act(you, "excuse", "b", exercise="quota", accept="yes"), act(you, "excuse", "c", exercise="quota", accept="yes")
+    assert percentages(you) == {"a": "85", "b": "50", "c": "0"} and term(you)["c"] == "missing excused"
+    assert "The mark is withdrawn" in you.get("publish", name="quota")
+    act(you, "excuse", "c", exercise="quota", accept="no")
+    assert percentages(you)["c"] == "20"
+
+
+def test_canvas_excuses_a_learner_until_the_instructor_says_otherwise(you):
+    you.drop("canvas.csv", "Student,ID,SIS Login ID,Section,Week 1 (5)\nA,41,a,S,EX\nB,42,b,S,\n", name="")
+    assert term(you) == {"a": "excused missing", "b": "missing missing"}
+    act(you, "excuse", "a", exercise=NAME, accept="no")
+    you.drop("work.zip", zipped({"a_41_9_a.ipynb": answer(10)}))
+    you.grade()
+    assert term(you)["a"] == "10 missing"
+
+
+@pytest.mark.parametrize("seed", range(3))
+def test_the_order_of_imports_changes_no_mark(instructor_at, tmp_path, seed):  # noqa: F811
+    chance = random.Random(seed)
+    scores = {one: (chance.randrange(11), chance.randrange(11)) for one in "abcd"}
+
+    def rows(at):
+        """Return a worksheet's rows. Some addresses are new or in capitals, but the ID number stays."""
+        forms = {one: chance.choice((one, one.upper(), f"{one}{at}")) for one in scores}
+        return {f"{at}{n},Learner {one},9{n},{forms[one]}@example.edu": scores[one][at] for n, one in enumerate(scores)}
+
+    listed = "Student ID,Name\n" + "".join(f"9{n},Learner {one}\n" for n, one in enumerate(scores))
+    steps = [("drop", "class.csv", listed, ""), ("moodle", NAME, BOTH, rows(0)), ("moodle", "quota", BOTH, rows(1))]
+    for number, order in enumerate(chance.sample(list(itertools.permutations(steps)), 2)):
+        you = instructor_at(tmp_path / str(number))
+        for method, *arguments in order:
+            getattr(you, method)(*arguments)
+        assert list(term(you).values()) == [f"{first} {second}" for first, second in scores.values()]
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "is_same"),
+    [
+        (("a@x.edu", "A", ["a@x.edu"], SYSTEM_LIST), ("a", "", ["a"], OWN_LIST), True),
+        (("a@x.edu", "A", ["a@x.edu"], SYSTEM_LIST), ("a@y.edu", "A", ["a@y.edu"], SYSTEM_LIST), False),
+        (("a", "One", ["a", "17"], OWN_LIST), ("b", "Two", ["b", "17"], OWN_LIST), False),
+        (("a", "", ["a", "canvas:17"], SYSTEM_LIST), ("b", "", ["b", "17"], OWN_LIST), False),
+    ],
+)
+def test_only_a_lasting_identifier_makes_two_rows_one_person(first, second, is_same):
+    matcher = Matcher(People())
+    matcher.add([Mention(*first)])
+    assert matcher.add([Mention(*second)])[0].is_new != is_same
+
+
+def test_a_value_that_several_rows_share_identifies_nobody():
+    matcher = Matcher(People())
+    matcher.add([Mention(one, "", [one, "n/a"], OWN_LIST) for one in "ab"])
+    assert matcher.add([Mention("c", "", ["c", "n/a"], OWN_LIST)])[0].is_new
