@@ -70,6 +70,18 @@ def test_an_update_is_previewed_and_withdraws_without_losing_work(you):
     assert term(you)["b@example.edu"] == "10 missing"
 
 
+def test_a_new_address_in_an_update_hides_no_work(you):
+    you.drop("class.csv", CLASS, name="")
+    you.store(result("b@example.edu", 10))
+    you.drop("class.csv", CLASS.replace("b@", "new@"), name="", preview=1)
+    form = {"name": "", "file": "class.csv", "digest": re.search(r"digest=(\w+)", you.response.body)[1]}
+    assert " checked>" not in you.get("class-list", **form)
+    you.do("class-list", "update-class", member="b@example.edu", **form)
+    (pair,) = re.findall(r'name="same" value="(\w+)"', you.get("", name=""))
+    you.do("", "settle-duplicates", name="", same=pair)
+    assert term(you)["new@example.edu"] == "10 missing"
+
+
 def test_a_preview_reads_only_a_dropped_file(you):
     assert "no longer here" in you.send("class-list", name="", file="a.csv", digest="../gradebook.sqlite").body
 

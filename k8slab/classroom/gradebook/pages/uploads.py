@@ -12,6 +12,7 @@ from k8slab.classroom.gradebook import class_lists
 from k8slab.classroom.gradebook.inputs import path_of
 from k8slab.classroom.gradebook.pages import exports
 from k8slab.classroom.gradebook.web import Request, Response
+from k8slab.classroom.grader.intake.people import name_key
 from k8slab.classroom.grader.lms.class_list import ClassList
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Key
@@ -55,7 +56,10 @@ def preview(request: Request) -> Response:
     update = class_lists.update_by(request.book, listed)
     # A list with few of the present learners is more likely another section's than an update.
     is_update = 2 * len(update.absent) <= len(request.learners)
-    return request.show("class_list", file=name, update=update, is_update=is_update, count=len(listed.learners))
+    joining = {name_key(one) for one in update.joining.values() if one}
+    namesakes = {learner for learner, one in update.absent.items() if name_key(one) in joining}
+    count = len(listed.learners)
+    return request.show("class_list", file=name, update=update, is_update=is_update, namesakes=namesakes, count=count)
 
 
 def confirm(request: Request) -> Response:

@@ -171,8 +171,8 @@ def duplicates_in(book: Gradebook, table: Table) -> list[tuple[Row, Row, str]]:
 
     A shared name is no reason if both have handed in the same assignment, as two people would.
     """
-    rows, found = {row.learner: row for row in table.rows}, []
-    names = {row.learner: row.name for row in table.rows}
+    rows, found = {row.learner: row for row in (*table.rows, *table.withdrawn)}, []
+    names = {learner: row.name for learner, row in rows.items()}
     for (first, second), shared in possible_duplicates(read_people(book), names).items():
         pairs = zip(rows[first].cells, rows[second].cells, strict=True)
         have_both_worked = any(

@@ -22,7 +22,7 @@ from k8slab.errors import K8sLabError
 #: What `possible_duplicates` says of learners who share only that.
 SAME_NAME = "the name"
 #: What belongs to a learner in all assignments.
-_PERSONAL: tuple[Kind[Any], ...] = values.LOGIN, values.MERGED, values.OTHER_PERSON
+_PERSONAL: tuple[Kind[Any], ...] = values.LOGIN, values.MERGED, values.OTHER_PERSON, values.WITHDRAWN
 
 
 def read_people(book: Gradebook) -> People:
@@ -91,7 +91,10 @@ def has_own_login(book: Gradebook, learner: str) -> bool:
 
 
 def merge(book: Gradebook, source: str, target: str) -> None:
-    """Give all entries of one learner to another, who then has both IDs. Raises K8sLabError."""
+    """Give all entries of one learner to another, who then has both IDs, and is enrolled if either was.
+
+    Raises K8sLabError.
+    """
     if has_own_login(book, source):
         raise K8sLabError(f"{source} has handed in work under this login: merge {target} into {source} instead")
     for key in book.all(values.MARK, learner=source):
@@ -102,7 +105,9 @@ def merge(book: Gradebook, source: str, target: str) -> None:
     subjects = sorted(_subjects(book, source) - _subjects(book, target))
     for first, second in permutations((source, target)):
         book.put(values.OTHER_PERSON, Key("", first, second), None)
-    displaced = _absorb(book, source, target, keeps_state=True)
+    withdrawn = book.learners(values.WITHDRAWN)
+    displaced = _absorb(book, source, target)
+    book.put(values.WITHDRAWN, Key(learner=target), {source, target} <= withdrawn or None)
     identifiers = dict.fromkeys([*kept.identifiers, as_identifier(source), *own.identifiers])
     book.put(values.PERSON, Key(learner=target), Person(list(identifiers), max(own.rank, kept.rank)))
     book.put(values.LEARNER, Key(learner=target), book.get(values.LEARNER, Key(learner=target)) or name)
@@ -136,13 +141,10 @@ def _subjects(book: Gradebook, learner: str) -> set[str]:
     return {key.subject for kind in (values.RESULT, *values.DECISIONS) for key in book.all(kind, learner=learner)}
 
 
-def _absorb(book: Gradebook, source: str, target: str, *, keeps_state: bool = False) -> list[StoredResult]:
-    """Move all of a learner's entries to another ID, and return the results that this displaces.
-
-    With ``keeps_state``, the target stays enrolled if the source was withdrawn.
-    """
+def _absorb(book: Gradebook, source: str, target: str) -> list[StoredResult]:
+    """Move all of a learner's entries to another ID, and return the results that this displaces."""
     displaced = _move(book, source, target, None)
-    for kind in (*_PERSONAL, *([] if keeps_state else [values.WITHDRAWN])):
+    for kind in _PERSONAL:
         _move_entries(book, kind, source, target, None)
     for key in (key for key in book.all(values.OTHER_PERSON) if key.item == source):
         book.put(values.OTHER_PERSON, key, None)
