@@ -54,7 +54,9 @@ def _check(arguments: argparse.Namespace) -> int:
             f"\n  path = {json.dumps(one.paths, ensure_ascii=False)}  # {one.outcome}"
             for one in result.alternatives[:10]
         )
-        raise K8sLabError(f"{result.message}. Say what to grade with one of these lines in k8slab.toml:{choices}")
+        notes = result.flags if result.verdict == "unreadable" else []
+        advice = f"Say what to grade with one of these lines in k8slab.toml:{choices}"
+        raise K8sLabError(" ".join([f"{result.message}.", *notes, advice]))
     if result.verdict != "graded":
         raise K8sLabError("\n".join([result.message, *result.flags]))
     _show(result)

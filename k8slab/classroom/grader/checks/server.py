@@ -23,7 +23,7 @@ import threading
 import time
 import weakref
 from collections import Counter
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from typing import Any, NamedTuple
 
 import msgspec
@@ -75,16 +75,18 @@ class Bench:
         learn: bool = False,
         lend: Lend = None,
         trust: bool = True,
+        only: Sequence[str] = (),
     ) -> list[dict[str, Any]]:
         """Return the verdict of every hidden check, with its process's isolation tier under ``isolation``.
 
         ``learn`` means that the evidence is from the reference solution, so what the checks build is cached for later
         submissions. ``lend`` returns a channel to the learner's controllers and plugins (``extension_host.py``).
+        If ``only`` has names, the other checks are left out.
 
         Raises K8sLabError if the checks do not load, or if they cannot be jailed and ``trust`` is false.
         """
         known = self.known(rubric)
-        verdicts = {name: known.find(name, evidence) for name in known.checks}
+        verdicts = {name: known.find(name, evidence) for name in only or known.checks}
         question = Question(evidence, rubric.seed, seconds, known=known.measured, pictures=rubric.pictures)
         question.diagnoses = not rubric.stops_early
         # Checks whose answers recur run first, so that their verdicts are not cached under the other answers.
@@ -103,7 +105,8 @@ class Bench:
                 known.measured |= answer.measured
             elif rubric.stops_early and not answer.passed:
                 return [dict(verdict)]
-        known.checks = list(verdicts)
+        if not only:
+            known.checks = list(verdicts)
         if learn:
             self.lay_in(rubric, dict(wanted))
         return [dict(verdict or {}) for verdict in verdicts.values()]

@@ -17,7 +17,7 @@ from k8slab.classroom.grader.intake.assignments import assume_exercise, in_title
 from k8slab.classroom.grader.intake.batch_options import Order
 from k8slab.classroom.grader.intake.cloud_storage import fetch, is_address, name_of
 from k8slab.classroom.grader.intake.collect import collect
-from k8slab.classroom.grader.intake.conversion import convert, takes_files
+from k8slab.classroom.grader.intake.conversion import convert, has_markdown_objects, takes_files
 from k8slab.classroom.grader.intake.decisions import Decisions
 from k8slab.classroom.grader.intake.enrol import Enrolment, Scope, enrol
 from k8slab.classroom.grader.intake.handin import File, RawSubmission, RawSubmissions
@@ -27,7 +27,7 @@ from k8slab.classroom.grader.intake.late_versions import prefer_punctual
 from k8slab.classroom.grader.intake.reading import Expected
 from k8slab.classroom.grader.intake.repositories import endings
 from k8slab.classroom.grader.intake.sources import NOT_INSTALLED
-from k8slab.classroom.grader.intake.submissions import submissions
+from k8slab.classroom.grader.intake.submissions import student_id, submissions
 from k8slab.classroom.grader.lms.class_list import ClassList
 from k8slab.classroom.grader.model.result import UNDECIDED, WRONG_EXERCISE, Result
 from k8slab.classroom.grader.model.submission import Submission, claimed, same_id
@@ -98,6 +98,7 @@ def take_in(order: Order, rules: ClassRules, into: Path, regraded: Sequence[Resu
     decisions = Decisions([row.renamed(renamed) for row in rules.instructions.path_rows])
     too_late = set() if order.best_attempt else prefer_punctual(hand_ins, every_attempt, rules)
     hand_ins[:] = [one._replace(key=one.key or keys.get(one.id, "")) for one in hand_ins]
+    hand_ins += _for_decided_parts(hand_ins, decisions, rules)
     compared = [] if order.any_exercise else hand_ins
     claims = ["" if one.is_assumed else one.exercise for one in hand_ins]
     graded = {(one.origin.place, one.exercise) for one in regraded}
@@ -164,9 +165,26 @@ def _with_exercise(one: RawSubmission, earlier: str | None, rules: ClassRules) -
 def _for_each_part(one: RawSubmission, order: Order, rules: ClassRules) -> list[RawSubmission]:
     """Return files that name no exercise once for each exercise of the assignment that takes files."""
     parts = [name for name, assignment in rules.assignments.items() if assignment.name == order.exercise]
-    is_unnamed = one.has_yaml and not one.exercise and not in_title(one, parts)
+    is_unnamed = bool(parts) and not one.exercise and not in_title(one, parts)
+    is_unnamed = is_unnamed and (one.has_yaml or (not one.notebook and has_markdown_objects(one.files)))
     parts = [name for name in parts if is_unnamed and takes_files(rules.rubrics[name])]
     return [one._replace(exercise=name) for name in parts] or [one]
+
+
+def _for_decided_parts(hand_ins: RawSubmissions, decisions: Decisions, rules: ClassRules) -> list[RawSubmission]:
+    """Return a repository again for each exercise of its assignment that has a decision, but no hand-in of its own."""
+    submitted = {(student_id(one), one.exercise) for one in hand_ins}
+    added: dict[tuple[str, str, int], RawSubmission] = {}
+    for one in hand_ins:
+        if rules.exercise or one.notebook or one.exercise not in rules.assignments:
+            continue
+        student, group = student_id(one), one.terms.group
+        team = [group, *(student_id(other) for other in hand_ins if other.terms.group == group)] if group else [student]
+        for name in rules.assignments[one.exercise].weights:
+            is_decided = student in rules.instructions.paths.get(name, {}) or decisions.has(name, team)
+            if is_decided and (student, name) not in submitted and takes_files(rules.rubrics.get(name)):
+                added.setdefault((student, name, one.attempt), one._replace(exercise=name))
+    return list(added.values())
 
 
 def _enrol(

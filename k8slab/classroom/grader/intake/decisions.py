@@ -45,6 +45,10 @@ class Decisions:
         for row in self._unused:
             self._accepted[row.subject].append(row)
 
+    def has(self, exercise: str, names: Collection[str]) -> bool:
+        """Return whether a path is accepted for any of some learners or groups."""
+        return any((same_id(exercise), same_id(name)) in self._accepted for name in names)
+
     def paths(self, exercise: str, team: Sequence[Submission]) -> list[str]:
         """Return the paths that the instructor has accepted for any of the learners who share a submission."""
         students = dict.fromkeys(same_id(name) for one in team for name in (one.student, one.origin.terms.group))

@@ -3,10 +3,32 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Collection, Iterable, Sequence
 
 #: The path of a whole repository, and the text between several paths in a message or a table.
 EVERYTHING, PLUS = "**", " + "
+
+
+def for_check(check: str, path: str) -> str:
+    """Return the entry of a decision that names a path for one check."""
+    return f"{check}={path}"
+
+
+def by_check(decided: Iterable[str], checks: Collection[str]) -> tuple[list[str], dict[str, list[str]]]:
+    """Split a decision into its general paths and those of single checks. A folder's name may have `=` too.
+
+    >>> by_check(["task1", "scales=task2", "size=2"], ["runs", "scales"])
+    (['task1', 'size=2'], {'scales': ['task2']})
+    """
+    general: list[str] = []
+    of_checks: dict[str, list[str]] = {}
+    for entry in decided:
+        check, _, path = (part.strip() for part in entry.partition("="))
+        if path and check in checks:
+            of_checks.setdefault(check, []).append(path)
+        else:
+            general.append(entry)
+    return general, of_checks
 
 
 def quoted(name: str) -> str:

@@ -7,6 +7,7 @@ import posixpath
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from functools import cache
+from itertools import islice
 from pathlib import Path
 from typing import Any
 
@@ -24,6 +25,8 @@ _ORDER = {"Namespace": -1, "CustomResourceDefinition": -1, "Pod": 1}
 _COMMON_FIELDS = frozenset({"apiVersion", "kind", "metadata", "name", "namespace", "spec", "labels", "app"})
 #: The maximum number of notes on files that cannot be read.
 MAX_ERRORS = 10
+#: The maximum number of Markdown files that are offered.
+MAX_MARKDOWN = 10
 
 Answer = str | project.Files
 
@@ -33,10 +36,17 @@ def _repository(bundle: Path) -> Repository:
     return Repository(Bundle(**json.loads(bundle.read_bytes())))
 
 
-def read_answer() -> tuple[Answer, Any]:
-    """Return the answer in the bundle of the current folder, and a `Report` as plain data."""
+def read_answer(decided: Sequence[str] = ()) -> tuple[Answer, Any]:
+    """Return the answer in the bundle of the current folder, and a `Report` as plain data.
+
+    ``decided`` are paths that the instructor has chosen for single checks. They replace those of the bundle.
+    """
     repository = _repository(Path(BUNDLE).absolute())
+    if decided:
+        repository = Repository(msgspec.structs.replace(repository.bundle, paths=list(decided), is_decided=True))
     found, report = _chosen(repository)
+    if report.refusal:
+        report.markdown = _markdown_with_objects(repository)
     try:
         answer = _as_answer(found, repository.bundle)
     except project.ProjectError as error:
@@ -55,6 +65,8 @@ def _chosen(repository: Repository) -> tuple[list[Document], Report]:
     paths, problems = _located(repository)
     if problems and not _cover_everything(repository, paths):
         if not repository.at(EVERYTHING):
+            if bundle.is_decided and (files := _markdown_with_objects(repository)):
+                return [], Report(question=problems[0], alternatives=[[name] for name in files])
             return [], Report(refusal=why_nothing(bundle.files))
         others = [one for one in repository.alternatives([EVERYTHING]) if one != paths]
         return [], Report(question=problems[0], alternatives=[paths] * bool(paths) + others)
@@ -79,6 +91,10 @@ def _chosen(repository: Repository) -> tuple[list[Document], Report]:
     report.files = list(dict.fromkeys(name for one in applied for name in one.files))
     report.notes += [f"Only the other paths were graded: {problem}." for problem in problems]
     report.notes += [f"{error}\nThat part was not applied." for error in errors[:MAX_ERRORS]]
+    skipped = [note for one in candidates for note in repository.rendered(one).skipped]
+    report.notes += skipped[:MAX_ERRORS]
+    if skipped[MAX_ERRORS:]:
+        report.notes.append(f"{len(skipped) - MAX_ERRORS} more parts of the Markdown files were not applied.")
     if omitted := [one.path for one in repository.search.omitted_by(candidates)]:
         report.notes.append(f"{listed(omitted)}: not graded, because the kustomization or chart does not include it.")
         report.files = [name for name in report.files if name not in omitted]
@@ -86,6 +102,13 @@ def _chosen(repository: Repository) -> tuple[list[Document], Report]:
     if hidden := [one.path for one in seen if one not in candidates]:
         report.notes.append(f"{listed(hidden)}: not graded, because it is hidden and there are other manifests.")
     return found, report
+
+
+def _markdown_with_objects(repository: Repository) -> list[str]:
+    """Return the Markdown files that have objects to apply, those nearest to the top first."""
+    names = sorted(repository.bundle.markdown, key=lambda name: (name.count("/"), name))
+    found = (name for name in names if any(repository.rendered(one).documents for one in repository.at(name)))
+    return list(islice(found, MAX_MARKDOWN))
 
 
 def _located(repository: Repository) -> tuple[list[str], list[str]]:

@@ -11,6 +11,7 @@ from typing import NamedTuple
 from k8slab.classroom.grader.jail.submitted_files import texts_in
 from k8slab.classroom.grader.model.paths import EVERYTHING, listed, quoted
 from k8slab.classroom.grader.repository.file_tree import FileTree, folder_of, is_below
+from k8slab.classroom.grader.repository.markdown import split_lines
 from k8slab.classroom.grader.repository.report import CHART, KUSTOMIZATION, MANIFESTS, OBJECT_KEYS, may_be_manifest
 from k8slab.classroom.grader.repository.yaml_names import is_kustomization, is_yaml
 from k8slab.errors import K8sLabError
@@ -36,6 +37,8 @@ class Candidate(NamedTuple):
     form: str
     place: str
     files: tuple[str, ...]
+    lines: range | None = None
+    """The lines of a Markdown file that a path selects, or None for all."""
 
     @property
     def path(self) -> str:
@@ -60,11 +63,16 @@ class Search:
         """
         if path == EVERYTHING:
             return path
+        if (file := split_lines(path)[0]) != path:
+            return self.locate(file, root) + path.removeprefix(file)
         found = _locate(self._texts, self._tree, path.removesuffix("*"), root)
         return posixpath.join(found, "*") if path.endswith("*") else found or "."
 
     def at(self, path: str, with_hidden: bool = False) -> list[Candidate]:
         """Return what a located path selects: a file, `FOLDER/*`, a folder's kustomization or chart, or all in it."""
+        name, lines = split_lines(path)
+        if lines is not None and (file := self._tree.find(name)):
+            return [_manifest(file)._replace(lines=lines)]
         if file := self._tree.find(path):
             charts = [one for one in self._charts if one.path == file]
             return charts or [self._kustomization(file) if is_kustomization(file) else _manifest(file)]
@@ -123,6 +131,11 @@ def is_manifest(name: str, text: str) -> bool:
 def _is_object(value: dict[str, object]) -> bool:
     is_tool = _TOOLS.match(str(value.get("apiVersion"))) or value.get("kind") == "Config"
     return not is_tool and _has_object_keys({key.lower() for key in value})
+
+
+def is_whole_object(value: object) -> bool:
+    """Return whether a value has all that a cluster needs to identify an object, which an excerpt may lack."""
+    return isinstance(value, dict) and value.keys() >= {"apiVersion", "kind", "metadata"} and _is_object(value)
 
 
 def _has_object_keys(keys: set[str]) -> bool:

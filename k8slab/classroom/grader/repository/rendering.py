@@ -11,7 +11,8 @@ from typing import Any, NamedTuple
 
 from k8slab.base.sim.not_simulated import collecting
 from k8slab.classroom.grader.model.paths import quoted
-from k8slab.classroom.grader.repository.candidates import Candidate
+from k8slab.classroom.grader.repository import markdown
+from k8slab.classroom.grader.repository.candidates import Candidate, is_whole_object
 from k8slab.classroom.grader.repository.file_tree import FileTree
 from k8slab.classroom.grader.repository.report import CHART, KUSTOMIZATION, MANIFESTS, MAX_TEXT, Bundle
 from k8slab.course.project import files as project
@@ -22,6 +23,8 @@ from k8slab.programs.kubectl.disk import Disk
 from k8slab.programs.kubectl.failure import CommandError
 
 JSON_HEADER = "# JSON\n"
+#: A line that marks an omission in an example.
+_ELLIPSIS = re.compile(r"^[ \t#-]*(\.\.\.|…)[ \t]*$", re.MULTILINE)
 
 
 class LimitError(K8sLabError):
@@ -63,11 +66,15 @@ class Document(NamedTuple):
 
 
 class Rendered(NamedTuple):
-    """A candidate's objects. With an ``error``, they are those before it, which kubectl applies too."""
+    """A candidate's objects. With an ``error``, they are those before it, which kubectl applies too.
+
+    ``skipped`` has a note on each part of a Markdown file that looks like an object, but is not applied.
+    """
 
     candidate: Candidate
     documents: list[Document]
     error: K8sLabError | None = None
+    skipped: tuple[str, ...] = ()
 
 
 class _Source(NamedTuple):
@@ -76,11 +83,15 @@ class _Source(NamedTuple):
 
 
 def render(candidate: Candidate, bundle: Bundle) -> Rendered:
-    """Return the objects of a manifest file, a kustomization or a chart."""
-    source = _Source(candidate.place, {name: bundle.files[name] for name in candidate.files})
+    """Return the objects of a manifest file, a Markdown file, a kustomization or a chart."""
+    is_markdown = markdown.is_markdown(candidate.path)
+    texts = {name: bundle.text(name) if is_markdown else bundle.files[name] for name in candidate.files}
+    source = _Source(candidate.place, texts)
     if sum(map(len, source.files.values())) > MAX_TEXT or source.files.keys() & bundle.unread:
         large = LimitError(f"{quoted(candidate.path)} is too large: the graded files may have {MAX_TEXT // 1000:,} kB")
         return Rendered(candidate, [], large)
+    if is_markdown:
+        return _from_markdown(candidate, texts[candidate.path])
     tool = _kustomized if candidate.form == KUSTOMIZATION else _from_chart
     found: list[Document] = []
     try:
@@ -91,8 +102,44 @@ def render(candidate: Candidate, bundle: Bundle) -> Rendered:
     return Rendered(candidate, found, None if found else K8sLabError(f"{quoted(candidate.path)} has no objects"))
 
 
-def _written(files: Mapping[str, str]) -> Iterator[Document]:
-    """Yield the documents of YAML files. Raises K8sLabError with the file and line of a syntax error."""
+def _from_markdown(candidate: Candidate, text: str) -> Rendered:
+    """Return the objects in the code blocks of a Markdown file. A mistake in one block does not affect the others."""
+    file, lines = candidate.path, text.split("\n")
+    found: list[Document] = []
+    skipped = []
+    selected = range(1, len(lines) + 1) if candidate.lines is None else candidate.lines
+    starts = {number for number, line in enumerate(lines, 1) if number in selected and markdown.mentions_object(line)}
+    outside = set(starts)
+    for block in (block for block in markdown.blocks(text) if not starts.isdisjoint(block.numbers)):
+        outside.difference_update(block.numbers)
+        try:
+            for one in _written({file: block.text}, block.offset):
+                if reason := _why_skipped(one):
+                    skipped.append(f"{one.where}: not applied, because {reason}.")
+                else:
+                    found.append(one)
+        except K8sLabError as error:
+            skipped.append(f"{error}\nThe rest of that code block was not applied.")
+    reason = "it is not in a fenced code block, or its command does not apply it"
+    skipped += [f"{quoted(file)}, line {number}: not applied, because {reason}." for number in sorted(outside)]
+    nothing = K8sLabError("\n".join([f"{quoted(file)} has no code block with an object to apply", *skipped[:1]]))
+    return Rendered(candidate, found, None if found else nothing, tuple(skipped))
+
+
+def _why_skipped(one: Document) -> str:
+    """Return why a document in a Markdown file is not a manifest, or ""."""
+    if not is_whole_object(one.body) or _ELLIPSIS.search(one.text):
+        return "it is not a complete Kubernetes object"
+    if any(field(one.body, "metadata", key) for key in ("uid", "resourceVersion", "creationTimestamp")):
+        return "it is the output of `kubectl get`"
+    return ""
+
+
+def _written(files: Mapping[str, str], offset: int = 0) -> Iterator[Document]:
+    """Yield the documents of YAML texts, which have ``offset`` lines above them in their files.
+
+    Raises K8sLabError with the file and line of a syntax error.
+    """
     for file in sorted(files, key=str.casefold):
         text, end = files[file], 0
         for part in documents.split(text):
@@ -101,12 +148,12 @@ def _written(files: Mapping[str, str]) -> Iterator[Document]:
             try:
                 body = documents.load(part)
             except documents.DocumentError as error:
-                problem = documents.explain(error, "\n" * text.count("\n", 0, start) + part)
+                problem = documents.explain(error, "\n" * (offset + text.count("\n", 0, start)) + part)
                 raise K8sLabError(f"{quoted(file)}{', ' if problem.startswith('line') else ': '}{problem}") from None
             first = re.search(r"^[ \t]*[^#\s]", part, re.MULTILINE)
             if body is None or first is None:
                 continue
-            line, items = text.count("\n", 0, start + first.start()) + 1, field(body, "items")
+            line, items = offset + text.count("\n", 0, start + first.start()) + 1, field(body, "items")
             if isinstance(items, list) and body.get("kind") == "List":
                 yield from (Document(item, documents.dump(item), file, line, True) for item in items)
             else:

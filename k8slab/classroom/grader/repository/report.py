@@ -21,7 +21,8 @@ class Bundle(msgspec.Struct):
     """The text of a learner's files by name, and the paths to grade, which are relative to ``root``.
 
     ``answer`` is the name that checks read. ``unread`` has the files that were too large, whose text is empty.
-    ``is_decided`` means that the instructor has chosen the paths for this learner.
+    ``is_decided`` means that the instructor has chosen the paths for this learner. ``markdown`` has the text of the
+    Markdown files that may hold objects, which are graded only if a path names them.
     """
 
     answer: str
@@ -30,6 +31,11 @@ class Bundle(msgspec.Struct):
     root: str = ""
     unread: list[str] = []
     is_decided: bool = False
+    markdown: dict[str, str] = {}
+
+    def text(self, name: str) -> str:
+        """Return the text of a file, or "" if it was not read."""
+        return self.markdown.get(name) or self.files.get(name, "")
 
 
 class Place(msgspec.Struct):
@@ -56,6 +62,7 @@ class Report(msgspec.Struct):
     If there are none, ``refusal`` names the learner's mistake, or ``question`` says what the instructor must decide.
     With both, the question counts only if an alternative passes a public check.
     ``alternatives`` are the other paths that could be graded. ``limit`` names something that k8slab could not read.
+    ``markdown`` has the Markdown files with objects, which are offered with a refusal.
     """
 
     places: list[Place] = []
@@ -66,6 +73,7 @@ class Report(msgspec.Struct):
     notes: list[str] = []
     alternatives: list[list[str]] = []
     limit: str = ""
+    markdown: list[str] = []
 
 
 class Rejection(msgspec.Struct, frozen=True):

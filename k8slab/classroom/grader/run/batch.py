@@ -81,7 +81,7 @@ def grade_batch(
         stored.append(_stored(result, files.add(msgspec.json.encode(details)), raw, batch, order, rules))
         stored[-1].scores_with_login = doubts.scores_with_login.get(one.learner, {}) if result.doubt else {}
         if not result.score:
-            others = [text.name for text in details.work if _is_manifest_in_prose(text)]
+            others = [text.name for text in details.work if not text.is_answer and _is_manifest_in_prose(text)]
             beside = [clean(file.name) for file in raw.files if is_yaml(file.name) and _has_both(raw, result, rules)]
             stored[-1].unread = [*unread[id(raw)], *others, *beside][:5]
     similar = {name: _similar(preferred, name, cache.folder, handouts.get(name)) for name in exercises}

@@ -17,7 +17,7 @@ from k8slab.base.i18n import N_
 from k8slab.classroom.grader.checks.messages import Evidence
 from k8slab.classroom.grader.checks.rubric import Rubric
 from k8slab.classroom.grader.intake.archives import UNSUPPORTED
-from k8slab.classroom.grader.intake.conversion import with_files
+from k8slab.classroom.grader.intake.conversion import code_for, with_files
 from k8slab.classroom.grader.intake.entries import NoRoomError
 from k8slab.classroom.grader.jail import isolation
 from k8slab.classroom.grader.model.plaintext import clean_all
@@ -34,7 +34,7 @@ from k8slab.classroom.grader.model.submission import (
     shown_login,
 )
 from k8slab.classroom.grader.repository.report import VARIABLE as FILES_REPORT
-from k8slab.classroom.grader.run import activity, findings, version_skew
+from k8slab.classroom.grader.run import activity, check_paths, findings, version_skew
 from k8slab.classroom.grader.run.broken_checks import excuse
 from k8slab.classroom.grader.run.owner import candidates, owner
 from k8slab.classroom.grader.run.ranking import Ranking
@@ -80,7 +80,7 @@ class Settings(NamedTuple):
 def grade_one(one: Submission, settings: Settings, template: Template) -> Result:
     """Grade one submission, and return its result. It keeps no file, and a submission cannot cause an exception."""
     try:
-        return _with_owner(_run(task_for(one, settings), settings, template), one)
+        return _with_owner(_run_each_path(task_for(one, settings), settings, template), one)
     except (NoRoomError, ImportError):
         # A full disk or a missing library must end the batch, and not cost a learner points.
         raise
@@ -98,6 +98,8 @@ def failure(one: Submission, settings: Settings, error: Exception) -> Result:
     name = named if named in settings.rubrics else settings.usual
     result = Result(exercise="", learner=one.learner, verdict=verdict, message=f"{prefix}{error}")
     result.submission, result.max_score = one.name or one.path.name, 0
+    if isinstance(error, findings.Refused):
+        result.alternatives, result.flags = list(error.alternatives), list(error.notes)
     if rubric := settings.rubrics.get(name):
         result.exercise, result.seed = name, rubric.seed
         result.max_score = sum(check.points for check in rubric.checks())
@@ -143,12 +145,16 @@ def _lesson(exercise: Path) -> str:
 
 
 class Task(NamedTuple):
-    """A submission to run: its notebook as JSON data, the file's SHA-256, and its rubric."""
+    """A submission to run: its notebook as JSON data, the file's SHA-256, and its rubric.
+
+    If ``checks`` has names, only these hidden checks run.
+    """
 
     one: Submission
     notebook: dict[str, Any]
     digest: str
     rubric: Rubric
+    checks: tuple[str, ...] = ()
 
 
 def task_for(one: Submission, settings: Settings) -> Task:
@@ -166,6 +172,18 @@ def task_for(one: Submission, settings: Settings) -> Task:
         named = f"the exercise {wanted!r}, which has no rubric" if wanted else "no exercise"
         raise NeedsDecision(f"{UNKNOWN_EXERCISE} {named}")
     return Task(one, notebook, digest, settings.rubrics[wanted])
+
+
+def _run_each_path(task: Task, settings: Settings, template: Template) -> Result:
+    """Run a submission. A repository runs again for the checks that a decision has given their own paths."""
+
+    def run(paths: tuple[str, ...], checks: tuple[str, ...]) -> Result:
+        cells = [task.notebook["cells"][0] | {"source": code_for(task.rubric, paths)}]
+        return _run(task._replace(notebook=task.notebook | {"cells": cells}, checks=checks), settings, template)
+
+    if decided := check_paths.decided_in(task.one, task.notebook):
+        return check_paths.grade(task.one, task.rubric, decided, run)
+    return _run(task, settings, template)
 
 
 def _run(task: Task, settings: Settings, template: Template) -> Result:
@@ -222,8 +240,10 @@ def _run_for(learner: str, task: Task, settings: Settings, template: Template) -
         if settings.observe:
             settings.observe(evidence)
         tests = []
-        if not (report and report.question):
-            tests = template.bench.judge(rubric, evidence, settings.check_seconds, lend=lend, trust=settings.trust)
+        if not (report and (report.question or report.refusal)):
+            tests = template.bench.judge(
+                rubric, evidence, settings.check_seconds, lend=lend, trust=settings.trust, only=task.checks
+            )
     tier = isolation.weakest([session.tier, *(test.pop("isolation") for test in tests)])
     tests = excuse(tests, evidence, rubric, exercise, template)
     problems = [f"`{answer}`: {problem}" for answer, problem in found.problems.items() if answer in rubric.answers]

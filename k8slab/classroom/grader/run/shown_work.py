@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import itertools
-import json
 import re
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
@@ -11,15 +10,15 @@ from pathlib import Path
 from typing import Any
 
 from k8slab.base import textfile
+from k8slab.classroom.grader.intake.conversion import read_bundle
 from k8slab.classroom.grader.model.plaintext import clean
 from k8slab.classroom.grader.model.submission import Submission, Unreadable, read, read_bytes
-from k8slab.classroom.grader.repository.report import BUNDLE
 from k8slab.classroom.grader.run.graded_batch import Text
 
 #: The maximum numbers of characters of one text, and of all texts of a submission.
 MAX_TEXT, MAX_WORK = 100_000, 1_000_000
 CUT = "\n[The rest is not shown. It is in the learner's submission.]"
-_READABLE = ".md", ".txt", ".yaml", ".yml", ".py"
+_READABLE = ".md", ".markdown", ".txt", ".yaml", ".yml", ".py"
 
 
 def work_of(
@@ -27,8 +26,8 @@ def work_of(
 ) -> list[Text]:
     """Return the texts of a submission, given all of its files and the names of the ``graded`` ones."""
     if one.is_repository:
-        bundled = json.loads(dict(one.files)[BUNDLE].read_bytes())["files"]
-        texts = [Text(name, bundled.get(name, ""), True) for name in graded]
+        bundle = read_bundle(one)
+        texts = [Text(name, bundle.text(name), True) for name in graded]
     else:
         texts = [] if one.missing else cells_of(one.path, handout)
     others = [(name, path) for name, path in files if name not in graded and name.lower().endswith(_READABLE)]
