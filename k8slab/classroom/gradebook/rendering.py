@@ -13,8 +13,8 @@ from markupsafe import Markup
 
 from k8slab.classroom.gradebook.advice import worded
 from k8slab.classroom.grader.export.feedback import sentence, with_code
-from k8slab.classroom.grader.intake.file_names import is_yaml
 from k8slab.classroom.grader.model.late_penalty import Rule
+from k8slab.classroom.grader.model.paths import quoted
 from k8slab.explain.views.theme import report_css
 from k8slab.widgets.frontend_bundles import bundle
 
@@ -60,7 +60,7 @@ def _environment() -> Environment:
     made.filters |= {"marked": with_code, "sentence": sentence, "points": points, "time": time_text, "late": late_text}
     made.filters["advice"] = worded
     made.filters["message"] = lambda text: with_code(sentence(text))
-    made.tests["manifest"] = is_yaml
+    made.filters["quoted"] = quoted
     made.globals |= {"theme": THEME, "script": Markup(bundle("gradebook"))}
     return made
 

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+import itertools
 import re
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
-from k8slab.classroom.gradebook import rendering
+from k8slab.classroom.gradebook import path_form, rendering
 from k8slab.classroom.gradebook.rendering import points
 from k8slab.classroom.gradebook.web import Request, Response, url
 from k8slab.classroom.grader.export import replays
@@ -79,6 +80,7 @@ def show(request: Request) -> Response:
         return request.redirect("marking", name=standings.assignment.name, learner=first.learner)
     at = [one.learner for one in everyone].index(request.known_learner(request.text("learner")))
     one, later = everyone[at], [*everyone[at + 1 :], *everyone[:at]]
+    details = {part.exercise: details_of(book, part) for part in one.parts}
     return request.show(
         "marking",
         one=one,
@@ -89,7 +91,8 @@ def show(request: Request) -> Response:
         undecided=next((other for other in later if other.state == states.WAITING), None),
         fields=list(fields_of(standings, one)),
         edited=lambda field: edited(request, field.name) if request.error else None,
-        details={part.exercise: details_of(book, part) for part in one.parts},
+        details=details,
+        choices=path_form.choices(standings, one, details),
         picture=lambda digest: picture_page(request, digest),
         submission_of=submission_of,
         notes_on=lambda part: scaled(part.result, standings.rules).flags,
@@ -156,16 +159,19 @@ def _described(field: Field, texts: tuple[str, str]) -> str:
 
 
 def decide_paths(request: Request) -> Response:
-    """Store which paths of a repository are graded, and grade again. No path removes the decision."""
-    standings, learner, part = request.standings, request.text("learner"), _part(request)
-    offered = {PLUS.join(one.paths): one.paths for one in part.stored.result.alternatives} if part.stored else {}
-    text = request.text("own") or request.text("paths")
-    paths = offered.get(text) or [path.strip() for path in text.split(PLUS) if path.strip()]
-    if not paths and learner not in standings.instructions.paths[part.exercise]:
+    """Store which paths of a repository are graded for each exercise, and grade again. No path removes a decision."""
+    standings, learner = request.standings, request.text("learner")
+    parts = [_part(request, exercise) for exercise in request.texts("exercise")]
+    sent = {part.exercise: path_form.read_decision(request, learner, part) for part in parts}
+    stored = {name: standings.instructions.paths[name].get(learner, []) for name in sent}
+    if not any([*sent.values(), *stored.values()]):
         raise K8sLabError("choose what to grade, or enter a path")
-    with request.change(f"Chose {text or 'no path'} for {learner} in {standings.assignment.title}"):
-        for member in standings.team(learner):
-            request.book.put(values.PATHS, Key(part.exercise, member), paths or None)
+    changed = {name: paths for name, paths in sent.items() if paths != stored[name]}
+    texts = [(PLUS.join(paths) or "no path") + (f" ({name})" if parts[1:] else "") for name, paths in changed.items()]
+    if changed:
+        with request.change(f"Chose {', '.join(texts)} for {learner} in {standings.assignment.title}"):
+            for (name, paths), member in itertools.product(changed.items(), standings.team(learner)):
+                request.book.put(values.PATHS, Key(name, member), paths or None)
     return _grade_again(request)
 
 
@@ -180,9 +186,9 @@ def decide_login(request: Request) -> Response:
     return _grade_again(request)
 
 
-def _part(request: Request) -> Part:
+def _part(request: Request, exercise: str) -> Part:
     parts = request.standings.of(request.known_learner(request.text("learner"))).parts
-    if found := next((part for part in parts if part.exercise == request.text("exercise")), None):
+    if found := next((part for part in parts if part.exercise == exercise), None):
         return found
     raise K8sLabError("this exercise is no longer in the assignment")
 
@@ -219,6 +225,7 @@ def replay(request: Request) -> Response:
 
 def saved_lab(request: Request) -> Response:
     """Download the cluster on which a check failed."""
-    if not (digest := details_of(request.book, _part(request)).labs.get(request.text("check"))):
+    part = _part(request, request.text("exercise"))
+    if not (digest := details_of(request.book, part).labs.get(request.text("check"))):
         raise K8sLabError("this check has no saved cluster")
     return Response(request.book.file(digest), filename=f"{request.text('check')}.k8slab")
