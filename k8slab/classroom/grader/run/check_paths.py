@@ -31,7 +31,8 @@ def grade(one: Submission, rubric: Rubric, decided: Mapping[str, Sequence[str]],
     groups: dict[tuple[str, ...], list[Item]] = {}
     for check in checks:
         groups.setdefault(tuple(decided.get(check.name, ())), []).append(check)
-    results, errors, tests, notes = [], [], {}, []
+    tests: dict[str, dict[str, Any]] = {}
+    results, errors, notes = [], [], []
     for paths, group in groups.items():
         if paths:
             titles = ", ".join(f'"{check.title}"' for check in group)
