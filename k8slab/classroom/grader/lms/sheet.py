@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import codecs
 import re
+from collections.abc import Collection
 from typing import NamedTuple
 
 from k8slab.classroom.grader.lms import code_pages
@@ -92,18 +93,21 @@ class Sheet:
             raise K8sLabError(f"row {row + 1} of {self.name} has no column {column + 1}")
         self._changed[row, column] = value
 
-    def data(self) -> bytes:
-        """Return the file's bytes with the changed cells. All other bytes are preserved."""
-        parts, at = [], 0
-        for (row, column), value in sorted(self._changed.items()):
-            cell = self.rows[row][column]
-            if value == cell.value:
-                continue
-            parts += [self._text[at : cell.start], self._written(value, cell)]
-            at = cell.end
-        return self._mark + "".join([*parts, self._text[at:]]).encode(self._encoding, "surrogateescape")
+    def data(self, without_rows: Collection[int] = (), without_columns: Collection[int] = ()) -> bytes:
+        """Return the file's bytes with the changed cells, less some rows and columns. All other bytes are preserved."""
+        lines = []
+        starts = [cells[0].start for cells in self.rows if cells] + [len(self._text)]
+        for row, cells in enumerate(self.rows):
+            if cells and row not in without_rows:
+                texts = (self._written(row, column) for column in range(len(cells)) if column not in without_columns)
+                lines.append(self.separator.join(texts) + self._text[cells[-1].end : starts[row + 1]])
+        return self._mark + "".join(lines).encode(self._encoding, "surrogateescape")
 
-    def _written(self, value: str, cell: Cell) -> str:
+    def _written(self, row: int, column: int) -> str:
+        cell = self.rows[row][column]
+        value = self._changed.get((row, column), cell.value)
+        if value == cell.value:
+            return self._text[cell.start : cell.end]
         if cell.quoted or re.search(rf'["\r\n{self.separator}]', value):
             return '"' + value.replace('"', '""') + '"'
         return value

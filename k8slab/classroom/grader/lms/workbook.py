@@ -6,6 +6,7 @@ import io
 import re
 import warnings
 import zipfile
+from collections.abc import Collection
 from datetime import datetime
 from typing import Any
 
@@ -29,13 +30,15 @@ class Worksheet(Sheet):
         """Return True, because a workbook can hold any string."""
         return True
 
-    def data(self) -> bytes:
-        """Return the workbook with the changed cells."""
-        book = _load(self._data)
+    def data(self, without_rows: Collection[int] = (), without_columns: Collection[int] = ()) -> bytes:
+        """Return the workbook with the changed cells, less some rows and columns."""
+        # openpyxl does not adjust formulas to removed cells, so their values take their place.
+        book = _load(self._data, data_only=bool(without_rows or without_columns))
         for (row, column), value in self._changed.items():
             is_number = re.fullmatch(r"-?\d+([.,]\d+)?", value)
             cell = book[self._title].cell(row + 1, column + 1, float(value.replace(",", ".")) if is_number else value)
             cell.data_type = "n" if is_number else "s"
+        _remove(book[self._title], without_rows, without_columns)
         written = io.BytesIO()
         book.save(written)
         return written.getvalue()
@@ -53,6 +56,18 @@ def worksheets(data: bytes, name: str) -> list[Sheet]:
         raise
     except Exception as error:  # openpyxl passes on the errors of zipfile and of its XML parser.
         raise K8sLabError(f"cannot read {name} as an .xlsx workbook ({error}): export it as CSV") from None
+
+
+def _remove(sheet: Any, rows: Collection[int], columns: Collection[int]) -> None:
+    """Remove rows and columns. Each other row moves once, because `delete_rows` would move it for each removed row."""
+    for column in sorted(columns, reverse=True):
+        sheet.delete_cols(column + 1)
+    if rows:
+        height, last = sheet.max_row, sheet.cell(1, sheet.max_column).coordinate.removesuffix("1")
+        kept = [row for row in range(height) if row not in rows]
+        for target, row in enumerate(kept):
+            sheet.move_range(f"A{row + 1}:{last}{row + 1}", rows=target - row)
+        sheet.delete_rows(len(kept) + 1, height - len(kept))
 
 
 def _load(data: bytes, **options: bool) -> Any:
