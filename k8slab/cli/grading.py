@@ -154,6 +154,9 @@ def _add_return(commands: Commands) -> None:
         "--assignment", default="", metavar="NAME", help="an assignment of the gradebook (default: the last batch)"
     )
     back.add_argument("--include-doubtful", action="store_true", help="also return grades whose login is in doubt")
+    back.add_argument(
+        "--replace", action="store_true", help="also replace grades and comments that k8slab did not write"
+    )
     back.set_defaults(run=_return, extra="grading")
 
 
@@ -277,6 +280,6 @@ def _return(arguments: argparse.Namespace) -> int:
 
     exports = [Path(path) for path in arguments.exports]
     options = arguments.column, arguments.formats, arguments.include_doubtful, arguments.assignment
-    for line in return_grades(Path(arguments.grades), exports, Path(arguments.out), *options):
+    for line in return_grades(Path(arguments.grades), exports, Path(arguments.out), *options, arguments.replace):
         say(line)
     return 0

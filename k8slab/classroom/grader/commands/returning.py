@@ -11,6 +11,7 @@ from k8slab.classroom.grader.commands import summary
 from k8slab.classroom.grader.export import publication
 from k8slab.classroom.grader.export.grade_tables import TABLE
 from k8slab.classroom.grader.export.return_grades import return_all
+from k8slab.classroom.grader.export.returned_marks import ReturnedMarks, change_before
 from k8slab.classroom.grader.intake import batch_options
 from k8slab.classroom.grader.model.result import Result, best
 from k8slab.classroom.grader.model.warning import Cause, GradingWarning
@@ -35,6 +36,8 @@ from k8slab.errors import K8sLabError
 USED = "pages used"
 _ADVICE = {
     Cause.NOT_RETURNED: "  {text}",
+    Cause.KEPT_GRADE: "warning: {text} To replace what was kept, add --replace.",
+    Cause.HELD_KEPT: "warning: {text} Their pages are in {feedback}.",
     Cause.HELD_UNDECIDED: "warning: {text} {report} says what to decide.",
     Cause.HELD_DOUBT: "warning: {text} Settle them in {logins} and regrade, or add --include-doubtful.",
     Cause.NO_SYSTEM: (
@@ -54,15 +57,18 @@ def return_grades(
     formats: Sequence[str],
     doubtful: bool = False,
     name: str = "",
+    replace: bool = False,
 ) -> Iterator[str]:
     """Do what `return_all` does, with the marks in the assignments of a batch, or in the assignment ``name``.
 
-    Raises K8sLabError.
+    With ``replace``, the grades and comments that a person has entered in the exports are replaced. Raises K8sLabError.
     """
     folder = earlier_batches.main_folder(grades)
     if not has_gradebook(folder) and not (name and earlier_batches.batches(folder)):
         # An uploaded folder has marks from the pages in its files, but not the gradebook that they came from.
-        yield from _worded(return_all(grades, exports, out, column, formats, doubtful), grades, grades)
+        unknown = ReturnedMarks(replaces_all=replace)
+        written = return_all(grades, exports, out, column, formats, doubtful, lambda _: unknown)
+        yield from _worded(written, grades, grades)
         return
     if is_writable := os.access(folder, os.W_OK):
         require_unlocked(folder)
@@ -75,7 +81,8 @@ def return_grades(
         source = grades if not name and _is_current(grades, chosen) else scratch
         if source == scratch:
             publication.export(book, chosen, scratch)
-        lines = list(return_all(source, exports, out, column, formats, doubtful))
+        returned = {path: ReturnedMarks(book, change_before(book, path), replace) for path in exports}
+        lines = list(return_all(source, exports, out, column, formats, doubtful, returned.__getitem__))
         # The lines refer to the returned files, so the instructor needs those that the grades folder lacks.
         shown = out / "marks" if source == scratch or book.note(USED) else grades
         if shown != grades:

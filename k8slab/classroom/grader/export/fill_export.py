@@ -1,4 +1,4 @@
-"""Entry of grades and feedback into a learning system's export; everything else in the file stays the same."""
+"""Entry of grades and feedback into a learning system's export. What a person has entered there is kept."""
 
 from __future__ import annotations
 
@@ -10,62 +10,161 @@ from typing import NamedTuple
 
 import msgspec
 
+from k8slab.classroom.grader.export.import_file import feedback_column, import_file
+from k8slab.classroom.grader.export.list_comments import comment, plain_text, short_comment
+from k8slab.classroom.grader.export.present_grades import Present, authorship, rounding_of, scaled
+from k8slab.classroom.grader.export.returned_marks import ReturnedMarks
 from k8slab.classroom.grader.intake.assignments import majority
 from k8slab.classroom.grader.intake.repository_ids import named_in, other_ids
 from k8slab.classroom.grader.lms.exports import Column, points
 from k8slab.classroom.grader.lms.roster import Roster
 from k8slab.classroom.grader.model.origin import Origin
-from k8slab.classroom.grader.model.result import NOT_SUBMITTED, UNDECIDED, WRONG_EXERCISE, Result, best, who
+from k8slab.classroom.grader.model.result import UNDECIDED, WRONG_EXERCISE, Result, best, who
 from k8slab.classroom.grader.model.submission import HUB_SYSTEM, is_lookalike, same_id
 from k8slab.classroom.grader.model.warning import Cause, GradingError, GradingWarning
 from k8slab.errors import K8sLabError
 
 _YES = "", "yes", "ja", "oui", "sí", "sì", "sim"
-#: Some systems read comments as HTML, in which `<name>` would vanish.
-_BRACKETS = str.maketrans("<>", "‹›")
+
+
+class Entry(NamedTuple):
+    """A learner's mark as a ``grade`` on the list's scale, beside what the list had.
+
+    A person wrote the cells if ``is_theirs``. ``is_fixed`` means that no choice can replace them, and ``is_entered``
+    that the returned list has our grade.
+    """
+
+    result: Result
+    grade: str
+    present: Present
+    is_theirs: bool
+    is_replaced: bool
+    is_fixed: bool
+    is_entered: bool
+
+    @property
+    def is_open(self) -> bool:
+        """Whether a person's grade or comment is kept, and the instructor could replace it."""
+        return self.is_theirs and not (self.is_replaced or self.is_fixed)
+
+    @property
+    def is_contradicted(self) -> bool:
+        """Whether the system keeps a person's grade, which our feedback would contradict."""
+        return self.is_theirs and bool(self.present.grade) and not self.is_entered
 
 
 class Filled(NamedTuple):
-    """A filled-in export: its content, the number of grades entered, and notes for the instructor."""
+    """A filled-in export: its content, the number of grades entered, notes for the instructor, and the marks."""
 
     data: bytes
     entered: int
     notes: list[str]
-    system: str = ""
+    system: str
+    entries: list[Entry]
 
 
-def give_back(results: Sequence[Result], path: Path, column: str = "") -> Filled:
-    """Return the export at ``path`` with grades filled in for each exercise that has a column in it.
+def give_back(results: Sequence[Result], path: Path, column: str = "", returned: ReturnedMarks | None = None) -> Filled:
+    """Return the export at ``path`` with grades filled in, as `Export.fill` does it."""
+    export = Export(Roster(path), returned or ReturnedMarks())
+    entries, notes = export.fill(results, column)
+    return Filled(export.data(), sum(one.is_entered for one in entries), notes, export.roster.layout.system, entries)
 
-    ``column`` selects the column if the titles do not identify it. Points are scaled if the export has a different
-    maximum. Raises K8sLabError if no column or several columns match.
-    """
-    roster = Roster(path)
-    if not roster.layout.grades:
-        raise K8sLabError(f"{path} has no column for grades: export the gradebook or the grading worksheet")
-    exercises: dict[str, list[Result]] = defaultdict(list)
-    for one in _with_listed_ids(results, roster):
-        exercises[one.exercise].append(one)
-    notes = [warning] if (warning := roster.sheet.encoding_warning()) else []
-    targets: dict[Column, list[Result]] = defaultdict(list)
-    titled = any(titled_columns(roster, exercise) for exercise in exercises)
-    for exercise, each in exercises.items():
-        if target := _column(roster, exercise, column, len(exercises) == 1, titled):
-            targets[target] += each
-        else:
-            notes.append(f"{exercise or 'unreadable notebooks'}: no column for it")
-    if not targets:
-        text = f"{path} has no column for {', '.join(filter(None, exercises))}: name one"
-        raise GradingError(GradingWarning(Cause.COLUMN, text, file=str(path)))
-    count = 0
-    for target, each in targets.items():
-        each = _of_one_exercise(roster, target, each, notes)
-        chosen = best(each)
-        if len(chosen) < len(each):
-            names = ", ".join(name for name, often in Counter(map(who, each)).items() if often > 1)
-            notes.append(f"{each[0].exercise}: some learners have several results; the best counts for {names}")
-        count += sum(_enter(roster, target, one, notes) for one in chosen)
-    return Filled(roster.sheet.data(), count, notes, roster.layout.system)
+
+class Export:
+    """A learning system's list while marks are entered into it."""
+
+    def __init__(self, roster: Roster, returned: ReturnedMarks) -> None:
+        self.roster, self._returned = roster, returned
+        #: The rows that the upload must have, by grade column.
+        self._changed: dict[int, set[int]] = {}
+
+    def fill(self, results: Sequence[Result], column: str = "") -> tuple[list[Entry], list[str]]:
+        """Enter the grades of each exercise that has a column. Return the entries, and notes for the instructor.
+
+        ``column`` selects the column if the titles do not identify it. Points are scaled if the export has a different
+        maximum. Raises K8sLabError if no column or several columns match.
+        """
+        roster, path = self.roster, self.roster.path
+        if not roster.layout.grades:
+            raise K8sLabError(f"{path} has no column for grades: export the gradebook or the grading worksheet")
+        exercises: dict[str, list[Result]] = defaultdict(list)
+        for one in _with_listed_ids(results, roster):
+            exercises[one.exercise].append(one)
+        notes = [warning] if (warning := roster.sheet.encoding_warning()) else []
+        targets: dict[Column, list[Result]] = defaultdict(list)
+        titled = any(titled_columns(roster, exercise) for exercise in exercises)
+        for exercise, each in exercises.items():
+            if target := _column(roster, exercise, column, len(exercises) == 1, titled):
+                targets[target] += each
+            else:
+                notes.append(f"{exercise or 'unreadable notebooks'}: no column for it")
+        if not targets:
+            text = f"{path} has no column for {', '.join(filter(None, exercises))}: name one"
+            raise GradingError(GradingWarning(Cause.COLUMN, text, file=str(path)))
+        entries = []
+        # The list may know a learner by another ID than the gradebook does.
+        recorded = {one.learner: one for one in results}
+        for target, each in targets.items():
+            each = _of_one_exercise(roster, target, each, notes)
+            chosen = best(each)
+            if len(chosen) < len(each):
+                names = ", ".join(name for name, often in Counter(map(who, each)).items() if often > 1)
+                notes.append(f"{each[0].exercise}: some learners have several results; the best counts for {names}")
+            rounding = rounding_of(roster, target)
+            self._changed.setdefault(target.number, set())
+            for one in chosen:
+                row = _row(roster, one)
+                if problem := _problem(roster, row, one):
+                    notes.append(f"{who(one)} {problem}")
+                if row is not None and _is_settled(one):
+                    mark = msgspec.structs.replace(one, student=recorded[one.learner].student)
+                    entries.append(self._enter(row, target, mark, rounding, bool(problem), notes))
+        return entries, notes
+
+    def data(self) -> bytes:
+        """Return the file for upload."""
+        columns = [number for number, rows in self._changed.items() if rows] or list(self._changed)
+        return import_file(self.roster, columns, {row for rows in self._changed.values() for row in rows})
+
+    def _enter(
+        self, row: int, column: Column, result: Result, rounding: float, is_locked: bool, notes: list[str]
+    ) -> Entry:
+        """Write a learner's grade and comment, but not over those of a person. A kept grade gets no comment."""
+        sheet, layout = self.roster.sheet, self.roster.layout
+        feedback, maximum = feedback_column(layout, column), sheet.value(row, layout.maximum)
+        present = Present.of(sheet.value(row, column.number), sheet.value(row, feedback))
+        most = points(maximum) or column.maximum
+        grade = scaled(result, most)
+        author = authorship(present, result, most, rounding, self._returned)
+        is_theirs, is_fixed = author.is_their_grade or author.is_their_comment, is_locked or present.is_excused
+        is_replaced = is_theirs and not is_fixed and self._returned.may_replace(result, present.digest)
+        is_entered = (is_replaced or not author.is_their_grade) and not is_fixed
+        entry = Entry(result, _number(grade, maximum), present, is_theirs, is_replaced, is_fixed, is_entered)
+        if present.is_excused and not is_locked:
+            notes.append(f"{who(result)} has {present.grade!r} there, which was kept")
+        if not is_entered:
+            return entry
+        # A mark that was uploaded after the download makes the list's cell stale, even if it has the right grade.
+        is_stale = any(scaled(mark, most) != grade for mark in self._returned.later(result))
+        # Beside a grade, Blackboard's cell may say that another attempt needs grading.
+        if is_stale or not author.is_up_to_date or present.grade != sheet.value(row, column.number):
+            self._put(row, column, column.number, entry.grade)
+        if not 0 <= grade <= (limit := most or result.max_score):
+            notes.append(
+                f"{who(result)} gets {grade:.4g} of {limit:g}; some systems, such as Moodle, skip such a grade"
+            )
+        if feedback is not None and (is_replaced or not author.is_their_comment):
+            text = comment(result)
+            if not sheet.can_hold(text):
+                text, advice = short_comment(result), 'save the file as "CSV UTF-8"'
+                notes.append(f"{who(result)} gets no comment: the encoding lacks its characters; {advice}")
+            if plain_text(text) != present.comment:
+                self._put(row, column, feedback, text)
+        return entry
+
+    def _put(self, row: int, column: Column, number: int, value: str) -> None:
+        self.roster.sheet.put(row, number, value)
+        self._changed[column.number].add(row)
 
 
 def _with_listed_ids(results: Sequence[Result], roster: Roster) -> list[Result]:
@@ -146,11 +245,14 @@ def _plain(title: str) -> str:
     return re.sub(r"[\W_]+", "", title).casefold()
 
 
-def _enter(roster: Roster, column: Column, result: Result, notes: list[str]) -> bool:
-    """Write one grade. If that is impossible, add a note and return False."""
+def _is_settled(result: Result) -> bool:
+    return result.verdict not in ("error", UNDECIDED) and not result.doubt
+
+
+def _problem(roster: Roster, row: int | None, result: Result) -> str:
+    """Return why a result cannot be entered in its row, or ""."""
     sheet, layout = roster.sheet, roster.layout
-    row, learner = _row(roster, result), who(result)
-    old = sheet.value(row, column.number) if row is not None else ""
+    problem = ""
     if row is None:
         problem = "is not in the list"
     elif result.verdict == "error":
@@ -161,50 +263,12 @@ def _enter(roster: Roster, column: Column, result: Result, notes: list[str]) -> 
         problem = "has a doubtful login; the cell is unchanged"
     elif layout.open is not None and sheet.value(row, layout.open).casefold() not in _YES:
         problem = "has a locked grade"
-    elif old and not points(old) and not re.fullmatch(r"[0.,-]+", old):
-        problem = f"has {old!r} there, which was kept"
     elif layout.maximum is not None and not points(sheet.value(row, layout.maximum)):
         problem = f"has {sheet.value(row, layout.maximum)!r} as maximum, which is not a number of points"
-    else:
-        most = points(sheet.value(row, layout.maximum)) or column.maximum or result.max_score
-        grade = result.score * most / result.max_score if result.max_score else 0.0
-        if points(old) != grade or not old:
-            sheet.put(row, column.number, _number(grade, sheet.value(row, layout.maximum)))
-        if not 0 <= round(grade, 2) <= most:
-            notes.append(f"{learner} gets {grade:.4g} of {most:g}; some systems, such as Moodle, skip such a grade")
-        if layout.feedback is not None:
-            text = comment(result)
-            if not sheet.can_hold(text):
-                text = f"{round(result.score, 2):g} of {round(result.max_score, 2):g} points. See the feedback page."
-                advice = 'save the file as "CSV UTF-8"'
-                notes.append(f"{learner} gets no comment: the encoding lacks its characters; {advice}")
-            sheet.put(row, layout.feedback, text)
-        return True
-    notes.append(f"{learner} {problem}")
-    return False
+    return problem
 
 
 def _number(grade: float, like: str) -> str:
     """Format a grade with the file's decimal separator and no thousands separator."""
     text = f"{grade:.2f}".rstrip("0").rstrip(".")
     return text.replace(".", ",") if "," in like else text
-
-
-def comment(result: Result) -> str:
-    """Return a short comment with the points and failed checks.
-
-    It starts with a number, so a spreadsheet does not read it as a formula.
-    """
-    lines = [f"{round(result.score, 2):g} of {round(result.max_score, 2):g} points."]
-    if result.penalty:
-        points_were = "point was" if result.penalty == 1 else "points were"
-        lines.append(f"{result.penalty:g} {points_were} deducted for late submission.")
-    lines += [f"{text}." if text[-1:].isalnum() else text for text in result.comments]
-    for test in result.tests:
-        if result.parts:
-            lines.append(f"{test['title']}: {test['score']:g} of {test['max_score']:g}.")
-        elif test["status"] != "passed" and result.verdict != NOT_SUBMITTED:
-            lines.append(f"Not passed: {test['title']}. {test.get('hint') or ''}".strip())
-    if result.verdict not in ("graded", NOT_SUBMITTED) and (not result.tests or result.verdict == WRONG_EXERCISE):
-        lines.append(f"The submission could not be graded: {result.message or result.verdict}.")
-    return " ".join(lines).translate(_BRACKETS)

@@ -7,16 +7,17 @@ import re
 import secrets
 import zipfile
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from pathlib import Path
 
 from msgspec.structs import replace
 
 from k8slab.base import storage
 from k8slab.base.hub_client.logins import folder_name
-from k8slab.classroom.grader.export.fill_export import give_back
+from k8slab.classroom.grader.export.fill_export import Entry, Filled, give_back
 from k8slab.classroom.grader.export.formats import FORMATS
 from k8slab.classroom.grader.export.return_replays import with_replays
+from k8slab.classroom.grader.export.returned_marks import ReturnedMarks
 from k8slab.classroom.grader.intake.systems import SYSTEMS, nbgrader
 from k8slab.classroom.grader.model.result import UNDECIDED, Result, lab_file, who
 from k8slab.classroom.grader.model.warning import Cause, GradingWarning, about
@@ -27,12 +28,18 @@ _HUB_VERSION = re.compile(r" UTC\+v\d+/")
 
 
 def return_all(
-    grades: Path, exports: Sequence[Path], out: Path, column: str, formats: Sequence[str], doubtful: bool = False
+    grades: Path,
+    exports: Sequence[Path],
+    out: Path,
+    column: str,
+    formats: Sequence[str],
+    doubtful: bool = False,
+    returned: Callable[[Path], ReturnedMarks] = lambda _: ReturnedMarks(),
 ) -> Iterator[str | GradingWarning]:
     """Write the files for the exported marks in ``grades`` to ``out``. Yield a line per file, and the warnings.
 
-    Results whose login is in doubt are held back, unless ``doubtful`` is true. Raises K8sLabError for an export that
-    cannot be filled, or that would be overwritten.
+    Results whose login is in doubt are held back, unless ``doubtful`` is true. ``returned`` gives what is known about
+    the grades in an export. Raises K8sLabError for an export that cannot be filled, or that would be overwritten.
     """
     everything = read_all(grades)
     for result in everything if doubtful else ():
@@ -41,25 +48,51 @@ def return_all(
     for path in exports:
         if path.resolve().parent == out.resolve():
             raise K8sLabError(f"{path} is in {out}: choose another folder with --out, so that it is not overwritten")
-    filled = [(path, give_back(results, path, column)) for path in exports]
+    filled = [(path, give_back(results, path, column, returned(path))) for path in exports]
+    yield from write_returned(everything, filled, grades, out, formats)
+
+
+def write_returned(
+    everything: Sequence[Result],
+    filled: Sequence[tuple[Path, Filled]],
+    grades: Path,
+    out: Path,
+    formats: Sequence[str] = (),
+) -> Iterator[str | GradingWarning]:
+    """Write filled-in exports, and the feedback in ``grades``, to ``out``. Yield what `return_all` yields."""
+    results = [one for one in everything if not one.part_of]
     out.mkdir(parents=True, exist_ok=True)
     for path, one in filled:
         storage.write(out / path.name, one.data)
         yield f"wrote {out / path.name} with {one.entered} grades"
         yield from (GradingWarning(Cause.NOT_RETURNED, note, file=path.name) for note in one.notes)
+        yield from (_kept(entry, one.system) for entry in one.entries if entry.is_open)
+    contradicted = [entry.result for _, one in filled for entry in one.entries if entry.is_contradicted]
+    if learners := {who(one): one.student for one in contradicted}:
+        text = f"left out the feedback of {', '.join(learners)}, because it would contradict the grades that were kept."
+        yield GradingWarning(Cause.HELD_KEPT, text, tuple(learners.values()))
     sakai = next((out / path.name for path, one in filled if one.system == "Sakai"), None)
     settled = [one for one in everything if not one.doubt and one.verdict != UNDECIDED]
     yield from _held(
         Cause.HELD_UNDECIDED, "each needs a decision", [one for one in results if one.verdict == UNDECIDED]
     )
     is_hub = any(_HUB_VERSION.search(one.origin.place) for one in everything)
-    yield from (lines := list(_feedback(settled, grades, out, sakai, is_hub)))
+    yield from (lines := list(_feedback(settled, contradicted, grades, out, sakai, is_hub)))
     if settled and not (lines or filled or formats):
         text = "wrote nothing, because these submissions came from no learning system that takes feedback."
         yield GradingWarning(Cause.NO_SYSTEM, text)
     for name in formats:
         yield f"wrote {FORMATS[name]([one for one in settled if not one.parts], out)}"
     yield from _held(Cause.HELD_DOUBT, "their logins are in doubt", [one for one in results if one.doubt])
+
+
+def _kept(entry: Entry, system: str) -> GradingWarning:
+    """Return the warning about a person's grade or comment, with their value and ours."""
+    cells = [] if entry.is_entered else [f"the grade {entry.present.grade}"]
+    cells += [f"the comment {entry.present.comment!r}"] if entry.present.comment else []
+    outcome = f"the grade {entry.grade} was entered" if entry.is_entered else f"k8slab's grade is {entry.grade}"
+    text = f"kept {' and '.join(cells)} that {who(entry.result)} has in {system}; {outcome}."
+    return about(entry.result, Cause.KEPT_GRADE, text)
 
 
 def _held(kind: Cause, reason: str, results: Sequence[Result]) -> Iterator[GradingWarning]:
@@ -69,7 +102,7 @@ def _held(kind: Cause, reason: str, results: Sequence[Result]) -> Iterator[Gradi
 
 
 def _feedback(
-    results: Sequence[Result], grades: Path, out: Path, sakai: Path | None, is_hub: bool
+    results: Sequence[Result], left_out: Collection[Result], grades: Path, out: Path, sakai: Path | None, is_hub: bool
 ) -> Iterator[str | GradingWarning]:
     """Write a feedback zip for each learning system that accepts one, with the file names it expects."""
     back = {system.name: system.back for system in SYSTEMS}
@@ -80,8 +113,12 @@ def _feedback(
     for one in _with_hub_places([result for result in results if not result.part_of], by_name, is_hub):
         is_shared = one.origin.system == "Moodle" and one.origin.terms.group and one.origin.place
         recipients[one.exercise, one.origin.place if is_shared else one.learner].append(one)
+    skipped = {(one.exercise, one.student or one.learner) for one in left_out}
     for one, *others in recipients.values():
-        if any((other.score, other.comments) != (one.score, one.comments) for other in others):
+        is_skipped = [(each.exercise, each.student or each.learner) in skipped for each in (one, *others)]
+        if all(is_skipped):
+            continue
+        if any(is_skipped) or any((other.score, other.comments) != (one.score, one.comments) for other in others):
             text = (
                 f"the members of {one.origin.terms.group} have different points or comments, but "
                 "Moodle gives a group's files to all members."

@@ -54,6 +54,8 @@ class Cause(StrEnum):
     EDITED = "edited"
     COLUMN = "column"
     NOT_RETURNED = "not-returned"
+    KEPT_GRADE = "kept-grade"
+    HELD_KEPT = "held-kept"
     HELD_UNDECIDED = "held-undecided"
     HELD_DOUBT = "held-doubt"
     GROUP_FEEDBACK = "group-feedback"

@@ -27,6 +27,7 @@ _DECISIONS: tuple[Kind[Any], ...] = (
     values.EXTENSION,
     values.GROUP,
     values.PUBLISHED,
+    values.REPLACE,
 )
 
 

@@ -119,5 +119,6 @@ PATHS = Kind("paths", list[str])  # exercise, learner
 LOGIN = Kind("login", bool)  # learner, item: a login; the value says whether it is theirs
 MARK = Kind("mark", ManualPoints)  # exercise or assignment, learner, item: a check, or "" for the total
 ACCEPTED = Kind("accepted", list[str])  # assignment, learner; the value has the IDs of accepted concerns
+REPLACE = Kind("replace", list[str])  # assignment, learner; the value has digests of grades in a learning system
 TABLE = Kind("table", Table)  # item: the file's name
 PUBLISHED = Kind("published", Published)  # assignment, learner

@@ -1,0 +1,96 @@
+"""The marks that k8slab has given to a learning system, and the grades there that the instructor lets it replace."""
+
+from __future__ import annotations
+
+import sqlite3
+from collections.abc import Iterable
+from contextlib import suppress
+from datetime import datetime
+from pathlib import Path
+from typing import NamedTuple
+
+import msgspec
+
+from k8slab.classroom.grader.export.publication import PAGE
+from k8slab.classroom.grader.model.result import Result
+from k8slab.classroom.grader.record import values
+from k8slab.classroom.grader.record.database import Gradebook, Key
+from k8slab.errors import K8sLabError
+
+
+class Mark(NamedTuple):
+    """A mark that was given out, the newest change at that time, and the stored file with its feedback page."""
+
+    score: float
+    max_score: float
+    change: int = 0
+    page: str = ""
+
+
+class ReturnedMarks:
+    """A gradebook's knowledge about one list, which was downloaded after the change ``downloaded``.
+
+    Without a gradebook, no mark is known. ``replaces_all`` stands for the choice to replace every grade.
+    """
+
+    def __init__(self, book: Gradebook | None = None, downloaded: int = 0, replaces_all: bool = False) -> None:
+        self._book, self._downloaded, self._replaces_all = book, downloaded, replaces_all
+        self._filled: dict[str, dict[str, list[Mark]]] = {}
+
+    def earlier(self, result: Result) -> list[Mark]:
+        """Return a learner's marks that the list can have, because they were given out before its download."""
+        return [mark for mark in self._marks(result) if mark.change <= self._downloaded]
+
+    def later(self, result: Result) -> list[Mark]:
+        """Return a learner's marks that the system may have got since the download."""
+        return [mark for mark in self._marks(result) if mark.change > self._downloaded]
+
+    def page(self, mark: Mark) -> str:
+        """Return the HTML of a mark's feedback page, or ""."""
+        return self._book.file(mark.page).decode(errors="replace") if self._book and mark.page else ""
+
+    def may_replace(self, result: Result, digest: str) -> bool:
+        """Return whether the instructor has chosen to replace the grade and comment that have this digest."""
+        chosen = self._book.get(values.REPLACE, Key(result.exercise, result.student)) if self._book else None
+        return self._replaces_all or digest in (chosen or ())
+
+    def _marks(self, result: Result) -> list[Mark]:
+        if self._book is None:
+            return []
+        if result.exercise not in self._filled:
+            self._filled[result.exercise] = _filled_marks(self._book, result.exercise)
+        # An assignment's mark replaces those that its exercises had on their own, and the list may have one of those.
+        definition = self._book.get(values.ASSIGNMENT, Key(result.exercise))
+        subjects = definition.subjects if definition and len(definition.assignment.weights) == 1 else [result.exercise]
+        published = [
+            Mark(one.score, one.max_score or 0, change, one.files.get(PAGE, ""))
+            for subject in subjects
+            for change, one in self._book.versions(values.PUBLISHED, Key(subject, result.student))
+            if one and one.score is not None
+        ]
+        return [*published, *self._filled[result.exercise].get(result.student, ())]
+
+
+def change_before(book: Gradebook, path: Path) -> int:
+    """Return the number of the newest change before a file was written. Raises K8sLabError."""
+    try:
+        written = path.stat().st_mtime
+    except OSError as error:
+        raise K8sLabError(f"cannot read {path}: {error.strerror}") from None
+    changes = book.history(book.latest())
+    return next((one.number for one in changes if datetime.fromisoformat(one.time).timestamp() <= written), 0)
+
+
+def remember_filled(book: Gradebook, assignment: str, results: Iterable[Result]) -> None:
+    """Note the marks in a download of the term's list. They may never be published, so the history lacks them."""
+    marks, change = _filled_marks(book, assignment), book.latest()
+    for result in results:
+        known = marks.setdefault(result.student, [])
+        if not known or known[-1][:2] != (result.score, result.max_score):
+            known.append(Mark(result.score, result.max_score, change))
+    with suppress(sqlite3.OperationalError):  # The marks can be downloaded on a full disk too.
+        book.set_note(f"filled {assignment}", msgspec.json.encode(marks).decode())
+
+
+def _filled_marks(book: Gradebook, assignment: str) -> dict[str, list[Mark]]:
+    return msgspec.json.decode(book.note(f"filled {assignment}") or "{}", type=dict[str, list[Mark]])
