@@ -60,6 +60,7 @@ ACTIONS: dict[str, View] = {
     "mark-failure": failures.save,
     "accept": publishing.accept,
     "publish": publishing.publish,
+    "replace-grades": publishing.replace_grades,
     "undo": history.undo,
 }
 PATTERN = f"({'|'.join([*PAGES, PROGRESS])})"

@@ -13,14 +13,19 @@ IN_URL = "name", "learner", "action", "seen", "_xsrf"
 #: The names, up to a colon, of buttons, hidden fields and lists of checkboxes. Any other field counts as typed.
 _NOT_TYPED = {
     "accept",
+    "assignment",
     "change",
+    "column",
     "concern",
     "exercise",
     "failure",
     "file",
+    "keep",
     "member",
     "next",
     "plan",
+    "present",
+    "replace",
     "submission",
     "team",
 }

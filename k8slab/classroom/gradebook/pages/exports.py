@@ -16,28 +16,44 @@ from k8slab.classroom.gradebook import inputs
 from k8slab.classroom.gradebook.advice import worded
 from k8slab.classroom.gradebook.web import Request, Response
 from k8slab.classroom.grader.export import publication
-from k8slab.classroom.grader.export.fill_export import give_back, titled_columns
+from k8slab.classroom.grader.export.fill_export import Entry, Export, Filled, give_back, titled_columns
 from k8slab.classroom.grader.export.formats import FORMATS
-from k8slab.classroom.grader.export.return_grades import return_all
+from k8slab.classroom.grader.export.import_file import GRADEBOOKS
+from k8slab.classroom.grader.export.return_grades import write_returned
+from k8slab.classroom.grader.export.returned_marks import ReturnedMarks, remember_filled
 from k8slab.classroom.grader.export.term_table import read_table
 from k8slab.classroom.grader.lms.roster import Roster
 from k8slab.classroom.grader.model.result import Result
 from k8slab.classroom.grader.model.submission import file_stem
 from k8slab.classroom.grader.model.warning import Cause, GradingWarning
-from k8slab.classroom.grader.record import standings as states
 from k8slab.classroom.grader.record.definitions import read_definitions
+from k8slab.classroom.grader.record.earlier_batches import read_all
 from k8slab.classroom.grader.record.standings import Standing, Standings
 from k8slab.errors import K8sLabError
 
 _PAGES = "feedback-pages.zip"
+_WHICH_LIST = "Add Moodle's grading worksheet, or the gradebook of Canvas, Blackboard or Brightspace, on the Overview."
+#: The page shows these facts in its own way.
+_SHOWN_ELSEWHERE = Cause.NO_SYSTEM, Cause.KEPT_GRADE
 
 
 class Returned(NamedTuple):
-    """Files by name, notes on them, and the columns among which the instructor can choose."""
+    """Files by name, and notes on them."""
 
     files: dict[str, bytes]
     notes: list[str]
+
+
+class Lists(NamedTuple):
+    """An assignment's lists with its marks filled in, by name, and why others cannot be filled in.
+
+    ``columns`` are those among which the instructor can choose, and ``chosen`` has the column in each gradebook.
+    """
+
+    filled: dict[str, Filled]
+    problems: list[str]
     columns: list[str]
+    chosen: dict[str, str]
 
 
 def _term(request: Request) -> list[Standings]:
@@ -68,27 +84,42 @@ def _results(standings: Standings, one: Standing) -> list[Result]:
 
 def filled_list(request: Request) -> Response:
     """Show what filling in the term's class list does, or download it."""
-    name, notes = request.text("file"), []
+    uploads = inputs.uploads_of(request.book, [""])
+    # The form of Undo does not name the file.
+    name = request.text("file") or next(reversed(uploads), "")
+    notes: list[str] = []
+    compared: list[tuple[Standings, list[Entry]]] = []
     with storage.scratch_folder() as folder:
         path = next((one for one in _lists(request, [""], folder) if one.name == name), None)
         if path is None:
             raise K8sLabError(f"{name} has no column for grades: export the gradebook of your learning system")
-        for standings in _term(request):
-            title, everyone = standings.assignment.title, standings.all()
-            if not (column := _column(Roster(path), standings)):
-                notes.append(f"{title}: not entered, because no single column has this title")
-            elif results := [found[-1] for one in everyone if (found := _results(standings, one))]:
-                system = Roster(path).layout.system
-                # One system's number for a learner may belong to another learner in this list.
-                for result in (one for one in results if one.origin.system != system):
-                    result.origin = replace(result.origin, key="")
-                filled = give_back(results, path, column)
-                storage.write(path, filled.data, sync=False)
-                notes += [f"{title}: entered {filled.entered} of {len(results)} marks under {column}", *filled.notes]
-            notes += [f"{title}: the mark of {one.learner} is withheld" for one in everyone if one.is_withheld]
-        if request.text("download"):
-            return Response(path.read_bytes(), filename=name)
-    return request.show("filled", file=name, notes=[note.replace(f"{folder}{os.sep}", "") for note in notes])
+        export = Export(roster := Roster(path), ReturnedMarks(request.book, uploads[name].number))
+    for standings in _term(request):
+        title, everyone = standings.assignment.title, standings.all()
+        if not (column := _column(roster, standings)):
+            notes.append(f"{title}: not entered, because no single column has this title")
+        elif results := [found[-1] for one in everyone if (found := _results(standings, one))]:
+            entries, remarks = export.fill(_for_list(results, roster), column)
+            compared.append((standings, entries))
+            entered = [one.result for one in entries if one.is_entered]
+            notes += [f"{title}: entered {len(entered)} of {len(results)} marks under {column}", *remarks]
+            if request.text("download"):
+                remember_filled(request.book, standings.assignment.name, entered)
+        notes += [f"{title}: the mark of {one.learner} is withheld" for one in everyone if one.is_withheld]
+    if request.text("download"):
+        return Response(export.data(), filename=name)
+    notes = [_without(folder, note) for note in notes]
+    return request.show("filled", file=name, notes=notes, compared=compared, system=roster.layout.system)
+
+
+def _for_list(results: list[Result], roster: Roster) -> list[Result]:
+    """Return results without the numbers from other systems, which may belong to other learners in this list."""
+    system = roster.layout.system
+    return [one if one.origin.system == system else replace(one, origin=replace(one.origin, key="")) for one in results]
+
+
+def _without(folder: Path, note: str) -> str:
+    return note.replace(f"{folder}{os.sep}", "")
 
 
 def _lists(request: Request, subjects: list[str], folder: Path) -> list[Path]:
@@ -109,33 +140,86 @@ def _column(roster: Roster, standings: Standings) -> str:
     return ""
 
 
-def returned_files(request: Request) -> Returned:
+def compared_lists(request: Request, marked: list[Standing]) -> Lists:
+    """Fill in some learners' marks in the lists of an assignment, or else in those of the term."""
+    subjects, made = request.standings.definition.subjects, Lists({}, [], [], {})
+    results = [publication.results_of(one)[-1] for one in marked if one.result]
+    if not results:
+        return made
+    with storage.scratch_folder() as folder:
+        own = _lists(request, subjects, folder)
+        paths = own or _lists(request, [""], folder)
+        uploads = inputs.uploads_of(request.book, subjects if own else [""])
+        for path in reversed(paths):
+            try:
+                _add_list(request, made, Roster(path), results, uploads[path.name].number, is_own=bool(own))
+            except K8sLabError as error:
+                made.problems.append(_without(folder, worded(error)))
+    if not paths:
+        uploads = inputs.uploads_of(request.book, ["", *subjects])
+        names = " and ".join(name for name, one in uploads.items() if one.is_roster)
+        reason = f"There is no column for grades in {names}." if names else "This assignment has no list of learners."
+        made.problems.append(f"{reason} {_WHICH_LIST}")
+    return made
+
+
+def _add_list(
+    request: Request, made: Lists, roster: Roster, results: list[Result], downloaded: int, *, is_own: bool
+) -> None:
+    """Add a list that is older than those in ``made``. Raises K8sLabError if no file of marks can be made from it."""
+    name, system, titles = roster.path.name, roster.layout.system, [one.title for one in roster.layout.grades]
+    column, newer = "", set[str]()
+    if system in GRADEBOOKS:
+        # Each download of a gradebook has another name, so it does not replace the earlier one, whose cells are stale.
+        newer = {entry.result.learner for one in made.filled.values() if one.system == system for entry in one.entries}
+        if not (results := [one for one in results if one.learner not in newer]):
+            return
+        # The only column of the term's list may be another assignment's.
+        choices = [] if is_own and len(titles) == 1 else titles
+        made.columns.extend(title for title in choices if title not in made.columns)
+        column = (_chosen_column(request, roster) or _column(roster, request.standings)) if choices else titles[0]
+        if not column:
+            title = request.standings.assignment.title
+            raise K8sLabError(f"{name} has no single column called {title}. Choose the column for the marks.")
+    filled = give_back(_for_list(results, roster), roster.path, column, ReturnedMarks(request.book, downloaded))
+    if filled.entries:
+        made.filled[name] = filled._replace(notes=[_without(roster.path.parent, note) for note in filled.notes])
+        made.chosen.update({name: column} if column else {})
+    elif not newer:
+        raise K8sLabError(
+            f"no learner with a mark is in {name}. Download the list from the course and assignment that the "
+            "submissions came from, add it on the Overview, and press Grade."
+        )
+
+
+def _chosen_column(request: Request, roster: Roster) -> str:
+    """Return the title of the list's column that the request names, or ""."""
+    found = titled_columns(roster, request.text("column"))
+    return found[0].title if len(found) == 1 else ""
+
+
+def returned_files(request: Request, published: list[Standing], lists: Lists) -> Returned:
     """Return the filled-in lists and the feedback zips for the published marks of an assignment."""
-    standings, made = request.standings, Returned({}, [], [])
-    published = [one for one in standings.all() if one.state == states.PUBLISHED and one.result]
     with storage.scratch_folder() as folder:
         grades, out = folder / "grades", folder / "out"
-        publication.export(request.book, [(standings, published)], grades)
-        lists = _lists(request, standings.definition.subjects, folder) if published else []
-        column = request.text("column")
-        for roster in (one for one in map(Roster, lists) if len(one.layout.grades) > 1):
-            made.columns.extend(one.title for one in roster.layout.grades)
-            column = column or _column(roster, standings)
-        if made.columns:
-            made.notes.append(f"The marks go into the column {column}" if column else "Choose the column for the marks")
-        lines = return_all(grades, lists if column or not made.columns else [], out, column, [])
-        notes = (worded(line) for line in lines if isinstance(line, GradingWarning) and line.kind != Cause.NO_SYSTEM)
-        made.notes.extend(note.replace(f"{folder}{os.sep}", "") for note in notes)
-        made.files.update({path.name: path.read_bytes() for path in sorted(out.iterdir())})
-        made.files[_PAGES] = _zipped(grades / "feedback")
-    return made
+        publication.export(request.book, [(request.standings, published)], grades)
+        results, filled = read_all(grades), [(Path(name), one) for name, one in lists.filled.items()]
+        warnings = [line for line in write_returned(results, filled, grades, out) if isinstance(line, GradingWarning)]
+        left_out = {learner for one in warnings if one.kind == Cause.HELD_KEPT for learner in one.learners}
+        for result in (one for one in results if one.feedback and one.student in left_out):
+            (grades / result.feedback).unlink()
+        files = {path.name: path.read_bytes() for path in sorted(out.iterdir())}
+        files[_PAGES] = _zipped(grades / "feedback")
+    return Returned(files, [worded(one) for one in warnings if one.kind not in _SHOWN_ELSEWHERE])
 
 
 def returned_file(request: Request) -> Response:
     """Download one of `returned_files`."""
-    if publication.plan_of(request.standings.all()).changed:
+    plan = publication.plan_of(request.standings.all())
+    if plan.changed:
         raise K8sLabError("marks have changed since you published: publish again, and then download the file")
-    if (content := returned_files(request).files.get(request.text("file"))) is None:
+    files = returned_files(request, plan.unchanged, compared_lists(request, plan.unchanged)).files
+    if (content := files.get(request.text("file"))) is None:
         raise K8sLabError("there is no such file: open the assignment's Publish page again")
     return Response(content, filename=request.text("file"))
 

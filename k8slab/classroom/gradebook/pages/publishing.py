@@ -3,23 +3,26 @@
 from __future__ import annotations
 
 from k8slab.classroom.gradebook import inputs
-from k8slab.classroom.gradebook.pages.exports import returned_files
+from k8slab.classroom.gradebook.pages.exports import compared_lists, returned_files
 from k8slab.classroom.gradebook.web import Request, Response
 from k8slab.classroom.grader.export import publication
+from k8slab.classroom.grader.intake.assignment_rules import Assignment
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Key
+from k8slab.classroom.grader.record.definitions import find_definition
 from k8slab.classroom.grader.record.run_warnings import warnings_of
 from k8slab.classroom.grader.record.standings import WHY_UNGRADED
 from k8slab.errors import K8sLabError
 
 
 def show(request: Request) -> Response:
-    """Show the plan. Once everything is published, offer the files for the learning system."""
+    """Show the plan beside the learning system's grades. Once all is published, offer the files for upload."""
     standings = request.standings
     everyone = standings.all()
     plan = publication.plan_of(everyone)
     has_system = not request.site.is_hub or inputs.uploads_of(request.book, ["", *standings.definition.subjects])
     is_done = plan.unchanged and not (plan.changed or plan.withdrawn)
+    lists = compared_lists(request, plan.changed + plan.unchanged) if has_system else None
     return request.show(
         "publish",
         plan=plan,
@@ -27,7 +30,8 @@ def show(request: Request) -> Response:
         why_ungraded=WHY_UNGRADED,
         warnings=warnings_of(standings, everyone),
         has_new_uploads=inputs.has_new_uploads(request.book, standings),
-        returned=returned_files(request) if has_system and is_done else None,
+        lists=lists,
+        returned=returned_files(request, plan.unchanged, lists) if lists and is_done else None,
     )
 
 
@@ -56,4 +60,32 @@ def publish(request: Request) -> Response:
     # A table with a mistake may have points that the plan lacks.
     request.site.follow(request.book)
     publication.publish(request.book, request.standings, plan, request.visit.author)
-    return request.redirect("publish", name=request.text("name"), done=request.book.latest())
+    column = request.text("column")
+    return request.redirect("publish", name=request.text("name"), column=column, done=request.book.latest())
+
+
+def replace_grades(request: Request) -> Response:
+    """Let our mark replace the grade and comment that the form showed, for one learner or for all that it lists."""
+    assignment = find_definition(request.book, request.text("assignment")).assignment
+    if request.text("keep"):
+        return _keep_grade(request, assignment, request.text("keep"))
+    listed = [name.removeprefix("present:") for name in request.visit.arguments if name.startswith("present:")]
+    learners = [request.text("replace")] if request.text("replace") else listed
+    whom = learners[0] if len(learners) == 1 else f"{len(learners)} learners"
+    with request.change(f"Chose to replace the learning system's grade of {whom} in {assignment.title}"):
+        for learner in learners:
+            key = Key(assignment.name, learner)
+            chosen = {*(request.book.get(values.REPLACE, key) or ()), *request.texts(f"present:{learner}")}
+            request.book.put(values.REPLACE, key, sorted(chosen) or None)
+    return _same_page(request)
+
+
+def _keep_grade(request: Request, assignment: Assignment, learner: str) -> Response:
+    """Take back the choice to replace a learner's grade."""
+    with request.change(f"Chose to keep the learning system's grade of {learner} in {assignment.title}"):
+        request.book.put(values.REPLACE, Key(assignment.name, learner), None)
+    return _same_page(request)
+
+
+def _same_page(request: Request) -> Response:
+    return request.redirect(request.page, **{name: request.text(name) for name in ("name", "column", "file")})

@@ -1,0 +1,205 @@
+"""A grade or comment that a person has entered in a learning system is kept, and our own are corrected."""
+
+import csv
+import html
+import io
+import re
+import zipfile
+
+import pytest
+
+from k8slab.classroom.grader.export.fill_export import give_back
+from k8slab.classroom.grader.export.grade_tables import write_all
+from k8slab.classroom.grader.model.origin import Origin, Terms
+from k8slab.cli import main
+from tests.classroom.gradebook.classes import NAME, Instructor, result, write_course
+
+OURS = "6.67 of 10 points. Not passed: It is 350."
+
+
+def worksheet(most="10.00", **cells):
+    """Return Moodle's worksheet, given each learner's grade and comment."""
+    table = csv.writer(text := io.StringIO())
+    table.writerow(["Identifier", "Username", "Grade", "Maximum grade", "Last modified (grade)", "Feedback comments"])
+    table.writerows([f"Participant {ord(one)}", one, grade, most, "-", said] for one, (grade, said) in cells.items())
+    return text.getvalue().encode()
+
+
+def canvas(column="Week 1 (2)", **grades):
+    rows = [f"Student,ID,SIS Login ID,Section,Quiz (1),{column}", "Points Possible,,,,5,100.00"]
+    return "\n".join([*rows, *(f"{one},{ord(one)},{one},S,,{grade}" for one, grade in grades.items())]).encode()
+
+
+def from_moodle(learner, score, group=""):
+    place = f"{group or learner}_{1 if group else ord(learner)}_assignsubmission_file/a.ipynb"
+    origin = Origin(system="Moodle", key=str(ord(learner)), place=place, terms=Terms(group=group))
+    return result(learner, score, origin=origin)
+
+
+@pytest.fixture
+def you(tmp_path):
+    write_course(tmp_path)
+    made = Instructor.at(tmp_path)
+    assert made.assign(late="none") == ""
+    made.store(from_moodle("a", 20 / 3), from_moodle("b", 10))
+    return made
+
+
+def add(you, content, file="list.csv"):
+    assert you.do("assignment", "upload", content, file=file) == ""
+
+
+def cells_of(data):
+    rows = csv.DictReader(io.StringIO(data.decode()))
+    return {row["Username"]: (row["Grade"], row["Feedback comments"]) for row in rows}
+
+
+def returned(you):
+    return cells_of(you.get("returned", file="list.csv"))
+
+
+def names_in(you, file):
+    return zipfile.ZipFile(io.BytesIO(you.get("returned", file=file))).namelist()
+
+
+def choose(you, page="publish", **form):
+    shown = dict(re.findall(r'name="(present:\w+)" value="(\w+)"', you.get(page, **form)))
+    assert you.do(page, "replace-grades", assignment=NAME, **shown, **form) == ""
+
+
+def test_a_persons_grade_is_shown_and_kept_until_it_is_replaced(you):
+    theirs = {"a": ("3.25", "<p>Copied work</p>"), "b": ("0.00", "")}
+    add(you, worksheet(**theirs))
+    assert re.search(r"Copied work.*3\.25.*6\.67", you.get("publish"))
+    you.publish()
+    assert returned(you) == theirs and names_in(you, "feedback-pages.zip") == []
+    assert you.send("returned", file="feedback-moodle.zip").status == 400
+    choose(you, replace="a")
+    assert returned(you) == theirs | {"a": ("6.67", OURS)}
+    assert [name[0] for name in names_in(you, "feedback-moodle.zip")] == ["a"]
+    you.undo()
+    assert returned(you) == theirs
+    choose(you)
+    choose(you, keep="a")
+    assert returned(you) == theirs | {"b": ("10", "10 of 10 points.")}
+    add(you, worksheet(**theirs | {"b": ("1.00", "")}))
+    assert returned(you)["b"] == ("1.00", ""), "the choice was for another value"
+
+
+@pytest.mark.parametrize(
+    ("most", "grade", "comment", "is_corrected"),
+    [
+        ("10.00", "6.67", OURS, True),
+        ("100,00", "66,67", f'<p dir="ltr">{OURS}<br></p>', True),
+        ("10", "7", OURS, True),
+        ("10.00", "6.67", "", True),
+        ("10.00", "7.00", OURS, False),
+        ("10.00", "7.00", OURS.replace("6.67", "7"), False),
+        ("10.00", "6.67", f"{OURS} See me.", False),
+        ("10.00", "A-", "", False),
+    ],
+)
+def test_only_our_own_mark_is_corrected(you, most, grade, comment, is_corrected):
+    you.publish()
+    add(you, worksheet(most, a=(grade, comment)))
+    you.store(from_moodle("a", 10))
+    you.publish()
+    corrected = re.split("[.,]", most)[0], "10 of 10 points."
+    assert returned(you)["a"] == (corrected if is_corrected else (grade, comment))
+
+
+def test_our_comment_is_known_after_its_words_have_changed(you):
+    add(you, worksheet(a=("", "")))
+    you.mark("a", "", "Use <b> & `kubectl`,\nplease")
+    you.publish()
+    grade, comment = returned(you)["a"]
+    add(you, worksheet(a=(grade, f"<p>{html.escape(comment)}</p>")))
+    you.mark("a", "", "Better")
+    you.publish()
+    assert "please" in comment and returned(you)["a"] == ("6.67", OURS.replace("Not", "Better. Not"))
+
+
+def test_a_grade_from_before_publishing_is_never_ours(you):
+    add(you, worksheet(a=("", "See me"), b=("10.00", "")))
+    you.publish()
+    you.store(from_moodle("b", 4))
+    you.publish()
+    assert returned(you) == {"a": ("6.67", "See me"), "b": ("10.00", "")}
+
+
+def test_a_group_gets_no_page_that_contradicts_one_member(you):
+    you.store(from_moodle("a", 10, "Team"), from_moodle("b", 10, "Team"), from_moodle("c", 10))
+    add(you, worksheet(a=("", ""), b=("2.00", ""), c=("", "")))
+    you.publish()
+    assert [name[0] for name in names_in(you, "feedback-moodle.zip")] == ["c"]
+
+
+def test_the_newest_gradebook_counts_and_a_stale_cell_is_sent_again(you):
+    add(you, canvas(a="", b=""), "monday.csv")
+    you.publish()
+    add(you, canvas(a="50.00", b="100.00"), "friday.csv")
+    assert "monday.csv" not in you.get("publish")
+    assert you.get("returned", file="friday.csv").count(b"\n") == 2
+    for score, grade in ((4, b"40"), (10, b"100")):
+        you.store(from_moodle("b", score))
+        you.publish()
+        assert you.get("returned", file="friday.csv").endswith(b"100.00\nb,98,b,S," + grade)
+
+
+def test_the_terms_list_keeps_grades_and_knows_unpublished_marks(you):
+    def filled(**grades):
+        assert not grades or you.do("", "upload", canvas(**grades), name="", file="term.csv") == ""
+        return you.get("filled", file="term.csv", download=1).decode().splitlines()[2:]
+
+    assert filled(a="", b="EX") == ["a,97,a,S,66.67"]
+    you.store(from_moodle("a", 8))
+    assert filled(a="66.67", b="EX") == ["a,97,a,S,80"]
+    assert filled(a="55.00", b="EX") == []
+    choose(you, "filled", file="term.csv")
+    assert filled() == ["a,97,a,S,80"]
+
+
+@pytest.mark.parametrize(
+    ("content", "reason"),
+    [
+        (b"", "has no list of learners"),
+        (b"Username\na\n", "no column for grades in list.csv"),
+        (canvas("Exam (2)", a=""), "no single column called Week 1"),
+        (worksheet(z=("", "")), "No learner with a mark is in list.csv"),
+    ],
+)
+def test_the_page_says_why_there_is_no_file_of_marks(you, content, reason):
+    if content:
+        add(you, content)
+    assert reason in you.get("publish")
+    you.publish()
+    assert reason in you.get("publish") and "file=list.csv" not in you.get("publish")
+
+
+@pytest.mark.parametrize(
+    ("cell", "is_entered"),
+    [("Needs Grading", 1), ("In Progress", 1), ("Needs Marking", 1), ("-", 1), ("Needs Grading(3.00)", 0), ("0", 0)],
+)
+def test_an_ungraded_attempt_is_an_empty_cell(tmp_path, cell, is_entered):
+    (path := tmp_path / "gc.csv").write_text(f"Last Name,First Name,Username,hw |1\nA,A,a,{cell}\n")
+    assert give_back([result("a", 8)], path).data.endswith(b"a,8\n") == is_entered
+
+
+@pytest.mark.parametrize("has_gradebook", [True, False])
+def test_the_command_keeps_a_persons_grade_unless_asked(you, tmp_path, capsys, has_gradebook):
+    grades, path = you.site.folder if has_gradebook else tmp_path / "plain", tmp_path / "list.csv"
+    if not has_gradebook:
+        grades.mkdir()
+        write_all([from_moodle("a", 20 / 3), from_moodle("b", 10)], grades)
+    path.write_bytes(worksheet(a=("2.00", OURS.replace("6.67", "2")), b=("3.00", "3 of 10 points.")))
+    command = ["return", str(grades), str(path), "--out", str(tmp_path / "back")]
+    assert main(command) == 0
+    assert re.search(
+        r"kept the grade 3\.00 .* b has in Moodle; k8slab's grade is 10.*--replace", capsys.readouterr().out
+    )
+    assert cells_of((tmp_path / "back/list.csv").read_bytes()) == {
+        "a": ("6.67", OURS),
+        "b": ("3.00", "3 of 10 points."),
+    }
+    assert main([*command, "--replace"]) == 0
+    assert cells_of((tmp_path / "back/list.csv").read_bytes())["b"] == ("10", "10 of 10 points.")
