@@ -167,3 +167,10 @@ def test_other_names_by_a_regular_expression(tmp_path):
     for wrong, why in (("(", "not a regular expression"), ("x", "a group for the learner")):
         with pytest.raises(K8sLabError, match=why):
             collect(tmp_path, path, names=wrong)
+
+
+def test_a_login_in_nbgraders_exchange_may_have_a_plus(tmp_path):
+    files = [f"inbound/b+lab@example.org+hw1+2026-03-{day} 10:00:00.000000 UTC+x+y/hw1.ipynb" for day in (12, 13)]
+    assert seen(collect(tmp_path, pack(tmp_path / "n.zip", files))) == [
+        ("b+lab@example.org", "", "b+lab@example.org", 2, "hw1.ipynb")
+    ]

@@ -15,7 +15,8 @@ from k8slab.classroom.grader.model.submission import HUB_SYSTEM
 
 TIMESTAMP, SECRET = RECEIPT = "timestamp.txt", "submission_secret.txt"
 _MOMENT = r"\d{4}-\d\d-\d\d \d\d[:_]\d\d[:_]\d\d(?:\.\d+)? ?\w*"
-_EXCHANGE = re.compile(ABOVE + rf"([^/+]+)\+([^/+]+)\+({_MOMENT})(\+[^/]*)?/(.+)")
+#: nbgrader splits the name from the right, so only the login can have a plus.
+_EXCHANGE = re.compile(ABOVE + rf"([^/]+)\+([^/+]+)\+({_MOMENT})(\+[^/]*)?/(.+)")
 _SUBMITTED = re.compile(ABOVE + r"submitted/([^/]+)/([^/]+)/(.+)")
 
 
