@@ -20,7 +20,6 @@ from k8slab.classroom.grader.model.submission import HUB_SYSTEM, is_lookalike, s
 from k8slab.classroom.grader.model.warning import Cause, GradingError, GradingWarning
 from k8slab.errors import K8sLabError
 
-_YES = "", "yes", "ja", "oui", "sí", "sì", "sim"
 #: Some systems read comments as HTML, in which `<name>` would vanish.
 _BRACKETS = str.maketrans("<>", "‹›")
 
@@ -159,7 +158,7 @@ def _enter(roster: Roster, column: Column, result: Result, notes: list[str]) -> 
         problem = "needs a decision; the cell is unchanged"
     elif result.doubt:
         problem = "has a doubtful login; the cell is unchanged"
-    elif layout.open is not None and sheet.value(row, layout.open).casefold() not in _YES:
+    elif roster.is_locked(row):
         problem = "has a locked grade"
     elif old and not points(old) and not re.fullmatch(r"[0.,-]+", old):
         problem = f"has {old!r} there, which was kept"

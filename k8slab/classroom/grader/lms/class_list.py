@@ -91,6 +91,6 @@ class ClassList:
         # The index grows only now, so that two learners of one roster with similar IDs are not merged.
         for row_number in roster.rows:
             # Moodle's participant numbers are left out, because they may equal the IDs of another list.
-            for one in filter(None, (roster.sheet.value(row_number, column) for column in roster.layout.ids)):
+            for one in filter(None, (roster.id_in(row_number, column) for column in roster.layout.ids)):
                 self._by_id[same_id(one)].add(self.at(roster, row_number))
                 self._by_local_part[same_id(one.partition("@")[0])].add(self.at(roster, row_number))

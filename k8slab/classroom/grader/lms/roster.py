@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+import unicodedata
 from collections import defaultdict
 from collections.abc import Callable, Iterable
 from pathlib import Path
 
-from k8slab.classroom.grader.lms.exports import layout_of
+from k8slab.classroom.grader.lms.exports import layout_of, moodle_words
+from k8slab.classroom.grader.lms.exports.layout import letters
 from k8slab.classroom.grader.lms.sheet import Sheet
+from k8slab.classroom.grader.lms.summary_rows import learner_rows
 from k8slab.classroom.grader.lms.workbook import worksheets
 from k8slab.errors import K8sLabError
 
@@ -32,9 +35,7 @@ class Roster:
     def __init__(self, path: Path) -> None:
         self.path = path
         self.sheet, self.layout = layout_of(read_sheets(path), str(path))
-        rows = range(self.layout.header + 1, len(self.sheet.rows))
-        # Skip rows without an ID, such as totals, units and points possible.
-        self.rows = [row for row in rows if any(self.ids(row))]
+        self.rows = [row for row in learner_rows(self.sheet, self.layout) if any(self.ids(row))]
         self._by_id = self._index(self.ids, _normalize_name)
         self._by_exact_id = self._index(self.ids, str.casefold)
         self._by_name = self._index(self._other_names, _normalize_name)
@@ -57,7 +58,22 @@ class Roster:
 
     def person(self, row: int) -> str:
         """Return the learner's ID that is the same for every exercise."""
-        return self.sheet.value(row, self.layout.person) or self.sheet.value(row, self.layout.ids[0])
+        return self.id_in(row, self.layout.person) or self.id_in(row, self.layout.ids[0])
+
+    def id_in(self, row: int, column: int | None) -> str:
+        """Return the ID in a cell, without the character that Brightspace writes before it."""
+        return self.sheet.value(row, column).removeprefix(self.layout.id_prefix)
+
+    def is_draft(self, row: int) -> bool:
+        """Return whether Moodle's status is "Draft (not submitted)". In an unknown language, it never is."""
+        return letters(self.sheet.value(row, self.layout.status)).startswith(moodle_words.DRAFT)
+
+    def is_locked(self, row: int) -> bool:
+        """Return whether Moodle says that a grade cannot be changed.
+
+        In an unknown language, no grade counts as locked. That is safe, because Moodle skips locked grades on upload.
+        """
+        return letters(self.sheet.value(row, self.layout.open)) in moodle_words.NO
 
     def name(self, row: int) -> str:
         """Return a learner's full name, or an empty string if the file's encoding is uncertain."""
@@ -75,7 +91,7 @@ class Roster:
 
     def ids(self, row: int) -> tuple[str, ...]:
         """Return all of a learner's identifiers: keys, logins and email addresses."""
-        key, *others = (self.sheet.value(row, column) for column in self.layout.ids)
+        key, *others = (self.id_in(row, column) for column in self.layout.ids)
         return self.layout.key(key), *others
 
     def _other_names(self, row: int) -> list[str]:
@@ -83,9 +99,14 @@ class Roster:
         full = self.name(row)
         surname, _, first = full.partition(", ")
         logins = [each.partition("@")[0] for each in self.ids(row) if "@" in each]
-        return [*logins, full, f"{first} {surname}".strip()]
+        names = [*logins, full, f"{first} {surname}".strip()]
+        if self.layout.system == "Brightspace" and full:
+            # A site chooses how its downloads show a name, and some put an ID before it.
+            parts = [self.sheet.value(row, column) for column in reversed(self.layout.names)]
+            names += [" ".join(parts), ", ".join(parts), *(f"{one} {full}" for one in self.ids(row))]
+        return names
 
 
 def _normalize_name(name: str) -> str:
     """Normalize the case, spaces and underscores of a name for comparison."""
-    return " ".join(name.replace("_", " ").split()).casefold()
+    return " ".join(unicodedata.normalize("NFC", name).replace("_", " ").split()).casefold()

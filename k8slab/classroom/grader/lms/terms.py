@@ -24,8 +24,8 @@ _TITLES = {
     "status": ("status",),
     "due": ("due date", "duedate", "fälligkeitsdatum"),
 }
-#: Moodle appends an extension to a submission's status, with " - " between the parts.
-_MOODLE_EXTENSION = re.compile(r"(?:extension|verläng)[^:]*:\s*(.+?)(?: - |$)", re.IGNORECASE)
+#: An extension is the only part of Moodle's status that has a date.
+_MOODLE_EXTENSION = re.compile(r"(?:extension|verläng)[^:]*:|\d:\d\d|(?<!\d)20\d\d(?!\d)", re.IGNORECASE)
 _DAYS = re.compile(r"\+?(\d{1,3}) ?(?:d|days?)", re.IGNORECASE)
 _EXTRA_TIME = re.compile(r"\+?(\d+(?:[.,]\d+)?)\s?(%|m|min|mins|minutes)", re.IGNORECASE)
 
@@ -57,7 +57,7 @@ class Row(NamedTuple):
         """Parse the rule columns. Raises K8sLabError."""
         dates = [self.extension]
         if self.roster.layout.system == "Moodle":
-            dates += [self.due, *_MOODLE_EXTENSION.findall(self.status)]
+            dates += [self.due, *_extensions_in(self.status)]
         try:
             if self.penalty.casefold() not in ("", "-", "waive", "waived"):
                 raise K8sLabError(f"the penalty is {self.penalty!r}: write `waived`, or leave it empty")
@@ -73,6 +73,8 @@ def rows_of(roster: Roster) -> list[Row]:
     """Return the rows of a roster that name a learner."""
     titles = titles_in(roster.sheet, roster.layout.header)
     columns = {field: first(titles, *wanted) for field, wanted in _TITLES.items()}
+    localized = {"status": roster.layout.status, "group": roster.layout.group, "due": roster.layout.due}
+    columns |= {field: column for field, column in localized.items() if column is not None}
     return [
         Row(roster, row, **{field: _plain(roster.sheet.value(row, column)) for field, column in columns.items()})
         for row in roster.rows
@@ -80,13 +82,30 @@ def rows_of(roster: Roster) -> list[Row]:
 
 
 def misspelled_columns(roster: Roster) -> list[str]:
-    """Return a warning for each column of an instructor's list whose title is almost that of a rule."""
+    """Return a warning for each column of an instructor's list whose title is almost that of a rule.
+
+    The warnings about the columns of a learning system's file come first.
+    """
     known = [title for titles in _TITLES.values() for title in titles]
-    return [
+    return [f"{roster.path}: {warning}" for warning in roster.layout.warnings] + [
         f"{roster.path}: the column {title!r} was not used; did you mean {close[0]!r}?"
         for title in titles_in(roster.sheet, roster.layout.header)
         if roster.is_own_list and title not in known and (close := difflib.get_close_matches(title, known, 1, 0.85))
     ]
+
+
+def _extensions_in(status: str) -> list[str]:
+    """Return the dates in Moodle's status, whose parts have " - " between them.
+
+    >>> _extensions_in("Sem submissão - Prazo prolongado até sexta, 6 de março de 2026 às 10:00")
+    ['6 de março de 2026 às 10:00']
+    """
+    dates = []
+    for part in filter(_MOODLE_EXTENSION.search, status.split(" - ")):
+        # Most languages have a colon before the date. In the others, the date goes from the day to the time.
+        match = re.fullmatch(r".*\D:\s*(.+)", part) or re.search(r"(\d.*\d(?: ?[AaPp][Mm]\b)?)", part)
+        dates += [match[1]] if match else []
+    return dates
 
 
 def _plain(cell: str) -> str:

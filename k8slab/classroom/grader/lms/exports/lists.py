@@ -1,26 +1,75 @@
-"""Rosters without a grade column: from Gradescope, GitHub Classroom, nbgrader, or the instructor."""
+"""Rosters without a grade column: from Moodle's course pages, Gradescope, GitHub Classroom, nbgrader, or a person."""
 
 from __future__ import annotations
 
-from k8slab.classroom.grader.lms.exports.layout import Layout, first, header_with, numbers
+from k8slab.classroom.grader.lms.exports import moodle_words
+from k8slab.classroom.grader.lms.exports.layout import (
+    HEADER_ROWS,
+    Layout,
+    first,
+    has_addresses,
+    letters,
+    loose_titles,
+    numbers,
+    titles_in,
+)
 from k8slab.classroom.grader.lms.sheet import Sheet
 
+#: The first of these titles that a list has gives the learners' IDs in stored grades, so the order must stay.
 _IDS = (
     *("student_id", "sid", "username", "login", "login_id", "identifier", "id", "id number"),
     *("email", "email address", "github_username"),
     *("student id", "student number", "e-mail", "matrikelnummer", "学号", "學號", "学籍番号"),
 )
-_NAMES = (
-    *(("first name", "last name"), ("first_name", "last_name"), ("first name", "surname")),
-    *(("name",), ("full name",), ("姓名",), ("氏名",)),
+#: The titles below are compared without spaces and punctuation.
+_LOOSE_IDS = (
+    *map(letters, _IDS),
+    *moodle_words.ADDRESS,
+    *("mail", "studentemail", "courriel", "correo", "correoelectrónico", "邮箱"),
+    *moodle_words.USERNAME,
+    *("userid", "netid", "benutzername", "sisloginid", "sisuserid", "orgdefinedid"),
+    *moodle_words.ID_NUMBER,
+    *("studentno", "matrikelnr", "matriculationnumber"),
 )
+_FIRST_NAMES = *moodle_words.FIRST_NAME, "givenname", "forename", "first"
+_LAST_NAMES = *moodle_words.LAST_NAME, "familyname", "familienname", "apellido", "last"
+_FULL_NAMES = "name", *moodle_words.FULL_NAME, "studentname", "student", "learner", "姓名", "氏名"
 
 
 def layout(sheet: Sheet) -> Layout | None:
-    """Return the layout of any table with a column that identifies learners, or None."""
-    found = header_with(sheet, "|".join(_IDS))
-    if found is None:
+    """Return the layout of any table with a column whose title says that it identifies learners, or None."""
+    rows = {row: loose_titles(sheet, row) for row in range(min(len(sheet.rows), HEADER_ROWS))}
+    titled = [row for row in rows if numbers(rows[row], *_LOOSE_IDS)]
+    if not titled:
         return None
-    row, titles = found
-    names = next((one for one in (numbers(titles, *pair) for pair in _NAMES) if one), ())
-    return Layout("list", row, numbers(titles, *_IDS), names, first(titles, *_IDS))
+    # A line above the table, such as "ID,CS101" for the course, has fewer known titles.
+    header = max(titled, key=lambda row: len({*numbers(rows[row], *_LOOSE_IDS), *_names(rows[row])}))
+    titles, loose = titles_in(sheet, header), rows[header]
+    ids = tuple(dict.fromkeys(numbers(titles, *_IDS) + numbers(loose, *_LOOSE_IDS)))
+    # Blackboard's users list has these titles, and stored grades have its usernames as IDs.
+    has_usernames = {"last name", "first name", "username"} <= titles.keys()
+    return Layout("list", header, ids, _names(loose), titles["username"] if has_usernames else ids[0])
+
+
+def layout_of_addresses(sheet: Sheet) -> Layout | None:
+    """Return the layout of a table with one column of email addresses, under any title or none."""
+    for header in range(-1, min(len(sheet.rows) - 1, HEADER_ROWS)):
+        if ids := _addresses(sheet, header):
+            return Layout("list", header, ids, _names(loose_titles(sheet, header)), ids[0])
+    return None
+
+
+def _addresses(sheet: Sheet, header: int) -> tuple[int, ...]:
+    """Return the column of email addresses that begins below a row, if there is exactly one."""
+    rows = range(header + 1, len(sheet.rows))
+    columns = [number for number, cell in enumerate(sheet.rows[header + 1]) if "@" in cell.value]
+    found = tuple(number for number in columns if has_addresses([sheet.value(row, number) for row in rows]))
+    return found if len(found) == 1 else ()
+
+
+def _names(titles: dict[str, int]) -> tuple[int, ...]:
+    """Return the columns of the name. Beside one part of the name, a column "Name" has the other."""
+    given, family = first(titles, *_FIRST_NAMES, "name"), first(titles, *_LAST_NAMES, "name")
+    if given is not None and family is not None and given != family:
+        return given, family
+    return numbers(titles, *_FULL_NAMES, *_FIRST_NAMES, *_LAST_NAMES)[:1]
