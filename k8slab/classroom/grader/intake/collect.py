@@ -24,7 +24,7 @@ from k8slab.classroom.grader.intake.owners import MAX_NOTE_BYTES as MAX_NOTE_BYT
 from k8slab.classroom.grader.intake.owners import Owner, name_owners
 from k8slab.classroom.grader.intake.reading import Contents, Expected, read_hand_in, select_work, unpack
 from k8slab.classroom.grader.intake.repositories import differ_beyond_numbers, is_project_name, is_repository, login_in
-from k8slab.classroom.grader.intake.systems import BY_HAND, SYSTEMS, canvas, named
+from k8slab.classroom.grader.intake.systems import BY_HAND, SYSTEMS, brightspace, canvas, named
 from k8slab.classroom.grader.model.paths import listed, quoted
 from k8slab.classroom.grader.model.warning import Cause, GradingWarning
 from k8slab.classroom.grader.repository.settings_file import named_exercise
@@ -168,6 +168,13 @@ def _guesses(download: Download, owners: list[Owner]) -> Iterator[GradingWarning
             "If they are wrong, unpack it on the computer that packed it, and grade that folder."
         )
         yield GradingWarning(Cause.OWNER, text, tuple(recoded), download.name)
+    from_brightspace = (attempt for one in owners if one.system is brightspace.SYSTEM for attempt in one.attempts)
+    if undated := [attempt.claim for attempt in from_brightspace if attempt.claim.when is None]:
+        text = (
+            f"The times in {download.name}, such as {quoted(undated[0].attempt)}, are unreadable or ambiguous, so late "
+            "work is not noticed, and an older attempt may count. Set Brightspace to English, and download it again."
+        )
+        yield GradingWarning(Cause.OWNER, text, tuple(dict.fromkeys(one.id for one in undated)), download.name)
     for attempt in (one.attempts[0] for one in owners if one.system is canvas.SYSTEM):
         if len(dict(attempt.entries)) < len(attempt.entries):
             text = f"{listed([entry.path for _, entry in attempt.entries])} were read as the files of one Canvas user."

@@ -9,6 +9,7 @@ from k8slab.classroom.grader.intake.file_names import why_no_work
 from k8slab.classroom.grader.intake.repositories import ROOT_FILES
 from k8slab.classroom.grader.intake.systems import (
     blackboard,
+    brightspace,
     byhand,
     canvas,
     gradescope,
@@ -29,6 +30,7 @@ __all__ = ["BY_HAND", "SYSTEMS", "About", "Claim", "Person", "System", "folders_
 SYSTEMS = (
     moodle.SYSTEM,
     blackboard.SYSTEM,
+    brightspace.SYSTEM,
     sakai.SYSTEM,
     openolat.SYSTEM,
     gradescope.SYSTEM,

@@ -20,7 +20,8 @@ class Claim(NamedTuple):
     """The data parsed from one file's path: the learner (``key``, unique within a download) and the file's own name.
 
     ``task`` distinguishes a learner's submissions for different assignments. Within one task, the greatest ``attempt``
-    is the newest. ``late`` is None if the path does not show it.
+    is the newest. ``late`` is None if the path does not show it. ``key`` is empty if no roster has the system's number
+    for the learner; ``id`` is unique then.
     """
 
     key: str
