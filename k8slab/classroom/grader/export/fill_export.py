@@ -24,8 +24,6 @@ from k8slab.classroom.grader.model.submission import HUB_SYSTEM, is_lookalike, s
 from k8slab.classroom.grader.model.warning import Cause, GradingError, GradingWarning
 from k8slab.errors import K8sLabError
 
-_YES = "", "yes", "ja", "oui", "sí", "sì", "sim"
-
 
 class Entry(NamedTuple):
     """A learner's mark as a ``grade`` on the list's scale, beside what the list had.
@@ -261,7 +259,7 @@ def _problem(roster: Roster, row: int | None, result: Result) -> str:
         problem = "needs a decision; the cell is unchanged"
     elif result.doubt:
         problem = "has a doubtful login; the cell is unchanged"
-    elif layout.open is not None and sheet.value(row, layout.open).casefold() not in _YES:
+    elif roster.is_locked(row):
         problem = "has a locked grade"
     elif layout.maximum is not None and not points(sheet.value(row, layout.maximum)):
         problem = f"has {sheet.value(row, layout.maximum)!r} as maximum, which is not a number of points"
