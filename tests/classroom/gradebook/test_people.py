@@ -213,3 +213,13 @@ def test_a_value_that_several_rows_share_identifies_nobody():
     matcher = Matcher(People())
     matcher.add([Mention(one, "", [one, "n/a"], OWN_LIST) for one in "ab"])
     assert matcher.add([Mention("c", "", ["c", "n/a"], OWN_LIST)])[0].is_new
+
+
+def test_a_draft_in_moodle_needs_attention_until_it_is_submitted(you):
+    you.drop("work.zip", zipped({"Learner A_1_assignsubmission_file/a.ipynb": answer(10)}))
+    you.drop("sheet.csv", worksheet(MAIL, "1,Learner A,a@example.edu", status="Draft (not submitted)"))
+    you.grade()
+    assert "is a draft" in you.get("publish") and "Withheld: 1." in you.get("publish")
+    you.drop("sheet.csv", worksheet(MAIL, "1,Learner A,a@example.edu"))
+    you.grade()
+    assert "Withheld: 0." in you.get("publish")

@@ -27,7 +27,7 @@ def worksheet(most="10.00", **cells):
 
 def canvas(column="Week 1 (2)", **grades):
     rows = [f"Student,ID,SIS Login ID,Section,Quiz (1),{column}", "Points Possible,,,,5,100.00"]
-    return "\n".join([*rows, *(f"{one},{ord(one)},{one},S,,{grade}" for one, grade in grades.items())]).encode()
+    return "\n".join([*rows, *(f"{one},{ord(one[0])},{one},S,,{grade}" for one, grade in grades.items())]).encode()
 
 
 def from_moodle(learner, score, group=""):
@@ -203,3 +203,14 @@ def test_the_command_keeps_a_persons_grade_unless_asked(you, tmp_path, capsys, h
     }
     assert main([*command, "--replace"]) == 0
     assert cells_of((tmp_path / "back/list.csv").read_bytes())["b"] == ("10", "10 of 10 points.")
+
+
+def test_our_mark_is_corrected_in_a_list_with_a_merged_learners_earlier_id(you):
+    you.store(result("old", 5))
+    you.publish()
+    add(you, canvas(old="50.00"))
+    you.do("", "add-learner", name="", id="new")
+    assert you.do("person", "merge", name="", learner="new", other="old") == ""
+    you.store(result("new", 10))
+    you.publish()
+    assert you.get("returned", file="list.csv").decode().split()[-1] == "old,111,old,S,100"

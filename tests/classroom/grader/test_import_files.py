@@ -13,8 +13,6 @@ import pytest
 
 from k8slab.classroom.grader.export.fill_export import Export
 from k8slab.classroom.grader.export.returned_marks import ReturnedMarks
-from k8slab.classroom.grader.lms import roster as rosters
-from k8slab.classroom.grader.lms.exports import Column, Layout
 from k8slab.classroom.grader.lms.roster import Roster
 from tests.classroom.gradebook.classes import result
 
@@ -83,12 +81,9 @@ def decoded(data, separator, encoding):
 
 @pytest.mark.parametrize("seed", range(len(FORMATS)))
 @pytest.mark.parametrize("system", SYSTEMS)
-def test_an_upload_changes_no_cell_but_ours(tmp_path, monkeypatch, system, seed):
+def test_an_upload_changes_no_cell_but_ours(tmp_path, system, seed):
     draw, (header, login, ours) = random.Random(f"{system} {seed}"), SYSTEMS[system]
     titles = [title.replace("¦", "|") for title in header.split("|")]
-    if system == "Brightspace":
-        layout = Layout(system, 0, (1, 0), grades=(Column(3, titles[3], 10), Column(4, titles[4], 5)))
-        monkeypatch.setattr(rosters, "layout_of", lambda sheets, _: (sheets[0], layout))
     learners, rows = [f"u{number}" for number in range(30)], [titles]
     if system == "Canvas":
         rows.append(["    Points Possible", *("10.00" if "(" in title else "" for title in titles[1:])])

@@ -16,7 +16,7 @@ from k8slab.classroom.gradebook import inputs
 from k8slab.classroom.gradebook.advice import worded
 from k8slab.classroom.gradebook.web import Request, Response
 from k8slab.classroom.grader.export import publication
-from k8slab.classroom.grader.export.fill_export import Entry, Export, Filled, give_back, titled_columns
+from k8slab.classroom.grader.export.fill_export import Export, Filled, ListedMark, give_back, titled_columns
 from k8slab.classroom.grader.export.formats import FORMATS
 from k8slab.classroom.grader.export.import_file import GRADEBOOKS
 from k8slab.classroom.grader.export.return_grades import write_returned
@@ -88,7 +88,7 @@ def filled_list(request: Request) -> Response:
     # The form of Undo does not name the file.
     name = request.text("file") or next(reversed(uploads), "")
     notes: list[str] = []
-    compared: list[tuple[Standings, list[Entry]]] = []
+    compared: list[tuple[Standings, list[ListedMark]]] = []
     with storage.scratch_folder() as folder:
         path = next((one for one in _lists(request, [""], folder) if one.name == name), None)
         if path is None:
@@ -96,7 +96,7 @@ def filled_list(request: Request) -> Response:
         export = Export(roster := Roster(path), ReturnedMarks(request.book, uploads[name].number))
     for standings in _term(request):
         title, everyone = standings.assignment.title, standings.all()
-        if not (column := _column(roster, standings)):
+        if not (column := column_of(roster, standings)):
             notes.append(f"{title}: not entered, because no single column has this title")
         elif results := [found[-1] for one in everyone if (found := _results(standings, one))]:
             entries, remarks = export.fill(_for_list(results, roster), column)
@@ -130,7 +130,7 @@ def _lists(request: Request, subjects: list[str], folder: Path) -> list[Path]:
     return [folder / name for name in uploads if Roster(folder / name).layout.grades]
 
 
-def _column(roster: Roster, standings: Standings) -> str:
+def column_of(roster: Roster, standings: Standings) -> str:
     """Return the title of the only column with the assignment's title or name in it, as whole words, or ""."""
     for title in (standings.assignment.title, standings.assignment.name):
         pattern = r"\W*".join(re.findall(r"\w+", title))
@@ -177,7 +177,7 @@ def _add_list(
         # The only column of the term's list may be another assignment's.
         choices = [] if is_own and len(titles) == 1 else titles
         made.columns.extend(title for title in choices if title not in made.columns)
-        column = (_chosen_column(request, roster) or _column(roster, request.standings)) if choices else titles[0]
+        column = (_chosen_column(request, roster) or column_of(roster, request.standings)) if choices else titles[0]
         if not column:
             title = request.standings.assignment.title
             raise K8sLabError(f"{name} has no single column called {title}. Choose the column for the marks.")

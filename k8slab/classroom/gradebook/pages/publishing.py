@@ -6,6 +6,7 @@ from k8slab.classroom.gradebook import inputs
 from k8slab.classroom.gradebook.pages.exports import compared_lists, returned_files
 from k8slab.classroom.gradebook.web import Request, Response
 from k8slab.classroom.grader.export import publication
+from k8slab.classroom.grader.export.term_table import duplicates_in, read_table
 from k8slab.classroom.grader.intake.assignment_rules import Assignment
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Key
@@ -27,6 +28,7 @@ def show(request: Request) -> Response:
         "publish",
         plan=plan,
         doubtful=[one for one in everyone if one.concerns],
+        duplicates=duplicates_in(request.book, read_table(request.book, request.learners)),
         why_ungraded=WHY_UNGRADED,
         warnings=warnings_of(standings, everyone),
         has_new_uploads=inputs.has_new_uploads(request.book, standings),

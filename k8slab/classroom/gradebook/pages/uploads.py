@@ -118,7 +118,7 @@ def excuse_listed(request: Request, lists: Iterable[ClassList], assignments: Ite
     lists = [one for one in lists if one.rosters[0].layout.system == "Canvas"]
     for standings in assignments if lists else ():
         for listed in lists:
-            column = exports._column(listed.rosters[0], standings)
+            column = exports.column_of(listed.rosters[0], standings)
             class_lists.excuse_listed(request.book, listed, standings.assignment.name, column)
 
 

@@ -25,7 +25,7 @@ from k8slab.classroom.grader.model.warning import Cause, GradingError, GradingWa
 from k8slab.errors import K8sLabError
 
 
-class Entry(NamedTuple):
+class ListedMark(NamedTuple):
     """A learner's mark as a ``grade`` on the list's scale, beside what the list had.
 
     A person wrote the cells if ``is_theirs``. ``is_fixed`` means that no choice can replace them, and ``is_entered``
@@ -58,7 +58,7 @@ class Filled(NamedTuple):
     entered: int
     notes: list[str]
     system: str
-    entries: list[Entry]
+    entries: list[ListedMark]
 
 
 def give_back(results: Sequence[Result], path: Path, column: str = "", returned: ReturnedMarks | None = None) -> Filled:
@@ -73,10 +73,11 @@ class Export:
 
     def __init__(self, roster: Roster, returned: ReturnedMarks) -> None:
         self.roster, self._returned = roster, returned
+        self._rows = returned.rows_in(roster)
         #: The rows that the upload must have, by grade column.
         self._changed: dict[int, set[int]] = {}
 
-    def fill(self, results: Sequence[Result], column: str = "") -> tuple[list[Entry], list[str]]:
+    def fill(self, results: Sequence[Result], column: str = "") -> tuple[list[ListedMark], list[str]]:
         """Enter the grades of each exercise that has a column. Return the entries, and notes for the instructor.
 
         ``column`` selects the column if the titles do not identify it. Points are scaled if the export has a different
@@ -86,7 +87,7 @@ class Export:
         if not roster.layout.grades:
             raise K8sLabError(f"{path} has no column for grades: export the gradebook or the grading worksheet")
         exercises: dict[str, list[Result]] = defaultdict(list)
-        for one in _with_listed_ids(results, roster):
+        for one in map(self._as_listed, _with_listed_ids(results, roster)):
             exercises[one.exercise].append(one)
         notes = [warning] if (warning := roster.sheet.encoding_warning()) else []
         targets: dict[Column, list[Result]] = defaultdict(list)
@@ -124,9 +125,19 @@ class Export:
         columns = [number for number, rows in self._changed.items() if rows] or list(self._changed)
         return import_file(self.roster, columns, {row for rows in self._changed.values() for row in rows})
 
+    def _as_listed(self, result: Result) -> Result:
+        """Return a result under the ID that the list has for its learner, who may have another in the gradebook."""
+        roster, origin, rows = self.roster, result.origin, self._rows.get(result.student)
+        # A key that the same system's list lacks shows that the list is another assignment's.
+        if not rows or _row(roster, result) in rows or (origin.key and origin.system == roster.layout.system):
+            return result
+        if origin.system == HUB_SYSTEM and is_lookalike(result.student, roster.ids(rows[0])):
+            return result
+        return msgspec.structs.replace(result, student=roster.person(rows[0]), origin=Origin(name=origin.name))
+
     def _enter(
         self, row: int, column: Column, result: Result, rounding: float, is_locked: bool, notes: list[str]
-    ) -> Entry:
+    ) -> ListedMark:
         """Write a learner's grade and comment, but not over those of a person. A kept grade gets no comment."""
         sheet, layout = self.roster.sheet, self.roster.layout
         feedback, maximum = feedback_column(layout, column), sheet.value(row, layout.maximum)
@@ -137,7 +148,7 @@ class Export:
         is_theirs, is_fixed = author.is_their_grade or author.is_their_comment, is_locked or present.is_excused
         is_replaced = is_theirs and not is_fixed and self._returned.may_replace(result, present.digest)
         is_entered = (is_replaced or not author.is_their_grade) and not is_fixed
-        entry = Entry(result, _number(grade, maximum), present, is_theirs, is_replaced, is_fixed, is_entered)
+        entry = ListedMark(result, _number(grade, maximum), present, is_theirs, is_replaced, is_fixed, is_entered)
         if present.is_excused and not is_locked:
             notes.append(f"{who(result)} has {present.grade!r} there, which was kept")
         if not is_entered:

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from k8slab.classroom.grader.export.import_file import GRADEBOOKS
 from k8slab.classroom.grader.export.list_comments import is_generated, plain_text, stated_points
-from k8slab.classroom.grader.export.returned_marks import Mark, ReturnedMarks
+from k8slab.classroom.grader.export.returned_marks import ReturnedMark, ReturnedMarks
 from k8slab.classroom.grader.lms.exports import Column
 from k8slab.classroom.grader.lms.roster import Roster
 from k8slab.classroom.grader.model.result import Result
@@ -65,7 +65,7 @@ class Authorship(NamedTuple):
     is_up_to_date: bool
 
 
-def scaled(mark: Mark | Result, most: float) -> float:
+def scaled(mark: ReturnedMark | Result, most: float) -> float:
     """Return a mark as the grade in a column with the maximum ``most``, which is 0 if it is unknown."""
     return round(mark.score * (most or mark.max_score) / mark.max_score, _PLACES) if mark.max_score else 0.0
 
@@ -102,7 +102,7 @@ def authorship(present: Present, result: Result, most: float, rounding: float, r
         is_our_comment = is_our_comment and has_reason and not earlier
     if stated and not marks and is_our_comment:
         # The comment's points are rounded, and the column's scale multiplies the error.
-        marks, slack = [Mark(*stated)], abs(scaled(Mark(0.005, stated[1]), most))
+        marks, slack = [ReturnedMark(*stated)], abs(scaled(ReturnedMark(0.005, stated[1]), most))
     is_their_comment = bool(present.comment) and not is_our_comment
     ours, number = scaled(result, most), present.number
     if number is not None and abs(number - ours) < 0.005:
@@ -115,5 +115,5 @@ def authorship(present: Present, result: Result, most: float, rounding: float, r
     return Authorship(is_their_grade, is_their_comment, set(matching) == {ours})
 
 
-def _as_stated(mark: Mark | Result) -> tuple[float, float]:
+def _as_stated(mark: ReturnedMark | Result) -> tuple[float, float]:
     return round(mark.score, 2), round(mark.max_score, 2)

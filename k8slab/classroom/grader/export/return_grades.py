@@ -14,7 +14,7 @@ from msgspec.structs import replace
 
 from k8slab.base import storage
 from k8slab.base.hub_client.logins import folder_name
-from k8slab.classroom.grader.export.fill_export import Entry, Filled, give_back
+from k8slab.classroom.grader.export.fill_export import Filled, ListedMark, give_back
 from k8slab.classroom.grader.export.formats import FORMATS
 from k8slab.classroom.grader.export.return_replays import with_replays
 from k8slab.classroom.grader.export.returned_marks import ReturnedMarks
@@ -86,7 +86,7 @@ def write_returned(
     yield from _held(Cause.HELD_DOUBT, "their logins are in doubt", [one for one in results if one.doubt])
 
 
-def _kept(entry: Entry, system: str) -> GradingWarning:
+def _kept(entry: ListedMark, system: str) -> GradingWarning:
     """Return the warning about a person's grade or comment, with their value and ours."""
     cells = [] if entry.is_entered else [f"the grade {entry.present.grade}"]
     cells += [f"the comment {entry.present.comment!r}"] if entry.present.comment else []

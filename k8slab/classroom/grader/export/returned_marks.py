@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import sqlite3
+from collections import defaultdict
 from collections.abc import Iterable
 from contextlib import suppress
 from datetime import datetime
@@ -12,13 +13,17 @@ from typing import NamedTuple
 import msgspec
 
 from k8slab.classroom.grader.export.publication import PAGE
+from k8slab.classroom.grader.intake.people import Matcher, mentions_of
+from k8slab.classroom.grader.lms.class_list import ClassList
+from k8slab.classroom.grader.lms.roster import Roster
 from k8slab.classroom.grader.model.result import Result
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Gradebook, Key
+from k8slab.classroom.grader.record.people import former_ids, read_people
 from k8slab.errors import K8sLabError
 
 
-class Mark(NamedTuple):
+class ReturnedMark(NamedTuple):
     """A mark that was given out, the newest change at that time, and the stored file with its feedback page."""
 
     score: float
@@ -35,17 +40,32 @@ class ReturnedMarks:
 
     def __init__(self, book: Gradebook | None = None, downloaded: int = 0, replaces_all: bool = False) -> None:
         self._book, self._downloaded, self._replaces_all = book, downloaded, replaces_all
-        self._filled: dict[str, dict[str, list[Mark]]] = {}
+        self._filled: dict[str, dict[str, list[ReturnedMark]]] = {}
+        self._former_ids = former_ids(book) if book else {}
 
-    def earlier(self, result: Result) -> list[Mark]:
+    def rows_in(self, roster: Roster) -> dict[str, list[int]]:
+        """Return the rows of each learner whom the list names by any of their identifiers."""
+        rows: dict[str, list[int]] = defaultdict(list)
+        if self._book:
+            listed = ClassList([roster.path]).learners
+            matcher = Matcher(read_people(self._book))
+            matches = matcher.add(mentions_of(listed))
+            # The gradebook still has the IDs that this list would change.
+            stored = {new: old for old, new in matcher.renamed.items()}
+            for learner, match in zip(listed, matches, strict=True):
+                if not (match.is_new or match.is_by_name):
+                    rows[stored.get(match.id, match.id)] += [row.number for row in learner.rows]
+        return rows
+
+    def earlier(self, result: Result) -> list[ReturnedMark]:
         """Return a learner's marks that the list can have, because they were given out before its download."""
         return [mark for mark in self._marks(result) if mark.change <= self._downloaded]
 
-    def later(self, result: Result) -> list[Mark]:
+    def later(self, result: Result) -> list[ReturnedMark]:
         """Return a learner's marks that the system may have got since the download."""
         return [mark for mark in self._marks(result) if mark.change > self._downloaded]
 
-    def page(self, mark: Mark) -> str:
+    def page(self, mark: ReturnedMark) -> str:
         """Return the HTML of a mark's feedback page, or ""."""
         return self._book.file(mark.page).decode(errors="replace") if self._book and mark.page else ""
 
@@ -54,7 +74,7 @@ class ReturnedMarks:
         chosen = self._book.get(values.REPLACE, Key(result.exercise, result.student)) if self._book else None
         return self._replaces_all or digest in (chosen or ())
 
-    def _marks(self, result: Result) -> list[Mark]:
+    def _marks(self, result: Result) -> list[ReturnedMark]:
         if self._book is None:
             return []
         if result.exercise not in self._filled:
@@ -62,13 +82,15 @@ class ReturnedMarks:
         # An assignment's mark replaces those that its exercises had on their own, and the list may have one of those.
         definition = self._book.get(values.ASSIGNMENT, Key(result.exercise))
         subjects = definition.subjects if definition and len(definition.assignment.weights) == 1 else [result.exercise]
+        ids = [result.student, *self._former_ids.get(result.student, ())]
         published = [
-            Mark(one.score, one.max_score or 0, change, one.files.get(PAGE, ""))
+            ReturnedMark(one.score, one.max_score or 0, change, one.files.get(PAGE, ""))
             for subject in subjects
-            for change, one in self._book.versions(values.PUBLISHED, Key(subject, result.student))
+            for learner in ids
+            for change, one in self._book.versions(values.PUBLISHED, Key(subject, learner))
             if one and one.score is not None
         ]
-        return [*published, *self._filled[result.exercise].get(result.student, ())]
+        return [*published, *(mark for learner in ids for mark in self._filled[result.exercise].get(learner, ()))]
 
 
 def change_before(book: Gradebook, path: Path) -> int:
@@ -87,10 +109,10 @@ def remember_filled(book: Gradebook, assignment: str, results: Iterable[Result])
     for result in results:
         known = marks.setdefault(result.student, [])
         if not known or known[-1][:2] != (result.score, result.max_score):
-            known.append(Mark(result.score, result.max_score, change))
+            known.append(ReturnedMark(result.score, result.max_score, change))
     with suppress(sqlite3.OperationalError):  # The marks can be downloaded on a full disk too.
         book.set_note(f"filled {assignment}", msgspec.json.encode(marks).decode())
 
 
-def _filled_marks(book: Gradebook, assignment: str) -> dict[str, list[Mark]]:
-    return msgspec.json.decode(book.note(f"filled {assignment}") or "{}", type=dict[str, list[Mark]])
+def _filled_marks(book: Gradebook, assignment: str) -> dict[str, list[ReturnedMark]]:
+    return msgspec.json.decode(book.note(f"filled {assignment}") or "{}", type=dict[str, list[ReturnedMark]])

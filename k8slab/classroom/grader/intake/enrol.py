@@ -135,7 +135,7 @@ class _Matcher:
                     if student_id(one) in self._others.get(as_id(listed.id), ()):
                         continue
                     one = one._replace(own_id=student_id(one), matched_name=one.name or one.id)
-                one = one._replace(when=one.when or self._time(roster, number))
+                one = one._replace(when=one.when or self._time(roster, number), is_draft=roster.is_draft(number))
                 return _Match(one, listed, roster, scope)
         learner = self._learners.find(self._aliases.get(same_id(one.id), ""), one.id)
         if learner is None and one.repository:

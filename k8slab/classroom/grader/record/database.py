@@ -257,6 +257,11 @@ class Gradebook:
         )
         return {learner for subject, learner in rows if subjects is None or subject in subjects}
 
+    def removed(self, kind: Kind[Any]) -> list[Key]:
+        """Return the keys whose value of a kind has been removed."""
+        query = "SELECT subject, learner, item FROM entries WHERE kind = ? AND value IS NULL"
+        return [Key(*row) for row in self._sql.execute(query, [kind.name])]
+
     def latest(self) -> int:
         """Return the number of the newest change."""
         return int(self._sql.execute("SELECT coalesce(max(number), 0) FROM changes").fetchone()[0])

@@ -38,6 +38,15 @@ def read_people(book: Gradebook) -> People:
     return people
 
 
+def former_ids(book: Gradebook) -> dict[str, list[str]]:
+    """Return the IDs that learners had before a new address or a merge, by their present ID."""
+    aliases, found = book.all(values.ALIAS), defaultdict(list)
+    for removed in book.removed(values.LEARNER):
+        if present := aliases.get(Key(item=same_id(removed.learner))):
+            found[present].append(removed.learner)
+    return found
+
+
 def add_mentions(book: Gradebook, lists: Sequence[Sequence[Mention]], may_join: Callable[[str], bool]) -> Matcher:
     """Store what some lists say about people. Those who are new become learners if they ``may_join``."""
     before = read_people(book)
