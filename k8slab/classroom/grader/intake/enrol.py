@@ -68,8 +68,8 @@ def enrol(
     made: list[RawSubmission] = []
     unknown: dict[str, str] = {}
     groups: dict[tuple[str, str, str], list[_Match]] = defaultdict(list)
-    for one in hand_ins:
-        match = matcher.match(one, scope_of(one))
+    found = _without_namesakes([matcher.match(one, scope_of(one)) for one in hand_ins])
+    for one, match in zip(hand_ins, found, strict=True):
         if match is None or (one.system == HUB_SYSTEM and is_lookalike(one.id, match.learner.logins)):
             made.append(one._replace(logins=tuple(matcher.accepted.get(same_id(one.id), ()))))
             unknown[named(one.name, one.id)] = one.id
@@ -197,6 +197,15 @@ class _Matcher:
         except DateError as error:
             self.bad_cells[as_warning(error, f"{roster.path}, row {row + 1}")] = None
             return None
+
+
+def _without_namesakes(matches: list[_Match | None]) -> list[_Match | None]:
+    """Replace the matches by name with None where a learning system has several users for one row."""
+    users = defaultdict(set)
+    for match in filter(None, matches):
+        if match.hand_in.system and match.hand_in.matched_name:
+            users[match.learner].add(match.hand_in.own_id)
+    return [None if match and len(users[match.learner]) > 1 else match for match in matches]
 
 
 def _has_only_name(one: RawSubmission, roster: Roster, row: int) -> bool:
