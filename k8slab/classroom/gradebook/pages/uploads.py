@@ -58,8 +58,8 @@ def preview(request: Request) -> Response:
     is_update = 2 * len(update.absent) <= len(request.learners)
     joining = {name_key(one) for one in update.joining.values() if one}
     namesakes = {learner for learner, one in update.absent.items() if name_key(one) in joining}
-    count = len(listed.learners)
-    return request.show("class_list", file=name, update=update, is_update=is_update, namesakes=namesakes, count=count)
+    shown = {"count": len(listed.learners), "warnings": listed.rosters[0].layout.warnings}
+    return request.show("class_list", file=name, update=update, is_update=is_update, namesakes=namesakes, **shown)
 
 
 def confirm(request: Request) -> Response:

@@ -65,7 +65,10 @@ def test_a_submission_reaches_its_row_by_name(tmp_path, name):
     assert enrol(found, ClassList([path])).missing == {"ub": "Learner B"}
     assert (found[0].id, set(found[0].logins)) == ("ua", {"ua", "7001", "a@example.org"})
     filled = give_back([result(student="Learner_A_39786", origin=Origin(name=name, system="Brightspace"))], path)
-    assert filled.data.decode() == EXPORT.replace(",3,,3,", ",3,16,3,")
+    assert filled.data.decode() == (
+        "OrgDefinedId,Username,Last Name,First Name,Email,web-server Points Grade <Numeric MaxPoints:20>,"
+        "End-of-Line Indicator\r\n#7001,#ua,A,Learner,a@example.org,16,#\r\n"
+    )
 
 
 def test_an_export_without_names_gets_a_warning(tmp_path):
@@ -73,3 +76,11 @@ def test_an_export_without_names_gets_a_warning(tmp_path):
     path.write_text("OrgDefinedId,hw Points Grade <Numeric MaxPoints:10>,End-of-Line Indicator\n#7001,,#\n")
     assert Roster(path).person(1) == "7001"
     assert "with Last Name and First Name" in misspelled_columns(Roster(path))[0]
+
+
+def test_two_users_with_one_name_do_not_share_a_row(tmp_path):
+    (path := tmp_path / "export.csv").write_bytes(EXPORT.encode())
+    files = [f"{user}-2 - Learner A - Mar 2, 2026 105 PM/a.ipynb" for user in (1, 2)]
+    found = collect(tmp_path, pack(tmp_path / "d.zip", files))
+    assert set(enrol(found, ClassList([path])).missing) == {"ua", "ub"}
+    assert [one.id for one in found] == ["Learner A_1", "Learner A_2"]
