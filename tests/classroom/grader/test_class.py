@@ -146,7 +146,8 @@ def test_a_deadline_is_never_skipped_in_silence(room, capsys):
     assert not Path("grades").exists()
     assert grade(late=LATE, date_order="DMY")["b@example.org"] == ("first", 3)
     grade(late=LATE, rosters=[])
-    assert "No late penalty was applied to Other (Other_3), Twin (Twin_1), Twin (Twin_2)" in capsys.readouterr().out
+    # The third learner's name is unique, so the gradebook still has their time.
+    assert "No late penalty was applied to Twin (Twin_1), Twin (Twin_2):" in capsys.readouterr().out
 
 
 def test_late_anonymous_files_from_canvas(room):

@@ -26,10 +26,11 @@ _RENUMBERING = ("Moodle",)
 
 
 class Person(Struct, omit_defaults=True):
-    """A learner's identifiers besides their ID, and the rank of the source of that ID."""
+    """A learner's identifiers besides their ID, the rank of the source of that ID, and the IDs that it replaced."""
 
     identifiers: list[str] = []
     rank: int = UNLISTED
+    former: list[str] = []
 
 
 class Mention(Struct):
@@ -169,16 +170,19 @@ class Matcher:
         """
         person, name = self.people.persons.get(learner) or Person(), self.people.names.get(learner, "")
         known = [as_identifier(learner), *person.identifiers]
-        is_newer = one.rank == person.rank > UNLISTED and as_identifier(one.id) not in known
+        # A list of a lower rank may have told the new address first.
+        outdated = [known[0], *person.former] if "@" in learner and "@" in one.id else known
+        is_newer = one.rank == person.rank > UNLISTED and as_identifier(one.id) not in outdated
         if one.id != learner and one.id not in self.people.merged and (one.rank > person.rank or is_newer):
             self._forget(learner)
+            person = replace(person, former=[*person.former, known[0]])
             self.renamed = {old: one.id if now == learner else now for old, now in self.renamed.items()}
             self.renamed.pop(one.id, None)
             self.renamed[learner], learner = one.id, one.id
         identifiers = [each for each in dict.fromkeys([*known, *one.identifiers]) if each != as_identifier(learner)]
         self.people.names[learner] = name or one.name
         if identifiers or one.rank:
-            self.people.persons[learner] = Person(identifiers, max(person.rank, one.rank))
+            self.people.persons[learner] = Person(identifiers, max(person.rank, one.rank), person.former)
         self._index(learner)
         return learner
 

@@ -118,7 +118,8 @@ def merge(book: Gradebook, source: str, target: str) -> None:
     displaced = _absorb(book, source, target)
     book.put(values.WITHDRAWN, Key(learner=target), {source, target} <= withdrawn or None)
     identifiers = dict.fromkeys([*kept.identifiers, as_identifier(source), *own.identifiers])
-    book.put(values.PERSON, Key(learner=target), Person(list(identifiers), max(own.rank, kept.rank)))
+    person = Person(list(identifiers), max(own.rank, kept.rank), [*kept.former, *own.former])
+    book.put(values.PERSON, Key(learner=target), person)
     book.put(values.LEARNER, Key(learner=target), book.get(values.LEARNER, Key(learner=target)) or name)
     book.put(values.MERGED, Key("", target, source), Merged(name, own, subjects, displaced))
 
@@ -138,7 +139,7 @@ def separate(book: Gradebook, learner: str, other: str, name: str = "") -> None:
         book.put(values.RESULT, Key(stored.result.exercise, owner), _owned(stored, owner))
     if person := book.get(values.PERSON, Key(learner=learner)):
         kept = [one for one in person.identifiers if one not in theirs]
-        book.put(values.PERSON, Key(learner=learner), Person(kept, person.rank))
+        book.put(values.PERSON, Key(learner=learner), replace(person, identifiers=kept))
     book.put(values.LEARNER, Key(learner=other), merged.name)
     book.put(values.PERSON, Key(learner=other), merged.person)
     book.put(values.MERGED, Key("", learner, other), None)
