@@ -99,6 +99,18 @@ def test_a_changed_address_or_letter_case_keeps_one_row_with_its_marks(you):
     )
 
 
+def test_an_address_that_moodles_participants_list_tells_first_becomes_the_id(you):
+    participants = "First name,Last name,ID number,Email address,Groups\nLearner,A,91,{}@example.edu,Monday\n"
+    you.drop("class.csv", participants.format("a"), name="")
+    you.moodle(NAME, MAIL, {"1,Learner A,a@example.edu": 4})
+    you.drop("class.csv", participants.format("new"), name="")
+    you.moodle("quota", MAIL, {"7,Learner A,new@example.edu": 10})
+    you.grade()
+    assert term(you) == {"new@example.edu": "4 10"}
+    assert you.get("totals").decode().strip().endswith(",70,a@example.edu 91")
+    assert "did you mean" not in you.get("assignment") and "Fill in the marks" not in you.get("", name="")
+
+
 def test_a_match_by_name_alone_waits_once_and_can_be_refused(you):
     you.moodle(NAME, "", {"1,Learner A": 4, "2,Learner B": 6})
     you.moodle("quota", "", {"7,Learner A": 10, "8,Learner B": 3})

@@ -82,4 +82,7 @@ def set_weights(request: Request) -> Response:
 
 def totals(request: Request) -> Response:
     """Download each learner's total and percentage."""
-    return Response(read_table(request.book, request.learners).totals_as_csv(), filename="totals.csv")
+    return Response(
+        read_table(request.book, request.learners).totals_as_csv(read_people(request.book).persons),
+        filename="totals.csv",
+    )

@@ -35,7 +35,7 @@ def add(request: Request) -> Response:
     if not content:
         raise K8sLabError(f"{name} is empty: download it again")
     listed = class_lists.read_list(name, content) if is_roster else None
-    upload = Upload(digest_of(name, content), len(content), is_roster, request.latest, _participants(listed))
+    upload = _upload(request, name, content, listed)
     if is_term and upload.participants:
         raise K8sLabError(f"{name} is the worksheet of one assignment: add it on that assignment's page")
     path_of(request.book, upload).parent.mkdir(exist_ok=True)
@@ -82,7 +82,14 @@ def _previewed(request: Request) -> tuple[str, Upload, ClassList]:
     content = path.read_bytes() if re.fullmatch("[0-9a-f]{64}", digest) and path.is_file() else b""
     if digest_of(name, content) != digest:
         raise K8sLabError("this list is no longer here: drop it on the term's page again")
-    return name, Upload(digest, len(content), True, request.latest), class_lists.read_list(name, content)
+    listed = class_lists.read_list(name, content)
+    return name, _upload(request, name, content, listed), listed
+
+
+def _upload(request: Request, name: str, content: bytes, listed: ClassList | None) -> Upload:
+    takes_grades = bool(listed and listed.rosters[0].layout.grades)
+    digest = digest_of(name, content)
+    return Upload(digest, len(content), bool(listed), request.latest, _participants(listed), takes_grades)
 
 
 @contextmanager

@@ -7,7 +7,7 @@ import hashlib
 import io
 import sqlite3
 import time
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from datetime import UTC, datetime
 from typing import NamedTuple
@@ -15,6 +15,7 @@ from typing import NamedTuple
 import msgspec
 
 from k8slab.classroom.grader.intake.assignment_rules import Assignment
+from k8slab.classroom.grader.intake.people import Person
 from k8slab.classroom.grader.model.plaintext import as_text
 from k8slab.classroom.grader.model.submission import same_id
 from k8slab.classroom.grader.record import standings as states
@@ -86,13 +87,14 @@ class Table(NamedTuple):
     rows: list[Row]
     withdrawn: list[Row]
 
-    def totals_as_csv(self) -> bytes:
-        """Return each learner's total and percentage. Both are empty while one of their marks is withheld."""
+    def totals_as_csv(self, persons: Mapping[str, Person]) -> bytes:
+        """Return each learner's total and percentage, which are empty while a mark is withheld, and identifiers."""
         table = csv.writer(text := io.StringIO())
-        table.writerow(["student_id", "name", "total", "percent"])
+        table.writerow(["student_id", "name", "total", "percent", "other_ids"])
         for row in self.rows:
             numbers = (None, None) if row.is_provisional else (row.total, row.percentage(self.columns))
-            table.writerow([as_text(row.learner), as_text(row.name), *map(_number, numbers)])
+            others = " ".join(persons.get(row.learner, Person()).identifiers)
+            table.writerow([as_text(row.learner), as_text(row.name), *map(_number, numbers), as_text(others)])
         return text.getvalue().encode("utf-8-sig")
 
     def as_csv(self) -> bytes:

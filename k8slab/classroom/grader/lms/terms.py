@@ -87,9 +87,12 @@ def misspelled_columns(roster: Roster) -> list[str]:
     The warnings about the columns of a learning system's file come first.
     """
     known = [title for titles in _TITLES.values() for title in titles]
+    titles = titles_in(roster.sheet, roster.layout.header)
+    if {"first name", "email address"} <= titles.keys():
+        known.append("groups")  # Moodle's list of participants has this column.
     return [f"{roster.path}: {warning}" for warning in roster.layout.warnings] + [
         f"{roster.path}: the column {title!r} was not used; did you mean {close[0]!r}?"
-        for title in titles_in(roster.sheet, roster.layout.header)
+        for title in titles
         if roster.is_own_list and title not in known and (close := difflib.get_close_matches(title, known, 1, 0.85))
     ]
 

@@ -98,6 +98,7 @@ class Upload(Struct):
     is_roster: bool
     number: int = 0
     participants: list[str] = []
+    takes_grades: bool = True
 
 
 class Published(Struct):
