@@ -159,6 +159,27 @@ def test_two_assignments_with_moodles_downloads(chromium, tmp_path):
         assert you.errors == []
 
 
+def test_a_new_class_list_is_previewed(chromium, tmp_path):
+    with served(tmp_path / "grades") as url, chromium.new_context() as context:
+        context.set_default_timeout(PATIENCE)
+        you = Instructor(page := context.new_page())
+        page.goto(url)
+        for letters in ("ABC", "ABD"):
+            rows = "".join(f"Learner {one},{one}@example.edu\n" for one in letters)
+            with page.expect_navigation():
+                page.evaluate(DROP, [("class.csv", list(f"name,email\n{rows}".encode()))])
+        expect(page.get_by_role("checkbox", name="Learner C")).to_be_checked()
+        you.audit()
+        you.press("Update the class")
+        expect(page.locator("#term")).to_contain_text("Learner D")
+        you.go("Learner C")
+        you.audit()
+        you.press("Enrol again")
+        you.go("Term")
+        expect(page.locator("#term tbody tr")).to_have_count(4)
+        assert you.errors == []
+
+
 @pytest.fixture
 def hub(tmp_path):
     if not real_hub.IS_INSTALLED:

@@ -70,13 +70,20 @@ def test_firefox_sends_the_name_a_form_and_an_upload(folder, tmp_path):
         firefox.wait_for_text("[role=status]", "Marked a")
         firefox.open(f"{url}assignment?name={NAME}")
         firefox.wait_for("document.readyState == 'complete'")
-        firefox.evaluate("""{
+        add = """{
           const dataTransfer = new DataTransfer(), input = document.querySelector("[type=file]");
-          dataTransfer.items.add(new File(["kind: Pod"], "a.yaml"));
+          dataTransfer.items.add(new File(["%s"], "%s"));
           input.files = dataTransfer.files;
           input.dispatchEvent(new Event("change"));
-        }""")
+        }"""
+        firefox.evaluate(add % ("kind: Pod", "a.yaml"))
         firefox.wait_for_text("[role=status]", "Added the file a.yaml")
         firefox.open(url + "history")
         assert firefox.evaluate("document.querySelector('table').innerText").count("Marker 2") == 2
+        firefox.open(url)
+        firefox.wait_for("document.readyState == 'complete'")
+        firefox.evaluate(add % ("name,email\\nLearner Z,z@example.edu", "class.csv"))
+        firefox.wait_for_text("main", "Nothing has changed yet")
+        firefox.click("main .primary")
+        firefox.wait_for_text("[role=status]", "Joined: 1")
         assert firefox.errors == []
