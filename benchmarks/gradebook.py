@@ -21,6 +21,7 @@ from k8slab.classroom.grader.model.late_penalty import Rule
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Key, open_gradebook
 from k8slab.classroom.grader.record.definitions import outline_of
+from k8slab.classroom.grader.record.people import merge
 from k8slab.classroom.grader.record.standings import Standings
 from k8slab.classroom.grader.run.graded_batch import StoredResult
 from tests.classroom.gradebook.serving import served
@@ -59,8 +60,8 @@ def _get(url: str) -> bytes:
 
 
 def _page_seconds(folder: Path, learners: int) -> dict[str, float]:
-    """Return the median time of the page after a mark and a new learner, and with all cached columns removed."""
-    seconds: dict[str, list[float]] = {"after a change": [], "with an empty cache": []}
+    """Return the median time of the page after a mark and a new learner, after a merge, and without cached columns."""
+    seconds: dict[str, list[float]] = {"after a change": [], "after a merge": [], "with an empty cache": []}
     with served(folder) as url, open_gradebook(folder) as book:
         assert _get(url).count(b"<td><a ") == learners * ASSIGNMENTS
         for turn in map(str, range(7)):
@@ -68,6 +69,9 @@ def _page_seconds(folder: Path, learners: int) -> dict[str, float]:
                 book.put(values.LEARNER, Key(learner="new"), turn)
                 book.put(values.MARK, Key("week-00", "new"), values.ManualPoints(comment=turn))
             seconds["after a change"].append(wall(lambda: _get(url)))
+            with book.change("benchmark", "Merged two learners"):
+                merge(book, f"learner-00{turn}", "learner-049")
+            seconds["after a merge"].append(wall(lambda: _get(url)))
             for name in book.subjects(values.ASSIGNMENT):
                 book.set_note(f"column {name}", "")
             seconds["with an empty cache"].append(wall(lambda: _get(url)))

@@ -7,6 +7,7 @@ import hashlib
 import io
 import sqlite3
 import time
+from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from datetime import UTC, datetime
@@ -127,45 +128,78 @@ def cell_of(one: Standing) -> Cell:
 
 
 class _Cached(NamedTuple):
-    """A column, a digest of what it was computed from, and the timestamp of its next deadline."""
+    """A column, with the number of the newest change at that time, and the timestamp of its next deadline.
+
+    ``inputs`` is a digest of what all its cells depend on. ``answers`` is from `_answers`.
+    """
 
     column: Column
-    inputs: str
+    change: int
     expires: float | None
+    inputs: str
+    answers: dict[str, list[str]]
 
 
-def _computed(standings: Standings, inputs: str) -> _Cached:
+def _answers(book: Gradebook) -> dict[str, list[str]]:
+    """Return the instructor's answers about logins and names, which hold in all assignments, by learner."""
+    logins = [(key.learner, f"{is_theirs} {key.item}") for key, is_theirs in book.all(values.LOGIN).items()]
+    answers = defaultdict(list)
+    for learner, answer in sorted([*logins, *accepted_names(book)]):
+        answers[learner].append(answer)
+    return dict(answers)
+
+
+def _read_cache(book: Gradebook, note: str, inputs: str) -> _Cached | None:
+    """Return the cached column, unless it has other inputs or a deadline has passed."""
+    with suppress(msgspec.MsgspecError):
+        cached = msgspec.json.decode(book.note(note), type=_Cached)
+        if cached.inputs == inputs and (cached.expires is None or time.time() < cached.expires):
+            return cached
+    return None
+
+
+def _outdated(book: Gradebook, subjects: Sequence[str], cached: _Cached, answers: dict[str, list[str]]) -> set[str]:
+    """Return the learners whose entries have changed. "" stands for the entries of the assignment itself."""
+    changed = {learner for kind, learner in book.changed_since(cached.change, subjects) if kind != values.WEIGHT.name}
+    return changed | {one for one in (*answers, *cached.answers) if answers.get(one) != cached.answers.get(one)}
+
+
+def _computed(standings: Standings, kept: Mapping[str, Cell]) -> tuple[Column, float | None]:
+    """Return a column that reuses the ``kept`` cells, and the timestamp of its next deadline."""
     cells, deadlines = {}, []
     extended = (learner for some in standings.instructions.extensions.values() for learner in some)
-    for one in map(standings.of, dict.fromkeys([_ANYONE_ELSE, *standings.names, *extended])):
-        cells[one.learner] = cell_of(one)
-        if cells[one.learner].state == NOT_DUE and (late := one.parts[0].late):
+    for learner in dict.fromkeys([_ANYONE_ELSE, *standings.names, *extended]):
+        if learner in kept and kept[learner].state != NOT_DUE:
+            cells[learner] = kept[learner]
+            continue
+        cells[learner] = cell_of(one := standings.of(learner))
+        if cells[learner].state == NOT_DUE and (late := one.parts[0].late):
             deadlines.append(late.moment.timestamp())
     column = Column(standings.assignment._replace(late=standings.late), standings.maximum, cells)
-    return _Cached(column, inputs, min(deadlines, default=None))
+    return column, min(deadlines, default=None)
 
 
-def _column(book: Gradebook, definition: Definition, learners: dict[str, str], of_term: object) -> Column:
-    """Return an assignment's column. It is cached in the gradebook, because a term has thousands of marks.
-
-    ``of_term`` has the decisions for all assignments that marks depend on.
-    """
-    rows = manual_rows(book, definition.subjects)
+def _column(
+    book: Gradebook, definition: Definition, learners: dict[str, str], answers: dict[str, list[str]]
+) -> tuple[Column, dict[str, str]]:
+    """Return an assignment's column, and the note that caches it if that is outdated. A term has thousands of marks."""
+    change, rows = book.latest(), manual_rows(book, definition.subjects)
     # Only the learners whom `by-hand.csv` names matter, so a new learner outdates no column.
     named = {same_id(row.student) for row in rows}
     learners = {learner: "" for learner in sorted(learners) if named and same_id(learner) in named}
-    changes = list(map(book.latest_of, definition.subjects))
     table = (rows, row_changes(book), book.note(NEWEST_BATCH)) if rows else None
-    inputs = version(), time.tzname, definition, changes, table, learners, of_term
-    digest, note = hashlib.sha256(msgspec.json.encode(inputs)).hexdigest(), f"column {definition.assignment.name}"
-    with suppress(msgspec.MsgspecError):
-        known = msgspec.json.decode(book.note(note), type=_Cached)
-        if known.inputs == digest and (known.expires is None or time.time() < known.expires):
-            return known.column
-    made = _computed(Standings(book, definition, learners), digest)
-    with suppress(sqlite3.OperationalError):  # The marks can be read on a full disk too.
-        book.set_note(note, msgspec.json.encode(made).decode())
-    return made.column
+    inputs = hashlib.sha256(msgspec.json.encode((version(), time.tzname, definition, table, learners))).hexdigest()
+    note = f"column {definition.assignment.name}"
+    cached = _read_cache(book, note, inputs)
+    outdated = _outdated(book, definition.subjects, cached, answers) if cached else {""}
+    if cached and not outdated:
+        return cached.column, {}
+    standings, kept = Standings(book, definition, learners), {}
+    # In a group, one member's entries change the marks of all.
+    if cached and "" not in outdated and not standings.groups:
+        kept = {learner: cell for learner, cell in cached.column.cells.items() if learner not in outdated}
+    column, expires = _computed(standings, kept)
+    return column, {note: msgspec.json.encode(_Cached(column, change, expires, inputs, answers)).decode()}
 
 
 def duplicates_in(book: Gradebook, table: Table) -> list[tuple[Row, Row, str]]:
@@ -187,12 +221,15 @@ def duplicates_in(book: Gradebook, table: Table) -> list[tuple[Row, Row, str]]:
 
 def read_table(book: Gradebook, learners: dict[str, str]) -> Table:
     """Return the table of a gradebook. ``learners`` is from `read_learners`."""
-    of_term = list(book.all(values.LOGIN).items()), sorted(accepted_names(book))
+    answers = _answers(book)
     weights = {key.subject: weight for key, weight in book.all(values.WEIGHT).items()}
-    columns = [
-        _column(book, one, learners, of_term)._replace(weight=weights.get(one.assignment.name))
-        for one in read_definitions(book)
-    ]
+    columns, notes = [], {}
+    for one in read_definitions(book):
+        column, note = _column(book, one, learners, answers)
+        columns.append(column._replace(weight=weights.get(one.assignment.name)))
+        notes |= note
+    with suppress(sqlite3.OperationalError):  # The marks can be read on a full disk too.
+        book.set_notes(notes)
     names = {learner: "" for column in columns for learner in column.cells if learner != _ANYONE_ELSE} | learners
     rows = [
         Row(learner, names[learner], [column.cells.get(learner) or column.cells[_ANYONE_ELSE] for column in columns])

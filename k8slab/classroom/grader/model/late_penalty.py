@@ -97,7 +97,9 @@ def _local(moment: datetime, zone: str = "") -> datetime:
 
 def counting_version(versions: Sequence[T], time_of: Callable[[T], datetime | None], late: Rule | None) -> T:
     """Return the newest version that can earn points, or else the newest. ``versions`` has the oldest first."""
-    return next((one for one in reversed(versions) if not (late and late.takes_all(time_of(one)))), versions[-1])
+    if late is None or len(versions) == 1:
+        return versions[-1]
+    return next((one for one in reversed(versions) if not late.takes_all(time_of(one))), versions[-1])
 
 
 def cutoff_text(late: Rule | None) -> str:

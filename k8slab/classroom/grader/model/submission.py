@@ -12,6 +12,7 @@ import re
 import stat
 import sys
 from collections.abc import Collection, Iterator
+from functools import lru_cache
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -90,6 +91,7 @@ class Submission(NamedTuple):
         return same_id(student) in map(same_id, self.logins)
 
 
+@lru_cache(maxsize=10_000)
 def same_id(student: str) -> str:
     """Return the form in which IDs that people typed are compared."""
     return as_id(student.strip()).casefold()

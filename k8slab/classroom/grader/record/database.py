@@ -187,6 +187,10 @@ def open_copy(folder: Path) -> Iterator[Gradebook]:
         yield Gradebook(Path(os.path.abspath(folder)), connection)
 
 
+def _placeholders(values: Collection[str]) -> str:
+    return ", ".join("?" * len(values))
+
+
 class Gradebook:
     """An open gradebook. Values change only within `change`."""
 
@@ -224,7 +228,7 @@ class Gradebook:
         query, values = "kind = ? AND value IS NOT NULL", [kind.name]
         if subjects is not None:
             values += (names := list(subjects))
-            query += f" AND subject IN ({', '.join('?' * len(names))})"
+            query += f" AND subject IN ({_placeholders(names)})"
         if learner:
             query, values = f"{query} AND learner = ?", [*values, learner]
         rows = self._sql.execute(f"SELECT subject, learner, item, value FROM entries WHERE {query}", values)
@@ -241,9 +245,11 @@ class Gradebook:
         (number,) = self._sql.execute(query, (kind.name, *key)).fetchone()
         return set(self._sql.execute("SELECT DISTINCT kind, item FROM history WHERE change = ?", [number]))
 
-    def changed(self, kind: Kind[Any], key: Key) -> int:
-        """Return the number of the newest change to a value, or 0."""
-        return self._entry(kind.name, key)[1]
+    def all_changed(self, kind: Kind[Any], subjects: Collection[str]) -> dict[Key, int]:
+        """Return the number of the newest change to each value of a kind in some subjects."""
+        query = "SELECT subject, learner, item, change FROM entries WHERE kind = ?"
+        query += f" AND subject IN ({_placeholders(subjects)})"
+        return {Key(*row[:3]): row[3] for row in self._sql.execute(query, [kind.name, *subjects])}
 
     def subjects(self, kind: Kind[Any]) -> list[str]:
         """Return the subjects that have a value of a kind."""
@@ -266,10 +272,10 @@ class Gradebook:
         """Return the number of the newest change."""
         return int(self._sql.execute("SELECT coalesce(max(number), 0) FROM changes").fetchone()[0])
 
-    def latest_of(self, subject: str) -> int:
-        """Return the number of the newest change to a value of a subject."""
-        query = "SELECT max(change) FROM entries WHERE subject = ?"
-        return int(self._sql.execute(query, [subject]).fetchone()[0] or 0)
+    def changed_since(self, number: int, subjects: Collection[str]) -> set[tuple[str, str]]:
+        """Return the kinds and learners of the values in some subjects that are newer than a change."""
+        query = f"SELECT kind, learner FROM entries WHERE change > ? AND subject IN ({_placeholders(subjects)})"
+        return set(self._sql.execute(query, [number, *subjects]))
 
     @contextmanager
     def change(self, author: str, summary: str, *, seen: int | None = None, is_fixed: bool = False) -> Iterator[None]:
@@ -362,6 +368,11 @@ class Gradebook:
 
     def set_note(self, name: str, text: str) -> None:
         """Write a note."""
-        if self.note(name) != text:
+        self.set_notes({name: text})
+
+    def set_notes(self, notes: Mapping[str, str]) -> None:
+        """Write notes in one statement, because each statement outside a change waits for the disk."""
+        if rows := [(name, text) for name, text in notes.items() if self.note(name) != text]:
+            query = f"REPLACE INTO notes VALUES {', '.join(['(?, ?)'] * len(rows))}"
             with self._waiting_once():
-                self._sql.execute("REPLACE INTO notes VALUES (?, ?)", (name, text))
+                self._sql.execute(query, [cell for row in rows for cell in row])

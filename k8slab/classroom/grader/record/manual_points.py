@@ -68,7 +68,9 @@ class ByHand:
 
     def rows_for(self, result: Result) -> list[ManualRow]:
         """Return the rows that name a result, in their order."""
-        students = map(same_id, (result.student or result.learner, result.origin.terms.group)) if self.rows else ()
+        if not self.rows:
+            return []
+        students = map(same_id, (result.student or result.learner, result.origin.terms.group))
         numbers = {number for student in students for number in self._numbers.get(student, ())}
         return [row for number in sorted(numbers) if (row := self.rows[number]).is_for(result)]
 

@@ -7,6 +7,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
+from functools import cached_property
 
 import msgspec
 
@@ -240,9 +241,9 @@ class Standings:
         if not is_row and (seen := self.marks[one.learner][key].verdict):
             return seen
         # Neither a table nor k8slab 1.2 records the verdict, so it comes from the history.
-        entered = self._row_changes[row.place] if is_row else self._book.changed(values.MARK, key)
+        entered = self._row_changes[row.place] if is_row else self._mark_changes[key]
         keys = [Key(part.exercise, one.learner) for part in one.parts]
-        if all(self._book.changed(values.RESULT, each) <= entered for each in keys):
+        if all(self._result_changes.get(each, 0) <= entered for each in keys):
             return ""
         results = {}
         for part, each in zip(one.parts, keys, strict=True):
@@ -253,6 +254,14 @@ class Standings:
                 stored = next((value for number, value in versions if number > entered and value), None)
             results[part.exercise] = stored and resubmissions.counted(stored, part.late)
         return attention.verdict_of(results, self.outlines, key.subject, key.item)
+
+    @cached_property
+    def _mark_changes(self) -> dict[Key, int]:
+        return self._book.all_changed(values.MARK, self.rules.subjects)
+
+    @cached_property
+    def _result_changes(self) -> dict[Key, int]:
+        return self._book.all_changed(values.RESULT, self.outlines)
 
     def _title(self, key: Key) -> str:
         """Return the title of what manual points are for."""
