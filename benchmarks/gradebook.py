@@ -21,7 +21,7 @@ from k8slab.classroom.grader.model.late_penalty import Rule
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Key, open_gradebook
 from k8slab.classroom.grader.record.definitions import outline_of
-from k8slab.classroom.grader.record.people import merge
+from k8slab.classroom.grader.record.merging import merge
 from k8slab.classroom.grader.record.standings import Standings
 from k8slab.classroom.grader.run.graded_batch import StoredResult
 from tests.classroom.gradebook.serving import served

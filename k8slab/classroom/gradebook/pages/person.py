@@ -7,7 +7,7 @@ import hashlib
 from k8slab.classroom.gradebook.web import Request, Response
 from k8slab.classroom.grader.export.term_table import Row, duplicates_in, read_table
 from k8slab.classroom.grader.intake.people import Person
-from k8slab.classroom.grader.record import people, values
+from k8slab.classroom.grader.record import merging, values
 from k8slab.classroom.grader.record.database import Gradebook, Key
 from k8slab.classroom.grader.record.definitions import find_definition
 from k8slab.errors import K8sLabError
@@ -66,7 +66,7 @@ def merge(request: Request) -> Response:
     if not other or _known(request, other) == learner:
         raise K8sLabError("choose the learner's other row")
     with request.change(f"Merged {other} into {learner}"):
-        people.merge(request.book, other, learner)
+        merging.merge(request.book, other, learner)
     return request.redirect("person", learner=learner)
 
 
@@ -77,7 +77,7 @@ def separate(request: Request) -> Response:
     if not other or not (matched or Key("", learner, other) in book.all(values.MERGED, learner=learner)):
         raise K8sLabError("this learner has changed since you opened the page: look at it again")
     with request.change(f"Separated {other} from {learner}"):
-        people.separate(book, learner, other, matched[0].matched_name if matched else "")
+        merging.separate(book, learner, other, matched[0].matched_name if matched else "")
     return request.redirect("person", learner=other)
 
 
@@ -100,7 +100,7 @@ def settle(request: Request) -> Response:
             if not is_same:
                 book.put(values.OTHER_PERSON, Key("", source, target), True)
             elif source != target:
-                people.merge(book, source, target)
+                merging.merge(book, source, target)
                 merged = {old: target if now == source else now for old, now in merged.items()} | {source: target}
     return request.redirect("")
 
@@ -115,4 +115,4 @@ def _precedence(book: Gradebook, learner: str) -> tuple[bool, int, int]:
     key = Key(learner=learner)
     rank = (book.get(values.PERSON, key) or Person()).rank
     versions = book.versions(values.LEARNER, key)
-    return people.has_own_login(book, learner), rank, versions[0][0] if versions else 0
+    return merging.has_own_login(book, learner), rank, versions[0][0] if versions else 0

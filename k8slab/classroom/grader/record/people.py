@@ -1,28 +1,25 @@
-"""The people in a gradebook: how they join and leave it, and how two rows become one. All writes need a change."""
+"""The people in a gradebook: how they join and leave it, and how they get a new ID. All writes need a change."""
 
 from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from itertools import combinations, permutations
+from itertools import combinations
 from typing import Any
 
 from msgspec.structs import replace
 
 from k8slab.classroom.grader.intake.people import Matcher, Mention, People, Person, as_identifier, name_key
 from k8slab.classroom.grader.lms.class_list import merged as merged_terms
-from k8slab.classroom.grader.model.submission import HUB_SYSTEM, same_id
+from k8slab.classroom.grader.model.submission import same_id
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Gradebook, Key, Kind
-from k8slab.classroom.grader.record.definitions import read_definitions
-from k8slab.classroom.grader.record.values import Merged
 from k8slab.classroom.grader.run.graded_batch import StoredResult
-from k8slab.errors import K8sLabError
 
 #: What `possible_duplicates` says of learners who share only that.
 SAME_NAME = "the name"
 #: What belongs to a learner in all assignments.
-_PERSONAL: tuple[Kind[Any], ...] = values.LOGIN, values.MERGED, values.OTHER_PERSON, values.WITHDRAWN
+PERSONAL: tuple[Kind[Any], ...] = values.LOGIN, values.MERGED, values.OTHER_PERSON, values.WITHDRAWN
 
 
 def read_people(book: Gradebook) -> People:
@@ -58,7 +55,7 @@ def add_mentions(book: Gradebook, lists: Sequence[Sequence[Mention]], may_join: 
         namesakes += [pair for name, some in by_name.items() if name for pair in combinations(some[:10], 2)]
     for old, new in matcher.renamed.items():
         if old in before.names:
-            _absorb(book, old, new)
+            absorb(book, old, new)
     after = matcher.people
     members = {one for one in after.names if one in before.names or one in matcher.renamed.values() or may_join(one)}
     for learner in sorted(members):
@@ -91,70 +88,10 @@ def remove_listed(book: Gradebook, learners: Iterable[str]) -> None:
                 book.put(values.EXCUSED, key, None)
 
 
-def has_own_login(book: Gradebook, learner: str) -> bool:
-    """Return whether a learner has work from a hub, which knows them only by this ID."""
-    results = book.all(values.RESULT, learner=learner).values()
-    return bool(book.all(values.VERSION, learner=learner)) or any(
-        one.result.origin.system == HUB_SYSTEM for one in results
-    )
-
-
-def merge(book: Gradebook, source: str, target: str) -> None:
-    """Give all entries of one learner to another, who then has both IDs, and is enrolled if either was.
-
-    Raises K8sLabError.
-    """
-    if has_own_login(book, source):
-        raise K8sLabError(f"{source} has handed in work under this login: merge {target} into {source} instead")
-    for key in book.all(values.MARK, learner=source):
-        if book.get(values.MARK, key._replace(learner=target)) not in (None, book.get(values.MARK, key)):
-            raise K8sLabError(f"both have manual points or a comment for {key.item or key.subject}: clear one first")
-    own, kept = (book.get(values.PERSON, Key(learner=one)) or Person() for one in (source, target))
-    name = book.get(values.LEARNER, Key(learner=source)) or ""
-    subjects = sorted(_subjects(book, source) - _subjects(book, target))
-    for first, second in permutations((source, target)):
-        book.put(values.OTHER_PERSON, Key("", first, second), None)
-    withdrawn = book.learners(values.WITHDRAWN)
-    displaced = _absorb(book, source, target)
-    book.put(values.WITHDRAWN, Key(learner=target), {source, target} <= withdrawn or None)
-    identifiers = dict.fromkeys([*kept.identifiers, as_identifier(source), *own.identifiers])
-    person = Person(list(identifiers), max(own.rank, kept.rank), [*kept.former, *own.former])
-    book.put(values.PERSON, Key(learner=target), person)
-    book.put(values.LEARNER, Key(learner=target), book.get(values.LEARNER, Key(learner=target)) or name)
-    book.put(values.MERGED, Key("", target, source), Merged(name, own, subjects, displaced))
-
-
-def separate(book: Gradebook, learner: str, other: str, name: str = "") -> None:
-    """Give the work that came under the ID ``other`` its own row again, and remember that this is another person."""
-    merged = book.get(values.MERGED, Key("", learner, other)) or Merged(name, Person())
-    theirs = {as_identifier(other), *merged.person.identifiers}
-    results = book.all(values.RESULT, learner=learner)
-    subjects = {*merged.subjects, *(key.subject for key, one in results.items() if as_identifier(one.own_id) in theirs)}
-    for one in read_definitions(book):
-        graded = {key.subject for key in results}.intersection(one.subjects)
-        subjects |= {*one.subjects} if graded and graded <= subjects and not merged.displaced else set()
-    _move(book, learner, other, sorted(subjects))
-    for stored in merged.displaced:
-        owner = other if as_identifier(stored.result.student) in theirs else learner
-        book.put(values.RESULT, Key(stored.result.exercise, owner), _owned(stored, owner))
-    if person := book.get(values.PERSON, Key(learner=learner)):
-        kept = [one for one in person.identifiers if one not in theirs]
-        book.put(values.PERSON, Key(learner=learner), replace(person, identifiers=kept))
-    book.put(values.LEARNER, Key(learner=other), merged.name)
-    book.put(values.PERSON, Key(learner=other), merged.person)
-    book.put(values.MERGED, Key("", learner, other), None)
-    book.put(values.ALIAS, Key(item=same_id(other)), None)
-    book.put(values.OTHER_PERSON, Key("", learner, other), True)
-
-
-def _subjects(book: Gradebook, learner: str) -> set[str]:
-    return {key.subject for kind in (values.RESULT, *values.DECISIONS) for key in book.all(kind, learner=learner)}
-
-
-def _absorb(book: Gradebook, source: str, target: str) -> list[StoredResult]:
-    """Move all of a learner's entries to another ID, and return the results that this displaces."""
-    displaced = _move(book, source, target, None)
-    for kind in _PERSONAL:
+def absorb(book: Gradebook, source: str, target: str) -> None:
+    """Move all of a learner's entries to another ID."""
+    move(book, source, target, None)
+    for kind in PERSONAL:
         _move_entries(book, kind, source, target, None)
     for key in (key for key in book.all(values.OTHER_PERSON) if key.item == source):
         book.put(values.OTHER_PERSON, key, None)
@@ -163,12 +100,10 @@ def _absorb(book: Gradebook, source: str, target: str) -> list[StoredResult]:
     for key in (Key(item=same_id(source)), *(key for key, one in book.all(values.ALIAS).items() if one == source)):
         book.put(values.ALIAS, key, target)
     remove_learner(book, source)
-    return displaced
 
 
-def _move(book: Gradebook, source: str, target: str, subjects: list[str] | None) -> list[StoredResult]:
-    """Move results and decisions. Of two results the newer counts, or else the better. Return the other ones."""
-    displaced = []
+def move(book: Gradebook, source: str, target: str, subjects: list[str] | None) -> None:
+    """Move results and decisions. Of two results the newer counts, or else the better."""
     for key, stored in book.all(values.RESULT, subjects, source).items():
         counted = stored
         if rival := book.get(values.RESULT, key._replace(learner=target)):
@@ -176,16 +111,14 @@ def _move(book: Gradebook, source: str, target: str, subjects: list[str] | None)
                 first, counted = sorted((stored, rival), key=lambda one: one.time.timestamp() if one.time else 0)
                 counted = replace(counted, earlier=[*first.earlier, replace(first, earlier=[]), *counted.earlier])
             else:
-                first, counted = sorted((stored, rival), key=lambda one: one.result.rank)
-            displaced.append(first)
+                counted = max(rival, stored, key=lambda one: one.result.rank)
         book.put(values.RESULT, key, None)
-        book.put(values.RESULT, key._replace(learner=target), _owned(counted, target))
+        book.put(values.RESULT, key._replace(learner=target), owned(counted, target))
     for key, terms in book.all(values.EXTENSION, subjects, source).items():
         if other := book.get(values.EXTENSION, key._replace(learner=target)):
             book.put(values.EXTENSION, key._replace(learner=target), merged_terms([other, terms]))
     for kind in values.DECISIONS:
         _move_entries(book, kind, source, target, subjects)
-    return displaced
 
 
 def _move_entries(book: Gradebook, kind: Kind[Any], source: str, target: str, subjects: list[str] | None) -> None:
@@ -195,7 +128,7 @@ def _move_entries(book: Gradebook, kind: Kind[Any], source: str, target: str, su
             book.put(kind, moved, value)
 
 
-def _owned(stored: StoredResult, learner: str) -> StoredResult:
+def owned(stored: StoredResult, learner: str) -> StoredResult:
     """Return a result as that of a learner. It remembers the ID under which it came."""
     own = stored.own_id or stored.result.student
     return replace(
@@ -203,7 +136,7 @@ def _owned(stored: StoredResult, learner: str) -> StoredResult:
         result=replace(stored.result, student=learner),
         own_id="" if own == learner else own,
         matched_name="" if own == learner else stored.matched_name,
-        earlier=[_owned(one, learner) for one in stored.earlier],
+        earlier=[owned(one, learner) for one in stored.earlier],
     )
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import datetime
-from typing import Any
+from typing import Any, NamedTuple
 
 from msgspec import Struct, field
 
@@ -67,16 +67,23 @@ class ManualPoints(Struct):
     verdict: str = ""
 
 
-class Merged(Struct):
-    """A learner as they were before they were merged into another, so that the two can be separated again.
+class MergedEntry(NamedTuple):
+    """The values that two learners had under one key before their merge, and the merged one, each as JSON or ""."""
 
-    ``subjects`` are those in which only they had entries. ``displaced`` has the results of either that do not count.
-    """
+    kind: str
+    subject: str
+    item: str
+    of_source: str
+    of_target: str
+    merged: str
+
+
+class Merged(Struct):
+    """A learner as they were before they were merged into another, so that the two can be separated again."""
 
     name: str
     person: Person
-    subjects: list[str] = []
-    displaced: list[StoredResult] = []
+    entries: list[MergedEntry] = []
 
 
 class Table(Struct):

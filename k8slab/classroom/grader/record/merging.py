@@ -1,0 +1,124 @@
+"""The merging of two rows of one person, and their separation. All writes need a change."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator
+from itertools import permutations
+from typing import Any
+
+import msgspec
+from msgspec.structs import replace
+
+from k8slab.classroom.grader.intake.people import Person, as_identifier
+from k8slab.classroom.grader.model.submission import HUB_SYSTEM, same_id
+from k8slab.classroom.grader.record import values
+from k8slab.classroom.grader.record.database import Gradebook, Key, Kind
+from k8slab.classroom.grader.record.definitions import read_definitions
+from k8slab.classroom.grader.record.people import PERSONAL, absorb, move, owned
+from k8slab.classroom.grader.record.values import Merged, MergedEntry
+from k8slab.classroom.grader.run.graded_batch import StoredResult
+from k8slab.errors import K8sLabError
+
+_KINDS: dict[str, Kind[Any]] = {kind.name: kind for kind in (values.RESULT, *values.DECISIONS, *PERSONAL)}
+
+
+def has_own_login(book: Gradebook, learner: str) -> bool:
+    """Return whether a learner has work from a hub, which knows them only by this ID."""
+    results = book.all(values.RESULT, learner=learner).values()
+    return bool(book.all(values.VERSION, learner=learner)) or any(
+        one.result.origin.system == HUB_SYSTEM for one in results
+    )
+
+
+def merge(book: Gradebook, source: str, target: str) -> None:
+    """Give all entries of one learner to another, who then has both IDs, and is enrolled if either was.
+
+    Raises K8sLabError.
+    """
+    if has_own_login(book, source):
+        raise K8sLabError(f"{source} has handed in work under this login: merge {target} into {source} instead")
+    for key in book.all(values.MARK, learner=source):
+        if book.get(values.MARK, key._replace(learner=target)) not in (None, book.get(values.MARK, key)):
+            raise K8sLabError(f"both have manual points or a comment for {key.item or key.subject}: clear one first")
+    own, kept = (book.get(values.PERSON, Key(learner=one)) or Person() for one in (source, target))
+    name = book.get(values.LEARNER, Key(learner=source)) or ""
+    for first, second in permutations((source, target)):
+        book.put(values.OTHER_PERSON, Key("", first, second), None)
+    of_source, of_target = _entries(book, source), _entries(book, target)
+    withdrawn = book.learners(values.WITHDRAWN)
+    absorb(book, source, target)
+    book.put(values.WITHDRAWN, Key(learner=target), {source, target} <= withdrawn or None)
+    identifiers = dict.fromkeys([*kept.identifiers, as_identifier(source), *own.identifiers])
+    person = Person(list(identifiers), max(own.rank, kept.rank), [*kept.former, *own.former])
+    book.put(values.PERSON, Key(learner=target), person)
+    book.put(values.LEARNER, Key(learner=target), book.get(values.LEARNER, Key(learner=target)) or name)
+    after = _entries(book, target)
+    entries = [
+        MergedEntry(*key, of_source.get(key, ""), of_target.get(key, ""), after.get(key, ""))
+        for key in of_source | of_target
+    ]
+    book.put(values.MERGED, Key("", target, source), Merged(name, own, entries))
+
+
+def _entries(book: Gradebook, learner: str) -> dict[tuple[str, str, str], str]:
+    """Return a learner's values as JSON, by kind, subject and item."""
+    return {
+        (name, key.subject, key.item): msgspec.json.encode(value).decode()
+        for name, kind in _KINDS.items()
+        for key, value in book.all(kind, learner=learner).items()
+    }
+
+
+def separate(book: Gradebook, learner: str, other: str, name: str = "") -> None:
+    """Give the ID ``other`` its own row again, and remember that this is another person.
+
+    Both get the entries that they had before the merge. A newer entry goes with the work that it is about.
+    """
+    merged = book.get(values.MERGED, Key("", learner, other)) or Merged(name, Person())
+    theirs = {as_identifier(other), *merged.person.identifiers}
+    subjects, present = _subjects_of(book, learner, theirs), _entries(book, learner)
+    for entry in merged.entries:
+        if present.get(entry[:3]) == entry.merged:
+            book.put(_KINDS[entry.kind], Key(entry.subject, learner, entry.item), None)
+    move(book, learner, other, subjects)
+    for kind, key, value in _before_merge(merged, learner, other):
+        if book.get(kind, key) is None:
+            book.put(kind, key, value)
+    for owner in (learner, other):
+        for key, stored in book.all(values.RESULT, learner=owner).items():
+            earlier = [one for one in stored.earlier if _is_from(one, theirs) == _is_from(stored, theirs)]
+            book.put(values.RESULT, key, owned(replace(stored, earlier=earlier), owner))
+    if person := book.get(values.PERSON, Key(learner=learner)):
+        kept = [one for one in person.identifiers if one not in theirs]
+        book.put(values.PERSON, Key(learner=learner), replace(person, identifiers=kept))
+    book.put(values.LEARNER, Key(learner=other), merged.name)
+    book.put(values.PERSON, Key(learner=other), merged.person)
+    book.put(values.MERGED, Key("", learner, other), None)
+    for key, present_id in book.all(values.ALIAS).items():
+        if present_id == learner and key.item in map(same_id, theirs):
+            book.put(values.ALIAS, key, None if key.item == same_id(other) else other)
+    book.put(values.OTHER_PERSON, Key("", learner, other), True)
+
+
+def _is_from(stored: StoredResult, identifiers: Collection[str]) -> bool:
+    return as_identifier(stored.own_id or stored.result.student) in identifiers
+
+
+def _subjects_of(book: Gradebook, learner: str, identifiers: Collection[str]) -> list[str]:
+    """Return the exercises, and the whole assignments, in which a learner's work came under some identifiers."""
+    results = book.all(values.RESULT, learner=learner)
+    subjects = {key.subject for key, stored in results.items() if _is_from(stored, identifiers)}
+    for one in read_definitions(book):
+        graded = {key.subject for key in results}.intersection(one.subjects)
+        if graded and graded <= subjects:
+            subjects.update(one.subjects)
+    return sorted(subjects)
+
+
+def _before_merge(merged: Merged, learner: str, other: str) -> Iterator[tuple[Kind[Any], Key, Any]]:
+    """Yield the values that the two learners had before their merge."""
+    for entry in merged.entries:
+        kind = _KINDS[entry.kind]
+        for owner, text in ((other, entry.of_source), (learner, entry.of_target)):
+            if text:
+                yield kind, Key(entry.subject, owner, entry.item), kind.decoder.decode(text)
