@@ -108,6 +108,24 @@ def test_only_our_own_mark_is_corrected(you, most, grade, comment, is_corrected)
     assert returned(you)["a"] == (corrected if is_corrected else (grade, comment))
 
 
+def test_a_persons_grade_stays_theirs_after_the_gradebook_has_had_the_same_mark(you):
+    theirs = worksheet(b=("7.00", "See me"))
+    add(you, theirs)
+    you.get("publish")
+    for points in (-3, ""):
+        you.mark("b", points)
+        you.publish()
+    add(you, theirs + b"\n")
+    assert returned(you)["b"] == ("7.00", "See me")
+
+
+def test_a_merged_learners_second_row_is_named(you):
+    add(you, worksheet(a=("", ""), b=("", "")))
+    you.do("person", "merge", name="", learner="a", other="b")
+    you.publish()
+    assert "has several rows in the list; only row 3 is filled in" in you.get("publish")
+
+
 def test_our_comment_is_known_after_its_words_have_changed(you):
     add(you, worksheet(a=("", "")))
     you.mark("a", "", "Use <b> & `kubectl`,\nplease")

@@ -28,14 +28,15 @@ from k8slab.errors import K8sLabError
 class ListedMark(NamedTuple):
     """A learner's mark as a ``grade`` on the list's scale, beside what the list had.
 
-    A person wrote the cells if ``is_theirs``. ``is_fixed`` means that no choice can replace them, and ``is_entered``
-    that the returned list has our grade.
+    A person wrote one of the cells if ``is_theirs``. ``is_fixed`` means that no choice can replace them, and
+    ``is_entered`` that the returned list has our grade.
     """
 
     result: Result
     grade: str
     present: Present
     is_theirs: bool
+    is_their_grade: bool
     is_replaced: bool
     is_fixed: bool
     is_entered: bool
@@ -118,6 +119,9 @@ class Export:
                 if row is not None and _is_settled(one):
                     mark = msgspec.structs.replace(one, student=recorded[one.learner].student)
                     entries.append(self._enter(row, target, mark, rounding, bool(problem), notes))
+                    if self._rows.get(mark.student, [])[1:]:
+                        notes.append(f"{who(one)} has several rows in the list; only row {row + 1} is filled in")
+        self._returned.remember_kept((one.result, one.present.digest) for one in entries if one.is_their_grade)
         return entries, notes
 
     def data(self) -> bytes:
@@ -148,7 +152,16 @@ class Export:
         is_theirs, is_fixed = author.is_their_grade or author.is_their_comment, is_locked or present.is_excused
         is_replaced = is_theirs and not is_fixed and self._returned.may_replace(result, present.digest)
         is_entered = (is_replaced or not author.is_their_grade) and not is_fixed
-        entry = ListedMark(result, _number(grade, maximum), present, is_theirs, is_replaced, is_fixed, is_entered)
+        entry = ListedMark(
+            result,
+            _number(grade, maximum),
+            present,
+            is_theirs,
+            author.is_their_grade,
+            is_replaced,
+            is_fixed,
+            is_entered,
+        )
         if present.is_excused and not is_locked:
             notes.append(f"{who(result)} has {present.grade!r} there, which was kept")
         if not is_entered:

@@ -86,8 +86,8 @@ def rounding_of(roster: Roster, column: Column) -> float:
 def authorship(present: Present, result: Result, most: float, rounding: float, returned: ReturnedMarks) -> Authorship:
     """Decide who wrote a learner's cells.
 
-    A grade is ours if it is a mark that we gave out before the download. If the comment states points, only those
-    count, because we write both cells together.
+    A grade is ours if it is a mark that we gave out before the download, and no earlier list had it as a person's.
+    If the comment states points, only those count, because we write both cells together.
     """
     earlier = returned.earlier(result) if any(present) else []
     stated, slack = stated_points(present.comment), 0.0
@@ -111,7 +111,7 @@ def authorship(present: Present, result: Result, most: float, rounding: float, r
     matching = [grade for grade in grades if number is not None and abs(number - grade) <= rounding + slack]
     # A new grade would contradict the points in a comment that stays.
     is_pinned = is_their_comment and bool(stated) and not is_current
-    is_their_grade = bool(present.grade) and (not matching or is_pinned)
+    is_their_grade = bool(present.grade) and (not matching or is_pinned or returned.was_kept(result, present.digest))
     return Authorship(is_their_grade, is_their_comment, set(matching) == {ours})
 
 

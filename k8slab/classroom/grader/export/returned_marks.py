@@ -41,6 +41,7 @@ class ReturnedMarks:
     def __init__(self, book: Gradebook | None = None, downloaded: int = 0, replaces_all: bool = False) -> None:
         self._book, self._downloaded, self._replaces_all = book, downloaded, replaces_all
         self._filled: dict[str, dict[str, list[ReturnedMark]]] = {}
+        self._kept: dict[str, dict[str, list[str]]] = {}
         self._former_ids = former_ids(book) if book else {}
 
     def rows_in(self, roster: Roster) -> dict[str, list[int]]:
@@ -73,6 +74,27 @@ class ReturnedMarks:
         """Return whether the instructor has chosen to replace the grade and comment that have this digest."""
         chosen = self._book.get(values.REPLACE, Key(result.exercise, result.student)) if self._book else None
         return self._replaces_all or digest in (chosen or ())
+
+    def was_kept(self, result: Result, digest: str) -> bool:
+        """Return whether an earlier list had a person's grade with this digest for a learner."""
+        kept = self._kept_in(result.exercise)
+        return any(digest in kept.get(one, ()) for one in (result.student, *self._former_ids.get(result.student, ())))
+
+    def remember_kept(self, grades: Iterable[tuple[Result, str]]) -> None:
+        """Note the digests of people's grades. These stay theirs, even if one of our later marks has equal points."""
+        for result, digest in grades:
+            if not self.was_kept(result, digest):
+                self._kept_in(result.exercise).setdefault(result.student, []).append(digest)
+        notes = {f"kept {name}": msgspec.json.encode(kept).decode() for name, kept in self._kept.items() if kept}
+        with suppress(sqlite3.OperationalError):  # The marks can be downloaded on a full disk too.
+            if self._book:
+                self._book.set_notes(notes)
+
+    def _kept_in(self, assignment: str) -> dict[str, list[str]]:
+        if assignment not in self._kept:
+            note = self._book.note(f"kept {assignment}") if self._book else ""
+            self._kept[assignment] = msgspec.json.decode(note or "{}", type=dict[str, list[str]])
+        return self._kept[assignment]
 
     def _marks(self, result: Result) -> list[ReturnedMark]:
         if self._book is None:
