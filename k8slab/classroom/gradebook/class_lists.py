@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from k8slab.base import storage
 from k8slab.classroom.gradebook.inputs import path_of
-from k8slab.classroom.grader.intake.people import Matcher, mentions_of
+from k8slab.classroom.grader.intake.people import Matcher, People, Person, as_identifier, mentions_of
 from k8slab.classroom.grader.lms.class_list import ClassList
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Gradebook, Key
@@ -20,13 +20,14 @@ from k8slab.errors import K8sLabError
 class Update(NamedTuple):
     """What a list would change, each by ID with the name: who joins, who returns, and whom it does not have.
 
-    ``renamed`` has the new IDs by the present ones.
+    ``renamed`` has the new IDs by the present ones, and ``addresses`` the new addresses of those who keep their ID.
     """
 
     joining: dict[str, str]
     returning: dict[str, str]
     absent: dict[str, str]
     renamed: dict[str, str]
+    addresses: dict[str, list[str]]
 
 
 def read_list(name: str, content: bytes) -> ClassList:
@@ -61,13 +62,22 @@ def update_by(book: Gradebook, listed: ClassList) -> Update:
     matcher, ids = Matcher(people), ids_in(book, listed)
     mentions = mentions_of(listed.learners)
     matcher.add(mentions)
-    known = {*ids, *withdrawn}
+    known, addresses = {*ids, *withdrawn}, {}
+    for learner in (one for one in ids if one and one not in matcher.renamed):
+        before, after = (_addresses(each, learner) for each in (people, matcher.people))
+        if before and after - before:
+            addresses[learner] = sorted(after - before)
     return Update(
         {one.id: one.name for one, learner in zip(mentions, ids, strict=True) if not learner},
         {learner: people.names[learner] for learner in ids if learner in withdrawn},
         {learner: name for learner, name in people.names.items() if learner not in known},
         matcher.renamed,
+        addresses,
     )
+
+
+def _addresses(people: People, learner: str) -> set[str]:
+    return {one for one in (as_identifier(learner), *people.persons.get(learner, Person()).identifiers) if "@" in one}
 
 
 def enrol(book: Gradebook, listed: ClassList, *, may_join: bool) -> None:

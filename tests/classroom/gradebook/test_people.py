@@ -10,6 +10,8 @@ import re
 import pytest
 
 from k8slab.classroom.grader.intake.people import OWN_LIST, SYSTEM_LIST, Matcher, Mention, People
+from k8slab.classroom.grader.record import values
+from k8slab.classroom.grader.record.database import open_gradebook
 from tests.classroom.gradebook.classes import NAME, result
 from tests.classroom.gradebook.quick_grading import answer, instructor_at, worksheet, zipped  # noqa: F401
 
@@ -157,6 +159,47 @@ def test_a_merge_keeps_both_submissions_for_one_exercise(you):
     assert term(you) == {"a": "10 missing", "a2": "4 missing"}
     you.mark("a", -1), you.mark("a2", 1)
     assert "clear one first" in act(you, "merge", "a", other="a2") and term(you)["a2"] == "5 missing"
+
+
+def entries(you):
+    with open_gradebook(you.site.folder) as book:
+        return [book.all(kind) for kind in (values.RESULT, *values.DECISIONS, values.WITHDRAWN)]
+
+
+@pytest.mark.parametrize("seed", range(6))
+def test_separating_gives_each_row_the_entries_that_it_had(you, seed):
+    chance = random.Random(seed)
+    for learner, day, check in zip("abc", chance.sample(range(8, 13), 3), ("", "right", ""), strict=True):
+        you.do("", "add-learner", name="", id=learner)
+        exercises = chance.sample((NAME, "quota"), chance.randint(1, 2))
+        you.store(*(result(learner, day - 5, f"2026-03-{day:02} 10:00", exercise=one) for one in exercises))
+        if learner != "c":
+            you.mark(learner, 1, f"For {learner}", check)
+        you.do("assignment", "extend", whom=learner, until=f"2026-03-{day + 9}T12:00")
+    you.publish()
+    act(you, "excuse", chance.choice("abc"), exercise="quota", accept="yes")
+    act(you, "withdraw", chance.choice("abc"), accept="yes")
+    before, (first, second, third) = entries(you), chance.sample("abc", 3)
+    assert act(you, "merge", second, other=first) == act(you, "merge", third, other=second) == ""
+    assert act(you, "separate", third, other=second) == act(you, "separate", second, other=first) == ""
+    assert entries(you) == before
+
+
+def test_points_that_were_given_after_a_merge_go_with_their_work(you):
+    you.store(result("a", 8, "2026-03-08 10:00"), result("b", 4, "2026-03-09 10:00"))
+    you.mark("a", 9, check="right")
+    act(you, "merge", "a", other="b")
+    you.mark("a", -1)
+    act(you, "separate", "a", other="b")
+    assert term(you) == {"a": "9 missing", "b": "3 missing"}
+
+
+def test_the_preview_shows_a_new_address_beside_an_id_that_stays(you):
+    listed = "ID,Name,Email\n91,Learner A,{}@example.edu\n92,Learner B,b@example.edu\n"
+    you.drop("class.csv", listed.format("a"), name="")
+    you.drop("new.csv", listed.format("new"), name="", preview=1)
+    page = you.get("class-list", name="", file="new.csv", digest=re.search(r"digest=(\w+)", you.response.body)[1])
+    assert re.findall(r"now has <bdi>(.*?)<", page) == ["new@example.edu"]
 
 
 def test_rows_that_differ_in_letter_case_are_offered_also_without_a_list(you):

@@ -57,6 +57,7 @@ def test_a_members_hand_in_changes_the_cells_of_the_whole_group(instructor_at, t
 def test_a_download_changes_the_cells_of_all_learners(instructor_at, tmp_path):  # noqa: F811
     you = instructor_at(tmp_path)
     you.do("", "add-learner", name="", id="a")
+    you.do("assignment", "extend", whom="a", until="2026-03-20T23:59")
     assert term(you) == {"a": "missing missing"}
     you.drop("a.yaml", "kind: Pod")
     assert term(you) == {"a": "not graded missing"}

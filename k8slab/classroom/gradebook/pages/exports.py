@@ -187,8 +187,8 @@ def _add_list(
         made.chosen.update({name: column} if column else {})
     elif not newer:
         raise K8sLabError(
-            f"no learner with a mark is in {name}. Download the list from the course and assignment that the "
-            "submissions came from, add it on the Overview, and press Grade."
+            f"no learner with a mark is in {name}, so it may be another assignment's list. Remove it on the Overview, "
+            "add the list of the course and assignment that the submissions came from, and press Grade."
         )
 
 
