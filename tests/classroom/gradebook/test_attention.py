@@ -91,12 +91,13 @@ def test_points_for_missing_work_wait_when_the_work_arrives(you):
     assert "from no submission to 4 of 10" in you.get("publish")
 
 
-def test_only_a_zero_for_unread_work_waits(instructor_at, tmp_path):  # noqa: F811
+@pytest.mark.parametrize("file", ["README.md", "README.adoc", "job"])
+def test_only_a_zero_for_unread_work_waits(instructor_at, tmp_path, file):  # noqa: F811
     you = instructor_at(tmp_path)
     readme = "My answer:\n\n    apiVersion: v1\n    kind: Pod\n"
     work = {"wrong/a.ipynb": answer(0), "cut/a.ipynb": answer(10)[:-3], "readme/a.ipynb": answer(0)}
     you.drop(
-        "work.zip", zipped(work | {"readme/README.md": readme, "right/README.md": readme, "right/a.ipynb": answer(10)})
+        "work.zip", zipped(work | {f"readme/{file}": readme, f"right/{file}": readme, "right/a.ipynb": answer(10)})
     )
     you.grade()
     assert you.marks() == {

@@ -27,10 +27,11 @@ from k8slab.classroom.grader.model.warning import Cause, GradingWarning, about, 
 from k8slab.classroom.grader.run import activity, version_skew
 from k8slab.classroom.grader.run.details import take_details
 from k8slab.classroom.grader.run.grade import UNKNOWN_EXERCISE, Settings, wrong_exercise
-from k8slab.classroom.grader.run.graded_batch import Files, GradedBatch, ReportData, StoredResult, Text
+from k8slab.classroom.grader.run.graded_batch import Files, GradedBatch, ReportData, StoredResult
 from k8slab.classroom.grader.run.login_doubts import LoginDoubts
 from k8slab.classroom.grader.run.parallel import Progress, Workers, grade_many
 from k8slab.classroom.grader.run.result_cache import ResultCache
+from k8slab.classroom.grader.run.shown_work import with_manifests
 from k8slab.classroom.grader.run.similarity import Alike, alike
 from k8slab.course.project import files as project
 from k8slab.course.structure.release import ReleaseError, read_exercise, release_notebook
@@ -38,7 +39,6 @@ from k8slab.errors import K8sLabError
 
 #: The number of submissions per worker from which it pays to run the reference solution first and cache results.
 MANY = 4
-_MANIFEST = re.compile(r"^[ \t>]*apiVersion:", re.MULTILINE)
 
 
 def settings_for(order: Order, rules: ClassRules, exercises: Path) -> Settings:
@@ -81,7 +81,7 @@ def grade_batch(
         stored.append(_stored(result, files.add(msgspec.json.encode(details)), raw, batch, order, rules))
         stored[-1].scores_with_login = doubts.scores_with_login.get(one.learner, {}) if result.doubt else {}
         if not result.score:
-            others = [text.name for text in details.work if not text.is_answer and _is_manifest_in_prose(text)]
+            others = with_manifests(raw.files, result.files)
             beside = [clean(file.name) for file in raw.files if is_yaml(file.name) and _has_both(raw, result, rules)]
             stored[-1].unread = [*unread[id(raw)], *others, *beside][:5]
     similar = {name: _similar(preferred, name, cache.folder, handouts.get(name)) for name in exercises}
@@ -139,10 +139,6 @@ def _stored(
     if raw.attempt > 1 or (raw.id, raw.exercise) in batch.too_late:
         stored.cutoff = cutoff_text(rules.own_deadline(result.exercise, result.student, result.origin.terms))
     return stored
-
-
-def _is_manifest_in_prose(text: Text) -> bool:
-    return text.name.lower().endswith((".md", ".txt")) and bool(_MANIFEST.search(text.text))
 
 
 def _has_both(raw: RawSubmission, result: Result, rules: ClassRules) -> bool:

@@ -11,6 +11,7 @@ from typing import Any
 
 from k8slab.base import textfile
 from k8slab.classroom.grader.intake.conversion import read_bundle
+from k8slab.classroom.grader.intake.file_names import is_notebook, is_yaml
 from k8slab.classroom.grader.model.plaintext import clean
 from k8slab.classroom.grader.model.submission import Submission, Unreadable, read, read_bytes
 from k8slab.classroom.grader.run.graded_batch import Text
@@ -19,6 +20,7 @@ from k8slab.classroom.grader.run.graded_batch import Text
 MAX_TEXT, MAX_WORK = 100_000, 1_000_000
 CUT = "\n[The rest is not shown. It is in the learner's submission.]"
 _READABLE = ".md", ".markdown", ".txt", ".yaml", ".yml", ".py"
+_MANIFEST = re.compile(r"^[ \t>]*apiVersion:", re.MULTILINE)
 
 
 def work_of(
@@ -32,6 +34,12 @@ def work_of(
         texts = [] if one.missing else cells_of(one.path, handout)
     others = [(name, path) for name, path in files if name not in graded and name.lower().endswith(_READABLE)]
     return _limited(itertools.chain(texts, _files(others)))
+
+
+def with_manifests(files: Iterable[tuple[str, Path]], graded: list[str]) -> list[str]:
+    """Return the names of the ungraded files that have a manifest, although they are neither YAML nor notebooks."""
+    others = [(name, path) for name, path in files if not (name in graded or is_yaml(name) or is_notebook(name))]
+    return [clean(one.name) for one in _files(others) if _MANIFEST.search(one.text)]
 
 
 def cells_of(notebook: Path, handout: dict[str, Any] | None) -> list[Text]:
