@@ -120,7 +120,7 @@ def take_in(order: Order, rules: ClassRules, into: Path, regraded: Sequence[Resu
     if {wrong.expected.get(number, claim) for number, claim in enumerate(claims)} & set(rules.unavailable):
         raise K8sLabError(NOT_INSTALLED)
     warnings = [*hand_ins.warnings, *wrong.warnings, *enrolment.warnings, *enrolment.bad_cells, *_shared_ids(hand_ins)]
-    warnings += _unknown_assignments(learners, exercises, rules)
+    warnings += [*identification.warnings, *_unknown_assignments(learners, exercises, rules)]
     found = _submissions(hand_ins, decisions, rules, into)
     present = {one.id for one in hand_ins}
     batch = Batch(

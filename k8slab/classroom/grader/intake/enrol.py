@@ -130,6 +130,9 @@ class _Matcher:
             one = one._replace(key=row.roster.ids(row.number)[0])
         for roster in same_system or self._learners.rosters:
             if (number := roster.find(one.key, one.repository, one.id, one.name)) is not None:
+                if one.key and not same_system and roster.find("", one.name) not in (None, number):
+                    # The system's number is another learner's ID in this list, as the name shows.
+                    continue
                 listed = self._learners.at(roster, number)
                 if _has_only_name(one, roster, number):
                     if student_id(one) in self._others.get(as_id(listed.id), ()):

@@ -10,6 +10,7 @@ from k8slab.classroom.grader.intake.submissions import student_id
 from k8slab.classroom.grader.lms.class_list import ClassList
 from k8slab.classroom.grader.model.plaintext import clean
 from k8slab.classroom.grader.model.submission import HUB_SYSTEM, as_id, same_id
+from k8slab.classroom.grader.model.warning import Cause, GradingWarning
 
 
 class Identification:
@@ -22,6 +23,7 @@ class Identification:
         self._matcher = Matcher(people)
         self._is_hub = any(one.system == HUB_SYSTEM for one in submissions)
         self.mentions: list[list[Mention]] = []
+        self.warnings: list[GradingWarning] = []
         #: The match for each ID that a list or a submission has.
         self._matches: dict[str, Match] = {}
 
@@ -34,6 +36,8 @@ class Identification:
         return self._matcher.current(self._matches[own].id)
 
     def _add(self, mentions: list[Mention], taken: Collection[str] = ()) -> None:
+        if problem := self._matcher.reassigned(mentions):
+            self.warnings.append(GradingWarning(Cause.ROSTER, f"Manual points may go to the wrong learner: {problem}."))
         self.mentions.append(mentions)
         self._matches |= {
             one.id: match for one, match in zip(mentions, self._matcher.add(mentions, taken), strict=True)

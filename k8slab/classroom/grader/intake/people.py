@@ -70,10 +70,27 @@ def as_identifier(text: str) -> str:
 def name_key(name: str) -> str:
     """Return the form in which names are compared.
 
-    >>> name_key("Alpha, Learner") == name_key("learner_alpha")
+    >>> name_key("Älpha, Learner") == name_key("learner_alpha")
     True
     """
-    return " ".join(sorted(re.findall(r"[^\W_]+", as_identifier(name))))
+    without_accents = re.sub("[\u0300-\u036f]", "", unicodedata.normalize("NFD", as_identifier(name)))
+    return " ".join(sorted(re.findall(r"[^\W_]+", unicodedata.normalize("NFC", without_accents))))
+
+
+def _are_different(name: str, other: str) -> bool:
+    """Return whether two names are known, and have no word in common."""
+    words = [set(name_key(one).split()) for one in (name, other)]
+    return all(words) and not words[0] & words[1]
+
+
+def _as_saved(identifier: str) -> str:
+    """Return an identifier in the form that a spreadsheet may give it.
+
+    >>> _as_saved("01001"), _as_saved("1001.0"), _as_saved("s01")
+    ('1001', '1001', 's01')
+    """
+    number = re.fullmatch(r"0*(\d+?)(?:\.0+)?", identifier)
+    return number[1] if number else identifier
 
 
 def system_identifiers(system: str, key: str) -> list[str]:
@@ -137,6 +154,19 @@ class Matcher:
             claimed.add(matches[-1].id)
         return [one._replace(id=self.current(one.id)) for one in matches]
 
+    def reassigned(self, mentions: Iterable[Mention]) -> str:
+        """Return a sentence on the first mention that gives one learner's ID to another learner, or ""."""
+        for one in mentions:
+            name = self.people.names.get(one.id, "")
+            addresses = (self._by_identifier.get(each, set()) for each in one.identifiers if "@" in each)
+            owners = {learner for learners in addresses for learner in learners}
+            if owners and one.id not in owners and _are_different(one.name, name):
+                return (
+                    f"the list gives the ID {one.id} to {one.name}, but in the gradebook it is that of {name}. If its "
+                    "column only numbers the rows, delete that column, and add the list again"
+                )
+        return ""
+
     def current(self, learner: str) -> str:
         """Return the ID that a learner has after all mentions so far."""
         return self.renamed.get(learner, learner)
@@ -145,17 +175,20 @@ class Matcher:
         return one.id if one.id in self.people.names else self.current(self.people.merged.get(one.id, ""))
 
     def _identified(self, one: Mention, claimed: set[str]) -> str:
-        """Return the learner who has the first identifier that anyone has. In a list, a login matches an address."""
+        """Return the learner who has the first identifier that anyone has. A login matches an address in a list."""
         identifiers = [as_identifier(one.id), *one.identifiers]
-        found = [(each, self._by_identifier.get(each, set())) for each in identifiers]
+        found = [(each, self._by_identifier.get(_as_saved(each), set())) for each in identifiers]
         for each in one.identifiers if one.rank else ():
             login, at, _ = each.partition("@")
             found.append((login, (self._by_identifier if at else self._by_local_part).get(login, set())))
+        if not one.rank:
+            owners = self._by_local_part.get(identifiers[0], set())
+            found.append((identifiers[0], {each for each in owners if self.people.persons.get(each, Person()).rank}))
         for identifier, learners in found:
             learner = self._only(learners - claimed, one)
-            words = [set(name_key(name).split()) for name in (one.name, self.people.names.get(learner, ""))]
+            is_other = _are_different(one.name, self.people.names.get(learner, ""))
             # A number or a login can mean another person in another list, which their names then show.
-            if learner and ("@" in identifier or ":" in identifier or not all(words) or words[0] & words[1]):
+            if learner and ("@" in identifier or ":" in identifier or not is_other):
                 return learner
         return ""
 
@@ -172,7 +205,9 @@ class Matcher:
         known = [as_identifier(learner), *person.identifiers]
         # A list of a lower rank may have told the new address first.
         outdated = [known[0], *person.former] if "@" in learner and "@" in one.id else known
-        is_newer = one.rank == person.rank > UNLISTED and as_identifier(one.id) not in outdated
+        is_newer = one.rank == person.rank > UNLISTED and _as_saved(as_identifier(one.id)) not in map(
+            _as_saved, outdated
+        )
         if one.id != learner and one.id not in self.people.merged and (one.rank > person.rank or is_newer):
             self._forget(learner)
             person = replace(person, former=[*person.former, known[0]])
@@ -189,7 +224,7 @@ class Matcher:
     def _entries(self, learner: str) -> Iterator[set[str]]:
         person = self.people.persons.get(learner) or Person()
         for identifier in (as_identifier(learner), *person.identifiers):
-            yield self._by_identifier[identifier]
+            yield self._by_identifier[_as_saved(identifier)]
             if "@" in identifier:
                 yield self._by_local_part[identifier.partition("@")[0]]
         if person.rank and (name := name_key(self.people.names[learner])):

@@ -99,7 +99,7 @@ class ClassList:
             person, ids = roster.person(row.number), roster.ids(row.number)
             learner = added.get(person.casefold()) or self.find(person, *(ids if roster.is_own_list else ()))
             if learner is None:
-                self.learners.append(learner := Learner(person or next(filter(None, ids))))
+                self.learners.append(learner := Learner(person))
             learner.name = learner.name or roster.name(row.number)
             learner.logins = list(dict.fromkeys(filter(None, (*learner.logins, *ids))))
             learner.rows.append(row)

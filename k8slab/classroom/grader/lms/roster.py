@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import unicodedata
 from collections import defaultdict
 from collections.abc import Callable, Iterable
@@ -13,6 +14,9 @@ from k8slab.classroom.grader.lms.sheet import Sheet
 from k8slab.classroom.grader.lms.summary_rows import learner_rows
 from k8slab.classroom.grader.lms.workbook import worksheets
 from k8slab.errors import K8sLabError
+
+#: A sign, a spreadsheet's error, or a number of which a spreadsheet has kept only the first digits.
+_NO_ID = re.compile(r"\W+|#?n/a|#[\w/]+[!?]|\d[.,]\d+e\+\d+", re.IGNORECASE)
 
 
 def read_sheets(path: Path) -> list[Sheet]:
@@ -35,7 +39,9 @@ class Roster:
     def __init__(self, path: Path) -> None:
         self.path = path
         self.sheet, self.layout = layout_of(read_sheets(path), str(path))
-        self.rows = [row for row in learner_rows(self.sheet, self.layout) if any(self.ids(row))]
+        rows = learner_rows(self.sheet, self.layout)
+        self._placeholders = self._find_placeholders(rows)
+        self.rows = [row for row in rows if any(self.ids(row))]
         self._by_id = self._index(self.ids, _normalize_name)
         self._by_exact_id = self._index(self.ids, str.casefold)
         self._by_name = self._index(self._other_names, _normalize_name)
@@ -58,11 +64,32 @@ class Roster:
 
     def person(self, row: int) -> str:
         """Return the learner's ID that is the same for every exercise."""
-        return self.id_in(row, self.layout.person) or self.id_in(row, self.layout.ids[0])
+        return next(filter(None, (self.id_in(row, column) for column in (self.layout.person, *self.layout.ids))), "")
 
     def id_in(self, row: int, column: int | None) -> str:
-        """Return the ID in a cell, without the character that Brightspace writes before it."""
+        """Return the ID in a cell, without the character that Brightspace writes before it. A placeholder is none."""
+        return "" if (row, column) in self._placeholders else self._cell(row, column)
+
+    def _cell(self, row: int, column: int | None) -> str:
         return self.sheet.value(row, column).removeprefix(self.layout.id_prefix)
+
+    def _find_placeholders(self, rows: list[int]) -> set[tuple[int, int | None]]:
+        """Return the ID cells that identify nobody, in rows that have another ID.
+
+        Such a cell has a sign such as `-`, or a value that rows with different names and other IDs share.
+        """
+        found: set[tuple[int, int | None]] = set()
+        for column in self.layout.ids:
+            others = {row: [self._cell(row, one) for one in self.layout.ids if one != column] for row in rows}
+            sharing = defaultdict(list)
+            for row in (row for row in rows if any(map(letters, others[row]))):
+                sharing[self._cell(row, column)].append(row)
+            for value, some in sharing.items():
+                names = {letters(self.name(row)) for row in some} - {""}
+                is_shared = len(names) > 1 and len({letters("".join(others[row])) for row in some}) > 1
+                if is_shared or _NO_ID.fullmatch(value):
+                    found.update((row, column) for row in some)
+        return found
 
     def is_draft(self, row: int) -> bool:
         """Return whether Moodle's status is "Draft (not submitted)". In an unknown language, it never is."""

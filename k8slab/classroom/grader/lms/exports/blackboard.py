@@ -31,7 +31,7 @@ def layout(sheet: Sheet) -> Layout | None:
     if found is None:
         return None
     row, titles = found
-    matches = [(number, _ASSIGNMENT.fullmatch(cell.value)) for number, cell in enumerate(sheet.rows[row])]
+    matches = [(number, _ASSIGNMENT.fullmatch(cell.value.strip())) for number, cell in enumerate(sheet.rows[row])]
     # Other lists have names and usernames too.
     if not any(match for _, match in matches) and not numbers(titles, "last access", "availability"):
         return None

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import re
 
-from k8slab.classroom.grader.lms.exports.layout import Column, Layout, first, header_with, numbers, points
+from k8slab.classroom.grader.lms.exports.layout import Column, Layout, first, header_with, letters, numbers, points
 from k8slab.classroom.grader.lms.sheet import Sheet
 
 _ASSIGNMENT = re.compile(r".+\(\d+\)")
@@ -21,10 +21,10 @@ def layout(sheet: Sheet) -> Layout | None:
     row, titles = found
     possible = next((each for each in range(row + 1, min(row + 4, len(sheet.rows))) if _is_possible(sheet, each)), None)
     grades = [
-        Column(number, cell.value, points(sheet.value(possible, number)) if possible else 0.0)
-        for number, cell in enumerate(sheet.rows[row])
+        Column(number, title, points(sheet.value(possible, number)) if possible else 0.0)
+        for number, title in enumerate(cell.value.strip() for cell in sheet.rows[row])
         # A total of a grading period such as "(2026)" has "(read only)" as its points.
-        if _ASSIGNMENT.fullmatch(cell.value) and not (possible and sheet.value(possible, number).startswith("("))
+        if _ASSIGNMENT.fullmatch(title) and not (possible and sheet.value(possible, number).startswith("("))
     ]
     names = numbers(titles, "student") or numbers(titles, "firstname", "lastname")
     return Layout(
@@ -52,4 +52,4 @@ def _test_students(sheet: Sheet, header: int, titles: dict[str, int], names: tup
 
 
 def _is_possible(sheet: Sheet, row: int) -> bool:
-    return sheet.value(row, 0).lower() == "points possible"
+    return any(letters(cell.value) == "pointspossible" for cell in sheet.rows[row])
