@@ -232,3 +232,14 @@ def test_our_mark_is_corrected_in_a_list_with_a_merged_learners_earlier_id(you):
     you.store(result("new", 10))
     you.publish()
     assert you.get("returned", file="list.csv").decode().split()[-1] == "old,111,old,S,100"
+
+
+@pytest.mark.parametrize("comment", ["", "Copied work"])
+def test_a_persons_grade_that_equals_our_first_mark_is_not_corrected(you, comment):
+    add(you, worksheet(b=("10.00", comment)))
+    you.publish()
+    uploaded = returned(you)["b"]
+    add(you, worksheet(b=uploaded) + b"\n")
+    you.mark("b", -6)
+    you.publish()
+    assert returned(you)["b"] == uploaded

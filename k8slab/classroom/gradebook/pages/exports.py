@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import io
 import os
-import re
 import zipfile
 from pathlib import Path
 from typing import NamedTuple
@@ -16,17 +15,18 @@ from k8slab.classroom.gradebook import inputs
 from k8slab.classroom.gradebook.advice import worded
 from k8slab.classroom.gradebook.web import Request, Response
 from k8slab.classroom.grader.export import publication
-from k8slab.classroom.grader.export.fill_export import Export, Filled, ListedMark, give_back, titled_columns
+from k8slab.classroom.grader.export.fill_export import Export, Filled, ListedMark, give_back
 from k8slab.classroom.grader.export.formats import FORMATS
 from k8slab.classroom.grader.export.import_file import GRADEBOOKS
 from k8slab.classroom.grader.export.return_grades import write_returned
 from k8slab.classroom.grader.export.returned_marks import ReturnedMarks, remember_filled
 from k8slab.classroom.grader.export.term_table import read_table
+from k8slab.classroom.grader.lms.columns import titled_columns
 from k8slab.classroom.grader.lms.roster import Roster
 from k8slab.classroom.grader.model.result import Result
 from k8slab.classroom.grader.model.submission import file_stem
 from k8slab.classroom.grader.model.warning import Cause, GradingWarning
-from k8slab.classroom.grader.record.definitions import read_definitions
+from k8slab.classroom.grader.record.definitions import column_of, read_definitions
 from k8slab.classroom.grader.record.earlier_batches import read_all
 from k8slab.classroom.grader.record.standings import Standing, Standings
 from k8slab.errors import K8sLabError
@@ -96,7 +96,7 @@ def filled_list(request: Request) -> Response:
         export = Export(roster := Roster(path), ReturnedMarks(request.book, uploads[name].number))
     for standings in _term(request):
         title, everyone = standings.assignment.title, standings.all()
-        if not (column := column_of(roster, standings)):
+        if not (column := column_of(roster, standings.assignment, read_definitions(request.book))):
             notes.append(f"{title}: not entered, because no single column has this title")
         elif results := [found[-1] for one in everyone if (found := _results(standings, one))]:
             entries, remarks = export.fill(_for_list(results, roster), column)
@@ -128,16 +128,6 @@ def _lists(request: Request, subjects: list[str], folder: Path) -> list[Path]:
     for name, upload in uploads.items():
         storage.write(folder / name, inputs.path_of(request.book, upload).read_bytes(), sync=False)
     return [folder / name for name in uploads if Roster(folder / name).layout.grades]
-
-
-def column_of(roster: Roster, standings: Standings) -> str:
-    """Return the title of the only column with the assignment's title or name in it, as whole words, or ""."""
-    for title in (standings.assignment.title, standings.assignment.name):
-        pattern = r"\W*".join(re.findall(r"\w+", title))
-        found = [one.title for one in titled_columns(roster, title) if re.search(rf"(?i)\b{pattern}\b", one.title)]
-        if len(found) == 1:
-            return found[0]
-    return ""
 
 
 def compared_lists(request: Request, marked: list[Standing]) -> Lists:
@@ -177,7 +167,8 @@ def _add_list(
         # The only column of the term's list may be another assignment's.
         choices = [] if is_own and len(titles) == 1 else titles
         made.columns.extend(title for title in choices if title not in made.columns)
-        column = (_chosen_column(request, roster) or column_of(roster, request.standings)) if choices else titles[0]
+        titled = column_of(roster, request.standings.assignment, read_definitions(request.book))
+        column = (_chosen_column(request, roster) or titled) if choices else titles[0]
         if not column:
             title = request.standings.assignment.title
             raise K8sLabError(f"{name} has no single column called {title}. Choose the column for the marks.")

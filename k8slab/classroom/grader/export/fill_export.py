@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections import Counter, defaultdict
 from collections.abc import Sequence
 from pathlib import Path
@@ -16,6 +15,7 @@ from k8slab.classroom.grader.export.present_grades import Present, authorship, r
 from k8slab.classroom.grader.export.returned_marks import ReturnedMarks
 from k8slab.classroom.grader.intake.assignments import majority
 from k8slab.classroom.grader.intake.repository_ids import named_in, other_ids
+from k8slab.classroom.grader.lms.columns import has_title, titled_columns
 from k8slab.classroom.grader.lms.exports import Column, points
 from k8slab.classroom.grader.lms.roster import Roster
 from k8slab.classroom.grader.model.origin import Origin
@@ -28,8 +28,9 @@ from k8slab.errors import K8sLabError
 class ListedMark(NamedTuple):
     """A learner's mark as a ``grade`` on the list's scale, beside what the list had.
 
-    A person wrote one of the cells if ``is_theirs``. ``is_fixed`` means that no choice can replace them, and
-    ``is_entered`` that the returned list has our grade.
+    ``is_theirs`` means that a person wrote the comment, or a grade that differs from ours, and ``is_their_grade`` that
+    they wrote the grade. No choice can replace the cells if ``is_fixed``. The returned list has our grade if
+    ``is_entered``.
     """
 
     result: Result
@@ -121,7 +122,7 @@ class Export:
                     entries.append(self._enter(row, target, mark, rounding, bool(problem), notes))
                     if self._rows.get(mark.student, [])[1:]:
                         notes.append(f"{who(one)} has several rows in the list; only row {row + 1} is filled in")
-        self._returned.remember_kept((one.result, one.present.digest) for one in entries if one.is_their_grade)
+        self._returned.remember_theirs((one.result, one.present.value) for one in entries if one.is_their_grade)
         return entries, notes
 
     def data(self) -> bytes:
@@ -149,9 +150,9 @@ class Export:
         most = points(maximum) or column.maximum
         grade = scaled(result, most)
         author = authorship(present, result, most, rounding, self._returned)
-        is_theirs, is_fixed = author.is_their_grade or author.is_their_comment, is_locked or present.is_excused
+        is_theirs, is_fixed = author.is_other_grade or author.is_their_comment, is_locked or present.is_excused
         is_replaced = is_theirs and not is_fixed and self._returned.may_replace(result, present.digest)
-        is_entered = (is_replaced or not author.is_their_grade) and not is_fixed
+        is_entered = (is_replaced or not author.is_other_grade) and not is_fixed
         entry = ListedMark(
             result,
             _number(grade, maximum),
@@ -202,12 +203,6 @@ def _with_listed_ids(results: Sequence[Result], roster: Roster) -> list[Result]:
     ]
 
 
-def titled_columns(roster: Roster, title: str) -> list[Column]:
-    """Return the columns that have this title, or else those that have it in their title."""
-    found = [one for one in roster.layout.grades if title and _plain(title) in _plain(one.title)]
-    return [one for one in found if _plain(re.sub(r"\(\d+\)$", "", one.title)) == _plain(title)] or found
-
-
 def _column(roster: Roster, exercise: str, wanted: str, only: bool, titled: bool) -> Column | None:
     """Return the column for an exercise: the ``wanted`` one, the one with its name, or the only one.
 
@@ -232,7 +227,7 @@ def _of_one_exercise(roster: Roster, column: Column, results: list[Result], note
     rows = [(_row(roster, one), one) for one in results]
     listed = [(row, one) for row, one in rows if row is not None]
     names = sorted({one.exercise for _, one in listed if one.exercise})
-    titled = [name for name in names if _plain(name) in _plain(column.title)]
+    titled = [name for name in names if has_title(column, name)]
     expected = titled or majority((row, one.exercise) for row, one in listed if one.exercise)
     if len(expected) != 1:
         raise K8sLabError(
@@ -261,10 +256,6 @@ def _row(roster: Roster, result: Result) -> int | None:
     if row is not None and result.origin.system == HUB_SYSTEM and is_lookalike(result.student, roster.ids(row)):
         return None
     return row
-
-
-def _plain(title: str) -> str:
-    return re.sub(r"[\W_]+", "", title).casefold()
 
 
 def _is_settled(result: Result) -> bool:

@@ -46,6 +46,11 @@ class Present(NamedTuple):
         return float(f"{re.sub('[.,]', '', found[1])}.{found[2] or 0}")
 
     @property
+    def value(self) -> float | str:
+        """The grade, as a number if it is one."""
+        return self.grade if self.number is None else self.number
+
+    @property
     def is_excused(self) -> bool:
         """Whether the cell has Canvas's word for an excused learner."""
         return self.grade.casefold() == "ex"
@@ -53,8 +58,7 @@ class Present(NamedTuple):
     @property
     def digest(self) -> str:
         """A text that identifies both values, however a download formats them."""
-        grade = self.grade if self.number is None else self.number
-        return hashlib.sha256(ascii((grade, self.comment)).encode()).hexdigest()[:16]
+        return hashlib.sha256(ascii((self.value, self.comment)).encode()).hexdigest()[:16]
 
 
 class Authorship(NamedTuple):
@@ -63,6 +67,11 @@ class Authorship(NamedTuple):
     is_their_grade: bool
     is_their_comment: bool
     is_up_to_date: bool
+
+    @property
+    def is_other_grade(self) -> bool:
+        """Whether a person's grade differs from ours."""
+        return self.is_their_grade and not self.is_up_to_date
 
 
 def scaled(mark: ReturnedMark | Result, most: float) -> float:
@@ -105,14 +114,13 @@ def authorship(present: Present, result: Result, most: float, rounding: float, r
         marks, slack = [ReturnedMark(*stated)], abs(scaled(ReturnedMark(0.005, stated[1]), most))
     is_their_comment = bool(present.comment) and not is_our_comment
     ours, number = scaled(result, most), present.number
-    if number is not None and abs(number - ours) < 0.005:
-        return Authorship(False, is_their_comment, True)
     grades = [scaled(mark, most) for mark in marks]
     matching = [grade for grade in grades if number is not None and abs(number - grade) <= rounding + slack]
     # A new grade would contradict the points in a comment that stays.
     is_pinned = is_their_comment and bool(stated) and not is_current
-    is_their_grade = bool(present.grade) and (not matching or is_pinned or returned.was_kept(result, present.digest))
-    return Authorship(is_their_grade, is_their_comment, set(matching) == {ours})
+    is_their_grade = bool(present.grade) and (not matching or is_pinned or returned.was_theirs(result, present.value))
+    is_equal = number is not None and abs(number - ours) < 0.005
+    return Authorship(is_their_grade, is_their_comment, is_equal or (not is_their_grade and set(matching) == {ours}))
 
 
 def _as_stated(mark: ReturnedMark | Result) -> tuple[float, float]:

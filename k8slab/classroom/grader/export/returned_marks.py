@@ -22,6 +22,9 @@ from k8slab.classroom.grader.record.database import Gradebook, Key
 from k8slab.classroom.grader.record.people import former_ids, read_people
 from k8slab.errors import K8sLabError
 
+#: The grades that people have entered in one assignment, by learner.
+_Grades = dict[str, list[float | str]]
+
 
 class ReturnedMark(NamedTuple):
     """A mark that was given out, the newest change at that time, and the stored file with its feedback page."""
@@ -41,7 +44,7 @@ class ReturnedMarks:
     def __init__(self, book: Gradebook | None = None, downloaded: int = 0, replaces_all: bool = False) -> None:
         self._book, self._downloaded, self._replaces_all = book, downloaded, replaces_all
         self._filled: dict[str, dict[str, list[ReturnedMark]]] = {}
-        self._kept: dict[str, dict[str, list[str]]] = {}
+        self._theirs: dict[str, _Grades] = {}
         self._former_ids = former_ids(book) if book else {}
 
     def rows_in(self, roster: Roster) -> dict[str, list[int]]:
@@ -75,26 +78,26 @@ class ReturnedMarks:
         chosen = self._book.get(values.REPLACE, Key(result.exercise, result.student)) if self._book else None
         return self._replaces_all or digest in (chosen or ())
 
-    def was_kept(self, result: Result, digest: str) -> bool:
-        """Return whether an earlier list had a person's grade with this digest for a learner."""
-        kept = self._kept_in(result.exercise)
-        return any(digest in kept.get(one, ()) for one in (result.student, *self._former_ids.get(result.student, ())))
+    def was_theirs(self, result: Result, grade: float | str) -> bool:
+        """Return whether an earlier list had this grade for a learner, and a person had entered it."""
+        seen = self._theirs_in(result.exercise)
+        return any(grade in seen.get(one, ()) for one in (result.student, *self._former_ids.get(result.student, ())))
 
-    def remember_kept(self, grades: Iterable[tuple[Result, str]]) -> None:
-        """Note the digests of people's grades. These stay theirs, even if one of our later marks has equal points."""
-        for result, digest in grades:
-            if not self.was_kept(result, digest):
-                self._kept_in(result.exercise).setdefault(result.student, []).append(digest)
-        notes = {f"kept {name}": msgspec.json.encode(kept).decode() for name, kept in self._kept.items() if kept}
+    def remember_theirs(self, grades: Iterable[tuple[Result, float | str]]) -> None:
+        """Note the grades that people have entered. These stay theirs, even if one of our marks has equal points."""
+        for result, grade in grades:
+            if not self.was_theirs(result, grade):
+                self._theirs_in(result.exercise).setdefault(result.student, []).append(grade)
+        notes = {f"theirs {name}": msgspec.json.encode(seen).decode() for name, seen in self._theirs.items() if seen}
         with suppress(sqlite3.OperationalError):  # The marks can be downloaded on a full disk too.
             if self._book:
                 self._book.set_notes(notes)
 
-    def _kept_in(self, assignment: str) -> dict[str, list[str]]:
-        if assignment not in self._kept:
-            note = self._book.note(f"kept {assignment}") if self._book else ""
-            self._kept[assignment] = msgspec.json.decode(note or "{}", type=dict[str, list[str]])
-        return self._kept[assignment]
+    def _theirs_in(self, assignment: str) -> _Grades:
+        if assignment not in self._theirs:
+            note = self._book.note(f"theirs {assignment}") if self._book else ""
+            self._theirs[assignment] = msgspec.json.decode(note or "{}", type=_Grades)
+        return self._theirs[assignment]
 
     def _marks(self, result: Result) -> list[ReturnedMark]:
         if self._book is None:

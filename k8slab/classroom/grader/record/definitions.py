@@ -8,6 +8,8 @@ from typing import Any
 
 from k8slab.classroom.grader.checks.rubric import Outline
 from k8slab.classroom.grader.intake.assignment_rules import Assignment
+from k8slab.classroom.grader.lms.columns import column_for
+from k8slab.classroom.grader.lms.roster import Roster
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Gradebook, Key, Kind
 from k8slab.classroom.grader.record.values import Definition
@@ -34,6 +36,13 @@ def find_definition(book: Gradebook, name: str) -> Definition:
     raise K8sLabError(
         f"the gradebook has no assignment {name!r}: {f'choose one of {names}' if names else 'create one'}"
     )
+
+
+def column_of(roster: Roster, assignment: Assignment, definitions: Iterable[Definition]) -> str:
+    """Return the title of a list's column for one of the term's assignments, or ""."""
+    others = (one.assignment.title for one in definitions if one.assignment.name != assignment.name)
+    column = column_for(roster, [assignment.title, assignment.name], others)
+    return column.title if column else ""
 
 
 def _order(one: Definition) -> tuple[float, str, str]:

@@ -2,6 +2,7 @@
 
 import pytest
 
+from k8slab.classroom.grader.lms.columns import column_for
 from k8slab.classroom.grader.lms.roster import Roster
 
 BOTH = [("a@example.org", "Learner A"), ("b@example.org", "Learner B")]
@@ -79,3 +80,50 @@ def test_blackboards_file_with_tabs(tmp_path, titles):
     roster = read(tmp_path, "".join("\t".join(f'"{cell}"' for cell in row) + "\n" for row in rows), "utf-16")
     assert (people(roster), roster.ids(1)) == ([("ua", "Learner A")], ("ua", "7001"))
     assert roster.layout.grades == ((5, grades[1], 1000),)
+
+
+@pytest.mark.parametrize("last", ["Teilnehmende,,2", ",,2", "Alle,2 people,", "合计,2人,", "Number of students,,3"])
+def test_a_row_of_units_and_a_count_are_no_persons(tmp_path, last):
+    text = f"name,email,student id\ntext,address,number\nLearner A,{{a}},7001\nLearner B,{{b}},7002\n{last}"
+    assert people(read(tmp_path, text)) == BOTH
+
+
+def test_a_last_learner_with_a_short_id_is_a_person(tmp_path):
+    assert len(read(tmp_path, "id,name\n0,A\n1,B\n2,C").rows) == 3
+
+
+@pytest.mark.parametrize("placeholder", ["-", "n/a", "tbd", "0", "2.02401E+11", "#REF!"])
+def test_a_placeholder_is_no_id(tmp_path, placeholder):
+    text = f"ID number,Name,Email\n{placeholder},Learner A,{{a}}\n{placeholder},Learner B,{{b}}"
+    assert people(read(tmp_path, text)) == BOTH
+
+
+def test_one_learner_may_have_several_rows(tmp_path):
+    roster = read(tmp_path, "id,name,email,assignment\n7,Learner A,{a},one\n7,A. Learner,{a},two")
+    assert [roster.person(row) for row in roster.rows] == ["7", "7"]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Student, ID, Section, hw (5) \nPoints\u00a0Possible,,,20\nA,1,S,",
+        "ID,Student,Section,hw (5)\n,Points Possible,,20\n1,A,S,",
+        "Last Name,First Name,Username, hw [Total Pts: 20 Score] |5 \nA,Learner,ua,",
+    ],
+)
+def test_an_edited_gradebook_keeps_its_column_and_maximum(tmp_path, text):
+    assert [(one.number, one.maximum) for one in read(tmp_path, text).layout.grades] == [(3, 20)]
+
+
+@pytest.mark.parametrize(
+    ("titles", "expected"),
+    [
+        ("Lab 1 (7),Lab 1 notes (8)", "Lab 1 (7)"),
+        ("Lab 1: Pods (7),Lab 10 (8)", "Lab 1: Pods (7)"),
+        ("Jobs (7),Lab 1 retake (8)", None),
+        ("Pre-Lab 1 Quiz (7),Lab 10 (8)", None),
+    ],
+)
+def test_an_assignment_gets_no_other_assignments_column(tmp_path, titles, expected):
+    column = column_for(read(tmp_path, f"Student,ID,Section,{titles}\nA,1,S,,"), ["Lab 1"], ["Lab 1 retake", "Lab"])
+    assert (column and column.title) == expected

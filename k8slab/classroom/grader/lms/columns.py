@@ -1,0 +1,51 @@
+"""The choice of the column that a learning system's gradebook has for an assignment."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Sequence
+
+from k8slab.classroom.grader.lms.exports import Column
+from k8slab.classroom.grader.lms.exports.layout import letters
+from k8slab.classroom.grader.lms.roster import Roster
+
+#: What Canvas and Blackboard write after a column's title.
+_SUFFIX = re.compile(r"\(\d+\)$|(?:\[[^\]]*\])?\s*\|\s*\d+$")
+
+
+def has_title(column: Column, title: str) -> bool:
+    """Return whether a column's title contains a title, apart from case and punctuation. A number must be whole.
+
+    >>> [has_title(Column(0, one), "hw1") for one in ("HW 1: Pods (7)", "HW10 (8)")]
+    [True, False]
+    """
+    parts = re.findall(r"\d+|[^\W\d_]", title.casefold())
+    pattern = r"[\W_]*".join(rf"(?<!\d){part}(?!\d)" if part.isdigit() else part for part in parts)
+    return bool(parts and re.search(pattern, column.title.casefold()))
+
+
+def titled_columns(roster: Roster, title: str) -> list[Column]:
+    """Return the columns that have this title, or else those that have it in their title."""
+    found = [one for one in roster.layout.grades if has_title(one, title)]
+    return [one for one in found if letters(_SUFFIX.sub("", one.title)) == letters(title)] or found
+
+
+def column_for(roster: Roster, titles: Sequence[str], others: Iterable[str]) -> Column | None:
+    """Return the only column that has one of an assignment's titles in it as whole words, or None.
+
+    ``others`` are the titles of the other assignments. A column belongs to the longest title that it has.
+    """
+    rivals = list(others)
+    for title in titles:
+        longer = [other for other in rivals if len(letters(other)) > len(letters(title))]
+        found = [one for one in titled_columns(roster, title) if _has_words(one, title)]
+        found = [one for one in found if not any(_has_words(one, other) for other in longer)]
+        if len(found) == 1:
+            return found[0]
+    return None
+
+
+def _has_words(column: Column, title: str) -> bool:
+    """Return whether a column's title has some words. "Pre-Lab" is one word."""
+    pattern = r"\W*".join(re.findall(r"\w+", title))
+    return bool(re.search(rf"(?i)(?<!\w-)\b{pattern}\b", column.title))
