@@ -10,9 +10,9 @@ from k8slab.base import storage
 from k8slab.classroom.gradebook.inputs import path_of
 from k8slab.classroom.grader.intake.people import Matcher, People, Person, as_identifier, mentions_of
 from k8slab.classroom.grader.lms.class_list import ClassList
-from k8slab.classroom.grader.record import values
+from k8slab.classroom.grader.record import excuses, values
 from k8slab.classroom.grader.record.database import Gradebook, Key
-from k8slab.classroom.grader.record.people import add_mentions, read_people, remove_listed
+from k8slab.classroom.grader.record.people import add_mentions, ids_in, read_people, remove_listed
 from k8slab.classroom.grader.record.tables import current_ids
 from k8slab.errors import K8sLabError
 
@@ -41,19 +41,17 @@ def read_list(name: str, content: bytes) -> ClassList:
 
 
 def stored_lists(book: Gradebook, subjects: list[str] | None = None) -> Iterator[tuple[Key, ClassList]]:
-    """Yield the lists of some or all subjects that can still be read."""
-    for key, upload in book.all(values.UPLOAD, subjects).items():
+    """Yield the lists of some or all subjects that can still be read, oldest first."""
+    for key, upload in sorted(book.all(values.UPLOAD, subjects).items(), key=lambda one: one[1].number):
         with suppress(K8sLabError, OSError):
             if upload.is_roster:
                 yield key, read_list(key.item, path_of(book, upload).read_bytes())
 
 
-def ids_in(book: Gradebook, listed: ClassList) -> list[str]:
-    """Return the ID of each learner in a list, or "" if the class does not have them."""
-    matcher = Matcher(read_people(book))
-    matches = matcher.add(mentions_of(listed.learners))
-    stored = {new: old for old, new in matcher.renamed.items()}
-    return ["" if one.is_new else stored.get(one.id, one.id) for one in matches]
+def require_same_ids(book: Gradebook, listed: ClassList) -> None:
+    """Raise K8sLabError if a list gives one learner's ID to another, who would then get their marks."""
+    if problem := Matcher(read_people(book)).reassigned(mentions_of(listed.learners)):
+        raise K8sLabError(problem)
 
 
 def update_by(book: Gradebook, listed: ClassList) -> Update:
@@ -94,12 +92,6 @@ def remove_those_only_in(book: Gradebook, listed: ClassList) -> None:
     remove_listed(book, set(ids_in(book, listed)) - named - {""})
 
 
-def excuse_listed(book: Gradebook, listed: ClassList, assignment: str, column: str) -> None:
-    """Excuse the learners who have Canvas's `EX` in a column, within a change, unless the instructor has said no."""
-    (roster,) = listed.rosters
-    number = next((one.number for one in roster.layout.grades if one.title == column), None)
-    cells = [roster.sheet.value(one.rows[0].number, number) for one in listed.learners]
-    if roster.layout.system == "Canvas" and "EX" in map(str.upper, cells):
-        for learner, cell in zip(ids_in(book, listed), cells, strict=True):
-            if learner and cell.upper() == "EX" and book.get(values.EXCUSED, Key(assignment, learner)) is None:
-                book.put(values.EXCUSED, Key(assignment, learner), True)
+def follow_excuses(book: Gradebook) -> None:
+    """Give and end excuses as the stored lists say, within a change."""
+    excuses.follow_lists(book, [(key.subject, listed) for key, listed in stored_lists(book)])

@@ -254,6 +254,7 @@ def test_the_order_of_imports_changes_no_mark(instructor_at, tmp_path, seed):  #
     [
         (("a@x.edu", "A", ["a@x.edu"], SYSTEM_LIST), ("a", "", ["a"], OWN_LIST), True),
         (("a@x.edu", "A", ["a@x.edu"], SYSTEM_LIST), ("a@y.edu", "A", ["a@y.edu"], SYSTEM_LIST), False),
+        (("017", "A", ["017"], OWN_LIST), ("17.0", "A", ["17.0"], OWN_LIST), True),
         (("a", "One", ["a", "17"], OWN_LIST), ("b", "Two", ["b", "17"], OWN_LIST), False),
         (("a", "", ["a", "canvas:17"], SYSTEM_LIST), ("b", "", ["b", "17"], OWN_LIST), False),
     ],
@@ -278,3 +279,54 @@ def test_a_draft_in_moodle_needs_attention_until_it_is_submitted(you):
     you.drop("sheet.csv", worksheet(MAIL, "1,Learner A,a@example.edu"))
     you.grade()
     assert "Withheld: 0." in you.get("publish")
+
+
+def test_work_stays_with_a_learner_whose_address_is_no_longer_in_a_list(you):
+    listed = "name,email,student id\nLearner A,{}@example.edu,91\n"
+    you.drop("class.csv", listed.format("a") + "Learner B,b@example.edu,92\n", name="")
+    you.drop("work.zip", zipped({"a/a.ipynb": answer(10), "b/a.ipynb": answer(5)}))
+    you.grade()
+    act(you, "withdraw", "b@example.edu", accept="yes")
+    you.drop("class.csv", listed.format("new"), name="")
+    you.grade()
+    assert term(you) == {"new@example.edu": "10 missing"}
+
+
+def test_moodles_number_is_not_the_id_of_a_learner_with_another_name(you):
+    you.drop("class.csv", "name,email,student id\nOne,a@example.edu,91\nTwo,b@example.edu,92\n", name="")
+    you.drop("work.zip", zipped({"One_92_assignsubmission_file/a.ipynb": answer(10)}))
+    you.grade()
+    assert term(you) == {"a@example.edu": "undecided missing", "b@example.edu": "missing missing"}
+
+
+def test_a_list_that_gives_a_learners_id_to_another_is_refused(you):
+    you.drop("class.csv", "id,name,email\n1,One,a@example.edu\n2,Two,b@example.edu\n", name="")
+    you.store(result("2", 5))
+    shifted = b"id,name,email\n1,New,c@example.edu\n2,One,a@example.edu\n3,Two,b@example.edu\n"
+    assert "gives the ID 2 to One" in you.do("", "upload", shifted, name="", file="class.csv")
+    you.drop("class.csv", re.sub(rb"(?m)^\w+,", b"", shifted), name="")
+    assert term(you) == {"1": "missing missing", "2": "5 missing", "c@example.edu": "missing missing"}
+
+
+def test_canvas_excuses_only_while_its_newest_list_says_so(you):
+    listed = "Student,ID,SIS Login ID,Section,Week 1 (5)\nA,41,a,S,{}\n"
+    you.store(result("a", 10))
+    you.drop("first.csv", listed.format("EX"), name="")
+    you.drop("second.csv", listed.format(""), name="")
+    assert term(you) == {"a": "10 missing"}
+    for removed, expected in (("second.csv", "excused missing"), ("first.csv", "10 missing")):
+        you.do("", "remove-upload", name="", file=removed)
+        assert term(you) == {"a": expected}
+
+
+def test_a_weight_stays_when_an_assignment_gets_points_of_its_own(you):
+    you.store(result("a", 10), result("a", 0, exercise="quota"))
+    you.do("", "set-weights", name="", **{f"weight:{NAME}": "30"})
+    assert you.assign(name=NAME, **{f"weight-{NAME}": "4"}) == ""
+    assert percentages(you) == {"a": "75"}
+
+
+def test_a_groups_members_are_found_in_any_letter_case(you):
+    you.drop("class.csv", CLASS, name="")
+    assert you.do("assignment", "set-groups", members="Team: A@example.edu, b@example.edu") == ""
+    assert "Team: a@example.edu, b@example.edu" in you.get("assignment")

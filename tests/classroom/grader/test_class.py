@@ -150,6 +150,21 @@ def test_a_deadline_is_never_skipped_in_silence(room, capsys):
     assert "No late penalty was applied to Twin (Twin_1), Twin (Twin_2):" in capsys.readouterr().out
 
 
+def test_canvas_excuses_a_learner_in_a_command_too(room, capsys):
+    pack(room / "canvas.zip", [("a_101_9001_a.ipynb", solved("first"))])
+    Path("canvas.csv").write_text("Student,ID,SIS Login ID,Section,first (5)\nA,101,a,S,EX\n")
+    assert grade("canvas.zip", rosters=[Path("canvas.csv")]) == {"a": ("first", 4)}
+    assert "withdrawn or excused from first, so graded but not returned: A\n" in capsys.readouterr().out
+
+
+def test_a_renumbered_roster_is_reported(room, capsys):
+    pack(room / "work.zip", [("a/a.ipynb", solved("first")), ("b/a.ipynb", solved("first"))])
+    for rows in ("1,One,a@example.org\n2,Two,b@example.org", "1,Two,b@example.org\n2,One,a@example.org"):
+        Path("list.csv").write_text(f"id,name,email\n{rows}")
+        grade("work.zip", rosters=[Path("list.csv")])
+    assert capsys.readouterr().out.count("the list gives the ID 1 to Two") == 1
+
+
 def test_late_anonymous_files_from_canvas(room):
     names = "LATE_anon_Xy9zQ_9002_a.ipynb", "anon_Ab3dE_9003_a.ipynb", "LATE_101_9004_a.ipynb"
     pack(room / "canvas.zip", [*((name, solved("first")) for name in names), "LATE_anon_Xy9zQ_text.html"])

@@ -8,7 +8,6 @@ from collections import Counter, defaultdict
 from k8slab.classroom.gradebook import class_lists, inputs
 from k8slab.classroom.gradebook.advice import ON_DECISIONS, worded
 from k8slab.classroom.gradebook.pages.settings import read_time
-from k8slab.classroom.gradebook.pages.uploads import excuse_listed
 from k8slab.classroom.gradebook.rendering import time_text
 from k8slab.classroom.gradebook.web import Request, Response
 from k8slab.classroom.grader.export.class_report import class_report
@@ -52,13 +51,8 @@ def grade(request: Request) -> Response:
     if request.texts("date_order") and request.text("date_order") in ("", *ORDERS):
         request.book.set_note(inputs.DATE_ORDER, request.text("date_order"))
     # A list may be older than the assignment for which it has excused learners.
-    lists = [
-        listed for _, listed in class_lists.stored_lists(request.book, ["", *request.standings.definition.subjects])
-    ]
-    with request.book.change(
-        request.visit.author, f"Excused those whom Canvas excuses from {request.standings.assignment.title}"
-    ):
-        excuse_listed(request, lists, [request.standings])
+    with request.book.change(request.visit.author, "Updated the excuses from Canvas's lists"):
+        class_lists.follow_excuses(request.book)
     request.site.runner.start(request.book, request.standings.assignment.name, request.visit.author)
     return request.redirect("assignment", name=request.text("name"))
 
@@ -116,8 +110,10 @@ def set_groups(request: Request) -> Response:
         if not (group and members):
             raise K8sLabError(f"{line!r} is not a group: write its name, a colon, and its members' IDs with commas")
         for member in filter(None, map(str.strip, re.split("[,;，]", members))):
-            if groups.setdefault(request.known_learner(member), group) != group:
-                raise K8sLabError(f"{member} is in both {groups[member]} and {group}: remove them from one")
+            same = [one for one in standings.names if one.casefold() == member.casefold()]
+            learner = request.known_learner(same[0] if len(same) == 1 else member)
+            if groups.setdefault(learner, group) != group:
+                raise K8sLabError(f"{member} is in both {groups[learner]} and {group}: remove them from one")
     with request.change(f"Changed the groups of {standings.assignment.title}"):
         request.book.remove(values.GROUP, standings.definition.subjects)
         for member, group in groups.items():

@@ -61,6 +61,8 @@ def save(request: Request) -> Response:
         name = _name(request, title, weights, old)
         if old and old.name != name:
             request.book.put(values.ASSIGNMENT, Key(old.name), None)
+            request.book.put(values.WEIGHT, Key(name), request.book.get(values.WEIGHT, Key(old.name)))
+            request.book.put(values.WEIGHT, Key(old.name), None)
         assignment = Assignment(name, title, weights, _rule(request), groups=bool(request.text("groups")))
         request.book.put(values.ASSIGNMENT, Key(name), Definition(assignment, values.PAGE))
     return request.redirect("assignment", name=name)

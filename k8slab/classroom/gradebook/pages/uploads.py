@@ -4,20 +4,17 @@ from __future__ import annotations
 
 import hashlib
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from contextlib import contextmanager
 
 from k8slab.base import storage
 from k8slab.classroom.gradebook import class_lists
 from k8slab.classroom.gradebook.inputs import path_of
-from k8slab.classroom.gradebook.pages import exports
 from k8slab.classroom.gradebook.web import Request, Response
 from k8slab.classroom.grader.intake.people import name_key
 from k8slab.classroom.grader.lms.class_list import ClassList
-from k8slab.classroom.grader.record import values
+from k8slab.classroom.grader.record import excuses, values
 from k8slab.classroom.grader.record.database import Key
-from k8slab.classroom.grader.record.definitions import read_definitions
-from k8slab.classroom.grader.record.standings import Standings
 from k8slab.classroom.grader.record.values import Upload
 from k8slab.errors import K8sLabError
 
@@ -38,6 +35,8 @@ def add(request: Request) -> Response:
     upload = _upload(request, name, content, listed)
     if is_term and upload.participants:
         raise K8sLabError(f"{name} is the worksheet of one assignment: add it on that assignment's page")
+    if listed:
+        class_lists.require_same_ids(request.book, listed)
     path_of(request.book, upload).parent.mkdir(exist_ok=True)
     storage.write(path_of(request.book, upload), content)
     update = class_lists.update_by(request.book, listed) if listed and is_term and not request.site.is_hub else None
@@ -112,21 +111,8 @@ def _adding(request: Request, name: str, upload: Upload, listed: ClassList | Non
             # have other IDs for the same learners.
             may_join = not subjects[-1] or not (listed.rosters[0].is_own_list or request.standings.results)
             class_lists.enrol(book, listed, may_join=may_join)
-            excuse_listed(request, [listed], [request.standings] if subjects[-1] else _term(request))
+            excuses.follow_lists(book, [(subjects[-1], listed)])
         yield
-
-
-def _term(request: Request) -> Iterator[Standings]:
-    return (Standings(request.book, one, {}) for one in read_definitions(request.book))
-
-
-def excuse_listed(request: Request, lists: Iterable[ClassList], assignments: Iterable[Standings]) -> None:
-    """Excuse the learners whom Canvas's lists excuse from some assignments, within a change."""
-    lists = [one for one in lists if one.rosters[0].layout.system == "Canvas"]
-    for standings in assignments if lists else ():
-        for listed in lists:
-            column = exports.column_of(listed.rosters[0], standings)
-            class_lists.excuse_listed(request.book, listed, standings.assignment.name, column)
 
 
 def digest_of(name: str, content: bytes) -> str:
@@ -152,7 +138,10 @@ def remove(request: Request) -> Response:
         for subject in subjects:
             book.put(values.UPLOAD, Key(subject, item=name), None)
         for listed in lists:
+            excuses.forget_list(book, subjects[-1], listed)
             class_lists.remove_those_only_in(book, listed)
+        if lists:
+            class_lists.follow_excuses(book)
     return request.redirect(request.page, name=request.text("name"))
 
 

@@ -21,12 +21,13 @@ from k8slab.classroom.grader.intake.cloud_storage import is_address, send, witho
 from k8slab.classroom.grader.intake.collect import require
 from k8slab.classroom.grader.intake.instructions import ClassRules, Instructions, class_rules
 from k8slab.classroom.grader.intake.sources import open_sources
+from k8slab.classroom.grader.lms.class_list import ClassList
 from k8slab.classroom.grader.lms.roster import read_sheets
 from k8slab.classroom.grader.model.late_penalty import Rule
 from k8slab.classroom.grader.model.result import Result
 from k8slab.classroom.grader.model.submission import same_id
 from k8slab.classroom.grader.model.warning import GradingWarning
-from k8slab.classroom.grader.record import database, earlier_batches, importing, table_files, tables, values
+from k8slab.classroom.grader.record import database, earlier_batches, excuses, importing, table_files, tables, values
 from k8slab.classroom.grader.record.batch_marks import BatchMarks, marks_of_batch
 from k8slab.classroom.grader.record.database import (
     Gradebook,
@@ -240,6 +241,7 @@ def _store(book: Gradebook, graded: GradedBatch, out: Path, order: Order, rules:
             book.put(values.ASSIGNMENT, Key(one.name), values.Definition(one, PAGE))
         results = [one for one in graded.results if (one.result.exercise, one.result.student) not in newer]
         store(book, replace(graded, results=results), COMMAND, [Key(*one) for one in before - newer])
+        excuses.follow_lists(book, [("", ClassList([Path(one)])) for one in order.rosters])
         if out == earlier_batches.main_folder(out):
             book.set_note(tables.NEWEST_BATCH, "/".join(graded.exercises))
 

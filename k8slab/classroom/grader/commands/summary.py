@@ -50,9 +50,15 @@ def notes(batch: GradedBatch, marks: list[Result], warnings: Sequence[GradingWar
 
 
 def attention(book: Gradebook, exercises: Collection[str], main: Path) -> Iterator[str]:
-    """Yield the list **Needs attention** for the assignments that have some exercises."""
+    """Yield who gets no mark, and the list **Needs attention**, for the assignments that have some exercises."""
     definitions = [one for one in read_definitions(book) if not set(exercises).isdisjoint(one.subjects)]
-    found = (Standings(book, one, read_learners(book)) for one in definitions)
+    found = [Standings(book, one, read_learners(book)) for one in definitions]
+    for standings in found:
+        with_work = {key.learner for key in standings.results}
+        if left_out := sorted(with_work & (standings.withdrawn | standings.excused)):
+            whom = ", ".join(named(standings.names[one], one) for one in left_out)
+            name = standings.assignment.name
+            yield clean(f"warning: withdrawn or excused from {name}, so graded but not returned: {whom}")
     yield from attention_of([(standings, standings.all()) for standings in found], main)
 
 

@@ -223,7 +223,7 @@ def read_table(book: Gradebook, learners: dict[str, str]) -> Table:
     """Return the table of a gradebook. ``learners`` is from `read_learners`."""
     answers = _answers(book)
     weights = {key.subject: weight for key, weight in book.all(values.WEIGHT).items()}
-    columns, notes = [], {}
+    columns, notes = [], dict[str, str]()
     for one in read_definitions(book):
         column, note = _column(book, one, learners, answers)
         columns.append(column._replace(weight=weights.get(one.assignment.name)))

@@ -9,7 +9,8 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from k8slab.classroom.grader.intake.people import Matcher, Mention, People, Person, as_identifier, name_key
+from k8slab.classroom.grader.intake.people import Matcher, Mention, People, Person, as_identifier, mentions_of, name_key
+from k8slab.classroom.grader.lms.class_list import ClassList
 from k8slab.classroom.grader.lms.class_list import merged as merged_terms
 from k8slab.classroom.grader.model.submission import same_id
 from k8slab.classroom.grader.record import values
@@ -160,3 +161,11 @@ def possible_duplicates(people: People, names: Mapping[str, str]) -> dict[tuple[
             if second not in people.others.get(first, ()):
                 pairs.setdefault((first, second), shared.partition(" #")[0])
     return pairs
+
+
+def ids_in(book: Gradebook, listed: ClassList) -> list[str]:
+    """Return the ID of each learner in a list, or "" if the class does not have them."""
+    matcher = Matcher(read_people(book))
+    matches = matcher.add(mentions_of(listed.learners))
+    stored = {new: old for old, new in matcher.renamed.items()}
+    return ["" if one.is_new else stored.get(one.id, one.id) for one in matches]

@@ -18,6 +18,7 @@ from k8slab.classroom.grader.model.warning import Cause, GradingWarning
 from k8slab.classroom.grader.record import attention, resubmissions, tables, values
 from k8slab.classroom.grader.record.attention import Concern
 from k8slab.classroom.grader.record.database import Gradebook, Key
+from k8slab.classroom.grader.record.excuses import read_excused
 from k8slab.classroom.grader.record.manual_points import PLACE, ByHand, ManualRow
 from k8slab.classroom.grader.record.marks import MarkRules, mark_of, total_mark
 from k8slab.classroom.grader.record.values import Definition, Published, Version
@@ -130,9 +131,7 @@ class Standings:
         self._row_changes = tables.row_changes(book) if self._rows else {}
         self._is_whole_batch = set(book.note(tables.NEWEST_BATCH).split("/")) <= {*exercises}
         self.withdrawn = book.learners(values.WITHDRAWN)
-        self.excused = {
-            key.learner for key, is_excused in book.all(values.EXCUSED, definition.subjects).items() if is_excused
-        }
+        self.excused = read_excused(book, definition.subjects)
         has_names = any(one.matched_name for one in self.results.values())
         self._accepted_names = attention.accepted_names(book) if has_names else set()
         self._accepted = {key.learner: ids for key, ids in book.all(values.ACCEPTED, [self.assignment.name]).items()}
