@@ -243,3 +243,32 @@ def test_a_persons_grade_that_equals_our_first_mark_is_not_corrected(you, commen
     you.mark("b", -6)
     you.publish()
     assert returned(you)["b"] == uploaded
+
+
+def test_the_choice_to_replace_holds_for_one_download(you):
+    add(you, worksheet(b=("0.00", "")))
+    you.publish()
+    choose(you, replace="b")
+    assert returned(you)["b"][0] == "10"
+    add(you, worksheet(b=("0.00", "")) + b"\n")
+    assert returned(you)["b"][0] == "0.00"
+
+
+@pytest.mark.parametrize("is_term_newer", [True, False])
+def test_an_older_list_overwrites_no_grade_of_a_newer_one(you, is_term_newer):
+    older, newer = ("assignment", "") if is_term_newer else ("", "assignment")
+    for page, file, grade in ((older, "old.csv", ""), (newer, "new.csv", "1.00")):
+        assert you.do(page, "upload", canvas(a="", b=grade), file=file, name=NAME if page else "") == ""
+    you.publish()
+    assert "keeps the grade" in you.get("publish") and you.send("returned", file="old.csv").status == 400
+    assert is_term_newer or "new.csv is newer" in you.get("filled", name="", file="old.csv")
+
+
+def test_a_grade_in_another_column_does_not_block_a_correction(you):
+    add(you, canvas(b="").replace(b",,5,", b",,100,").replace(b"S,,", b"S,100,"))
+    assert "Our grade" in you.get("publish", column="Quiz")
+    you.publish()
+    add(you, canvas(b="100.00"))
+    you.mark("b", -2)
+    you.publish()
+    assert you.get("returned", file="list.csv").decode().strip().endswith(",80")

@@ -98,6 +98,8 @@ def filled_list(request: Request) -> Response:
         title, everyone = standings.assignment.title, standings.all()
         if not (column := column_of(roster, standings.assignment, read_definitions(request.book))):
             notes.append(f"{title}: not entered, because no single column has this title")
+        elif newer := _newer_list(request, standings, roster, uploads[name].number):
+            notes.append(f"{title}: not entered, because its list {newer} is newer. Add a new download here")
         elif results := [found[-1] for one in everyone if (found := _results(standings, one))]:
             entries, remarks = export.fill(_for_list(results, roster), column)
             compared.append((standings, entries))
@@ -112,6 +114,15 @@ def filled_list(request: Request) -> Response:
     return request.show("filled", file=name, notes=notes, compared=compared, system=roster.layout.system)
 
 
+def _newer_list(request: Request, standings: Standings, roster: Roster, number: int) -> str:
+    """Return the name of an assignment's list from the same system that was added after a list of the term, or ""."""
+    with storage.scratch_folder() as folder:
+        newer = [
+            path for path, other in _lists(request, standings.definition.subjects, folder).items() if other > number
+        ]
+        return next((path.name for path in newer if Roster(path).layout.system == roster.layout.system), "")
+
+
 def _for_list(results: list[Result], roster: Roster) -> list[Result]:
     """Return results without the numbers from other systems, which may belong to other learners in this list."""
     system = roster.layout.system
@@ -122,35 +133,45 @@ def _without(folder: Path, note: str) -> str:
     return note.replace(f"{folder}{os.sep}", "")
 
 
-def _lists(request: Request, subjects: list[str], folder: Path) -> list[Path]:
-    """Copy the uploaded lists to a folder under their own names, and return those that take grades."""
+def _lists(request: Request, subjects: list[str], folder: Path) -> dict[Path, int]:
+    """Copy the uploaded lists to a folder under their own names. Return those that take grades, with their numbers."""
     uploads = {name: one for name, one in inputs.uploads_of(request.book, subjects).items() if one.is_roster}
     for name, upload in uploads.items():
         storage.write(folder / name, inputs.path_of(request.book, upload).read_bytes(), sync=False)
-    return [folder / name for name in uploads if Roster(folder / name).layout.grades]
+    return {folder / name: one.number for name, one in uploads.items() if Roster(folder / name).layout.grades}
 
 
 def compared_lists(request: Request, marked: list[Standing]) -> Lists:
-    """Fill in some learners' marks in the lists of an assignment, or else in those of the term."""
+    """Fill in some learners' marks in the lists of an assignment. The term's serve if it has none, or older ones."""
     subjects, made = request.standings.definition.subjects, Lists({}, [], [], {})
     results = [publication.results_of(one)[-1] for one in marked if one.result]
     if not results:
         return made
     with storage.scratch_folder() as folder:
         own = _lists(request, subjects, folder)
-        paths = own or _lists(request, [""], folder)
-        uploads = inputs.uploads_of(request.book, subjects if own else [""])
-        for path in reversed(paths):
+        (folder / "term").mkdir()
+        of_term = _lists(request, [""], folder / "term")
+        paths = own | {
+            path: number for path, number in of_term.items() if not own or _outdates(request, path, number, own)
+        }
+        for path in sorted(paths, key=paths.__getitem__)[::-1]:
             try:
-                _add_list(request, made, Roster(path), results, uploads[path.name].number, is_own=bool(own))
+                _add_list(request, made, Roster(path), results, paths[path], is_own=path in own)
             except K8sLabError as error:
-                made.problems.append(_without(folder, worded(error)))
+                made.problems.append(_without(path.parent, worded(error)))
     if not paths:
         uploads = inputs.uploads_of(request.book, ["", *subjects])
         names = " and ".join(name for name, one in uploads.items() if one.is_roster)
         reason = f"There is no column for grades in {names}." if names else "This assignment has no list of learners."
         made.problems.append(f"{reason} {_WHICH_LIST}")
     return made
+
+
+def _outdates(request: Request, path: Path, number: int, own: dict[Path, int]) -> bool:
+    """Return whether a list of the term has newer grades in the assignment than one of its ``own`` lists."""
+    roster = Roster(path)
+    is_newer = any(other < number and Roster(one).layout.system == roster.layout.system for one, other in own.items())
+    return is_newer and bool(column_of(roster, request.standings.assignment, read_definitions(request.book)))
 
 
 def _add_list(
@@ -162,7 +183,7 @@ def _add_list(
     if system in GRADEBOOKS:
         # Each download of a gradebook has another name, so it does not replace the earlier one, whose cells are stale.
         newer = {entry.result.learner for one in made.filled.values() if one.system == system for entry in one.entries}
-        if not (results := [one for one in results if one.learner not in newer]):
+        if name in made.filled or not (results := [one for one in results if one.learner not in newer]):
             return
         # The only column of the term's list may be another assignment's.
         choices = [] if is_own and len(titles) == 1 else titles

@@ -15,7 +15,7 @@ from k8slab.classroom.grader.export.present_grades import Present, authorship, r
 from k8slab.classroom.grader.export.returned_marks import ReturnedMarks
 from k8slab.classroom.grader.intake.assignments import majority
 from k8slab.classroom.grader.intake.repository_ids import named_in, other_ids
-from k8slab.classroom.grader.lms.columns import has_title, titled_columns
+from k8slab.classroom.grader.lms.columns import has_title, is_titled, titled_columns
 from k8slab.classroom.grader.lms.exports import Column, points
 from k8slab.classroom.grader.lms.roster import Roster
 from k8slab.classroom.grader.model.origin import Origin
@@ -30,12 +30,13 @@ class ListedMark(NamedTuple):
 
     ``is_theirs`` means that a person wrote the comment, or a grade that differs from ours, and ``is_their_grade`` that
     they wrote the grade. No choice can replace the cells if ``is_fixed``. The returned list has our grade if
-    ``is_entered``.
+    ``is_entered``. ``choice`` is from `ReturnedMarks.choice`.
     """
 
     result: Result
     grade: str
     present: Present
+    choice: str
     is_theirs: bool
     is_their_grade: bool
     is_replaced: bool
@@ -97,12 +98,14 @@ class Export:
         for exercise, each in exercises.items():
             if target := _column(roster, exercise, column, len(exercises) == 1, titled):
                 targets[target] += each
+                if not column and roster.layout.grades[1:] and not is_titled(target, exercise):
+                    notes.append(f"{exercise}: entered under {target.title!r}, because no column has exactly its name")
             else:
                 notes.append(f"{exercise or 'unreadable notebooks'}: no column for it")
         if not targets:
             text = f"{path} has no column for {', '.join(filter(None, exercises))}: name one"
             raise GradingError(GradingWarning(Cause.COLUMN, text, file=str(path)))
-        entries = []
+        entries: list[ListedMark] = []
         # The list may know a learner by another ID than the gradebook does.
         recorded = {one.learner: one for one in results}
         for target, each in targets.items():
@@ -111,7 +114,7 @@ class Export:
             if len(chosen) < len(each):
                 names = ", ".join(name for name, often in Counter(map(who, each)).items() if often > 1)
                 notes.append(f"{each[0].exercise}: some learners have several results; the best counts for {names}")
-            rounding = rounding_of(roster, target)
+            rounding, start = rounding_of(roster, target), len(entries)
             self._changed.setdefault(target.number, set())
             for one in chosen:
                 row = _row(roster, one)
@@ -122,7 +125,8 @@ class Export:
                     entries.append(self._enter(row, target, mark, rounding, bool(problem), notes))
                     if self._rows.get(mark.student, [])[1:]:
                         notes.append(f"{who(one)} has several rows in the list; only row {row + 1} is filled in")
-        self._returned.remember_theirs((one.result, one.present.value) for one in entries if one.is_their_grade)
+            theirs = [(one.result, one.present.value) for one in entries[start:] if one.is_their_grade]
+            self._returned.remember_theirs(target.title, theirs)
         return entries, notes
 
     def data(self) -> bytes:
@@ -149,14 +153,16 @@ class Export:
         present = Present.of(sheet.value(row, column.number), sheet.value(row, feedback))
         most = points(maximum) or column.maximum
         grade = scaled(result, most)
-        author = authorship(present, result, most, rounding, self._returned)
+        author = authorship(present, result, column.title, most, rounding, self._returned)
         is_theirs, is_fixed = author.is_other_grade or author.is_their_comment, is_locked or present.is_excused
-        is_replaced = is_theirs and not is_fixed and self._returned.may_replace(result, present.digest)
+        choice = self._returned.choice(present.digest)
+        is_replaced = is_theirs and not is_fixed and self._returned.may_replace(result, choice)
         is_entered = (is_replaced or not author.is_other_grade) and not is_fixed
         entry = ListedMark(
             result,
             _number(grade, maximum),
             present,
+            choice,
             is_theirs,
             author.is_their_grade,
             is_replaced,

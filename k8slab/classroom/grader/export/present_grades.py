@@ -92,7 +92,9 @@ def rounding_of(roster: Roster, column: Column) -> float:
     return 0.5001 / 10.0 ** min(places, _PLACES)
 
 
-def authorship(present: Present, result: Result, most: float, rounding: float, returned: ReturnedMarks) -> Authorship:
+def authorship(
+    present: Present, result: Result, column: str, most: float, rounding: float, returned: ReturnedMarks
+) -> Authorship:
     """Decide who wrote a learner's cells.
 
     A grade is ours if it is a mark that we gave out before the download, and no earlier list had it as a person's.
@@ -118,7 +120,9 @@ def authorship(present: Present, result: Result, most: float, rounding: float, r
     matching = [grade for grade in grades if number is not None and abs(number - grade) <= rounding + slack]
     # A new grade would contradict the points in a comment that stays.
     is_pinned = is_their_comment and bool(stated) and not is_current
-    is_their_grade = bool(present.grade) and (not matching or is_pinned or returned.was_theirs(result, present.value))
+    is_their_grade = bool(present.grade) and (
+        not matching or is_pinned or returned.was_theirs(result, column, present.value)
+    )
     is_equal = number is not None and abs(number - ours) < 0.005
     return Authorship(is_their_grade, is_their_comment, is_equal or (not is_their_grade and set(matching) == {ours}))
 

@@ -22,8 +22,8 @@ from k8slab.classroom.grader.record.database import Gradebook, Key
 from k8slab.classroom.grader.record.people import former_ids, read_people
 from k8slab.errors import K8sLabError
 
-#: The grades that people have entered in one assignment, by learner.
-_Grades = dict[str, list[float | str]]
+#: The grades that people have entered in one assignment, each with its column's title, by learner.
+_Grades = dict[str, list[tuple[str, float | str]]]
 
 
 class ReturnedMark(NamedTuple):
@@ -73,21 +73,25 @@ class ReturnedMarks:
         """Return the HTML of a mark's feedback page, or ""."""
         return self._book.file(mark.page).decode(errors="replace") if self._book and mark.page else ""
 
-    def may_replace(self, result: Result, digest: str) -> bool:
-        """Return whether the instructor has chosen to replace the grade and comment that have this digest."""
+    def choice(self, digest: str) -> str:
+        """Return what stands for the choice to replace the cells with this digest. It holds only for this list."""
+        return f"{digest}_{self._downloaded}"
+
+    def may_replace(self, result: Result, choice: str) -> bool:
+        """Return whether the instructor has made a `choice` for a learner."""
         chosen = self._book.get(values.REPLACE, Key(result.exercise, result.student)) if self._book else None
-        return self._replaces_all or digest in (chosen or ())
+        return self._replaces_all or choice in (chosen or ())
 
-    def was_theirs(self, result: Result, grade: float | str) -> bool:
-        """Return whether an earlier list had this grade for a learner, and a person had entered it."""
-        seen = self._theirs_in(result.exercise)
-        return any(grade in seen.get(one, ()) for one in (result.student, *self._former_ids.get(result.student, ())))
+    def was_theirs(self, result: Result, column: str, grade: float | str) -> bool:
+        """Return whether an earlier list had this grade in a learner's cell, and a person had entered it."""
+        seen = [self._theirs_in(subject) for subject in self._subjects(result)]
+        return any((column, grade) in grades.get(learner, ()) for grades in seen for learner in self._ids(result))
 
-    def remember_theirs(self, grades: Iterable[tuple[Result, float | str]]) -> None:
+    def remember_theirs(self, column: str, grades: Iterable[tuple[Result, float | str]]) -> None:
         """Note the grades that people have entered. These stay theirs, even if one of our marks has equal points."""
         for result, grade in grades:
-            if not self.was_theirs(result, grade):
-                self._theirs_in(result.exercise).setdefault(result.student, []).append(grade)
+            if not self.was_theirs(result, column, grade):
+                self._theirs_in(result.exercise).setdefault(result.student, []).append((column, grade))
         notes = {f"theirs {name}": msgspec.json.encode(seen).decode() for name, seen in self._theirs.items() if seen}
         with suppress(sqlite3.OperationalError):  # The marks can be downloaded on a full disk too.
             if self._book:
@@ -99,15 +103,20 @@ class ReturnedMarks:
             self._theirs[assignment] = msgspec.json.decode(note or "{}", type=_Grades)
         return self._theirs[assignment]
 
+    def _subjects(self, result: Result) -> list[str]:
+        """Return the names of a result's assignment. With one exercise, it may have had the name of that."""
+        definition = self._book.get(values.ASSIGNMENT, Key(result.exercise)) if self._book else None
+        return definition.subjects if definition and len(definition.assignment.weights) == 1 else [result.exercise]
+
+    def _ids(self, result: Result) -> list[str]:
+        return [result.student, *self._former_ids.get(result.student, ())]
+
     def _marks(self, result: Result) -> list[ReturnedMark]:
         if self._book is None:
             return []
-        if result.exercise not in self._filled:
-            self._filled[result.exercise] = _filled_marks(self._book, result.exercise)
-        # An assignment's mark replaces those that its exercises had on their own, and the list may have one of those.
-        definition = self._book.get(values.ASSIGNMENT, Key(result.exercise))
-        subjects = definition.subjects if definition and len(definition.assignment.weights) == 1 else [result.exercise]
-        ids = [result.student, *self._former_ids.get(result.student, ())]
+        subjects, ids = self._subjects(result), self._ids(result)
+        self._filled |= {name: _filled_marks(self._book, name) for name in subjects if name not in self._filled}
+        filled = [mark for name in subjects for learner in ids for mark in self._filled[name].get(learner, ())]
         published = [
             ReturnedMark(one.score, one.max_score or 0, change, one.files.get(PAGE, ""))
             for subject in subjects
@@ -115,7 +124,7 @@ class ReturnedMarks:
             for change, one in self._book.versions(values.PUBLISHED, Key(subject, learner))
             if one and one.score is not None
         ]
-        return [*published, *(mark for learner in ids for mark in self._filled[result.exercise].get(learner, ()))]
+        return [*published, *filled]
 
 
 def change_before(book: Gradebook, path: Path) -> int:

@@ -24,10 +24,15 @@ def has_title(column: Column, title: str) -> bool:
     return bool(parts and re.search(pattern, column.title.casefold()))
 
 
+def is_titled(column: Column, title: str) -> bool:
+    """Return whether a column has exactly this title, apart from case and punctuation."""
+    return letters(_SUFFIX.sub("", column.title)) == letters(title)
+
+
 def titled_columns(roster: Roster, title: str) -> list[Column]:
     """Return the columns that have this title, or else those that have it in their title."""
     found = [one for one in roster.layout.grades if has_title(one, title)]
-    return [one for one in found if letters(_SUFFIX.sub("", one.title)) == letters(title)] or found
+    return [one for one in found if is_titled(one, title)] or found
 
 
 def column_for(roster: Roster, titles: Sequence[str], others: Iterable[str]) -> Column | None:
