@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from k8slab.classroom.gradebook.web import Request, Response
-from k8slab.classroom.grader.record import tables, values
+from k8slab.classroom.grader.record import merging, tables, values
 from k8slab.classroom.grader.record.definitions import read_definitions
 
 _PER_PAGE = 100
@@ -20,6 +20,7 @@ def undo(request: Request) -> Response:
     # A table that cannot be read has edits that the gradebook lacks, and the undo might overwrite it.
     tables.follow_tables(book)
     before = book.all(values.TABLE)
+    merging.require_no_later_marks(book, request.number("change"))
     with book.undoing(request.number("change"), request.visit.author):
         tables.restore_tables(book, before)
     name = request.text("name")

@@ -239,6 +239,12 @@ class Gradebook:
         rows = self._sql.execute(f"SELECT change, after FROM history WHERE {_KEY} ORDER BY rowid", (kind.name, *key))
         return [(number, text and kind.decoder.decode(text)) for number, text in rows]
 
+    def written_by(self, number: int, kind: Kind[T]) -> dict[Key, T | None]:
+        """Return the values of a kind that a change has set, with None for those that it has removed."""
+        query = "SELECT subject, learner, item, after FROM history WHERE change = ? AND kind = ? ORDER BY rowid"
+        rows = self._sql.execute(query, (number, kind.name))
+        return {Key(*key): text and kind.decoder.decode(text) for *key, text in rows}
+
     def changed_with(self, kind: Kind[Any], key: Key) -> set[tuple[str, str]]:
         """Return the kinds and items of all that changed when a value was last created."""
         query = f"SELECT max(change) FROM history WHERE {_KEY} AND before IS NULL"

@@ -41,7 +41,7 @@ def merge(book: Gradebook, source: str, target: str) -> None:
         if book.get(values.MARK, key._replace(learner=target)) not in (None, book.get(values.MARK, key)):
             raise K8sLabError(f"both have manual points or a comment for {key.item or key.subject}: clear one first")
     own, kept = (book.get(values.PERSON, Key(learner=one)) or Person() for one in (source, target))
-    name = book.get(values.LEARNER, Key(learner=source)) or ""
+    name, name_of_target = (book.get(values.LEARNER, Key(learner=one)) or "" for one in (source, target))
     for first, second in permutations((source, target)):
         book.put(values.OTHER_PERSON, Key("", first, second), None)
     of_source, of_target = _entries(book, source), _entries(book, target)
@@ -51,13 +51,13 @@ def merge(book: Gradebook, source: str, target: str) -> None:
     identifiers = dict.fromkeys([*kept.identifiers, as_identifier(source), *own.identifiers])
     person = Person(list(identifiers), max(own.rank, kept.rank), [*kept.former, *own.former])
     book.put(values.PERSON, Key(learner=target), person)
-    book.put(values.LEARNER, Key(learner=target), book.get(values.LEARNER, Key(learner=target)) or name)
+    book.put(values.LEARNER, Key(learner=target), name_of_target or name)
     after = _entries(book, target)
     entries = [
         MergedEntry(*key, of_source.get(key, ""), of_target.get(key, ""), after.get(key, ""))
         for key in of_source | of_target
     ]
-    book.put(values.MERGED, Key("", target, source), Merged(name, own, entries))
+    book.put(values.MERGED, Key("", target, source), Merged(name, own, entries, name_of_target))
 
 
 def _entries(book: Gradebook, learner: str) -> dict[tuple[str, str, str], str]:
@@ -74,12 +74,16 @@ def separate(book: Gradebook, learner: str, other: str, name: str = "") -> None:
 
     Both get the entries that they had before the merge. A newer entry goes with the work that it is about.
     """
-    merged = book.get(values.MERGED, Key("", learner, other)) or Merged(name, Person())
+    was_merged = book.get(values.MERGED, Key("", learner, other))
+    merged = was_merged or Merged(name, Person())
     theirs = {as_identifier(other), *merged.person.identifiers}
     subjects, present = _subjects_of(book, learner, theirs), _entries(book, learner)
     for entry in merged.entries:
         if present.get(entry[:3]) == entry.merged:
             book.put(_KINDS[entry.kind], Key(entry.subject, learner, entry.item), None)
+    if was_merged:
+        _forget_gradings(book, [key.subject for key in book.all(values.RESULT, learner=learner)])
+        book.put(values.LEARNER, Key(learner=learner), merged.name_of_target)
     move(book, learner, other, subjects)
     for kind, key, value in _before_merge(merged, learner, other):
         if book.get(kind, key) is None:
@@ -98,6 +102,13 @@ def separate(book: Gradebook, learner: str, other: str, name: str = "") -> None:
         if present_id == learner and key.item in map(same_id, theirs):
             book.put(values.ALIAS, key, None if key.item == same_id(other) else other)
     book.put(values.OTHER_PERSON, Key("", learner, other), True)
+
+
+def _forget_gradings(book: Gradebook, exercises: list[str]) -> None:
+    """Let the uploads of some exercises count as not graded, because a grading keeps one result for a merged row."""
+    uploads = {upload.digest for upload in book.all(values.UPLOAD).values()}
+    for key, run in book.all(values.RUN, exercises).items():
+        book.put(values.RUN, key, replace(run, inputs=[one for one in run.inputs if one not in uploads]))
 
 
 def _is_from(stored: StoredResult, identifiers: Collection[str]) -> bool:
@@ -122,3 +133,21 @@ def _before_merge(merged: Merged, learner: str, other: str) -> Iterator[tuple[Ki
         for owner, text in ((other, entry.of_source), (learner, entry.of_target)):
             if text:
                 yield kind, Key(entry.subject, owner, entry.item), kind.decoder.decode(text)
+
+
+def require_no_later_marks(book: Gradebook, number: int) -> None:
+    """Raise K8sLabError if a change gave a learner another ID, and work or points have come under that ID since.
+
+    An undo of that change would leave those with the wrong row.
+    """
+    if not any(value is None for value in book.written_by(number, values.LEARNER).values()):
+        return
+    for learner in sorted(filter(None, book.written_by(number, values.ALIAS).values())):
+        kinds: tuple[Kind[Any], ...] = values.RESULT, values.MARK
+        for kind in kinds:
+            keys = book.all(kind, learner=learner).keys() - book.written_by(number, kind).keys()
+            if max((book.versions(kind, key)[-1][0] for key in keys), default=0) > number:
+                raise K8sLabError(
+                    f"{learner} has got work or points since change {number}, so it cannot be undone. To end a merge, "
+                    "press Separate on the learner's page"
+                )

@@ -84,6 +84,7 @@ class Merged(Struct):
     name: str
     person: Person
     entries: list[MergedEntry] = []
+    name_of_target: str = ""
 
 
 class Table(Struct):
@@ -147,7 +148,7 @@ PATHS = Kind("paths", list[str])  # exercise, learner
 LOGIN = Kind("login", bool)  # learner, item: a login; the value says whether it is theirs
 MARK = Kind("mark", ManualPoints)  # exercise or assignment, learner, item: a check, or "" for the total
 ACCEPTED = Kind("accepted", list[str])  # assignment, learner; the value has the IDs of accepted concerns
-REPLACE = Kind("replace", list[str])  # assignment, learner; the value has digests of grades in a learning system
+REPLACE = Kind("replace", list[str])  # assignment, learner; the value has choices from `ReturnedMarks.choice`
 TABLE = Kind("table", Table)  # item: the file's name
 PUBLISHED = Kind("published", Published)  # assignment, learner
 
