@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from k8slab.base import storage
 from k8slab.classroom.gradebook.inputs import path_of
-from k8slab.classroom.grader.intake.people import Matcher, People, Person, as_identifier, mentions_of
+from k8slab.classroom.grader.intake.people import Matcher, addresses_of, mentions_of
 from k8slab.classroom.grader.lms.class_list import ClassList
 from k8slab.classroom.grader.record import excuses, values
 from k8slab.classroom.grader.record.database import Gradebook, Key
@@ -62,7 +62,7 @@ def update_by(book: Gradebook, listed: ClassList) -> Update:
     matcher.add(mentions)
     known, addresses = {*ids, *withdrawn}, {}
     for learner in (one for one in ids if one and one not in matcher.renamed):
-        before, after = (_addresses(each, learner) for each in (people, matcher.people))
+        before, after = (addresses_of(each, learner) for each in (people, matcher.people))
         if before and after - before:
             addresses[learner] = sorted(after - before)
     return Update(
@@ -72,10 +72,6 @@ def update_by(book: Gradebook, listed: ClassList) -> Update:
         matcher.renamed,
         addresses,
     )
-
-
-def _addresses(people: People, learner: str) -> set[str]:
-    return {one for one in (as_identifier(learner), *people.persons.get(learner, Person()).identifiers) if "@" in one}
 
 
 def enrol(book: Gradebook, listed: ClassList, *, may_join: bool) -> None:

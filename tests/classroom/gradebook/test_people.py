@@ -12,6 +12,7 @@ import pytest
 from k8slab.classroom.grader.intake.people import OWN_LIST, SYSTEM_LIST, Matcher, Mention, People
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import open_gradebook
+from k8slab.classroom.grader.run import grade
 from tests.classroom.gradebook.classes import NAME, result
 from tests.classroom.gradebook.quick_grading import answer, instructor_at, worksheet, zipped  # noqa: F401
 
@@ -303,7 +304,7 @@ def test_a_list_that_gives_a_learners_id_to_another_is_refused(you):
     you.drop("class.csv", "id,name,email\n1,One,a@example.edu\n2,Two,b@example.edu\n", name="")
     you.store(result("2", 5))
     shifted = b"id,name,email\n1,New,c@example.edu\n2,One,a@example.edu\n3,Two,b@example.edu\n"
-    assert "gives the ID 2 to One" in you.do("", "upload", shifted, name="", file="class.csv")
+    assert "gives the ID 1 to New" in you.do("", "upload", shifted, name="", file="class.csv")
     you.drop("class.csv", re.sub(rb"(?m)^\w+,", b"", shifted), name="")
     assert term(you) == {"1": "missing missing", "2": "5 missing", "c@example.edu": "missing missing"}
 
@@ -330,3 +331,44 @@ def test_a_groups_members_are_found_in_any_letter_case(you):
     you.drop("class.csv", CLASS, name="")
     assert you.do("assignment", "set-groups", members="Team: A@example.edu, b@example.edu") == ""
     assert "Team: a@example.edu, b@example.edu" in you.get("assignment")
+
+
+def test_a_second_list_with_the_same_numbers_is_refused(you):
+    you.drop("first.csv", "id,name,email\n1,One,a@example.edu\n", name="")
+    assert "gives the ID 1 to Two" in you.do("", "upload", b"id,name,email\n1,Two,b@example.edu", name="", file="b.csv")
+
+
+def test_ex_counts_in_the_only_column_of_an_assignments_list(you):
+    you.drop("canvas.csv", "Student,ID,SIS Login ID,Section,Lab A (5)\nA,41,a,S,EX\n")
+    assert term(you) == {"a": "excused missing"}
+
+
+def test_work_that_was_graded_during_a_merge_is_not_missing_afterwards(you):
+    you.drop("class.csv", CLASS, name="")
+    act(you, "merge", "a@example.edu", other="b@example.edu")
+    you.drop("work.zip", zipped({"a/a.ipynb": answer(7), "b/a.ipynb": answer(9)}))
+    you.grade()
+    act(you, "separate", "a@example.edu", other="b@example.edu")
+    assert term(you)["a@example.edu"] == "not graded missing"
+    assert "Learner A" in you.get("person", name="", learner="a@example.edu").partition("<main")[0]
+    you.grade()
+    assert [term(you)[f"{one}@example.edu"] for one in "ab"] == ["7 missing", "9 missing"]
+
+
+def test_a_merge_cannot_be_undone_after_further_points(you):
+    you.store(result("a", 10), result("b", 4, exercise="quota"))
+    act(you, "merge", "b", other="a")
+    merge = you.latest()
+    you.mark("b", -3)
+    assert "press Separate" in you.undo(merge)
+    assert you.undo() == you.undo(merge) == "" and term(you) == {"a": "10 missing", "b": "missing 4"}
+
+
+def test_a_former_address_is_still_a_learners_login(you, monkeypatch):
+    listed, logins, run = "name,email,student id\nLearner A,{}@example.edu,91\n", [], grade._run
+    monkeypatch.setattr(grade, "_run", lambda task, *rest: logins.extend(task.one.logins) or run(task, *rest))
+    for address in ("old", "new"):
+        you.drop("class.csv", listed.format(address), name="")
+    you.drop("work.zip", zipped({"91/a.ipynb": answer(10)}))
+    you.grade()
+    assert {"old@example.edu", "new@example.edu"} <= set(logins)

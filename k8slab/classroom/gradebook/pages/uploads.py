@@ -44,6 +44,7 @@ def add(request: Request) -> Response:
         return request.redirect("class-list", file=name, digest=upload.digest)
     absent = list(update.absent) if update else []
     remark = f". It does not list {', '.join(absent[:10])}{' and others' if absent[10:] else ''}" if absent else ""
+    remark += "".join(f". Note: {warning}" for warning in listed.rosters[0].layout.warnings) if listed else ""
     with _adding(request, name, upload, listed, remark):
         pass
     return request.redirect(request.page, name=request.text("name"))

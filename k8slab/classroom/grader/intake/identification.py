@@ -2,10 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 
 from k8slab.classroom.grader.intake.handin import RawSubmission, RawSubmissions
-from k8slab.classroom.grader.intake.people import Match, Matcher, Mention, People, mentions_of, system_identifiers
+from k8slab.classroom.grader.intake.people import (
+    Match,
+    Matcher,
+    Mention,
+    People,
+    Person,
+    as_identifier,
+    mentions_of,
+    system_identifiers,
+)
 from k8slab.classroom.grader.intake.submissions import student_id
 from k8slab.classroom.grader.lms.class_list import ClassList
 from k8slab.classroom.grader.model.plaintext import clean
@@ -52,6 +61,12 @@ class Identification:
             own = as_id(learner.id)
             learners.rename(learner, learner.id if self._id(own) == own else self._id(own))
             learner.own_id, learner.is_by_name = own, self._matches[own].is_by_name
+            learner.logins += self._earlier_logins(own, learner.logins)
+
+    def _earlier_logins(self, own: str, known: Sequence[str]) -> list[str]:
+        """Return a learner's further addresses and former IDs, which their notebook may name as its login."""
+        person, present = self._matcher.people.persons.get(self._id(own), Person()), set(map(as_identifier, known))
+        return [one for one in person.identifiers if ("@" in one or one in person.former) and one not in present]
 
     def of_submissions(self, submissions: RawSubmissions) -> None:
         """Give their IDs to the submissions that are in no list."""
@@ -61,7 +76,8 @@ class Identification:
         for number, one in enumerate(submissions):
             own = student_id(one)
             if own in unlisted and not one.own_id and self._id(own) != own:
-                logins, name = (one.id, *one.logins), one.name * self._matches[own].is_by_name
+                logins = one.id, *one.logins, *self._earlier_logins(own, one.logins)
+                name = one.name * self._matches[own].is_by_name
                 submissions[number] = one._replace(id=self._id(own), own_id=own, logins=logins, matched_name=name)
 
 

@@ -93,6 +93,11 @@ def _as_saved(identifier: str) -> str:
     return number[1] if number else identifier
 
 
+def addresses_of(people: People, learner: str) -> set[str]:
+    """Return a learner's email addresses."""
+    return {one for one in (as_identifier(learner), *people.persons.get(learner, Person()).identifiers) if "@" in one}
+
+
 def system_identifiers(system: str, key: str) -> list[str]:
     """Return the identifier for a learner's key in a system, unless that changes with each assignment."""
     if not (system and key) or system in _RENUMBERING:
@@ -155,15 +160,14 @@ class Matcher:
         return [one._replace(id=self.current(one.id)) for one in matches]
 
     def reassigned(self, mentions: Iterable[Mention]) -> str:
-        """Return a sentence on the first mention that gives one learner's ID to another learner, or ""."""
+        """Return a sentence on the first mention that has a learner's ID with another name and address, or ""."""
         for one in mentions:
-            name = self.people.names.get(one.id, "")
-            addresses = (self._by_identifier.get(each, set()) for each in one.identifiers if "@" in each)
-            owners = {learner for learners in addresses for learner in learners}
-            if owners and one.id not in owners and _are_different(one.name, name):
+            name, listed = self.people.names.get(one.id, ""), {each for each in one.identifiers if "@" in each}
+            known = addresses_of(self.people, one.id)
+            if listed and known and not listed & known and _are_different(one.name, name):
                 return (
-                    f"the list gives the ID {one.id} to {one.name}, but in the gradebook it is that of {name}. If its "
-                    "column only numbers the rows, delete that column, and add the list again"
+                    f"the list gives the ID {one.id} to {one.name}, but in the gradebook it is that of {name}. Delete "
+                    "that ID, or its whole column if that only numbers the rows, and add the list again"
                 )
         return ""
 

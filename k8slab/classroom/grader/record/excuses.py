@@ -46,7 +46,9 @@ def _cells(book: Gradebook, subject: str, listed: ClassList) -> Iterator[tuple[K
     definitions, ids = read_definitions(book), ids_in(book, listed)
     numbers = {column.title: column.number for column in roster.layout.grades}
     for one in definitions:
-        if subject in ("", *one.subjects) and (title := column_of(roster, one.assignment, definitions)):
+        # The only column of an assignment's own list gets its marks, whatever its title is.
+        title = next(iter(numbers)) if subject and len(numbers) == 1 else column_of(roster, one.assignment, definitions)
+        if title and subject in ("", *one.subjects):
             for learner, row in zip(ids, listed.learners, strict=True):
                 if learner:
                     cell = roster.sheet.value(row.rows[0].number, numbers[title])

@@ -1,5 +1,6 @@
 """Lists of learners as Canvas, Blackboard and Moodle write them, and as people save them."""
 
+import openpyxl
 import pytest
 
 from k8slab.classroom.grader.lms.columns import column_for
@@ -127,3 +128,12 @@ def test_an_edited_gradebook_keeps_its_column_and_maximum(tmp_path, text):
 def test_an_assignment_gets_no_other_assignments_column(tmp_path, titles, expected):
     column = column_for(read(tmp_path, f"Student,ID,Section,{titles}\nA,1,S,,"), ["Lab 1"], ["Lab 1 retake", "Lab"])
     assert (column and column.title) == expected
+
+
+def test_a_second_worksheet_of_learners_is_reported(tmp_path):
+    book = openpyxl.Workbook()
+    for sheet, address in ((book.active, "a@example.org"), (book.create_sheet(), "b@example.org")):
+        sheet.append(["Email"])
+        sheet.append([address])
+    book.save(tmp_path / "list.xlsx")
+    assert "only the first was read" in Roster(tmp_path / "list.xlsx").layout.warnings[0]

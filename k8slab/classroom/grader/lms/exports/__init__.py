@@ -19,14 +19,16 @@ _FINDERS = (
     lists.layout,
     lists.layout_of_addresses,
 )
+_MORE_SHEETS = "several worksheets list learners, and only the first was read: save each as a file of its own"
 
 
 def layout_of(sheets: list[Sheet], name: str) -> tuple[Sheet, Layout]:
     """Return the first sheet that lists learners, and its layout. Raises K8sLabError if there is none."""
     for find in _FINDERS:
-        for sheet in sheets:
+        for number, sheet in enumerate(sheets):
             if found := find(sheet):
-                return sheet, found
+                has_more = any(map(find, sheets[number + 1 :]))
+                return sheet, found._replace(warnings=(*found.warnings, _MORE_SHEETS)) if has_more else found
     if any(sheet.is_doubtful for sheet in sheets):
         raise K8sLabError(sheets[0].encoding_problem())
     if not any(cell.value for sheet in sheets for row in sheet.rows for cell in row):
