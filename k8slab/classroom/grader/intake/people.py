@@ -185,8 +185,7 @@ class Matcher:
         for each in one.identifiers if one.rank else ():
             login, at, _ = each.partition("@")
             found.append((login, (self._by_identifier if at else self._by_local_part).get(login, set())))
-        if not one.rank:
-            owners = self._by_local_part.get(identifiers[0], set())
+        if not one.rank and len(owners := self._by_local_part.get(identifiers[0], set())) == 1:
             found.append((identifiers[0], {each for each in owners if self.people.persons.get(each, Person()).rank}))
         for identifier, learners in found:
             learner = self._only(learners - claimed, one)

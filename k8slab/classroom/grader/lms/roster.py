@@ -85,8 +85,13 @@ class Roster:
             for row in (row for row in rows if any(map(letters, others[row]))):
                 sharing[self._cell(row, column)].append(row)
             for value, some in sharing.items():
-                names = {letters(self.name(row)) for row in some} - {""}
-                is_shared = len(names) > 1 and len({letters("".join(others[row])) for row in some}) > 1
+                names = [set(re.findall(r"\w+", self.name(row).casefold())) for row in some]
+                # One person's name may have more parts in one row than in another.
+                longest = max(names, key=len)
+                is_shared = (
+                    not all(name <= longest for name in names)
+                    and len({letters("".join(others[row])) for row in some}) > 1
+                )
                 if is_shared or _NO_ID.fullmatch(value):
                     found.update((row, column) for row in some)
         return found
@@ -106,7 +111,9 @@ class Roster:
         """Return a learner's full name, or an empty string if the file's encoding is uncertain."""
         if self.sheet.is_doubtful:
             return ""
-        return " ".join(filter(None, (self.sheet.value(row, column) for column in self.layout.names)))
+        parts = list(filter(None, (self.sheet.value(row, column) for column in self.layout.names)))
+        # Beside the last name, a column "Name" may have the first name or the whole one.
+        return parts[0] if parts[1:] and parts[0].endswith(f" {parts[1]}") else " ".join(parts)
 
     def _index(self, names_of: Callable[[int], Iterable[str]], normalize: Callable[[str], str]) -> dict[str, int]:
         """Return a map from names to rows, without names that several learners share."""

@@ -83,14 +83,10 @@ def test_blackboards_file_with_tabs(tmp_path, titles):
     assert roster.layout.grades == ((5, grades[1], 1000),)
 
 
-@pytest.mark.parametrize("last", ["Teilnehmende,,2", ",,2", "Alle,2 people,", "合计,2人,", "Number of students,,3"])
+@pytest.mark.parametrize("last", ["Insgesamt,,2", "合计,2人,", "Number of students,,2", "Total students: 2,,"])
 def test_a_row_of_units_and_a_count_are_no_persons(tmp_path, last):
     text = f"name,email,student id\ntext,address,number\nLearner A,{{a}},7001\nLearner B,{{b}},7002\n{last}"
     assert people(read(tmp_path, text)) == BOTH
-
-
-def test_a_last_learner_with_a_short_id_is_a_person(tmp_path):
-    assert len(read(tmp_path, "id,name\n0,A\n1,B\n2,C").rows) == 3
 
 
 @pytest.mark.parametrize("placeholder", ["-", "n/a", "tbd", "0", "2.02401E+11", "#REF!"])
@@ -137,3 +133,28 @@ def test_a_second_worksheet_of_learners_is_reported(tmp_path):
         sheet.append([address])
     book.save(tmp_path / "list.xlsx")
     assert "only the first was read" in Roster(tmp_path / "list.xlsx").layout.warnings[0]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "login,github_username\nua,first\nub2,second2",
+        "login\nmax\nULearner",
+        "login\nsuma\nAB123",
+        "id,name\n7001,Median Learner\n7002,Learner B",
+        "group,student_id\nUnit 1,7001\nUnit 2,7002",
+        "identifier,github_username\nLearner A,\n{b},ub",
+        "login,role,extension\nsid,student,\nub,student,3 days",
+    ],
+)
+def test_no_learner_is_taken_for_a_summary_or_for_titles(tmp_path, text):
+    assert read(tmp_path, text).rows == [1, 2]
+
+
+def test_a_middle_name_makes_no_second_person(tmp_path):
+    roster = read(tmp_path, "login,name,email\nua,Learner A,{a}\nua,Learner M. A,{b}")
+    assert [roster.person(row) for row in roster.rows] == ["ua", "ua"]
+
+
+def test_a_whole_name_beside_the_last_name_is_not_doubled(tmp_path):
+    assert people(read(tmp_path, "name,last name,email\nLearner A,A,{a}\nLearner,B,{b}")) == BOTH

@@ -42,7 +42,9 @@ def layout(sheet: Sheet) -> Layout | None:
     titled = [row for row in rows if numbers(rows[row], *_LOOSE_IDS)]
     if not titled:
         return None
-    # A line above the table, such as "ID,CS101" for the course, has fewer known titles.
+    # A line above the table, such as "ID,CS101" for the course, is narrower or apart, and has fewer known titles.
+    top = titled[0]
+    titled = [row for row in titled if row == top or len(rows[row]) > len(rows[top]) or not rows[row - 1]]
     header = max(titled, key=lambda row: len({*numbers(rows[row], *_LOOSE_IDS), *_names(rows[row])}))
     titles, loose = titles_in(sheet, header), rows[header]
     ids = tuple(dict.fromkeys(numbers(titles, *_IDS) + numbers(loose, *_LOOSE_IDS)))
