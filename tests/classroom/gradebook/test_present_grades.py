@@ -3,11 +3,13 @@
 import csv
 import html
 import io
+import os
 import re
 import zipfile
 
 import pytest
 
+from k8slab.classroom.grader.commands import returning
 from k8slab.classroom.grader.export.fill_export import give_back
 from k8slab.classroom.grader.export.grade_tables import write_all
 from k8slab.classroom.grader.model.origin import Origin, Terms
@@ -272,3 +274,18 @@ def test_a_grade_in_another_column_does_not_block_a_correction(you):
     you.mark("b", -2)
     you.publish()
     assert you.get("returned", file="list.csv").decode().strip().endswith(",80")
+
+
+def test_a_returned_file_can_be_the_next_input(you, tmp_path, monkeypatch):
+    def record_later(*arguments):
+        os.utime(tmp_path / "back/list.csv", (0, 0))
+        record(*arguments)
+
+    record, grades = returning._record, str(you.site.folder)
+    monkeypatch.setattr(returning, "_record", record_later)
+    (tmp_path / "list.csv").write_bytes(canvas(b=""))
+    options = "--column", "Week 1", "--out"
+    assert main(["return", grades, str(tmp_path / "list.csv"), *options, str(tmp_path / "back")]) == 0
+    you.mark("b", -2)
+    assert main(["return", grades, str(tmp_path / "back/list.csv"), *options, str(tmp_path / "again")]) == 0
+    assert (tmp_path / "again/list.csv").read_text().strip().endswith(",80")

@@ -155,6 +155,9 @@ def test_canvas_excuses_a_learner_in_a_command_too(room, capsys):
     Path("canvas.csv").write_text("Student,ID,SIS Login ID,Section,first (5)\nA,101,a,S,EX\n")
     assert grade("canvas.zip", rosters=[Path("canvas.csv")]) == {"a": ("first", 4)}
     assert "withdrawn or excused from first, so graded but not returned: A\n" in capsys.readouterr().out
+    Path("canvas.csv").write_text("Student,ID,SIS Login ID,Section,first (5)\nA,101,a,S,\n")
+    assert main(["return", "grades", "canvas.csv", "--out", "back"]) == 0
+    assert Path("back/canvas.csv").read_text().strip().endswith(",4")
 
 
 def test_a_renumbered_roster_is_reported(room, capsys):

@@ -13,9 +13,10 @@ from k8slab.classroom.grader.export.grade_tables import TABLE
 from k8slab.classroom.grader.export.return_grades import return_all
 from k8slab.classroom.grader.export.returned_marks import ReturnedMarks, change_before
 from k8slab.classroom.grader.intake import batch_options
+from k8slab.classroom.grader.lms.class_list import ClassList
 from k8slab.classroom.grader.model.result import Result, best
 from k8slab.classroom.grader.model.warning import Cause, GradingWarning
-from k8slab.classroom.grader.record import earlier_batches, table_files
+from k8slab.classroom.grader.record import earlier_batches, excuses, table_files
 from k8slab.classroom.grader.record.database import (
     Gradebook,
     has_gradebook,
@@ -74,20 +75,25 @@ def return_grades(
         require_unlocked(folder)
     with (open_gradebook if is_writable else open_copy)(folder) as book, storage.scratch_folder() as scratch:
         follow_folder(book)
+        with book.change(local_author(), "Updated the excuses from Canvas's lists"):
+            excuses.follow_lists(book, [("", ClassList([path])) for path in exports])
         chosen = standings_of_batch(book, grades, name)
         if chosen[1:] and not (grades / batch_options.FILE).is_file() and book.note(USED):
             names = ", ".join(standings.assignment.name for standings, _ in chosen)
             raise K8sLabError(f"{grades} has several assignments: choose one of {names} with --assignment")
-        source = grades if not name and _is_current(grades, chosen) else scratch
+        source = grades if not (name or book.note(USED)) and _is_current(grades, chosen) else scratch
         if source == scratch:
             publication.export(book, chosen, scratch)
         returned = {path: ReturnedMarks(book, change_before(book, path), replace) for path in exports}
         lines = list(return_all(source, exports, out, column, formats, doubtful, returned.__getitem__))
         # The lines refer to the returned files, so the instructor needs those that the grades folder lacks.
-        shown = out / "marks" if source == scratch or book.note(USED) else grades
+        shown = out / "marks" if source == scratch else grades
         if shown != grades:
             publication.export(book, chosen, shown)
         _record(book, chosen, earlier_batches.results_in(source))
+        for path in exports:
+            # A returned file may be the next input, whose time must show that it has these marks.
+            (out / path.name).touch()
         notes = [*(f"warning: {line}" for line in unused_rows(book)), *summary.attention_of(chosen, folder)]
     yield from (*_worded(lines, grades, shown), *notes)
 

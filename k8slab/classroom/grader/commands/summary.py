@@ -50,22 +50,21 @@ def notes(batch: GradedBatch, marks: list[Result], warnings: Sequence[GradingWar
 
 
 def attention(book: Gradebook, exercises: Collection[str], main: Path) -> Iterator[str]:
-    """Yield who gets no mark, and the list **Needs attention**, for the assignments that have some exercises."""
+    """Yield what `attention_of` yields for the assignments that have some exercises."""
     definitions = [one for one in read_definitions(book) if not set(exercises).isdisjoint(one.subjects)]
     found = [Standings(book, one, read_learners(book)) for one in definitions]
-    for standings in found:
+    yield from attention_of([(standings, standings.all()) for standings in found], main)
+
+
+def attention_of(chosen: Sequence[tuple[Standings, Sequence[Standing]]], main: Path) -> Iterator[str]:
+    """Yield whose work gets no mark, and the list **Needs attention**. Learners with the same concern share a line."""
+    learners = defaultdict(list)
+    for standings, everyone in chosen:
         with_work = {key.learner for key in standings.results}
         if left_out := sorted(with_work & (standings.withdrawn | standings.excused)):
             whom = ", ".join(named(standings.names[one], one) for one in left_out)
             name = standings.assignment.name
             yield clean(f"warning: withdrawn or excused from {name}, so graded but not returned: {whom}")
-    yield from attention_of([(standings, standings.all()) for standings in found], main)
-
-
-def attention_of(chosen: Sequence[tuple[Standings, Sequence[Standing]]], main: Path) -> Iterator[str]:
-    """Yield the list **Needs attention** for some standings. Learners with the same concern share a line."""
-    learners = defaultdict(list)
-    for standings, everyone in chosen:
         for one in everyone:
             for concern in one.concerns:
                 learners[standings.assignment.name, concern.warning.text].append(named(one.name, one.learner))
