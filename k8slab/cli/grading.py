@@ -8,6 +8,7 @@ from contextlib import closing, nullcontext
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from k8slab.base.sim.gc_tuning import undisturbed
 from k8slab.cli.common import Commands, say
 from k8slab.errors import K8sLabError
 
@@ -186,7 +187,8 @@ def _gradebook(arguments: argparse.Namespace) -> int:
 def _grade(arguments: argparse.Namespace) -> int:
     if sys.platform == "emscripten":
         raise K8sLabError("grading runs each notebook in a process, which a browser cannot start: grade on a computer")
-    from k8slab.classroom.grader.workers.forks import Template
+    with undisturbed(lasting=True):
+        from k8slab.classroom.grader.workers.forks import Template
 
     # The template processes warm up while the remaining modules are imported.
     with nullcontext() if arguments.dask else closing(Template()) as template:
@@ -212,8 +214,6 @@ def _refuse_both(arguments: argparse.Namespace) -> None:
 
 
 def _grade_with(template: Template | None, arguments: argparse.Namespace) -> int:
-    from k8slab.base.sim.gc_tuning import undisturbed
-
     with undisturbed(lasting=True):
         from k8slab.classroom.grader.commands.batch import grade_folder
         from k8slab.classroom.grader.model.late_penalty import rule

@@ -4,6 +4,7 @@
 - `lab`: `Lab`, a `Cluster` with what a notebook needs, and its scenarios
 - `export`: replays and pictures of a lab, and the scan for secrets
 - `terminal`: the one way to run a command line: kubectl in a cell, a script on a node, the interactive shell
+- `self_applying`: the base class of a manifest that applies itself
 
 It may import `widgets` and every folder below that.
 """

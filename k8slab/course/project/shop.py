@@ -18,7 +18,7 @@ from k8slab.course.project.files import ANSWER, Files, validated
 from k8slab.explain.analysis.behaviour.requests import ask
 from k8slab.explain.hints.manifest import field, for_rejection, objects_in
 from k8slab.kube.api import documents
-from k8slab.notebook.lab.naming import SelfApplying
+from k8slab.notebook.self_applying import SelfApplying
 
 if TYPE_CHECKING:
     from k8slab.notebook.lab import Lab

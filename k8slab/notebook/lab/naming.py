@@ -26,14 +26,6 @@ if TYPE_CHECKING:
     from k8slab.programs.kubectl.disk import Disk
 
 
-class SelfApplying(str):
-    """A manifest that `Lab.apply` lets apply itself. The grader gives a repository to checks in this form."""
-
-    def apply_to(self, lab: Any) -> str:
-        """Apply the manifest to a lab, and return the documents that the cluster has accepted."""
-        raise NotImplementedError
-
-
 def missing_extra(feature: str, extra: str) -> CommandError:
     """Return the error for a feature whose optional dependencies cannot be imported. Call it in the except block."""
     from k8slab.base.installer import install_command, is_installable

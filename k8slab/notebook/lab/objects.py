@@ -16,7 +16,8 @@ from k8slab.errors import NotFound
 from k8slab.kube.apiserver.registry.endpoint import storage_prefix
 from k8slab.notebook.lab.core import Core
 from k8slab.notebook.lab.formatters import Listing
-from k8slab.notebook.lab.naming import CommandError, SelfApplying, split, stream
+from k8slab.notebook.lab.naming import CommandError, split, stream
+from k8slab.notebook.self_applying import SelfApplying
 from k8slab.programs.kubectl.output import Output
 
 with lazy_imports(globals()):

@@ -15,7 +15,7 @@ from k8slab.explain.hints.manifest import field, for_rejection
 from k8slab.explain.hints.yaml_errors import located
 from k8slab.kube.api import documents
 from k8slab.notebook.lab import Lab
-from k8slab.notebook.lab.naming import SelfApplying
+from k8slab.notebook.self_applying import SelfApplying
 
 with lazy_imports(globals()):
     from k8slab.notebook.demo import story

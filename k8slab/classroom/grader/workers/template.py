@@ -85,7 +85,8 @@ def _warm_up() -> Any:
     isolation.readable_paths()
     k8slab.course.predict("?", ["!"])
     with contextlib.suppress(ImportError):
-        import k8slab.widgets
+        import k8slab.widgets.pictures
+        import k8slab.widgets.view
     return shell
 
 
