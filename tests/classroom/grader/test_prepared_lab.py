@@ -75,6 +75,26 @@ def last(case): taken(case, 1)
 def counts(case): case.expect(False, " ".join((Path.home() / "counts").read_text().split()))
 """
 
+FORKS = """
+import os
+from k8slab.course import check
+
+def counted(case):
+    return [case.answer("first")]
+
+def report(case):
+    found = case.begin(counted)
+    found.append(0)
+    case.expect(False, f"{len(found)} {os.getpid()}")
+
+@check("One", answers=("first",))
+def one(case): report(case)
+@check("Two", answers=("first", "second"))
+def two(case): report(case)
+@check("It uses an answer that it does not name", answers=("second",))
+def three(case): report(case)
+"""
+
 TABLE = """
 from pathlib import Path
 from k8slab.course import check
@@ -112,6 +132,24 @@ def test_what_several_checks_begin_with_is_made_once(template, quota, tmp_path):
     rubric = quota.rubrics["quota"]._replace(folder=tmp_path)
     result = grade(template, quota._replace(rubrics={"quota": rubric}), notebook("", base={}))
     assert lost(result) == dict.fromkeys(("three", "three_again"), "too many workers") | {"counts": "1 3"}
+
+
+def test_a_check_forks_only_if_a_later_one_may_begin_alike(template, quota, tmp_path):
+    (tmp_path / "checks.py").write_text(FORKS)
+    rubric = quota.rubrics["quota"]._replace(folder=tmp_path)
+    verdicts = template.bench.judge(rubric, Evidence({"first": 1, "second": 2}, {}, None))
+    lengths, (one, two, three) = zip(*(verdict["output"].split() for verdict in verdicts), strict=True)
+    assert lengths == ("2", "2", "2") and one != two == three
+
+
+def test_a_check_that_begins_twice_gets_two_copies():
+    case = PastCase(Evidence({}, {}, None), seed=1)
+
+    def empty(_):
+        return []
+
+    case.begin(empty).append("changed")
+    assert case.begin(empty) == []
 
 
 def test_names_in_the_reference_solution_keep_no_file_from_later_checks(template, quota, tmp_path):

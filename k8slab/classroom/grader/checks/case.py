@@ -28,12 +28,17 @@ Value = TypeVar("Value")
 
 
 class Begun(NamedTuple):
-    """The outcome of a check's setup (`begin`): its return value or error, and the labs that it created."""
+    """The outcome of a check's setup (`begin`): its return value or error, its labs, and the answers that it read."""
 
     value: Any
     error: K8sLabError | None
     labs: list[Lab]
     shortcuts: str
+    answers: set[str]
+
+    def may_serve(self, check: Check) -> bool:
+        """Return whether a check may start from this setup. One that names its answers reads no others."""
+        return not check.answers or self.answers.issubset(check.answers)
 
 
 class Together:
@@ -81,6 +86,7 @@ class PastCase(Case):
         self.borrowed: Borrowed | None = None
         """The proxy for the learner's controllers and plugins, if the check uses them."""
         self._text = evidence.journal
+        self._read: list[str] = []
         self.shortcuts = ""
         self._supply = evidence.supply
         self.needs_all = False
@@ -89,11 +95,13 @@ class PastCase(Case):
     def answer(self, name: str, kind: type | tuple[type, ...] = object) -> Any:
         """Return the named answer like `Case.answer`, and announce its use."""
         self._together.announce(name)
+        self._read.append(name)
         return self._submitted(super().answer(name, kind))
 
     def manifest(self, name: str = "manifest") -> str:
         """Return the text of the named answer like `Case.manifest`, and announce its use."""
         self._together.announce(APPLIED + name)
+        self._read.append(name)
         text: str = self._submitted(super().answer(name, str))
         return text
 
@@ -153,21 +161,23 @@ class PastCase(Case):
         self.labs[:], self.shortcuts = begun.labs, begun.shortcuts
         if begun.error is not None:
             raise begun.error
-        if together.later:
+        if any(map(begun.may_serve, together.later)):
             together.leave()
+        # The running check goes on to change the labs. If it has forked, the parent still has them for later checks.
+        del together.begun[key]
         value: Value = begun.value
         return value
 
     def _begun(self, prepare: Callable[..., Any], arguments: Sequence[Any], setup: dict[str, Any]) -> Begun:
         later, self._together.later = self._together.later, ()
-        value, error = None, None
+        value, error, start = None, None, len(self._read)
         try:
             value = prepare(self, *arguments, **setup)
         except K8sLabError as problem:
             error = problem
         finally:
             self._together.later = later
-        return Begun(value, error, self.labs[:], self.shortcuts)
+        return Begun(value, error, self.labs[:], self.shortcuts, set(self._read[start:]))
 
     def replay(self) -> Lab:
         """Replay the learner's journal on a new lab, without shortcuts and without writes reserved for components."""
