@@ -39,12 +39,11 @@ def replacement_delay(case, lab):
 
 def expect_fast_replacement(case):
     """Cut the power at the worst moment between two heartbeats."""
-    lab = started(case, "fast_manifest", 4)
 
     def delay_after(wait):
-        case.labs.append(lab.fork())
-        case.labs[-1].run(wait)
-        return replacement_delay(case, case.labs[-1])
+        lab = started(case, "fast_manifest", 4)
+        lab.run(wait)
+        return replacement_delay(case, lab)
 
     # The extra second is for the controllers, which need a moment to create the Pod.
     delay = observe.longest_delay(delay_after, period=15, limit=101)
