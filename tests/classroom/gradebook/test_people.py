@@ -186,6 +186,44 @@ def test_separating_gives_each_row_the_entries_that_it_had(you, seed):
     assert entries(you) == before
 
 
+@pytest.mark.parametrize("seed", range(6))
+def test_merges_can_be_separated_in_any_order(you, seed):
+    chance = random.Random(seed)
+    for learner, day in zip("abcd", chance.sample(range(6, 13), 4), strict=True):
+        you.do("", "add-learner", name="", id=learner)
+        exercises = chance.sample((NAME, "quota"), chance.randint(1, 2))
+        you.store(*(result(learner, day - 5, f"2026-03-{day:02} 10:00", exercise=one) for one in exercises))
+        you.do("assignment", "extend", whom=learner, until=f"2026-03-{day + 9}T12:00")
+    before = entries(you)
+    while len(rows := list(term(you))) > 1:
+        learner, other = chance.sample(rows, 2)
+        assert act(you, "merge", learner, other=other) == ""
+    for count in (2, 3, 4):
+        with open_gradebook(you.site.folder) as book:
+            _, learner, other = chance.choice(sorted(book.all(values.MERGED)))
+        assert act(you, "separate", learner, other=other) == ""
+        assert other in term(you) and len(term(you)) == count
+    assert entries(you) == before
+
+
+def test_the_record_of_a_merge_does_not_contain_earlier_ones(you):
+    you.store(*(result(learner, 5) for learner in "abcdef"))
+    for other in "bcdef":
+        act(you, "merge", "a", other=other)
+    with open_gradebook(you.site.folder) as book:
+        sizes = [len(repr(one)) for one in book.all(values.MERGED).values()]
+    assert len(sizes) == 5 and max(sizes) < 5 * min(sizes)
+
+
+def test_points_that_were_cleared_after_a_merge_stay_cleared(you):
+    you.store(result("a", 8), result("b", 4, exercise="quota"))
+    you.mark("a", -1)
+    act(you, "merge", "a", other="b")
+    you.mark("a", "")
+    act(you, "separate", "a", other="b")
+    assert term(you) == {"a": "8 missing", "b": "missing 4"}
+
+
 def test_points_that_were_given_after_a_merge_go_with_their_work(you):
     you.store(result("a", 8, "2026-03-08 10:00"), result("b", 4, "2026-03-09 10:00"))
     you.mark("a", 9, check="right")

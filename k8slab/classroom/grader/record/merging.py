@@ -19,7 +19,9 @@ from k8slab.classroom.grader.record.values import Merged, MergedEntry
 from k8slab.classroom.grader.run.graded_batch import StoredResult
 from k8slab.errors import K8sLabError
 
-_KINDS: dict[str, Kind[Any]] = {kind.name: kind for kind in (values.RESULT, *values.DECISIONS, *PERSONAL)}
+_KINDS: dict[str, Kind[Any]] = {
+    kind.name: kind for kind in (values.RESULT, *values.DECISIONS, *PERSONAL) if kind is not values.MERGED
+}
 
 
 def has_own_login(book: Gradebook, learner: str) -> bool:
@@ -61,33 +63,59 @@ def merge(book: Gradebook, source: str, target: str) -> None:
 
 
 def _entries(book: Gradebook, learner: str) -> dict[tuple[str, str, str], str]:
-    """Return a learner's values as JSON, by kind, subject and item."""
-    return {
+    """Return a learner's values as JSON, by kind, subject and item.
+
+    Of an earlier merge it has only the key, because the records would otherwise grow exponentially.
+    """
+    merges = {(values.MERGED.name, "", key.item): "true" for key in book.all(values.MERGED, learner=learner)}
+    return merges | {
         (name, key.subject, key.item): msgspec.json.encode(value).decode()
         for name, kind in _KINDS.items()
         for key, value in book.all(kind, learner=learner).items()
     }
 
 
+def _earlier_merges(merged: Merged) -> list[MergedEntry]:
+    return [entry for entry in merged.entries if entry.kind == values.MERGED.name]
+
+
 def separate(book: Gradebook, learner: str, other: str, name: str = "") -> None:
     """Give the ID ``other`` its own row again, and remember that this is another person.
 
-    Both get the entries that they had before the merge. A newer entry goes with the work that it is about.
+    Both get the entries that they had before the merge, unless those have been removed since. A newer entry goes with
+    the work that it is about. Raises K8sLabError.
     """
+    merges = {key.item: len(_earlier_merges(one)) for key, one in book.all(values.MERGED, learner=learner).items()}
+    if other not in merges or merges[other] == max(merges.values()):
+        _split(book, learner, other, name)
+        return
+    # A later merge has recorded the entries of this one as the learner's own, so it is ended first and then repeated.
+    last = max(merges, key=merges.__getitem__)
+    _split(book, learner, last)
+    separate(book, learner if book.get(values.MERGED, Key("", learner, other)) else last, other)
+    merge(book, last, learner)
+
+
+def _split(book: Gradebook, learner: str, other: str, name: str = "") -> None:
+    """End a learner's last merge, or give away the work that was matched to them by name."""
     was_merged = book.get(values.MERGED, Key("", learner, other))
     merged = was_merged or Merged(name, Person())
     theirs = {as_identifier(other), *merged.person.identifiers}
     subjects, present = _subjects_of(book, learner, theirs), _entries(book, learner)
-    for entry in merged.entries:
+    entries = [one for one in merged.entries if one.kind in _KINDS and (one[:3] in present or not one.merged)]
+    for entry in entries:
         if present.get(entry[:3]) == entry.merged:
             book.put(_KINDS[entry.kind], Key(entry.subject, learner, entry.item), None)
     if was_merged:
         _forget_gradings(book, [key.subject for key in book.all(values.RESULT, learner=learner)])
         book.put(values.LEARNER, Key(learner=learner), merged.name_of_target)
     move(book, learner, other, subjects)
-    for kind, key, value in _before_merge(merged, learner, other):
+    for kind, key, value in _before_merge(entries, learner, other):
         if book.get(kind, key) is None:
             book.put(kind, key, value)
+    for item in (entry.item for entry in _earlier_merges(merged) if entry.of_source):
+        book.put(values.MERGED, Key("", other, item), book.get(values.MERGED, Key("", learner, item)))
+        book.put(values.MERGED, Key("", learner, item), None)
     for owner in (learner, other):
         for key, stored in book.all(values.RESULT, learner=owner).items():
             earlier = [one for one in stored.earlier if _is_from(one, theirs) == _is_from(stored, theirs)]
@@ -126,9 +154,9 @@ def _subjects_of(book: Gradebook, learner: str, identifiers: Collection[str]) ->
     return sorted(subjects)
 
 
-def _before_merge(merged: Merged, learner: str, other: str) -> Iterator[tuple[Kind[Any], Key, Any]]:
+def _before_merge(entries: list[MergedEntry], learner: str, other: str) -> Iterator[tuple[Kind[Any], Key, Any]]:
     """Yield the values that the two learners had before their merge."""
-    for entry in merged.entries:
+    for entry in entries:
         kind = _KINDS[entry.kind]
         for owner, text in ((other, entry.of_source), (learner, entry.of_target)):
             if text:
