@@ -130,7 +130,8 @@ def cell_of(one: Standing) -> Cell:
 class _Cached(NamedTuple):
     """A column, with the number of the newest change at that time, and the timestamp of its next deadline.
 
-    ``inputs`` is a digest of what all its cells depend on. ``answers`` is from `_answers`.
+    ``inputs`` is a digest of what all its cells depend on. ``answers`` is from `_answers`, and ``groups`` are those
+    of the assignment's page.
     """
 
     column: Column
@@ -138,6 +139,7 @@ class _Cached(NamedTuple):
     expires: float | None
     inputs: str
     answers: dict[str, list[str]]
+    groups: dict[str, str]
 
 
 def _answers(book: Gradebook) -> dict[str, list[str]]:
@@ -162,6 +164,12 @@ def _outdated(book: Gradebook, subjects: Sequence[str], cached: _Cached, answers
     """Return the learners whose entries have changed. "" stands for the entries of the assignment itself."""
     changed = {learner for kind, learner in book.changed_since(cached.change, subjects) if kind != values.WEIGHT.name}
     return changed | {one for one in (*answers, *cached.answers) if answers.get(one) != cached.answers.get(one)}
+
+
+def _teammates(learners: set[str], groups: Mapping[str, str]) -> set[str]:
+    """Return the members of the groups that some learners are in."""
+    names = {groups[learner] for learner in learners if learner in groups}
+    return {learner for learner, group in groups.items() if group in names}
 
 
 def _computed(standings: Standings, kept: Mapping[str, Cell]) -> tuple[Column, float | None]:
@@ -195,11 +203,13 @@ def _column(
     if cached and not outdated:
         return cached.column, {}
     standings, kept = Standings(book, definition, learners), {}
-    # In a group, one member's entries change the marks of all.
-    if cached and "" not in outdated and not standings.groups:
+    if cached and "" not in outdated:
+        # In a group, one member's entries change the marks of all.
+        outdated |= _teammates(outdated, cached.groups) | _teammates(outdated, standings.page_groups)
         kept = {learner: cell for learner, cell in cached.column.cells.items() if learner not in outdated}
     column, expires = _computed(standings, kept)
-    return column, {note: msgspec.json.encode(_Cached(column, change, expires, inputs, answers)).decode()}
+    cached = _Cached(column, change, expires, inputs, answers, standings.page_groups)
+    return column, {note: msgspec.json.encode(cached).decode()}
 
 
 def duplicates_in(book: Gradebook, table: Table) -> list[tuple[Row, Row, str]]:

@@ -67,6 +67,25 @@ class Kind(Generic[T]):
         self.name, self.decoder = name, msgspec.json.Decoder(value_type)
 
 
+class Values(Mapping[Key, T]):
+    """Values by their keys. Each is decoded when it is first read, because a page may need few of thousands."""
+
+    def __init__(self, kind: Kind[T], texts: dict[Key, str]) -> None:
+        self._decoder, self._texts = kind.decoder, texts
+        self._decoded: dict[Key, T] = {}
+
+    def __getitem__(self, key: Key) -> T:
+        if key not in self._decoded:
+            self._decoded[key] = self._decoder.decode(self._texts[key])
+        return self._decoded[key]
+
+    def __iter__(self) -> Iterator[Key]:
+        return iter(self._texts)
+
+    def __len__(self) -> int:
+        return len(self._texts)
+
+
 class Change(NamedTuple):
     """An entry of the history. A fixed change records a fact from outside the gradebook, so it has no undo."""
 
@@ -223,7 +242,7 @@ class Gradebook:
         text = self._entry(kind.name, key)[0]
         return None if text is None else kind.decoder.decode(text)
 
-    def all(self, kind: Kind[T], subjects: Iterable[str] | None = None, learner: str = "") -> dict[Key, T]:
+    def all(self, kind: Kind[T], subjects: Iterable[str] | None = None, learner: str = "") -> Values[T]:
         """Return the values of a kind, of all or some subjects, and of all learners or one."""
         query, values = "kind = ? AND value IS NOT NULL", [kind.name]
         if subjects is not None:
@@ -232,7 +251,7 @@ class Gradebook:
         if learner:
             query, values = f"{query} AND learner = ?", [*values, learner]
         rows = self._sql.execute(f"SELECT subject, learner, item, value FROM entries WHERE {query}", values)
-        return {Key(subject, owner, item): kind.decoder.decode(text) for subject, owner, item, text in rows}
+        return Values(kind, {Key(subject, owner, item): text for subject, owner, item, text in rows})
 
     def versions(self, kind: Kind[T], key: Key) -> list[tuple[int, T | None]]:
         """Return each value that a key has had with the number of its change, oldest first."""
@@ -262,12 +281,14 @@ class Gradebook:
         query = "SELECT DISTINCT subject FROM entries WHERE kind = ? AND value IS NOT NULL"
         return [subject for (subject,) in self._sql.execute(query, [kind.name])]
 
+    def keys(self, kind: Kind[Any]) -> list[Key]:
+        """Return the keys that have a value of a kind."""
+        query = "SELECT subject, learner, item FROM entries WHERE kind = ? AND value IS NOT NULL"
+        return [Key(*row) for row in self._sql.execute(query, [kind.name])]
+
     def learners(self, kind: Kind[Any], subjects: Collection[str] | None = None) -> set[str]:
-        """Return the learners who have a value of a kind, in all or some subjects. This decodes no values."""
-        rows = self._sql.execute(
-            "SELECT subject, learner FROM entries WHERE kind = ? AND value IS NOT NULL", [kind.name]
-        )
-        return {learner for subject, learner in rows if subjects is None or subject in subjects}
+        """Return the learners who have a value of a kind, in all or some subjects."""
+        return {key.learner for key in self.keys(kind) if subjects is None or key.subject in subjects}
 
     def removed(self, kind: Kind[Any]) -> list[Key]:
         """Return the keys whose value of a kind has been removed."""

@@ -28,7 +28,7 @@ def read_people(book: Gradebook) -> People:
     people = People(
         {key.learner: name for key, name in book.all(values.LEARNER).items()},
         {key.learner: person for key, person in book.all(values.PERSON).items()},
-        {key.item: key.learner for key in book.all(values.MERGED)},
+        {key.item: key.learner for key in book.keys(values.MERGED)},
     )
     for key in book.all(values.OTHER_PERSON):
         people.others.setdefault(key.learner, []).append(key.item)

@@ -103,7 +103,7 @@ def _time(version: Version) -> datetime:
 
 def read_learners(book: Gradebook, enrolled: Iterable[str] = ()) -> dict[str, str]:
     """Return the names of the gradebook's learners by ID. ``enrolled`` are further logins, such as a hub's users."""
-    merged = {key.item for key in book.all(values.MERGED)}
+    merged = {key.item for key in book.keys(values.MERGED)}
     further = {login: "" for login in enrolled if login not in merged}
     return further | {key.learner: name for key, name in book.all(values.LEARNER).items()}
 
@@ -121,7 +121,7 @@ class Standings:
         self.graded_inputs = {name for run in self.runs.values() for name in run.inputs}
         uploads = book.all(values.UPLOAD, definition.subjects).values()
         self._has_unread_work = any(not one.is_roster and one.digest not in self.graded_inputs for one in uploads)
-        self._published = {key.learner: one for key, one in book.all(values.PUBLISHED, [self.assignment.name]).items()}
+        self._published = book.all(values.PUBLISHED, [self.assignment.name])
         self.versions: dict[Key, list[Version]] = defaultdict(list)
         for key, version in book.all(values.VERSION, exercises).items():
             self.versions[Key(key.subject, key.learner)].append(version)
@@ -132,22 +132,28 @@ class Standings:
         self._is_whole_batch = set(book.note(tables.NEWEST_BATCH).split("/")) <= {*exercises}
         self.withdrawn = book.learners(values.WITHDRAWN)
         self.excused = read_excused(book, definition.subjects)
-        has_names = any(one.matched_name for one in self.results.values())
-        self._accepted_names = attention.accepted_names(book) if has_names else set()
         self._accepted = {key.learner: ids for key, ids in book.all(values.ACCEPTED, [self.assignment.name]).items()}
 
-        self.groups = {
-            key.learner: group for key, one in self.results.items() if (group := one.result.origin.terms.group)
-        }
-        self.groups |= self.instructions.groups[exercises[0]]
-        self._members: dict[str, list[str]] = defaultdict(list)
-        for learner, group in self.groups.items():
-            self._members[group].append(learner)
-        with_work = [*(key.learner for key in (*self.results, *self.versions)), *self.marks, *self._published]
-        self.names = dict.fromkeys([*with_work, *self.groups, *self.excused], "") | learners
+        #: The groups that were set on the assignment's page. Their members share versions and extensions.
+        self.page_groups = self.instructions.groups[exercises[0]]
+        with_work = (key.learner for key in (*self.results, *self.versions, *self._published))
+        self.names = dict.fromkeys([*with_work, *self.marks, *self.page_groups, *self.excused], "") | learners
         known = set(map(same_id, (*self.names, *self._members))) if self._rows else set()
         self._only_in_table = {rows[0].student: "" for name, rows in self._rows.items() if name not in known}
         self.names |= self._only_in_table
+
+    @cached_property
+    def groups(self) -> dict[str, str]:
+        """The group of each learner who has one, from the page or else from a list."""
+        listed = {key.learner: group for key, one in self.results.items() if (group := one.result.origin.terms.group)}
+        return listed | self.page_groups
+
+    @cached_property
+    def _members(self) -> dict[str, list[str]]:
+        members = defaultdict(list)
+        for learner, group in self.groups.items():
+            members[group].append(learner)
+        return members
 
     @property
     def maximum(self) -> float:
@@ -203,7 +209,8 @@ class Standings:
         if results and self.assignment.has_total:
             result = total_mark(results, self.rules, by_hand)
         warnings = by_hand.warnings() if rows else []
-        standing = Standing(learner, self.names.get(learner, ""), parts, result, self._published.get(learner), warnings)
+        published = self._published.get(Key(self.assignment.name, learner))
+        standing = Standing(learner, self.names.get(learner, ""), parts, result, published, warnings)
         standing.digest = _digest([result, *results.values()] if result.parts else [result]) if result else ""
         if learner in self.excused:
             standing.result, standing.digest, standing.state = None, "", EXCUSED
@@ -253,6 +260,10 @@ class Standings:
                 stored = next((value for number, value in versions if number > entered and value), None)
             results[part.exercise] = stored and resubmissions.counted(stored, part.late)
         return attention.verdict_of(results, self.outlines, key.subject, key.item)
+
+    @cached_property
+    def _accepted_names(self) -> set[tuple[str, str]]:
+        return attention.accepted_names(self._book)
 
     @cached_property
     def _mark_changes(self) -> dict[Key, int]:

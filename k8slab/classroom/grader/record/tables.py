@@ -5,7 +5,7 @@ Between a table's row and a page's value for the same thing, the later one count
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 
 from k8slab.base import storage
@@ -111,7 +111,7 @@ def _replace_answers(book: Gradebook, name: str, rows: set[tuple[str, ...]]) -> 
             book.put(values.PATHS, key, None)
 
 
-def restore_tables(book: Gradebook, before: dict[Key, Table]) -> None:
+def restore_tables(book: Gradebook, before: Mapping[Key, Table]) -> None:
     """Write the tables whose values an undo has changed."""
     for name in NAMES:
         table = book.get(values.TABLE, Key(item=name))
