@@ -4,8 +4,10 @@ from __future__ import annotations
 
 import tempfile
 import time
+from collections import defaultdict
 from collections.abc import Iterator
 from datetime import datetime, timedelta
+from functools import partial
 from http.client import HTTPConnection
 from pathlib import Path
 from statistics import median
@@ -59,22 +61,26 @@ def _get(url: str) -> bytes:
     return connection.getresponse().read()
 
 
-def _page_seconds(folder: Path, learners: int) -> dict[str, float]:
-    """Return the median time of the page after a mark and a new learner, after a merge, and without cached columns."""
-    seconds: dict[str, list[float]] = {"after a change": [], "after a merge": [], "with an empty cache": []}
-    with served(folder) as url, open_gradebook(folder) as book:
-        assert _get(url).count(b"<td><a ") == learners * ASSIGNMENTS
-        for turn in map(str, range(7)):
-            with book.change("benchmark", "Added and marked a learner"):
-                book.put(values.LEARNER, Key(learner="new"), turn)
-                book.put(values.MARK, Key("week-00", "new"), values.ManualPoints(comment=turn))
-            seconds["after a change"].append(wall(lambda: _get(url)))
-            with book.change("benchmark", "Merged two learners"):
-                merge(book, f"learner-00{turn}", "learner-049")
-            seconds["after a merge"].append(wall(lambda: _get(url)))
-            for name in book.subjects(values.ASSIGNMENT):
-                book.set_note(f"column {name}", "")
-            seconds["with an empty cache"].append(wall(lambda: _get(url)))
+def _seconds(folder: Path, learners: int) -> dict[str, float]:
+    """Return the median times of the server's start with an empty cache, and of the page after each kind of change."""
+    seconds: dict[str, list[float]] = defaultdict(list)
+    for turn in range(7):
+        with open_gradebook(folder) as book:
+            book.set_notes({f"column {name}": "" for name in book.subjects(values.ASSIGNMENT)})
+            start = time.perf_counter()
+            with served(folder) as url:
+                seconds["the server's start with an empty cache"].append(time.perf_counter() - start)
+                seconds["the term's page, first visit"].append(wall(partial(_get, url)))
+                assert _get(url).count(b"<td><a ") == (learners - turn) * ASSIGNMENTS
+                with book.change("benchmark", "Marked a learner"):
+                    book.put(values.MARK, Key("week-00", "learner-048"), values.ManualPoints(comment=str(turn)))
+                seconds["the term's page, after a mark"].append(wall(partial(_get, url)))
+                with book.change("benchmark", "Merged two learners"):
+                    merge(book, f"learner-00{turn}", "learner-049")
+                seconds["the term's page, after a merge"].append(wall(partial(_get, url)))
+                with book.change("benchmark", "Graded an assignment"):
+                    book.put(values.RUN, Key("week-00", item=values.PAGE), values.Run([str(turn)]))
+                seconds["the term's page, after grading an assignment"].append(wall(partial(_get, url)))
     return {case: median(times) for case, times in seconds.items()}
 
 
@@ -91,7 +97,7 @@ def figures() -> Iterator[Figure]:
         seconds = {}
         for learners in (50, 500):
             fill(Path(folder, str(learners)), learners, samples, outline._replace(criteria=()))
-            seconds[learners] = _page_seconds(Path(folder, str(learners)), learners)
+            seconds[learners] = _seconds(Path(folder, str(learners)), learners)
     for case, large in seconds[500].items():
         peer = f"50 learners: {number(seconds[50][case])} s; the ratio is {number(large / seconds[50][case])}"
-        yield Figure(f"the term's page, 500 learners and 20 assignments, {case}", large, "s", peer)
+        yield Figure(f"500 learners and 20 assignments: {case}", large, "s", peer)

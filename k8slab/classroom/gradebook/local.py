@@ -150,6 +150,7 @@ async def _serve(site: Site, port: int, browser: bool, page: str) -> None:
         token=token,
     )
     HTTPServer(application, max_body_size=4096).add_sockets(sockets)
+    routes.warm_up(site)
     site.runner.resume()
     address = f"http://127.0.0.1:{sockets[0].getsockname()[1]}/{token}/{page}"
     print(f"The gradebook in {site.folder} is at\n\n    {address}\n\nPress Ctrl-C to stop it.", flush=True)

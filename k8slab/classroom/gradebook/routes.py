@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Callable
+from contextlib import suppress
 
 from k8slab.classroom.gradebook import rendering, unsaved
 from k8slab.classroom.gradebook.advice import worded
@@ -90,6 +91,13 @@ def respond(site: Site, page: str, visit: Visit, is_post: bool = False) -> Respo
             return _act(request) if is_post else PAGES[page](request)
     except (K8sLabError, OSError) as error:
         return failure(site, page, visit, is_post, worded(error))
+
+
+def warm_up(site: Site) -> None:
+    """Compute the term's page once. After an upgrade its cache is empty, and filling that can take seconds."""
+    # A fault must not keep a server from starting, and the first visit reports it.
+    with suppress(Exception):
+        respond(site, "", Visit("", {}))
 
 
 def failure(site: Site, page: str, visit: Visit, is_post: bool, message: str) -> Response:

@@ -12,6 +12,7 @@ from typing import TypeVar
 
 from tornado.log import app_log
 
+from k8slab.classroom.gradebook import routes
 from k8slab.classroom.grader.record.database import open_gradebook
 from k8slab.classroom.grader.record.definitions import read_definitions
 from k8slab.classroom.grader.record.standings import read_learners
@@ -50,6 +51,8 @@ class Classroom:
         except K8sLabError as error:
             # Learners can hand in without the gradebook, and the class page shows the error too.
             app_log.error("%s", error)
+        else:
+            self._readers.submit(routes.warm_up, self.site)
 
     async def for_learner(self, login: str, read: Callable[[LearnerView], T], *, is_urgent: bool = False) -> T:
         """Read from a learner's view of the gradebook, in a thread. Raises Refused or K8sLabError."""

@@ -11,6 +11,7 @@ from k8slab.classroom.grader.record.database import Key, open_copy, open_gradebo
 from k8slab.classroom.grader.record.standings import Standings, read_learners
 from tests.classroom.gradebook.classes import NAME, result
 from tests.classroom.gradebook.quick_grading import instructor_at  # noqa: F401
+from tests.classroom.gradebook.serving import served
 from tests.classroom.gradebook.test_people import accept_all, act, term
 
 
@@ -83,3 +84,23 @@ def test_a_merge_or_a_weight_computes_no_other_learners_cells(instructor_at, tmp
     monkeypatch.setattr(Standings, "of", lambda self, learner: computed.append(learner) or compute(self, learner))
     assert term(you) == {"a": "10 4", "b": "1 2"}
     assert computed == ["a"]
+
+
+def test_a_change_in_a_group_computes_only_its_members_cells(instructor_at, tmp_path, monkeypatch):  # noqa: F811
+    you = instructor_at(tmp_path)
+    you.store(*(result(one, 5, "2026-03-12 10:00") for one in "abcd"))
+    you.do("assignment", "set-groups", members="One: a, b\nTwo: c, d")
+    term(you)
+    you.do("assignment", "extend", whom="a", until="2026-03-20T23:59")
+    computed, compute = [], Standings.of
+    monkeypatch.setattr(Standings, "of", lambda self, learner: computed.append(learner) or compute(self, learner))
+    term(you)
+    assert computed == ["a", "b"]
+
+
+def test_the_server_fills_the_cache_before_it_gives_its_address(instructor_at, tmp_path, monkeypatch):  # noqa: F811
+    you = instructor_at(tmp_path)
+    you.store(result("a", 10))
+    with served(you.site.folder):
+        monkeypatch.delattr(Standings, "of")
+        assert term(you) == {"a": "10 missing"}
