@@ -10,7 +10,7 @@ from k8slab.base import storage
 from k8slab.classroom.gradebook.inputs import path_of
 from k8slab.classroom.grader.intake.people import Matcher, addresses_of, mentions_of
 from k8slab.classroom.grader.lms.class_list import ClassList
-from k8slab.classroom.grader.record import excuses, values
+from k8slab.classroom.grader.record import excuses, merging, values
 from k8slab.classroom.grader.record.database import Gradebook, Key
 from k8slab.classroom.grader.record.people import add_mentions, ids_in, read_people, remove_listed
 from k8slab.classroom.grader.record.tables import current_ids
@@ -80,6 +80,7 @@ def enrol(book: Gradebook, listed: ClassList, *, may_join: bool) -> None:
     # The list may have the ID that another release gives to a learner's repository.
     aliases = current_ids(book, None, [one.id for one in mentions])
     add_mentions(book, [mentions], lambda learner: may_join and learner not in aliases)
+    merging.merge_empty_rows(book)
 
 
 def remove_those_only_in(book: Gradebook, listed: ClassList) -> None:

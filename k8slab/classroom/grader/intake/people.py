@@ -77,7 +77,7 @@ def name_key(name: str) -> str:
     return " ".join(sorted(re.findall(r"[^\W_]+", unicodedata.normalize("NFC", without_accents))))
 
 
-def _are_different(name: str, other: str) -> bool:
+def are_different(name: str, other: str) -> bool:
     """Return whether two names are known, and have no word in common."""
     words = [set(name_key(one).split()) for one in (name, other)]
     return all(words) and not words[0] & words[1]
@@ -164,7 +164,7 @@ class Matcher:
         for one in mentions:
             name, listed = self.people.names.get(one.id, ""), {each for each in one.identifiers if "@" in each}
             known = addresses_of(self.people, one.id)
-            if listed and known and not listed & known and _are_different(one.name, name):
+            if listed and known and not listed & known and are_different(one.name, name):
                 return (
                     f"the list gives the ID {one.id} to {one.name}, but in the gradebook it is that of {name}. Delete "
                     "that ID, or its whole column if that only numbers the rows, and add the list again"
@@ -189,7 +189,7 @@ class Matcher:
             found.append((identifiers[0], {each for each in owners if self.people.persons.get(each, Person()).rank}))
         for identifier, learners in found:
             learner = self._only(learners - claimed, one)
-            is_other = _are_different(one.name, self.people.names.get(learner, ""))
+            is_other = are_different(one.name, self.people.names.get(learner, ""))
             # A number or a login can mean another person in another list, which their names then show.
             if learner and ("@" in identifier or ":" in identifier or not is_other):
                 return learner
@@ -218,7 +218,8 @@ class Matcher:
             self.renamed.pop(one.id, None)
             self.renamed[learner], learner = one.id, one.id
         identifiers = [each for each in dict.fromkeys([*known, *one.identifiers]) if each != as_identifier(learner)]
-        self.people.names[learner] = name or one.name
+        # A download may have only a form of the name, such as `alphaada`.
+        self.people.names[learner] = (one.name or name) if one.rank and not person.rank else (name or one.name)
         if identifiers or one.rank:
             self.people.persons[learner] = Person(identifiers, max(person.rank, one.rank), person.former)
         self._index(learner)

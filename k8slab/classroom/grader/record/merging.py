@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Collection, Iterator
 from itertools import permutations
 from typing import Any
@@ -9,12 +10,21 @@ from typing import Any
 import msgspec
 from msgspec.structs import replace
 
-from k8slab.classroom.grader.intake.people import Person, as_identifier
+from k8slab.classroom.grader.intake.people import Person, are_different, as_identifier
 from k8slab.classroom.grader.model.submission import HUB_SYSTEM, same_id
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Gradebook, Key, Kind
 from k8slab.classroom.grader.record.definitions import read_definitions
-from k8slab.classroom.grader.record.people import PERSONAL, absorb, move, owned
+from k8slab.classroom.grader.record.people import (
+    PERSONAL,
+    SAME_NAME,
+    absorb,
+    move,
+    owned,
+    possible_duplicates,
+    read_people,
+    with_entries,
+)
 from k8slab.classroom.grader.record.values import Merged, MergedEntry
 from k8slab.classroom.grader.run.graded_batch import StoredResult
 from k8slab.errors import K8sLabError
@@ -60,6 +70,22 @@ def merge(book: Gradebook, source: str, target: str) -> None:
         for key in of_source | of_target
     ]
     book.put(values.MERGED, Key("", target, source), Merged(name, own, entries, name_of_target))
+
+
+def merge_empty_rows(book: Gradebook) -> None:
+    """Merge each row without entries into a row from a higher source with which it shares an identifier.
+
+    A download and a plain list can give one person two rows, which only the system's own list links.
+    """
+    people = read_people(book)
+    pairs = [pair for pair, shared in possible_duplicates(people, people.names).items() if shared != SAME_NAME]
+    often = Counter(learner for pair in pairs for learner in pair)
+    used, withdrawn = with_entries(book), book.learners(values.WITHDRAWN)
+    for pair in pairs:
+        (lower, source), (higher, target) = sorted((people.persons.get(one, Person()).rank, one) for one in pair)
+        is_certain = often[source] == often[target] == 1 and not are_different(*(people.names[one] for one in pair))
+        if is_certain and lower < higher and source not in used and withdrawn.isdisjoint(pair):
+            merge(book, source, target)
 
 
 def _entries(book: Gradebook, learner: str) -> dict[tuple[str, str, str], str]:

@@ -76,12 +76,16 @@ def remove_learner(book: Gradebook, learner: str) -> None:
     book.put(values.WITHDRAWN, Key(learner=learner), None)
 
 
+def with_entries(book: Gradebook) -> set[str]:
+    """Return the learners who have work, or about whom a person has decided something."""
+    kinds: tuple[Kind[Any], ...] = values.RESULT, values.VERSION, values.MERGED, *values.DECISIONS
+    # An excuse may come from a list.
+    return {learner for kind in kinds if kind is not values.EXCUSED for learner in book.learners(kind)}
+
+
 def remove_listed(book: Gradebook, learners: Iterable[str]) -> None:
     """Remove those of some learners whom a list has added, and who have no entry."""
-    kinds: tuple[Kind[Any], ...] = values.RESULT, values.VERSION, values.MERGED, *values.DECISIONS
-    # An excuse may come from the list itself.
-    with_entries = {learner for kind in kinds if kind is not values.EXCUSED for learner in book.learners(kind)}
-    for learner in sorted(set(learners) - with_entries):
+    for learner in sorted(set(learners) - with_entries(book)):
         causes = book.changed_with(values.LEARNER, Key(learner=learner))
         if (values.RUN.name, values.PAGE) in causes or any(kind == values.UPLOAD.name for kind, _ in causes):
             remove_learner(book, learner)

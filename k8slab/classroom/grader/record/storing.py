@@ -11,7 +11,7 @@ from k8slab.classroom.grader.intake.repository_ids import named_in
 from k8slab.classroom.grader.model.result import Result, preference, who
 from k8slab.classroom.grader.model.submission import as_id
 from k8slab.classroom.grader.model.warning import Cause, GradingWarning
-from k8slab.classroom.grader.record import resubmissions, tables, values
+from k8slab.classroom.grader.record import merging, resubmissions, tables, values
 from k8slab.classroom.grader.record.database import Gradebook, Key
 from k8slab.classroom.grader.record.manual_points import ByHand
 from k8slab.classroom.grader.record.marks import MarkRules, mark_of
@@ -38,6 +38,8 @@ def store(
     several = _order_by_preference(book, [found for found in new.values() if found[1:]], batch, source)
     for key, found in new.items():
         book.put(values.RESULT, key, resubmissions.newest(found if source == values.PAGE else found[-1:], old.get(key)))
+    if any(one.rank for mentions in batch.mentions for one in mentions):
+        merging.merge_empty_rows(book)
     files = Files()
     run = Run(list(inputs), [*batch.warnings, *several], files.add(msgspec.json.encode(batch.report)))
     book.add_files(files)
