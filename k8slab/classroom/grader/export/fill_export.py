@@ -28,9 +28,8 @@ from k8slab.errors import K8sLabError
 class ListedMark(NamedTuple):
     """A learner's mark as a ``grade`` on the list's scale, beside what the list had.
 
-    ``is_theirs`` means that a person wrote the comment, or a grade that differs from ours, and ``is_their_grade`` that
-    they wrote the grade. No choice can replace the cells if ``is_fixed``. The returned list has our grade if
-    ``is_entered``. ``choice`` is from `ReturnedMarks.choice`.
+    ``is_theirs`` means that a person wrote the comment, or a grade that differs from ours. No choice can replace the
+    cells if ``is_fixed``. The returned list has our grade if ``is_entered``. ``choice`` is from `ReturnedMarks.choice`.
     """
 
     result: Result
@@ -38,7 +37,6 @@ class ListedMark(NamedTuple):
     present: Present
     choice: str
     is_theirs: bool
-    is_their_grade: bool
     is_replaced: bool
     is_fixed: bool
     is_entered: bool
@@ -114,7 +112,7 @@ class Export:
             if len(chosen) < len(each):
                 names = ", ".join(name for name, often in Counter(map(who, each)).items() if often > 1)
                 notes.append(f"{each[0].exercise}: some learners have several results; the best counts for {names}")
-            rounding, start = rounding_of(roster, target), len(entries)
+            rounding = rounding_of(roster, target)
             self._changed.setdefault(target.number, set())
             for one in chosen:
                 row = _row(roster, one)
@@ -125,8 +123,7 @@ class Export:
                     entries.append(self._enter(row, target, mark, rounding, bool(problem), notes))
                     if self._rows.get(mark.student, [])[1:]:
                         notes.append(f"{who(one)} has several rows in the list; only row {row + 1} is filled in")
-            theirs = [(one.result, one.present.value) for one in entries[start:] if one.is_their_grade]
-            self._returned.remember_theirs(target.title, theirs)
+        self._returned.save()
         return entries, notes
 
     def data(self) -> bytes:
@@ -154,21 +151,16 @@ class Export:
         most = points(maximum) or column.maximum
         grade = scaled(result, most)
         author = authorship(present, result, column.title, most, rounding, self._returned)
+        if author.is_their_grade:
+            self._returned.remember_theirs(result, column.title, present.value)
+        elif author.mark:
+            self._returned.remember_ours(result, column.title, author.mark)
         is_theirs, is_fixed = author.is_other_grade or author.is_their_comment, is_locked or present.is_excused
         choice = self._returned.choice(present.digest)
         is_replaced = is_theirs and not is_fixed and self._returned.may_replace(result, choice)
         is_entered = (is_replaced or not author.is_other_grade) and not is_fixed
-        entry = ListedMark(
-            result,
-            _number(grade, maximum),
-            present,
-            choice,
-            is_theirs,
-            author.is_their_grade,
-            is_replaced,
-            is_fixed,
-            is_entered,
-        )
+        shown = _number(grade, maximum)
+        entry = ListedMark(result, shown, present, choice, is_theirs, is_replaced, is_fixed, is_entered)
         if present.is_excused and not is_locked:
             notes.append(f"{who(result)} has {present.grade!r} there, which was kept")
         if not is_entered:

@@ -66,20 +66,21 @@ def stated_points(text: str) -> tuple[float, float] | None:
 
 def is_generated(text: str, result: Result, pages: Iterable[str] = ()) -> bool:
     """Return whether a comment has our form, and no words but those of a result and of earlier feedback pages."""
-    start = _START.match(text)
-    if start is None:
+    if not _START.match(text):
         return False
     known = [*result.comments, result.message, result.verdict]
     known += [test.get(part) or "" for test in result.tests for part in ("title", "hint")]
     for page in pages:
         page = re.sub(r"(?s)<(style|figure)>.*?</\1>|</?code>", " ", page)
         known += map(html.unescape, _TAG.split(page))
-    rest = _words(_PHRASES.sub(" ", text[start.end() :]))
-    for words in sorted(set(map(_words, known)), key=lambda one: (-len(one), one)):
+    rest = _words(text)
+    # `comment` ends each text with a period, which can complete one of the phrases.
+    for words in sorted({_words(f"{one}.") for one in known}, key=lambda one: (-len(one), one)):
         rest = rest.replace(words, "")
     return not rest
 
 
 def _words(text: str) -> str:
-    """Return the words of a text, each in brackets, so that a search finds only whole words."""
+    """Return the words of a text without our phrases, each in brackets, so that a search finds only whole words."""
+    text = _PHRASES.sub(" ", _START.sub(" ", text))
     return "".join(f"[{word}]" for word in re.findall(r"\w+", text.casefold()))

@@ -62,11 +62,15 @@ class Present(NamedTuple):
 
 
 class Authorship(NamedTuple):
-    """Which of a learner's cells a person wrote, and whether the grade already stands for our present mark."""
+    """Which of a learner's cells a person wrote, and whether the grade already stands for our present mark.
+
+    ``mark`` is the oldest of our marks that the grade may be.
+    """
 
     is_their_grade: bool
     is_their_comment: bool
     is_up_to_date: bool
+    mark: ReturnedMark | None
 
     @property
     def is_other_grade(self) -> bool:
@@ -98,9 +102,10 @@ def authorship(
     """Decide who wrote a learner's cells.
 
     A grade is ours if it is a mark that we gave out before the download, and no earlier list had it as a person's.
-    If the comment states points, only those count, because we write both cells together.
+    If the comment states points, only those count, because we write both cells together. Beside a person's comment,
+    only our last mark counts.
     """
-    earlier = returned.earlier(result) if any(present) else []
+    earlier = returned.earlier(result, column) if any(present) else []
     stated, slack = stated_points(present.comment), 0.0
     marks = [mark for mark in earlier if stated in (None, _as_stated(mark))]
     is_current = stated == _as_stated(result)
@@ -116,15 +121,17 @@ def authorship(
         marks, slack = [ReturnedMark(*stated)], abs(scaled(ReturnedMark(0.005, stated[1]), most))
     is_their_comment = bool(present.comment) and not is_our_comment
     ours, number = scaled(result, most), present.number
-    grades = [scaled(mark, most) for mark in marks]
-    matching = [grade for grade in grades if number is not None and abs(number - grade) <= rounding + slack]
+    marks = marks[-1:] if is_their_comment else marks
+    matching = [mark for mark in marks if number is not None and abs(number - scaled(mark, most)) <= rounding + slack]
     # A new grade would contradict the points in a comment that stays.
     is_pinned = is_their_comment and bool(stated) and not is_current
     is_their_grade = bool(present.grade) and (
         not matching or is_pinned or returned.was_theirs(result, column, present.value)
     )
     is_equal = number is not None and abs(number - ours) < 0.005
-    return Authorship(is_their_grade, is_their_comment, is_equal or (not is_their_grade and set(matching) == {ours}))
+    matching = [] if is_their_grade else matching
+    is_up_to_date = is_equal or {scaled(mark, most) for mark in matching} == {ours}
+    return Authorship(is_their_grade, is_their_comment, is_up_to_date, next(iter(matching), None))
 
 
 def _as_stated(mark: ReturnedMark | Result) -> tuple[float, float]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import html
 import sqlite3
 from collections import defaultdict
 from collections.abc import Iterable
@@ -12,6 +13,7 @@ from typing import NamedTuple
 
 import msgspec
 
+from k8slab.classroom.grader.export.list_comments import comment
 from k8slab.classroom.grader.export.publication import PAGE
 from k8slab.classroom.grader.intake.people import Matcher, mentions_of
 from k8slab.classroom.grader.lms.class_list import ClassList
@@ -27,12 +29,20 @@ _Grades = dict[str, list[tuple[str, float | str]]]
 
 
 class ReturnedMark(NamedTuple):
-    """A mark that was given out, the newest change at that time, and the stored file with its feedback page."""
+    """A mark that was given out, the newest change at that time, and the file with its feedback page or its comment."""
 
     score: float
     max_score: float
     change: int = 0
     page: str = ""
+    comment: str = ""
+
+
+class _Seen(NamedTuple):
+    """The newest list that had our mark in a cell, and that mark. Both are given by the number of a change."""
+
+    downloaded: int
+    mark: int
 
 
 class ReturnedMarks:
@@ -45,6 +55,7 @@ class ReturnedMarks:
         self._book, self._downloaded, self._replaces_all = book, downloaded, replaces_all
         self._filled: dict[str, dict[str, list[ReturnedMark]]] = {}
         self._theirs: dict[str, _Grades] = {}
+        self._ours: dict[str, dict[str, _Seen]] = {}
         self._former_ids = former_ids(book) if book else {}
 
     def rows_in(self, roster: Roster) -> dict[str, list[int]]:
@@ -61,17 +72,26 @@ class ReturnedMarks:
                     rows[stored.get(match.id, match.id)] += [row.number for row in learner.rows]
         return rows
 
-    def earlier(self, result: Result) -> list[ReturnedMark]:
-        """Return a learner's marks that the list can have, because they were given out before its download."""
-        return [mark for mark in self._marks(result) if mark.change <= self._downloaded]
+    def earlier(self, result: Result, column: str) -> list[ReturnedMark]:
+        """Return a learner's marks that a cell can have, oldest first.
+
+        They were given out before the download, and no earlier list has shown that a newer one has replaced them.
+        """
+        seen = self._ours_in(result.exercise, column).get(result.student)
+        oldest = seen.mark if seen and seen.downloaded <= self._downloaded else 0
+        return [mark for mark in self._marks(result) if oldest <= mark.change <= self._downloaded]
 
     def later(self, result: Result) -> list[ReturnedMark]:
-        """Return a learner's marks that the system may have got since the download."""
-        return [mark for mark in self._marks(result) if mark.change > self._downloaded]
+        """Return a learner's marks that the system may have got since the download, like the last one before it."""
+        marks = self._marks(result)
+        before = sum(mark.change <= self._downloaded for mark in marks)
+        return marks[max(before - 1, 0) :]
 
     def page(self, mark: ReturnedMark) -> str:
-        """Return the HTML of a mark's feedback page, or ""."""
-        return self._book.file(mark.page).decode(errors="replace") if self._book and mark.page else ""
+        """Return the HTML of a mark's feedback page, or else of its comment."""
+        if self._book and mark.page:
+            return self._book.file(mark.page).decode(errors="replace")
+        return html.escape(mark.comment)
 
     def choice(self, digest: str) -> str:
         """Return what stands for the choice to replace the cells with this digest. It holds only for this list."""
@@ -87,15 +107,29 @@ class ReturnedMarks:
         seen = [self._theirs_in(subject) for subject in self._subjects(result)]
         return any((column, grade) in grades.get(learner, ()) for grades in seen for learner in self._ids(result))
 
-    def remember_theirs(self, column: str, grades: Iterable[tuple[Result, float | str]]) -> None:
-        """Note the grades that people have entered. These stay theirs, even if one of our marks has equal points."""
-        for result, grade in grades:
-            if not self.was_theirs(result, column, grade):
-                self._theirs_in(result.exercise).setdefault(result.student, []).append((column, grade))
+    def remember_theirs(self, result: Result, column: str, grade: float | str) -> None:
+        """Note a grade that a person has entered. It stays theirs, even if one of our marks has equal points."""
+        if not self.was_theirs(result, column, grade):
+            self._theirs_in(result.exercise).setdefault(result.student, []).append((column, grade))
+
+    def remember_ours(self, result: Result, column: str, mark: ReturnedMark) -> None:
+        """Note that the list has one of our marks. An older one in a later list is then a person's grade."""
+        ours, seen = self._ours_in(result.exercise, column), _Seen(self._downloaded, mark.change)
+        ours[result.student] = max(seen, ours.get(result.student, seen))
+
+    def save(self) -> None:
+        """Store what has been noted."""
         notes = {f"theirs {name}": msgspec.json.encode(seen).decode() for name, seen in self._theirs.items() if seen}
+        notes |= {f"ours {key}": msgspec.json.encode(seen).decode() for key, seen in self._ours.items() if seen}
         with suppress(sqlite3.OperationalError):  # The marks can be downloaded on a full disk too.
             if self._book:
                 self._book.set_notes(notes)
+
+    def _ours_in(self, assignment: str, column: str) -> dict[str, _Seen]:
+        if (key := f"{assignment}/{column}") not in self._ours:
+            note = self._book.note(f"ours {key}") if self._book else ""
+            self._ours[key] = msgspec.json.decode(note or "{}", type=dict[str, _Seen])
+        return self._ours[key]
 
     def _theirs_in(self, assignment: str) -> _Grades:
         if assignment not in self._theirs:
@@ -124,7 +158,7 @@ class ReturnedMarks:
             for change, one in self._book.versions(values.PUBLISHED, Key(subject, learner))
             if one and one.score is not None
         ]
-        return [*published, *filled]
+        return sorted([*published, *filled], key=lambda mark: mark.change)
 
 
 def change_before(book: Gradebook, path: Path) -> int:
@@ -142,8 +176,9 @@ def remember_filled(book: Gradebook, assignment: str, results: Iterable[Result])
     marks, change = _filled_marks(book, assignment), book.latest()
     for result in results:
         known = marks.setdefault(result.student, [])
-        if not known or known[-1][:2] != (result.score, result.max_score):
-            known.append(ReturnedMark(result.score, result.max_score, change))
+        mark = ReturnedMark(result.score, result.max_score, change, comment=comment(result))
+        if not known or known[-1]._replace(change=change) != mark:
+            known.append(mark)
     with suppress(sqlite3.OperationalError):  # The marks can be downloaded on a full disk too.
         book.set_note(f"filled {assignment}", msgspec.json.encode(marks).decode())
 

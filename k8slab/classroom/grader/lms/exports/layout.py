@@ -106,10 +106,10 @@ def first(titles: dict[str, int], *wanted: str) -> int | None:
 
 
 def points(text: str) -> float:
-    """Parse a number with a decimal point or comma. Return 0 if it is invalid.
+    """Parse a number whose last point or comma is the decimal separator. Return 0 if it is invalid.
 
-    >>> points("10.00"), points("10,5"), points("")
-    (10.0, 10.5, 0.0)
+    >>> points("10.00"), points("10,5"), points("1,000.00"), points("1 000,00"), points("")
+    (10.0, 10.5, 1000.0, 1000.0, 0.0)
     """
-    match = re.fullmatch(r"\s*(\d+)(?:[.,](\d+))?\s*", unicodedata.normalize("NFKC", text))
-    return float(f"{match[1]}.{match[2] or 0}") if match else 0.0
+    match = re.fullmatch(r"\s*(\d+(?:[., ]\d{3})*?)(?:[.,](\d+))?\s*", unicodedata.normalize("NFKC", text))
+    return float(f"{re.sub('[., ]', '', match[1])}.{match[2] or 0}") if match else 0.0
