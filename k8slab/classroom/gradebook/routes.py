@@ -72,6 +72,7 @@ ACTIONS: dict[str, View] = {
     "mark-failure": failures.save,
     "accept": publishing.accept,
     "publish": publishing.publish,
+    "choose-column": publishing.choose_column,
     "replace-grades": publishing.replace_grades,
     "undo": history.undo,
 }

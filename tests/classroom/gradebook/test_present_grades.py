@@ -289,3 +289,92 @@ def test_a_returned_file_can_be_the_next_input(you, tmp_path, monkeypatch):
     you.mark("b", -2)
     assert main(["return", grades, str(tmp_path / "back/list.csv"), *options, str(tmp_path / "again")]) == 0
     assert (tmp_path / "again/list.csv").read_text().strip().endswith(",80")
+
+
+def rows_of(you, file="list.csv"):
+    """Return the grades in a file for Canvas by login, and the title of their column."""
+    titles, *rows = csv.reader(io.StringIO(you.get("returned", file=file).decode("utf-8-sig")))
+    return {row[2]: row[-1] for row in rows if row[2]}, titles[-1]
+
+
+def publish_points(you, *adjustments):
+    for points in adjustments:
+        you.mark("b", points)
+        you.publish()
+
+
+def test_a_mark_that_a_list_has_shown_as_replaced_is_no_longer_ours(you):
+    publish_points(you, -10, -3)
+    add(you, canvas(b="70.00"))
+    you.get("publish")
+    add(you, canvas(b="0.00"))
+    assert rows_of(you)[0] == {} and "has no record of writing" in you.get("publish")
+
+
+def test_an_earlier_mark_beside_a_persons_comment_is_theirs(you):
+    publish_points(you, -10, -3)
+    add(you, worksheet(b=("0.00", "Copied work")))
+    assert returned(you)["b"] == ("0.00", "Copied work")
+
+
+def test_a_correction_that_is_taken_back_is_sent(you):
+    publish_points(you, -4, -1)
+    add(you, canvas(b="60.00"))
+    assert rows_of(you)[0] == {"b": "90"}
+    publish_points(you, -4)
+    assert rows_of(you)[0] == {"b": "60"}
+
+
+def test_a_chosen_column_holds_for_later_lists_and_for_excuses(you):
+    listed = "Student,ID,SIS Login ID,Section,Week 1 Quiz (1),Homework (2)\na,97,a,S,EX,\nb,98,b,S,,\n"
+    add(you, listed.encode())
+    assert you.marks()["a"] == "excused"
+    assert you.do("publish", "choose-column", column="Homework (2)") == ""
+    add(you, listed.encode(), "later.csv")
+    you.publish()
+    assert rows_of(you, "later.csv") == ({"a": "6.67", "b": "10"}, "Homework (2)")
+
+
+def test_a_newer_gradebook_on_another_assignments_page_counts(you):
+    assert you.assign(title="Week 2", exercise="quota") == ""
+    add(you, canvas(a="", b=""))
+    you.publish()
+    assert you.do("assignment", "upload", canvas(a="", b="0.00"), name="quota", file="later.csv") == ""
+    assert rows_of(you, "later.csv")[0] == {"a": "66.67"} and you.send("returned", file="list.csv").status == 400
+
+
+def test_the_page_names_excused_learners_who_have_had_a_mark(you):
+    you.publish()
+    assert "clear it there" not in you.get("publish")
+    you.do("person", "excuse", name="", learner="b", exercise=NAME, accept="yes")
+    you.publish()
+    assert re.search(r"clear it there: .*learner=b", you.get("publish"))
+
+
+def test_a_comment_that_looks_like_one_of_our_phrases_is_corrected(you):
+    add(you, worksheet(b=("", "")))
+    you.mark("b", -1, "Explanation: 1 of 2")
+    you.publish()
+    add(you, worksheet(b=returned(you)["b"]))
+    publish_points(you, "")
+    assert returned(you)["b"] == ("10", "10 of 10 points.")
+
+
+def test_a_maximum_with_a_separator_for_thousands_scales_the_mark(you):
+    add(you, canvas(b="").replace(b"100.00", b'"1,000.00"'))
+    you.publish()
+    assert rows_of(you)[0] == {"b": "1000"}
+
+
+def test_a_refused_command_excuses_nobody(you, tmp_path):
+    (tmp_path / "list.csv").write_bytes(canvas(a="EX", b=""))
+    command = ["return", str(you.site.folder), str(tmp_path / "list.csv"), "--out", str(tmp_path / "out")]
+    assert main([*command, "--column", "Nothing"]) != 0 and you.marks()["a"] != "excused"
+    assert main([*command, "--column", "Week 1"]) == 0 and you.marks()["a"] == "excused"
+
+
+def test_the_command_uses_the_column_that_was_chosen_on_the_page(you, tmp_path):
+    (tmp_path / "list.csv").write_bytes(canvas("Homework (2)", b=""))
+    you.do("publish", "choose-column", column="Homework (2)")
+    assert main(["return", str(you.site.folder), str(tmp_path / "list.csv"), "--out", str(tmp_path / "out")]) == 0
+    assert (tmp_path / "out/list.csv").read_text().split()[-1].endswith(",100")

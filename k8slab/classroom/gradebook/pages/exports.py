@@ -5,6 +5,8 @@ from __future__ import annotations
 import io
 import os
 import zipfile
+from dataclasses import dataclass
+from functools import cached_property
 from pathlib import Path
 from typing import NamedTuple
 
@@ -26,9 +28,11 @@ from k8slab.classroom.grader.lms.roster import Roster
 from k8slab.classroom.grader.model.result import Result
 from k8slab.classroom.grader.model.submission import file_stem
 from k8slab.classroom.grader.model.warning import Cause, GradingWarning
+from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.definitions import column_of, read_definitions
 from k8slab.classroom.grader.record.earlier_batches import read_all
 from k8slab.classroom.grader.record.standings import Standing, Standings
+from k8slab.classroom.grader.record.values import Definition
 from k8slab.errors import K8sLabError
 
 _PAGES = "feedback-pages.zip"
@@ -54,6 +58,20 @@ class Lists(NamedTuple):
     problems: list[str]
     columns: list[str]
     chosen: dict[str, str]
+
+
+@dataclass
+class _List:
+    """A copy of an uploaded list, with its assignment ("" for the term) and the number of its upload."""
+
+    path: Path
+    subject: str
+    number: int
+
+    @cached_property
+    def roster(self) -> Roster:
+        """The list's content. Raises K8sLabError."""
+        return Roster(self.path)
 
 
 def _term(request: Request) -> list[Standings]:
@@ -84,22 +102,28 @@ def _results(standings: Standings, one: Standing) -> list[Result]:
 
 def filled_list(request: Request) -> Response:
     """Show what filling in the term's class list does, or download it."""
-    uploads = inputs.uploads_of(request.book, [""])
     # The form of Undo does not name the file.
-    name = request.text("file") or next(reversed(uploads), "")
+    name = request.text("file") or next(reversed(inputs.uploads_of(request.book, [""])), "")
     notes: list[str] = []
     compared: list[tuple[Standings, list[ListedMark]]] = []
     with storage.scratch_folder() as folder:
-        path = next((one for one in _lists(request, [""], folder) if one.name == name), None)
-        if path is None:
+        lists = _lists(request, folder)
+        chosen = next((one for one in lists if not one.subject and one.path.name == name), None)
+        if chosen is None or not chosen.roster.layout.grades:
             raise K8sLabError(f"{name} has no column for grades: export the gradebook of your learning system")
-        export = Export(roster := Roster(path), ReturnedMarks(request.book, uploads[name].number))
+        export = Export(roster := chosen.roster, ReturnedMarks(request.book, chosen.number))
+        newer = {
+            each.assignment.name: one.path.name
+            for each in read_definitions(request.book)
+            for one in lists
+            if one.subject and _outdates(request, one, chosen, each)
+        }
     for standings in _term(request):
         title, everyone = standings.assignment.title, standings.all()
-        if not (column := column_of(roster, standings.assignment, read_definitions(request.book))):
+        if not (column := column_of(request.book, roster, standings.assignment)):
             notes.append(f"{title}: not entered, because no single column has this title")
-        elif newer := _newer_list(request, standings, roster, uploads[name].number):
-            notes.append(f"{title}: not entered, because its list {newer} is newer. Add a new download here")
+        elif other := newer.get(standings.assignment.name):
+            notes.append(f"{title}: not entered, because its list {other} is newer. Add a new download here")
         elif results := [found[-1] for one in everyone if (found := _results(standings, one))]:
             entries, remarks = export.fill(_for_list(results, roster), column)
             compared.append((standings, entries))
@@ -110,17 +134,8 @@ def filled_list(request: Request) -> Response:
         notes += [f"{title}: the mark of {one.learner} is withheld" for one in everyone if one.is_withheld]
     if request.text("download"):
         return Response(export.data(), filename=name)
-    notes = [_without(folder, note) for note in notes]
+    notes = [_without(chosen.path.parent, note) for note in notes]
     return request.show("filled", file=name, notes=notes, compared=compared, system=roster.layout.system)
-
-
-def _newer_list(request: Request, standings: Standings, roster: Roster, number: int) -> str:
-    """Return the name of an assignment's list from the same system that was added after a list of the term, or ""."""
-    with storage.scratch_folder() as folder:
-        newer = [
-            path for path, other in _lists(request, standings.definition.subjects, folder).items() if other > number
-        ]
-        return next((path.name for path in newer if Roster(path).layout.system == roster.layout.system), "")
 
 
 def _for_list(results: list[Result], roster: Roster) -> list[Result]:
@@ -133,45 +148,50 @@ def _without(folder: Path, note: str) -> str:
     return note.replace(f"{folder}{os.sep}", "")
 
 
-def _lists(request: Request, subjects: list[str], folder: Path) -> dict[Path, int]:
-    """Copy the uploaded lists to a folder under their own names. Return those that take grades, with their numbers."""
-    uploads = {name: one for name, one in inputs.uploads_of(request.book, subjects).items() if one.is_roster}
-    for name, upload in uploads.items():
-        storage.write(folder / name, inputs.path_of(request.book, upload).read_bytes(), sync=False)
-    return {folder / name: one.number for name, one in uploads.items() if Roster(folder / name).layout.grades}
+def _lists(request: Request, folder: Path) -> list[_List]:
+    """Copy all uploaded lists that take grades into a folder, under their own names. The newest comes first."""
+    found: list[_List] = []
+    for key, upload in request.book.all(values.UPLOAD).items():
+        if upload.is_roster and upload.takes_grades:
+            path = folder / str(len(found)) / key.item
+            path.parent.mkdir()
+            storage.write(path, inputs.path_of(request.book, upload).read_bytes(), sync=False)
+            found.append(_List(path, key.subject, upload.number))
+    return sorted(found, key=lambda one: one.number)[::-1]
+
+
+def _outdates(request: Request, newer: _List, older: _List, definition: Definition) -> bool:
+    """Return whether one list has newer grades in an assignment than another list from the same system."""
+    if newer.number <= older.number or newer.roster.layout.system != older.roster.layout.system:
+        return False
+    is_own = newer.subject in definition.subjects
+    return bool(newer.roster.layout.grades if is_own else column_of(request.book, newer.roster, definition.assignment))
 
 
 def compared_lists(request: Request, marked: list[Standing]) -> Lists:
-    """Fill in some learners' marks in the lists of an assignment. The term's serve if it has none, or older ones."""
-    subjects, made = request.standings.definition.subjects, Lists({}, [], [], {})
+    """Fill in some learners' marks in an assignment's lists, or else in the term's, and in any that outdate those."""
+    definition, made = request.standings.definition, Lists({}, [], [], {})
     results = [publication.results_of(one)[-1] for one in marked if one.result]
     if not results:
         return made
     with storage.scratch_folder() as folder:
-        own = _lists(request, subjects, folder)
-        (folder / "term").mkdir()
-        of_term = _lists(request, [""], folder / "term")
-        paths = own | {
-            path: number for path, number in of_term.items() if not own or _outdates(request, path, number, own)
-        }
-        for path in sorted(paths, key=paths.__getitem__)[::-1]:
+        lists = _lists(request, folder)
+        own = [one for one in lists if one.subject in definition.subjects and one.roster.layout.grades]
+        usual = own or [one for one in lists if not one.subject and one.roster.layout.grades]
+        # A gradebook has all assignments' columns, so the one that was added last, on any page, has the present grades.
+        subjects = "", *definition.subjects, *(one.subject for one in lists[:1])
+        for one in (one for one in lists if one.subject in subjects):
             try:
-                _add_list(request, made, Roster(path), results, paths[path], is_own=path in own)
+                if one in usual or any(_outdates(request, one, other, definition) for other in usual):
+                    _add_list(request, made, one.roster, results, one.number, is_own=one in own)
             except K8sLabError as error:
-                made.problems.append(_without(path.parent, worded(error)))
-    if not paths:
-        uploads = inputs.uploads_of(request.book, ["", *subjects])
+                made.problems.append(_without(one.path.parent, worded(error)))
+    if not usual:
+        uploads = inputs.uploads_of(request.book, ["", *definition.subjects])
         names = " and ".join(name for name, one in uploads.items() if one.is_roster)
         reason = f"There is no column for grades in {names}." if names else "This assignment has no list of learners."
         made.problems.append(f"{reason} {_WHICH_LIST}")
     return made
-
-
-def _outdates(request: Request, path: Path, number: int, own: dict[Path, int]) -> bool:
-    """Return whether a list of the term has newer grades in the assignment than one of its ``own`` lists."""
-    roster = Roster(path)
-    is_newer = any(other < number and Roster(one).layout.system == roster.layout.system for one, other in own.items())
-    return is_newer and bool(column_of(roster, request.standings.assignment, read_definitions(request.book)))
 
 
 def _add_list(
@@ -188,7 +208,7 @@ def _add_list(
         # The only column of the term's list may be another assignment's.
         choices = [] if is_own and len(titles) == 1 else titles
         made.columns.extend(title for title in choices if title not in made.columns)
-        titled = column_of(roster, request.standings.assignment, read_definitions(request.book))
+        titled = column_of(request.book, roster, request.standings.assignment)
         column = (_chosen_column(request, roster) or titled) if choices else titles[0]
         if not column:
             title = request.standings.assignment.title

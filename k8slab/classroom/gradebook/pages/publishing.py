@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from k8slab.classroom.gradebook import inputs
+from k8slab.classroom.gradebook import class_lists, inputs
 from k8slab.classroom.gradebook.pages.exports import compared_lists, returned_files
 from k8slab.classroom.gradebook.web import Request, Response
 from k8slab.classroom.grader.export import publication
@@ -12,7 +12,7 @@ from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Key
 from k8slab.classroom.grader.record.definitions import find_definition
 from k8slab.classroom.grader.record.run_warnings import warnings_of
-from k8slab.classroom.grader.record.standings import WHY_UNGRADED
+from k8slab.classroom.grader.record.standings import WHY_UNGRADED, Standing
 from k8slab.errors import K8sLabError
 
 
@@ -33,8 +33,16 @@ def show(request: Request) -> Response:
         warnings=warnings_of(standings, everyone),
         has_new_uploads=inputs.has_new_uploads(request.book, standings),
         lists=lists,
+        without_mark=_without_mark(request) if has_system else [],
         returned=returned_files(request, plan.unchanged, lists) if lists and is_done else None,
     )
+
+
+def _without_mark(request: Request) -> list[Standing]:
+    """Return the excused learners who have had a published mark, which the learning system may still have."""
+    standings = request.standings
+    keys = (Key(standings.assignment.name, learner) for learner in sorted(standings.excused - standings.withdrawn))
+    return [standings.of(key.learner) for key in keys if request.book.versions(values.PUBLISHED, key)]
 
 
 def accept(request: Request) -> Response:
@@ -64,6 +72,15 @@ def publish(request: Request) -> Response:
     publication.publish(request.book, request.standings, plan, request.visit.author)
     column = request.text("column")
     return request.redirect("publish", name=request.text("name"), column=column, done=request.book.latest())
+
+
+def choose_column(request: Request) -> Response:
+    """Store the column that the assignment has in the learning system's gradebook."""
+    assignment, column = request.standings.assignment, request.text("column")
+    with request.change(f"Chose the column {column} for {assignment.title}"):
+        request.book.put(values.COLUMN, Key(assignment.name), column or None)
+        class_lists.follow_excuses(request.book)
+    return request.redirect("publish", name=assignment.name)
 
 
 def replace_grades(request: Request) -> Response:

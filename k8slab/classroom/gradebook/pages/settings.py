@@ -14,7 +14,7 @@ from k8slab.classroom.grader.model.late_penalty import Rule
 from k8slab.classroom.grader.model.submission import safe_name
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Key
-from k8slab.classroom.grader.record.definitions import read_definitions
+from k8slab.classroom.grader.record.definitions import read_definitions, replace_definition
 from k8slab.classroom.grader.record.manual_points import read_points
 from k8slab.classroom.grader.record.values import Definition
 from k8slab.errors import K8sLabError
@@ -59,12 +59,9 @@ def save(request: Request) -> Response:
         if taken := [name for name in weights if name in others]:
             raise K8sLabError(f"{taken[0]} is already in {others[taken[0]].title}: an exercise has one assignment")
         name = _name(request, title, weights, old)
-        if old and old.name != name:
-            request.book.put(values.ASSIGNMENT, Key(old.name), None)
-            request.book.put(values.WEIGHT, Key(name), request.book.get(values.WEIGHT, Key(old.name)))
-            request.book.put(values.WEIGHT, Key(old.name), None)
         assignment = Assignment(name, title, weights, _rule(request), groups=bool(request.text("groups")))
-        request.book.put(values.ASSIGNMENT, Key(name), Definition(assignment, values.PAGE))
+        definition = Definition(assignment, values.PAGE)
+        replace_definition(request.book, request.standings.definition if old else definition, definition)
     return request.redirect("assignment", name=name)
 
 
@@ -75,7 +72,7 @@ def delete(request: Request) -> Response:
         raise K8sLabError("this assignment has marks, so it cannot be deleted. You can change its exercises instead")
     with request.change(f"Deleted the assignment {old.title}"):
         request.book.put(values.ASSIGNMENT, Key(old.name), None)
-        for kind in (values.UPLOAD, values.EXTENSION, values.GROUP, values.EXCUSED, values.WEIGHT):
+        for kind in (values.UPLOAD, values.EXTENSION, values.GROUP, values.EXCUSED, values.WEIGHT, values.COLUMN):
             request.book.remove(kind, standings.definition.subjects)
     return request.redirect("")
 

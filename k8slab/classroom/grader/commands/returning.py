@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Collection, Iterable, Iterator, Sequence
+from contextlib import contextmanager
 from pathlib import Path
 
 from k8slab.base import storage
@@ -14,11 +15,14 @@ from k8slab.classroom.grader.export.return_grades import return_all
 from k8slab.classroom.grader.export.returned_marks import ReturnedMarks, change_before
 from k8slab.classroom.grader.intake import batch_options
 from k8slab.classroom.grader.lms.class_list import ClassList
+from k8slab.classroom.grader.lms.columns import titled_columns
+from k8slab.classroom.grader.lms.roster import Roster
 from k8slab.classroom.grader.model.result import Result, best
 from k8slab.classroom.grader.model.warning import Cause, GradingWarning
-from k8slab.classroom.grader.record import earlier_batches, excuses, table_files
+from k8slab.classroom.grader.record import earlier_batches, excuses, table_files, values
 from k8slab.classroom.grader.record.database import (
     Gradebook,
+    Key,
     has_gradebook,
     local_author,
     open_copy,
@@ -75,17 +79,17 @@ def return_grades(
         require_unlocked(folder)
     with (open_gradebook if is_writable else open_copy)(folder) as book, storage.scratch_folder() as scratch:
         follow_folder(book)
-        with book.change(local_author(), "Updated the excuses from Canvas's lists"):
-            excuses.follow_lists(book, [("", ClassList([path])) for path in exports])
-        chosen = standings_of_batch(book, grades, name)
-        if chosen[1:] and not (grades / batch_options.FILE).is_file() and book.note(USED):
-            names = ", ".join(standings.assignment.name for standings, _ in chosen)
-            raise K8sLabError(f"{grades} has several assignments: choose one of {names} with --assignment")
-        source = grades if not (name or book.note(USED)) and _is_current(grades, chosen) else scratch
-        if source == scratch:
-            publication.export(book, chosen, scratch)
-        returned = {path: ReturnedMarks(book, change_before(book, path), replace) for path in exports}
-        lines = list(return_all(source, exports, out, column, formats, doubtful, returned.__getitem__))
+        with _excusing(book, exports):
+            chosen = standings_of_batch(book, grades, name)
+            if chosen[1:] and not (grades / batch_options.FILE).is_file() and book.note(USED):
+                names = ", ".join(standings.assignment.name for standings, _ in chosen)
+                raise K8sLabError(f"{grades} has several assignments: choose one of {names} with --assignment")
+            source = grades if not (name or book.note(USED)) and _is_current(grades, chosen) else scratch
+            if source == scratch:
+                publication.export(book, chosen, scratch)
+            column = column or _chosen_column(book, chosen, exports)
+            returned = {path: ReturnedMarks(book, change_before(book, path), replace) for path in exports}
+            lines = list(return_all(source, exports, out, column, formats, doubtful, returned.__getitem__))
         # The lines refer to the returned files, so the instructor needs those that the grades folder lacks.
         shown = out / "marks" if source == scratch else grades
         if shown != grades:
@@ -96,6 +100,28 @@ def return_grades(
             (out / path.name).touch()
         notes = [*(f"warning: {line}" for line in unused_rows(book)), *summary.attention_of(chosen, folder)]
     yield from (*_worded(lines, grades, shown), *notes)
+
+
+@contextmanager
+def _excusing(book: Gradebook, exports: Sequence[Path]) -> Iterator[None]:
+    """Give and end excuses as some lists say. That is undone if the block refuses the command."""
+    with book.change(local_author(), "Updated the excuses from Canvas's lists"):
+        number = book.latest() + 1
+        excuses.follow_lists(book, [("", ClassList([path])) for path in exports])
+        has_changed = bool(book.written_by(number, values.EXCUSED))
+    try:
+        yield
+    except K8sLabError:
+        if has_changed:
+            with book.undoing(number, local_author()):
+                pass
+        raise
+
+
+def _chosen_column(book: Gradebook, chosen: Chosen, exports: Sequence[Path]) -> str:
+    """Return the column that was chosen on the page of the only assignment, if all lists have it, or else ""."""
+    column = book.get(values.COLUMN, Key(chosen[0][0].assignment.name)) if len(chosen) == 1 else None
+    return column if column and all(titled_columns(Roster(path), column) for path in exports) else ""
 
 
 def _is_current(batch: Path, chosen: Chosen) -> bool:

@@ -38,11 +38,14 @@ def find_definition(book: Gradebook, name: str) -> Definition:
     )
 
 
-def column_of(roster: Roster, assignment: Assignment, definitions: Iterable[Definition]) -> str:
-    """Return the title of a list's column for one of the term's assignments, or ""."""
-    others = (one.assignment.title for one in definitions if one.assignment.name != assignment.name)
+def column_of(book: Gradebook, roster: Roster, assignment: Assignment) -> str:
+    """Return the title of a list's column for an assignment, or "". A choice comes before the assignment's title."""
+    titles, chosen = [one.title for one in roster.layout.grades], book.all(values.COLUMN)
+    if (own := chosen.get(Key(assignment.name))) in titles:
+        return own or ""
+    others = (one.assignment.title for one in read_definitions(book) if one.assignment.name != assignment.name)
     column = column_for(roster, [assignment.title, assignment.name], others)
-    return column.title if column else ""
+    return column.title if column and column.title not in chosen.values() else ""
 
 
 def _order(one: Definition) -> tuple[float, str, str]:
@@ -89,9 +92,29 @@ def _pass_on(book: Gradebook, old: Definition) -> None:
 
 def _move_marks(book: Gradebook, old: Assignment, successor: str) -> None:
     """Give the adjustments and published marks of a total to the assignment that takes its place."""
-    kinds: tuple[Kind[Any], ...] = values.MARK, values.PUBLISHED, values.WEIGHT
+    kinds: tuple[Kind[Any], ...] = values.MARK, values.PUBLISHED, values.WEIGHT, values.COLUMN
     for kind in kinds if old.has_total else ():
-        for key, value in book.all(kind, [old.name]).items():
-            if book.get(kind, moved := key._replace(subject=successor)) is None:
-                book.put(kind, moved, value)
-                book.put(kind, key, None)
+        _move(book, kind, old.name, successor)
+
+
+def replace_definition(book: Gradebook, old: Definition, new: Definition) -> None:
+    """Store an assignment's new settings within a change. Its entries follow it to another name or exercise."""
+    before, after = old.assignment.name, new.assignment.name
+    if before != after:
+        book.put(values.ASSIGNMENT, Key(before), None)
+    book.put(values.ASSIGNMENT, Key(after), new)
+    kinds: tuple[Kind[Any], ...] = values.WEIGHT, values.COLUMN, *([values.PUBLISHED] if before in new.subjects else [])
+    for kind in kinds:
+        _move(book, kind, before, after)
+    kinds = values.EXTENSION, values.EXCUSED, values.GROUP
+    for subject in (one for one in old.subjects if one not in new.subjects):
+        for kind in kinds:
+            _move(book, kind, subject, new.subjects[0])
+
+
+def _move(book: Gradebook, kind: Kind[Any], subject: str, successor: str) -> None:
+    """Move the entries of a kind to another subject, except where that has its own."""
+    for key, value in book.all(kind, [subject]).items():
+        if book.get(kind, moved := key._replace(subject=successor)) is None:
+            book.put(kind, moved, value)
+            book.put(kind, key, None)

@@ -134,6 +134,7 @@ OTHER_PERSON = Kind("other person", bool)  # learner, item: an ID that is somebo
 WITHDRAWN = Kind("withdrawn", bool)  # learner
 EXCUSED = Kind("excused", bool)  # exercise or assignment, learner, item: the source, or "" for the instructor
 WEIGHT = Kind("weight", float)  # assignment; the value is its weight in the term's percentage
+COLUMN = Kind("column", str)  # assignment; the value is the title of its column in the learning system
 ALIAS = Kind("alias", str)  # item: an ID of an earlier release; the value is the current ID
 REPOSITORY = Kind("repository", str)  # exercise, item: its name; the value is the ID, which outlasts the result
 EXERCISE = Kind("exercise", Outline)  # exercise
