@@ -10,7 +10,7 @@ from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Key, open_copy, open_gradebook
 from k8slab.classroom.grader.record.standings import Standings, read_learners
 from tests.classroom.gradebook.classes import NAME, result
-from tests.classroom.gradebook.quick_grading import instructor_at  # noqa: F401
+from tests.classroom.gradebook.quick_grading import answer, instructor_at, zipped  # noqa: F401
 from tests.classroom.gradebook.serving import served
 from tests.classroom.gradebook.test_people import accept_all, act, term
 
@@ -88,8 +88,10 @@ def test_a_merge_or_a_weight_computes_no_other_learners_cells(instructor_at, tmp
 
 def test_a_change_in_a_group_computes_only_its_members_cells(instructor_at, tmp_path, monkeypatch):  # noqa: F811
     you = instructor_at(tmp_path)
-    you.store(*(result(one, 5, "2026-03-12 10:00") for one in "abcd"))
+    you.drop("work.zip", zipped({f"{one}/a.ipynb": answer(5) for one in "abcd"}))
+    you.grade()
     you.do("assignment", "set-groups", members="One: a, b\nTwo: c, d")
+    you.grade()
     term(you)
     you.do("assignment", "extend", whom="a", until="2026-03-20T23:59")
     computed, compute = [], Standings.of

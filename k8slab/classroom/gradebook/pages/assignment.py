@@ -98,7 +98,9 @@ def _set_extension(request: Request, learner: str, terms: Terms | None, summary:
     with request.change(summary):
         for member in standings.team(learner):
             request.book.remove(values.EXTENSION, standings.definition.subjects, member)
-            request.book.put(values.EXTENSION, Key(standings.assignment.name, member), terms)
+            # A group from this page shares one member's extension. A copy would follow a member into another group.
+            if member == learner or member not in standings.page_groups:
+                request.book.put(values.EXTENSION, Key(standings.assignment.name, member), terms)
     return request.redirect("assignment", name=standings.assignment.name)
 
 

@@ -131,7 +131,7 @@ class _Cached(NamedTuple):
     """A column, with the number of the newest change at that time, and the timestamp of its next deadline.
 
     ``inputs`` is a digest of what all its cells depend on. ``answers`` is from `_answers`, and ``groups`` are those
-    of the assignment's page.
+    of the assignment's page, or None if they have changed since the last grading.
     """
 
     column: Column
@@ -139,7 +139,7 @@ class _Cached(NamedTuple):
     expires: float | None
     inputs: str
     answers: dict[str, list[str]]
-    groups: dict[str, str]
+    groups: dict[str, str] | None
 
 
 def _answers(book: Gradebook) -> dict[str, list[str]]:
@@ -203,12 +203,13 @@ def _column(
     if cached and not outdated:
         return cached.column, {}
     standings, kept = Standings(book, definition, learners), {}
-    if cached and "" not in outdated:
+    groups = None if standings.changed_groups else standings.page_groups
+    if cached and "" not in outdated and cached.groups is not None and groups is not None:
         # In a group, one member's entries change the marks of all.
-        outdated |= _teammates(outdated, cached.groups) | _teammates(outdated, standings.page_groups)
+        outdated |= _teammates(outdated, cached.groups) | _teammates(outdated, groups)
         kept = {learner: cell for learner, cell in cached.column.cells.items() if learner not in outdated}
     column, expires = _computed(standings, kept)
-    cached = _Cached(column, change, expires, inputs, answers, standings.page_groups)
+    cached = _Cached(column, change, expires, inputs, answers, groups)
     return column, {note: msgspec.json.encode(cached).decode()}
 
 

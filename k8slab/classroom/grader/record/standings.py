@@ -155,6 +155,18 @@ class Standings:
             members[group].append(learner)
         return members
 
+    @cached_property
+    def changed_groups(self) -> set[tuple[str, str]]:
+        """The exercises with those groups of the page in which a present or former member has to be graded again."""
+        results = self.results.items() if self.page_groups else ()
+        outdated = [(key, one) for key, one in results if self._has_new_decision(key, one)]
+        graded_as = {(key.subject, one.result.origin.terms.group) for key, one in outdated}
+        present = {(key.subject, self.page_groups.get(key.learner, "")) for key, _ in outdated}
+        return {(exercise, group) for exercise, group in graded_as | present if group}
+
+    def _has_new_decision(self, key: Key, stored: StoredResult) -> bool:
+        return stored.decided != self.instructions.decided(key.subject, key.learner, stored.result.login is not None)
+
     @property
     def maximum(self) -> float:
         """The assignment's points. Without its hidden checks, they are those of uploaded feedback, or 0."""
@@ -306,12 +318,13 @@ class Standings:
         )
         part.has_later_version = not is_newest
         if part.version:
-            is_new_member = not stored and Key(exercise, part.version.login) in self.results
-            part.needs_grading = is_new_member or part.version.folder not in self.graded_inputs
+            part.needs_grading = part.version.folder not in self.graded_inputs
         if stored:
-            decided = self.instructions.decided(exercise, learner, stored.result.login is not None)
             has_new_cutoff = bool(stored.cutoff) and stored.cutoff != cutoff_text(late)
-            part.needs_grading |= stored.decided != decided or has_new_cutoff
+            part.needs_grading |= self._has_new_decision(Key(exercise, learner), stored) or has_new_cutoff
+            part.needs_grading |= (exercise, self.page_groups.get(learner)) in self.changed_groups
+        else:
+            part.needs_grading |= any(Key(exercise, member) in self.results for member in team)
         return part
 
 
