@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from typing import NamedTuple
 
@@ -12,7 +12,7 @@ from k8slab.classroom.grader.intake.people import Matcher, addresses_of, mention
 from k8slab.classroom.grader.lms.class_list import ClassList
 from k8slab.classroom.grader.record import excuses, merging, values
 from k8slab.classroom.grader.record.database import Gradebook, Key
-from k8slab.classroom.grader.record.people import add_mentions, ids_in, read_people, remove_listed
+from k8slab.classroom.grader.record.people import add_mentions, ids_in, read_people, remove_listed, with_entries
 from k8slab.classroom.grader.record.tables import current_ids
 from k8slab.errors import K8sLabError
 
@@ -83,10 +83,10 @@ def enrol(book: Gradebook, listed: ClassList, *, may_join: bool) -> None:
     merging.merge_empty_rows(book)
 
 
-def remove_those_only_in(book: Gradebook, listed: ClassList) -> None:
-    """Remove the learners whom only a removed list has added, within a change."""
-    named = {learner for _, other in stored_lists(book) for learner in ids_in(book, other)}
-    remove_listed(book, set(ids_in(book, listed)) - named - {""})
+def remove_unlisted(book: Gradebook, learners: Iterable[str]) -> None:
+    """Remove those of some learners whom only a removed list has added, and who have no entry, within a change."""
+    if unused := set(learners) - with_entries(book) - {""}:
+        remove_listed(book, unused - {learner for _, other in stored_lists(book) for learner in ids_in(book, other)})
 
 
 def follow_excuses(book: Gradebook) -> None:

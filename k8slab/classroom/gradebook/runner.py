@@ -15,7 +15,7 @@ from typing import Any, NamedTuple
 
 import msgspec
 
-from k8slab.classroom.gradebook import inputs, jobs
+from k8slab.classroom.gradebook import class_lists, inputs, jobs
 from k8slab.classroom.gradebook.course import Course
 from k8slab.classroom.gradebook.jobs import Job, Report
 from k8slab.classroom.grader.model.warning import Cause, GradingError, GradingWarning, as_warning
@@ -121,6 +121,8 @@ class Runner:
                 batch.exercises = list(standings.outlines)
                 with book.change(author, f"Graded {standings.assignment.title}"):
                     store(book, batch, values.PAGE, earlier, names)
+                    # A wrong list may have been removed while its learners still had results.
+                    class_lists.remove_unlisted(book, (key.learner for key in earlier))
 
     def _run(self, job: Job, files: Mapping[str, Path | str]) -> GradedBatch:
         for _ in range(ATTEMPTS):

@@ -410,3 +410,52 @@ def test_a_former_address_is_still_a_learners_login(you, monkeypatch):
     you.drop("work.zip", zipped({"91/a.ipynb": answer(10)}))
     you.grade()
     assert {"old@example.edu", "new@example.edu"} <= set(logins)
+
+
+def test_grading_again_keeps_the_better_work_of_two_merged_rows(you):
+    you.drop("first.zip", zipped({"a/a.ipynb": answer(9), "b/a.ipynb": answer(1)}))
+    you.drop("second.zip", zipped({"a2/a.ipynb": answer(4), "b/a.ipynb": answer(0)}))
+    you.grade()
+    act(you, "merge", "a", other="a2")
+    you.grade()
+    assert term(you) == {"a": "9 missing", "b": "0 missing"}
+    assert "the best one counts, for a." in you.get("publish")
+
+
+def test_separating_an_earlier_merge_keeps_later_points_and_a_withdrawal(you):
+    you.store(result("a", 8, "2026-03-08 10:00"), result("b", 4, exercise="quota"), result("c", 4, "2026-03-09 10:00"))
+    you.mark("a", -1)
+    act(you, "merge", "a", other="b"), act(you, "merge", "a", other="c")
+    you.mark("a", 2)
+    act(you, "withdraw", "a", accept="yes")
+    assert act(you, "separate", "a", other="b") == "" and term(you) == {"b": "missing 4"}
+    act(you, "withdraw", "a", accept="no")
+    assert term(you)["a"] == "6 missing"
+
+
+def test_the_learners_of_a_wrong_download_leave_with_it(you):
+    you.moodle(NAME, MAIL, {"1,Learner A,a@example.edu": 4})
+    you.drop("other.zip", zipped({"Learner X_11_assignsubmission_file/a.ipynb": answer(3)}))
+    you.drop("other.csv", worksheet(MAIL, "11,Learner X,x@example.edu", "12,Learner Y,y@example.edu"))
+    you.grade()
+    assert len(term(you)) == 3
+    for file in ("other.zip", "other.csv"):
+        you.do("assignment", "remove-upload", file=file)
+    you.grade()
+    assert list(term(you)) == ["a@example.edu"]
+
+
+def test_an_excuse_stays_with_an_assignment_whose_exercise_changes(you):
+    you.do("settings", "delete", name="quota")
+    you.do("", "add-learner", name="", id="a")
+    act(you, "excuse", "a", exercise=NAME, accept="yes")
+    assert you.assign(name=NAME, exercise="quota") == you.assign(title="Week 5") == ""
+    assert term(you) == {"a": "excused missing"}
+
+
+def test_a_published_mark_stays_with_an_assignment_that_gets_points_of_its_own(you):
+    you.store(result("a", 8))
+    you.publish()
+    assert you.assign(name=NAME, **{f"weight-{NAME}": "20"}) == ""
+    act(you, "excuse", "a", exercise="week-1", accept="yes")
+    assert "The mark is withdrawn" in you.get("publish", name="week-1")

@@ -15,6 +15,7 @@ from k8slab.classroom.grader.intake.people import name_key
 from k8slab.classroom.grader.lms.class_list import ClassList
 from k8slab.classroom.grader.record import excuses, values
 from k8slab.classroom.grader.record.database import Key
+from k8slab.classroom.grader.record.people import ids_in
 from k8slab.classroom.grader.record.values import Upload
 from k8slab.errors import K8sLabError
 
@@ -140,7 +141,7 @@ def remove(request: Request) -> Response:
             book.put(values.UPLOAD, Key(subject, item=name), None)
         for listed in lists:
             excuses.forget_list(book, subjects[-1], listed)
-            class_lists.remove_those_only_in(book, listed)
+            class_lists.remove_unlisted(book, ids_in(book, listed))
         if lists:
             class_lists.follow_excuses(book)
     return request.redirect(request.page, name=request.text("name"))

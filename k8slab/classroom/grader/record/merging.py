@@ -117,9 +117,17 @@ def separate(book: Gradebook, learner: str, other: str, name: str = "") -> None:
         return
     # A later merge has recorded the entries of this one as the learner's own, so it is ended first and then repeated.
     last = max(merges, key=merges.__getitem__)
+    marks, is_withdrawn = book.all(values.MARK, learner=learner), book.get(values.WITHDRAWN, Key(learner=learner))
     _split(book, learner, last)
     separate(book, learner if book.get(values.MERGED, Key("", learner, other)) else last, other)
+    for key, mark in marks.items():
+        # Points that were edited since the merges have gone to one row, and the other has the earlier ones back.
+        theirs = key._replace(learner=last)
+        if book.get(values.MARK, key) and book.get(values.MARK, theirs):
+            book.put(values.MARK, key, mark)
+            book.put(values.MARK, theirs, mark)
     merge(book, last, learner)
+    book.put(values.WITHDRAWN, Key(learner=learner), is_withdrawn)
 
 
 def _split(book: Gradebook, learner: str, other: str, name: str = "") -> None:

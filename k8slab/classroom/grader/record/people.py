@@ -84,8 +84,8 @@ def with_entries(book: Gradebook) -> set[str]:
 
 
 def remove_listed(book: Gradebook, learners: Iterable[str]) -> None:
-    """Remove those of some learners whom a list has added, and who have no entry."""
-    for learner in sorted(set(learners) - with_entries(book)):
+    """Remove those of some learners whom a list has added."""
+    for learner in sorted(learners):
         causes = book.changed_with(values.LEARNER, Key(learner=learner))
         if (values.RUN.name, values.PAGE) in causes or any(kind == values.UPLOAD.name for kind, _ in causes):
             remove_learner(book, learner)

@@ -52,18 +52,22 @@ def _order_by_preference(
 ) -> list[GradingWarning]:
     """Sort the results of each learner who has several, so that the preferred one is last. Return a warning on that.
 
-    A command prefers the best mark. The pages prefer the newest download, and ignore manual points within one.
+    A command prefers the best mark. The pages prefer the newest download, and ignore manual points within one. Work
+    under a merged ID is no new version of the learner's other work, so the better counts, as it did in the merge.
     """
     if not groups:
         return []
     rules, is_page = MarkRules.of_exercises(book, batch.exercises), source == values.PAGE
     table = [] if is_page else tables.with_current_ids(book, rules.subjects, tables.imported_points(book))
-    rivals = []
+    rivals, merged = [], {key.item for key in book.keys(values.MERGED)}
     for found in groups:
         first = found[0]
         rows = [] if is_page else [*table, *rules.page_rows(first.result.student)]
         by_hand = ByHand(rows, first.unlimited, first.before_penalty)
         downloads = [batch.downloads[one.result.learner] if is_page else 0 for one in found]
+        if merged.intersection(senders := [one.own_id if one.own_id in merged else "" for one in found]):
+            newest = dict(sorted(zip(senders, downloads, strict=True)))
+            downloads = [max(downloads) if newest[senders[at]] == one else one for at, one in enumerate(downloads)]
         ranks = [preference(mark_of(one, rules, by_hand, has_criteria=not is_page)) for one in found]
         # The first of equal results counts, as in `best`.
         order = sorted((downloads[at], ranks[at], -at) for at in range(len(found)))
