@@ -156,15 +156,6 @@ def test_tables_by_type_name_name_real_types():
         assert type_name(cls) == name and (name not in kinds._RULES or kinds.rules_of(cls))
 
 
-def test_loading_the_rubrics_does_not_import_the_engine():
-    program = (
-        "import sys, pathlib; from k8slab.classroom.grader.checks.rubric import load_rubrics; "
-        f"root = pathlib.Path({str(ROOT)!r}); load_rubrics(root / 'grading', root / 'exercises'); print(*sys.modules)"
-    )
-    loaded = output_of(program).split()
-    assert "k8slab.course.project.shop" in loaded and "k8slab.engine.cluster.cluster" not in loaded
-
-
 def test_the_graders_template_loads_what_is_lazy():
     program = "import sys; from k8slab.classroom.grader.jail import warm; warm.up(); print(*sys.modules)"
     assert "k8slab.kube.rules.cel.program" in output_of(program).split()

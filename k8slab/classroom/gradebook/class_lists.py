@@ -60,7 +60,7 @@ def update_by(book: Gradebook, listed: ClassList) -> Update:
     matcher, ids = Matcher(people), ids_in(book, listed)
     mentions = mentions_of(listed.learners)
     matcher.add(mentions)
-    known, addresses = {*ids, *withdrawn}, {}
+    known, addresses = {*ids, *withdrawn, *merging.empty_duplicates(book, matcher.people)}, {}
     for learner in (one for one in ids if one and one not in matcher.renamed):
         before, after = (addresses_of(each, learner) for each in (people, matcher.people))
         if before and after - before:

@@ -74,3 +74,11 @@ def test_rows_that_a_list_has_linked_can_be_separated_for_good(instructor_at, tm
     assert act(you, "separate", "lo1", other="91") == ""
     you.grade()
     assert term(you) == {"91": "missing missing", "lo1": "4 missing", "sp2": "10 missing"}
+
+
+def test_the_preview_does_not_offer_to_withdraw_a_row_that_the_list_links(instructor_at, tmp_path):  # noqa: F811
+    run(you := instructor_at(tmp_path), "Canvas", "number", ("list", NAME))
+    titles, row, _ = SYSTEMS["Canvas"]
+    you.drop("gradebook.csv", f"{titles}\n{row.format(**LEARNERS[0])}", name="", preview=1)
+    page = you.get("class-list", name="", file="gradebook.csv", digest=re.search(r"digest=(\w+)", you.response.body)[1])
+    assert sorted(re.findall(r'name="member" value="(\w+)"', page)) == ["92", "personsecond_42"]

@@ -345,10 +345,10 @@ def test_a_newer_gradebook_on_another_assignments_page_counts(you):
 
 def test_the_page_names_excused_learners_who_have_had_a_mark(you):
     you.publish()
-    assert "clear it there" not in you.get("publish")
+    assert "these excused learners" not in you.get("publish")
     you.do("person", "excuse", name="", learner="b", exercise=NAME, accept="yes")
     you.publish()
-    assert re.search(r"clear it there: .*learner=b", you.get("publish"))
+    assert re.search(r"these excused learners: .*learner=b", you.get("publish"))
 
 
 def test_a_comment_that_looks_like_one_of_our_phrases_is_corrected(you):

@@ -10,7 +10,7 @@ from typing import Any
 import msgspec
 from msgspec.structs import replace
 
-from k8slab.classroom.grader.intake.people import Person, are_different, as_identifier
+from k8slab.classroom.grader.intake.people import People, Person, are_different, as_identifier
 from k8slab.classroom.grader.model.submission import HUB_SYSTEM, same_id
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Gradebook, Key, Kind
@@ -73,19 +73,26 @@ def merge(book: Gradebook, source: str, target: str) -> None:
 
 
 def merge_empty_rows(book: Gradebook) -> None:
-    """Merge each row without entries into a row from a higher source with which it shares an identifier.
+    """Merge the rows that `empty_duplicates` finds."""
+    for source, target in empty_duplicates(book, read_people(book)).items():
+        merge(book, source, target)
+
+
+def empty_duplicates(book: Gradebook, people: People) -> dict[str, str]:
+    """Return the rows without entries that share an identifier with a row from a higher source, each with that row.
 
     A download and a plain list can give one person two rows, which only the system's own list links.
     """
-    people = read_people(book)
     pairs = [pair for pair, shared in possible_duplicates(people, people.names).items() if shared != SAME_NAME]
     often = Counter(learner for pair in pairs for learner in pair)
     used, withdrawn = with_entries(book), book.learners(values.WITHDRAWN)
+    found = {}
     for pair in pairs:
         (lower, source), (higher, target) = sorted((people.persons.get(one, Person()).rank, one) for one in pair)
         is_certain = often[source] == often[target] == 1 and not are_different(*(people.names[one] for one in pair))
         if is_certain and lower < higher and source not in used and withdrawn.isdisjoint(pair):
-            merge(book, source, target)
+            found[source] = target
+    return found
 
 
 def _entries(book: Gradebook, learner: str) -> dict[tuple[str, str, str], str]:
