@@ -62,15 +62,18 @@ class Lists(NamedTuple):
 
 @dataclass
 class _List:
-    """A copy of an uploaded list, with its assignment ("" for the term) and the number of its upload."""
+    """An uploaded list: its file, the path for a copy, its assignment ("" for the term) and its upload's number."""
 
+    source: Path
     path: Path
     subject: str
     number: int
 
     @cached_property
     def roster(self) -> Roster:
-        """The list's content. Raises K8sLabError."""
+        """The list's content, read from a copy that has its own name. Raises K8sLabError or OSError."""
+        self.path.parent.mkdir(exist_ok=True)
+        storage.write(self.path, self.source.read_bytes(), sync=False)
         return Roster(self.path)
 
 
@@ -123,7 +126,7 @@ def filled_list(request: Request) -> Response:
         if not (column := column_of(request.book, roster, standings.assignment)):
             notes.append(f"{title}: not entered, because no single column has this title")
         elif other := newer.get(standings.assignment.name):
-            notes.append(f"{title}: not entered, because its list {other} is newer. Add a new download here")
+            notes.append(f"{title}: not entered, because the list {other} is newer. Add a new download here")
         elif results := [found[-1] for one in everyone if (found := _results(standings, one))]:
             entries, remarks = export.fill(_for_list(results, roster), column)
             compared.append((standings, entries))
@@ -149,14 +152,12 @@ def _without(folder: Path, note: str) -> str:
 
 
 def _lists(request: Request, folder: Path) -> list[_List]:
-    """Copy all uploaded lists that take grades into a folder, under their own names. The newest comes first."""
-    found: list[_List] = []
-    for key, upload in request.book.all(values.UPLOAD).items():
-        if upload.is_roster and upload.takes_grades:
-            path = folder / str(len(found)) / key.item
-            path.parent.mkdir()
-            storage.write(path, inputs.path_of(request.book, upload).read_bytes(), sync=False)
-            found.append(_List(path, key.subject, upload.number))
+    """Return all uploaded lists that take grades, the newest first. Those that are read get a copy in ``folder``."""
+    found = [
+        _List(inputs.path_of(request.book, upload), folder / str(at) / key.item, key.subject, upload.number)
+        for at, (key, upload) in enumerate(request.book.all(values.UPLOAD).items())
+        if upload.is_roster and upload.takes_grades
+    ]
     return sorted(found, key=lambda one: one.number)[::-1]
 
 
