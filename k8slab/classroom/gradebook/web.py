@@ -18,9 +18,10 @@ from k8slab.classroom.gradebook.jobs import Report
 from k8slab.classroom.gradebook.runner import Options, Runner
 from k8slab.classroom.grader.model.plaintext import clean
 from k8slab.classroom.grader.record.database import Gradebook
-from k8slab.classroom.grader.record.definitions import find_definition
+from k8slab.classroom.grader.record.definitions import find_definition, read_definitions
 from k8slab.classroom.grader.record.importing import follow_folder
 from k8slab.classroom.grader.record.standings import Standings, read_learners
+from k8slab.classroom.grader.record.values import Definition
 from k8slab.errors import K8sLabError
 
 
@@ -109,6 +110,11 @@ class Request:
     def learners(self) -> dict[str, str]:
         """The names of the class by ID."""
         return read_learners(self.book, self.visit.enrolled)
+
+    @cached_property
+    def definitions(self) -> list[Definition]:
+        """The assignments of the term."""
+        return read_definitions(self.book)
 
     @cached_property
     def standings(self) -> Standings:

@@ -29,7 +29,7 @@ from k8slab.classroom.grader.model.result import Result
 from k8slab.classroom.grader.model.submission import file_stem
 from k8slab.classroom.grader.model.warning import Cause, GradingWarning
 from k8slab.classroom.grader.record import values
-from k8slab.classroom.grader.record.definitions import column_of, read_definitions
+from k8slab.classroom.grader.record.definitions import column_of
 from k8slab.classroom.grader.record.earlier_batches import read_all
 from k8slab.classroom.grader.record.standings import Standing, Standings
 from k8slab.classroom.grader.record.values import Definition
@@ -78,7 +78,7 @@ class _List:
 
 
 def _term(request: Request) -> list[Standings]:
-    return [Standings(request.book, one, request.learners) for one in read_definitions(request.book)]
+    return [Standings(request.book, one, request.learners) for one in request.definitions]
 
 
 def term(request: Request) -> Response:
@@ -117,13 +117,13 @@ def filled_list(request: Request) -> Response:
         export = Export(roster := chosen.roster, ReturnedMarks(request.book, chosen.number))
         newer = {
             each.assignment.name: one.path.name
-            for each in read_definitions(request.book)
+            for each in request.definitions
             for one in lists
             if one.subject and _outdates(request, one, chosen, each)
         }
     for standings in _term(request):
         title, everyone = standings.assignment.title, standings.all()
-        if not (column := column_of(request.book, roster, standings.assignment)):
+        if not (column := column_of(request.book, roster, standings.assignment, request.definitions)):
             notes.append(f"{title}: not entered, because no single column has this title")
         elif other := newer.get(standings.assignment.name):
             notes.append(f"{title}: not entered, because the list {other} is newer. Add a new download here")
@@ -165,8 +165,9 @@ def _outdates(request: Request, newer: _List, older: _List, definition: Definiti
     """Return whether one list has newer grades in an assignment than another list from the same system."""
     if newer.number <= older.number or newer.roster.layout.system != older.roster.layout.system:
         return False
-    is_own = newer.subject in definition.subjects
-    return bool(newer.roster.layout.grades if is_own else column_of(request.book, newer.roster, definition.assignment))
+    if newer.subject in definition.subjects:
+        return bool(newer.roster.layout.grades)
+    return bool(column_of(request.book, newer.roster, definition.assignment, request.definitions))
 
 
 def compared_lists(request: Request, marked: list[Standing]) -> Lists:
@@ -209,7 +210,7 @@ def _add_list(
         # The only column of the term's list may be another assignment's.
         choices = [] if is_own and len(titles) == 1 else titles
         made.columns.extend(title for title in choices if title not in made.columns)
-        titled = column_of(request.book, roster, request.standings.assignment)
+        titled = column_of(request.book, roster, request.standings.assignment, request.definitions)
         column = (_chosen_column(request, roster) or titled) if choices else titles[0]
         if not column:
             title = request.standings.assignment.title

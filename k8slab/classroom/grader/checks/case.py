@@ -37,7 +37,7 @@ class Begun(NamedTuple):
     answers: set[str]
 
     def may_serve(self, check: Check) -> bool:
-        """Return whether a check may start from this setup. One that names its answers reads no others."""
+        """Return whether a check may start from this setup. If it is wrongly False, the setup only runs again."""
         return not check.answers or self.answers.issubset(check.answers)
 
 

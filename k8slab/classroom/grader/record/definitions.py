@@ -38,12 +38,12 @@ def find_definition(book: Gradebook, name: str) -> Definition:
     )
 
 
-def column_of(book: Gradebook, roster: Roster, assignment: Assignment) -> str:
+def column_of(book: Gradebook, roster: Roster, assignment: Assignment, definitions: Iterable[Definition]) -> str:
     """Return the title of a list's column for an assignment, or "". A choice comes before the assignment's title."""
     titles, chosen = [one.title for one in roster.layout.grades], book.all(values.COLUMN)
     if (own := chosen.get(Key(assignment.name))) in titles:
         return own or ""
-    others = (one.assignment.title for one in read_definitions(book) if one.assignment.name != assignment.name)
+    others = (one.assignment.title for one in definitions if one.assignment.name != assignment.name)
     column = column_for(roster, [assignment.title, assignment.name], others)
     return column.title if column and column.title not in chosen.values() else ""
 

@@ -47,7 +47,8 @@ def _cells(book: Gradebook, subject: str, listed: ClassList) -> Iterator[tuple[K
     numbers = {column.title: column.number for column in roster.layout.grades}
     for one in definitions:
         # The only column of an assignment's own list gets its marks, whatever its title is.
-        title = next(iter(numbers)) if subject and len(numbers) == 1 else column_of(book, roster, one.assignment)
+        is_only = subject and len(numbers) == 1
+        title = next(iter(numbers)) if is_only else column_of(book, roster, one.assignment, definitions)
         if title and subject in ("", *one.subjects):
             for learner, row in zip(ids, listed.learners, strict=True):
                 if learner:

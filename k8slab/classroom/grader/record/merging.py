@@ -84,6 +84,8 @@ def empty_duplicates(book: Gradebook, people: People) -> dict[str, str]:
     A download and a plain list can give one person two rows, which only the system's own list links.
     """
     pairs = [pair for pair, shared in possible_duplicates(people, people.names).items() if shared != SAME_NAME]
+    if not pairs:
+        return {}
     often = Counter(learner for pair in pairs for learner in pair)
     used, withdrawn = with_entries(book), book.learners(values.WITHDRAWN)
     found = {}
