@@ -51,7 +51,8 @@ class SandboxPage:
         self.press("Close")
         replay = self.page.context.browser.new_page()
         replay.goto(path.as_uri())
-        replay.locator(".k8slab-bar").press("End")
+        # The slider is disabled until the first frame, and `press` does not wait for that.
+        replay.locator(".k8slab-bar:enabled").press("End")
         expect(replay.locator(".k8slab-legend")).to_contain_text(re.compile(legend.replace(" ", r"\s*")))
         assert replay.title() == "My <outage>"
         replay.close()

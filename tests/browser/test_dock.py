@@ -80,7 +80,7 @@ def test_the_terminal_opens_below_the_board_and_follows_it_to_a_fork(notebook, s
     toggle.click()
     notebook.page.locator("#k8slab-dock .xterm-rows", has_text="root@").wait_for()
     dock = notebook.page.locator("#k8slab-dock")
-    dock.get_by_role("slider", name="Timeline").press("Home")
+    dock.get_by_role("slider", name="Timeline", disabled=False).press("Home")
     dock.get_by_text("This pane still shows the present.").filter(visible=True).wait_for()
     shot(notebook.page, "dock-rewound")
     dock.get_by_role("button", name="Continue from here").click()

@@ -111,7 +111,7 @@ def test_a_hub_plays_an_uploaded_recording_in_a_sandbox(chromium, graded, tmp_pa
         instructor = log_in(chromium, hub, INSTRUCTOR, hub.pages)
         instructor.get_by_label("The zip with the feedback").set_input_files(tmp_path / "feedback.zip")
         instructor.get_by_role("button", name="Return feedback").click()
-        expect(instructor.locator("section")).to_contain_text("1 feedback page is now")
+        expect(instructor.get_by_text("1 feedback page is now")).to_be_visible()
 
         folder = hub.pages + "feedback/ada/one-time-task/"
         learner = log_in(chromium, hub, "ada", folder + "exercise.html")

@@ -46,7 +46,7 @@ def test_the_sandbox_is_saved_in_its_folder(open_sandbox, folder, request, shot,
     assert Lab.load(folder / request.node.name / "sandbox.k8slab").get("deployment/shop").spec.replicas == 5
     sandbox.export(tmp_path / "replay.html", "4 of 4 nodes Ready")
 
-    sandbox.root.get_by_role("slider", name="Timeline").press("Home")
+    sandbox.root.get_by_role("slider", name="Timeline", disabled=False).press("Home")
     marks = sandbox.root.get_by_text("This pane still shows the present.")
     expect(marks).to_have_count(2)
     shot(sandbox.page, "sandbox-rewound")

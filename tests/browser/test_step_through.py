@@ -86,8 +86,9 @@ def test_the_board_says_while_etcd_has_no_quorum(live):
 def test_an_object_changes_only_when_the_request_has_arrived(live):
     live.page.emulate_media(reduced_motion="no-preference")
     steps = opened(live, played(WEB, "20s"))
-    steps.get_by_role("button", name="Next").click()
+    # The clock is replaced before any step, because the fake one cannot cancel a timer that the real one has started.
     live.page.clock.install()
+    steps.get_by_role("button", name="Next").click()
     live.page.clock.pause_at(live.page.evaluate("Date.now()") / 1000 + 60)
     steps.get_by_role("button", name="Next").click()
     legend = live.view.locator(".k8slab-legend")
@@ -95,8 +96,6 @@ def test_an_object_changes_only_when_the_request_has_arrived(live):
     expect(live.view.locator(".is-acting")).to_have_text("ControllersReplicaSet")
     assert "Pending" not in legend.inner_text()
     live.page.clock.run_for(400)
-    # The kernel's frame arrives in real time, and a paused page might never draw it.
-    live.page.clock.resume()
     expect(legend).to_contain_text("2Pending")
 
 
