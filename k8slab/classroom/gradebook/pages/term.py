@@ -14,7 +14,8 @@ from k8slab.classroom.gradebook.pages.person import pair_id
 from k8slab.classroom.gradebook.web import Request, Response
 from k8slab.classroom.grader.export.formats import FORMATS
 from k8slab.classroom.grader.export.term_table import Cell, Row, duplicates_in, read_table
-from k8slab.classroom.grader.intake.people import Matcher, Mention, as_identifier
+from k8slab.classroom.grader.intake.people import Matcher, Mention
+from k8slab.classroom.grader.lms.identifiers import as_identifier
 from k8slab.classroom.grader.model.submission import as_id
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Key

@@ -11,8 +11,8 @@ from k8slab.base import storage
 from k8slab.classroom.gradebook import class_lists
 from k8slab.classroom.gradebook.inputs import path_of
 from k8slab.classroom.gradebook.web import Request, Response
-from k8slab.classroom.grader.intake.people import name_key
 from k8slab.classroom.grader.lms.class_list import ClassList
+from k8slab.classroom.grader.lms.identifiers import name_key
 from k8slab.classroom.grader.record import excuses, values
 from k8slab.classroom.grader.record.database import Key
 from k8slab.classroom.grader.record.people import ids_in

@@ -134,8 +134,7 @@ class Export:
     def _as_listed(self, result: Result) -> Result:
         """Return a result under the ID that the list has for its learner, who may have another in the gradebook."""
         roster, origin, rows = self.roster, result.origin, self._rows.get(result.student)
-        # A key that the same system's list lacks shows that the list is another assignment's.
-        if not rows or _row(roster, result) in rows or (origin.key and origin.system == roster.layout.system):
+        if not rows or _row(roster, result) in rows or roster.lacks_number(origin.system, origin.key):
             return result
         if origin.system == HUB_SYSTEM and is_lookalike(result.student, roster.ids(rows[0])):
             return result

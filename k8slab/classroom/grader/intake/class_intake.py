@@ -88,8 +88,7 @@ def take_in(order: Order, rules: ClassRules, into: Path, regraded: Sequence[Resu
 
     def every_attempt() -> RawSubmissions:
         found = read(options := replace(order, best_attempt=True), Path(tempfile.mkdtemp(dir=into)))
-        _enrol(found, learners, identities, options, rules)
-        identification.of_submissions(found)
+        _enrol(found, learners, identification, identities, options, rules)
         return found
 
     hand_ins = read(order, into)
@@ -99,8 +98,7 @@ def take_in(order: Order, rules: ClassRules, into: Path, regraded: Sequence[Resu
     if any(rules.instructions.groups.get(rules.exercise or one.exercise) for one in hand_ins):
         _add_groups(learners, identification, hand_ins, rules, into)
     identities.rename(earlier_ids.renamed(hand_ins, learners, recorded) | identification.aliases)
-    enrolment = _enrol(hand_ins, learners, identities, order, rules)
-    identification.of_submissions(hand_ins)
+    enrolment = _enrol(hand_ins, learners, identification, identities, order, rules)
     # A roster may have given a repository's learner yet another ID.
     renamed = earlier_ids.renamed(hand_ins, learners, recorded) | identification.aliases
     decisions = Decisions([row.renamed(renamed) for row in rules.instructions.path_rows])
@@ -208,7 +206,12 @@ def _for_decided_parts(hand_ins: RawSubmissions, decisions: Decisions, rules: Cl
 
 
 def _enrol(
-    hand_ins: RawSubmissions, learners: ClassList, identities: Identities, order: Order, rules: ClassRules
+    hand_ins: RawSubmissions,
+    learners: ClassList,
+    identification: Identification,
+    identities: Identities,
+    order: Order,
+    rules: ClassRules,
 ) -> Enrolment:
     """Match hand-ins to learners. Raises K8sLabError for an unreadable roster cell if there is a deadline."""
     listed_under = usual(hand_ins, rules)
@@ -226,6 +229,7 @@ def _enrol(
         accepted=identities.accepted(),
         every_attempt=order.best_attempt,
         others=rules.instructions.people.others,
+        identify=identification.of_submissions,
     )
     if enrolment.bad_cells and any(rules.deadline(scope_of(one).exercise) for one in hand_ins):
         more = f" ({len(enrolment.bad_cells)} rows have such a problem)" if enrolment.bad_cells[1:] else ""

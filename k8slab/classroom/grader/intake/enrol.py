@@ -16,6 +16,7 @@ from k8slab.classroom.grader.intake.repositories import endings
 from k8slab.classroom.grader.intake.submissions import student_id
 from k8slab.classroom.grader.lms.class_list import ClassList, Learner, merged
 from k8slab.classroom.grader.lms.dates import DateError, read_time
+from k8slab.classroom.grader.lms.identifiers import are_different
 from k8slab.classroom.grader.lms.roster import Roster
 from k8slab.classroom.grader.lms.terms import Row, misspelled_columns
 from k8slab.classroom.grader.model.origin import Terms
@@ -57,21 +58,29 @@ def enrol(
     accepted: Mapping[str, Sequence[str]] | None = None,
     every_attempt: bool = False,
     others: Mapping[str, Collection[str]] | None = None,
+    identify: Callable[[list[RawSubmission], Collection[str]], None] = lambda unlisted, taken: None,
 ) -> Enrolment:
     """Give each submission its learner's ID, name and rules, and copy a group's submission to each member.
 
     Some systems renumber learners in each assignment, so only a roster links their exercises. Moodle's worksheet also
     has the submission times, which its downloads lack. ``accepted`` has further logins by ``same_id`` of the learner.
-    ``others`` is as in `People`. Raises K8sLabError.
+    ``others`` is as in `People`, and ``identify`` is `Identification.of_submissions`. Raises K8sLabError.
     """
     matcher = _Matcher(learners, date_order, accepted or {}, others or {})
     made: list[RawSubmission] = []
     unknown: dict[str, str] = {}
     groups: dict[tuple[str, str, str], list[_Match]] = defaultdict(list)
     found = _without_namesakes([matcher.match(one, scope_of(one)) for one in hand_ins])
+    # The gradebook knows further IDs of the listed learners, such as a former address.
+    unlisted = {number: one for number, one in enumerate(hand_ins) if found[number] is None}
+    identified = list(unlisted.values())
+    identify(identified, {as_id(match.learner.id) for match in found if match})
+    for number, one in zip(unlisted, identified, strict=True):
+        hand_ins[number], found[number] = one, matcher.match_identified(one, scope_of(one))
     for one, match in zip(hand_ins, found, strict=True):
         if match is None or (one.system == HUB_SYSTEM and is_lookalike(one.id, match.learner.logins)):
-            made.append(one._replace(logins=tuple(matcher.accepted.get(same_id(one.id), ()))))
+            further = [login for own in (one.own_id, one.id) for login in matcher.accepted.get(same_id(own), ())]
+            made.append(one._replace(logins=(*one.logins, *further)))
             unknown[named(one.name, one.id)] = one.id
         elif group := _group(match.learner, match):
             groups[group.casefold(), one.assignment, match.scope.exercise].append(match)
@@ -97,6 +106,7 @@ def enrol(
     # With a learning system's list, an ID that is only in the instructor's own list is a mistake, not a learner.
     strangers = [one for one in missing if not learners.is_enrolled(one)]
     missing = [one for one in missing if one not in strangers]
+    warnings += _rules_under_other_names(learners)
     warnings += _unused_rules(missing, strangers, set(map(scope_of, hand_ins)), has_groups=bool(groups))
     return Enrolment({one.id: one.name for one in missing}, warnings, list(matcher.bad_cells))
 
@@ -134,6 +144,7 @@ class _Matcher:
                     # The system's number is another learner's ID in this list, as the name shows.
                     continue
                 listed = self._learners.at(roster, number)
+                one = one._replace(own_id=one.own_id or self._learners.merged_ids.get((roster, number), ""))
                 if _has_only_name(one, roster, number):
                     if student_id(one) in self._others.get(as_id(listed.id), ()):
                         continue
@@ -146,6 +157,13 @@ class _Matcher:
             self.guesses += [(one.repository, learner.id)] if learner else []
         return _Match(one, learner, learner.rows[0].roster, scope) if learner else None
 
+    def match_identified(self, one: RawSubmission, scope: Scope) -> _Match | None:
+        """Return the learner of a hand-in whom the gradebook has recognized by another ID."""
+        learner = self._learners.find(one.id) if one.own_id else None
+        if learner is None or learner.rows[0].roster.lacks_number(one.system, one.key):
+            return None
+        return _Match(one, learner, learner.rows[0].roster, scope)
+
     def for_learner(self, match: _Match, learner: Learner, members: list[Learner]) -> RawSubmission:
         """Return a hand-in for one of the ``members``, who share their logins, extensions and waivers."""
         group = _group(match.learner, match)
@@ -153,7 +171,7 @@ class _Matcher:
         terms = replace(merged([self._terms(one, match) for one in members]), group=group)
         name = learner.name or (match.hand_in.name if not group else "")
         one = match.hand_in._replace(
-            id=learner.id, name=name, logins=tuple(filter(None, (group, *logins))), terms=terms
+            id=learner.id, name=name, logins=tuple(filter(None, (group, *logins, *match.hand_in.logins))), terms=terms
         )
         if one.own_id and learner is match.learner:
             return one
@@ -254,6 +272,15 @@ def _newest(matches: list[_Match], left_out: list[LeftOut], warnings: list[Gradi
         text = f"The members of {group} submitted different notebooks, and that of {who} counts."
         warnings.append(GradingWarning(Cause.GROUP_VERSIONS, text, tuple(match.learner.id for match in matches)))
     return newest
+
+
+def _rules_under_other_names(learners: ClassList) -> Iterator[GradingWarning]:
+    """Yield a warning for each row that gives rules to a learner of another name, which may be in another script."""
+    for learner in learners.learners:
+        for row in learner.rows:
+            if row.has_rules and are_different(name := row.roster.name(row.number), learner.name):
+                text = f"{row.place} names {name}, but applies to {learner.name}, who has one of its IDs"
+                yield GradingWarning(Cause.ROSTER, text, (learner.id,), str(row.roster.path))
 
 
 def _unused_rules(

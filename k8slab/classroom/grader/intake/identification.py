@@ -11,12 +11,12 @@ from k8slab.classroom.grader.intake.people import (
     Mention,
     People,
     Person,
-    as_identifier,
     mentions_of,
     system_identifiers,
 )
 from k8slab.classroom.grader.intake.submissions import student_id
-from k8slab.classroom.grader.lms.class_list import ClassList
+from k8slab.classroom.grader.lms.class_list import ClassList, Learner
+from k8slab.classroom.grader.lms.identifiers import as_identifier
 from k8slab.classroom.grader.model.plaintext import clean
 from k8slab.classroom.grader.model.submission import HUB_SYSTEM, as_id, same_id
 from k8slab.classroom.grader.model.warning import Cause, GradingWarning
@@ -62,17 +62,28 @@ class Identification:
             learners.rename(learner, learner.id if self._id(own) == own else self._id(own))
             learner.own_id, learner.is_by_name = own, self._matches[own].is_by_name
             learner.logins += self._earlier_logins(own, learner.logins)
+        if listed:
+            self._merge_rows(learners)
+
+    def _merge_rows(self, learners: ClassList) -> None:
+        """Give a learner the rows that the instructor's lists have under another ID, such as a former address."""
+        by_id: dict[str, Learner] = {}
+        for learner, mention in zip(list(learners.learners), mentions_of(learners.learners), strict=True):
+            person = self._matcher.find(mention) or mention.id
+            first = learner if learner.is_by_name else by_id.setdefault(person, learner)
+            if first is not learner and learner.rows[0].roster.is_own_list:
+                learners.merge(first, learner)
 
     def _earlier_logins(self, own: str, known: Sequence[str]) -> list[str]:
         """Return a learner's further addresses and former IDs, which their notebook may name as its login."""
         person, present = self._matcher.people.persons.get(self._id(own), Person()), set(map(as_identifier, known))
         return [one for one in person.identifiers if ("@" in one or one in person.former) and one not in present]
 
-    def of_submissions(self, submissions: RawSubmissions) -> None:
-        """Give their IDs to the submissions that are in no list."""
+    def of_submissions(self, submissions: list[RawSubmission], taken: Collection[str] = ()) -> None:
+        """Give their IDs to the submissions that are in no list. The ``taken`` learners have other submissions."""
         unlisted = {student_id(one): one for one in submissions if not (self._is_hub or one.own_id)}
         if new := [_mention(own, one) for own, one in unlisted.items() if own not in self._matches]:
-            self._add(new, {student_id(one) for one in submissions if one.own_id})
+            self._add(new, {*taken, *(student_id(one) for one in submissions if one.own_id)})
         for number, one in enumerate(submissions):
             own = student_id(one)
             if own in unlisted and not one.own_id and self._id(own) != own:

@@ -1,28 +1,22 @@
-"""The people of a class, and the one rule that matches a row of a list, or a submission, to one of them.
-
-An identifier is any text that names one person for good: an address, a login, an ID number, or `SYSTEM:NUMBER` for a
-system's own ID. Identifiers have no type, because one system's login is another's address.
-"""
+"""The people of a class, and the matching of a row of a list, or a submission, to one of them."""
 
 from __future__ import annotations
 
-import re
-import unicodedata
 from collections import Counter, defaultdict
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from typing import NamedTuple
 
 from msgspec import Struct
 from msgspec.structs import replace
 
 from k8slab.classroom.grader.lms.class_list import Learner
+from k8slab.classroom.grader.lms.identifiers import IdentifierIndex, are_different, as_identifier, as_saved, name_key
+from k8slab.classroom.grader.lms.roster import RENUMBERING
 from k8slab.classroom.grader.model.plaintext import clean
 from k8slab.classroom.grader.model.submission import as_id
 
 #: How much a source is trusted to give a person's ID: a file's name, the instructor's list, a learning system's list.
 UNLISTED, OWN_LIST, SYSTEM_LIST = range(3)
-#: The systems that number their learners anew in each assignment.
-_RENUMBERING = ("Moodle",)
 
 
 class Person(Struct, omit_defaults=True):
@@ -62,37 +56,6 @@ class Match(NamedTuple):
     is_by_name: bool = False
 
 
-def as_identifier(text: str) -> str:
-    """Return the form in which identifiers are compared."""
-    return unicodedata.normalize("NFKC", clean(text)).strip().casefold()
-
-
-def name_key(name: str) -> str:
-    """Return the form in which names are compared.
-
-    >>> name_key("Älpha, Learner") == name_key("learner_alpha")
-    True
-    """
-    without_accents = re.sub("[\u0300-\u036f]", "", unicodedata.normalize("NFD", as_identifier(name)))
-    return " ".join(sorted(re.findall(r"[^\W_]+", unicodedata.normalize("NFC", without_accents))))
-
-
-def are_different(name: str, other: str) -> bool:
-    """Return whether two names are known, and have no word in common."""
-    words = [set(name_key(one).split()) for one in (name, other)]
-    return all(words) and not words[0] & words[1]
-
-
-def _as_saved(identifier: str) -> str:
-    """Return an identifier in the form that a spreadsheet may give it.
-
-    >>> _as_saved("01001"), _as_saved("1001.0"), _as_saved("s01")
-    ('1001', '1001', 's01')
-    """
-    number = re.fullmatch(r"0*(\d+?)(?:\.0+)?", identifier)
-    return number[1] if number else identifier
-
-
 def addresses_of(people: People, learner: str) -> set[str]:
     """Return a learner's email addresses."""
     return {one for one in (as_identifier(learner), *people.persons.get(learner, Person()).identifiers) if "@" in one}
@@ -100,7 +63,7 @@ def addresses_of(people: People, learner: str) -> set[str]:
 
 def system_identifiers(system: str, key: str) -> list[str]:
     """Return the identifier for a learner's key in a system, unless that changes with each assignment."""
-    if not (system and key) or system in _RENUMBERING:
+    if not (system and key) or system in RENUMBERING:
         return []
     # Two systems may give one number to different learners.
     return [as_identifier(f"{system}:{key}" if key.isdigit() else key)]
@@ -127,8 +90,7 @@ class Matcher:
     def __init__(self, people: People) -> None:
         self.people = People(dict(people.names), dict(people.persons), dict(people.merged), dict(people.others))
         self.renamed: dict[str, str] = {}
-        self._by_identifier: dict[str, set[str]] = defaultdict(set)
-        self._by_local_part: dict[str, set[str]] = defaultdict(set)
+        self._identifiers = IdentifierIndex[str]()
         self._by_name: dict[str, set[str]] = defaultdict(set)
         for learner in people.names:
             self._index(learner)
@@ -159,6 +121,10 @@ class Matcher:
             claimed.add(matches[-1].id)
         return [one._replace(id=self.current(one.id)) for one in matches]
 
+    def find(self, one: Mention) -> str:
+        """Return the learner whom a mention names by an identifier, or "". Nothing is learned from it."""
+        return self._known(one) or self._identified(one, set())
+
     def reassigned(self, mentions: Iterable[Mention]) -> str:
         """Return a sentence on the first mention that has a learner's ID with another name and address, or ""."""
         for one in mentions:
@@ -180,18 +146,13 @@ class Matcher:
 
     def _identified(self, one: Mention, claimed: set[str]) -> str:
         """Return the learner who has the first identifier that anyone has. A login matches an address in a list."""
-        identifiers = [as_identifier(one.id), *one.identifiers]
-        found = [(each, self._by_identifier.get(_as_saved(each), set())) for each in identifiers]
-        for each in one.identifiers if one.rank else ():
-            login, at, _ = each.partition("@")
-            found.append((login, (self._by_identifier if at else self._by_local_part).get(login, set())))
-        if not one.rank and len(owners := self._by_local_part.get(identifiers[0], set())) == 1:
-            found.append((identifiers[0], {each for each in owners if self.people.persons.get(each, Person()).rank}))
-        for identifier, learners in found:
+        for identifier, learners, is_login in self._identifiers.search([one.id, *one.identifiers]):
             learner = self._only(learners - claimed, one)
-            is_other = are_different(one.name, self.people.names.get(learner, ""))
+            is_listed = one.rank or (len(learners) == 1 and self.people.persons.get(learner, Person()).rank)
+            if not learner or (is_login and not is_listed):
+                continue
             # A number or a login can mean another person in another list, which their names then show.
-            if learner and ("@" in identifier or ":" in identifier or not is_other):
+            if "@" in identifier or ":" in identifier or not are_different(one.name, self.people.names[learner]):
                 return learner
         return ""
 
@@ -208,9 +169,7 @@ class Matcher:
         known = [as_identifier(learner), *person.identifiers]
         # A list of a lower rank may have told the new address first.
         outdated = [known[0], *person.former] if "@" in learner and "@" in one.id else known
-        is_newer = one.rank == person.rank > UNLISTED and _as_saved(as_identifier(one.id)) not in map(
-            _as_saved, outdated
-        )
+        is_newer = one.rank == person.rank > UNLISTED and as_saved(as_identifier(one.id)) not in map(as_saved, outdated)
         if one.id != learner and one.id not in self.people.merged and (one.rank > person.rank or is_newer):
             self._forget(learner)
             person = replace(person, former=[*person.former, known[0]])
@@ -225,21 +184,12 @@ class Matcher:
         self._index(learner)
         return learner
 
-    def _entries(self, learner: str) -> Iterator[set[str]]:
-        person = self.people.persons.get(learner) or Person()
-        for identifier in (as_identifier(learner), *person.identifiers):
-            yield self._by_identifier[_as_saved(identifier)]
-            if "@" in identifier:
-                yield self._by_local_part[identifier.partition("@")[0]]
-        if person.rank and (name := name_key(self.people.names[learner])):
-            yield self._by_name[name]
-
     def _index(self, learner: str) -> None:
-        for learners in self._entries(learner):
-            learners.add(learner)
+        person = self.people.persons.get(learner) or Person()
+        self._identifiers.add(learner, [learner, *person.identifiers])
+        if person.rank and (name := name_key(self.people.names[learner])):
+            self._by_name[name].add(learner)
 
     def _forget(self, learner: str) -> None:
-        for learners in self._entries(learner):
-            learners.discard(learner)
-        del self.people.names[learner]
-        self.people.persons.pop(learner, None)
+        self._identifiers.remove(learner, [learner, *self.people.persons.pop(learner, Person()).identifiers])
+        self._by_name[name_key(self.people.names.pop(learner))].discard(learner)

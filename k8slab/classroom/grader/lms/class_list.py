@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
+from k8slab.classroom.grader.lms.identifiers import IdentifierIndex
 from k8slab.classroom.grader.lms.roster import Roster
 from k8slab.classroom.grader.lms.terms import Row, rows_of
 from k8slab.classroom.grader.model.origin import Terms
-from k8slab.classroom.grader.model.submission import same_id
+from k8slab.classroom.grader.model.submission import as_id, same_id
 
 
 @dataclass(eq=False)
@@ -60,9 +60,10 @@ class ClassList:
         # Learning systems' exports come first, because grades are returned under their IDs.
         self.rosters = sorted(map(Roster, paths), key=lambda roster: roster.is_own_list)
         self.learners: list[Learner] = []
+        #: The ID that a row gave before a `merge`, to which its submissions return if the two are separated.
+        self.merged_ids: dict[tuple[Roster, int], str] = {}
         self._by_row: dict[tuple[Roster, int], Learner] = {}
-        self._by_id: dict[str, set[Learner]] = defaultdict(set)
-        self._by_local_part: dict[str, set[Learner]] = defaultdict(set)
+        self._identifiers = IdentifierIndex[Learner]()
         for roster in self.rosters:
             self._add(roster)
 
@@ -74,7 +75,16 @@ class ClassList:
     def rename(self, learner: Learner, student: str) -> None:
         """Give a learner another ID, under which later lists find them too."""
         learner.id = student
-        self._by_id[same_id(student)].add(learner)
+        self._identifiers.add(learner, [student])
+
+    def merge(self, learner: Learner, other: Learner) -> None:
+        """Give a learner the rows and IDs of another, who has turned out to be the same person."""
+        self.learners.remove(other)
+        self._identifiers.remove(other, [other.id, *other.logins])
+        for row in other.rows:
+            self.merged_ids[row.roster, row.number] = other.own_id or as_id(other.id)
+            self._add_row(learner, row)
+            self._index(row)
 
     def is_enrolled(self, learner: Learner) -> bool:
         """Return whether a learner is in a learning system's list, or there is no such list."""
@@ -86,27 +96,28 @@ class ClassList:
 
     def find(self, *ids: str) -> Learner | None:
         """Return the learner for the first ID that only one learner has. A login matches an email address."""
-        for one in filter(None, ids):
-            key, local_part = same_id(one), same_id(one.partition("@")[0])
-            found = self._by_id.get(key) or self._by_local_part.get(key) or self._by_id.get(local_part, set())
-            if len(found) == 1:
-                return next(iter(found))
-        return None
+        return next((next(iter(one.owners)) for one in self._identifiers.search(ids) if len(one.owners) == 1), None)
 
     def _add(self, roster: Roster) -> None:
         added: dict[str, Learner] = {}
-        for row in rows_of(roster):
+        for row in (rows := rows_of(roster)):
             person, ids = roster.person(row.number), roster.ids(row.number)
             learner = added.get(person.casefold()) or self.find(person, *(ids if roster.is_own_list else ()))
             if learner is None:
                 self.learners.append(learner := Learner(person))
-            learner.name = learner.name or roster.name(row.number)
-            learner.logins = list(dict.fromkeys(filter(None, (*learner.logins, *ids))))
-            learner.rows.append(row)
-            self._by_row[roster, row.number] = added[learner.id.casefold()] = learner
+            self._add_row(learner, row)
+            added[learner.id.casefold()] = learner
         # The index grows only now, so that two learners of one roster with similar IDs are not merged.
-        for row_number in roster.rows:
-            # Moodle's participant numbers are left out, because they may equal the IDs of another list.
-            for one in filter(None, (roster.id_in(row_number, column) for column in roster.layout.ids)):
-                self._by_id[same_id(one)].add(self.at(roster, row_number))
-                self._by_local_part[same_id(one.partition("@")[0])].add(self.at(roster, row_number))
+        for row in rows:
+            self._index(row)
+
+    def _add_row(self, learner: Learner, row: Row) -> None:
+        learner.name = learner.name or row.roster.name(row.number)
+        learner.logins = list(dict.fromkeys(filter(None, (*learner.logins, *row.roster.ids(row.number)))))
+        learner.rows.append(row)
+        self._by_row[row.roster, row.number] = learner
+
+    def _index(self, row: Row) -> None:
+        # Moodle's participant numbers are left out, because they may equal the IDs of another list.
+        identifiers = (row.roster.id_in(row.number, column) for column in row.roster.layout.ids)
+        self._identifiers.add(self.at(row.roster, row.number), identifiers)

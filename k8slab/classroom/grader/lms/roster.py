@@ -15,6 +15,8 @@ from k8slab.classroom.grader.lms.summary_rows import learner_rows
 from k8slab.classroom.grader.lms.workbook import worksheets
 from k8slab.errors import K8sLabError
 
+#: The systems that number their learners anew in each assignment.
+RENUMBERING = ("Moodle",)
 #: A sign, a spreadsheet's error, or a number of which a spreadsheet has kept only the first digits.
 _NO_ID = re.compile(r"\W+|#?n/a|#[\w/]+[!?]|\d[.,]\d+e\+\d+", re.IGNORECASE)
 
@@ -61,6 +63,10 @@ class Roster:
             return found
         known = (index.get(_normalize_name(name)) for name in names for index in (self._by_id, self._by_name))
         return next((row for row in known if row is not None), None)
+
+    def lacks_number(self, system: str, key: str) -> bool:
+        """Return whether the list lacks a number that holds for one assignment, which shows that it is another's."""
+        return bool(key) and system == self.layout.system and system in RENUMBERING and self.find(key) is None
 
     def person(self, row: int) -> str:
         """Return the learner's ID that is the same for every exercise."""

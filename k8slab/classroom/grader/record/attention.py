@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 from msgspec.structs import replace
 
 from k8slab.classroom.grader.checks.rubric import Outline
-from k8slab.classroom.grader.intake.people import name_key
+from k8slab.classroom.grader.lms.identifiers import name_key
 from k8slab.classroom.grader.model.paths import listed
 from k8slab.classroom.grader.model.result import UNDECIDED, WRONG_EXERCISE, Result
 from k8slab.classroom.grader.model.warning import Cause, GradingWarning, about

@@ -10,7 +10,8 @@ from typing import Any
 import msgspec
 from msgspec.structs import replace
 
-from k8slab.classroom.grader.intake.people import People, Person, are_different, as_identifier
+from k8slab.classroom.grader.intake.people import People, Person
+from k8slab.classroom.grader.lms.identifiers import are_different, as_identifier
 from k8slab.classroom.grader.model.submission import HUB_SYSTEM, same_id
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Gradebook, Key, Kind

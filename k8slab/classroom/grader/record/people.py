@@ -9,9 +9,10 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from k8slab.classroom.grader.intake.people import Matcher, Mention, People, Person, as_identifier, mentions_of, name_key
+from k8slab.classroom.grader.intake.people import Matcher, Mention, People, Person, mentions_of
 from k8slab.classroom.grader.lms.class_list import ClassList
 from k8slab.classroom.grader.lms.class_list import merged as merged_terms
+from k8slab.classroom.grader.lms.identifiers import as_identifier, name_key
 from k8slab.classroom.grader.model.submission import same_id
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Gradebook, Key, Kind

@@ -1,0 +1,71 @@
+"""A list's extension applies whichever of a learner's identifiers its row and their submission have."""
+
+import re
+
+import pytest
+
+from tests.classroom.gradebook.quick_grading import answer, instructor_at, zipped  # noqa: F401
+from tests.classroom.gradebook.test_people import act, term
+
+BLACKBOARD = "Last Name,First Name,Username,Student ID,Last Access\nOne,Learner,lo1,01001,\nPerson,Second,sp2,01002,\n"
+#: Each names the learner `lo1`: as listed, as a spreadsheet saves it, in wide digits, by a former and a merged ID.
+IDENTIFIERS = ["lo1", "LO1@example.edu", "01001", "1001", "１００１", "old1", "octocat"]
+
+
+@pytest.fixture
+def you(instructor_at, tmp_path):  # noqa: F811
+    you = instructor_at(tmp_path)
+    you.drop("class.csv", BLACKBOARD.replace("lo1", "old1"), name="")
+    you.drop("class.csv", BLACKBOARD, name="")
+    you.do("", "add-learner", name="", id="octocat")
+    assert act(you, "merge", "lo1", other="octocat") == ""
+    return you
+
+
+def grade_late(you, *logins):
+    """Grade right answers that are two days late."""
+    files = {f"Week 1_{login}_attempt_2026-03-12-10-00-00_a.ipynb": answer(10) for login in logins}
+    you.drop("work.zip", zipped(files))
+    you.grade()
+
+
+@pytest.mark.parametrize("identifier", IDENTIFIERS)
+def test_a_row_with_any_identifier_gives_its_extension(you, identifier):
+    you.drop("extensions.csv", f"id,extension\n{identifier},3d\n")
+    grade_late(you, "lo1", "sp2")
+    assert term(you) == {"lo1": "10 missing", "sp2": "8 missing"}
+    assert "was not used" not in you.get("assignment")
+
+
+@pytest.mark.parametrize("identifier", IDENTIFIERS)
+def test_a_submission_with_any_identifier_gets_the_extension(you, identifier):
+    you.drop("extensions.csv", "id,extension\nlo1,3d\n")
+    grade_late(you, identifier, "sp2")
+    assert term(you) == {"lo1": "10 missing", "sp2": "8 missing"}
+    assert "Not in the roster" not in you.get("assignment")
+
+
+def test_a_row_that_gives_its_extension_to_a_learner_of_another_name_is_reported(you):
+    you.drop("extensions.csv", "id,name,extension\n01001,学生一,3d\n01002,Second Person,3d\n")
+    grade_late(you, "lo1", "sp2")
+    assert term(you) == {"lo1": "10 missing", "sp2": "10 missing"}
+    assert re.findall(r"names (.*), but applies to (.*),", you.get("assignment")) == [("学生一", "Learner One")]
+
+
+@pytest.mark.parametrize("login", ["old1", "octocat"])
+def test_the_mark_for_work_under_another_login_goes_into_the_learners_row(you, login):
+    you.drop("class.csv", BLACKBOARD.replace("Last Access", "Week 1 [Total Pts: 10 Score] |1"), name="")
+    grade_late(you, login)
+    you.publish()
+    assert you.get("returned", file="class.csv").decode().splitlines()[1:] == ["One,Learner,lo1,01001,8"]
+
+
+def test_separating_gives_back_the_work_that_came_under_a_merged_row_of_a_list(instructor_at, tmp_path):  # noqa: F811
+    you = instructor_at(tmp_path)
+    you.drop("class.csv", "name,login\nLearner One,lo1\nLearner One,octocat\n", name="")
+    act(you, "merge", "lo1", other="octocat")
+    you.drop("octocat.ipynb", answer(10))
+    you.grade()
+    assert term(you) == {"lo1": "10 missing"}
+    act(you, "separate", "lo1", other="octocat")
+    assert term(you) == {"lo1": "not graded missing", "octocat": "10 missing"}
