@@ -46,10 +46,10 @@ def test_a_submission_with_any_identifier_gets_the_extension(you, identifier):
 
 
 def test_a_row_that_gives_its_extension_to_a_learner_of_another_name_is_reported(you):
-    you.drop("extensions.csv", "id,name,extension\n01001,学生一,3d\n01002,Second Person,3d\n")
+    you.drop("extensions.csv", "id,name,extension\n01001,Somebody Else,3d\n01002,Second Person,3d\n")
     grade_late(you, "lo1", "sp2")
     assert term(you) == {"lo1": "10 missing", "sp2": "10 missing"}
-    assert re.findall(r"names (.*), but applies to (.*),", you.get("assignment")) == [("学生一", "Learner One")]
+    assert re.findall(r"names (.*), but applies to (.*),", you.get("assignment")) == [("Somebody Else", "Learner One")]
 
 
 @pytest.mark.parametrize("login", ["old1", "octocat"])
@@ -69,3 +69,26 @@ def test_separating_gives_back_the_work_that_came_under_a_merged_row_of_a_list(i
     assert term(you) == {"lo1": "10 missing"}
     act(you, "separate", "lo1", other="octocat")
     assert term(you) == {"lo1": "not graded missing", "octocat": "10 missing"}
+
+
+@pytest.mark.parametrize(
+    "rows",
+    [
+        "Somebody Else,wang@mail.example,guest",
+        "Wei Wang,wang@partner.example,guest\nLi Wang,li@example.edu,wang",
+        "Li Wang,wang@example.edu,wang\nWei Wang,wang@partner.example,guest",
+    ],
+)
+def test_an_address_that_begins_with_anothers_login_gives_them_no_work(instructor_at, tmp_path, rows):  # noqa: F811
+    you = instructor_at(tmp_path)
+    you.drop("class.csv", f"name,email,login\n{rows}\n", name="")
+    you.drop("canvas.csv", 'Student,ID,SIS Login ID,Section,Week 1 (5)\n"Wang, Li",41,wang,S,\n', name="")
+    you.drop("work.zip", zipped({"wang/a.ipynb": answer(3), "guest/a.ipynb": answer(10)}))
+    you.grade()
+    assert term(you) == {"wang": "3 missing", "guest": "10 missing"}
+
+
+def test_a_name_in_another_script_is_no_other_person(you):
+    you.drop("own.csv", "name,email,extension\n学生一,lo1@example.edu,3d\n", name="")
+    grade_late(you, "lo1")
+    assert term(you) == {"lo1": "10 missing", "sp2": "missing missing"}

@@ -275,7 +275,7 @@ def _newest(matches: list[_Match], left_out: list[LeftOut], warnings: list[Gradi
 
 
 def _rules_under_other_names(learners: ClassList) -> Iterator[GradingWarning]:
-    """Yield a warning for each row that gives rules to a learner of another name, which may be in another script."""
+    """Yield a warning for each row that gives rules to a learner of another name, which may be a mistyped ID."""
     for learner in learners.learners:
         for row in learner.rows:
             if row.has_rules and are_different(name := row.roster.name(row.number), learner.name):

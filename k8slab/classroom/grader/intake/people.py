@@ -122,8 +122,8 @@ class Matcher:
         return [one._replace(id=self.current(one.id)) for one in matches]
 
     def find(self, one: Mention) -> str:
-        """Return the learner whom a mention names by an identifier, or "". Nothing is learned from it."""
-        return self._known(one) or self._identified(one, set())
+        """Return the learner who has one of a mention's identifiers, or "". Nothing is learned from it."""
+        return self._known(one) or self._identified(one, set(), by_login=False)
 
     def reassigned(self, mentions: Iterable[Mention]) -> str:
         """Return a sentence on the first mention that has a learner's ID with another name and address, or ""."""
@@ -144,12 +144,12 @@ class Matcher:
     def _known(self, one: Mention) -> str:
         return one.id if one.id in self.people.names else self.current(self.people.merged.get(one.id, ""))
 
-    def _identified(self, one: Mention, claimed: set[str]) -> str:
+    def _identified(self, one: Mention, claimed: set[str], *, by_login: bool = True) -> str:
         """Return the learner who has the first identifier that anyone has. A login matches an address in a list."""
         for identifier, learners, is_login in self._identifiers.search([one.id, *one.identifiers]):
             learner = self._only(learners - claimed, one)
             is_listed = one.rank or (len(learners) == 1 and self.people.persons.get(learner, Person()).rank)
-            if not learner or (is_login and not is_listed):
+            if not learner or (is_login and not (by_login and is_listed)):
                 continue
             # A number or a login can mean another person in another list, which their names then show.
             if "@" in identifier or ":" in identifier or not are_different(one.name, self.people.names[learner]):

@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from k8slab.classroom.grader.lms.identifiers import IdentifierIndex
+from k8slab.classroom.grader.lms.identifiers import IdentifierIndex, are_different, name_key
 from k8slab.classroom.grader.lms.roster import Roster
 from k8slab.classroom.grader.lms.terms import Row, rows_of
 from k8slab.classroom.grader.model.origin import Terms
@@ -100,9 +100,10 @@ class ClassList:
 
     def _add(self, roster: Roster) -> None:
         added: dict[str, Learner] = {}
+        linked = self._linked(roster)
         for row in (rows := rows_of(roster)):
-            person, ids = roster.person(row.number), roster.ids(row.number)
-            learner = added.get(person.casefold()) or self.find(person, *(ids if roster.is_own_list else ()))
+            person = roster.person(row.number)
+            learner = added.get(person.casefold()) or linked.get(row.number)
             if learner is None:
                 self.learners.append(learner := Learner(person))
             self._add_row(learner, row)
@@ -110,6 +111,25 @@ class ClassList:
         # The index grows only now, so that two learners of one roster with similar IDs are not merged.
         for row in rows:
             self._index(row)
+
+    def _linked(self, roster: Roster) -> dict[int, Learner]:
+        """Return the learner of an earlier roster for each row that has one of their IDs.
+
+        That an address begins with a login is only a guess, so it must not contradict the names.
+        """
+        certain: dict[int, Learner] = {}
+        guessed: dict[int, Learner] = {}
+        for row in roster.rows:
+            ids = roster.person(row), *(roster.ids(row) if roster.is_own_list else ())
+            if found := next((one for one in self._identifiers.search(ids) if len(one.owners) == 1), None):
+                (guessed if found.is_login else certain)[row] = next(iter(found.owners))
+        names = {learner: name_key(roster.name(row)) for row, learner in certain.items()}
+        for row, learner in guessed.items():
+            name = roster.name(row)
+            is_taken = name and names.get(learner, "") not in ("", name_key(name))
+            if not (is_taken or are_different(name, learner.name)):
+                certain[row] = learner
+        return certain
 
     def _add_row(self, learner: Learner, row: Row) -> None:
         learner.name = learner.name or row.roster.name(row.number)

@@ -45,9 +45,14 @@ def name_key(name: str) -> str:
 
 
 def are_different(name: str, other: str) -> bool:
-    """Return whether two names are known, and have no word in common."""
-    words = [set(name_key(one).split()) for one in (name, other)]
-    return all(words) and not words[0] & words[1]
+    """Return whether two names are known and have no word in common. A name in another script may be the same one.
+
+    >>> are_different("Learner A", "Second Person"), are_different("Learner A", "学生一")
+    (True, False)
+    """
+    keys = name_key(name), name_key(other)
+    first, second = ({unicodedata.name(one, "?").split()[0] for one in key if one.isalnum()} for key in keys)
+    return bool(first & second) and set(keys[0].split()).isdisjoint(keys[1].split())
 
 
 class Found(NamedTuple, Generic[Owner]):

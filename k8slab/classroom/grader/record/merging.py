@@ -11,7 +11,7 @@ import msgspec
 from msgspec.structs import replace
 
 from k8slab.classroom.grader.intake.people import People, Person
-from k8slab.classroom.grader.lms.identifiers import are_different, as_identifier
+from k8slab.classroom.grader.lms.identifiers import are_different, as_identifier, name_key
 from k8slab.classroom.grader.model.submission import HUB_SYSTEM, same_id
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Gradebook, Key, Kind
@@ -92,10 +92,19 @@ def empty_duplicates(book: Gradebook, people: People) -> dict[str, str]:
     found = {}
     for pair in pairs:
         (lower, source), (higher, target) = sorted((people.persons.get(one, Person()).rank, one) for one in pair)
-        is_certain = often[source] == often[target] == 1 and not are_different(*(people.names[one] for one in pair))
+        is_certain = often[source] == often[target] == 1 and _is_one_person(people, source, target)
         if is_certain and lower < higher and source not in used and withdrawn.isdisjoint(pair):
             found[source] = target
     return found
+
+
+def _is_one_person(people: People, *pair: str) -> bool:
+    """Return whether the names of two rows confirm their link. The start of an address needs equal names for that."""
+    own, others = ({as_identifier(one), *people.persons.get(one, Person()).identifiers} for one in pair)
+    name, other = (people.names[one] for one in pair)
+    return (
+        not are_different(name, other) if own & others else not name or not other or name_key(name) == name_key(other)
+    )
 
 
 def _entries(book: Gradebook, learner: str) -> dict[tuple[str, str, str], str]:
