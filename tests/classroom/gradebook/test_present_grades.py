@@ -317,6 +317,13 @@ def test_an_earlier_mark_beside_a_persons_comment_is_theirs(you):
     assert returned(you)["b"] == ("0.00", "Copied work")
 
 
+@pytest.mark.parametrize("addition", ["2 of 10 points.", "2 points were deducted for late submission."])
+def test_an_addition_to_our_comment_is_kept_also_in_our_own_words(you, addition):
+    add(you, worksheet(a=("6.67", f"{OURS} {addition}")))
+    you.publish()
+    assert returned(you)["a"] == ("6.67", f"{OURS} {addition}")
+
+
 def test_a_correction_that_is_taken_back_is_sent(you):
     publish_points(you, -4, -1)
     add(you, canvas(b="60.00"))

@@ -11,11 +11,9 @@ from k8slab.classroom.grader.model.result import NOT_SUBMITTED, WRONG_EXERCISE, 
 #: Some systems read comments as HTML, in which `<name>` would vanish.
 _BRACKETS = str.maketrans("<>", "‹›")
 _START = re.compile(r"(-?\d+(?:\.\d+)?) of (\d+(?:\.\d+)?) points\.")
+_OPENING = re.compile(rf"{_START.pattern}(?: [\d.]+ (?:point was|points were) deducted for late submission\.)?")
 #: The phrases that `comment` and `short_comment` put around the texts of a result.
-_PHRASES = re.compile(
-    r"[\d.]+ (?:point was|points were) deducted for late submission\.|: -?[\d.]+ of [\d.]+\.|Not passed:"
-    r"|The submission could not be graded:|See the feedback page\."
-)
+_PHRASES = re.compile(r": -?[\d.]+ of [\d.]+\.|Not passed:|The submission could not be graded:|See the feedback page\.")
 _TAG = re.compile(r"</?[a-zA-Z][^<>]*>")
 
 
@@ -66,14 +64,14 @@ def stated_points(text: str) -> tuple[float, float] | None:
 
 def is_generated(text: str, result: Result, pages: Iterable[str] = ()) -> bool:
     """Return whether a comment has our form, and no words but those of a result and of earlier feedback pages."""
-    if not _START.match(text):
+    if not (opening := _OPENING.match(text)):
         return False
     known = [*result.comments, result.message, result.verdict]
     known += [test.get(part) or "" for test in result.tests for part in ("title", "hint")]
     for page in pages:
         page = re.sub(r"(?s)<(style|figure)>.*?</\1>|</?code>", " ", page)
         known += map(html.unescape, _TAG.split(page))
-    rest = _words(text)
+    rest = _words(text[opening.end() :])
     # `comment` ends each text with a period, which can complete one of the phrases.
     for words in sorted({_words(f"{one}.") for one in known}, key=lambda one: (-len(one), one)):
         rest = rest.replace(words, "")
@@ -82,5 +80,5 @@ def is_generated(text: str, result: Result, pages: Iterable[str] = ()) -> bool:
 
 def _words(text: str) -> str:
     """Return the words of a text without our phrases, each in brackets, so that a search finds only whole words."""
-    text = _PHRASES.sub(" ", _START.sub(" ", text))
+    text = _PHRASES.sub(" ", text)
     return "".join(f"[{word}]" for word in re.findall(r"\w+", text.casefold()))
