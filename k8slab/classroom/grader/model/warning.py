@@ -42,6 +42,7 @@ class Cause(StrEnum):
     OVERTIME = "overtime"
     # The record
     SEVERAL_RESULTS = "several-results"
+    LOST_WORK = "lost-work"
     MISSING_PART = "missing-part"
     UNKNOWN_TIME = "unknown-time"
     MANUAL_POINTS = "manual-points"

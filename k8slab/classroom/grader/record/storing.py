@@ -29,6 +29,9 @@ def store(
     enrolled = {*map(as_id, batch.missing), *(one.result.student for one in results)}
     renamed = add_mentions(book, batch.mentions, enrolled.__contains__).renamed
     replaced = [key._replace(learner=renamed.get(key.learner, key.learner)) for key in replaced]
+    # A learning system leaves a dropout's work out of its next download.
+    withdrawn = book.learners(values.WITHDRAWN)
+    replaced = [key for key in replaced if key.learner not in withdrawn]
     old = book.all(values.RESULT, batch.exercises)
     new: dict[Key, list[StoredResult]] = defaultdict(list)
     for one in results:
@@ -41,10 +44,18 @@ def store(
     if any(one.rank for mentions in batch.mentions for one in mentions):
         merging.merge_empty_rows(book)
     files = Files()
-    run = Run(list(inputs), [*batch.warnings, *several], files.add(msgspec.json.encode(batch.report)))
+    lost = _lost_work(book, [key for key in replaced if key not in new]) if source == values.PAGE else []
+    run = Run(list(inputs), [*batch.warnings, *several, *lost], files.add(msgspec.json.encode(batch.report)))
     book.add_files(files)
     for exercise in batch.exercises:
         book.put(values.RUN, Key(exercise, item=source), run)
+
+
+def _lost_work(book: Gradebook, removed: Iterable[Key]) -> list[GradingWarning]:
+    """Return a warning about the learners who stay in the class after a result of theirs was removed."""
+    learners = sorted({key.learner for key in removed} & book.learners(values.LEARNER))
+    text = f"The earlier work of {', '.join(learners)} no longer counts, because the last grading did not find it."
+    return [GradingWarning(Cause.LOST_WORK, text, tuple(learners))] if learners else []
 
 
 def _order_by_preference(
@@ -97,8 +108,9 @@ def _store_learners(
     for learner in sorted({key.learner for key in removed} - learners.keys()):
         if not book.all(values.RESULT, learner=learner):
             person = book.get(values.PERSON, Key(learner=learner))
-            # A learner of a list stays in the class without their work.
-            if not (person and person.rank):
+            causes = {kind for kind, _ in book.changed_with(values.LEARNER, Key(learner=learner))}
+            # A learner whom a list or the instructor has added stays in the class without their work.
+            if not (person and person.rank) and values.RESULT.name in causes:
                 remove_learner(book, learner)
     for learner, name in learners.items():
         book.put(values.LEARNER, Key(learner=learner), name or book.get(values.LEARNER, Key(learner=learner)) or "")
