@@ -311,7 +311,8 @@ class Case:
 
         The result is that of ``prepare(case, *arguments, **setup)``.
 
-        The grader calls ``prepare`` only once. Each check gets its own copy, so checks do not affect each other.
+        The grader usually calls ``prepare`` once for all checks. Each gets its own copy, so they do not affect each
+        other.
 
         Examples:
             >>> def started(case, workers):
