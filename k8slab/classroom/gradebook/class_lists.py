@@ -89,6 +89,11 @@ def remove_unlisted(book: Gradebook, learners: Iterable[str]) -> None:
         remove_listed(book, unused - {learner for _, other in stored_lists(book) for learner in ids_in(book, other)})
 
 
-def follow_excuses(book: Gradebook) -> None:
-    """Give and end excuses as the stored lists say, within a change."""
-    excuses.follow_lists(book, [(key.subject, listed) for key, listed in stored_lists(book)])
+def follow_excuses(book: Gradebook, *, keeps_newer: bool = False) -> None:
+    """Give and end excuses as the stored lists say, within a change.
+
+    With ``keeps_newer``, a list changes no excuse that is newer, because a command's list is not stored.
+    """
+    uploads = book.all(values.UPLOAD)
+    added = {key: uploads[key].number + 1 if keeps_newer else None for key in uploads}
+    excuses.follow_lists(book, [excuses.Source(listed, key.subject, added[key]) for key, listed in stored_lists(book)])

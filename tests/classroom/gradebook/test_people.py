@@ -459,3 +459,46 @@ def test_a_published_mark_stays_with_an_assignment_that_gets_points_of_its_own(y
     assert you.assign(name=NAME, **{f"weight-{NAME}": "20"}) == ""
     act(you, "excuse", "a", exercise="week-1", accept="yes")
     assert "The mark is withdrawn" in you.get("publish", name="week-1")
+
+
+def test_a_withdrawn_learners_work_outlasts_a_download_without_it(you):
+    you.moodle(NAME, MAIL, {"1,Learner A,a@example.edu": 4, "2,Learner B,b@example.edu": 9})
+    act(you, "withdraw", "b@example.edu", accept="yes")
+    you.moodle(NAME, MAIL, {"1,Learner A,a@example.edu": 6})
+    assert act(you, "withdraw", "b@example.edu", accept="no") == ""
+    assert term(you) == {"a@example.edu": "6 missing", "b@example.edu": "9 missing"}
+
+
+def test_work_that_a_new_download_lacks_is_reported(you):
+    rows = {"1,Learner A,a@example.edu": 4, "2,Learner B,b@example.edu": 9}
+    you.moodle(NAME, MAIL, rows)
+    you.moodle(NAME, MAIL, rows | {"2,Learner B,b@example.edu": None})
+    assert "The earlier work of b@example.edu no longer counts" in you.get("publish")
+
+
+def test_a_learner_who_was_added_by_hand_stays_without_their_work(you):
+    you.do("", "add-learner", name="", id="b")
+    for learners in ("abc", "a"):
+        you.drop("work.zip", zipped({f"{one}/a.ipynb": answer(5) for one in learners}))
+        you.grade()
+    assert list(term(you)) == ["a", "b"]
+
+
+def test_a_teammates_extension_leaves_a_learners_own(you):
+    you.assign(name=NAME, due="2026-03-05T23:59")
+    you.moodle(NAME, MAIL, {"1,Learner A,a@example.edu": 10, "2,Learner B,b@example.edu": None})
+    you.do("assignment", "set-groups", members="Team: a@example.edu, b@example.edu")
+    for learner in ("a@example.edu", "b@example.edu"):
+        assert you.do("assignment", "extend", whom=learner, until="2026-03-20T23:59") == ""
+    you.do("assignment", "set-groups", members="")
+    you.grade()
+    assert term(you)["a@example.edu"] == "10 missing"
+
+
+def test_an_accepted_mark_stays_so_when_the_assignment_gets_points_of_its_own(you):
+    you.drop("work.zip", zipped({"Learner A_1_assignsubmission_file/a.ipynb": answer(10)}))
+    you.drop("sheet.csv", worksheet(MAIL, "1,Learner A,a@example.edu", status="Draft (not submitted)"))
+    you.grade()
+    accept_all(you)
+    you.assign(name=NAME, **{f"weight-{NAME}": "20"})
+    assert term(you) == {"a@example.edu": "20 missing"}

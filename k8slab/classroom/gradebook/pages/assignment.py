@@ -52,7 +52,7 @@ def grade(request: Request) -> Response:
         request.book.set_note(inputs.DATE_ORDER, request.text("date_order"))
     # A list may be older than the assignment for which it has excused learners.
     with request.book.change(request.visit.author, "Updated the excuses from Canvas's lists"):
-        class_lists.follow_excuses(request.book)
+        class_lists.follow_excuses(request.book, keeps_newer=True)
     request.site.runner.start(request.book, request.standings.assignment.name, request.visit.author)
     return request.redirect("assignment", name=request.text("name"))
 
@@ -97,9 +97,9 @@ def _set_extension(request: Request, learner: str, terms: Terms | None, summary:
     standings = request.standings
     with request.change(summary):
         for member in standings.team(learner):
-            request.book.remove(values.EXTENSION, standings.definition.subjects, member)
-            # A group from this page shares one member's extension. A copy would follow a member into another group.
-            if member == learner or member not in standings.page_groups:
+            # A group from this page shares its members' extensions. A copy would follow a member into another group.
+            if not terms or member == learner or member not in standings.page_groups:
+                request.book.remove(values.EXTENSION, standings.definition.subjects, member)
                 request.book.put(values.EXTENSION, Key(standings.assignment.name, member), terms)
     return request.redirect("assignment", name=standings.assignment.name)
 

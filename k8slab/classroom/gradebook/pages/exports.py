@@ -29,8 +29,8 @@ from k8slab.classroom.grader.model.result import Result
 from k8slab.classroom.grader.model.submission import file_stem
 from k8slab.classroom.grader.model.warning import Cause, GradingWarning
 from k8slab.classroom.grader.record import values
-from k8slab.classroom.grader.record.definitions import column_of
 from k8slab.classroom.grader.record.earlier_batches import read_all
+from k8slab.classroom.grader.record.grade_columns import GradeColumns
 from k8slab.classroom.grader.record.standings import Standing, Standings
 from k8slab.classroom.grader.record.values import Definition
 from k8slab.errors import K8sLabError
@@ -68,6 +68,7 @@ class _List:
     path: Path
     subject: str
     number: int
+    is_worksheet: bool
 
     @cached_property
     def roster(self) -> Roster:
@@ -115,19 +116,19 @@ def filled_list(request: Request) -> Response:
         if chosen is None or not chosen.roster.layout.grades:
             raise K8sLabError(f"{name} has no column for grades: export the gradebook of your learning system")
         export = Export(roster := chosen.roster, ReturnedMarks(request.book, chosen.number))
-        newer = {
-            each.assignment.name: one.path.name
-            for each in request.definitions
-            for one in lists
-            if one.subject and _outdates(request, one, chosen, each)
-        }
+        columns = GradeColumns(request.book, request.definitions)
+        newer = _newer_lists(request, columns, lists, chosen)
     for standings in _term(request):
         title, everyone = standings.assignment.title, standings.all()
-        if not (column := column_of(request.book, roster, standings.assignment, request.definitions)):
+        results = [found[-1] for one in everyone if (found := _results(standings, one))]
+        elsewhere = newer[standings.assignment.name]
+        others = dict.fromkeys(elsewhere[one.student] for one in results if one.student in elsewhere)
+        notes += [
+            f"{title}: {other} is newer, so its learners are not entered. Use the newest list" for other in others
+        ]
+        if not (column := columns.title_in(roster, standings.definition)):
             notes.append(f"{title}: not entered, because no single column has this title")
-        elif other := newer.get(standings.assignment.name):
-            notes.append(f"{title}: not entered, because the list {other} is newer. Add a new download here")
-        elif results := [found[-1] for one in everyone if (found := _results(standings, one))]:
+        elif results := [one for one in results if one.student not in elsewhere]:
             entries, remarks = export.fill(_for_list(results, roster), column)
             compared.append((standings, entries))
             entered = [one.result for one in entries if one.is_entered]
@@ -139,6 +140,19 @@ def filled_list(request: Request) -> Response:
         return Response(export.data(), filename=name)
     notes = [_without(chosen.path.parent, note) for note in notes]
     return request.show("filled", file=name, notes=notes, compared=compared, system=roster.layout.system)
+
+
+def _newer_lists(
+    request: Request, columns: GradeColumns, lists: list[_List], older: _List
+) -> dict[str, dict[str, str]]:
+    """Return the names of the lists that have newer grades than ``older``, by assignment and learner."""
+    found: dict[str, dict[str, str]] = {each.assignment.name: {} for each in request.definitions}
+    for one in reversed(lists):
+        if outdated := [each for each in request.definitions if _outdates(columns, one, older, each)]:
+            learners = dict.fromkeys(ReturnedMarks(request.book).rows_in(one.roster), one.path.name)
+            for each in outdated:
+                found[each.assignment.name] |= learners
+    return found
 
 
 def _for_list(results: list[Result], roster: Roster) -> list[Result]:
@@ -154,20 +168,26 @@ def _without(folder: Path, note: str) -> str:
 def _lists(request: Request, folder: Path) -> list[_List]:
     """Return all uploaded lists that take grades, the newest first. Those that are read get a copy in ``folder``."""
     found = [
-        _List(inputs.path_of(request.book, upload), folder / str(at) / key.item, key.subject, upload.number)
+        _List(
+            inputs.path_of(request.book, upload),
+            folder / str(at) / key.item,
+            key.subject,
+            upload.number,
+            bool(upload.participants),
+        )
         for at, (key, upload) in enumerate(request.book.all(values.UPLOAD).items())
         if upload.is_roster and upload.takes_grades
     ]
     return sorted(found, key=lambda one: one.number)[::-1]
 
 
-def _outdates(request: Request, newer: _List, older: _List, definition: Definition) -> bool:
+def _outdates(columns: GradeColumns, newer: _List, older: _List, definition: Definition) -> bool:
     """Return whether one list has newer grades in an assignment than another list from the same system."""
-    if newer.number <= older.number or newer.roster.layout.system != older.roster.layout.system:
+    is_own = newer.subject in definition.subjects
+    if newer.number <= older.number or (newer.is_worksheet and not is_own):
         return False
-    if newer.subject in definition.subjects:
-        return bool(newer.roster.layout.grades)
-    return bool(column_of(request.book, newer.roster, definition.assignment, request.definitions))
+    has_column = newer.roster.layout.grades if is_own else columns.title_in(newer.roster, definition)
+    return bool(has_column) and newer.roster.layout.system == older.roster.layout.system
 
 
 def compared_lists(request: Request, marked: list[Standing]) -> Lists:
@@ -181,11 +201,12 @@ def compared_lists(request: Request, marked: list[Standing]) -> Lists:
         own = [one for one in lists if one.subject in definition.subjects and one.roster.layout.grades]
         usual = own or [one for one in lists if not one.subject and one.roster.layout.grades]
         # A gradebook has all assignments' columns, so the one that was added last, on any page, has the present grades.
-        subjects = "", *definition.subjects, *(one.subject for one in lists[:1])
-        for one in (one for one in lists if one.subject in subjects):
+        columns = GradeColumns(request.book, request.definitions)
+        for one in lists:
+            is_open = sum(len(filled.entries) for filled in made.filled.values()) < len(results)
             try:
-                if one in usual or any(_outdates(request, one, other, definition) for other in usual):
-                    _add_list(request, made, one.roster, results, one.number, is_own=one in own)
+                if one in usual or (is_open and any(_outdates(columns, one, other, definition) for other in usual)):
+                    _add_list(request, made, columns, one, results)
             except K8sLabError as error:
                 made.problems.append(_without(one.path.parent, worded(error)))
     if not usual:
@@ -196,10 +217,10 @@ def compared_lists(request: Request, marked: list[Standing]) -> Lists:
     return made
 
 
-def _add_list(
-    request: Request, made: Lists, roster: Roster, results: list[Result], downloaded: int, *, is_own: bool
-) -> None:
+def _add_list(request: Request, made: Lists, columns: GradeColumns, listed: _List, results: list[Result]) -> None:
     """Add a list that is older than those in ``made``. Raises K8sLabError if no file of marks can be made from it."""
+    roster, definition = listed.roster, request.standings.definition
+    is_own = listed.subject in definition.subjects
     name, system, titles = roster.path.name, roster.layout.system, [one.title for one in roster.layout.grades]
     column, newer = "", set[str]()
     if system in GRADEBOOKS:
@@ -210,12 +231,11 @@ def _add_list(
         # The only column of the term's list may be another assignment's.
         choices = [] if is_own and len(titles) == 1 else titles
         made.columns.extend(title for title in choices if title not in made.columns)
-        titled = column_of(request.book, roster, request.standings.assignment, request.definitions)
-        column = (_chosen_column(request, roster) or titled) if choices else titles[0]
+        column = _chosen_column(request, roster) or columns.title_in(roster, definition, is_own_list=is_own)
         if not column:
-            title = request.standings.assignment.title
+            title = columns.chosen.get(definition.assignment.name, definition.assignment.title)
             raise K8sLabError(f"{name} has no single column called {title}. Choose the column for the marks.")
-    filled = give_back(_for_list(results, roster), roster.path, column, ReturnedMarks(request.book, downloaded))
+    filled = give_back(_for_list(results, roster), roster.path, column, ReturnedMarks(request.book, listed.number))
     if filled.entries:
         made.filled[name] = filled._replace(notes=[_without(roster.path.parent, note) for note in filled.notes])
         made.chosen.update({name: column} if column else {})

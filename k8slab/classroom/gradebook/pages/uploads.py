@@ -11,6 +11,7 @@ from k8slab.base import storage
 from k8slab.classroom.gradebook import class_lists
 from k8slab.classroom.gradebook.inputs import path_of
 from k8slab.classroom.gradebook.web import Request, Response
+from k8slab.classroom.grader.export.import_file import GRADEBOOKS
 from k8slab.classroom.grader.lms.class_list import ClassList
 from k8slab.classroom.grader.lms.identifiers import name_key
 from k8slab.classroom.grader.record import excuses, values
@@ -88,9 +89,18 @@ def _previewed(request: Request) -> tuple[str, Upload, ClassList]:
 
 
 def _upload(request: Request, name: str, content: bytes, listed: ClassList | None) -> Upload:
-    takes_grades = bool(listed and listed.rosters[0].layout.grades)
-    digest = digest_of(name, content)
-    return Upload(digest, len(content), bool(listed), request.latest, _participants(listed), takes_grades)
+    layout = listed.rosters[0].layout if listed else None
+    return Upload(
+        digest=digest_of(name, content),
+        size=len(content),
+        is_roster=bool(listed),
+        number=request.latest,
+        participants=_participants(listed),
+        takes_grades=bool(layout and layout.grades),
+        only_column=layout.grades[0].title
+        if layout and layout.system in GRADEBOOKS and len(layout.grades) == 1
+        else "",
+    )
 
 
 @contextmanager
@@ -113,7 +123,7 @@ def _adding(request: Request, name: str, upload: Upload, listed: ClassList | Non
             # have other IDs for the same learners.
             may_join = not subjects[-1] or not (listed.rosters[0].is_own_list or request.standings.results)
             class_lists.enrol(book, listed, may_join=may_join)
-            excuses.follow_lists(book, [(subjects[-1], listed)])
+            excuses.follow_lists(book, [excuses.Source(listed, subjects[-1])])
         yield
 
 
@@ -140,7 +150,7 @@ def remove(request: Request) -> Response:
         for subject in subjects:
             book.put(values.UPLOAD, Key(subject, item=name), None)
         for listed in lists:
-            excuses.forget_list(book, subjects[-1], listed)
+            excuses.forget_list(book, excuses.Source(listed, subjects[-1]))
             class_lists.remove_unlisted(book, ids_in(book, listed))
         if lists:
             class_lists.follow_excuses(book)

@@ -241,7 +241,7 @@ def _store(book: Gradebook, graded: GradedBatch, out: Path, order: Order, rules:
             book.put(values.ASSIGNMENT, Key(one.name), values.Definition(one, PAGE))
         results = [one for one in graded.results if (one.result.exercise, one.result.student) not in newer]
         store(book, replace(graded, results=results), COMMAND, [Key(*one) for one in before - newer])
-        excuses.follow_lists(book, [("", ClassList([Path(one)])) for one in order.rosters])
+        excuses.follow_lists(book, [excuses.Source(ClassList([Path(one)])) for one in order.rosters])
         if out == earlier_batches.main_folder(out):
             book.set_note(tables.NEWEST_BATCH, "/".join(graded.exercises))
 

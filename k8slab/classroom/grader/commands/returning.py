@@ -11,11 +11,12 @@ from k8slab.base import storage
 from k8slab.classroom.grader.commands import summary
 from k8slab.classroom.grader.export import publication
 from k8slab.classroom.grader.export.grade_tables import TABLE
+from k8slab.classroom.grader.export.import_file import GRADEBOOKS
 from k8slab.classroom.grader.export.return_grades import return_all
 from k8slab.classroom.grader.export.returned_marks import ReturnedMarks, change_before
 from k8slab.classroom.grader.intake import batch_options
 from k8slab.classroom.grader.lms.class_list import ClassList
-from k8slab.classroom.grader.lms.columns import titled_columns
+from k8slab.classroom.grader.lms.columns import same_column, titled_columns
 from k8slab.classroom.grader.lms.roster import Roster
 from k8slab.classroom.grader.model.result import Result, best
 from k8slab.classroom.grader.model.warning import Cause, GradingWarning
@@ -79,17 +80,20 @@ def return_grades(
         require_unlocked(folder)
     with (open_gradebook if is_writable else open_copy)(folder) as book, storage.scratch_folder() as scratch:
         follow_folder(book)
-        with _excusing(book, exports):
+        names = [one.assignment.name for one in _definitions_of_batch(book, grades, name)]
+        only = names[0] if len(names) == 1 else ""
+        with _excusing(book, exports, only, column):
             chosen = standings_of_batch(book, grades, name)
             if chosen[1:] and not (grades / batch_options.FILE).is_file() and book.note(USED):
-                names = ", ".join(standings.assignment.name for standings, _ in chosen)
-                raise K8sLabError(f"{grades} has several assignments: choose one of {names} with --assignment")
+                raise K8sLabError(
+                    f"{grades} has several assignments: choose one of {', '.join(names)} with --assignment"
+                )
             source = grades if not (name or book.note(USED)) and _is_current(grades, chosen) else scratch
             if source == scratch:
                 publication.export(book, chosen, scratch)
-            column = column or _chosen_column(book, chosen, exports)
+            columns = {} if column else _chosen_columns(book, only, exports)
             returned = {path: ReturnedMarks(book, change_before(book, path), replace) for path in exports}
-            lines = list(return_all(source, exports, out, column, formats, doubtful, returned.__getitem__))
+            lines = list(return_all(source, exports, out, column, formats, doubtful, returned.__getitem__, columns))
         # The lines refer to the returned files, so the instructor needs those that the grades folder lacks.
         shown = out / "marks" if source == scratch else grades
         if shown != grades:
@@ -103,11 +107,18 @@ def return_grades(
 
 
 @contextmanager
-def _excusing(book: Gradebook, exports: Sequence[Path]) -> Iterator[None]:
-    """Give and end excuses as some lists say. That is undone if the block refuses the command."""
+def _excusing(book: Gradebook, exports: Sequence[Path], assignment: str, column: str) -> Iterator[None]:
+    """Give and end excuses as some lists say, for an assignment in a named column.
+
+    That is undone if the block refuses the command.
+    """
     with book.change(local_author(), "Updated the excuses from Canvas's lists"):
         number = book.latest() + 1
-        excuses.follow_lists(book, [("", ClassList([path])) for path in exports])
+        for listed in (ClassList([path]) for path in exports):
+            named = titled_columns(listed.rosters[0], column) if assignment else []
+            excuses.follow_lists(
+                book, [excuses.Source(listed)], {assignment: named[0].title} if len(named) == 1 else {}
+            )
         has_changed = bool(book.written_by(number, values.EXCUSED))
     try:
         yield
@@ -118,10 +129,21 @@ def _excusing(book: Gradebook, exports: Sequence[Path]) -> Iterator[None]:
         raise
 
 
-def _chosen_column(book: Gradebook, chosen: Chosen, exports: Sequence[Path]) -> str:
-    """Return the column that was chosen on the page of the only assignment, if all lists have it, or else ""."""
-    column = book.get(values.COLUMN, Key(chosen[0][0].assignment.name)) if len(chosen) == 1 else None
-    return column if column and all(titled_columns(Roster(path), column) for path in exports) else ""
+def _chosen_columns(book: Gradebook, assignment: str, exports: Sequence[Path]) -> dict[Path, str]:
+    """Return the title that the column which was chosen on an assignment's page has in each gradebook.
+
+    Raises K8sLabError if one lacks it.
+    """
+    found, chosen = {}, book.get(values.COLUMN, Key(assignment))
+    for roster in map(Roster, exports) if chosen else ():
+        if column := same_column(roster, chosen or ""):
+            found[roster.path] = column.title
+        elif roster.layout.system in GRADEBOOKS:
+            raise K8sLabError(
+                f"{roster.path} lacks the column {chosen!r}, which was chosen for {assignment}: export the gradebook "
+                "with it, or name another with --column"
+            )
+    return found
 
 
 def _is_current(batch: Path, chosen: Chosen) -> bool:
@@ -163,6 +185,11 @@ def _record(book: Gradebook, chosen: Chosen, returned: list[Result]) -> None:
 
 def standings_of_batch(book: Gradebook, batch: Path, name: str = "") -> Chosen:
     """Return the standings in a named assignment, or in those of a batch, or in all if only the pages have graded."""
+    found = (Standings(book, one, read_learners(book)) for one in _definitions_of_batch(book, batch, name))
+    return [(standings, standings.all()) for standings in found]
+
+
+def _definitions_of_batch(book: Gradebook, batch: Path, name: str) -> list[Definition]:
     exercises = {one.exercise for one in earlier_batches.results_in(batch)}
     is_batch = (batch / batch_options.FILE).is_file()
     definitions = [one for one in read_definitions(book) if not is_batch or exercises.intersection(one.subjects)]
@@ -170,8 +197,7 @@ def standings_of_batch(book: Gradebook, batch: Path, name: str = "") -> Chosen:
         definitions = [find_definition(book, name)]
     elif is_batch and not book.note(USED):
         definitions = [each for one in definitions for each in _as_graded(one, exercises)]
-    found = (Standings(book, one, read_learners(book)) for one in definitions)
-    return [(standings, standings.all()) for standings in found]
+    return definitions
 
 
 def _as_graded(definition: Definition, graded: Collection[str]) -> list[Definition]:

@@ -35,11 +35,13 @@ def return_all(
     formats: Sequence[str],
     doubtful: bool = False,
     returned: Callable[[Path], ReturnedMarks] = lambda _: ReturnedMarks(),
+    chosen: Mapping[Path, str] | None = None,
 ) -> Iterator[str | GradingWarning]:
     """Write the files for the exported marks in ``grades`` to ``out``. Yield a line per file, and the warnings.
 
     Results whose login is in doubt are held back, unless ``doubtful`` is true. ``returned`` gives what is known about
-    the grades in an export. Raises K8sLabError for an export that cannot be filled, or that would be overwritten.
+    the grades in an export, and ``chosen`` has its column unless ``column`` names one. Raises K8sLabError for an
+    export that cannot be filled, or that would be overwritten.
     """
     everything = read_all(grades)
     for result in everything if doubtful else ():
@@ -48,7 +50,8 @@ def return_all(
     for path in exports:
         if path.resolve().parent == out.resolve():
             raise K8sLabError(f"{path} is in {out}: choose another folder with --out, so that it is not overwritten")
-    filled = [(path, give_back(results, path, column, returned(path))) for path in exports]
+    columns = {path: column or (chosen or {}).get(path, "") for path in exports}
+    filled = [(path, give_back(results, path, columns[path], returned(path))) for path in exports]
     yield from write_returned(everything, filled, grades, out, formats)
 
 

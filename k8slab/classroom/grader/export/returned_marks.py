@@ -77,8 +77,9 @@ class ReturnedMarks:
 
         They were given out before the download, and no earlier list has shown that a newer one has replaced them.
         """
-        seen = self._ours_in(result.exercise, column).get(result.student)
-        oldest = seen.mark if seen and seen.downloaded <= self._downloaded else 0
+        ours = self._ours_in(result.exercise, column)
+        seen = (ours[learner] for learner in self._ids(result) if learner in ours)
+        oldest = max((one.mark for one in seen if one.downloaded <= self._downloaded), default=0)
         return [mark for mark in self._marks(result) if oldest <= mark.change <= self._downloaded]
 
     def later(self, result: Result) -> list[ReturnedMark]:

@@ -10,7 +10,7 @@ from k8slab.classroom.grader.lms.exports.layout import letters
 from k8slab.classroom.grader.lms.roster import Roster
 
 #: What Canvas and Blackboard write after a column's title.
-_SUFFIX = re.compile(r"\(\d+\)$|(?:\[[^\]]*\])?\s*\|\s*\d+$")
+_SUFFIX = re.compile(r"\((\d+)\)$|(?:\[[^\]]*\])?\s*\|\s*(\d+)$")
 
 
 def has_title(column: Column, title: str) -> bool:
@@ -33,6 +33,19 @@ def titled_columns(roster: Roster, title: str) -> list[Column]:
     """Return the columns that have this title, or else those that have it in their title."""
     found = [one for one in roster.layout.grades if has_title(one, title)]
     return [one for one in found if is_titled(one, title)] or found
+
+
+def same_column(roster: Roster, title: str) -> Column | None:
+    """Return the column that had a title in an earlier list: the one with its number, or else with its name."""
+    number, name = _number_in(title), _SUFFIX.sub("", title)
+    found = [one for one in roster.layout.grades if number and _number_in(one.title) == number]
+    found = found or [one for one in roster.layout.grades if is_titled(one, name)]
+    return found[0] if len(found) == 1 else None
+
+
+def _number_in(title: str) -> str:
+    found = _SUFFIX.search(title)
+    return found[1] or found[2] if found else ""
 
 
 def column_for(roster: Roster, titles: Sequence[str], others: Iterable[str]) -> Column | None:

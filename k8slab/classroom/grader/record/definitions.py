@@ -8,12 +8,13 @@ from typing import Any
 
 from k8slab.classroom.grader.checks.rubric import Outline
 from k8slab.classroom.grader.intake.assignment_rules import Assignment
-from k8slab.classroom.grader.lms.columns import column_for
-from k8slab.classroom.grader.lms.roster import Roster
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Gradebook, Key, Kind
 from k8slab.classroom.grader.record.values import Definition
 from k8slab.errors import K8sLabError
+
+#: What was decided about the mark in an assignment.
+_OF_MARKS: tuple[Kind[Any], ...] = values.PUBLISHED, values.ACCEPTED, values.REPLACE
 
 
 def read_definitions(book: Gradebook, with_work: Iterable[str] | None = None) -> list[Definition]:
@@ -36,16 +37,6 @@ def find_definition(book: Gradebook, name: str) -> Definition:
     raise K8sLabError(
         f"the gradebook has no assignment {name!r}: {f'choose one of {names}' if names else 'create one'}"
     )
-
-
-def column_of(book: Gradebook, roster: Roster, assignment: Assignment, definitions: Iterable[Definition]) -> str:
-    """Return the title of a list's column for an assignment, or "". A choice comes before the assignment's title."""
-    titles, chosen = [one.title for one in roster.layout.grades], book.all(values.COLUMN)
-    if (own := chosen.get(Key(assignment.name))) in titles:
-        return own or ""
-    others = (one.assignment.title for one in definitions if one.assignment.name != assignment.name)
-    column = column_for(roster, [assignment.title, assignment.name], others)
-    return column.title if column and column.title not in chosen.values() else ""
 
 
 def _order(one: Definition) -> tuple[float, str, str]:
@@ -92,7 +83,7 @@ def _pass_on(book: Gradebook, old: Definition) -> None:
 
 def _move_marks(book: Gradebook, old: Assignment, successor: str) -> None:
     """Give the adjustments and published marks of a total to the assignment that takes its place."""
-    kinds: tuple[Kind[Any], ...] = values.MARK, values.PUBLISHED, values.WEIGHT, values.COLUMN
+    kinds: tuple[Kind[Any], ...] = values.MARK, values.WEIGHT, values.COLUMN, *_OF_MARKS
     for kind in kinds if old.has_total else ():
         _move(book, kind, old.name, successor)
 
@@ -103,7 +94,7 @@ def replace_definition(book: Gradebook, old: Definition, new: Definition) -> Non
     if before != after:
         book.put(values.ASSIGNMENT, Key(before), None)
     book.put(values.ASSIGNMENT, Key(after), new)
-    kinds: tuple[Kind[Any], ...] = values.WEIGHT, values.COLUMN, *([values.PUBLISHED] if before in new.subjects else [])
+    kinds: tuple[Kind[Any], ...] = values.WEIGHT, values.COLUMN, *(_OF_MARKS if before in new.subjects else ())
     for kind in kinds:
         _move(book, kind, before, after)
     kinds = values.EXTENSION, values.EXCUSED, values.GROUP

@@ -2,16 +2,26 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
+from typing import NamedTuple
 
 from k8slab.classroom.grader.lms.class_list import ClassList
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Gradebook, Key
-from k8slab.classroom.grader.record.definitions import column_of, read_definitions
+from k8slab.classroom.grader.record.definitions import read_definitions
+from k8slab.classroom.grader.record.grade_columns import GradeColumns
 from k8slab.classroom.grader.record.people import ids_in
 
 #: The item of an excuse that a list has given.
 _LISTED = "list"
+
+
+class Source(NamedTuple):
+    """A list, and the subject whose own list it is, if any. It leaves the excuses that are newer than ``added``."""
+
+    listed: ClassList
+    subject: str = ""
+    added: int | None = None
 
 
 def read_excused(book: Gradebook, subjects: list[str]) -> set[str]:
@@ -21,37 +31,46 @@ def read_excused(book: Gradebook, subjects: list[str]) -> set[str]:
     return {learner for learner, is_excused in choices.items() if is_excused}
 
 
-def follow_lists(book: Gradebook, lists: Iterable[tuple[str, ClassList]]) -> None:
+def follow_lists(book: Gradebook, sources: Iterable[Source], chosen: Mapping[str, str] | None = None) -> None:
     """Give and end excuses as some lists say, within a change. A later list overrules an earlier one.
 
-    Each list comes with the subject that it is for, or with "" if it is for all.
+    ``chosen`` is as in `GradeColumns`.
     """
-    cells = {key: is_excused for subject, listed in lists for key, is_excused in _cells(book, subject, listed)}
+    columns = GradeColumns(book, read_definitions(book), chosen)
+    changed = book.all_changed(values.EXCUSED, [subject for one in columns.definitions for subject in one.subjects])
+    cells = {
+        key: is_excused
+        for source in sources
+        for key, is_excused in _cells(book, columns, source)
+        if source.added is None or changed.get(key, 0) <= source.added
+    }
     for key, is_excused in cells.items():
-        book.put(values.EXCUSED, key, is_excused or None)
+        if is_excused or key in changed:
+            book.put(values.EXCUSED, key, is_excused or None)
 
 
-def forget_list(book: Gradebook, subject: str, listed: ClassList) -> None:
+def forget_list(book: Gradebook, source: Source) -> None:
     """End the excuses that a list gives, within a change."""
-    for key, is_excused in _cells(book, subject, listed):
+    for key, is_excused in _cells(book, GradeColumns(book, read_definitions(book)), source):
         if is_excused:
             book.put(values.EXCUSED, key, None)
 
 
-def _cells(book: Gradebook, subject: str, listed: ClassList) -> Iterator[tuple[Key, bool]]:
+def _cells(book: Gradebook, columns: GradeColumns, source: Source) -> Iterator[tuple[Key, bool]]:
     """Yield the key of each excuse that a list can give, and whether it does."""
-    (roster,) = listed.rosters
+    (roster,) = source.listed.rosters
     if roster.layout.system != "Canvas":
         return
-    definitions, ids = read_definitions(book), ids_in(book, listed)
+    rows = [
+        (learner, one.rows[0].number)
+        for learner, one in zip(ids_in(book, source.listed), source.listed.learners, strict=True)
+        if learner
+    ]
     numbers = {column.title: column.number for column in roster.layout.grades}
-    for one in definitions:
-        # The only column of an assignment's own list gets its marks, whatever its title is.
-        is_only = subject and len(numbers) == 1
-        title = next(iter(numbers)) if is_only else column_of(book, roster, one.assignment, definitions)
-        if title and subject in ("", *one.subjects):
-            for learner, row in zip(ids, listed.learners, strict=True):
-                if learner:
-                    cell = roster.sheet.value(row.rows[0].number, numbers[title])
-                    # The first exercise is the subject, because an assignment's name can change.
-                    yield Key(one.subjects[0], learner, _LISTED), cell.upper() == "EX"
+    for one in columns.definitions:
+        title = columns.title_in(roster, one, is_own_list=source.subject in one.subjects)
+        for learner, row in rows if title else ():
+            is_excused = roster.sheet.value(row, numbers[title]).upper() == "EX"
+            # The first exercise has the excuse, because an assignment's name can change. Another may have been first.
+            for subject in one.subjects:
+                yield Key(subject, learner, _LISTED), is_excused and subject == one.subjects[0]

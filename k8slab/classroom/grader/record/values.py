@@ -98,7 +98,8 @@ class Table(Struct):
 class Upload(Struct):
     """A file that was dropped on an assignment's page. Its content is in `uploads/DIGEST`.
 
-    A later upload has a higher ``number``. ``participants`` are the numbers in a worksheet of Moodle.
+    A later upload has a higher ``number``. ``participants`` are the numbers in a worksheet of Moodle. ``only_column``
+    is the title of a gradebook's column for grades, if it has no other.
     """
 
     digest: str
@@ -107,6 +108,7 @@ class Upload(Struct):
     number: int = 0
     participants: list[str] = []
     takes_grades: bool = True
+    only_column: str = ""
 
 
 class Published(Struct):

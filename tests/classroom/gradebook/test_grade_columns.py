@@ -1,0 +1,133 @@
+"""An assignment keeps its column in a system's gradebook, and the newest list says what that column has."""
+
+import csv
+import io
+import re
+
+import pytest
+
+from k8slab.cli import main
+from tests.classroom.gradebook.classes import NAME, result
+from tests.classroom.gradebook.quick_grading import answer, instructor_at, worksheet, zipped  # noqa: F401
+from tests.classroom.gradebook.test_people import term
+
+
+@pytest.fixture
+def you(instructor_at, tmp_path):  # noqa: F811
+    you = instructor_at(tmp_path)
+    you.store(result("a", 8), result("b", 10))
+    return you
+
+
+def canvas(columns="Week 1 (11),Week 2 (12)", **cells):
+    """Return Canvas's gradebook, given each learner's cells with commas between them."""
+    lines = [f"Student,ID,SIS Login ID,Section,{columns}", "Points Possible,,," + ",10" * len(columns.split(","))]
+    return "\n".join([*lines, *(f"Learner {one},{ord(one[0])},{one},S,{row}" for one, row in cells.items())])
+
+
+def sent(data):
+    """Return the title of a returned file's last column, and its cells by login."""
+    titles, *rows = csv.reader(io.StringIO(data.decode()))
+    return titles[-1], {row[2]: row[-1] for row in rows if row[2]}
+
+
+def offered(you):
+    """Publish, and return what each file of marks has."""
+    you.publish()
+    files = re.findall(r'returned\?[^"]*file=(\w+\.csv)', you.get("publish"))
+    return {file: sent(you.get("returned", file=file)) for file in files}
+
+
+def run_return(you, folder, lists, *options):
+    """Run `k8slab return` with lists by their names, and return its exit code."""
+    for name, content in lists.items():
+        (folder / name).write_text(content, encoding="utf-8")
+    paths = [str(folder / name) for name in lists]
+    return main(["return", str(you.site.folder), *paths, "--assignment", NAME, "--out", str(folder / "out"), *options])
+
+
+def test_an_older_class_list_gets_only_the_learners_whom_no_newer_one_has(you):
+    you.drop("monday.csv", canvas(a=",", b=","), name="")
+    you.drop("friday.csv", canvas(b="0.00,"), name="")
+    assert sent(you.get("filled", name="", file="monday.csv", download=1)) == ("Week 1 (11)", {"a": "8"})
+    assert "friday.csv is newer" in you.get("filled", name="", file="monday.csv")
+
+
+def test_the_only_column_of_an_assignments_list_is_found_in_a_newer_gradebook(you):
+    you.drop("monday.csv", canvas("Lab A (11)", a="", b=""))
+    you.drop("friday.csv", canvas("Exam (12),Lab A (11)", a=",", b=",0.00"), name="")
+    assert offered(you) == {"friday.csv": ("Lab A (11)", {"a": "8"})}
+
+
+def test_a_later_list_without_the_column_hides_no_newer_gradebook(you):
+    you.drop("monday.csv", canvas(a=",", b=","))
+    you.drop("friday.csv", canvas(a=",", b="0.00,"), name="quota")
+    you.drop("saturday.csv", canvas("Week 2 (12)", a="", b=""), name="")
+    assert offered(you) == {"friday.csv": ("Week 1 (11)", {"a": "8"})}
+
+
+@pytest.mark.parametrize("title", ["Renamed (12)", "Homework (13)"])
+def test_a_chosen_column_is_found_by_its_number_or_its_name(you, title):
+    you.do("publish", "choose-column", column="Homework (12)")
+    you.drop("list.csv", canvas(f"Week 1 Quiz (11),{title}", a=","))
+    assert offered(you) == {"list.csv": (title, {"a": "8"})}
+
+
+def test_no_other_column_replaces_a_chosen_one_that_is_absent(you, tmp_path, capsys):
+    you.do("publish", "choose-column", column="Homework (12)")
+    you.drop("list.csv", listed := canvas("Week 1 Quiz (11)", a=""), name="")
+    assert offered(you) == {} and "no single column called Homework (12)" in you.get("publish")
+    assert run_return(you, tmp_path, {"list.csv": listed}) != 0
+    assert "lacks the column 'Homework (12)'" in capsys.readouterr().err and not (tmp_path / "out").exists()
+
+
+def test_the_command_uses_a_chosen_column_beside_moodles_worksheet(you, tmp_path):
+    you.do("publish", "choose-column", column="Homework (12)")
+    lists = {
+        "list.csv": canvas("Week 1 (11),Homework (12)", a=","),
+        "sheet.csv": worksheet("Username", "1,B,b").decode(),
+    }
+    assert run_return(you, tmp_path, lists) == 0
+    assert sent((tmp_path / "out/list.csv").read_bytes()) == ("Homework (12)", {"a": "8"})
+
+
+def test_the_command_takes_excuses_from_the_column_that_it_fills(you, tmp_path):
+    listed = canvas("Week 1 Quiz (11),Homework (12)", a="EX,", b=",EX")
+    run_return(you, tmp_path, {"list.csv": listed}, "--column", "Homework")
+    assert term(you) == {"a": "8 missing", "b": "excused missing"}
+
+
+def test_a_gradebook_on_another_assignments_page_gives_and_ends_excuses(you):
+    you.drop("monday.csv", canvas(a="EX,", b=","))
+    you.drop("friday.csv", canvas(a=",", b="EX,"), name="quota")
+    assert term(you) == {"a": "8 missing", "b": "excused missing"}
+
+
+def test_grading_keeps_an_excuse_from_a_commands_newer_list(you, tmp_path):
+    you.drop("work.zip", zipped({"a/a.ipynb": answer(8), "b/a.ipynb": answer(3)}))
+    you.drop("monday.csv", canvas(a=",", b=","))
+    run_return(you, tmp_path, {"friday.csv": canvas(a=",", b="EX,")}, "--column", "Week 1")
+    you.grade()
+    assert term(you)["b"] == "excused missing"
+
+
+def test_a_list_ends_an_excuse_after_another_exercise_has_become_the_first(you):
+    assert you.do("settings", "delete", name="quota") == ""
+    you.drop("monday.csv", canvas(a="EX,"), name="")
+    assert you.assign(name=NAME, exercise=["quota", NAME]) == "" and you.marks()["a"] == "excused"
+    you.drop("friday.csv", canvas(a=","), name="")
+    assert you.marks()["a"] != "excused"
+
+
+def test_a_replaced_mark_stays_replaced_when_a_learners_login_changes(you):
+    def drop(file, login, grade):
+        you.drop(file, canvas("Week 1 (11)", b=grade).replace(",b,", f",{login},"))
+
+    drop("first.csv", "b", "")
+    for points in (-10, -3):
+        you.mark("b", points)
+        you.publish()
+    drop("second.csv", "b", "7.00")
+    you.get("publish")
+    drop("third.csv", "new", "0.00")
+    assert offered(you) == {"third.csv": ("Week 1 (11)", {})}
