@@ -502,3 +502,32 @@ def test_an_accepted_mark_stays_so_when_the_assignment_gets_points_of_its_own(yo
     accept_all(you)
     you.assign(name=NAME, **{f"weight-{NAME}": "20"})
     assert term(you) == {"a@example.edu": "20 missing"}
+
+
+def test_merging_all_pairs_joins_no_two_rows_of_one_list(you):
+    you.drop("class.csv", "Name,Email\nTwin,t1@example.edu\nTwin,t2@example.edu\n", name="")
+    you.do("", "add-learner", name="", id="twin", full_name="Twin")
+    pairs = re.findall(r'name="pair" value="(\w+)"', you.get("", name=""))
+    assert "who are two people" in you.do("", "settle-duplicates", name="", all="", pair=pairs)
+    assert len(term(you)) == 3
+
+
+def test_a_wrong_lists_learner_leaves_with_it_after_a_merge_was_undone(you):
+    you.drop("class.csv", CLASS, name="")
+    you.drop("wrong.csv", "Name,Email\nLearner B,other@example.edu\n", name="")
+    act(you, "merge", "b@example.edu", other="other@example.edu")
+    you.undo()
+    you.do("", "remove-upload", name="", file="wrong.csv")
+    assert list(term(you)) == [f"{one}@example.edu" for one in "abc"]
+
+
+def test_a_dropouts_work_keeps_its_owner_time_and_extension_without_their_row(you):
+    you.assign(name=NAME, due="2026-03-05T23:59")
+    rows = "1,Twin,t1@example.edu", "2,Twin,t2@example.edu"
+    you.drop("work.zip", zipped({f"Twin_{one}_assignsubmission_file/a.ipynb": answer(10) for one in "12"}))
+    for number, listed in enumerate((rows, rows[:1])):
+        status = "Submitted for grading - Extension granted until: 2026-03-07 23:59"
+        you.drop(f"sheet{number}.csv", worksheet(MAIL, *listed, status=status))
+        you.grade()
+        assert term(you) == {"t1@example.edu": "8 missing", "t2@example.edu": "8 missing"}
+    assert "sheet0.csv" not in you.get("assignment")

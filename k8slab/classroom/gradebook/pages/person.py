@@ -99,6 +99,10 @@ def settle(request: Request) -> Response:
             source, target = sorted((merged.get(one, one) for one in pair), key=lambda one: _precedence(book, one))
             if not is_same:
                 book.put(values.OTHER_PERSON, Key("", source, target), True)
+            elif {Key("", source, target), Key("", target, source)} & set(book.keys(values.OTHER_PERSON)):
+                raise K8sLabError(
+                    f"that would merge {source} and {target}, who are two people: merge their pairs singly"
+                )
             elif source != target:
                 merging.merge(book, source, target)
                 merged = {old: target if now == source else now for old, now in merged.items()} | {source: target}

@@ -111,7 +111,7 @@ def _adding(request: Request, name: str, upload: Upload, listed: ClassList | Non
         key
         for key, other in book.all(values.UPLOAD, subjects).items()
         if key.item.casefold() == name.casefold()
-        or 2 * len(participants.intersection(other.participants)) > len(other.participants)
+        or 0 < len(other.participants) <= 2 * len(participants.intersection(other.participants))
     ]
     summary = f"Added the file {name}" + (f" in place of the earlier {replaced[0].item}" if replaced else "")
     with request.change(summary + remark):

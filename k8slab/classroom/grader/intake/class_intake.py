@@ -92,7 +92,7 @@ def take_in(order: Order, rules: ClassRules, into: Path, regraded: Sequence[Resu
         return found
 
     hand_ins = read(order, into)
-    learners, identification = ClassList(map(Path, order.rosters)), Identification(rules.instructions.people, hand_ins)
+    learners, identification = ClassList(map(Path, order.rosters)), Identification(rules.instructions, hand_ins)
     keys = earlier_ids.keep_in_rosters(learners, hand_ins, recorded)
     identification.of_lists(learners)
     if any(rules.instructions.groups.get(rules.exercise or one.exercise) for one in hand_ins):

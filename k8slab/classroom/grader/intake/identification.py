@@ -5,18 +5,18 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 
 from k8slab.classroom.grader.intake.handin import RawSubmission, RawSubmissions
+from k8slab.classroom.grader.intake.instructions import Instructions
 from k8slab.classroom.grader.intake.people import (
     Match,
     Matcher,
     Mention,
-    People,
     Person,
     mentions_of,
     system_identifiers,
 )
 from k8slab.classroom.grader.intake.submissions import student_id
 from k8slab.classroom.grader.lms.class_list import ClassList, Learner
-from k8slab.classroom.grader.lms.identifiers import as_identifier
+from k8slab.classroom.grader.lms.identifiers import are_different, as_identifier
 from k8slab.classroom.grader.model.plaintext import clean
 from k8slab.classroom.grader.model.submission import HUB_SYSTEM, as_id, same_id
 from k8slab.classroom.grader.model.warning import Cause, GradingWarning
@@ -28,8 +28,8 @@ class Identification:
     A hub's logins are exact, so a batch from a hub keeps all of its IDs.
     """
 
-    def __init__(self, people: People, submissions: RawSubmissions) -> None:
-        self._matcher = Matcher(people)
+    def __init__(self, instructions: Instructions, submissions: RawSubmissions) -> None:
+        self._matcher, self._participants = Matcher(instructions.people), instructions.participants
         self._is_hub = any(one.system == HUB_SYSTEM for one in submissions)
         self.mentions: list[list[Mention]] = []
         self.warnings: list[GradingWarning] = []
@@ -82,7 +82,7 @@ class Identification:
     def of_submissions(self, submissions: list[RawSubmission], taken: Collection[str] = ()) -> None:
         """Give their IDs to the submissions that are in no list. The ``taken`` learners have other submissions."""
         unlisted = {student_id(one): one for one in submissions if not (self._is_hub or one.own_id)}
-        if new := [_mention(own, one) for own, one in unlisted.items() if own not in self._matches]:
+        if new := [self._mention(own, one) for own, one in unlisted.items() if own not in self._matches]:
             self._add(new, {*taken, *(student_id(one) for one in submissions if one.own_id)})
         for number, one in enumerate(submissions):
             own = student_id(one)
@@ -91,6 +91,11 @@ class Identification:
                 name = one.name * self._matches[own].is_by_name
                 submissions[number] = one._replace(id=self._id(own), own_id=own, logins=logins, matched_name=name)
 
-
-def _mention(own: str, one: RawSubmission) -> Mention:
-    return Mention(own, clean(one.name), system_identifiers(one.system, one.key))
+    def _mention(self, own: str, one: RawSubmission) -> Mention:
+        """Return a submission's mention. An earlier worksheet may have told whose its number is, as for a dropout."""
+        learner = (
+            self._participants.get(one.exercise, {}).get(one.key, "") if one.system == "Moodle" and one.key else ""
+        )
+        name = self._matcher.people.names.get(self._matcher.current(learner), "")
+        known = [as_identifier(learner)] if learner and not are_different(one.name, name) else []
+        return Mention(own, clean(one.name), known or system_identifiers(one.system, one.key))

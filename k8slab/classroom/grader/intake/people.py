@@ -177,8 +177,9 @@ class Matcher:
             self.renamed.pop(one.id, None)
             self.renamed[learner], learner = one.id, one.id
         identifiers = [each for each in dict.fromkeys([*known, *one.identifiers]) if each != as_identifier(learner)]
-        # A download may have only a form of the name, such as `alphaada`.
-        self.people.names[learner] = (one.name or name) if one.rank and not person.rank else (name or one.name)
+        # A download may have only a form of the name, such as `alphaada`, and a system's list has the present one.
+        is_better_name = one.rank == SYSTEM_LIST or (one.rank and not person.rank)
+        self.people.names[learner] = (one.name or name) if is_better_name else (name or one.name)
         if identifiers or one.rank:
             self.people.persons[learner] = Person(identifiers, max(person.rank, one.rank), person.former)
         self._index(learner)

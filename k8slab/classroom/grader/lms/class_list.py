@@ -132,7 +132,8 @@ class ClassList:
         return certain
 
     def _add_row(self, learner: Learner, row: Row) -> None:
-        learner.name = learner.name or row.roster.name(row.number)
+        name = row.roster.name(row.number)
+        learner.name = (learner.name or name) if row.roster.is_own_list else (name or learner.name)
         learner.logins = list(dict.fromkeys(filter(None, (*learner.logins, *row.roster.ids(row.number)))))
         learner.rows.append(row)
         self._by_row[row.roster, row.number] = learner

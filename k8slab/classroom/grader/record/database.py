@@ -49,6 +49,7 @@ CREATE TABLE IF NOT EXISTS notes (name TEXT PRIMARY KEY, text TEXT NOT NULL);
 PRAGMA user_version = {FORMAT};
 COMMIT;
 """
+_UNDID = "Undid change"
 _KEY = "kind = ? AND subject = ? AND learner = ? AND item = ?"
 
 
@@ -265,9 +266,9 @@ class Gradebook:
         return {Key(*key): text and kind.decoder.decode(text) for *key, text in rows}
 
     def changed_with(self, kind: Kind[Any], key: Key) -> set[tuple[str, str]]:
-        """Return the kinds and items of all that changed when a value was last created."""
-        query = f"SELECT max(change) FROM history WHERE {_KEY} AND before IS NULL"
-        (number,) = self._sql.execute(query, (kind.name, *key)).fetchone()
+        """Return the kinds and items of all that changed when a value was last created, other than by an undo."""
+        query = f"SELECT max(change) FROM history JOIN changes ON number = change WHERE {_KEY} AND before IS NULL"
+        (number,) = self._sql.execute(f"{query} AND summary NOT LIKE ?", (kind.name, *key, f"{_UNDID}%")).fetchone()
         return set(self._sql.execute("SELECT DISTINCT kind, item FROM history WHERE change = ?", [number]))
 
     def all_changed(self, kind: Kind[Any], subjects: Collection[str]) -> dict[Key, int]:
@@ -369,7 +370,7 @@ class Gradebook:
         if undone.is_fixed:
             raise K8sLabError(f"change {number} records a hand-in or a file of the course, so it cannot be undone here")
         query = "SELECT kind, subject, learner, item, before, after FROM history WHERE change = ? ORDER BY rowid DESC"
-        with self.change(author, f"Undid change {number}: {undone.summary}"):
+        with self.change(author, f"{_UNDID} {number}: {undone.summary}"):
             for kind, subject, learner, item, before, after in self._sql.execute(query, [number]).fetchall():
                 current, later = self._entry(kind, key := Key(subject, learner, item))
                 if current != after:

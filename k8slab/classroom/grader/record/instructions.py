@@ -13,6 +13,7 @@ from k8slab.classroom.grader.record import table_files, tables, values
 from k8slab.classroom.grader.record.database import Gradebook, Key
 from k8slab.classroom.grader.record.people import read_people
 from k8slab.classroom.grader.record.values import Definition
+from k8slab.classroom.grader.run.graded_batch import StoredResult
 
 
 def read_instructions(book: Gradebook, definitions: list[Definition]) -> Instructions:
@@ -34,7 +35,10 @@ def read_instructions(book: Gradebook, definitions: list[Definition]) -> Instruc
 def for_grading(book: Gradebook, definitions: list[Definition]) -> Instructions:
     """Return the instructions for some assignments, with what only grading needs."""
     found = read_instructions(book, definitions)
-    found.recorded, found.people = _recorded_ids(book), read_people(book)
+    results = [one for _, one in sorted(book.all(values.RESULT).items())]
+    found.recorded, found.people = _recorded_ids(book, results), read_people(book)
+    for result in (one.result for one in results if one.result.origin.system == "Moodle" and not one.matched_name):
+        found.participants.setdefault(result.exercise, {})[result.origin.key] = result.student
     if sheet := tables.imported(book, table_files.LOGINS):
         found.login_rows = [row for row in table_files.login_rows(sheet) if row.accept]
     if sheet := tables.imported(book, table_files.PATHS):
@@ -42,9 +46,9 @@ def for_grading(book: Gradebook, definitions: list[Definition]) -> Instructions:
     return found
 
 
-def _recorded_ids(book: Gradebook) -> list[Named]:
+def _recorded_ids(book: Gradebook, results: list[StoredResult]) -> list[Named]:
     """Return the IDs of all results, and those of the repositories whose results have been removed."""
-    current = named_in(one.result for _, one in sorted(book.all(values.RESULT).items()))
+    current = named_in(one.result for one in results)
     names = {(one.exercise, one.name) for one in current}
     stored = (Named(key.subject, key.item, student) for key, student in sorted(book.all(values.REPOSITORY).items()))
     return [one for one in stored if (one.exercise, one.name) not in names] + current
