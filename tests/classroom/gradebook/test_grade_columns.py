@@ -46,11 +46,37 @@ def run_return(you, folder, lists, *options):
     return main(["return", str(you.site.folder), *paths, "--assignment", NAME, "--out", str(folder / "out"), *options])
 
 
-def test_an_older_class_list_gets_only_the_learners_whom_no_newer_one_has(you):
-    you.drop("monday.csv", canvas(a=",", b=","), name="")
-    you.drop("friday.csv", canvas(b="0.00,"), name="")
+def test_an_older_class_list_is_filled_in_only_if_no_newer_one_has_its_learners(you):
+    you.drop("monday.csv", canvas(a=","), name="")
+    you.drop("section.csv", canvas(b=","), name="")
     assert sent(you.get("filled", name="", file="monday.csv", download=1)) == ("Week 1 (11)", {"a": "8"})
+    you.drop("friday.csv", canvas(a="0.00,"), name="")
+    assert sent(you.get("filled", name="", file="monday.csv", download=1))[1] == {}
     assert "friday.csv is newer" in you.get("filled", name="", file="monday.csv")
+
+
+def test_the_command_finds_an_assignment_and_its_column_by_the_title(you, tmp_path):
+    assert run_return(you, tmp_path, {"list.csv": canvas(a=",")}, "--assignment", "Week 1") == 0
+    assert sent((tmp_path / "out/list.csv").read_bytes()) == ("Week 1 (11)", {"a": "8"})
+
+
+def test_the_command_names_an_only_column_with_another_title(you, tmp_path, capsys):
+    assert run_return(you, tmp_path, {"list.csv": canvas("Final exam (7)", a="")}) == 0
+    assert "entered under 'Final exam (7)'" in capsys.readouterr().out
+
+
+def test_publish_shows_the_systems_grade_of_a_learner_without_a_mark(you):
+    you.drop("list.csv", canvas(a=",", c="8.50,", d=","), name="")
+    assert re.findall(r"has [\d.]* in Canvas", you.get("publish")) == ["has 8.50 in Canvas"]
+
+
+def test_a_systems_newer_list_changes_a_name(you):
+    you.drop("monday.csv", canvas(a=","), name="")
+    you.drop("friday.csv", canvas(a=",").replace("Learner a", "Renamed a"), name="")
+    assert b"Renamed a" in you.get("totals")
+    you.drop("a.ipynb", answer(8))
+    you.grade()
+    assert b"Renamed a" in you.get("totals")
 
 
 def test_the_only_column_of_an_assignments_list_is_found_in_a_newer_gradebook(you):

@@ -120,15 +120,11 @@ def filled_list(request: Request) -> Response:
         newer = _newer_lists(request, columns, lists, chosen)
     for standings in _term(request):
         title, everyone = standings.assignment.title, standings.all()
-        results = [found[-1] for one in everyone if (found := _results(standings, one))]
-        elsewhere = newer[standings.assignment.name]
-        others = dict.fromkeys(elsewhere[one.student] for one in results if one.student in elsewhere)
-        notes += [
-            f"{title}: {other} is newer, so its learners are not entered. Use the newest list" for other in others
-        ]
         if not (column := columns.title_in(roster, standings.definition)):
-            notes.append(f"{title}: not entered, because no single column has this title")
-        elif results := [one for one in results if one.student not in elsewhere]:
+            notes.append(f"{title}: not entered, because it has no column here. Choose one on its Publish page")
+        elif other := newer.get(standings.assignment.name):
+            notes.append(f"{title}: not entered, because the list {other} is newer. Add a new download here")
+        elif results := [found[-1] for one in everyone if (found := _results(standings, one))]:
             entries, remarks = export.fill(_for_list(results, roster), column)
             compared.append((standings, entries))
             entered = [one.result for one in entries if one.is_entered]
@@ -142,16 +138,16 @@ def filled_list(request: Request) -> Response:
     return request.show("filled", file=name, notes=notes, compared=compared, system=roster.layout.system)
 
 
-def _newer_lists(
-    request: Request, columns: GradeColumns, lists: list[_List], older: _List
-) -> dict[str, dict[str, str]]:
-    """Return the names of the lists that have newer grades than ``older``, by assignment and learner."""
-    found: dict[str, dict[str, str]] = {each.assignment.name: {} for each in request.definitions}
-    for one in reversed(lists):
-        if outdated := [each for each in request.definitions if _outdates(columns, one, older, each)]:
-            learners = dict.fromkeys(ReturnedMarks(request.book).rows_in(one.roster), one.path.name)
-            for each in outdated:
-                found[each.assignment.name] |= learners
+def _newer_lists(request: Request, columns: GradeColumns, lists: list[_List], older: _List) -> dict[str, str]:
+    """Return the name of the newest list that outdates ``older``, by assignment. Another section's list does not."""
+    found: dict[str, str] = {}
+    rows_in = ReturnedMarks(request.book).rows_in
+    learners = set(rows_in(older.roster))
+    for one in lists:
+        remaining = (each for each in request.definitions if each.assignment.name not in found)
+        outdated = [each.assignment.name for each in remaining if _outdates(columns, one, older, each)]
+        if outdated and learners.intersection(rows_in(one.roster)):
+            found |= dict.fromkeys(outdated, one.path.name)
     return found
 
 

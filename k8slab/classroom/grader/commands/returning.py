@@ -16,14 +16,13 @@ from k8slab.classroom.grader.export.return_grades import return_all
 from k8slab.classroom.grader.export.returned_marks import ReturnedMarks, change_before
 from k8slab.classroom.grader.intake import batch_options
 from k8slab.classroom.grader.lms.class_list import ClassList
-from k8slab.classroom.grader.lms.columns import same_column, titled_columns
+from k8slab.classroom.grader.lms.columns import titled_columns
 from k8slab.classroom.grader.lms.roster import Roster
 from k8slab.classroom.grader.model.result import Result, best
 from k8slab.classroom.grader.model.warning import Cause, GradingWarning
 from k8slab.classroom.grader.record import earlier_batches, excuses, table_files, values
 from k8slab.classroom.grader.record.database import (
     Gradebook,
-    Key,
     has_gradebook,
     local_author,
     open_copy,
@@ -31,6 +30,7 @@ from k8slab.classroom.grader.record.database import (
     require_unlocked,
 )
 from k8slab.classroom.grader.record.definitions import find_definition, read_definitions
+from k8slab.classroom.grader.record.grade_columns import GradeColumns
 from k8slab.classroom.grader.record.importing import follow_folder
 from k8slab.classroom.grader.record.standings import Standing, Standings, read_learners
 from k8slab.classroom.grader.record.tables import unused_rows
@@ -80,8 +80,10 @@ def return_grades(
         require_unlocked(folder)
     with (open_gradebook if is_writable else open_copy)(folder) as book, storage.scratch_folder() as scratch:
         follow_folder(book)
-        names = [one.assignment.name for one in _definitions_of_batch(book, grades, name)]
+        definitions = _definitions_of_batch(book, grades, name)
+        names = [one.assignment.name for one in definitions]
         only = names[0] if len(names) == 1 else ""
+        columns = _columns_of_pages(book, definitions[0], exports) if only and not column else {}
         with _excusing(book, exports, only, column):
             chosen = standings_of_batch(book, grades, name)
             if chosen[1:] and not (grades / batch_options.FILE).is_file() and book.note(USED):
@@ -91,7 +93,6 @@ def return_grades(
             source = grades if not (name or book.note(USED)) and _is_current(grades, chosen) else scratch
             if source == scratch:
                 publication.export(book, chosen, scratch)
-            columns = {} if column else _chosen_columns(book, only, exports)
             returned = {path: ReturnedMarks(book, change_before(book, path), replace) for path in exports}
             lines = list(return_all(source, exports, out, column, formats, doubtful, returned.__getitem__, columns))
         # The lines refer to the returned files, so the instructor needs those that the grades folder lacks.
@@ -129,20 +130,21 @@ def _excusing(book: Gradebook, exports: Sequence[Path], assignment: str, column:
         raise
 
 
-def _chosen_columns(book: Gradebook, assignment: str, exports: Sequence[Path]) -> dict[Path, str]:
-    """Return the title that the column which was chosen on an assignment's page has in each gradebook.
+def _columns_of_pages(book: Gradebook, definition: Definition, exports: Sequence[Path]) -> dict[Path, str]:
+    """Return an assignment's column as its page finds it, in each gradebook where its name alone does not decide.
 
-    Raises K8sLabError if one lacks it.
+    Raises K8sLabError if one lacks the column that was chosen there.
     """
-    found, chosen = {}, book.get(values.COLUMN, Key(assignment))
-    for roster in map(Roster, exports) if chosen else ():
-        if column := same_column(roster, chosen or ""):
-            found[roster.path] = column.title
-        elif roster.layout.system in GRADEBOOKS:
+    found, name, columns = {}, definition.assignment.name, GradeColumns(book, read_definitions(book))
+    for roster in (one for one in map(Roster, exports) if one.layout.system in GRADEBOOKS):
+        title, chosen = columns.title_in(roster, definition), columns.chosen.get(name)
+        if chosen and not title:
             raise K8sLabError(
-                f"{roster.path} lacks the column {chosen!r}, which was chosen for {assignment}: export the gradebook "
-                "with it, or name another with --column"
+                f"{roster.path} lacks the column {chosen!r}, which was chosen for {name}: export the gradebook with "
+                "it, or name another with --column"
             )
+        if chosen or len(titled_columns(roster, name)) != 1:
+            found[roster.path] = title
     return found
 
 

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
 import msgspec
 
-from k8slab.classroom.grader.export.import_file import feedback_column, import_file
+from k8slab.classroom.grader.export.import_file import GRADEBOOKS, feedback_column, import_file
 from k8slab.classroom.grader.export.list_comments import comment, plain_text, short_comment
 from k8slab.classroom.grader.export.present_grades import Present, authorship, rounding_of, scaled
 from k8slab.classroom.grader.export.returned_marks import ReturnedMarks
@@ -53,20 +53,25 @@ class ListedMark(NamedTuple):
 
 
 class Filled(NamedTuple):
-    """A filled-in export: its content, the number of grades entered, notes for the instructor, and the marks."""
+    """A filled-in export: its content, the number of grades entered, notes for the instructor, and the marks.
+
+    ``grades`` has what the export had in the filled-in column, by learner, also for those without a mark.
+    """
 
     data: bytes
     entered: int
     notes: list[str]
     system: str
     entries: list[ListedMark]
+    grades: Mapping[str, str] = {}
 
 
 def give_back(results: Sequence[Result], path: Path, column: str = "", returned: ReturnedMarks | None = None) -> Filled:
     """Return the export at ``path`` with grades filled in, as `Export.fill` does it."""
     export = Export(Roster(path), returned or ReturnedMarks())
     entries, notes = export.fill(results, column)
-    return Filled(export.data(), sum(one.is_entered for one in entries), notes, export.roster.layout.system, entries)
+    entered = sum(one.is_entered for one in entries)
+    return Filled(export.data(), entered, notes, export.roster.layout.system, entries, export.grades)
 
 
 class Export:
@@ -75,6 +80,7 @@ class Export:
     def __init__(self, roster: Roster, returned: ReturnedMarks) -> None:
         self.roster, self._returned = roster, returned
         self._rows = returned.rows_in(roster)
+        self.grades: dict[str, str] = {}
         #: The rows that the upload must have, by grade column.
         self._changed: dict[int, set[int]] = {}
 
@@ -96,7 +102,8 @@ class Export:
         for exercise, each in exercises.items():
             if target := _column(roster, exercise, column, len(exercises) == 1, titled):
                 targets[target] += each
-                if not column and roster.layout.grades[1:] and not is_titled(target, exercise):
+                has_others = roster.layout.grades[1:] or roster.layout.system in GRADEBOOKS
+                if not column and has_others and not is_titled(target, exercise):
                     notes.append(f"{exercise}: entered under {target.title!r}, because no column has exactly its name")
             else:
                 notes.append(f"{exercise or 'unreadable notebooks'}: no column for it")
@@ -114,6 +121,8 @@ class Export:
                 notes.append(f"{each[0].exercise}: some learners have several results; the best counts for {names}")
             rounding = rounding_of(roster, target)
             self._changed.setdefault(target.number, set())
+            for learner, rows in self._rows.items():
+                self.grades[learner] = Present.of(roster.sheet.value(rows[0], target.number), "").grade
             for one in chosen:
                 row = _row(roster, one)
                 if problem := _problem(roster, row, one):

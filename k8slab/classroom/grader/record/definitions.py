@@ -29,11 +29,15 @@ def read_definitions(book: Gradebook, with_work: Iterable[str] | None = None) ->
 
 
 def find_definition(book: Gradebook, name: str) -> Definition:
-    """Return the assignment with a name. Raises K8sLabError."""
-    stored = book.get(values.ASSIGNMENT, Key(name))
-    if found := stored or next((one for one in read_definitions(book) if one.assignment.name == name), None):
-        return found
-    names = ", ".join(one.assignment.name for one in read_definitions(book))
+    """Return the assignment with a name, or else the only one with that title. Raises K8sLabError."""
+    if stored := book.get(values.ASSIGNMENT, Key(name)):
+        return stored
+    definitions = read_definitions(book)
+    found = [one for one in definitions if one.assignment.name == name]
+    found = found or [one for one in definitions if name and one.assignment.title == name]
+    if len(found) == 1:
+        return found[0]
+    names = ", ".join(one.assignment.name for one in definitions)
     raise K8sLabError(
         f"the gradebook has no assignment {name!r}: {f'choose one of {names}' if names else 'create one'}"
     )
