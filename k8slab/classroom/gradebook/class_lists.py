@@ -89,11 +89,8 @@ def remove_unlisted(book: Gradebook, learners: Iterable[str]) -> None:
         remove_listed(book, unused - {learner for _, other in stored_lists(book) for learner in ids_in(book, other)})
 
 
-def follow_excuses(book: Gradebook, *, keeps_newer: bool = False) -> None:
-    """Give and end excuses as the stored lists say, within a change.
-
-    With ``keeps_newer``, a list changes no excuse that is newer, because a command's list is not stored.
-    """
+def follow_excuses(book: Gradebook) -> None:
+    """Give and end excuses as the stored lists say, within a change."""
     uploads = book.all(values.UPLOAD)
-    added = {key: uploads[key].number + 1 if keeps_newer else None for key in uploads}
-    excuses.follow_lists(book, [excuses.Source(listed, key.subject, added[key]) for key, listed in stored_lists(book)])
+    sources = [excuses.Source(listed, key.subject, uploads[key].number) for key, listed in stored_lists(book)]
+    excuses.follow_lists(book, sources)

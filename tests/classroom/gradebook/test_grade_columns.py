@@ -157,3 +157,33 @@ def test_a_replaced_mark_stays_replaced_when_a_learners_login_changes(you):
     you.get("publish")
     drop("third.csv", "new", "0.00")
     assert offered(you) == {"third.csv": ("Week 1 (11)", {})}
+
+
+def test_the_only_column_of_an_earlier_list_is_not_used_if_it_has_anothers_title(you):
+    you.store(result("a", 3, exercise="quota"))
+    you.drop("early.csv", canvas("Week 1 (11)", a=""), name="quota")
+    you.drop("later.csv", canvas("Week 1 (11),Homework 2 (12)", a="EX,"), name="")
+    assert term(you)["a"] == "excused 3"
+
+
+def test_excuses_follow_a_corrected_title(you):
+    you.drop("list.csv", canvas("Lab 1 (11),Lab 2 (12)", a="EX,", b=",EX"), name="")
+    you.drop("work.zip", zipped({"a/a.ipynb": answer(8), "b/a.ipynb": answer(3)}))
+    for title in ("Lab 1", "Lab 2"):
+        you.assign(name=NAME, title=title)
+        you.grade()
+    assert you.marks() == {"a": "8 unpublished", "b": "excused"}
+
+
+def test_another_section_may_have_the_exact_title_instead_of_the_chosen_column(you):
+    you.drop("first.csv", canvas("Quiz (10),Homework (11)", a=","), name="")
+    you.drop("second.csv", canvas("Quiz (20),Week 1 (21)", b=","), name="")
+    you.do("publish", "choose-column", column="Homework (11)")
+    assert offered(you) == {"first.csv": ("Homework (11)", {"a": "8"}), "second.csv": ("Week 1 (21)", {"b": "10"})}
+
+
+def test_a_number_in_brightspaces_title_is_no_columns_id(you):
+    titles = ",".join(f"{one} Points Grade <Numeric MaxPoints:10>" for one in ("Lab (1)", "Quiz (1)"))
+    you.drop("list.csv", f"OrgDefinedId,Username,{titles},End-of-Line Indicator\n#1,#a,,,#\n", name="")
+    you.do("publish", "choose-column", column="Lab (1)")
+    assert "into the column <b>Lab (1)</b>" in you.get("publish")

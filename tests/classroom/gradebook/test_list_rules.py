@@ -5,7 +5,7 @@ import re
 import pytest
 
 from tests.classroom.gradebook.quick_grading import answer, instructor_at, zipped  # noqa: F401
-from tests.classroom.gradebook.test_people import act, term
+from tests.classroom.gradebook.test_people import accept_all, act, term
 
 BLACKBOARD = "Last Name,First Name,Username,Student ID,Last Access\nOne,Learner,lo1,01001,\nPerson,Second,sp2,01002,\n"
 #: Each names the learner `lo1`: as listed, as a spreadsheet saves it, in wide digits, by a former and a merged ID.
@@ -92,3 +92,41 @@ def test_a_name_in_another_script_is_no_other_person(you):
     you.drop("own.csv", "name,email,extension\n学生一,lo1@example.edu,3d\n", name="")
     grade_late(you, "lo1")
     assert term(you) == {"lo1": "10 missing", "sp2": "missing missing"}
+
+
+@pytest.mark.parametrize(
+    "rows",
+    ["login,id\nLO1@example.edu,01002", "id,login\n1002,lo1", "email,name\nlo1@example.edu,Nickname"],
+    ids=["login before a later number", "login before other zeros", "nickname"],
+)
+def test_a_rows_login_decides_whose_extension_it_is(you, rows):
+    you.drop("extensions.csv", "{},extension\n{},3d\n".format(*rows.splitlines()))
+    grade_late(you, "lo1", "sp2")
+    assert term(you) == {"lo1": "10 missing", "sp2": "8 missing"}
+
+
+def test_two_people_may_have_one_number_with_different_zeros(instructor_at, tmp_path):  # noqa: F811
+    you = instructor_at(tmp_path)
+    you.drop("first.csv", "id,name,email\n01,Learner One,lo1@example.edu\n", name="")
+    you.drop("second.csv", "id,name,email\n1,Second Person,sp2@example.edu\n", name="")
+    you.drop("work.zip", zipped({"lo1.ipynb": answer(3), "sp2.ipynb": answer(7)}))
+    you.grade()
+    assert term(you) == {"01": "3 missing", "1": "7 missing"}
+
+
+def test_work_that_only_a_name_has_matched_needs_attention_for_the_whole_group(you):
+    you.do("assignment", "set-groups", members="Team: lo1, sp2")
+    you.drop("work.zip", zipped({"Learner One_7_assignsubmission_file/a.ipynb": answer(2)}))
+    you.grade()
+    assert term(you) == {"lo1": "undecided missing", "sp2": "undecided missing"}
+    assert "This is somebody else" not in you.get("marking", learner="sp2") + you.get("person", name="", learner="sp2")
+    accept_all(you)
+    you.grade()
+    assert term(you) == {"lo1": "2 missing", "sp2": "2 missing"}
+
+
+def test_the_better_work_of_a_merged_id_also_counts_in_a_group(you):
+    you.do("assignment", "set-groups", members="Team: lo1, sp2")
+    you.drop("work.zip", zipped({"lo1.ipynb": answer(3), "octocat.ipynb": answer(8)}))
+    you.grade()
+    assert term(you)["lo1"] == "8 missing"

@@ -474,6 +474,8 @@ def test_work_that_a_new_download_lacks_is_reported(you):
     you.moodle(NAME, MAIL, rows)
     you.moodle(NAME, MAIL, rows | {"2,Learner B,b@example.edu": None})
     assert "The earlier work of b@example.edu no longer counts" in you.get("publish")
+    you.moodle(NAME, MAIL, {"3,Learner C,c@example.edu": 4})
+    assert "no longer counts" not in you.get("publish"), "the same work has only changed its owner"
 
 
 def test_a_learner_who_was_added_by_hand_stays_without_their_work(you):
@@ -525,9 +527,11 @@ def test_a_dropouts_work_keeps_its_owner_time_and_extension_without_their_row(yo
     you.assign(name=NAME, due="2026-03-05T23:59")
     rows = "1,Twin,t1@example.edu", "2,Twin,t2@example.edu"
     you.drop("work.zip", zipped({f"Twin_{one}_assignsubmission_file/a.ipynb": answer(10) for one in "12"}))
-    for number, listed in enumerate((rows, rows[:1])):
+    for listed in (rows, rows[:1]):
         status = "Submitted for grading - Extension granted until: 2026-03-07 23:59"
-        you.drop(f"sheet{number}.csv", worksheet(MAIL, *listed, status=status))
+        you.drop("sheet.csv", worksheet(MAIL, *listed, status=status))
         you.grade()
         assert term(you) == {"t1@example.edu": "8 missing", "t2@example.edu": "8 missing"}
-    assert "sheet0.csv" not in you.get("assignment")
+    you.drop("sheet.csv", worksheet(MAIL, *rows).replace(b"2026-03-09 10:00", b"-"))
+    you.grade()
+    assert term(you) == {"t1@example.edu": "6 missing", "t2@example.edu": "6 missing"}

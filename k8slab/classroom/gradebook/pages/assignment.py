@@ -52,7 +52,7 @@ def grade(request: Request) -> Response:
         request.book.set_note(inputs.DATE_ORDER, request.text("date_order"))
     # A list may be older than the assignment for which it has excused learners.
     with request.book.change(request.visit.author, "Updated the excuses from Canvas's lists"):
-        class_lists.follow_excuses(request.book, keeps_newer=True)
+        class_lists.follow_excuses(request.book)
     request.site.runner.start(request.book, request.standings.assignment.name, request.visit.author)
     return request.redirect("assignment", name=request.text("name"))
 

@@ -23,12 +23,14 @@ from k8slab.classroom.grader.export.import_file import GRADEBOOKS
 from k8slab.classroom.grader.export.return_grades import write_returned
 from k8slab.classroom.grader.export.returned_marks import ReturnedMarks, remember_filled
 from k8slab.classroom.grader.export.term_table import read_table
+from k8slab.classroom.grader.intake.people import Person
 from k8slab.classroom.grader.lms.columns import titled_columns
 from k8slab.classroom.grader.lms.roster import Roster
 from k8slab.classroom.grader.model.result import Result
 from k8slab.classroom.grader.model.submission import file_stem
 from k8slab.classroom.grader.model.warning import Cause, GradingWarning
 from k8slab.classroom.grader.record import values
+from k8slab.classroom.grader.record.database import Key
 from k8slab.classroom.grader.record.earlier_batches import read_all
 from k8slab.classroom.grader.record.grade_columns import GradeColumns
 from k8slab.classroom.grader.record.standings import Standing, Standings
@@ -222,7 +224,8 @@ def _add_list(request: Request, made: Lists, columns: GradeColumns, listed: _Lis
     if system in GRADEBOOKS:
         # Each download of a gradebook has another name, so it does not replace the earlier one, whose cells are stale.
         newer = {entry.result.learner for one in made.filled.values() if one.system == system for entry in one.entries}
-        if name in made.filled or not (results := [one for one in results if one.learner not in newer]):
+        results = [one for one in results if one.learner not in newer]
+        if name in made.filled or (newer and not _has_any(request, roster, results)):
             return
         # The only column of the term's list may be another assignment's.
         choices = [] if is_own and len(titles) == 1 else titles
@@ -240,6 +243,16 @@ def _add_list(request: Request, made: Lists, columns: GradeColumns, listed: _Lis
             f"no learner with a mark is in {name}, so it may be another assignment's list. Remove it on the Overview, "
             "add the list of the course and assignment that the submissions came from, and press Grade."
         )
+
+
+def _has_any(request: Request, roster: Roster, results: list[Result]) -> bool:
+    """Return whether a list may have one of some learners. That is much faster than filling it in."""
+    for one in results:
+        person = request.book.get(values.PERSON, Key(learner=one.student)) or Person()
+        ids = (each.rpartition(":")[2] for each in (one.origin.key, *person.identifiers))
+        if roster.find("", one.student, one.origin.name, *ids) is not None:
+            return True
+    return False
 
 
 def _chosen_column(request: Request, roster: Roster) -> str:

@@ -111,7 +111,7 @@ def _adding(request: Request, name: str, upload: Upload, listed: ClassList | Non
         key
         for key, other in book.all(values.UPLOAD, subjects).items()
         if key.item.casefold() == name.casefold()
-        or 0 < len(other.participants) <= 2 * len(participants.intersection(other.participants))
+        or 2 * len(participants.intersection(other.participants)) > len(other.participants)
     ]
     summary = f"Added the file {name}" + (f" in place of the earlier {replaced[0].item}" if replaced else "")
     with request.change(summary + remark):
@@ -123,7 +123,7 @@ def _adding(request: Request, name: str, upload: Upload, listed: ClassList | Non
             # have other IDs for the same learners.
             may_join = not subjects[-1] or not (listed.rosters[0].is_own_list or request.standings.results)
             class_lists.enrol(book, listed, may_join=may_join)
-            excuses.follow_lists(book, [excuses.Source(listed, subjects[-1])])
+            excuses.follow_lists(book, [excuses.Source(listed, subjects[-1], upload.number)])
         yield
 
 

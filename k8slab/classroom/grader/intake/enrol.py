@@ -74,14 +74,14 @@ def enrol(
     # The gradebook knows further IDs of the listed learners, such as a former address.
     unlisted = {number: one for number, one in enumerate(hand_ins) if found[number] is None}
     identified = list(unlisted.values())
-    identify(identified, {as_id(match.learner.id) for match in found if match})
+    identify(identified, taken := {as_id(match.learner.id) for match in found if match})
     for number, one in zip(unlisted, identified, strict=True):
-        hand_ins[number], found[number] = one, matcher.match_identified(one, scope_of(one))
+        hand_ins[number], found[number] = one, matcher.match_identified(one, scope_of(one), taken)
     for one, match in zip(hand_ins, found, strict=True):
         if match is None or (one.system == HUB_SYSTEM and is_lookalike(one.id, match.learner.logins)):
             further = [login for own in (one.own_id, one.id) for login in matcher.accepted.get(same_id(own), ())]
-            made.append(one._replace(logins=(*one.logins, *further)))
-            unknown[named(one.name, one.id)] = one.id
+            made.append(one._replace(logins=(*one.logins, *further), is_unlisted=True))
+            unknown[named(one.name, one.own_id or one.id)] = one.id
         elif group := _group(match.learner, match):
             groups[group.casefold(), one.assignment, match.scope.exercise].append(match)
         else:
@@ -106,8 +106,9 @@ def enrol(
     # With a learning system's list, an ID that is only in the instructor's own list is a mistake, not a learner.
     strangers = [one for one in missing if not learners.is_enrolled(one)]
     missing = [one for one in missing if one not in strangers]
-    warnings += _rules_under_other_names(learners)
-    warnings += _unused_rules(missing, strangers, set(map(scope_of, hand_ins)), has_groups=bool(groups))
+    names = {name for scope in map(scope_of, hand_ins) for name in scope[:2]}
+    warnings += _rules_under_other_names(learners, names)
+    warnings += _unused_rules(missing, strangers, names, has_groups=bool(groups))
     return Enrolment({one.id: one.name for one in missing}, warnings, list(matcher.bad_cells))
 
 
@@ -157,12 +158,16 @@ class _Matcher:
             self.guesses += [(one.repository, learner.id)] if learner else []
         return _Match(one, learner, learner.rows[0].roster, scope) if learner else None
 
-    def match_identified(self, one: RawSubmission, scope: Scope) -> _Match | None:
-        """Return the learner of a hand-in whom the gradebook has recognized by another ID."""
+    def match_identified(self, one: RawSubmission, scope: Scope, taken: Collection[str]) -> _Match | None:
+        """Return the learner of a hand-in whom the gradebook has recognized by another ID.
+
+        If they are ``taken`` by other work, it stays out of their group, so that the better of the two counts.
+        """
         learner = self._learners.find(one.id) if one.own_id else None
         if learner is None or learner.rows[0].roster.lacks_number(one.system, one.key):
             return None
-        return _Match(one, learner, learner.rows[0].roster, scope)
+        match = _Match(one, learner, learner.rows[0].roster, scope)
+        return None if _group(learner, match) and one.id in taken else match
 
     def for_learner(self, match: _Match, learner: Learner, members: list[Learner]) -> RawSubmission:
         """Return a hand-in for one of the ``members``, who share their logins, extensions and waivers."""
@@ -175,7 +180,9 @@ class _Matcher:
         )
         if one.own_id and learner is match.learner:
             return one
-        return one._replace(own_id=learner.own_id or as_id(learner.id), matched_name=learner.name * learner.is_by_name)
+        # A doubt about the submitter is one about their teammates' marks too.
+        matched_name = learner.name if learner.is_by_name else one.matched_name
+        return one._replace(own_id=learner.own_id or as_id(learner.id), matched_name=matched_name)
 
     def for_group(self, match: _Match, matches: list[_Match]) -> Iterator[RawSubmission]:
         """Yield a group's hand-in once for each member, with the member's own key in the learning system."""
@@ -274,20 +281,22 @@ def _newest(matches: list[_Match], left_out: list[LeftOut], warnings: list[Gradi
     return newest
 
 
-def _rules_under_other_names(learners: ClassList) -> Iterator[GradingWarning]:
+def _rules_under_other_names(learners: ClassList, names: set[str]) -> Iterator[GradingWarning]:
     """Yield a warning for each row that gives rules to a learner of another name, which may be a mistyped ID."""
     for learner in learners.learners:
-        for row in learner.rows:
-            if row.has_rules and are_different(name := row.roster.name(row.number), learner.name):
+        first = learner.rows[0]
+        addresses = {same_id(one) for one in first.roster.ids(first.number) if "@" in one}
+        for row in (row for row in learner.rows_for(names) if row.has_rules):
+            name, ids = row.roster.name(row.number), map(same_id, row.roster.ids(row.number))
+            if are_different(name, learner.name) and addresses.isdisjoint(ids):
                 text = f"{row.place} names {name}, but applies to {learner.name}, who has one of its IDs"
                 yield GradingWarning(Cause.ROSTER, text, (learner.id,), str(row.roster.path))
 
 
 def _unused_rules(
-    missing: list[Learner], strangers: list[Learner], scopes: set[Scope], has_groups: bool
+    missing: list[Learner], strangers: list[Learner], names: set[str], has_groups: bool
 ) -> list[GradingWarning]:
     """Return warnings about the rules for learners without a submission, where a list may have a mistake."""
-    names = {name for scope in scopes for name in scope[:2]}
     lines = [
         GradingWarning(
             Cause.ROSTER,

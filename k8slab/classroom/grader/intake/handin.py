@@ -50,6 +50,7 @@ class RawSubmission(NamedTuple):
 
     After matching, ``own_id`` is the ID that the submission or its row gives by itself. ``matched_name`` is the name
     if nothing else has led to the learner, and ``is_draft`` means that the learner has not confirmed the submission.
+    ``is_unlisted`` means that no list has a row for it.
     """
 
     id: str
@@ -74,6 +75,7 @@ class RawSubmission(NamedTuple):
     own_id: str = ""
     matched_name: str = ""
     is_draft: bool = False
+    is_unlisted: bool = False
 
     @property
     def has_yaml(self) -> bool:

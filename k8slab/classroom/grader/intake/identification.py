@@ -16,7 +16,7 @@ from k8slab.classroom.grader.intake.people import (
 )
 from k8slab.classroom.grader.intake.submissions import student_id
 from k8slab.classroom.grader.lms.class_list import ClassList, Learner
-from k8slab.classroom.grader.lms.identifiers import are_different, as_identifier
+from k8slab.classroom.grader.lms.identifiers import as_identifier, name_key
 from k8slab.classroom.grader.model.plaintext import clean
 from k8slab.classroom.grader.model.submission import HUB_SYSTEM, as_id, same_id
 from k8slab.classroom.grader.model.warning import Cause, GradingWarning
@@ -97,5 +97,5 @@ class Identification:
             self._participants.get(one.exercise, {}).get(one.key, "") if one.system == "Moodle" and one.key else ""
         )
         name = self._matcher.people.names.get(self._matcher.current(learner), "")
-        known = [as_identifier(learner)] if learner and not are_different(one.name, name) else []
+        known = [as_identifier(learner)] if learner and name_key(one.name) == name_key(name) else []
         return Mention(own, clean(one.name), known or system_identifiers(one.system, one.key))

@@ -10,7 +10,14 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from k8slab.classroom.grader.lms.class_list import Learner
-from k8slab.classroom.grader.lms.identifiers import IdentifierIndex, are_different, as_identifier, as_saved, name_key
+from k8slab.classroom.grader.lms.identifiers import (
+    IdentifierIndex,
+    Likeness,
+    are_different,
+    as_identifier,
+    as_saved,
+    name_key,
+)
 from k8slab.classroom.grader.lms.roster import RENUMBERING
 from k8slab.classroom.grader.model.plaintext import clean
 from k8slab.classroom.grader.model.submission import as_id
@@ -146,10 +153,11 @@ class Matcher:
 
     def _identified(self, one: Mention, claimed: set[str], *, by_login: bool = True) -> str:
         """Return the learner who has the first identifier that anyone has. A login matches an address in a list."""
-        for identifier, learners, is_login in self._identifiers.search([one.id, *one.identifiers]):
+        found = self._identifiers.search([one.id, *one.identifiers])
+        for identifier, learners, likeness in sorted(found, key=lambda each: each.likeness is Likeness.LOGIN):
             learner = self._only(learners - claimed, one)
             is_listed = one.rank or (len(learners) == 1 and self.people.persons.get(learner, Person()).rank)
-            if not learner or (is_login and not (by_login and is_listed)):
+            if not learner or (likeness is Likeness.LOGIN and not (by_login and is_listed)):
                 continue
             # A number or a login can mean another person in another list, which their names then show.
             if "@" in identifier or ":" in identifier or not are_different(one.name, self.people.names[learner]):

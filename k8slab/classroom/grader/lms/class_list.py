@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from k8slab.classroom.grader.lms.identifiers import IdentifierIndex, are_different, name_key
+from k8slab.classroom.grader.lms.identifiers import Found, IdentifierIndex, Likeness, are_different, name_key
 from k8slab.classroom.grader.lms.roster import Roster
 from k8slab.classroom.grader.lms.terms import Row, rows_of
 from k8slab.classroom.grader.model.origin import Terms
@@ -96,7 +96,8 @@ class ClassList:
 
     def find(self, *ids: str) -> Learner | None:
         """Return the learner for the first ID that only one learner has. A login matches an email address."""
-        return next((next(iter(one.owners)) for one in self._identifiers.search(ids) if len(one.owners) == 1), None)
+        found = self._search(ids)
+        return found[0] if found else None
 
     def _add(self, roster: Roster) -> None:
         added: dict[str, Learner] = {}
@@ -112,24 +113,30 @@ class ClassList:
         for row in rows:
             self._index(row)
 
+    def _search(self, ids: Iterable[str]) -> tuple[Learner, Found[Learner]] | None:
+        """Return the first match that names one learner. A number with other zeros is the last resort."""
+        found = sorted(self._identifiers.search(ids), key=lambda one: one.likeness is Likeness.NUMBER)
+        return next(((next(iter(one.owners)), one) for one in found if len(one.owners) == 1), None)
+
     def _linked(self, roster: Roster) -> dict[int, Learner]:
         """Return the learner of an earlier roster for each row that has one of their IDs.
 
-        That an address begins with a login is only a guess, so it must not contradict the names.
+        A match that is not exact is a guess, which another row or another name can refute. A list may have nicknames,
+        so a name does not refute that the row's own ID is a login and the other an address.
         """
-        certain: dict[int, Learner] = {}
-        guessed: dict[int, Learner] = {}
+        found = {}
         for row in roster.rows:
-            ids = roster.person(row), *(roster.ids(row) if roster.is_own_list else ())
-            if found := next((one for one in self._identifiers.search(ids) if len(one.owners) == 1), None):
-                (guessed if found.is_login else certain)[row] = next(iter(found.owners))
-        names = {learner: name_key(roster.name(row)) for row, learner in certain.items()}
-        for row, learner in guessed.items():
-            name = roster.name(row)
+            if match := self._search([roster.person(row), *(roster.ids(row) if roster.is_own_list else ())]):
+                found[row] = match
+        linked = {row: learner for row, (learner, match) in found.items() if match.likeness is Likeness.EXACT}
+        names = {learner: name_key(roster.name(row)) for row, learner in linked.items()}
+        for row, (learner, match) in found.items():
+            name, login = roster.name(row), same_id(roster.person(row)).partition("@")[0]
             is_taken = name and names.get(learner, "") not in ("", name_key(name))
-            if not (is_taken or are_different(name, learner.name)):
-                certain[row] = learner
-        return certain
+            is_own_login = match.likeness is Likeness.LOGIN and match.identifier == login
+            if not is_taken and (is_own_login or not are_different(name, learner.name)):
+                linked[row] = learner
+        return linked
 
     def _add_row(self, learner: Learner, row: Row) -> None:
         name = row.roster.name(row.number)

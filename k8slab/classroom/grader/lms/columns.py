@@ -37,9 +37,12 @@ def titled_columns(roster: Roster, title: str) -> list[Column]:
 
 def same_column(roster: Roster, title: str) -> Column | None:
     """Return the column that had a title in an earlier list: the one with its number, or else with its name."""
-    number, name = _number_in(title), _SUFFIX.sub("", title)
-    found = [one for one in roster.layout.grades if number and _number_in(one.title) == number]
-    found = found or [one for one in roster.layout.grades if is_titled(one, name)]
+    columns, number = roster.layout.grades, _number_in(title)
+    found = [one for one in columns if one.title == title]
+    # Brightspace gives its columns no number, so one in a title is a part of the name.
+    if not found and number and roster.layout.system != "Brightspace":
+        found = [one for one in columns if _number_in(one.title) == number]
+        found = found or [one for one in columns if is_titled(one, _SUFFIX.sub("", title))]
     return found[0] if len(found) == 1 else None
 
 

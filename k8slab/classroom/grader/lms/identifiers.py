@@ -9,7 +9,8 @@ from __future__ import annotations
 import re
 import unicodedata
 from collections import defaultdict
-from collections.abc import Hashable, Iterable, Iterator, Sequence
+from collections.abc import Hashable, Iterable, Iterator
+from enum import Enum, auto
 from typing import Generic, NamedTuple, TypeVar
 
 from k8slab.classroom.grader.model.plaintext import clean
@@ -24,14 +25,13 @@ def as_identifier(text: str) -> str:
 
 
 def as_saved(identifier: str) -> str:
-    """Return an identifier in the form that a spreadsheet or a file's name may give it.
+    """Return an identifier in the form that a spreadsheet may give it.
 
-    >>> as_saved("01001"), as_saved("1001.0"), as_saved("s01"), as_saved("Learner A")
-    ('1001', '1001', 's01', 'learner_a')
+    >>> as_saved("01001"), as_saved("1001.0"), as_saved("s01")
+    ('1001', '1001', 's01')
     """
-    plain = same_id(as_identifier(identifier))
-    number = re.fullmatch(r"0*(\d+?)(?:\.0+)?", plain)
-    return number[1] if number else plain
+    number = re.fullmatch(r"0*(\d+?)(?:\.0+)?", identifier)
+    return number[1] if number else identifier
 
 
 def name_key(name: str) -> str:
@@ -55,12 +55,20 @@ def are_different(name: str, other: str) -> bool:
     return bool(first & second) and set(keys[0].split()).isdisjoint(keys[1].split())
 
 
+class Likeness(Enum):
+    """How two identifiers agree. A ``LOGIN`` begins the other's address, and a ``NUMBER`` differs in its zeros."""
+
+    EXACT = auto()
+    LOGIN = auto()
+    NUMBER = auto()
+
+
 class Found(NamedTuple, Generic[Owner]):
-    """Those who have an identifier. With ``is_login``, it is a login on one side and begins an address on the other."""
+    """Those who have an identifier."""
 
     identifier: str
     owners: set[Owner]
-    is_login: bool = False
+    likeness: Likeness
 
 
 class IdentifierIndex(Generic[Owner]):
@@ -81,24 +89,31 @@ class IdentifierIndex(Generic[Owner]):
         for owners in self._entries(identifiers):
             owners.discard(owner)
 
-    def search(self, identifiers: Sequence[str]) -> Iterator[Found[Owner]]:
-        """Yield who has each of some identifiers, and then who has it as a login instead of an address, or vice versa.
+    def search(self, identifiers: Iterable[str]) -> Iterator[Found[Owner]]:
+        """Yield who has each of some identifiers: exactly, or else in another form.
 
         >>> index = IdentifierIndex()
         >>> index.add("A", ["a@example.edu", "007"])
-        >>> [(one.identifier, one.is_login) for one in index.search(["A", "7"]) if one.owners]
-        [('7', False), ('a', True)]
+        >>> [one.likeness.name for one in index.search(["A", "7", "007", "b"])]
+        ['LOGIN', 'NUMBER', 'EXACT']
         """
-        wanted = [as_identifier(one) for one in identifiers if one]
-        for one in wanted:
-            yield Found(one, self._exact.get(one) or self._saved.get(as_saved(one), set()))
-        for one in wanted:
+        for one in _keys(identifiers):
             login, at, _ = one.partition("@")
-            yield Found(login, (self._exact if at else self._by_local_part).get(login, set()), is_login=True)
+            if owners := self._exact.get(one):
+                yield Found(one, owners, Likeness.EXACT)
+            elif owners := (self._exact if at else self._by_local_part).get(login):
+                yield Found(login, owners, Likeness.LOGIN)
+            elif owners := self._saved.get(as_saved(one)):
+                yield Found(one, owners, Likeness.NUMBER)
 
     def _entries(self, identifiers: Iterable[str]) -> Iterator[set[Owner]]:
-        for one in filter(None, map(as_identifier, identifiers)):
+        for one in _keys(identifiers):
             yield self._exact[one]
             yield self._saved[as_saved(one)]
             if "@" in one:
                 yield self._by_local_part[one.partition("@")[0]]
+
+
+def _keys(identifiers: Iterable[str]) -> Iterator[str]:
+    """Yield identifiers as a file's name may have them, with `_` for a space."""
+    return (same_id(one) for one in map(as_identifier, identifiers) if one)

@@ -17,7 +17,7 @@ _LISTED = "list"
 
 
 class Source(NamedTuple):
-    """A list, and the subject whose own list it is, if any. It leaves the excuses that are newer than ``added``."""
+    """A list. If it is an upload, it has the subject of its page, and the newest change before it was ``added``."""
 
     listed: ClassList
     subject: str = ""
@@ -36,41 +36,38 @@ def follow_lists(book: Gradebook, sources: Iterable[Source], chosen: Mapping[str
 
     ``chosen`` is as in `GradeColumns`.
     """
-    columns = GradeColumns(book, read_definitions(book), chosen)
-    changed = book.all_changed(values.EXCUSED, [subject for one in columns.definitions for subject in one.subjects])
-    cells = {
-        key: is_excused
-        for source in sources
-        for key, is_excused in _cells(book, columns, source)
-        if source.added is None or changed.get(key, 0) <= source.added
-    }
+    columns, cells = GradeColumns(book, read_definitions(book), chosen), dict[Key, bool]()
+    for source in sources:
+        for title, found in _cells(book, columns, source):
+            # A command's list is not stored, so a note keeps older uploads from overruling it.
+            if source.added is None:
+                book.set_note(f"excuses in {title}", str(book.latest()))
+            if source.added is None or source.added >= int(book.note(f"excuses in {title}") or 0):
+                cells |= found
+    given = set(book.keys(values.EXCUSED))
     for key, is_excused in cells.items():
-        if is_excused or key in changed:
+        if is_excused != (key in given):
             book.put(values.EXCUSED, key, is_excused or None)
 
 
 def forget_list(book: Gradebook, source: Source) -> None:
     """End the excuses that a list gives, within a change."""
-    for key, is_excused in _cells(book, GradeColumns(book, read_definitions(book)), source):
-        if is_excused:
+    for _, cells in _cells(book, GradeColumns(book, read_definitions(book)), source):
+        for key in (key for key, is_excused in cells.items() if is_excused):
             book.put(values.EXCUSED, key, None)
 
 
-def _cells(book: Gradebook, columns: GradeColumns, source: Source) -> Iterator[tuple[Key, bool]]:
-    """Yield the key of each excuse that a list can give, and whether it does."""
+def _cells(book: Gradebook, columns: GradeColumns, source: Source) -> Iterator[tuple[str, dict[Key, bool]]]:
+    """Yield the title of each assignment's column, with the excuses that it can give and whether it does."""
     (roster,) = source.listed.rosters
     if roster.layout.system != "Canvas":
         return
-    rows = [
-        (learner, one.rows[0].number)
-        for learner, one in zip(ids_in(book, source.listed), source.listed.learners, strict=True)
-        if learner
-    ]
+    listed = zip(ids_in(book, source.listed), source.listed.learners, strict=True)
+    rows = {learner: one.rows[0].number for learner, one in listed if learner}
     numbers = {column.title: column.number for column in roster.layout.grades}
     for one in columns.definitions:
-        title = columns.title_in(roster, one, is_own_list=source.subject in one.subjects)
-        for learner, row in rows if title else ():
-            is_excused = roster.sheet.value(row, numbers[title]).upper() == "EX"
+        if title := columns.title_in(roster, one, is_own_list=source.subject in one.subjects):
+            excused = {each for each, row in rows.items() if roster.sheet.value(row, numbers[title]).upper() == "EX"}
             # The first exercise has the excuse, because an assignment's name can change. Another may have been first.
-            for subject in one.subjects:
-                yield Key(subject, learner, _LISTED), is_excused and subject == one.subjects[0]
+            keys = (Key(subject, learner, _LISTED) for subject in one.subjects for learner in rows)
+            yield title, {key: key.learner in excused and key.subject == one.subjects[0] for key in keys}

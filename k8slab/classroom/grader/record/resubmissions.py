@@ -8,7 +8,6 @@ from collections.abc import Sequence
 from msgspec.structs import replace
 
 from k8slab.classroom.grader.model.late_penalty import Rule, counting_version
-from k8slab.classroom.grader.model.origin import Terms
 from k8slab.classroom.grader.model.submission import HUB_SYSTEM
 from k8slab.classroom.grader.run.graded_batch import StoredResult
 
@@ -29,9 +28,7 @@ def newest(found: Sequence[StoredResult], stored: StoredResult | None) -> Stored
         # A later worksheet has no time for work that the learner has withdrawn, which must not end its penalty.
         # It has no row for a dropout, which must not end their extension.
         now, before = current.result.origin, stored.result.origin
-        current.result.origin = replace(
-            now, when=before.when, terms=before.terms if now.terms == Terms() else now.terms
-        )
+        current.result.origin = replace(now, when=before.when, terms=before.terms if current.is_unlisted else now.terms)
     known = [*stored.earlier, stored] if stored and stored.result.origin.system != HUB_SYSTEM else []
     regraded = {one.result.submission_sha256: one for one in found}
     earlier = {_timestamp(one): one for one in found if one is not current}

@@ -44,7 +44,12 @@ def store(
     if any(one.rank for mentions in batch.mentions for one in mentions):
         merging.merge_empty_rows(book)
     files = Files()
-    lost = _lost_work(book, [key for key in replaced if key not in new]) if source == values.PAGE else []
+    # Work that has only changed its owner is not lost.
+    graded = {one.result.submission_sha256 for one in results}
+    gone = [
+        key for key in replaced if key in old and key not in new and old[key].result.submission_sha256 not in graded
+    ]
+    lost = _lost_work(book, gone) if source == values.PAGE else []
     run = Run(list(inputs), [*batch.warnings, *several, *lost], files.add(msgspec.json.encode(batch.report)))
     book.add_files(files)
     for exercise in batch.exercises:

@@ -135,6 +135,7 @@ def _stored(
     stored.before_penalty = not order.by_hand_after_penalty
     stored.own_id = raw.own_id if raw.own_id != result.student else ""
     stored.matched_name, stored.is_draft = clean(raw.matched_name), raw.is_draft
+    stored.is_unlisted = raw.is_unlisted
     stored.decided = rules.instructions.decided(result.exercise, result.student, result.login is not None)
     if raw.attempt > 1 or (raw.id, raw.exercise) in batch.too_late:
         stored.cutoff = cutoff_text(rules.own_deadline(result.exercise, result.student, result.origin.terms))

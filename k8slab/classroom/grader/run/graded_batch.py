@@ -40,7 +40,7 @@ class StoredResult(Struct, omit_defaults=True):
     A download has only the newest version, so ``earlier`` keeps those of earlier downloads, oldest first.
     ``has_old_time`` means that the work has changed while its submission time has not. ``unread`` has the files
     that may be the work of a learner who got no points. ``scores_with_login`` has the checks' scores with a login that
-    is in doubt. ``own_id``, ``matched_name`` and ``is_draft`` are as in `RawSubmission`.
+    is in doubt. ``own_id``, ``matched_name``, ``is_draft`` and ``is_unlisted`` are as in `RawSubmission`.
     """
 
     result: Result
@@ -57,6 +57,7 @@ class StoredResult(Struct, omit_defaults=True):
     own_id: str = ""
     matched_name: str = ""
     is_draft: bool = False
+    is_unlisted: bool = False
     unread: list[str] = []
     scores_with_login: dict[str, float] = {}
 
