@@ -473,7 +473,7 @@ def test_work_that_a_new_download_lacks_is_reported(you):
     rows = {"1,Learner A,a@example.edu": 4, "2,Learner B,b@example.edu": 9}
     you.moodle(NAME, MAIL, rows)
     you.moodle(NAME, MAIL, rows | {"2,Learner B,b@example.edu": None})
-    assert "The earlier work of b@example.edu no longer counts" in you.get("publish")
+    assert "The earlier work of Learner B (b@example.edu) no longer counts" in you.get("publish")
     you.moodle(NAME, MAIL, {"3,Learner C,c@example.edu": 4})
     assert "no longer counts" not in you.get("publish"), "the same work has only changed its owner"
 

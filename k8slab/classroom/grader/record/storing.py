@@ -8,7 +8,7 @@ from collections.abc import Collection, Iterable, Sequence
 import msgspec
 
 from k8slab.classroom.grader.intake.repository_ids import named_in
-from k8slab.classroom.grader.model.result import Result, preference, who
+from k8slab.classroom.grader.model.result import Result, named, preference, who
 from k8slab.classroom.grader.model.submission import as_id
 from k8slab.classroom.grader.model.warning import Cause, GradingWarning
 from k8slab.classroom.grader.record import merging, resubmissions, tables, values
@@ -58,8 +58,10 @@ def store(
 
 def _lost_work(book: Gradebook, removed: Iterable[Key]) -> list[GradingWarning]:
     """Return a warning about the learners who stay in the class after a result of theirs was removed."""
-    learners = sorted({key.learner for key in removed} & book.learners(values.LEARNER))
-    text = f"The earlier work of {', '.join(learners)} no longer counts, because the last grading did not find it."
+    names = {key.learner: name for key, name in book.all(values.LEARNER).items()}
+    learners = sorted({key.learner for key in removed} & names.keys())
+    whom = ", ".join(named(names[learner], learner) for learner in learners)
+    text = f"The earlier work of {whom} no longer counts, because the last grading did not find it."
     return [GradingWarning(Cause.LOST_WORK, text, tuple(learners))] if learners else []
 
 
@@ -99,9 +101,9 @@ def _store_learners(
     book: Gradebook, batch: GradedBatch, old: list[Result], new: list[Result], replaced: Collection[Key]
 ) -> None:
     """Store the learners and their IDs, and remove the results whose learners have gone or have another ID."""
-    for named in named_in([*old, *new]):
-        if named.name:
-            book.put(values.REPOSITORY, Key(named.exercise, item=named.name), named.id)
+    for one in named_in([*old, *new]):
+        if one.name:
+            book.put(values.REPOSITORY, Key(one.exercise, item=one.name), one.id)
     renamed = _new_ids(old, new)
     for key, owners in renamed.items():
         _move_decisions(book, key, owners)
