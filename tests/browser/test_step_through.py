@@ -85,9 +85,9 @@ def test_the_board_says_while_etcd_has_no_quorum(live):
 
 def test_an_object_changes_only_when_the_request_has_arrived(live):
     live.page.emulate_media(reduced_motion="no-preference")
-    steps = opened(live, played(WEB, "20s"))
-    # The clock is replaced before any step, because the fake one cannot cancel a timer that the real one has started.
+    # The clock is replaced before the first step, because the fake one cannot cancel a timer of the real one.
     live.page.clock.install()
+    steps = opened(live, played(WEB, "20s"))
     steps.get_by_role("button", name="Next").click()
     live.page.clock.pause_at(live.page.evaluate("Date.now()") / 1000 + 60)
     steps.get_by_role("button", name="Next").click()
