@@ -2,6 +2,7 @@
 
 import csv
 import json
+import re
 import shutil
 import zipfile
 from pathlib import Path
@@ -145,9 +146,12 @@ def test_a_deadline_is_never_skipped_in_silence(room, capsys):
         grade(late=LATE)
     assert not Path("grades").exists()
     assert grade(late=LATE, date_order="DMY")["b@example.org"] == ("first", 3)
+    # The gradebook still has the times of the earlier worksheet.
+    assert grade(late=LATE, rosters=[])["b@example.org"] == ("first", 3)
+    assert "No late penalty" not in capsys.readouterr().out
+    Path("grades").rename("earlier")
     grade(late=LATE, rosters=[])
-    # The third learner's name is unique, so the gradebook still has their time.
-    assert "No late penalty was applied to Twin (Twin_1), Twin (Twin_2):" in capsys.readouterr().out
+    assert re.search(r"No late penalty was applied to .*Twin \(Twin_1\), Twin \(Twin_2\):", capsys.readouterr().out)
 
 
 def test_canvas_excuses_a_learner_in_a_command_too(room, capsys):
