@@ -92,5 +92,5 @@ def remove_unlisted(book: Gradebook, learners: Iterable[str]) -> None:
 def follow_excuses(book: Gradebook) -> None:
     """Give and end excuses as the stored lists say, within a change."""
     uploads = book.all(values.UPLOAD)
-    sources = [excuses.Source(listed, key.subject, uploads[key].number) for key, listed in stored_lists(book)]
+    sources = [excuses.Source(listed, uploads[key].number, key.subject) for key, listed in stored_lists(book)]
     excuses.follow_lists(book, sources)

@@ -2,6 +2,7 @@
 
 import csv
 import io
+import os
 import re
 
 import pytest
@@ -55,8 +56,9 @@ def test_an_older_class_list_is_filled_in_only_if_no_newer_one_has_its_learners(
     assert "friday.csv is newer" in you.get("filled", name="", file="monday.csv")
 
 
-def test_the_command_finds_an_assignment_and_its_column_by_the_title(you, tmp_path):
+def test_the_command_finds_an_assignment_and_its_column_by_the_title(you, tmp_path, capsys):
     assert run_return(you, tmp_path, {"list.csv": canvas(a=",")}, "--assignment", "Week 1") == 0
+    assert "entered under 'Week 1 (11)'" in capsys.readouterr().out
     assert sent((tmp_path / "out/list.csv").read_bytes()) == ("Week 1 (11)", {"a": "8"})
 
 
@@ -133,6 +135,16 @@ def test_grading_keeps_an_excuse_from_a_commands_newer_list(you, tmp_path):
     you.drop("work.zip", zipped({"a/a.ipynb": answer(8), "b/a.ipynb": answer(3)}))
     you.drop("monday.csv", canvas(a=",", b=","))
     run_return(you, tmp_path, {"friday.csv": canvas(a=",", b="EX,")}, "--column", "Week 1")
+    you.grade()
+    assert term(you)["b"] == "excused missing"
+
+
+def test_grading_restores_an_excuse_that_a_commands_older_list_has_ended(you, tmp_path):
+    (old := tmp_path / "monday.csv").write_text(canvas(a=",", b=","))
+    os.utime(old, (0, 0))
+    you.drop("work.zip", zipped({"a/a.ipynb": answer(8), "b/a.ipynb": answer(3)}))
+    you.drop("friday.csv", canvas(a=",", b="EX,"))
+    assert main(["return", str(you.site.folder), str(old), "--assignment", NAME, "--out", str(tmp_path / "out")]) == 0
     you.grade()
     assert term(you)["b"] == "excused missing"
 

@@ -101,7 +101,7 @@ def settle(request: Request) -> Response:
                 book.put(values.OTHER_PERSON, Key("", source, target), True)
             elif {Key("", source, target), Key("", target, source)} & set(book.keys(values.OTHER_PERSON)):
                 raise K8sLabError(
-                    f"that would merge {source} and {target}, who are two people: merge their pairs singly"
+                    f"that would merge {source} and {target}, who are two people: decide on each pair by itself"
                 )
             elif source != target:
                 merging.merge(book, source, target)

@@ -90,6 +90,7 @@ def _previewed(request: Request) -> tuple[str, Upload, ClassList]:
 
 def _upload(request: Request, name: str, content: bytes, listed: ClassList | None) -> Upload:
     layout = listed.rosters[0].layout if listed else None
+    columns = layout.grades if layout and layout.system in GRADEBOOKS else ()
     return Upload(
         digest=digest_of(name, content),
         size=len(content),
@@ -97,9 +98,7 @@ def _upload(request: Request, name: str, content: bytes, listed: ClassList | Non
         number=request.latest,
         participants=_participants(listed),
         takes_grades=bool(layout and layout.grades),
-        only_column=layout.grades[0].title
-        if layout and layout.system in GRADEBOOKS and len(layout.grades) == 1
-        else "",
+        only_column=columns[0].title if len(columns) == 1 else "",
     )
 
 
@@ -123,7 +122,7 @@ def _adding(request: Request, name: str, upload: Upload, listed: ClassList | Non
             # have other IDs for the same learners.
             may_join = not subjects[-1] or not (listed.rosters[0].is_own_list or request.standings.results)
             class_lists.enrol(book, listed, may_join=may_join)
-            excuses.follow_lists(book, [excuses.Source(listed, subjects[-1], upload.number)])
+            excuses.follow_lists(book, [excuses.Source(listed, upload.number, subjects[-1])])
         yield
 
 
@@ -150,7 +149,7 @@ def remove(request: Request) -> Response:
         for subject in subjects:
             book.put(values.UPLOAD, Key(subject, item=name), None)
         for listed in lists:
-            excuses.forget_list(book, excuses.Source(listed, subjects[-1]))
+            excuses.forget_list(book, excuses.Source(listed, subject=subjects[-1]))
             class_lists.remove_unlisted(book, ids_in(book, listed))
         if lists:
             class_lists.follow_excuses(book)

@@ -14,6 +14,7 @@ from k8slab.classroom.grader.commands import summary
 from k8slab.classroom.grader.export import answer_tables, kept_batches
 from k8slab.classroom.grader.export.grade_tables import keep_edited_table
 from k8slab.classroom.grader.export.grades_folder import with_feedback, write_batch
+from k8slab.classroom.grader.export.returned_marks import change_before
 from k8slab.classroom.grader.intake import batch_options
 from k8slab.classroom.grader.intake.batch_options import Order, absolute
 from k8slab.classroom.grader.intake.class_intake import Batch, take_in
@@ -240,8 +241,9 @@ def _store(book: Gradebook, graded: GradedBatch, out: Path, order: Order, rules:
         for one in (of_pages[name] for name in graded.exercises if is_new and order.late and name in of_pages):
             book.put(values.ASSIGNMENT, Key(one.name), values.Definition(one, PAGE))
         results = [one for one in graded.results if (one.result.exercise, one.result.student) not in newer]
+        downloaded = {path: change_before(book, path) for path in map(Path, order.rosters)}
         store(book, replace(graded, results=results), COMMAND, [Key(*one) for one in before - newer])
-        excuses.follow_lists(book, [excuses.Source(ClassList([Path(one)])) for one in order.rosters])
+        excuses.follow_lists(book, [excuses.Source(ClassList([path]), number) for path, number in downloaded.items()])
         if out == earlier_batches.main_folder(out):
             book.set_note(tables.NEWEST_BATCH, "/".join(graded.exercises))
 

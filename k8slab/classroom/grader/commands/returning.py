@@ -115,11 +115,10 @@ def _excusing(book: Gradebook, exports: Sequence[Path], assignment: str, column:
     """
     with book.change(local_author(), "Updated the excuses from Canvas's lists"):
         number = book.latest() + 1
-        for listed in (ClassList([path]) for path in exports):
-            named = titled_columns(listed.rosters[0], column) if assignment else []
-            excuses.follow_lists(
-                book, [excuses.Source(listed)], {assignment: named[0].title} if len(named) == 1 else {}
-            )
+        for path in exports:
+            source = excuses.Source(ClassList([path]), change_before(book, path))
+            named = titled_columns(source.listed.rosters[0], column) if assignment else []
+            excuses.follow_lists(book, [source], {assignment: named[0].title} if len(named) == 1 else {})
         has_changed = bool(book.written_by(number, values.EXCUSED))
     try:
         yield

@@ -52,6 +52,8 @@ def return_all(
             raise K8sLabError(f"{path} is in {out}: choose another folder with --out, so that it is not overwritten")
     columns = {path: column or (chosen or {}).get(path, "") for path in exports}
     filled = [(path, give_back(results, path, columns[path], returned(path))) for path in exports]
+    for path, one in filled:
+        one.notes.extend([f"entered under {columns[path]!r}"] if columns[path] and not column else [])
     yield from write_returned(everything, filled, grades, out, formats)
 
 

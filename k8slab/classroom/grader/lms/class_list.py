@@ -126,8 +126,8 @@ class ClassList:
         """
         found = {}
         for row in roster.rows:
-            if match := self._search([roster.person(row), *(roster.ids(row) if roster.is_own_list else ())]):
-                found[row] = match
+            if first := self._search([roster.person(row), *(roster.ids(row) if roster.is_own_list else ())]):
+                found[row] = first
         linked = {row: learner for row, (learner, match) in found.items() if match.likeness is Likeness.EXACT}
         names = {learner: name_key(roster.name(row)) for row, learner in linked.items()}
         for row, (learner, match) in found.items():

@@ -17,11 +17,11 @@ _LISTED = "list"
 
 
 class Source(NamedTuple):
-    """A list. If it is an upload, it has the subject of its page, and the newest change before it was ``added``."""
+    """A list, and the newest change before it came. ``subject`` is that of an upload's page, or None for a command."""
 
     listed: ClassList
-    subject: str = ""
-    added: int | None = None
+    downloaded: int = 0
+    subject: str | None = None
 
 
 def read_excused(book: Gradebook, subjects: list[str]) -> set[str]:
@@ -40,9 +40,10 @@ def follow_lists(book: Gradebook, sources: Iterable[Source], chosen: Mapping[str
     for source in sources:
         for title, found in _cells(book, columns, source):
             # A command's list is not stored, so a note keeps older uploads from overruling it.
-            if source.added is None:
-                book.set_note(f"excuses in {title}", str(book.latest()))
-            if source.added is None or source.added >= int(book.note(f"excuses in {title}") or 0):
+            of_command = int(book.note(f"excuses in {title}") or 0)
+            if source.subject is None:
+                book.set_note(f"excuses in {title}", str(max(of_command, source.downloaded)))
+            if source.subject is None or source.downloaded >= of_command:
                 cells |= found
     given = set(book.keys(values.EXCUSED))
     for key, is_excused in cells.items():
