@@ -22,7 +22,7 @@ from k8slab.engine.kubelet.host.journal import ERROR, INFO, KubeletLog
 from k8slab.engine.kubelet.host.services import RESTART_DELAY, Service
 from k8slab.engine.kubelet.host.shutdown import CONDITION, REFUSAL, Shutdown
 from k8slab.engine.kubelet.node import NodeSpec, capacity
-from k8slab.engine.kubelet.pod.admission import Refusal, Room, Shortage, admit, bytes_of
+from k8slab.engine.kubelet.pod.admission import Refusal, Room, Shortage, admit
 from k8slab.engine.kubelet.pod.backoff import Backoff
 from k8slab.engine.kubelet.pod.container import Container
 from k8slab.engine.kubelet.pod.etc_files import USUAL
@@ -576,7 +576,8 @@ class Kubelet:
 
     def memory_limit(self, container: Container) -> int | None:
         """Return a container's memory limit in bytes, or None if it has none."""
-        return bytes_of(container.actual, "memory")
+        limit = container.limit("memory")
+        return None if limit is None else quantity.value(limit)
 
     # -- requests from kubectl --------------------------------------------------------------------------------------
 

@@ -110,6 +110,8 @@ class Request(Struct, frozen=True, kw_only=True):
     subresource: str = ""
     body: Any = None
     """A typed object (trusted as decoded), Unstructured, a plain dict or list, or JSON/YAML text per content_type."""
+    method: str = ""
+    """The proxy subresource only: HEAD or OPTIONS, which have the verb get."""
     content_type: str = JSON
     user: UserInfo = ADMIN
     token: Any = None

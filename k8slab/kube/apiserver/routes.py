@@ -79,9 +79,10 @@ def request_for(
 ) -> Request:
     """Build the API request for an HTTP request. Raises ApiError if no handler could accept it."""
     place = locate(path)
-    verb = VERBS.get(method)
     if place is None:
         raise no_such_resource()
+    proxied_method = method if place.subresource == "proxy" and method in ("HEAD", "OPTIONS") else ""
+    verb = "get" if proxied_method else VERBS.get(method)
     if verb is None:
         raise method_not_allowed()
     query = query or {}
@@ -114,6 +115,7 @@ def request_for(
         name=place.name,
         subresource=place.subresource,
         body=body,
+        method=proxied_method,
         content_type=content_type or JSON,
         user=user,
         user_agent=user_agent,

@@ -218,10 +218,10 @@ class Process(Consumption):
             return (*(port for program, _ in servers for port in program.ports or ()), *others)
         return others + tuple(value for at, _, value, _ in self._select(now, "listen") if self.started + at <= now)
 
-    def answer(self, port: int, path: str, now: int) -> int:
+    def answer(self, request: HTTPRequest, now: int) -> int:
         """Return the HTTP status of a probe's GET request; 0: connection refused, -1: not HTTP."""
         # The probe itself checks that its scheme matches the program's use of TLS.
-        request = HTTPRequest(path, port=port, headers=PROBE, tls=self.program.tls)
+        request = request._replace(tls=self.program.tls)
         filed = self._files_probes(now)
         if filed:
             request = request._replace(client=gateway_of(own_address(self.files_at(now))))

@@ -15,6 +15,7 @@ from k8slab.engine.kubelet.eviction.thresholds import Observation, Threshold, am
 from k8slab.engine.kubelet.interfaces import Host, Worker
 from k8slab.engine.kubelet.pod.admission import is_critical
 from k8slab.engine.kubelet.pod.container import RUNNING, Container
+from k8slab.engine.kubelet.pod.shared_memory_limit import enforce_shared_memory_limit, shared_memory_limit
 from k8slab.engine.kubelet.pod.stages import ACTIVE
 from k8slab.engine.kubelet.processes.cpu_shares import system_memory
 from k8slab.kube.api import quantity
@@ -72,6 +73,8 @@ class Eviction:
 
     def began(self, worker: Worker, container: Container, bound: int | None) -> None:
         """Record that a container has started, with its memory bound."""
+        if shared_memory_limit(worker) is not None:
+            bound = None  # Only the periodic check sees what the Pod's containers use together.
         self.bounds[container.id] = bound
         self.worst += bound or 0
         self.unbounded += bound is None
@@ -124,6 +127,8 @@ class Eviction:
         """Check the thresholds, update the node conditions, and evict the top-ranked Pod under pressure."""
         kubelet, now = self.kubelet, self.kubelet.clock.now
         kubelet.disk.collect(now)
+        for worker in list(kubelet.workers.values()):
+            enforce_shared_memory_limit(worker)
         seen = self.observe()
         met = [each for each in self.thresholds if each.met(seen[each.signal], each in self.since)]
         self.since = {each: self.since.get(each, now) for each in met}

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from k8slab.base.lazy import lazy_imports
 from k8slab.engine.kubelet.node import Amounts
@@ -182,9 +182,3 @@ def _tolerates_pressure(pod: core.Pod, pressure: set[str]) -> bool:
         return True
     taint = core.Taint(key="node.kubernetes.io/memory-pressure", effect="NoSchedule")
     return untolerated((taint,), pod.spec.tolerations) is None
-
-
-def bytes_of(resources: Any, name: str) -> int | None:
-    """Return a container's limit for a resource in bytes, or None if it has none."""
-    limits = (resources.limits if resources else None) or {}
-    return quantity.value(limits[name]) if name in limits else None

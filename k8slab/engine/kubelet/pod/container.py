@@ -7,6 +7,7 @@ from typing import Any
 
 from k8slab.engine.kubelet.processes.request_counts import Demand
 from k8slab.kube.api import core_v1 as core
+from k8slab.kube.api.base import Quantity
 from k8slab.programs.containers.images import Image
 from k8slab.programs.containers.process import Ending, Process
 from k8slab.programs.runtime.identity import ROOT, Identity
@@ -33,6 +34,7 @@ class Container:
         ending: how the current run will end, if that is known.
         started: its startup probe succeeded (or it has none).
         ready: its readiness probe succeeds (or it has none).
+        pod_resources: the Pod-level resources that are in effect.
         stopping: true while it is being killed.
         earlier: this run's log from before the lab was loaded from a file, with its end time.
         demand: the recent request load on the current run.
@@ -62,6 +64,7 @@ class Container:
         "image_name",
         "kind",
         "name",
+        "pod_resources",
         "previous",
         "probes",
         "process",
@@ -80,12 +83,13 @@ class Container:
         "trouble",
     )
 
-    def __init__(self, spec: Any, kind: str) -> None:
+    def __init__(self, spec: Any, kind: str, pod_resources: core.ResourceRequirements | None = None) -> None:
         self.spec = spec
         self.name = spec.name
         self.kind = kind
         self.allocated: core.ResourceRequirements | None = spec.resources
         self.actual: core.ResourceRequirements | None = spec.resources
+        self.pod_resources = pod_resources
         self.resized = False
         self.identity = ROOT
         self.client: Any = None
@@ -116,6 +120,13 @@ class Container:
         self.demand = Demand()
         self.queue: Any = None
         self.busy_at: int | None = None
+
+    def limit(self, resource: str) -> Quantity | None:
+        """Return the container's limit for a resource, or else its Pod's, or None."""
+        for resources in (self.actual, self.pod_resources):
+            if resources is not None and resource in (resources.limits or ()):
+                return resources.limits[resource]
+        return None
 
     def begin(self, process: Process, identity: str, image_name: str, image_id: str, now: int) -> None:
         """Record the start of a new run."""

@@ -60,7 +60,7 @@ def host_name(pod: core.Pod) -> str:
     """Return a Pod's hostname. A Pod with hostNetwork uses its node's name."""
     if pod.spec.hostNetwork and pod.spec.nodeName:
         return pod.spec.nodeName
-    return (pod.spec.hostname or pod.metadata.name)[:63].rstrip("-.")
+    return pod.spec.hostnameOverride or (pod.spec.hostname or pod.metadata.name)[:63].rstrip("-.")
 
 
 def hosts(pod: core.Pod, ip: str) -> str:
@@ -68,7 +68,8 @@ def hosts(pod: core.Pod, ip: str) -> str:
     spec, name = pod.spec, host_name(pod)
     text = HOSTS.format(host=" (host network)" if spec.hostNetwork else "")
     if not spec.hostNetwork and ip:
-        full = f"{name}.{spec.subdomain}.{pod.metadata.namespace}.svc.{DOMAIN}\t" if spec.subdomain else ""
+        has_domain = spec.subdomain and not spec.hostnameOverride
+        full = f"{name}.{spec.subdomain}.{pod.metadata.namespace}.svc.{DOMAIN}\t" if has_domain else ""
         text += f"{ip}\t{full}{name}\n"
     if spec.hostAliases:
         text += "\n# Entries added by HostAliases.\n"

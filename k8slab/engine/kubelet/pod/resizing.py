@@ -135,9 +135,12 @@ class Resizer:
                 worker.request_sync(0)
             self.timer = worker.later(RETRY, self.actuate)
             return
+        has_pod_changed = self.actual != self.allocated
         self.actual = self.allocated
+        for container in worker.containers:
+            container.pod_resources = self.actual
         for container in self.containers():
-            if container.state != RUNNING or container.actual == container.allocated:
+            if container.state != RUNNING or (container.actual == container.allocated and not has_pod_changed):
                 continue
             if self._must_restart(container):
                 text = f"Container {container.name} resize requires restart"
@@ -166,6 +169,10 @@ class Resizer:
 
     def _below_usage(self) -> str:
         now = self.worker.clock.now
+        new, old = _limit(self.allocated), _limit(self.actual)
+        used = sum(each.process.memory(now) for each in self.containers() if each.state == RUNNING)
+        if new is not None and new != old and used > new:
+            return f"attempting to set pod memory limit ({new}) below current usage ({used})"
         for container in self.containers():
             new, old = _limit(container.allocated), _limit(container.actual)
             if container.state != RUNNING or new is None or new >= (old or new + 1):

@@ -143,11 +143,11 @@ class PodWorker:
         self.uid = pod.metadata.uid
         self.containers = [
             *(
-                Container(spec, SIDECAR if spec.restartPolicy == "Always" else INIT)
+                Container(spec, SIDECAR if spec.restartPolicy == "Always" else INIT, pod.spec.resources)
                 for spec in pod.spec.initContainers or ()
             ),
-            *(Container(spec, APP) for spec in pod.spec.containers),
-            *(Container(spec, EPHEMERAL) for spec in pod.spec.ephemeralContainers or ()),
+            *(Container(spec, APP, pod.spec.resources) for spec in pod.spec.containers),
+            *(Container(spec, EPHEMERAL, pod.spec.resources) for spec in pod.spec.ephemeralContainers or ()),
         ]
         self.sharing = Sharing(self)
         self.callers = Callers(self)
@@ -237,7 +237,7 @@ class PodWorker:
                 self.stopper.stop(container, self.grace())
         known = {container.name for container in self.containers}
         added = [each for each in pod.spec.ephemeralContainers or () if each.name not in known]
-        self.containers.extend(Container(spec, EPHEMERAL) for spec in added)
+        self.containers.extend(Container(spec, EPHEMERAL, self.resizer.actual) for spec in added)
         if self.stage in (STARTING, ACTIVE) and self.resizer.concerned:
             self.resizer.look()
 

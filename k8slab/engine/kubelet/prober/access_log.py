@@ -12,9 +12,7 @@ from typing import Any
 from k8slab.engine.kubelet.interfaces import Worker
 from k8slab.engine.kubelet.pod.container import Container
 from k8slab.engine.kubelet.prober.probes import STARTUP
-from k8slab.engine.kubelet.prober.run import port_number
-from k8slab.programs.containers.process import PROBE
-from k8slab.programs.runtime.exchange import HTTPRequest
+from k8slab.engine.kubelet.prober.run import request_of
 from k8slab.programs.runtime.resolver import gateway_of
 
 LOGGING = ("nginx", "apache")
@@ -34,9 +32,7 @@ def probe_lines(worker: Worker, container: Container, process: Any, until: int) 
     client = worker.ip if worker.pod.spec.hostNetwork else gateway_of(worker.ip)
     lines: list[tuple[int, str]] = []
     for probe in probes:
-        get = probe.spec.httpGet
-        port, tls = port_number(container.spec, get.port), get.scheme == "HTTPS"
-        request = HTTPRequest(get.path or "/", headers=PROBE, client=client, host=worker.ip, port=port, tls=tls)
+        request = request_of(probe.spec.httpGet, container, worker.ip)._replace(client=client)
         turns, unheard = probe.turns_of_run(process.started, until), request._replace(unheard=1)
         own = [(at, line) for at in turns[:MOST] for line in process.exchange(unheard, at, False).log]
         lines += own

@@ -109,18 +109,27 @@ def _under_load(container: Container) -> int:
 
 def fetch(get: core.HTTPGetAction, own: Container, worker: Any, now: int, asks: Container | None) -> tuple[int, str]:
     """Send the kubelet's HTTP request, and return the status code and any error message of Go's client."""
-    host, port, path = get.host or worker.ip, port_number(own.spec, get.port), get.path or "/"
-    secure = (get.scheme or "HTTP").upper() == "HTTPS"
+    request = request_of(get, own, worker.ip)
+    host, port, secure = request.host, request.port, request.tls
     if asks is None:
-        request = HTTPRequest(path, headers=PROBE, host=host, port=port, tls=secure)
         status = worker.kubelet.world.ask(None, queries.Exchange(host, port, request)).status
         return status, PLAIN if secure and status == OTHER else _trouble(status, host, port)
-    status = asks.process.answer(port, path, now) if hears(asks, port, _client(worker)) else REFUSED
+    status = asks.process.answer(request, now) if hears(asks, port, _client(worker)) else REFUSED
     if status > 0 and secure and not speaks_tls(asks, port):
         return 0, PLAIN
     if status > 0 and not secure and asks.process.program.tls:
         return 400, ""
     return status, _trouble(OTHER if status < 0 else status, host, port)
+
+
+def request_of(get: core.HTTPGetAction, own: Container, ip: str) -> HTTPRequest:
+    """Return the request of an httpGet action. Its headers replace the kubelet's, and an empty value removes one."""
+    given = [(header.name, header.value or "") for header in get.httpHeaders or ()]
+    names = {name.lower() for name, _ in given}
+    headers = [(name, value) for name, value in PROBE if name.lower() not in names]
+    headers += [(name, value) for name, value in given if value]
+    port, is_secure = port_number(own.spec, get.port), get.scheme == "HTTPS"
+    return HTTPRequest(get.path or "/", headers=tuple(headers), host=get.host or ip, port=port, tls=is_secure)
 
 
 def _client(worker: Any) -> str:

@@ -92,8 +92,7 @@ def wish(container: Any, now: int, load: float) -> int:
 
 def limit_of(container: Container) -> int:
     """Return a container's CPU limit in millicores, or 0 if it has none."""
-    limits = (container.actual.limits if container.actual else None) or {}
-    return quantity.milli(limits.get("cpu") or 0)
+    return quantity.milli(container.limit("cpu") or 0)
 
 
 def ceiling(container: Any) -> float:

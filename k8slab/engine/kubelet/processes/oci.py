@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from k8slab.engine.kubelet.pod.etc_files import host_name
 from k8slab.kube.api import quantity
 from k8slab.programs.runtime.identity import CAPABILITIES
 
@@ -85,7 +86,7 @@ def specification(worker: Any, container: Any, pid: int) -> dict[str, Any]:
     group = f"{slice_of(worker)}:cri-containerd:{container.id.rpartition('/')[2]}"
     linux = {"resources": _resources(container), "namespaces": namespaces(pod, pid), "cgroupsPath": group}
     return {
-        "ociVersion": "1.2.1", "hostname": pod.spec.hostname or pod.metadata.name, "mounts": listed,
+        "ociVersion": "1.2.1", "hostname": host_name(pod), "mounts": listed,
         "process": _process(worker, who, process) if process is not None else {},
         "root": {"path": "rootfs"} | ({"readonly": True} if who.read_only else {}),
         "linux": linux | ({"seccomp": {"defaultAction": "SCMP_ACT_ERRNO"}} if who.confinement.filtered else {}),

@@ -14,7 +14,6 @@ from k8slab.base.sim import request_log
 from k8slab.base.sim.clock import MILLISECOND, SECOND
 from k8slab.base.sim.not_simulated import collecting, not_simulated
 from k8slab.engine.kubelet.interfaces import Worker
-from k8slab.engine.kubelet.pod.admission import bytes_of
 from k8slab.engine.kubelet.pod.container import Container
 from k8slab.engine.kubelet.processes.cri import not_found
 from k8slab.engine.kubelet.processes.process_list import seen, tasks
@@ -290,7 +289,7 @@ class Exec(Session):
         main = self.container.process
         main.beside.append((self.pid, kind, amount, until))
         self.worker.kubelet.usage_changes += 1
-        limit = bytes_of(self.container.actual, "memory")
+        limit = self.worker.kubelet.memory_limit(self.container)
         if kind == "memory" and amount > 0 and limit is not None and main.memory(self.clock.now) > limit:
             self.worker.stopper.exhaust(self.container)
 

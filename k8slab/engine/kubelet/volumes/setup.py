@@ -14,6 +14,7 @@ from k8slab.kube.api import core_v1 as core
 from k8slab.kube.api import quantity
 from k8slab.kube.api.authentication_v1 import BoundObjectReference, TokenRequest, TokenRequestSpec
 from k8slab.kube.api.resources import pod_limits
+from k8slab.kube.api.volumes import claim_name
 from k8slab.programs.runtime.filesystem import MARK, Attributes
 from k8slab.programs.runtime.mounts import Mount, is_within
 
@@ -84,8 +85,23 @@ def _files(pod: core.Pod, volume: core.Volume, lookup: Lookup, facts: dict[str, 
         return _projected(pod, volume, lookup, facts, before)
     if volume.persistentVolumeClaim is not None:
         _claim(volume, lookup)
-        return {}
+    if name := claim_name(pod, volume):
+        _check_volume_mode(pod, volume, lookup.get("persistentvolumeclaims", name))
     return {}
+
+
+def _check_volume_mode(pod: core.Pod, volume: core.Volume, claim: core.PersistentVolumeClaim | None) -> None:
+    """Raise MountError if a container mounts a block volume, or uses a file system as a device."""
+    if claim is None:
+        return
+    mode = claim.spec.volumeMode or "Filesystem"
+    wrong_list = "volumeMounts" if mode == "Block" else "volumeDevices"
+    for container in (*(pod.spec.initContainers or ()), *pod.spec.containers):
+        if any(each.name == volume.name for each in getattr(container, wrong_list) or ()):
+            raise MountError(
+                f"Unable to attach or mount volumes: unmounted volumes=[{volume.name}]: "
+                f"volume {volume.name} has volumeMode {mode}, but is specified in {wrong_list}"
+            )
 
 
 def with_modes(files: Files, items: Any, usual: int | None, group: int = 0) -> Files:

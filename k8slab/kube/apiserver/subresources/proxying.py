@@ -91,7 +91,7 @@ def _ask(call: Call, path: str, address: str, port: int) -> Response:
     sent = "" if asked.body is None else asked.body if isinstance(asked.body, str) else json.dumps(to_dict(asked.body))
     headers = (("User-Agent", asked.user_agent), *((("Content-Type", asked.content_type),) if sent else ()))
     secure = call.name.startswith("https:")
-    method = METHODS.get(asked.verb, "GET")
+    method = asked.method or METHODS.get(asked.verb, "GET")
     answer = call.server.node_proxy.cni.send_proxied(address, port, method, path, headers, sent, secure)
     if answer.status <= 0:
         why = UNREACHABLE.get(answer.status, "EOF")

@@ -24,6 +24,7 @@ class Declaration(msgspec.Struct, frozen=True, omit_defaults=True, forbid_unknow
         versions: the lowest and highest major version described, if they differ from those of the entry's tags.
         shutdown: whether the real program is known to stop as its `Program` says, even with the default values.
         web_interface: false if the server's HTML pages have only a title, so that they show the placeholder's card.
+        in_engine: whether a component of the engine does the program's work.
     """
 
     variables: tuple[str, ...] = ()
@@ -33,6 +34,7 @@ class Declaration(msgspec.Struct, frozen=True, omit_defaults=True, forbid_unknow
     versions: tuple[int, int] | None = None
     shutdown: bool = False
     web_interface: bool = True
+    in_engine: bool = False
 
 
 READS_ALL = Declaration(variables=("*",), arguments=("*",), files=("*",))

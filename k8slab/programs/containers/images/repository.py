@@ -94,6 +94,8 @@ class Image:
         program = self.program
         if program.server is not None or program.client or program.runs_for is not None:
             return False
+        if self.simulates is not None and self.simulates.in_engine:
+            return False
         started = {word.rpartition("/")[2] for word in (*self.entrypoint, *self.cmd)}
         started.discard("pause")  # The real pause program does nothing either.
         return program.stand_in or any(name.rpartition("/")[2] in started for name in self.binaries)
