@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-MINOR, PATCH = 36, 2
+MINOR, PATCH = 37, 2
 
 #: The minor release, as `1.MINOR`.
 RELEASE = f"1.{MINOR}"

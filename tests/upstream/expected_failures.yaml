@@ -18,7 +18,7 @@
   reason: The test waits for a generated token Secret. Kubernetes has generated none since v1.24.
 171:
   subject: the output of kubectl version
-  reason: The test expects the Git commit of the server's build. The lab reports none, like the recorded v1.36.2, which was built without Git.
+  reason: The test expects the Git commit of the server's build. The lab reports none, like the recorded v1.37.2, which was built without Git.
 177:
   subject: patching an Event of events.k8s.io
   reason: The test changes the Event's note through v1. A real v1.34.3 rejects that as immutable, and so does the lab.

@@ -18,7 +18,7 @@ kind: Pod
 metadata: {name: client}
 spec:
   serviceAccountName: robot
-  containers: [{name: client, image: "alpine/k8s:1.36.2", command: [sleep, infinity]}]
+  containers: [{name: client, image: "alpine/k8s:1.37.2", command: [sleep, infinity]}]
 """
 SCHEDULER = """
 apiVersion: v1
@@ -38,7 +38,7 @@ spec:
   serviceAccountName: robot
   containers:
   - name: scheduler
-    image: registry.k8s.io/kube-scheduler:v1.36.2
+    image: registry.k8s.io/kube-scheduler:v1.37.2
     command: [kube-scheduler, --config=/etc/second/config.yaml]
     volumeMounts: [{name: config, mountPath: /etc/second}]
   volumes: [{name: config, configMap: {name: second}}]

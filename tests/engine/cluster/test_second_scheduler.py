@@ -6,7 +6,7 @@ import pytest
 
 from k8slab import Lab
 
-IMAGE = "registry.k8s.io/kube-scheduler:v1.36.2"
+IMAGE = "registry.k8s.io/kube-scheduler:v1.37.2"
 HEAD = {"apiVersion": "kubescheduler.config.k8s.io/v1", "kind": "KubeSchedulerConfiguration"}
 ALONE = {"leaderElection": {"leaderElect": False}}
 PACKING = [{"name": "NodeResourcesFit", "args": {"scoringStrategy": {"type": "MostAllocated"}}}]

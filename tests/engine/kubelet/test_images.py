@@ -44,7 +44,7 @@ def test_upper_case_names_are_explained():
     "name",
     [
         "nginx:1.14.2", "nginx:1.27-alpine", "redis:alpine", "postgres:15-alpine", "busybox:1.36", "mysql:8.0",
-        "registry.k8s.io/kube-apiserver:v1.36.2", "gcr.io/google-samples/gb-frontend:v5", "perl:5.34.0",
+        "registry.k8s.io/kube-apiserver:v1.37.2", "gcr.io/google-samples/gb-frontend:v5", "perl:5.34.0",
         "dockersamples/examplevotingapp_vote", "gcr.io/google-samples/cassandra:v14", "python:3.12-slim-bookworm",
     ],
 )  # fmt: skip

@@ -34,7 +34,7 @@ def test_registration(bench):
     assert found.metadata.labels["kubernetes.io/hostname"] == "worker-1"
     assert found.status.capacity["cpu"] == "8"
     assert found.status.allocatable["pods"] == "110"
-    assert found.status.nodeInfo.kubeletVersion == "v1.36.2"
+    assert found.status.nodeInfo.kubeletVersion == "v1.37.2"
     assert (ready(bench).status, ready(bench).reason) == ("True", "KubeletReady")
     assert lease(bench).metadata.ownerReferences[0].name == "worker-1"
     reasons = [e.reason for e in bench.client.list("events", "default").items]

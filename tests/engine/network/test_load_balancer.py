@@ -109,4 +109,4 @@ def test_the_label_that_excludes_a_node_may_say_false(lab):
 def test_kube_proxy_tells_its_mode_and_what_it_did(lab):
     assert lab.node("worker-1").sh("curl -s localhost:10249/proxyMode", echo=False).stdout == "iptables"
     log = lab.kubectl("-n kube-system logs ds/kube-proxy", echo=False).stdout
-    assert 'server_linux.go:136] "Using iptables Proxier"' in log and 'version="v1.36.2"' in log
+    assert 'server_linux.go:136] "Using iptables Proxier"' in log and 'version="v1.37.2"' in log

@@ -36,7 +36,7 @@ def pod(api: Any, name: str) -> Pod:
 
 
 def test_discovery_by_kr8s(api: Any) -> None:
-    assert api.version()["gitVersion"] == "v1.36.2"
+    assert api.version()["gitVersion"] == "v1.37.2"
     names = {each["name"] for each in api.api_resources()}
     assert {"pods", "deployments", "cronjobs", "roles"} <= names
     assert api.whoami() == "kubernetes-admin"

@@ -20,7 +20,7 @@ def ns(kubectl: Kubectl, call: Caller, request: pytest.FixtureRequest) -> str:
 
 
 def test_version_and_nodes(kubectl: Kubectl) -> None:
-    assert "Server Version: v1.36.2" in kubectl("version")
+    assert "Server Version: v1.37.2" in kubectl("version")
     lines = kubectl("get nodes -o wide").splitlines()
     assert lines[0].split()[:5] == ["NAME", "STATUS", "ROLES", "AGE", "VERSION"]
     assert [line.split()[:3] for line in lines[1:]] == [

@@ -277,7 +277,7 @@ claim-in-use:
   cause: Deployment/web
   says: [Do not remove the finalizer]
 no-binding:
-  container: &lister {image: "registry.k8s.io/kubectl:v1.36.2", command: [kubectl, get, deployments, --watch]}
+  container: &lister {image: "registry.k8s.io/kubectl:v1.37.2", command: [kubectl, get, deployments, --watch]}
   cause: ServiceAccount/default
   says: [list, deployments]
 wrong-api-group:

@@ -8,7 +8,7 @@ from k8slab.explain.analysis.template import Template
 from tests.explain.diagnosis.applications import apply, caller, deployment, kubectl, secret, service, started
 from tests.explain.diagnosis.mistakes import manifest
 
-KUBECTL = "registry.k8s.io/kubectl:v1.36.2"
+KUBECTL = "registry.k8s.io/kubectl:v1.37.2"
 
 
 def first_fix(lab, target=None):

@@ -254,20 +254,20 @@ def test_an_upgrade_that_cannot_be_planned_is_refused(lab, node, command, said):
 
 def test_a_cluster_is_upgraded_as_the_manual_says():
     lab = Lab(workers=1)
-    assert "kubeadm upgrade apply v1.36.6" in sh(lab, "kubeadm upgrade plan", "control-plane-1").stdout
-    refused = sh(lab, "kubeadm upgrade apply v1.36.5 -y", "control-plane-1")
-    assert refused.exit_code == 1 and 'is higher than the kubeadm version "v1.36.2"' in refused.stderr
-    master = "apt-get install -y kubeadm='1.36.5-*'; kubeadm upgrade apply v1.36.5 -y"
-    assert 'was upgraded to "v1.36.5"' in sh(lab, master, "control-plane-1").stdout
+    assert "kubeadm upgrade apply v1.37.6" in sh(lab, "kubeadm upgrade plan", "control-plane-1").stdout
+    refused = sh(lab, "kubeadm upgrade apply v1.37.5 -y", "control-plane-1")
+    assert refused.exit_code == 1 and 'is higher than the kubeadm version "v1.37.2"' in refused.stderr
+    master = "apt-get install -y kubeadm='1.37.5-*'; kubeadm upgrade apply v1.37.5 -y"
+    assert 'was upgraded to "v1.37.5"' in sh(lab, master, "control-plane-1").stdout
     images = sh(
         lab, "crictl ps -a | grep -c Running; grep image: /etc/kubernetes/manifests/*", "control-plane-1"
     ).stdout
-    assert images.count(":v1.36.5") == 3
-    worker = "apt-get install -y kubeadm=1.36.5-1.1 kubelet=1.36.5-1.1; kubeadm upgrade node; systemctl restart kubelet"
+    assert images.count(":v1.37.5") == 3
+    worker = "apt-get install -y kubeadm=1.37.5-1.1 kubelet=1.37.5-1.1; kubeadm upgrade node; systemctl restart kubelet"
     sh(lab, worker)
     lab.run("20s")
     versions = lab.kubectl("get nodes --no-headers", echo=False).text
-    assert [line.split()[-1] for line in versions.splitlines()] == ["v1.36.2", "v1.36.5"]
+    assert [line.split()[-1] for line in versions.splitlines()] == ["v1.37.2", "v1.37.5"]
     assert "Version '1.20.0-1.1' for 'kubelet' was not found" in sh(lab, "apt install kubelet=1.20.0-1.1").stderr
 
 

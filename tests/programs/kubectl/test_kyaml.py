@@ -1,4 +1,4 @@
-"""KYAML as kubectl v1.36.3 writes it, and the order in which it leaves equal elements."""
+"""KYAML as kubectl v1.37.3 writes it, and the order in which it leaves equal elements."""
 
 from __future__ import annotations
 

@@ -26,7 +26,7 @@ def ask(lab, command, stdin=""):
 
 def test_the_version_is_the_clusters(lab):
     assert ask(lab, "version") == (
-        "Client Version: v1.36.2\nKustomize Version: v5.8.1\nServer Version: v1.36.2\n",
+        "Client Version: v1.37.2\nKustomize Version: v5.8.1\nServer Version: v1.37.2\n",
         "",
     )
 

@@ -153,7 +153,7 @@ def test_commands_that_need_a_cluster_report_a_made_up_option():
         ("mysql -BX -e 'select 1'", "-BX"),
         ("mongoexport -d shop -c orders --query={}", "--query"),
         ("kafka-consumer-groups.sh --reset-offsets --shift-by -2", "--shift-by"),
-        ("kubeadm upgrade apply v1.36.0 --dry-run", "--dry-run"),
+        ("kubeadm upgrade apply v1.37.0 --dry-run", "--dry-run"),
         ("kubeadm reset -f --dry-run", "--dry-run"),
         ("apt-get -s install curl", "-s"),
         ("nice -n 5 --made-up true", "--made-up"),

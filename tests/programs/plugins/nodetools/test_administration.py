@@ -25,7 +25,7 @@ def test_the_components_tell_their_flags(lab):
     assert plugins.startswith("      --enable-admission-plugins strings ")
     usual = plugins.partition("on by default (")[2].partition(")")[0].split(", ")
     assert {"NamespaceLifecycle", "ResourceQuota"} <= set(usual) and "NodeRestriction" not in usual
-    assert sh(lab, f"{asked} --version").stdout == "Kubernetes v1.36.2\n"
+    assert sh(lab, f"{asked} --version").stdout == "Kubernetes v1.37.2\n"
     assert "--cipher-suites ''" in sh(lab, "kubectl exec -n kube-system etcd-control-plane-1 -- etcd --help").stdout
 
 
@@ -75,11 +75,11 @@ def test_a_shell_on_a_machine_has_the_editor_that_it_names(lab):
 
 
 def test_a_held_package_stays_as_it_is(lab):
-    refused = sh(lab, "apt-mark hold kubeadm; apt-get install -y kubeadm=1.36.4-1.1", "worker-1")
+    refused = sh(lab, "apt-mark hold kubeadm; apt-get install -y kubeadm=1.37.4-1.1", "worker-1")
     assert refused.exit_code == 100
     assert "E: Held packages were changed and -y was used without --allow-change-held-packages.\n" in refused.stderr
-    script = "apt-mark unhold kubeadm; apt-get install -y kubeadm=1.36.4-1.1; kubeadm version -o short"
-    assert sh(lab, script, "worker-1").stdout.endswith("v1.36.4\n")
+    script = "apt-mark unhold kubeadm; apt-get install -y kubeadm=1.37.4-1.1; kubeadm version -o short"
+    assert sh(lab, script, "worker-1").stdout.endswith("v1.37.4\n")
 
 
 def test_a_service_starts_with_its_machine_while_it_is_enabled(lab):
@@ -94,7 +94,7 @@ def test_a_service_starts_with_its_machine_while_it_is_enabled(lab):
 
 def test_containerds_own_tools_show_what_the_kubelet_runs(lab):
     images = sh(lab, "ctr -n k8s.io images ls -q").stdout.splitlines()
-    assert "registry.k8s.io/kube-apiserver:v1.36.2" in images
+    assert "registry.k8s.io/kube-apiserver:v1.37.2" in images
     assert "registry.k8s.io/etcd:" in sh(lab, "ctr -n k8s.io containers ls").stdout
     assert sh(lab, "ctr containers ls -q").stdout == ""
     assert "SystemdCgroup = false" in sh(lab, "containerd config default").stdout

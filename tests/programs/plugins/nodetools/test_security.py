@@ -142,7 +142,7 @@ def test_trivy_says_that_nothing_is_known(lab):
 
 def test_installed_packages_are_listed_with_their_versions(lab):
     listed = sh(lab, "apt list --installed 2>/dev/null | grep kubelet").stdout
-    assert listed == "kubelet/unknown,now 1.36.2-1.1 amd64 [installed,upgradable to: 1.36.6-1.1]\n"
+    assert listed == "kubelet/unknown,now 1.37.2-1.1 amd64 [installed,upgradable to: 1.37.6-1.1]\n"
     assert sh(lab, "apt list --installed bash").stdout == "Listing...\nbash/stable,now 5.2.15-2+b8 amd64 [installed]\n"
     assert sh(lab, "dpkg -l | awk '$2 == \"openssl\" {print $3}'").stdout == "3.0.17-1~deb12u2\n"
     assert sh(lab, "apt-mark showhold").stdout == "kubeadm\nkubectl\nkubelet\n"

@@ -40,7 +40,7 @@ LINES = (
     ("crictl config --set timeout=10; crictl config --get timeout; grep timeout /etc/crictl.yaml", "10\ntimeout: 10\n"),
     ("crictl info | grep -o 'pause:.*' ; grep -c sandbox /etc/containerd/config.toml", 'pause:3.10.1"\n2\n'),
     ("kubeadm config view 2>&1 | head -1", 'invalid subcommand "view"\n'),
-    ("kubeadm upgrade diff 1.36.4 | grep '^+ .*apiserver'", r"\+ +image: registry.k8s.io/kube-apiserver:v1.36.4\n"),
+    ("kubeadm upgrade diff 1.37.4 | grep '^+ .*apiserver'", r"\+ +image: registry.k8s.io/kube-apiserver:v1.37.4\n"),
     ("kubectl -n kube-system get cm kubelet-config -o yaml | sed 's/maxPods: 110/maxPods: 90/' | kubectl replace -f -; "
      "kubeadm upgrade node phase kubelet-config >/dev/null; grep maxPods /var/lib/kubelet/config.yaml; "
      "systemctl restart kubelet; "

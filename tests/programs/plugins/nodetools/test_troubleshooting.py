@@ -104,15 +104,15 @@ def test_the_kubelet_is_removed_and_installed_again(lab):
     assert "kubelet: command not found" in gone.stderr
     assert "NotReady" in lab.kubectl(f"get node {WORKER}", echo=False).stdout
     assert "kubelet" not in sh(lab, "dpkg -l").stdout
-    back = sh(lab, "apt-get install -y kubelet=1.36.2-1.1; systemctl restart kubelet; sleep 20")
+    back = sh(lab, "apt-get install -y kubelet=1.37.2-1.1; systemctl restart kubelet; sleep 20")
     assert "0 upgraded, 1 newly installed" in back.stdout
     assert " Ready" in lab.kubectl(f"get node {WORKER}", echo=False).stdout
 
 
 def test_a_lost_program_comes_back_only_with_reinstall(lab):
-    install = "apt-get install -y {} kubelet=1.36.2-1.1 >/dev/null; kubelet --version"
+    install = "apt-get install -y {} kubelet=1.37.2-1.1 >/dev/null; kubelet --version"
     assert sh(lab, "rm /usr/bin/kubelet; " + install.format("")).exit_code == 127
-    assert sh(lab, install.format("--reinstall")).stdout == "Kubernetes v1.36.2\n"
+    assert sh(lab, install.format("--reinstall")).stdout == "Kubernetes v1.37.2\n"
 
 
 def test_etcd_logs_where_its_data_are_and_that_it_serves(lab):
