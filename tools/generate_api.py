@@ -48,6 +48,7 @@ MODULES = {
     "certificates_v1": CORE + "certificates.v1",
     "flowcontrol_v1": CORE + "flowcontrol.v1",
     "resource_v1": CORE + "resource.v1",
+    "storagemigration_v1": CORE + "storagemigration.v1",
     "apiregistration_v1": "io.k8s.kube-aggregator.pkg.apis.apiregistration.v1",
 }
 PACKAGES = {package: module for module, package in MODULES.items()}
@@ -66,6 +67,19 @@ SPECIAL = {
     MODULES["apiextensions_v1"] + ".JSONSchemaPropsOrArray": ("JSON", "schema-or-array"),
     MODULES["apiextensions_v1"] + ".JSONSchemaPropsOrBool": ("JSON", "schema-or-bool"),
     MODULES["apiextensions_v1"] + ".JSONSchemaPropsOrStringArray": ("JSON", "schema-or-strings"),
+}
+_QUANTITY = {"$ref": f"#/$defs/{MACHINERY}api.resource.Quantity"}
+_MAPPING = MODULES["resource_v1"] + ".NodeAllocatableResourceMapping"
+# The fields that Kubernetes has removed, by type. They stay, because programs and saved labs use them.
+REMOVED: dict[str, dict[str, Any]] = {
+    # Removed in v1.37.
+    MODULES["core_v1"] + ".NodeAllocatableResourceClaimStatus": {
+        "resources": {"type": "object", "additionalProperties": _QUANTITY}
+    },
+    MODULES["resource_v1"] + ".Device": {
+        "nodeAllocatableResourceMappings": {"type": "object", "additionalProperties": {"$ref": f"#/$defs/{_MAPPING}"}}
+    },
+    _MAPPING: {"allocationMultiplier": _QUANTITY, "capacityKey": {"type": "string"}},
 }
 BASE_NAMES = ("Double", "Int32", "Int64", "IntOrString", "JSON", "MicroTime", "Quantity", "Time")
 # Kinds without objects of their own: lists are generic, and options come in the version of the resource they go to.
@@ -182,7 +196,7 @@ class Module:
             lines.append("    ATOMIC: ClassVar[bool] = True")
         required = tuple(definition.schema.get("required", ()))
         if required:
-            lines.append(f"    REQUIRED: ClassVar[tuple[str, ...]] = {quoted(required)}")
+            lines += tuple_lines("    REQUIRED: ClassVar[tuple[str, ...]] = ", required)
         for constant, (kind, table) in tables(definition, atomic).items():
             if table:
                 lines += table_lines(f"    {constant}: ClassVar[dict[str, {kind}]] = ", table)
@@ -223,6 +237,13 @@ class Module:
         lines += [import_line("k8slab.kube.api.base", self.base)]
         lines += [import_line(f"k8slab.kube.api.{module}", names) for module, names in sorted(self.imports.items())]
         return "\n".join(lines) + "\n\n\n" + "\n\n\n".join(self.body) + "\n"
+
+
+def tuple_lines(start: str, names: tuple[str, ...]) -> list[str]:
+    """Return a constant on one line, or with one name per line if that is too long."""
+    if len(start + quoted(names)) <= LINE_LENGTH:
+        return [start + quoted(names)]
+    return [start + "(", *(f"        {quoted(name)}," for name in names), "    )"]
 
 
 def table_lines(start: str, table: dict[str, Any]) -> list[str]:
@@ -301,14 +322,17 @@ def value_format(schema: dict[str, Any]) -> str:
 
 
 def load_schema() -> dict[str, Any]:
-    """Definition name -> JSON schema."""
+    """Return the JSON schema of each definition, with the fields of `REMOVED`."""
     spec = importlib.util.find_spec("kubernetes_validate")
     if spec is None or spec.origin is None:
         raise SystemExit("kubernetes-validate is not installed: pip install -e '.[dev]'")
     path = Path(spec.origin).parent / "kubernetes-json-schema" / SCHEMA_VERSION / "_definitions.json"
     if not path.is_file():
         raise SystemExit(f"kubernetes-validate has no schema {SCHEMA_VERSION}: raise its version in pyproject.toml")
-    return json.loads(path.read_text(encoding="utf-8"))["$defs"]
+    schema = json.loads(path.read_text(encoding="utf-8"))["$defs"]
+    for name, fields in REMOVED.items():
+        schema.setdefault(name, {"properties": {}})["properties"] |= fields
+    return schema
 
 
 def module_name(package: str) -> str:

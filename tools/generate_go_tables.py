@@ -3,9 +3,10 @@
     python -m tools.generate_go_tables KUBECTL HELM KUBE_APISERVER
 
 OpenAPI has no protobuf field numbers, and does not say whether a field is a pointer, which decides whether
-`paused: false` is kept. Go programs contain both facts for their types. Each type is read from the first program that
-has it: kubectl lacks CustomResourceDefinition, and Helm also lacks APIService. `tests/comparison/install` and
-`tests/real_cluster/install` install the three programs. Nothing is written if a field of the API is missing from them.
+`paused: false` is kept. Go programs contain both facts for their types. Each field is read from the first program that
+has it: kubectl lacks CustomResourceDefinition and the fields that Kubernetes has removed, and Helm lacks APIService.
+`tests/comparison/install` and `tests/real_cluster/install` install the three programs. Nothing is written if a field of
+the API is missing from them.
 """
 
 from __future__ import annotations
@@ -66,11 +67,11 @@ def describe(binaries: list[Binary], key: str, cls: type[KubeStruct]) -> Describ
     """Return the protobuf numbers and the Go description of a class's fields. Exit if one is missing."""
     module, name = key.split(".")
     go_name = f"{PACKAGES.get(module, 'k8s.io/api/' + module.replace('_', '/'))}:{name}"
-    binary = next((each for each in binaries if go_name in each.structs), None)
-    if binary is None:
-        raise SystemExit(f"none of the programs has the type {go_name}")
-    fields = binary.fields(binary.structs[go_name])
-    found = {each: (numbers, field) for each, numbers, field in fields if each in contents(cls)}
+    found: Described = {}
+    for binary in binaries:
+        for each, numbers, field in binary.fields(binary.structs.get(go_name, [])):
+            if each in contents(cls):
+                found.setdefault(each, (numbers, field))
     if missing := sorted(contents(cls).keys() - found.keys()):
         raise SystemExit(f"{go_name} lacks {', '.join(missing)}: use programs of the API's version")
     return found

@@ -127,7 +127,7 @@ NUMBERS = {
     "authentication_v1.SelfSubjectReview": "1:metadata 2:status",
     "authentication_v1.SelfSubjectReviewStatus": "1:userInfo",
     "authentication_v1.TokenRequest": "1:metadata 2:spec 3:status",
-    "authentication_v1.TokenRequestSpec": "1:audiences 3:boundObjectRef 4:expirationSeconds",
+    "authentication_v1.TokenRequestSpec": "1:audiences 3:boundObjectRef 4:expirationSeconds 5:attestations",
     "authentication_v1.TokenRequestStatus": "1:token 2:expirationTimestamp",
     "authentication_v1.TokenReview": "1:metadata 2:spec 3:status",
     "authentication_v1.TokenReviewSpec": "1:token 2:audiences",
@@ -168,7 +168,8 @@ NUMBERS = {
     "autoscaling_v2.HPAScalingRules": "1:selectPolicy 2:policies 3:stabilizationWindowSeconds 4:tolerance",
     "autoscaling_v2.HorizontalPodAutoscaler": "1:metadata 2:spec 3:status",
     "autoscaling_v2.HorizontalPodAutoscalerBehavior": "1:scaleUp 2:scaleDown",
-    "autoscaling_v2.HorizontalPodAutoscalerCondition": "1:type 2:status 3:lastTransitionTime 4:reason 5:message",
+    "autoscaling_v2.HorizontalPodAutoscalerCondition": "1:type 2:status 3:lastTransitionTime 4:reason "
+    "5:message 6:observedGeneration",
     "autoscaling_v2.HorizontalPodAutoscalerSpec": "1:scaleTargetRef 2:minReplicas 3:maxReplicas 4:metrics 5:behavior",
     "autoscaling_v2.HorizontalPodAutoscalerStatus": "1:observedGeneration 2:lastScaleTime 3:currentReplicas "
     "4:desiredReplicas 5:currentMetrics 6:conditions",
@@ -189,10 +190,12 @@ NUMBERS = {
     "batch_v1.CronJobStatus": "1:active 4:lastScheduleTime 5:lastSuccessfulTime",
     "batch_v1.Job": "1:metadata 2:spec 3:status",
     "batch_v1.JobCondition": "1:type 2:status 3:lastProbeTime 4:lastTransitionTime 5:reason 6:message",
+    "batch_v1.JobSchedulingConfiguration": "1:schedulingPolicy 2:schedulingConstraints 3:disruptionMode "
+    "4:resourceClaims",
     "batch_v1.JobSpec": "1:parallelism 2:completions 3:activeDeadlineSeconds 4:selector 5:manualSelector "
     "6:template 7:backoffLimit 8:ttlSecondsAfterFinished 9:completionMode 10:suspend "
     "11:podFailurePolicy 12:backoffLimitPerIndex 13:maxFailedIndexes "
-    "14:podReplacementPolicy 15:managedBy 16:successPolicy",
+    "14:podReplacementPolicy 15:managedBy 16:successPolicy 17:scheduling",
     "batch_v1.JobStatus": "1:conditions 2:startTime 3:completionTime 4:active 5:succeeded 6:failed "
     "7:completedIndexes 8:uncountedTerminatedPods 9:ready 10:failedIndexes "
     "11:terminating",
@@ -210,6 +213,15 @@ NUMBERS = {
     "certificates_v1.CertificateSigningRequestSpec": "1:request 2:username 3:uid 4:groups 5:usages 6:extra "
     "7:signerName 8:expirationSeconds",
     "certificates_v1.CertificateSigningRequestStatus": "1:conditions 2:certificate",
+    "certificates_v1.ClusterTrustBundle": "1:metadata 2:spec",
+    "certificates_v1.ClusterTrustBundleSpec": "1:signerName 2:trustBundle",
+    "certificates_v1.PodCertificateRequest": "1:metadata 2:spec 3:status",
+    "certificates_v1.PodCertificateRequestSpec": "1:signerName 2:podName 3:podUID 4:serviceAccountName "
+    "5:serviceAccountUID 6:nodeName 7:nodeUID "
+    "8:maxExpirationSeconds 11:unverifiedUserAnnotations "
+    "12:stubPKCS10Request",
+    "certificates_v1.PodCertificateRequestStatus": "1:conditions 2:certificateChain 4:notBefore "
+    "5:beginRefreshAt 6:notAfter",
     "coordination_v1.Lease": "1:metadata 2:spec",
     "coordination_v1.LeaseSpec": "1:holderIdentity 2:leaseDurationSeconds 3:acquireTime 4:renewTime "
     "5:leaseTransitions 6:strategy 7:preferredHolder",
@@ -232,7 +244,7 @@ NUMBERS = {
     "core_v1.CinderPersistentVolumeSource": "1:volumeID 2:fsType 3:readOnly 4:secretRef",
     "core_v1.CinderVolumeSource": "1:volumeID 2:fsType 3:readOnly 4:secretRef",
     "core_v1.ClientIPConfig": "1:timeoutSeconds",
-    "core_v1.ClusterTrustBundleProjection": "1:name 2:signerName 3:labelSelector 4:path 5:optional",
+    "core_v1.ClusterTrustBundleProjection": "1:name 2:signerName 3:labelSelector 4:path 5:optional 6:user",
     "core_v1.ComponentCondition": "1:type 2:status 3:message 4:error",
     "core_v1.ComponentStatus": "1:metadata 2:conditions",
     "core_v1.ConfigMap": "1:metadata 2:data 3:binaryData 4:immutable",
@@ -240,7 +252,7 @@ NUMBERS = {
     "core_v1.ConfigMapKeySelector": "1.1:name 2:key 3:optional",
     "core_v1.ConfigMapNodeConfigSource": "1:namespace 2:name 3:uid 4:resourceVersion 5:kubeletConfigKey",
     "core_v1.ConfigMapProjection": "1.1:name 2:items 4:optional",
-    "core_v1.ConfigMapVolumeSource": "1.1:name 2:items 3:defaultMode 4:optional",
+    "core_v1.ConfigMapVolumeSource": "1.1:name 2:items 3:defaultMode 4:optional 5:defaultUser",
     "core_v1.Container": "1:name 2:image 3:command 4:args 5:workingDir 6:ports 7:env 8:resources "
     "9:volumeMounts 10:livenessProbe 11:readinessProbe 12:lifecycle "
     "13:terminationMessagePath 14:imagePullPolicy 15:securityContext 16:stdin "
@@ -262,9 +274,9 @@ NUMBERS = {
     "core_v1.ContainerUser": "1:linux",
     "core_v1.DaemonEndpoint": "1:Port",
     "core_v1.DownwardAPIProjection": "1:items",
-    "core_v1.DownwardAPIVolumeFile": "1:path 2:fieldRef 3:resourceFieldRef 4:mode",
-    "core_v1.DownwardAPIVolumeSource": "1:items 2:defaultMode",
-    "core_v1.EmptyDirVolumeSource": "1:medium 2:sizeLimit",
+    "core_v1.DownwardAPIVolumeFile": "1:path 2:fieldRef 3:resourceFieldRef 4:mode 5:user",
+    "core_v1.DownwardAPIVolumeSource": "1:items 2:defaultMode 3:defaultUser",
+    "core_v1.EmptyDirVolumeSource": "1:medium 2:sizeLimit 3:mode",
     "core_v1.EndpointAddress": "1:ip 2:targetRef 3:hostname 4:nodeName",
     "core_v1.EndpointPort": "1:name 2:port 3:protocol 4:appProtocol",
     "core_v1.EndpointSubset": "1:addresses 2:notReadyAddresses 3:ports",
@@ -285,6 +297,7 @@ NUMBERS = {
     "14:reportingComponent 15:reportingInstance",
     "core_v1.EventSeries": "1:count 2:lastObservedTime",
     "core_v1.EventSource": "1:component 2:host",
+    "core_v1.EvictionResponder": "1:name 2:priority",
     "core_v1.ExecAction": "1:command",
     "core_v1.FCVolumeSource": "1:targetWWNs 2:lun 3:fsType 4:readOnly 5:wwids",
     "core_v1.FileKeySelector": "1:volumeName 2:path 3:key 4:optional",
@@ -292,11 +305,11 @@ NUMBERS = {
     "core_v1.FlexVolumeSource": "1:driver 2:fsType 3:secretRef 4:readOnly 5:options",
     "core_v1.FlockerVolumeSource": "1:datasetName 2:datasetUUID",
     "core_v1.GCEPersistentDiskVolumeSource": "1:pdName 2:fsType 3:partition 4:readOnly",
-    "core_v1.GRPCAction": "1:port 2:service",
+    "core_v1.GRPCAction": "1:port 2:service 3:mode",
     "core_v1.GitRepoVolumeSource": "1:repository 2:revision 3:directory",
     "core_v1.GlusterfsPersistentVolumeSource": "1:endpoints 2:path 3:readOnly 4:endpointsNamespace",
     "core_v1.GlusterfsVolumeSource": "1:endpoints 2:path 3:readOnly",
-    "core_v1.HTTPGetAction": "1:path 2:port 3:host 4:scheme 5:httpHeaders",
+    "core_v1.HTTPGetAction": "1:path 2:port 3:host 4:scheme 5:httpHeaders 6:protocol",
     "core_v1.HTTPHeader": "1:name 2:value",
     "core_v1.HostAlias": "1:ip 2:hostnames",
     "core_v1.HostIP": "1:ip",
@@ -308,7 +321,7 @@ NUMBERS = {
     "8:chapAuthDiscovery 10:secretRef 11:chapAuthSession 12:initiatorName",
     "core_v1.ImageVolumeSource": "1:reference 2:pullPolicy",
     "core_v1.ImageVolumeStatus": "1:imageRef",
-    "core_v1.KeyToPath": "1:key 2:path 3:mode",
+    "core_v1.KeyToPath": "1:key 2:path 3:mode 4:user",
     "core_v1.Lifecycle": "1:postStart 2:preStop 3:stopSignal",
     "core_v1.LifecycleHandler": "1:exec 2:httpGet 3:tcpSocket 4:sleep",
     "core_v1.LimitRange": "1:metadata 2:spec",
@@ -329,25 +342,29 @@ NUMBERS = {
     "core_v1.NodeAddress": "1:type 2:address",
     "core_v1.NodeAffinity": "1:requiredDuringSchedulingIgnoredDuringExecution "
     "2:preferredDuringSchedulingIgnoredDuringExecution",
-    "core_v1.NodeAllocatableResourceClaimStatus": "1:resourceClaimName 2:containers 3:resources",
+    "core_v1.NodeAllocatableMappedResources": "1:name 2:quantity",
+    "core_v1.NodeAllocatableOverheadResources": "1:name 2:perPod 3:perContainer",
+    "core_v1.NodeAllocatableResourceClaimStatus": "1:resourceClaimName 2:containers 3:resources 4:mapping 5:overhead",
     "core_v1.NodeCondition": "1:type 2:status 3:lastHeartbeatTime 4:lastTransitionTime 5:reason 6:message",
     "core_v1.NodeConfigSource": "2:configMap",
     "core_v1.NodeConfigStatus": "1:assigned 2:active 3:lastKnownGood 4:error",
     "core_v1.NodeDaemonEndpoints": "1:kubeletEndpoint",
     "core_v1.NodeFeatures": "1:supplementalGroupsPolicy",
+    "core_v1.NodePodPreemptionPolicy": "1:disableResizePreemption",
     "core_v1.NodeRuntimeHandler": "1:name 2:features",
     "core_v1.NodeRuntimeHandlerFeatures": "1:recursiveReadOnlyMounts 2:userNamespaces",
     "core_v1.NodeSelector": "1:nodeSelectorTerms",
     "core_v1.NodeSelectorRequirement": "1:key 2:operator 3:values",
     "core_v1.NodeSelectorTerm": "1:matchExpressions 2:matchFields",
-    "core_v1.NodeSpec": "1:podCIDR 2:externalID 3:providerID 4:unschedulable 5:taints 6:configSource 7:podCIDRs",
+    "core_v1.NodeSpec": "1:podCIDR 2:externalID 3:providerID 4:unschedulable 5:taints 6:configSource "
+    "7:podCIDRs 8:podPreemptionPolicy",
     "core_v1.NodeStatus": "1:capacity 2:allocatable 3:phase 4:conditions 5:addresses 6:daemonEndpoints "
     "7:nodeInfo 8:images 9:volumesInUse 10:volumesAttached 11:config 12:runtimeHandlers "
     "13:features 14:declaredFeatures",
     "core_v1.NodeSwapStatus": "1:capacity",
     "core_v1.NodeSystemInfo": "1:machineID 2:systemUUID 3:bootID 4:kernelVersion 5:osImage "
     "6:containerRuntimeVersion 7:kubeletVersion 8:kubeProxyVersion "
-    "9:operatingSystem 10:architecture 11:swap",
+    "9:operatingSystem 10:architecture 11:swap 12:runningInUserNamespace",
     "core_v1.ObjectFieldSelector": "1:apiVersion 2:fieldPath",
     "core_v1.ObjectReference": "1:kind 2:namespace 3:name 4:uid 5:apiVersion 6:resourceVersion 7:fieldPath",
     "core_v1.PersistentVolume": "1:metadata 2:spec 3:status",
@@ -358,7 +375,8 @@ NUMBERS = {
     "9:volumeAttributesClassName",
     "core_v1.PersistentVolumeClaimStatus": "1:phase 2:accessModes 3:capacity 4:conditions "
     "5:allocatedResources 7:allocatedResourceStatuses "
-    "8:currentVolumeAttributesClassName 9:modifyVolumeStatus",
+    "8:currentVolumeAttributesClassName 9:modifyVolumeStatus "
+    "10:healthStatus",
     "core_v1.PersistentVolumeClaimTemplate": "1:metadata 2:spec",
     "core_v1.PersistentVolumeClaimVolumeSource": "1:claimName 2:readOnly",
     "core_v1.PersistentVolumeSpec": "1:capacity 2.1:gcePersistentDisk 2.2:awsElasticBlockStore 2.3:hostPath "
@@ -379,7 +397,7 @@ NUMBERS = {
     "core_v1.PodAntiAffinity": "1:requiredDuringSchedulingIgnoredDuringExecution "
     "2:preferredDuringSchedulingIgnoredDuringExecution",
     "core_v1.PodCertificateProjection": "1:signerName 2:keyType 3:maxExpirationSeconds 4:credentialBundlePath "
-    "5:keyPath 6:certificateChainPath 7:userAnnotations",
+    "5:keyPath 6:certificateChainPath 7:userAnnotations 8:user",
     "core_v1.PodCondition": "1:type 2:status 3:lastProbeTime 4:lastTransitionTime 5:reason 6:message "
     "7:observedGeneration",
     "core_v1.PodDNSConfig": "1:nameservers 2:searches 3:options",
@@ -405,20 +423,22 @@ NUMBERS = {
     "28:readinessGates 29:runtimeClassName 30:enableServiceLinks 31:preemptionPolicy "
     "32:overhead 33:topologySpreadConstraints 34:ephemeralContainers 35:setHostnameAsFQDN "
     "36:os 37:hostUsers 38:schedulingGates 39:resourceClaims 40:resources "
-    "41:hostnameOverride 43:schedulingGroup",
+    "41:hostnameOverride 43:schedulingGroup 44:evictionResponders",
     "core_v1.PodStatus": "1:phase 2:conditions 3:message 4:reason 5:hostIP 6:podIP 7:startTime "
     "8:containerStatuses 9:qosClass 10:initContainerStatuses 11:nominatedNodeName "
     "12:podIPs 13:ephemeralContainerStatuses 14:resize 15:resourceClaimStatuses "
     "16:hostIPs 17:observedGeneration 18:extendedResourceClaimStatus "
-    "19:allocatedResources 20:resources 21:nodeAllocatableResourceClaimStatuses",
+    "19:allocatedResources 20:resources 21:nodeAllocatableResourceClaimStatuses "
+    "22:volumeHealth",
     "core_v1.PodTemplate": "1:metadata 2:template",
     "core_v1.PodTemplateSpec": "1:metadata 2:spec",
+    "core_v1.PodVolumeHealth": "1:name 2:healthConditions 3:lastTransitionTime",
     "core_v1.PortStatus": "1:port 2:protocol 3:error",
     "core_v1.PortworxVolumeSource": "1:volumeID 2:fsType 3:readOnly",
     "core_v1.PreferredSchedulingTerm": "1:weight 2:preference",
     "core_v1.Probe": "1.1:exec 1.2:httpGet 1.3:tcpSocket 1.4:grpc 2:initialDelaySeconds 3:timeoutSeconds "
     "4:periodSeconds 5:successThreshold 6:failureThreshold 7:terminationGracePeriodSeconds",
-    "core_v1.ProjectedVolumeSource": "1:sources 2:defaultMode",
+    "core_v1.ProjectedVolumeSource": "1:sources 2:defaultMode 3:defaultUser",
     "core_v1.QuobyteVolumeSource": "1:registry 2:volume 3:readOnly 4:user 5:group 6:tenant",
     "core_v1.RBDPersistentVolumeSource": "1:monitors 2:image 3:fsType 4:pool 5:user 6:keyring 7:secretRef 8:readOnly",
     "core_v1.RBDVolumeSource": "1:monitors 2:image 3:fsType 4:pool 5:user 6:keyring 7:secretRef 8:readOnly",
@@ -448,13 +468,13 @@ NUMBERS = {
     "core_v1.SecretKeySelector": "1.1:name 2:key 3:optional",
     "core_v1.SecretProjection": "1.1:name 2:items 4:optional",
     "core_v1.SecretReference": "1:name 2:namespace",
-    "core_v1.SecretVolumeSource": "1:secretName 2:items 3:defaultMode 4:optional",
+    "core_v1.SecretVolumeSource": "1:secretName 2:items 3:defaultMode 4:optional 5:defaultUser",
     "core_v1.SecurityContext": "1:capabilities 2:privileged 3:seLinuxOptions 4:runAsUser 5:runAsNonRoot "
     "6:readOnlyRootFilesystem 7:allowPrivilegeEscalation 8:runAsGroup 9:procMount "
     "10:windowsOptions 11:seccompProfile 12:appArmorProfile",
     "core_v1.Service": "1:metadata 2:spec 3:status",
     "core_v1.ServiceAccount": "1:metadata 2:secrets 3:imagePullSecrets 4:automountServiceAccountToken",
-    "core_v1.ServiceAccountTokenProjection": "1:audience 2:expirationSeconds 3:path",
+    "core_v1.ServiceAccountTokenProjection": "1:audience 2:expirationSeconds 3:path 4:user",
     "core_v1.ServicePort": "1:name 2:protocol 3:port 4:targetPort 5:nodePort 6:appProtocol",
     "core_v1.ServiceSpec": "1:ports 2:selector 3:clusterIP 4:type 5:externalIPs 7:sessionAffinity "
     "8:loadBalancerIP 9:loadBalancerSourceRanges 10:externalName "
@@ -485,8 +505,10 @@ NUMBERS = {
     "2.23:photonPersistentDisk 2.24:portworxVolume 2.25:scaleIO 2.26:projected "
     "2.27:storageos 2.28:csi 2.29:ephemeral 2.30:image",
     "core_v1.VolumeDevice": "1:name 2:devicePath",
+    "core_v1.VolumeHealthCondition": "1:status 2:reason 3:message",
+    "core_v1.VolumeHealthStatus": "1:healthConditions 2:lastTransitionTime",
     "core_v1.VolumeMount": "1:name 2:readOnly 3:mountPath 4:subPath 5:mountPropagation 6:subPathExpr "
-    "7:recursiveReadOnly",
+    "7:recursiveReadOnly 8:bindMountOptions",
     "core_v1.VolumeMountStatus": "1:name 2:mountPath 3:readOnly 4:recursiveReadOnly 5:volumeStatus",
     "core_v1.VolumeNodeAffinity": "1:required",
     "core_v1.VolumeProjection": "1:secret 2:downwardAPI 3:configMap 4:serviceAccountToken "
@@ -613,7 +635,8 @@ NUMBERS = {
     "resource_v1.CounterSet": "1:name 2:counters",
     "resource_v1.Device": "1:name 2:attributes 3:capacity 4:consumesCounters 5:nodeName 6:nodeSelector "
     "7:allNodes 8:taints 9:bindsToNode 10:bindingConditions 11:bindingFailureConditions "
-    "12:allowMultipleAllocations 13:nodeAllocatableResourceMappings",
+    "12:allowMultipleAllocations 13:nodeAllocatableResourceMappings "
+    "14:nodeAllocatableResources",
     "resource_v1.DeviceAllocationConfiguration": "1:source 2:requests 3.1:opaque",
     "resource_v1.DeviceAllocationResult": "1:results 2:config",
     "resource_v1.DeviceAttribute": "2:int 3:bool 4:string 5:version 6:ints 7:bools 8:strings 9:versions",
@@ -624,19 +647,28 @@ NUMBERS = {
     "resource_v1.DeviceClassConfiguration": "1.1:opaque",
     "resource_v1.DeviceClassSpec": "1:selectors 2:config 4:extendedResourceName",
     "resource_v1.DeviceConstraint": "1:requests 2:matchAttribute 3:distinctAttribute",
-    "resource_v1.DeviceCounterConsumption": "1:counterSet 2:counters",
+    "resource_v1.DeviceCounterConsumption": "1:counterSet 2:counters 3:compatibilityGroups",
+    "resource_v1.DeviceDerivedAttribute": "1:name 2:expression",
     "resource_v1.DeviceRequest": "1:name 2:exactly 3:firstAvailable",
     "resource_v1.DeviceRequestAllocationResult": "1:request 2:driver 3:pool 4:device 5:adminAccess "
     "6:tolerations 7:bindingConditions "
-    "8:bindingFailureConditions 9:shareID 10:consumedCapacity",
+    "8:bindingFailureConditions 9:shareID 10:consumedCapacity "
+    "11:skipNodeOperations",
     "resource_v1.DeviceSelector": "1:cel",
     "resource_v1.DeviceSubRequest": "1:name 2:deviceClassName 3:selectors 4:allocationMode 5:count "
-    "6:tolerations 7:capacity",
+    "6:tolerations 7:capacity 8:derivedAttributes",
     "resource_v1.DeviceTaint": "1:key 2:value 3:effect 4:timeAdded",
+    "resource_v1.DeviceTaintRule": "1:metadata 2:spec 3:status",
+    "resource_v1.DeviceTaintRuleSpec": "1:deviceSelector 2:taint",
+    "resource_v1.DeviceTaintRuleStatus": "1:conditions",
+    "resource_v1.DeviceTaintSelector": "2:driver 3:pool 4:device",
     "resource_v1.DeviceToleration": "1:key 2:operator 3:value 4:effect 5:tolerationSeconds",
     "resource_v1.ExactDeviceRequest": "1:deviceClassName 2:selectors 3:allocationMode 4:count 5:adminAccess "
-    "6:tolerations 7:capacity",
+    "6:tolerations 7:capacity 8:derivedAttributes",
     "resource_v1.NetworkDeviceData": "1:interfaceName 2:ips 3:hardwareAddress",
+    "resource_v1.NodeAllocatableMapping": "1:capacityKey 2:capacityMultiplier 3:deviceMultiplier",
+    "resource_v1.NodeAllocatableOverhead": "1:perPod 2:perContainer",
+    "resource_v1.NodeAllocatableResource": "3:mapping 4:overhead",
     "resource_v1.NodeAllocatableResourceMapping": "1:capacityKey 2:allocationMultiplier",
     "resource_v1.OpaqueDeviceConfiguration": "1:driver 2:parameters",
     "resource_v1.ResourceClaim": "1:metadata 2:spec 3:status",
@@ -648,19 +680,29 @@ NUMBERS = {
     "resource_v1.ResourcePool": "1:name 2:generation 3:resourceSliceCount",
     "resource_v1.ResourceSlice": "1:metadata 2:spec",
     "resource_v1.ResourceSliceSpec": "1:driver 2:pool 3:nodeName 4:nodeSelector 5:allNodes 6:devices "
-    "7:perDeviceNodeSelection 8:sharedCounters",
+    "7:perDeviceNodeSelection 8:sharedCounters 9:partitionTypeAttribute "
+    "10:skipNodeOperations",
     "scheduling_v1.PriorityClass": "1:metadata 2:value 3:globalDefault 4:description 5:preemptionPolicy",
+    "scheduling_v1alpha3.TopologyConstraint": "1:key",
+    "scheduling_v1alpha3.WorkloadPodGroupDisruptionMode": "1:single 2:all",
+    "scheduling_v1alpha3.WorkloadPodGroupGangSchedulingPolicy": "1:minCount",
+    "scheduling_v1alpha3.WorkloadPodGroupResourceClaim": "1:name 2:resourceClaimName 3:resourceClaimTemplateName",
+    "scheduling_v1alpha3.WorkloadPodGroupSchedulingConstraints": "1:topology",
+    "scheduling_v1alpha3.WorkloadPodGroupSchedulingPolicy": "1:basic 2:gang",
     "storage_v1.CSIDriver": "1:metadata 2:spec",
     "storage_v1.CSIDriverSpec": "1:attachRequired 2:podInfoOnMount 3:volumeLifecycleModes 4:storageCapacity "
     "5:fsGroupPolicy 6:tokenRequests 7:requiresRepublish 8:seLinuxMount "
     "9:nodeAllocatableUpdatePeriodSeconds 10:serviceAccountTokenInSecrets "
     "11:preventPodSchedulingIfMissing",
-    "storage_v1.CSINode": "1:metadata 2:spec",
+    "storage_v1.CSINode": "1:metadata 2:spec 3:status",
     "storage_v1.CSINodeDriver": "1:name 2:nodeID 3:topologyKeys 4:allocatable",
     "storage_v1.CSINodeSpec": "1:drivers",
+    "storage_v1.CSINodeStatus": "1:storageHealth",
     "storage_v1.CSIStorageCapacity": "1:metadata 2:nodeTopology 3:storageClassName 4:capacity 5:maximumVolumeSize",
     "storage_v1.StorageClass": "1:metadata 2:provisioner 3:parameters 4:reclaimPolicy 5:mountOptions "
     "6:allowVolumeExpansion 7:volumeBindingMode 8:allowedTopologies",
+    "storage_v1.StorageHealth": "1:name 2:healthConditions",
+    "storage_v1.StorageHealthCondition": "1:status 2:reason 3:message 4:accessMode 5:volumeMode 6:lastTransitionTime",
     "storage_v1.TokenRequest": "1:audience 2:expirationSeconds",
     "storage_v1.VolumeAttachment": "1:metadata 2:spec 3:status",
     "storage_v1.VolumeAttachmentSource": "1:persistentVolumeName 2:inlineVolumeSpec",
@@ -669,4 +711,7 @@ NUMBERS = {
     "storage_v1.VolumeAttributesClass": "1:metadata 2:driverName 3:parameters",
     "storage_v1.VolumeError": "1:time 2:message 3:errorCode",
     "storage_v1.VolumeNodeResources": "1:count",
+    "storagemigration_v1.StorageVersionMigration": "1:metadata 2:spec 3:status",
+    "storagemigration_v1.StorageVersionMigrationSpec": "1:resource",
+    "storagemigration_v1.StorageVersionMigrationStatus": "1:conditions 2:resourceVersion",
 }
