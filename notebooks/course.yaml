@@ -314,7 +314,7 @@ tracks:
   ]
   afterwards: >-
     Build a cluster from two virtual machines with `kubeadm init` and `kubeadm join`. Back up and restore its etcd.
-    Then upgrade it to the next minor version, which the lab does not simulate.
+    Then upgrade it to the next minor version, after reading the release notes.
 - name: internals
   title: How Kubernetes works
   summary: Study each component, then write your own control plane in Python.
@@ -423,7 +423,7 @@ curricula:
     - competency: Cluster lifecycle
       lessons: [etcd, kubeadm]
       exercises: [restore-a-backup, patch-upgrade]
-      note: Upgrades across minor versions are explained, but not simulated.
+      note: The lesson upgrades to the next minor version, and the exercise to a patch release.
     - competency: A highly available control plane
       lessons: [high-availability, kubeadm]
       exercises: [find-the-leader, how-many-masters, no-majority]

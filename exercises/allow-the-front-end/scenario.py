@@ -2,6 +2,8 @@
 
 from k8slab import Lab
 
+KUBERNETES = "v1.37.2"
+
 API = """
 apiVersion: apps/v1
 kind: Deployment

@@ -4,6 +4,8 @@ from random import Random
 
 from k8slab import Lab, Program
 
+KUBERNETES = "v1.37.2"
+
 NAMESPACES = ("default", "finance", "media")
 CONTAINERS = ("reader", "worker", "writer")
 #: Each Pod's tier, CPU usage in millicores by container, memory usage in MiB, and CPU request in millicores.

@@ -2,6 +2,8 @@
 
 from k8slab import Image, Lab, Program
 
+KUBERNETES = "v1.37.2"
+
 DIAGNOSIS_IS_HINT = True
 
 LEDGER = Program(

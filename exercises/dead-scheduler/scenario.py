@@ -2,6 +2,9 @@
 
 from k8slab import Lab
 
+#: Submissions name the images of this version.
+KUBERNETES = "v1.36.2"
+
 DIAGNOSIS_IS_HINT = True
 
 FILE = "/etc/kubernetes/manifests/kube-scheduler.yaml"

@@ -2,6 +2,8 @@
 
 from k8slab import Lab
 
+KUBERNETES = "v1.37.2"
+
 
 def scenario(seed):
     return Lab(workers=2, seed=seed)

@@ -2,6 +2,8 @@
 
 from k8slab import Lab
 
+KUBERNETES = "v1.37.2"
+
 
 def scenario(seed):
     lab = Lab(workers=1, control_planes=5, seed=seed)

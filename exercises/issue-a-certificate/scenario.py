@@ -2,6 +2,8 @@
 
 from k8slab import Lab, addon_manifest
 
+KUBERNETES = "v1.37.2"
+
 AUTHORITY = """
 openssl req -x509 -newkey rsa:2048 -noenc -keyout ca.key -out ca.crt -days 3650 -subj "/CN=Company CA"
 kubectl create secret tls company-ca -n shop --cert=ca.crt --key=ca.key

@@ -2,6 +2,9 @@
 
 from k8slab import Lab
 
+#: Submissions name the packages of this version.
+KUBERNETES = "v1.36.2"
+
 FRESH_INSTALLATION = """
 kubeadm reset -f
 apt-mark unhold kubeadm kubelet

@@ -2,6 +2,8 @@
 
 from k8slab import Lab
 
+KUBERNETES = "v1.37.2"
+
 SERVICES = {"shop": 80, "api": 8080, "api-beta": 8080, "status": 80}
 CERTIFICATE = """
 openssl req -x509 -newkey rsa:2048 -noenc -keyout tls.key -out tls.crt \\

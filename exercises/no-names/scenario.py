@@ -2,6 +2,9 @@
 
 from k8slab import Lab
 
+#: Submissions name CoreDNS's Pods, whose names depend on the image.
+KUBERNETES = "v1.36.2"
+
 DIAGNOSIS_IS_HINT = True
 
 WEB = """

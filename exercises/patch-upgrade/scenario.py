@@ -2,6 +2,9 @@
 
 from k8slab import Lab, Program
 
+#: Submissions name the packages of this version.
+KUBERNETES = "v1.36.2"
+
 SHOP = """
 apiVersion: apps/v1
 kind: Deployment

@@ -2,6 +2,8 @@
 
 from k8slab import Lab
 
+KUBERNETES = "v1.37.2"
+
 PKI = "/etc/kubernetes/pki/etcd"
 SAVE = f"etcdctl --cacert={PKI}/ca.crt --cert={PKI}/server.crt --key={PKI}/server.key snapshot save /opt/backup.db"
 

@@ -2,6 +2,8 @@
 
 from k8slab import Lab, addon_manifest
 
+KUBERNETES = "v1.37.2"
+
 CERTIFICATE = """
 openssl req -x509 -newkey rsa:2048 -noenc -keyout tls.key -out tls.crt \\
   -subj /CN=shop.example.com -addext subjectAltName=DNS:shop.example.com

@@ -2,6 +2,8 @@
 
 from k8slab import Lab
 
+KUBERNETES = "v1.37.2"
+
 COMMANDS = (
     "create namespace shop",
     "-n shop create configmap prices --from-literal=tea=3",

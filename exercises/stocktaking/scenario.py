@@ -4,6 +4,8 @@ from random import Random
 
 from k8slab import Lab
 
+KUBERNETES = "v1.37.2"
+
 SHOPS = ("north", "south", "harbour")
 TEAMS = ("badgers", "herons", "otters", "voles")
 MANIFEST = """

@@ -20,8 +20,7 @@ VERSION = re.compile(
 BUSYBOX = re.compile(r"busybox(:| v)[\d.]+", re.IGNORECASE)
 #: Text that stays as it is when the lab's version changes, by file.
 FIXED = {
-    "base/kubernetes_version.py": "1.36.2",  # The version of files that state none.
-    "engine/scheduler/plugins/balanced_allocation.py": "v1.36",  # The name of a scoring rule.
+    "course/exam_tasks/upgrade_minor_version.py": "1.37",  # Stored exams name the task's packages.
     "programs/containers/catalog/systems.yaml": "{1: 29-36}",  # BusyBox's tags.
     "programs/plugins/nodetools/minikube.py": "v1.37.0",  # minikube's own version.
     # The cluster autoscaler has its own releases, and submissions depend on an add-on's manifest.

@@ -670,9 +670,13 @@ kubeadm:
   init:
     right:
     - {"sleep 30\n": ""}
-  worker-kubelet:
+  repository:
+    right: [{s/v1.36/v1.37/: s/36/37/}]
+    wrong:
+    - [{s/v1.36/v1.37/: s/v1.36/v1.37.2/}, without a patch number]
+  worker-node:
     right:
-    - {"kubeadm='1.36.5-*'": "kubeadm='1.36.5-*' kubectl='1.36.5-*'", "sleep 30\n": ""}
+    - {"kubeadm='1.37.2-*'": "kubeadm='1.37.2-*' kubectl='1.37.2-*'", "sleep 30\n": ""}
     wrong:
     - [{"kubectl uncordon worker-1": ""}, "still cordoned"]
     - [{"drain worker-1 --ignore-daemonsets": "cordon worker-1"}, "Drain the node"]

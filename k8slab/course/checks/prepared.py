@@ -10,8 +10,10 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from k8slab.base import textfile
+from k8slab.base.kubernetes_version import GIT_VERSION, LEGACY_VERSION
 from k8slab.base.sim.journal import Entry, Journal
 from k8slab.engine.cluster.cache import booted
+from k8slab.engine.cluster.default_version import starting_at
 from k8slab.errors import K8sLabError
 
 if TYPE_CHECKING:
@@ -22,6 +24,8 @@ FOREIGN = (
     "`lab = exercise.lab()`"
 )
 
+_VERSION = re.compile(r"""^KUBERNETES\b[^=\n]*= *["']?([^"'\s]*)""", re.M)
+
 #: The journal entries that each prepared lab starts with, by cache key.
 _BEGINNINGS: dict[str | None, list[Entry]] = {}
 
@@ -30,12 +34,24 @@ def scenario_of(exercise: Path, own: Mapping[str, Any]) -> str:
     """Return the source of an exercise's ``scenario.py``, or "" if it has none.
 
     The learner's ``own`` values (from ``own.py``) are appended, if there are any, so each learner gets a different
-    source and lab.
+    source and lab. A file that states no version of Kubernetes gets `LEGACY_VERSION`, for which it was written.
     """
     path = exercise / "scenario.py"
     if not path.is_file():
         return ""
-    return with_values(textfile.read(path), own)
+    source = textfile.read(path)
+    return with_values(source if _VERSION.search(source) else at_version(source, LEGACY_VERSION), own)
+
+
+def at_version(scenario: str, version: str) -> str:
+    """Return a scenario's source whose labs start with this version of Kubernetes."""
+    return f"{scenario}\nKUBERNETES = {version!r}\n"
+
+
+def version_of(scenario: str) -> str:
+    """Return the version of Kubernetes that a scenario's source states, or else the lab's."""
+    found = _VERSION.search(scenario)
+    return found[1] if found else GIT_VERSION
 
 
 def with_values(scenario: str, own: Mapping[str, Any]) -> str:
@@ -70,7 +86,7 @@ def diagnosis_is_hint(scenario: str) -> bool:
 def make(scenario: str, seed: int) -> Lab:
     """Create the lab like ``prepare``, but without the cache. Raises K8sLabError if the source cannot be loaded."""
     namespace: dict[str, Any] = {}
-    with booted.unasked():
+    with booted.unasked(), starting_at(version_of(scenario)):
         try:
             # This is trusted code from the course, never from a submission.
             exec(compile(scenario, "scenario.py", "exec"), namespace)

@@ -3,7 +3,8 @@
 Each module whose name does not start with an underscore is one template, in the format of ``checks/task.py``. It
 also has a ``TITLE``, its ``DOMAINS`` by exam, the ``LESSONS`` that teach it, and an ``EXPLANATION`` of the solution.
 Every check is a sub-task, and fails on the untouched lab. Its title may contain `{name}`, like the task's text.
-A new template sets ``ADAPTIVE_ONLY``, so that each seed keeps its tasks.
+A new template sets ``ADAPTIVE_ONLY``, so that each seed keeps its tasks. One that supersedes another names it in
+``REPLACES`` instead, and takes its place in exams from its ``EDITION`` on.
 `documentation.yaml` lists the pages that a task links to.
 """
 
@@ -17,9 +18,10 @@ from typing import Any
 from urllib.parse import urljoin
 
 from k8slab.base import package_data
+from k8slab.base.kubernetes_version import GIT_VERSION
 from k8slab.base.sim.seed import Streams
 from k8slab.course.checks.check import Check, checks_of
-from k8slab.course.checks.prepared import with_values
+from k8slab.course.checks.prepared import at_version, with_values
 from k8slab.course.checks.task import Task, filled
 from k8slab.kube.api import yaml_reader
 
@@ -36,6 +38,8 @@ class Template:
         lessons (tuple): The names of the lessons that teach what the task needs, the main one first.
         lesson (str): The name of that main lesson.
         is_adaptive_only (bool): Whether only adaptive exams and drills draw it.
+        replaces (str): The name of the template whose place it takes, or "".
+        edition (int): The first edition of the exams that has it.
     """
 
     def __init__(self, name: str) -> None:
@@ -46,14 +50,21 @@ class Template:
         self.lessons: tuple[str, ...] = self._module.LESSONS
         self.lesson = self.lessons[0]
         self.is_adaptive_only: bool = getattr(self._module, "ADAPTIVE_ONLY", False)
+        self.replaces: str = getattr(self._module, "REPLACES", "")
+        self.edition: int = getattr(self._module, "EDITION", 1)
 
-    def draw(self, seed: int) -> Task:
-        """Return this exam task with the random values of a seed. No lab is created until you call its ``lab()``."""
+    def draw(self, seed: int, kubernetes: str = GIT_VERSION) -> Task:
+        """Return this exam task with the random values of a seed. No lab is created until you call its ``lab()``.
+
+        ``kubernetes`` is the version of its cluster, unless the task sets one.
+        """
         module = self._module
         random = Streams(seed).stream(f"exam task/{self.name}")
         own = module.own(random)
         # The scenario imports the module, because the browser site has bytecode but no source files.
         scenario = with_values(f"from {module.__name__} import scenario", own)
+        if kubernetes != GIT_VERSION:
+            scenario = at_version(scenario, kubernetes)
         text, solution = filled(module.TASK, own), filled(module.SOLUTION, own)
         checks = [
             Check(one.function, filled(one.title, own), one.points, one.answers, one.hint)

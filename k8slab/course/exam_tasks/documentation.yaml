@@ -40,7 +40,8 @@ tasks/administer-cluster/configure-upgrade-etcd: [Operating etcd clusters for Ku
 tasks/administer-cluster/dns-custom-nameservers: [Customizing DNS Service, custom_dns]
 tasks/administer-cluster/dns-debugging-resolution: [Debugging DNS Resolution, cluster_dns]
 tasks/administer-cluster/kubeadm/kubeadm-certs: [Certificate Management with kubeadm, renew_certificate]
-tasks/administer-cluster/kubeadm/kubeadm-upgrade: [Upgrading kubeadm clusters, upgrade_control_plane]
+tasks/administer-cluster/kubeadm/kubeadm-upgrade: [Upgrading kubeadm clusters, upgrade_control_plane, upgrade_minor_version]
+tasks/administer-cluster/kubeadm/change-package-repository: [Changing the Kubernetes package repository, upgrade_minor_version]
 tasks/administer-cluster/safely-drain-node: [Safely Drain a Node, drain_node]
 reference/setup-tools/kubeadm/kubeadm-join: [kubeadm join, join_node]
 tasks/configure-pod-container/configure-liveness-readiness-startup-probes:

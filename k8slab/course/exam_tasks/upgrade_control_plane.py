@@ -2,7 +2,6 @@
 
 from random import Random
 
-from k8slab.base.kubernetes_version import PATCH, RELEASE
 from k8slab.course.checks.check import Case, check
 from k8slab.course.exam_tasks._setup import CONTROL_PLANE, Own, Setup, values
 from k8slab.course.exam_tasks._state import State
@@ -40,11 +39,11 @@ only when you upgrade its package and restart it.
 
 
 def own(random: Random) -> Own:
-    return values(random, version=f"{RELEASE}.{PATCH + random.randint(1, 3)}")
+    return values(random, version=f"1.36.{2 + random.randint(1, 3)}")
 
 
 def scenario(seed: int, own: Own) -> Lab:
-    setup = Setup(seed, own)
+    setup = Setup(seed, own, kubernetes="1.36")
     return setup.done("1s")
 
 

@@ -8,7 +8,7 @@ from typing import Annotated
 import msgspec
 
 from k8slab.base.i18n import _
-from k8slab.base.kubernetes_version import GIT_VERSION, stored_version
+from k8slab.base.kubernetes_version import GIT_VERSION, installable, stored_version
 from k8slab.base.sim.journal import Journal, JournalError
 from k8slab.course.checks.prepared import continued
 from k8slab.course.checks.task import Task
@@ -65,12 +65,17 @@ class Attempt(msgspec.Struct, omit_defaults=True):
     since: float = 0
     kubernetes: str = ""
 
+    @property
+    def cluster_version(self) -> str:
+        """The version of the tasks' clusters: the one with which the attempt began, if the lab can install it."""
+        return installable(stored_version(self.kubernetes))
+
     def version_notice(self) -> str:
         """Return a notice if the attempt began with another version of Kubernetes, and otherwise ""."""
         saved = stored_version(self.kubernetes)
         notice = _(
             "This exam began with Kubernetes {saved}, and this release of k8slab simulates {current}. "
-            "A right answer can fail for that reason."
+            "Its clusters keep their version numbers, but behave as in {current}."
         )
         return "" if saved == GIT_VERSION else notice.format(saved=saved, current=GIT_VERSION)
 

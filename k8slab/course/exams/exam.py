@@ -17,7 +17,7 @@ from k8slab.course.checks.prepared import since
 from k8slab.course.checks.shortcuts import replay_prepared
 from k8slab.course.exam_tasks import templates
 from k8slab.course.exams.attempt import CELL_PREFIX, Attempt, Outcome, Work, cell_id
-from k8slab.course.exams.paper import MINUTES, ExamError, ExamTask, draw, task_seed
+from k8slab.course.exams.paper import EDITION, MINUTES, ExamError, ExamTask, draw, task_seed
 from k8slab.course.exams.result import ExamResult, outcomes_of, share_of
 from k8slab.course.lessons.assessment import parse
 from k8slab.course.records.practice_history import priorities, records_here
@@ -52,13 +52,15 @@ class Exam:
             notebooks in your course folder have that history.
         assessment: The instructor's settings of a class exam, which ``exercise.own`` supplies with the seed. They give
             the length and the number of tasks. Such an exam cannot be discarded.
+        edition: With ``2``, the upgrade task is to the next minor version, instead of a patch release. The default is
+            1, so that a seed keeps its tasks. An adaptive exam has the newest edition.
 
     Attributes:
         tasks (list): The tasks, in order.
         minutes (int): The exam's length, including the learner's extra time.
 
     Raises:
-        ExamError: There is no such exam or domain, or the seed is invalid.
+        ExamError: There is no such exam, domain or edition, or the seed is invalid.
 
     Examples:
         >>> exam = Exam("cka", seed=7, domain="storage")
@@ -77,7 +79,9 @@ class Exam:
         *,
         adaptive: bool = False,
         assessment: Mapping[str, object] | None = None,
+        edition: int = 1,
     ) -> None:
+        self._edition = edition
         self.assessment = None if assessment is None else parse(assessment)
         if self.assessment and (domain is not None or adaptive or seed is None):
             raise ExamError(_("a class exam cannot be a drill or adaptive: use `Exam(KIND, **exercise.own)`"))
@@ -185,8 +189,10 @@ class Exam:
     def _begin(self) -> None:
         self.tasks = draw(self.kind, self.seed, self.domain, assessment=self.assessment)
         self._standard = [one.template.name for one in self.tasks]
+        if self._edition != 1:
+            self.tasks = draw(self.kind, self.seed, self.domain, assessment=self.assessment, edition=self._edition)
         if self._is_adaptive:
-            self.tasks = draw(self.kind, self.seed, self.domain, priorities(self._records, "task"))
+            self.tasks = draw(self.kind, self.seed, self.domain, priorities(self._records, "task"), edition=EDITION)
         self._attempt = Attempt([Work(one.template.name) for one in self.tasks], self.cell_id, kubernetes=GIT_VERSION)
         self._labs: dict[int, Lab] = {}
         self._refusal = ""  # why the stored attempt could not be restored
@@ -291,7 +297,8 @@ class Exam:
         # A later release may draw other tasks for the same seed, so the attempt's own tasks are kept.
         chosen = zip(self.tasks, (known[work.template] for work in attempt.work), strict=True)
         seed = task_seed(self.seed, self.assessment)
-        self.tasks = [one._replace(template=template, task=template.draw(seed)) for one, template in chosen]
+        version = attempt.cluster_version
+        self.tasks = [one._replace(template=template, task=template.draw(seed, version)) for one, template in chosen]
         self._attempt, self._labs = attempt, {}
         if notice := attempt.version_notice():
             print(notice)

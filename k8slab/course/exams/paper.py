@@ -17,6 +17,8 @@ TASKS, DRILL_TASKS = 17, 5
 MINUTES = 120
 PASS_PERCENT = 66
 MAX_SEED = 999_999_999
+#: The newest edition of the tasks. A seed draws from the first one, unless the exam names another.
+EDITION = 2
 
 
 class Domain(NamedTuple):
@@ -105,25 +107,33 @@ def draw(
     domain: str | None = None,
     priorities: Mapping[str, int] | None = None,
     assessment: Assessment | None = None,
+    edition: int = 1,
 ) -> list[ExamTask]:
     """Select and return the tasks of an exam or drill for a seed. No template appears twice.
 
     An adaptive exam has `priorities`: templates with a lower number are selected first, and the default number is 0.
-    A class exam has an `assessment`, which gives its number of tasks.
+    A class exam has an `assessment`, which gives its number of tasks. A later `edition` replaces single templates.
 
     Raises:
-        ExamError: There is no such exam or domain, or the seed is not a whole number in range.
+        ExamError: There is no such exam, domain or edition, or the seed is not a whole number in range.
     """
     positions = slots(kind, domain, assessment.tasks if assessment else TASKS)
     if not isinstance(seed, int) or isinstance(seed, bool) or not 0 <= seed <= MAX_SEED:
         problem = _("the seed must be a whole number from 0 to {most}, not {seed}")
         raise ExamError(problem.format(most=MAX_SEED, seed=repr(seed)))
+    if edition not in range(1, EDITION + 1):
+        raise ExamError(
+            _("the edition must be from 1 to {most}, not {edition}").format(most=EDITION, edition=repr(edition))
+        )
     seed = task_seed(seed, assessment)
+    successors = {one.replaces: one for one in templates().values() if one.replaces and one.edition <= edition}
     streams = Streams(seed)
-    rank = {name: (priorities or {}).get(name, 0) + streams.stream(f"{kind}/{name}").random() for name in templates()}
+    known = {name: successors.get(name, one) for name, one in templates().items()}
+    priority = {name: (priorities or {}).get(one.name, 0) for name, one in known.items()}
+    rank = {name: priority[name] + streams.stream(f"{kind}/{name}").random() for name in known}
     pools = {name: _candidates(kind, name, is_adaptive=priorities is not None) for name in DOMAINS[kind]}
     ranked = {name: iter(sorted(pool, key=lambda one: rank[one.name])) for name, pool in pools.items()}
-    chosen = [next(ranked[slot.domain]) for slot in positions]
+    chosen = [known[next(ranked[slot.domain]).name] for slot in positions]
     pairs = enumerate(zip(positions, chosen, strict=True), 1)
     return [ExamTask(number, *slot, template, template.draw(seed)) for number, (slot, template) in pairs]
 
@@ -135,5 +145,5 @@ def task_seed(seed: int, assessment: Assessment | None) -> int:
 
 def _candidates(kind: str, domain: str, is_adaptive: bool = False) -> list[Template]:
     # The grader draws a class exam again from its seed, so a new template must not change the tasks of any seed.
-    found = [one for one in templates().values() if one.domains.get(kind) == domain]
+    found = [one for one in templates().values() if one.domains.get(kind) == domain and not one.replaces]
     return [one for one in found if is_adaptive or not one.is_adaptive_only]

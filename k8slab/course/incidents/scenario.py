@@ -6,6 +6,7 @@ import json
 from collections.abc import Mapping
 from typing import Any
 
+from k8slab.base.kubernetes_version import LEGACY_VERSION
 from k8slab.course.checks.task import filled
 from k8slab.course.incidents import catalogue, users
 from k8slab.course.incidents.catalogue import IncidentError
@@ -42,7 +43,9 @@ def scenario(seed: int, own: Mapping[str, Any]) -> Lab:
         IncidentError: A command of a fault entry failed, or the faults do not affect users.
     """
     found = plan(own)
-    lab = Lab(workers=len(found.values["workers"].split()), worker={"cpu": "2"}, seed=own["seed"], images="strict")
+    workers = len(found.values["workers"].split())
+    # Stored incidents state no version, and their commands name CoreDNS's Pods, whose names depend on the image.
+    lab = Lab(workers=workers, worker={"cpu": "2"}, seed=own["seed"], images="strict", kubernetes=LEGACY_VERSION)
     _deploy(lab, found)
     load = users.start(lab, found.values)
     for distraction in found.distractions:

@@ -31,7 +31,7 @@ from k8slab.course.checks.answers import (
 )
 from k8slab.course.checks.check import Check, Verdict, checks_of, run_checks
 from k8slab.course.checks.desired_state import Start
-from k8slab.course.checks.prepared import prepare, scenario_of
+from k8slab.course.checks.prepared import prepare, scenario_of, version_of
 from k8slab.course.lessons import answer_notes, help_log, rehearsal
 from k8slab.course.lessons.assessment import KEY, assessment_of
 from k8slab.course.lessons.caller_variables import caller_variables, require_found
@@ -130,7 +130,10 @@ class Exercise(Answerable):
         self._starts: WeakKeyDictionary[Lab, Start] = WeakKeyDictionary()
         self._history: CellHistory | None = None
         self._yaml_cells = YamlCells()  # outside IPython, where no namespace keeps them
-        if self.is_graded and (shell := running_shell()) is not None:
+        if (shell := running_shell()) is not None:
+            # Released copies of a lesson call `Lab()`, and their later cells name the packages of its version.
+            shell.k8slab_kubernetes = version_of(self._scenario())
+        if self.is_graded and shell is not None:
             self._watch_setup(shell)
             self._history = history_of(shell)
         self._passed: set[str] = set()
@@ -504,7 +507,8 @@ class Lesson(Exercise, ExperimentMethods):
         if (shell := running_shell()) is not None:
             from k8slab.course.lessons.hooks import attach_hooks
 
-            tasks = {name: task.translated(self.folder) for name, task in load_tasks(self.folder).items()}
+            defined = load_tasks(self.folder, with_retired=True)
+            tasks = {name: task.translated(self.folder) for name, task in defined.items()}
             self._hooks = attach_hooks(shell, name, tasks, self._records, checkpoints, self._is_stage, self.folder)
 
     def _feedback(self, verdicts: list[Verdict], footer: str, notes: Sequence[str] = ()) -> Feedback:

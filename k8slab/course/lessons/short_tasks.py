@@ -191,6 +191,7 @@ class ShortTask(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     hint: str = ""
     find: Find | None = None
     given: str = ""
+    retired: bool = False
 
     def __post_init__(self) -> None:
         if bool(self.checks) == (self.find is not None):
@@ -343,8 +344,11 @@ def typed(source: str) -> str:
     return _COMMENT.sub("", source).strip()
 
 
-def load_tasks(folder: Path) -> dict[str, ShortTask]:
-    """Return the short tasks in a lesson's support folder by name. Raises TaskError if the file is invalid."""
+def load_tasks(folder: Path, with_retired: bool = False) -> dict[str, ShortTask]:
+    """Return the short tasks in a lesson's support folder by name. Raises TaskError if the file is invalid.
+
+    A retired task has a cell only in released copies of the lesson.
+    """
     path, tasks = folder / FILE, {}
     try:
         text = textfile.read(path) if path.is_file() else ""
@@ -360,7 +364,7 @@ def load_tasks(folder: Path) -> dict[str, ShortTask]:
                 tasks[name] = msgspec.convert(found, ShortTask, strict=False)
             except msgspec.ValidationError as error:
                 raise TaskError(f"{path}: {name}: {error}") from None
-    return tasks
+    return {name: task for name, task in tasks.items() if with_retired or not task.retired}
 
 
 def with_answer(name: str, code: str) -> str:

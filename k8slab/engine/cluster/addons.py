@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from k8slab.base.kubernetes_version import retagged
 from k8slab.base.sim.clock import SECOND
 from k8slab.engine.controllers.daemonset import placement
 from k8slab.engine.controllers.daemonset.daemonset import GENERATION_LABEL, HASH_LABEL
@@ -53,9 +54,9 @@ def install_class(cluster: Cluster, name: str) -> None:
         client.create(StorageClass(metadata=metadata, provisioner="k8s.io/minikube-hostpath"))
 
 
-def images(network: str) -> tuple[str, ...]:
+def images(network: str, version: str) -> tuple[str, ...]:
     """Return the images that are preloaded on each node for a network plugin."""
-    return (PROXY_IMAGE, *((PLUGINS[network].image,) if network in PLUGINS else ()))
+    return (retagged(PROXY_IMAGE, version), *((PLUGINS[network].image,) if network in PLUGINS else ()))
 
 
 class Installer:
@@ -75,7 +76,7 @@ class Installer:
 
     def install(self) -> None:
         """Create the add-on objects and their running Pods."""
-        made = [*addon_objects(pods=self._pods)]
+        made = [*addon_objects(pods=self._pods, version=self._cluster.version)]
         if self._network != NONE:
             made += objects(plugin_manifest(self._network, self._pods))
         with self._cluster.trace.acting("kubeadm", note=NOTE):

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any, Protocol
 
 import msgspec
 
+from k8slab.base.kubernetes_version import GIT_VERSION, retagged
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.pki.x509 import Authority, cluster_authority
 from k8slab.base.sim.causes import Trace
@@ -57,6 +58,7 @@ from k8slab.engine.cluster.standins.webhooks import WebhookServers
 from k8slab.engine.cluster.topology import (
     NodeShape,
     TopologyError,
+    checked_version,
     control_plane_names,
     desktop_machine,
     machines,
@@ -114,6 +116,8 @@ class Component(Protocol):
 class Kept(Protocol):
     """A saved cluster state from which a cluster resumes (``persistence.load.Past``)."""
 
+    version: str
+
     def enter(self, cluster: Cluster) -> Store:
         """Restore the cluster's clock and random streams, and return its store."""
 
@@ -136,6 +140,7 @@ class Cluster:
     plugin (``kubelet.plugins``), or ``builtin`` to build the proxy and DNS into the nodes. ``storage_class`` is the
     default StorageClass, or "" for none. A ``desktop`` cluster has one node, and publishes its Services on localhost.
     ``node_groups`` has the settings of each of the cloud's node groups (``node_groups.checked_groups``).
+    ``kubernetes`` is the version with which the cluster and its nodes are installed, which ``version`` keeps.
     With a saved ``past`` (``persistence.load``), the cluster resumes instead of booting.
 
     For a resumed cluster, ``told`` holds the earlier inputs, for explanations, and ``origin`` holds the time and state
@@ -161,8 +166,10 @@ class Cluster:
         storage_class: str = "",
         desktop: bool = False,
         node_groups: Mapping[str, NodeShape] | None = None,
+        kubernetes: str = GIT_VERSION,
         past: Kept | None = None,
     ) -> None:
+        self.version = checked_version(kubernetes) if past is None else past.version
         cloud = cloud or bool(node_groups) or CLOUD_MANAGER in (components or ())
         parts = chosen_parts(components, cloud)
         specs = (
@@ -187,6 +194,7 @@ class Cluster:
         self.setup |= {"storage_class": storage_class} if storage_class else {}
         self.setup |= {"desktop": True} if desktop else {}
         self.setup |= {"node_groups": msgspec.to_builtins(node_groups)} if groups else {}
+        self.setup |= {"kubernetes": self.version} if self.version != GIT_VERSION else {}
         self.compactor = Compactor(self, WINDOW if history is None else parse_duration(history))
         self.seed = seed
         self.clock: Clock = Clock(start=-BOOT, epoch=EPOCH_US if epoch is None else unix_seconds(epoch) * SECOND)
@@ -203,6 +211,7 @@ class Cluster:
             authorization_mode="Node,RBAC",
             hostnames=names,
         )
+        self.server.version = self.version
         self.server.aggregator.resting = past is not None
         self.authority = (
             cluster_authority(self.streams.secret("ca"), self.clock.epoch // SECOND)
@@ -333,8 +342,11 @@ class Cluster:
         )
         if self.provider is not None:
             spec = self._in_cloud(spec)
+        if self.version != GIT_VERSION:
+            kubelet_version = self.version if spec.version == GIT_VERSION else spec.version
+            spec = replace(spec, version=kubelet_version, installed_version=self.version)
         if "network" in self.setup:
-            spec = replace(spec, images=(*spec.images, *addons.images(self.setup["network"])))
+            spec = replace(spec, images=(*spec.images, *addons.images(self.setup["network"], self.version)))
         world = (self.clock, self.streams, self.trace, self.images, self.cni, self.storage)
         caches = Client(self.server.process, self.clock, self.trace, user, client.user_agent, self.server.scheme)
         kubelet = Kubelet(spec, client, *world, caches=caches)
@@ -376,10 +388,11 @@ class Cluster:
 
     def _manifests(self, host: str, parts: Sequence[str]) -> dict[str, str]:
         """Return the static Pod manifests that kubeadm writes on a control plane node."""
-        if self.masters is None:
-            return control_plane_manifests(parts, ADDRESS, {host: ADDRESS})
-        addresses = {name: door.address for name, door in self.masters.doors.items()}
-        return control_plane_manifests(parts, addresses[host], addresses)
+        addresses = {host: ADDRESS}
+        if self.masters is not None:
+            addresses = {name: door.address for name, door in self.masters.doors.items()}
+        manifests = control_plane_manifests(parts, addresses[host], addresses)
+        return {name: retagged(text, self.version) for name, text in manifests.items()}
 
     def _init(self, network: str) -> None:
         """Create the objects that `kubeadm init` creates."""
@@ -388,7 +401,8 @@ class Cluster:
         with self.trace.acting("kube-apiserver"):
             self.server.create(configmaps.authentication(self.authority.certificate))
         with self.trace.acting("kubeadm"):
-            for obj in kubeadm_objects.objects(self.authority.certificate, address, network, "network" in self.setup):
+            has_addons = "network" in self.setup
+            for obj in kubeadm_objects.objects(self.authority.certificate, address, network, has_addons, self.version):
                 client.create(obj)
 
     def _boot(self, network: str) -> None:

@@ -7,6 +7,7 @@ from collections.abc import Mapping, Sequence
 from ipaddress import ip_network
 from typing import Any
 
+from k8slab.base.kubernetes_version import IMAGES, PATCH, published
 from k8slab.engine.kubelet.eviction.thresholds import ThresholdError, thresholds
 from k8slab.engine.kubelet.node import NodeSpec
 from k8slab.engine.network.cni import POD_NETWORK
@@ -85,6 +86,17 @@ def desktop_machine(
             f"desktop=True gives one local node, which conflicts with the argument {name}: remove one of the two"
         )
     return NodeSpec(name=names[0], role="control-plane", dedicated=False)
+
+
+def checked_version(kubernetes: object) -> str:
+    """Return a version that a cluster can start with, as `vMAJOR.MINOR.PATCH`. Raises TopologyError."""
+    text = kubernetes.removeprefix("v") if isinstance(kubernetes, str) else ""
+    releases = [release for minor in IMAGES for release in published(minor)]
+    for release in (text, f"{text}.{PATCH}"):
+        if release in releases:
+            return f"v{release}"
+    choices = ", ".join(f'"1.{minor}"' for minor in IMAGES)
+    raise TopologyError(f"kubernetes must be one of {choices} or a patch release of them, not {kubernetes!r}")
 
 
 def control_plane_names(control_planes: int | Sequence[str]) -> list[str]:

@@ -7,7 +7,7 @@ from collections.abc import Callable
 from dataclasses import replace
 from typing import Any, Protocol
 
-from k8slab.base.kubernetes_version import GIT_VERSION
+from k8slab.base.kubernetes_version import GIT_VERSION, images_of, retagged
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.clock import SECOND, Clock
 from k8slab.base.sim.timestamps import rfc3339
@@ -63,8 +63,8 @@ CONTROL_PLANE_IMAGES = (
     f"registry.k8s.io/kube-controller-manager:{GIT_VERSION}",
     f"registry.k8s.io/kube-scheduler:{GIT_VERSION}",
     f"registry.k8s.io/kube-proxy:{GIT_VERSION}",
-    "registry.k8s.io/etcd:3.6.6-0",
-    "registry.k8s.io/coredns/coredns:v1.13.1",
+    f"registry.k8s.io/etcd:{images_of(GIT_VERSION).etcd}",
+    f"registry.k8s.io/coredns/coredns:{images_of(GIT_VERSION).coredns}",
 )
 """The images that `kubeadm init` pulls before it starts anything."""
 
@@ -75,6 +75,10 @@ def _nothing(subject: object) -> None:
 
 class ControlPlane(Protocol):
     """The control plane as a kubelet sees it; it is notified about the containers of static Pods."""
+
+    @property
+    def server_version(self) -> str:
+        """The version that the API server reports."""
 
     def began(self, kubelet: Any, worker: Any, container: Any, argv: list[str], own: Program) -> Program:
         """Handle a container's start with this command line, and return the program that it runs."""
@@ -150,7 +154,8 @@ class Kubelet:
         """The cluster CA certificate (PEM), which kubeadm copies to the node."""
         self.address = node.address or cni.host(node.name)
         self.spec_with_address = replace(node, address=self.address)
-        preloaded = (PAUSE_IMAGE, *(CONTROL_PLANE_IMAGES if node.role == "control-plane" else ()), *node.images)
+        pulled = CONTROL_PLANE_IMAGES if node.role == "control-plane" else ()
+        preloaded = (PAUSE_IMAGE, *(retagged(image, node.installed_version) for image in pulled), *node.images)
         self.images = ImageStore(images, preloaded)
         self.allocatable = capacity(node)[1]
         self.room = Room(self.allocatable)

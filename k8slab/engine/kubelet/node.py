@@ -53,6 +53,7 @@ class NodeSpec:
         shutdown_grace_period, shutdown_grace_period_critical_pods: the duration of a graceful node shutdown, and the
             part of it reserved for critical Pods. Real kubelets default to 0.
         version: the kubelet version; on an existing node, the installed package determines it.
+        installed_version: the version of the Kubernetes packages and images with which the machine was set up.
         cloud_provider: with `external`, Pods wait until a cloud controller has initialized the Node (--cloud-provider).
     """
 
@@ -86,6 +87,7 @@ class NodeSpec:
     cloud_provider: str = ""
     version: str = KUBELET_VERSION
     dedicated: bool = True
+    installed_version: str = GIT_VERSION
 
 
 Machine = NodeSpec

@@ -14,7 +14,8 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.engine.cluster.addons import default_storage_class
 from k8slab.engine.cluster.cluster import new_cluster
-from k8slab.engine.cluster.topology import NodeShape
+from k8slab.engine.cluster.default_version import default_version
+from k8slab.engine.cluster.topology import NodeShape, checked_version
 from k8slab.engine.network.plugins import default_network
 from k8slab.engine.scheduler.shorthand import Source
 from k8slab.explain.views.display import Display
@@ -82,12 +83,15 @@ class Lab(Stage):
         files: A folder whose contents are copied into the terminal's working directory. See ``add_files``.
         node_groups: Groups of identical cloud nodes, such as ``{"pool": {"min": 1, "max": 5, "cpu": "2"}}``, which the
             add-on ``"cluster-autoscaler"`` resizes. This implies ``cloud=True``.
+        kubernetes: The version to install, such as ``"1.36"`` to practice an upgrade. It sets the version numbers of
+            packages and images, but not the API's behavior. The default is the newest minor version, or in a lesson or
+            an exercise the one that its ``scenario.py`` states.
 
     Attributes:
         namespace (str): The namespace that commands and methods use by default.
 
     Raises:
-        TopologyError: The nodes or components are invalid.
+        TopologyError: The nodes, the components or the version are invalid.
         ConfigurationError: kube-scheduler would reject ``scheduler_config``.
         CommandError: ``files`` is not a folder, or is too large.
 
@@ -118,12 +122,14 @@ class Lab(Stage):
         desktop: bool = False,
         files: str | Path | None = None,
         node_groups: Mapping[str, NodeShape] | None = None,
+        kubernetes: str | None = None,
     ) -> None:
         if workers is None:
             workers = 0 if desktop or node_groups else 3
         options: dict[str, Any] = {"worker": worker, "components": components, "scheduler_config": scheduler_config}
         options |= {"replicas": replicas, "cloud": cloud, "epoch": epoch, "images": images, "history": history}
         options |= {"desktop": desktop, "node_groups": node_groups}
+        options["kubernetes"] = checked_version(default_version() if kubernetes is None else kubernetes)
         options["network"] = network or default_network(components)
         options["storage_class"] = default_storage_class(components) if storage_class is None else storage_class
         self._begin(new_cluster(workers=workers, control_planes=control_planes, seed=seed, **options))

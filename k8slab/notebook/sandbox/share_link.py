@@ -15,7 +15,7 @@ from urllib.parse import unquote
 import msgspec
 
 from k8slab.base.i18n import _
-from k8slab.base.kubernetes_version import GIT_VERSION, stored_version
+from k8slab.base.kubernetes_version import GIT_VERSION, installable, stored_version
 from k8slab.base.sim.journal import Entry, Journal
 from k8slab.engine.cluster.cluster import Cluster, enter, enter_recorded, from_setup
 from k8slab.engine.cluster.persistence.formats import SIMULATION
@@ -75,7 +75,8 @@ def open_with_question(link: str) -> tuple[Lab, str, str]:
         first, _newline, journal = _decode(link).partition("\n")
         header = msgspec.json.decode(first, type=_Header)
         question = limits.checked_question(header.question)
-        cluster, failures = _replay(Journal.loads(journal).entries, header.simulation == SIMULATION)
+        saved = stored_version(header.kubernetes)
+        cluster, failures = _replay(Journal.loads(journal).entries, header.simulation == SIMULATION, saved)
     except SandboxError:
         raise
     except EOFError:
@@ -84,9 +85,9 @@ def open_with_question(link: str) -> tuple[Lab, str, str]:
         raise SandboxError(_("This link is damaged. Copy it again, or ask the sender for the file.")) from None
     lab = Lab._of(cluster)
     lab.namespace = header.namespace
-    if (saved := stored_version(header.kubernetes)) != GIT_VERSION:
+    if saved != GIT_VERSION:
         notice = _(
-            "This link was made with Kubernetes {saved}, and was replayed with {current}. "
+            "This link was made with Kubernetes {saved}, and this release of k8slab simulates {current}. "
             "Names, times and results may differ. For the exact state, ask the sender for the file."
         )
         return lab, notice.format(saved=saved, current=GIT_VERSION), question
@@ -111,7 +112,7 @@ def _decode(link: str) -> str:
     return limits.decompress(base64.urlsafe_b64decode(data + "=" * (-len(data) % 4)), MAX_EXPANDED).decode()
 
 
-def _replay(entries: list[Entry], is_same_simulation: bool) -> tuple[Cluster, int]:
+def _replay(entries: list[Entry], is_same_simulation: bool, version: str) -> tuple[Cluster, int]:
     """Return the cluster of a journal, and the number of its inputs that this release could not apply."""
     if entries[0].kind != "setup":
         raise ValueError(entries[0].kind)
@@ -119,7 +120,7 @@ def _replay(entries: list[Entry], is_same_simulation: bool) -> tuple[Cluster, in
     for entry in entries:
         limits.check_kind(entry.kind)
     budget, failures = ReplayBudget(limits.MAX_SECONDS), 0
-    cluster = from_setup(entries[0].data)
+    cluster = from_setup({"kubernetes": installable(version)} | entries[0].data)
     apply = enter if is_same_simulation else enter_recorded
     for entry in entries[1:]:
         try:

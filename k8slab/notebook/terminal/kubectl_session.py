@@ -140,9 +140,9 @@ class Session:
 
     @property
     def kubectl_version(self) -> str:
-        """The version of the kubectl package if it was upgraded, or "". A notebook uses the first node's package."""
+        """The version of the kubectl package on the first node, which a notebook uses."""
         installed = self._written(f"{INSTALLED}/kubectl")
-        return f"v{installed}" if installed else ""
+        return f"v{installed}" if installed else self._cluster.version
 
     def _written(self, path: str) -> str | None:
         first = next(iter(self._cluster.kubelets.values()), None)

@@ -54,6 +54,8 @@ etcd_restore:
     fails: [directory, restored]
 upgrade_control_plane:
   the kubelet is not restarted: {replace: [systemctl restart kubelet, ""], fails: [kubelet]}
+upgrade_minor_version:
+  the package index is not updated: {replace: [apt-get update, ""], fails: [components, kubelet, kubectl]}
 drain_node:
   the budget is deleted:
     replace: [get poddisruptionbudgets, "delete pdb {app}"]

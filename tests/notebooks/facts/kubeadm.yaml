@@ -28,15 +28,24 @@ task-join:
 task-certificates:
 - says: certificates last one year
   output: apiserver +Jan 01, 2027
+old-kubeadm:
+- says: it must know the new version
+  output: at least one minor release higher than the kubeadm minor release \(37 > 36\)
+given-repository:
+- says: There is no 1.37
+  output: (?s)\A(?!.*1\.37).*kubeadm \| 1\.36\.2-1\.1.*/v1\.36/deb
+task-minor-upgrade:
+- says: lists the changes, which include etcd and CoreDNS
+  output: (?s)CoreDNS +v1\.13\.1 +v1\.14\.6.*etcd .* 3\.7\.0-0.*Component "etcd" upgraded
 task-versions:
 - says: v1.36.2 for both nodes
   output: Ready .* v1\.36\.2
   times: 2
 - says: kubeadm replaced the static Pods
-  output: kube-apiserver:v1\.36\.5
-task-worker-kubelet:
+  output: kube-apiserver:v1\.37\.2
+task-worker-node:
 - says: upgrade and restart its kubelet, and uncordon it
-  output: ' Ready  .* v1\.36\.5'
+  output: ' Ready  .* v1\.37\.2'
   times: 2
 preflight:
 - says: try to create a cluster without forwarding

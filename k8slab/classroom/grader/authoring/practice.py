@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 from k8slab.classroom.grader.authoring.skeleton import new_cell, notebook_text, title_of_new, with_table, write_files
-from k8slab.course.exams.paper import MINUTES, TASKS
+from k8slab.course.exams.paper import EDITION, MINUTES, TASKS
 
 INTRO = """# {title}
 
@@ -61,7 +61,7 @@ EXAM_FILES = {
 
 
 def own(random):
-    return {{"seed": random.randrange(1_000_000)}}
+    return {{"seed": random.randrange(1_000_000), "edition": {edition}}}
 ''',
     "checks.py": '''"""One check for each task of the exam."""
 
@@ -91,7 +91,7 @@ def new_incident(name: str, exercises: Path, rubrics: Path, level: int) -> list[
 def new_exam(name: str, exercises: Path, rubrics: Path, kind: str) -> list[Path]:
     """Write an exercise that sets a mock exam, and return its files. Raises K8sLabError for an invalid name."""
     setup = SETUP.format(imports="Exam, Exercise", name=name, shown=f'exam = Exam("{kind}", **exercise.own)\nexam')
-    files = {file: text.format(kind=kind) for file, text in EXAM_FILES.items()}
+    files = {file: text.format(kind=kind, edition=EDITION) for file, text in EXAM_FILES.items()}
     return _write(exercises / name, rubrics, files, ("tasks", setup, EXAM_SOLUTION, EXAM_SETTINGS), minutes=MINUTES)
 
 

@@ -9,7 +9,7 @@ from k8slab.base.i18n import N_
 from k8slab.classroom.grader.checks.replay import read_journal, relive
 from k8slab.course.checks.check import Case, Check, Failed
 from k8slab.course.exams.attempt import VARIABLE, Attempt, cell_id
-from k8slab.course.exams.paper import DOMAINS, TASKS, ExamError, Slot, draw, slots
+from k8slab.course.exams.paper import DOMAINS, TASKS, ExamError, Slot, draw, slots, task_seed
 from k8slab.course.exams.result import outcomes_of, share_of
 from k8slab.course.lessons.assessment import assessment_in, assessment_of
 
@@ -62,14 +62,15 @@ def _attempt(case: Case, wanted: str) -> Attempt:
 def _check_task(kind: str, number: int, case: Case) -> None:
     """Replay the work on one task. The outcomes that the attempt claims for itself are ignored."""
     seed, settings = case.own["seed"], assessment_in(case.own)
-    one = draw(kind, seed, assessment=settings)[number - 1]
+    one = draw(kind, seed, assessment=settings, edition=case.own.get("edition", 1))[number - 1]
     attempt = _attempt(case, cell_id(kind, seed, is_assessed=settings is not None))
     work = next((work for work in attempt.work if work.template == one.template.name and work.entries), None)
     if work is None:
         raise Failed(NOT_OPENED.format(title=one.template.title))
-    lab = relive(read_journal(work.journal(one.task).dumps()), one.task.scenario)
+    task = one.template.draw(task_seed(seed, settings), attempt.cluster_version)
+    lab = relive(read_journal(work.journal(task).dumps()), task.scenario)
     case.labs.append(lab)
-    outcomes = outcomes_of(one.task, lab)
+    outcomes = outcomes_of(task, lab)
     missed = [MISSED.format(part=each.title, reason=each.reason.rstrip(".")) for each in outcomes if not each.passed]
     if missed:
         raise Failed("\n".join([OPENED.format(title=one.template.title), *missed]), share=share_of(outcomes))

@@ -11,7 +11,7 @@ from typing import Any
 import yaml
 
 from k8slab.engine.kubelet.config import configuration
-from k8slab.engine.kubelet.host.addon_manifests import SERVICE_CIDR, VERSION
+from k8slab.engine.kubelet.host.addon_manifests import SERVICE_CIDR
 from k8slab.engine.kubelet.node import NodeSpec
 from k8slab.kube.api.core_v1 import ConfigMap
 from k8slab.kube.api.meta_v1 import ObjectMeta
@@ -32,13 +32,13 @@ def authentication(certificate: str) -> ConfigMap:
     )
 
 
-def objects(pod_network: str, addons: bool = False) -> list[dict[str, Any]]:
+def objects(pod_network: str, addons: bool, version: str) -> list[dict[str, Any]]:
     """Return the kubeadm and kubelet ConfigMaps for joining nodes, with the RBAC objects for reading them.
 
     `addons` is true if kubeadm installs kube-proxy and CoreDNS.
     """
     return [
-        _config_map("kubeadm-config", "ClusterConfiguration", _cluster(pod_network, addons)),
+        _config_map("kubeadm-config", "ClusterConfiguration", _cluster(pod_network, addons, version)),
         *_readable("kubeadm:nodes-kubeadm-config", "kubeadm-config"),
         _config_map("kubelet-config", "kubelet", configuration.data(NodeSpec(""))),
         *_readable("kubeadm:kubelet-config", "kubelet-config"),
@@ -46,7 +46,7 @@ def objects(pod_network: str, addons: bool = False) -> list[dict[str, Any]]:
     ]
 
 
-def _cluster(pod_network: str, addons: bool) -> dict[str, Any]:
+def _cluster(pod_network: str, addons: bool, version: str) -> dict[str, Any]:
     # In a lab, DNS and Services work even without the add-ons.
     addon: dict[str, Any] = {} if addons else {"disabled": True}
     return {
@@ -62,7 +62,7 @@ def _cluster(pod_network: str, addons: bool) -> dict[str, Any]:
         "etcd": {"local": {"dataDir": "/var/lib/etcd"}},
         "imageRepository": "registry.k8s.io",
         "kind": "ClusterConfiguration",
-        "kubernetesVersion": VERSION,
+        "kubernetesVersion": version,
         "networking": {"dnsDomain": "cluster.local", "podSubnet": pod_network, "serviceSubnet": SERVICE_CIDR},
         "proxy": dict(addon),
         "scheduler": {},

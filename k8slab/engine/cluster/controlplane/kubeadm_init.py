@@ -22,8 +22,8 @@ def founding(cluster: Any, kubelet: Any) -> dict[str, str] | None:
     pods, authority, network = cluster.cni.pods, cluster.authority.certificate, cluster.setup.get("network")
     objects = [
         configmaps.authentication(authority),
-        *kubeadm_objects.objects(authority, f"{kubelet.address}:6443", pods, network is not None),
-        *(addon_objects(pods=pods) if network is not None else ()),
+        *kubeadm_objects.objects(authority, f"{kubelet.address}:6443", pods, network is not None, cluster.version),
+        *(addon_objects(pods=pods, version=cluster.version) if network is not None else ()),
     ]
     return {
         "objects": "\n---\n".join(encode_json(each).decode() for each in objects),

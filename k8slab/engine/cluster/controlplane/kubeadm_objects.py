@@ -31,7 +31,7 @@ GIVEN = (
 """The ClusterRoleBindings, as (binding, role, subject kind, subject name)."""
 
 
-def objects(authority: str, endpoint: str, pod_network: str, addons: bool = False) -> list[dict[str, Any]]:
+def objects(authority: str, endpoint: str, pod_network: str, addons: bool, version: str) -> list[dict[str, Any]]:
     """Return the objects in the order in which kubeadm creates them.
 
     Args:
@@ -39,12 +39,13 @@ def objects(authority: str, endpoint: str, pod_network: str, addons: bool = Fals
         endpoint: host and port of the API server.
         pod_network: the Pod CIDR.
         addons: true if kube-proxy and CoreDNS are installed.
+        version: the version of Kubernetes.
     """
     return [
         _role("ClusterRole", "kubeadm:get-nodes", None, "nodes"),
         *(_binding(*row) for row in GIVEN),
         _cluster_info(authority, endpoint),
-        *configmaps.objects(pod_network, addons),
+        *configmaps.objects(pod_network, addons, version),
         _role("Role", INFO_ROLE, "kube-public", "configmaps", CLUSTER_INFO),
         {
             "apiVersion": f"{RBAC}/v1",

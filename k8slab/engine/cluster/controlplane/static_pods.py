@@ -58,7 +58,6 @@ from k8slab.engine.controllers import ControllerManager
 from k8slab.engine.controllers.controller import Options
 from k8slab.engine.kubelet.config.configuration import STATIC_PODS
 from k8slab.engine.kubelet.config.startup import dialled, misdirected
-from k8slab.engine.kubelet.host.addon_manifests import VERSION
 from k8slab.engine.scheduler import Scheduler
 from k8slab.engine.scheduler.configuration import ConfigurationError, load_configuration
 from k8slab.errors import quote
@@ -372,6 +371,11 @@ class ControlPlane:
         self._cluster.server.bearer_tokens.file = tokens or ""
         self.follow_files()
 
+    @property
+    def server_version(self) -> str:
+        """The version that the API server reports."""
+        return str(self._cluster.server.version)
+
     def _take_version(self, image: str) -> None:
         """Make the API server report the version in its image's tag, if the tag is one."""
         if tag := VERSION_TAG.search(image):
@@ -391,7 +395,7 @@ class ControlPlane:
         tokens = self._cluster.server.bearer_tokens.file
         version = self._cluster.server.version
         is_audited = self.audited is not None and self.audited[1].policy_path
-        if not (eras or images or tokens or is_audited or version != VERSION):
+        if not (eras or images or tokens or is_audited or version != self._cluster.version):
             return {}
         ready = [place for place in self.containers if place in self._resumed or place not in self._starting]
         servers = [machine for machine, name in ready if name == API_SERVER]

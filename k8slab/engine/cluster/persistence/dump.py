@@ -12,7 +12,7 @@ from functools import partial
 from importlib import import_module
 from typing import Any
 
-from k8slab.base.kubernetes_version import GIT_VERSION, LEGACY_VERSION
+from k8slab.base.kubernetes_version import LEGACY_VERSION
 from k8slab.engine.cluster.persistence.machines import dump_disks, dump_machine
 from k8slab.kube.etcd.store import Store
 
@@ -78,7 +78,7 @@ def parts(cluster: Any) -> dict[str, Callable[[], Iterable[Record]]]:
 
 def _version(cluster: Any) -> Iterator[Record]:
     # The frozen engine has its own `Store`, and its own version of Kubernetes.
-    yield {"kind": "kubernetes", "version": GIT_VERSION if isinstance(cluster.store, Store) else LEGACY_VERSION}
+    yield {"kind": "kubernetes", "version": cluster.version if isinstance(cluster.store, Store) else LEGACY_VERSION}
 
 
 def _faults(cluster: Any) -> Iterator[Record]:

@@ -27,7 +27,6 @@ from k8slab.engine.cluster.persistence.machines import logs_of
 from k8slab.engine.cluster.persistence.packing import pack, unpack
 from k8slab.engine.cluster.persistence.processes import catch_up
 from k8slab.engine.cluster.persistence.truncation import cut
-from k8slab.engine.cluster.persistence.version_skew import with_packages
 from k8slab.engine.controllers.cloud.provider import Balancer, Machine, Route
 from k8slab.engine.kubelet.host.services import INACTIVE, Service
 from k8slab.engine.kubelet.volumes.backing_store import ROOT
@@ -79,7 +78,6 @@ class Past:
             raise FormatError("its cluster record is missing")
         self.head, (self.keys,) = heads[0], self._of("keys")
         self.version = stored_version(next((each["version"] for each in self._of("kubernetes")), None))
-        self._others["machine"] = [with_packages(each, self.version) for each in self._of("machine")]
 
     def _of(self, kind: str) -> list[Record]:
         return self._others.get(kind, [])
@@ -108,7 +106,6 @@ class Past:
     def resume(self, cluster: Cluster) -> None:
         """Restore the rest of the cluster's state. The components start when time advances."""
         keys, server = self.keys, cluster.server
-        server.version = self.version
         server.watch_floor = cluster.store.compacted
         if keys["tokens"]:
             server.tokens.resume(rsa.PrivateKey(*(int(prime, 16) for prime in keys["tokens"])), keys["signed"])

@@ -7,11 +7,9 @@ its administrator had installed it: opening a lab does not upgrade it.
 from __future__ import annotations
 
 import logging
-from typing import Any
 
 from k8slab.base.i18n import _
 from k8slab.base.kubernetes_version import GIT_VERSION, stored_version
-from k8slab.programs.runtime.filesystem import INSTALLED
 
 LOG = logging.getLogger("k8slab.cluster")
 
@@ -31,12 +29,3 @@ def warn(name: object, field: object) -> None:
     """Log the notice for a file or directory, if there is one."""
     if text := notice(field):
         LOG.warning("%s: %s", name, text)
-
-
-def with_packages(machine: dict[str, Any], version: str) -> dict[str, Any]:
-    """Return a node's record in which the Kubernetes packages have this version, unless the user installed another."""
-    if version == GIT_VERSION:
-        return machine
-    versions = {"kubeadm": version, "kubectl": version, "kubelet": machine.get("kubelet", {}).get("version", version)}
-    packages = {f"{INSTALLED}/{name}": each.removeprefix("v") for name, each in versions.items()}
-    return machine | {"files": packages | machine.get("files", {})}

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from k8slab.base.kubernetes_version import GIT_VERSION
+from k8slab.base.kubernetes_version import GIT_VERSION, images_of, retagged
 from k8slab.kube.api import codec
 
 VERSION = GIT_VERSION
-ETCD_VERSION = "3.6.6-0"
-COREDNS_VERSION = "v1.13.1"
+ETCD_VERSION = images_of(VERSION).etcd
+COREDNS_VERSION = images_of(VERSION).coredns
 POD_CIDR = "10.244.0.0/16"
 SERVICE_CIDR = "10.96.0.0/12"
 DNS_ADDRESS = "10.96.0.10"
@@ -184,7 +184,9 @@ def kube_proxy_manifest(pods: str = POD_CIDR) -> str:
     return _PROXY.format(pods=pods, image=PROXY_IMAGE)
 
 
-def addon_objects(names: Sequence[str] = ("coredns", "kube-proxy"), pods: str = POD_CIDR) -> list[object]:
+def addon_objects(
+    names: Sequence[str] = ("coredns", "kube-proxy"), pods: str = POD_CIDR, version: str = VERSION
+) -> list[object]:
     """Return the add-ons' objects in creation order. `pods` is the Pod CIDR."""
     texts = {"coredns": coredns_manifest(), "kube-proxy": kube_proxy_manifest(pods)}
-    return [obj for name in names for obj in codec.decode_yaml(texts[name])]
+    return [obj for name in names for obj in codec.decode_yaml(retagged(texts[name], version))]

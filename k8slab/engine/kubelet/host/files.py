@@ -219,6 +219,7 @@ class Files(MutableMapping[str, str]):
             f"/etc/shadow{MARK}": str(Attributes(0o640)),
             configuration.PATH: configuration.text(machine.node),
             **installed_files.files(machine.address, machine.world.first_control_plane or installed_files.SERVER),
+            **installed_files.package_files(machine.node.installed_version),
             **installed_files.cni_binaries(*machine.world.configurations.plugins.values()),
             **self._of_plugins(),
         }

@@ -5,13 +5,14 @@ from __future__ import annotations
 from functools import lru_cache
 from typing import Any
 
-from k8slab.base.kubernetes_version import RELEASE
+from k8slab.base.kubernetes_version import GIT_VERSION, minor_of
 from k8slab.programs.machine import apparmor, units
 from k8slab.programs.machine.cni_config import BINARIES
 from k8slab.programs.machine.containerd_config import CONFIGURATION as RUNTIME
 from k8slab.programs.machine.containerd_config import USUAL
+from k8slab.programs.machine.package_index import INDEX, SOURCE_LIST
 from k8slab.programs.machine.units import SERVICES, UNITS, WANTED
-from k8slab.programs.runtime.filesystem import LINK, MARK, Attributes
+from k8slab.programs.runtime.filesystem import INSTALLED, LINK, MARK, Attributes
 from k8slab.programs.runtime.system_files import KERNEL
 
 UNIT = "/usr/lib/systemd/system/kubelet.service"
@@ -24,7 +25,7 @@ PLUGINS = (
 ).split()
 SOURCE = (
     "deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] "
-    f"file:/var/lib/packages/core:/stable:/v{RELEASE}/deb/ /\n"
+    "file:/var/lib/packages/core:/stable:/v1.{minor}/deb/ /\n"
 )
 SOCKET = "unix:///run/containerd/containerd.sock"
 _SERVICE = """[Unit]
@@ -124,6 +125,15 @@ root ALL=(ALL:ALL) ALL
 """
 
 
+def package_files(version: str) -> dict[str, str]:
+    """Return apt's files on a node that was set up with a version. Without a record, a package has the lab's."""
+    source = {SOURCE_LIST: SOURCE.format(minor=minor_of(version))}
+    if version == GIT_VERSION:
+        return source
+    packages = {f"{INSTALLED}/{name}": version.removeprefix("v") for name in ("kubeadm", "kubectl", "kubelet")}
+    return {**source, **packages, INDEX: str(minor_of(version))}
+
+
 def files(address: str, server: str = SERVER) -> dict[str, str]:
     """Return a node's installed files, by path. `server` is the first control plane node."""
     return {
@@ -137,7 +147,6 @@ def files(address: str, server: str = SERVER) -> dict[str, str]:
         "/etc/modules-load.d/k8s.conf": "overlay\nbr_netfilter\n",
         "/etc/ssl/openssl.cnf": "[req]\ndistinguished_name = req_distinguished_name\n\n[req_distinguished_name]\n",
         "/etc/apt/sources.list": "# See /etc/apt/sources.list.d.\n",
-        "/etc/apt/sources.list.d/kubernetes.list": SOURCE,
         "/root/.bashrc": "# Read by bash for those who type.\n",
         "/root/.profile": '[ -n "$BASH" ] && [ -f ~/.bashrc ] && . ~/.bashrc\n',
         **_STARTED,

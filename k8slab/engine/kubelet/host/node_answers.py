@@ -393,6 +393,8 @@ class Host:
         kubelet = self.kubelet
         facts = {
             "version": kubelet.node.version,
+            "installed": kubelet.node.installed_version,
+            "server": kubelet.control_plane.server_version if kubelet.control_plane else kubelet.node.version,
             "name": kubelet.node.name,
             "address": kubelet.address,
             "plugin": kubelet.world.configurations.active,

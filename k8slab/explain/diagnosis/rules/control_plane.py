@@ -7,6 +7,7 @@ from shlex import join
 from typing import Any
 
 from k8slab.base.i18n import _
+from k8slab.base.kubernetes_version import IMAGES
 from k8slab.engine.kubelet.host.kubeadm_manifests import control_plane_manifests
 from k8slab.explain.analysis.commands import fix, guess, listing, replace_text, shown, ssh
 from k8slab.explain.analysis.fields import field
@@ -69,7 +70,8 @@ def _deviations(view: Observer, node: Any, component: str) -> list[tuple[str, st
     address = next((one.address for one in field(node, "status.addresses", ()) if one.type == "InternalIP"), "")
     usual = control_plane_manifests(None, address, {node.metadata.name: address})[f"{component}.yaml"]
     text = view.machine(node.metadata.name).manifests.get(f"{component}.yaml", "")
-    own = re.compile("initial-cluster|--name=|image:.*:v[\\d.]+$")
+    tags = "|".join(re.escape(images.etcd) for images in IMAGES.values())
+    own = re.compile(rf"initial-cluster|--name=|image:.*:(v[\d.]+|{tags})$")
     return [pair for pair in changed_lines(text, usual) if not own.search(pair[0])]
 
 

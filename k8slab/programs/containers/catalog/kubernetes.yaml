@@ -108,8 +108,8 @@ registry.k8s.io/kube-scheduler:
 
 registry.k8s.io/etcd:
   size: 23600000
-  tags: ["3.5.24-0", "3.6.4-0", "3.6.5-0", "3.6.6-0", "3.6.8-0"]
-  versions: {3: 4-6}
+  tags: ["3.5.24-0", "3.6.4-0", "3.6.5-0", "3.6.6-0", "3.6.8-0", "3.7.0-0"]
+  versions: {3: 4-7}
   variants: {"0": same}
   entrypoint: [etcd]
   binaries: [etcd]
@@ -123,4 +123,4 @@ registry.k8s.io/etcd:
     grpc: true
     paths: {/health: 200, /readyz: 200, /livez: 200}
     logs:
-    - [100ms, '{"level":"info","msg":"starting an etcd server","etcd-version":"3.6.6"}']
+    - [100ms, '{"level":"info","msg":"starting an etcd server","etcd-version":"{version}"}']

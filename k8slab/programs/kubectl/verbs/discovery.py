@@ -137,6 +137,18 @@ def _version(inv: Any) -> None:
             inv.print(f"Server Version: {versions['serverVersion']['gitVersion']}")
     if lost is not None:
         raise lost
+    if "serverVersion" in versions:
+        _warn_of_skew(inv, versions["clientVersion"], versions["serverVersion"])
+
+
+def _warn_of_skew(inv: Any, client: dict[str, str], server: dict[str, str]) -> None:
+    """Warn if client and server are more than one minor version apart (`pkg/cmd/version/skew_warning.go`)."""
+    minors = client["minor"], server["minor"]
+    if all(minor.isdecimal() for minor in minors) and abs(int(minors[0]) - int(minors[1])) > 1:
+        inv.warn(
+            f"version difference between client (1.{minors[0]}) and server (1.{minors[1]}) exceeds the supported "
+            "minor version skew of +/-1"
+        )
 
 
 def _details(version: str) -> dict[str, str]:

@@ -2,6 +2,8 @@
 
 from k8slab import Image, Lab, Program
 
+KUBERNETES = "v1.37.2"
+
 STARTED = [(0, "{time} INFO  checkout is starting"), ("1s", "{time} INFO  connected to the database")]
 LEAKED = [
     ("9m", "{time} WARN  95 of 100 database connections are in use"),

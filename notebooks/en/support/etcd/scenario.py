@@ -2,6 +2,8 @@
 
 from k8slab import Lab
 
+KUBERNETES = "v1.37.2"
+
 CHANGES = ('"apple": "3", "pear": "2"', '"apple": "4"', '"pear": "5", "plum": "7"')
 
 

@@ -1,25 +1,37 @@
 versions:
-  question: The upgrade to v1.36.5 has succeeded. Which versions does `kubectl get nodes` show now?
+  question: The upgrade from v1.36.2 has succeeded. Which versions does `kubectl get nodes` show now?
   choices:
-  - text: v1.36.5 for both nodes
+  - text: The new version for both nodes
     why: kubeadm does not upgrade the kubelet of any node.
-  - text: v1.36.5 for the control plane node, and v1.36.2 for the worker
+  - text: The new version for the control plane node, and v1.36.2 for the worker
     why: The API server is new, but this column shows the version of the kubelet.
   - text: v1.36.2 for both nodes
     right: true
     why: The column shows the version of the kubelet, which kubeadm does not upgrade.
   review:
-    ask: You have run `kubeadm upgrade apply v1.36.5` on a cluster with v1.36.2. Which versions does `kubectl get nodes` show now?
-    setup: lab = Lab(workers=1, seed=7)
+    ask: You have run `kubeadm upgrade apply v1.37.2` on a cluster with v1.36.2. Which versions does `kubectl get nodes` show now?
+    setup: lab = Lab(workers=1, seed=7, kubernetes="1.36")
     run: |
       %%node control-plane-1
+      sed -i 's/v1.36/v1.37/' /etc/apt/sources.list.d/kubernetes.list
       apt-get update > /dev/null
       apt-mark unhold kubeadm
-      apt-get install -y kubeadm='1.36.5-*' > /dev/null
+      apt-get install -y kubeadm='1.37.2-*' > /dev/null
       apt-mark hold kubeadm
-      kubeadm upgrade apply v1.36.5 --yes | grep -E 'Component|SUCCESS'
+      kubeadm upgrade apply v1.37.2 --yes | grep -E 'Component|SUCCESS'
       kubectl get nodes
     shows: (?s)SUCCESS.*(Ready [^\n]* v1\.36\.2.*){2}
+
+skew:
+  question: Another cluster runs v1.35 on all nodes, and must reach v1.37. Which order does the version skew policy allow?
+  choices:
+  - text: The control plane straight to v1.37, and then the kubelets
+    why: The API server must not skip a minor version, and kubeadm refuses to.
+  - text: The kubelets to v1.37, and then the control plane in two steps
+    why: A kubelet must never be newer than the API server.
+  - text: The control plane to v1.36, then to v1.37, and then the kubelets
+    right: true
+    why: The control plane takes one step at a time. The kubelets may be three minor versions behind, so they can wait.
 
 power-cut:
   question: The tokens and the kubeadm binary are gone. What happens when both machines start again?

@@ -2,6 +2,9 @@
 
 from k8slab import Lab
 
+#: The lesson upgrades from this version. It also applies to `Lab()` in its released copies.
+KUBERNETES = "v1.36.2"
+
 
 def scenario(seed):
     lab = Lab(workers=1, control_planes=3, seed=seed)

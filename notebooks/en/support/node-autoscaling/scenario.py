@@ -3,6 +3,8 @@
 from k8slab import Lab, Program
 from k8slab.course import observe
 
+KUBERNETES = "v1.37.2"
+
 POOL = {"min": 1, "max": 4, "cpu": "2", "memory": "8Gi", "system_reserved": {"cpu": "100m"}}
 SHOP = """
 apiVersion: apps/v1

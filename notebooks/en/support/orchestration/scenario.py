@@ -2,6 +2,8 @@
 
 from k8slab import Image, Lab
 
+KUBERNETES = "v1.37.2"
+
 SHOP = """
 trap "exit 0" TERM
 while sleep 5; do nc -z -w 2 "$DB" 6379 2>/dev/null && echo "order saved" || echo "ORDER LOST: cannot reach $DB"; done

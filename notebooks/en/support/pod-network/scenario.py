@@ -2,6 +2,8 @@
 
 from k8slab import Lab
 
+KUBERNETES = "v1.37.2"
+
 POLICY = """
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

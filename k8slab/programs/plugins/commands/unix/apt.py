@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING
 
-from k8slab.base.kubernetes_version import RELEASE
+from k8slab.base.kubernetes_version import minor_of
 from k8slab.base.sim.not_simulated import not_simulated
 from k8slab.programs.runtime.console import NULL
 from k8slab.programs.runtime.filesystem import Attributes
@@ -95,6 +95,10 @@ def apt(shell: JobContext, argv: Argv) -> int:
     if verb == "update":
         shell.sleep(MOMENT)
         shell.store(LISTS, "")
+        if shell.is_machine:
+            from k8slab.programs.plugins.nodetools.system.repositories import update
+
+            update(shell)
         shell.write("Reading package lists...\n")
         return 0
     if verb == "clean":
@@ -214,16 +218,16 @@ def _confirm(shell: Context) -> bool:
 
 def _upgrade(shell: Context, names: Argv, flags: Argv) -> int:
     """Install other versions of the Kubernetes packages on a node. Held packages are not changed by default."""
-    from k8slab.programs.plugins.nodetools.system.kubernetes_packages import REVISION, installed, wanted
+    from k8slab.programs.plugins.nodetools.system.kubernetes_packages import REVISION, installed, numbers
     from k8slab.programs.plugins.nodetools.system.package_removal import restore
+    from k8slab.programs.plugins.nodetools.system.repositories import candidate
     from k8slab.programs.runtime.packages import INSTALLED
 
     changes, there = [], _kubernetes_packages(shell)
     for name in names:
-        package, _, pattern = name.partition("=")
-        version, now = wanted(name), installed(shell.files, package)
+        package = name.partition("=")[0]
+        version, now = candidate(shell, name), installed(shell.files, package)
         if version is None:
-            shell.complain(f"E: Version '{pattern}' for '{package}' was not found")
             return 100
         if package not in there:
             changes.append((package, version, ""))
@@ -231,10 +235,14 @@ def _upgrade(shell: Context, names: Argv, flags: Argv) -> int:
             shell.write(f"{package} is already the newest version ({now}{REVISION}).\n")
         else:
             changes.append((package, version, now))
-    fresh, other = [each[0] for each in changes if not each[2]], [each[0] for each in changes if each[2]]
+    fresh = [package for package, _, now in changes if not now]
+    older = [package for package, version, now in changes if now and numbers(version) < numbers(now)]
+    other = [package for package, _, now in changes if now and package not in older]
     plan = f"The following NEW packages will be installed:\n  {' '.join(fresh)}\n" * bool(fresh)
     plan += f"The following packages will be upgraded:\n  {' '.join(other)}\n" * bool(other)
-    plan += f"{len(other)} upgraded, {len(fresh)} newly installed, 0 to remove and 0 not upgraded.\n"
+    plan += f"The following packages will be DOWNGRADED:\n  {' '.join(older)}\n" * bool(older)
+    downgraded = f"{len(older)} downgraded, " * bool(older)
+    plan += f"{len(other)} upgraded, {len(fresh)} newly installed, {downgraded}0 to remove and 0 not upgraded.\n"
     if code := _planned(shell, [each[0] for each in changes], flags, plan):
         return code
     for package, version, now in changes:
@@ -244,6 +252,10 @@ def _upgrade(shell: Context, names: Argv, flags: Argv) -> int:
         new, old = f"{package} ({version}{REVISION})", f" over ({now}{REVISION})" * bool(now)
         shell.write(f"Preparing to unpack .../{package}_{version}{REVISION}_amd64.deb ...\n")
         shell.write(f"Unpacking {new}{old} ...\nSetting up {new} ...\n")
+        if package == "kubelet" and now and minor_of(version) > minor_of(now):
+            from k8slab.programs.plugins.nodetools.kubeadm.version_skew import warn_of_kubelet
+
+            warn_of_kubelet(shell)
     return 0
 
 
@@ -282,16 +294,16 @@ def _remove(shell: Context, names: Argv, flags: Argv) -> int:
 
 def _published(shell: Context, verb: str, name: str) -> str:
     """Return the output of `apt-cache` for a Kubernetes package."""
-    from k8slab.programs.plugins.nodetools.system.kubernetes_packages import NEWEST, PUBLISHED, REVISION, installed
+    from k8slab.programs.plugins.nodetools.system.kubernetes_packages import REVISION, available, installed
 
-    versions = [each + REVISION for each in reversed(PUBLISHED)]
+    versions = [each + REVISION for each in reversed(available(shell.files))]
     if verb == "madison":
-        return "".join(f"{name:>10} | {each} | k8s stable/v{RELEASE} Packages\n" for each in versions)
+        return "".join(f"{name:>10} | {each} | k8s stable/v1.{minor_of(each)} Packages\n" for each in versions)
     if verb != "policy":
         return f"{name}/stable {versions[0]} amd64\n"
     now = installed(shell.files, name) + REVISION if name in _kubernetes_packages(shell) else "(none)"
     rows = "".join(f" {'***' if each == now else '   '} {each} 500\n" for each in versions)
-    return f"{name}:\n  Installed: {now}\n  Candidate: {NEWEST}{REVISION}\n  Version table:\n{rows}"
+    return f"{name}:\n  Installed: {now}\n  Candidate: {versions[0]}\n  Version table:\n{rows}"
 
 
 def _query_packages(shell: Context, verb: str, names: Argv, flags: Argv) -> int:

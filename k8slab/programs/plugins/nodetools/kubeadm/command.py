@@ -3,17 +3,17 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Callable
 from datetime import UTC, datetime
 from typing import TYPE_CHECKING
 
-from k8slab.base.kubernetes_version import RELEASE
+from k8slab.base.kubernetes_version import images_of, minor_of
 from k8slab.base.pki.certificate_checks import expires_at
 from k8slab.base.sim.clock import SECOND
 from k8slab.programs.machine.pki_paths import PKI, RENEWALS
 from k8slab.programs.plugins.nodetools.kubeadm import help_text, init, join, kubeconfig, tokens, upgrade
 from k8slab.programs.plugins.nodetools.kubeadm.phases import CERTIFICATES
-from k8slab.programs.plugins.nodetools.kubeadm.upgrade import kubectl
 from k8slab.programs.plugins.nodetools.system.kubernetes_packages import installed
 from k8slab.programs.runtime import node_queries, pflag
 from k8slab.programs.runtime.tabwriter import table
@@ -29,7 +29,6 @@ SIGNERS = {
     "etcd-server": "etcd-ca", "front-proxy-client": "front-proxy-ca", "scheduler.conf": "ca", "super-admin.conf": "ca",
 }  # fmt: skip
 """The certificates that kubeadm manages, each with the CA that signs it."""
-IMAGES = ("kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy", "coredns", "pause", "etcd")
 SAID = {
     "admin.conf": "certificate embedded in the kubeconfig file for the admin to use and for kubeadm itself",
     "apiserver": "certificate for serving the Kubernetes API",
@@ -176,14 +175,14 @@ def _renew(shell: Context, words: Argv, flags: dict[str, str]) -> int:
 
 
 def _images(shell: Context, words: Argv, flags: dict[str, str]) -> int:
-    code, out, _ = kubectl(shell, ["get", "pods", "-n", "kube-system", "-o", "json"])
-    found = {} if code else {
-        container["image"]: None for pod in json.loads(out)["items"] for container in pod["spec"]["containers"]
-    }  # fmt: skip
-    pulls = words[:1] == ["pull"]
-    found |= dict.fromkeys(each["name"] for each in shell.ask(node_queries.Images()))
-    ordered = [name for part in IMAGES for name in sorted(found) if name.rpartition("/")[2].startswith(f"{part}:")]
-    shell.write("".join(f"{'[config/images] Pulled ' if pulls else ''}{name}\n" for name in ordered))
+    """Run `config images list|pull`, which name the images for kubeadm's version or for `--kubernetes-version`."""
+    asked = flags.get("--kubernetes-version", "").removeprefix("v")
+    version = asked if re.fullmatch(r"1\.[0-9]+\.[0-9]+", asked) else installed(shell.files, "kubeadm")
+    tags = images_of(version)
+    names = [f"{name}:v{version}" for name in (*upgrade.COMPONENTS, "kube-proxy")]
+    names += [f"coredns/coredns:{tags.coredns}", f"pause:{tags.pause}", f"etcd:{tags.etcd}"]
+    prefix = "[config/images] Pulled " if words[:1] == ["pull"] else ""
+    shell.write("".join(f"{prefix}registry.k8s.io/{name}\n" for name in names))
     return 0
 
 
@@ -193,7 +192,7 @@ def _print(shell: Context, words: Argv, flags: dict[str, str]) -> int:
         shell.complain('missing subcommand; "print" is not meant to be run on its own: init-defaults, join-defaults')
         return 1
     template = INIT_DEFAULTS if words[0] == "init-defaults" else JOIN_DEFAULTS
-    shell.write(template % {"node": NODE_DEFAULTS, "release": RELEASE})
+    shell.write(template % {"node": NODE_DEFAULTS, "release": f"1.{minor_of(installed(shell.files, 'kubeadm'))}"})
     return 0
 
 

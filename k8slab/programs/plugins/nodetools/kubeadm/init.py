@@ -9,15 +9,15 @@ import json
 import re
 from typing import TYPE_CHECKING
 
-from k8slab.base.kubernetes_version import MINOR
+from k8slab.base.kubernetes_version import minor_of, retagged
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.not_simulated import not_simulated
 from k8slab.programs.plugins.nodetools.kubeadm import join, tokens
 from k8slab.programs.plugins.nodetools.kubeadm.join import CONFIGURATION, DATA, FLAGS, TRACE, in_use, taken
 from k8slab.programs.plugins.nodetools.kubeadm.join_control_plane import upload_certs
-from k8slab.programs.plugins.nodetools.kubeadm.phases import note_names, phase
+from k8slab.programs.plugins.nodetools.kubeadm.phases import note_names, phase, version_to_install
 from k8slab.programs.plugins.nodetools.kubeadm.upgrade import MANIFESTS, kubectl
-from k8slab.programs.plugins.nodetools.system.kubernetes_packages import numbers
+from k8slab.programs.plugins.nodetools.system.kubernetes_packages import installed, numbers
 from k8slab.programs.runtime import node_queries
 
 if TYPE_CHECKING:
@@ -25,8 +25,6 @@ if TYPE_CHECKING:
 
 Argv = list[str]
 PARTS = ("kube-apiserver", "kube-controller-manager", "kube-scheduler", "etcd")
-OLDEST = (1, MINOR - 1)
-"""The oldest Kubernetes version that kubeadm installs: one minor version before its own."""
 UNHEEDED = ("--config", "--service-cidr", "--control-plane-endpoint", "--kubernetes-version")
 PATIENCE = 240
 """The timeout in seconds for the control plane to start."""
@@ -63,15 +61,16 @@ def init(shell: JobContext, words: Argv, flags: dict[str, str]) -> int:
     if words[:1] == ["phase"] and words[1:2] != ["preflight"]:
         return phase(shell, words[1:])
     asked = flags.get("--kubernetes-version", "").removeprefix("v")
-    if re.fullmatch(r"1(\.\d+)+", asked) and numbers(asked)[:2] < OLDEST:
+    oldest = minor_of(installed(shell.files, "kubeadm")) - 1
+    if re.fullmatch(r"1(\.\d+)+", asked) and numbers(asked)[1] < oldest:
         shell.complain(
             "this version of kubeadm only supports deploying clusters with the control plane version >= "
-            f"{OLDEST[0]}.{OLDEST[1]}.0. Current version: v{asked}\n{TRACE}"
+            f"1.{oldest}.0. Current version: v{asked}\n{TRACE}"
         )
         return 1
-    version = json.loads(shell.ask(node_queries.NodeFacts())).get("version", "")
+    version = version_to_install(shell)
     shell.write(f"[init] Using Kubernetes version: {version}\n[preflight] Running pre-flight checks\n")
-    if not join.preflight(shell, flags, _leftovers(shell)):
+    if not join.preflight(shell, flags, [*_leftovers(shell), *_kubelet_errors(shell, version)]):
         return 1
     given = shell.ask(node_queries.InitObjects())
     if not given:
@@ -91,6 +90,17 @@ def init(shell: JobContext, words: Argv, flags: dict[str, str]) -> int:
             )
         )
     return int(not (_bring_up(shell) and _create_cluster_objects(shell, given)))
+
+
+def _kubelet_errors(shell: Context, version: str) -> Argv:
+    """Return the preflight error for a kubelet with a later minor version than the control plane, if there is one."""
+    kubelet = installed(shell.files, "kubelet")
+    error = (
+        "KubeletVersion]: the kubelet version is higher than the control plane version. This is not a supported "
+        f'version skew and may lead to a malfunctional cluster. Kubelet version: "{kubelet}" '
+        f'Control plane version: "{version.removeprefix("v")}"'
+    )
+    return [error] if minor_of(kubelet) > minor_of(version) else []
 
 
 def _leftovers(shell: Context) -> Argv:
@@ -140,7 +150,7 @@ def _create_cluster_objects(shell: JobContext, given: dict[str, str]) -> bool:
         "-f",
         "-",
     ]
-    code, _, complaint = kubectl(shell, words, given["objects"])
+    code, _, complaint = kubectl(shell, words, retagged(given["objects"], version_to_install(shell)))
     if code:
         shell.complain(f"error execution phase addon: {complaint.strip()}\n{TRACE}")
         return False

@@ -7,10 +7,12 @@ from collections.abc import Callable
 from contextlib import suppress
 from typing import TYPE_CHECKING
 
+from k8slab.base.kubernetes_version import minor_of, retagged
 from k8slab.kube.api import yaml_reader
 from k8slab.kube.api.documents import map_at
 from k8slab.programs.machine.pki_paths import NAMES, parted
 from k8slab.programs.plugins.nodetools.kubeadm.upgrade import MANIFESTS, kubectl
+from k8slab.programs.plugins.nodetools.system.kubernetes_packages import installed
 from k8slab.programs.runtime import node_queries
 from k8slab.programs.runtime.plugin import Argv
 
@@ -63,9 +65,15 @@ def _chosen(shell: Context, name: str, known: Argv, words: Argv) -> Argv:
     return []
 
 
+def version_to_install(shell: Context) -> str:
+    """Return the version of a new control plane: the lab's first one, unless kubeadm has another minor version."""
+    first, own = json.loads(shell.ask(node_queries.NodeFacts()))["installed"], installed(shell.files, "kubeadm")
+    return str(first) if minor_of(first) == minor_of(own) else f"v{own}"
+
+
 def _manifest(shell: Context, name: str) -> None:
     path = f"{MANIFESTS}/{name}.yaml"
-    shell.store(path, shell.ask(node_queries.OriginalFile(path)))
+    shell.store(path, retagged(shell.ask(node_queries.OriginalFile(path)), version_to_install(shell)))
 
 
 def _control_plane(shell: Context, words: Argv) -> int:

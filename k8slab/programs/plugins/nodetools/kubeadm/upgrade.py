@@ -7,8 +7,10 @@ import re
 from difflib import unified_diff
 from typing import TYPE_CHECKING, Any
 
+from k8slab.base.kubernetes_version import images_of, minor_of, published
 from k8slab.base.sim.clock import SECOND
-from k8slab.programs.plugins.nodetools.system.kubernetes_packages import NEWEST, installed, numbers
+from k8slab.programs.plugins.nodetools.kubeadm import version_skew
+from k8slab.programs.plugins.nodetools.system.kubernetes_packages import installed, numbers
 from k8slab.programs.runtime import queries
 from k8slab.programs.runtime.date_format import strftime
 from k8slab.programs.runtime.tabwriter import table
@@ -20,6 +22,7 @@ Argv = list[str]
 MANIFESTS, BACKUPS = "/etc/kubernetes/manifests", "/etc/kubernetes/tmp"
 COMPONENTS = ("kube-apiserver", "kube-controller-manager", "kube-scheduler")
 CERTIFICATES = {
+    "etcd": ("etcd-server", "etcd-peer", "etcd-healthcheck-client"),
     "kube-apiserver": ("apiserver", "apiserver-kubelet-client", "front-proxy-client", "apiserver-etcd-client"),
     "kube-controller-manager": ("controller-manager.conf",),
     "kube-scheduler": ("scheduler.conf",),
@@ -32,6 +35,8 @@ READING = (
 NO_MASTER = '[upgrade/preflight] couldn\'t create a Kubernetes client from file "/etc/kubernetes/admin.conf"'
 UNREADABLE = 'couldn\'t parse version "{}"'
 MOST_TRIES = 120
+KUBELET_SKEW = 3
+"""The number of minor versions by which a kubelet may be older than the API server."""
 CONFIGURATION = "/var/lib/kubelet/config.yaml"
 KUBELET = (
     '[kubelet-start] Writing kubelet configuration to file "/var/lib/kubelet/config.yaml"\n'
@@ -58,7 +63,8 @@ def _image(shell: Context, name: str) -> str:
 
 def _version(shell: Context) -> str:
     """Return the version of this node's API server without the `v`, or "" if the node has none."""
-    return _image(shell, "kube-apiserver").rpartition(":")[2].lstrip("v")
+    found = re.search(r":v?([0-9]+\.[0-9]+\.[0-9]+)", _image(shell, "kube-apiserver"))
+    return found[1] if found else ""
 
 
 def _tag(shell: Context, kind: str, name: str) -> str:
@@ -68,11 +74,22 @@ def _tag(shell: Context, kind: str, name: str) -> str:
     return str(json.loads(out)["spec"]["template"]["spec"]["containers"][0]["image"]).rpartition(":")[2]
 
 
+def _newest(version: str) -> str:
+    """Return the newest patch release of a version's minor version."""
+    return (published(minor_of(version)) or [version])[-1]
+
+
+def _new_tags(now: str, target: str) -> dict[str, str]:
+    """Return the tags of etcd and CoreDNS that an upgrade installs. Only a later minor version changes them."""
+    images = images_of(target)
+    return {"etcd": images.etcd, "coredns": images.coredns} if minor_of(target) > minor_of(now) else {}
+
+
 # -- plan -------------------------------------------------------------------------------------------------------------
 
 
 def plan(shell: Context, words: Argv, flags: dict[str, str]) -> int:
-    """Run `kubeadm upgrade plan`, which shows what the newest release in this series would change."""
+    """Run `kubeadm upgrade plan`, which shows what the newest releases that this kubeadm knows would change."""
     now = _version(shell)
     if not now:
         shell.complain(NO_MASTER)
@@ -82,30 +99,36 @@ def plan(shell: Context, words: Argv, flags: dict[str, str]) -> int:
         shell.complain(err.strip())
         return 1
     nodes: list[Any] = json.loads(out)["items"]
-    own, target = installed(shell.files, "kubeadm"), words[0].lstrip("v") if words else NEWEST
+    own = installed(shell.files, "kubeadm")
+    target = words[0].lstrip("v") if words else _newest(own)
     try:
-        numbers(target)
-    except ValueError:
+        is_minor = numbers(target)[1] > numbers(now)[1]
+    except (ValueError, IndexError):
         shell.complain(UNREADABLE.format(target))
         return 1
     series = "v" + ".".join(now.split(".")[:2])
+    patch = _newest(now) if is_minor else target
     shell.write(
         "[preflight] Running pre-flight checks.\n" + READING.format("upgrade/config")
         + "[upgrade] Running cluster health checks\n[upgrade] Fetching available versions to upgrade to\n"
         f"[upgrade/versions] Cluster version: {now}\n[upgrade/versions] kubeadm version: v{own}\n"
         f"[upgrade/versions] Target version: v{target}\n"
-        f"[upgrade/versions] Latest version in the {series} series: v{target}\n"
+        f"[upgrade/versions] Latest version in the {series} series: v{patch}\n"
     )  # fmt: skip
-    if numbers(target) > numbers(now):
-        shell.write("\n" + _possible(shell, nodes, now, target, series))
-        if numbers(target) > numbers(own):
-            shell.write(f"Note: Before you can perform this upgrade, you have to update kubeadm to v{target}.\n\n")
-        shell.write("_" * 69 + "\n\n")
+    offers = {} if is_minor and words else {patch: f"version in the {series} series"}
+    if is_minor:
+        offers[target] = "stable version"
+    for version, title in offers.items():
+        if numbers(version) > numbers(now):
+            shell.write("\n" + _possible(shell, nodes, now, version, title))
+            if numbers(version) > numbers(own):
+                shell.write(f"Note: Before you can perform this upgrade, you have to update kubeadm to v{version}.\n\n")
+            shell.write("_" * 69 + "\n\n")
     shell.write(_configurations())
     return 0
 
 
-def _possible(shell: Context, nodes: list[Any], now: str, target: str, series: str) -> str:
+def _possible(shell: Context, nodes: list[Any], now: str, target: str, title: str) -> str:
     old = [
         ["kubelet", each["metadata"]["name"], each["status"]["nodeInfo"]["kubeletVersion"], f"v{target}"]
         for each in nodes
@@ -113,9 +136,11 @@ def _possible(shell: Context, nodes: list[Any], now: str, target: str, series: s
     ]
     name = str(shell.files.get("/etc/hostname", "")).strip()
     dns, etcd = _tag(shell, "deployment", "coredns"), _image(shell, "etcd").rpartition(":")[2]
+    new = _new_tags(now, target)
     rows = [
         *([each, name, f"v{now}", f"v{target}"] for each in COMPONENTS),
-        ["kube-proxy", "", now, f"v{target}"], ["CoreDNS", "", dns, dns], ["etcd", name, etcd, etcd],
+        ["kube-proxy", "", now, f"v{target}"],
+        ["CoreDNS", "", dns, new.get("coredns", dns)], ["etcd", name, etcd, new.get("etcd", etcd)],
     ]  # fmt: skip
     heads = ["COMPONENT", "NODE", "CURRENT", "TARGET"]
     manual = (
@@ -123,7 +148,7 @@ def _possible(shell: Context, nodes: list[Any], now: str, target: str, series: s
         "'kubeadm upgrade apply':\n" + table(heads, old) + "\n"
     )
     return (
-        manual * bool(old) + f"Upgrade to the latest version in the {series} series:\n\n{table(heads, rows)}\n"
+        manual * bool(old) + f"Upgrade to the latest {title}:\n\n{table(heads, rows)}\n"
         f"You can now apply the upgrade by executing the following command:\n\n\tkubeadm upgrade apply v{target}\n\n"
     )
 
@@ -161,6 +186,8 @@ def apply(shell: JobContext, words: Argv, flags: dict[str, str]) -> int:
         f"[upgrade/versions] Cluster version: v{now}\n[upgrade/versions] kubeadm version: v{own}\n"
     )
     fatal, other = _refusals(now, own, target)
+    if not fatal:
+        other += _old_kubelets(shell, target)
     if fatal or (other and "--force" not in flags and "-f" not in flags):
         tail = (
             "Please fix the misalignments highlighted above and try upgrading again"
@@ -203,6 +230,14 @@ def _refusals(now: str, own: str, target: str) -> tuple[list[str], list[str]]:
     return fatal, other
 
 
+def _old_kubelets(shell: Context, target: str) -> list[str]:
+    """Return the error for kubelets that would be too old for the API server, if there are any."""
+    _, out, _ = kubectl(shell, ["get", "nodes", "-o", "jsonpath={.items[*].status.nodeInfo.kubeletVersion}"])
+    versions = sorted(set(re.findall(r"v1\.[0-9]+\.[0-9]+", out)))
+    old = " ".join(each for each in versions if minor_of(each) + KUBELET_SKEW < minor_of(target))
+    return [f"There are kubelets in this cluster that are too old that have these versions [{old}]"] if old else []
+
+
 def _carry_out(shell: JobContext, now: str, target: str) -> int:
     shell.write(
         "[upgrade/preflight] Pulling images required for setting up a Kubernetes cluster\n"
@@ -210,8 +245,6 @@ def _carry_out(shell: JobContext, now: str, target: str) -> int:
         "[upgrade/preflight] You can also perform this action beforehand using 'kubeadm config images pull'\n"
         f'[upgrade/control-plane] Upgrading your static Pod-hosted control plane to version "v{target}" (timeout: '
         f'5m0s)...\n[upgrade/staticpods] Writing new Static Pod manifests to "{BACKUPS}/kubeadm-upgraded-manifests"\n'
-        '[upgrade/staticpods] Preparing for "etcd" upgrade\n'
-        "[upgrade/staticpods] Current and new manifests of etcd are equal, skipping upgrade\n"
     )
     _replace_all(shell, now, target)
     shell.write(
@@ -226,27 +259,29 @@ def _carry_out(shell: JobContext, now: str, target: str) -> int:
         "[upgrade] Now please proceed with upgrading the rest of the nodes by following the right order.\n"
     )
     _addons(shell, now, target)
+    version_skew.warn_of_kubelet(shell)
     return 0
 
 
 def _replace_all(shell: JobContext, now: str, target: str) -> None:
     """Upgrade the static Pods of all control plane components on this node."""
     folder = f"{BACKUPS}/kubeadm-backup-manifests-{strftime('%Y-%m-%d-%H-%M-%S', shell.wall + shell.now)}"
+    _replace(shell, "etcd", _new_tags(now, target).get("etcd", ""), folder)
     for name in COMPONENTS:
-        _replace(shell, name, now, target, folder)
+        _replace(shell, name, f"v{target}" if target != now else "", folder)
     shell.write("[upgrade/control-plane] The control plane instance for this node was successfully upgraded!\n")
 
 
-def _replace(shell: JobContext, name: str, now: str, target: str, folder: str) -> None:
-    """Back up a component's static Pod manifest, and replace it with the new version."""
+def _replace(shell: JobContext, name: str, tag: str, folder: str) -> None:
+    """Back up a component's static Pod manifest, and give its image a new tag. With an empty tag, skip it."""
     path, image = f"{MANIFESTS}/{name}.yaml", _image(shell, name)
     shell.write(f'[upgrade/staticpods] Preparing for "{name}" upgrade\n')
-    if not image or now == target:
+    if not image or not tag:
         shell.write(f"[upgrade/staticpods] Current and new manifests of {name} are equal, skipping upgrade\n")
         return
     text = str(shell.files[path])
     shell.store(f"{folder}/{name}.yaml", text)
-    shell.store(path, text.replace(image, f"{image.rpartition(':')[0]}:v{target}"))
+    shell.store(path, text.replace(image, f"{image.rpartition(':')[0]}:{tag}"))
     shell.write("".join(f"[upgrade/staticpods] Renewing {each} certificate\n" for each in CERTIFICATES[name]))
     shell.execute(shell.parsed(f"kubeadm certs renew {' '.join(CERTIFICATES[name])} >/dev/null"))
     shell.write(
@@ -259,7 +294,7 @@ def _replace(shell: JobContext, name: str, now: str, target: str, folder: str) -
         shell.sleep(SECOND)
         code, out, _ = kubectl(shell, ["get", "pods", "-n", "kube-system", "-l", selector, "-o", "json"])
         pods = [] if code else json.loads(out)["items"]
-        if any(f":v{target}" in json.dumps(pod["spec"]) and _is_ready(pod) for pod in pods):
+        if any(f":{tag}" in json.dumps(pod["spec"]) and _is_ready(pod) for pod in pods):
             shell.write(f"[apiclient] Found {len(pods)} Pods for label selector {selector}\n")
             break
     shell.write(f'[upgrade/staticpods] Component "{name}" upgraded successfully!\n')
@@ -270,12 +305,14 @@ def _is_ready(pod: Any) -> bool:
 
 
 def _addons(shell: Context, now: str, target: str) -> None:
-    """Upgrade kube-proxy, and update the version in the `kubeadm-config` ConfigMap."""
+    """Upgrade kube-proxy and CoreDNS, and update the version in the `kubeadm-config` ConfigMap."""
     there = ["-n", "kube-system"]
     code, out, _ = kubectl(shell, ["get", "daemonset", "kube-proxy", *there, "-o", "json"])
     if not code:
         image = json.loads(out)["spec"]["template"]["spec"]["containers"][0]["image"].rpartition(":")[0]
         kubectl(shell, ["set", "image", "daemonset/kube-proxy", f"kube-proxy={image}:v{target}", *there])
+    if tag := _new_tags(now, target).get("coredns"):
+        kubectl(shell, ["set", "image", "deployment/coredns", f"coredns=registry.k8s.io/coredns/coredns:{tag}", *there])
     code, out, _ = kubectl(shell, ["get", "configmap", "kubeadm-config", *there, "-o", "json"])
     if not code:
         changed = out.replace(f"kubernetesVersion: v{now}", f"kubernetesVersion: v{target}")
@@ -303,6 +340,13 @@ def _kubelet(shell: Context, flags: dict[str, str]) -> int:
     return 0
 
 
+def _cluster_version(shell: Context) -> str:
+    """Return the version in the `kubeadm-config` ConfigMap without the `v`, or "" if it cannot be read."""
+    _, out, _ = kubectl(shell, ["get", "configmap", "kubeadm-config", "-n", "kube-system", "-o", "json"])
+    found = re.search(r"kubernetesVersion: v(1\.[0-9]+\.[0-9]+)", out)
+    return found[1] if found else ""
+
+
 def node(shell: JobContext, words: Argv, flags: dict[str, str]) -> int:
     """Run `kubeadm upgrade node`: upgrade this node's kubelet configuration and control plane components.
 
@@ -320,12 +364,14 @@ def node(shell: JobContext, words: Argv, flags: dict[str, str]) -> int:
         return 1
     shell.write(READING.format("upgrade"))
     now, own = _version(shell), installed(shell.files, "kubeadm")
+    version_skew.warn_of_kubeadm(shell)
     absent = "Not a control plane node.\n"
     if "preflight" in steps:
         shell.write("[upgrade/preflight] Running pre-flight checks\n")
         shell.write("" if now else f"[upgrade/preflight] Skipping prepull. {absent}")
     if "control-plane" in steps and now and "--dry-run" not in flags:
-        _replace_all(shell, now, own)
+        # Only `upgrade apply` moves a cluster to another minor version.
+        _replace_all(shell, now, own if minor_of(own) == minor_of(_cluster_version(shell) or own) else now)
     elif "control-plane" in steps and not now:
         shell.write(f"[upgrade/control-plane] Skipping phase. {absent}[upgrade/kubeconfig] Skipping phase. {absent}")
     code = _kubelet(shell, flags) if "kubelet-config" in steps else 0

@@ -6,13 +6,13 @@ from collections.abc import Mapping
 from fnmatch import fnmatchcase
 from typing import Any
 
-from k8slab.base.kubernetes_version import NEWEST_PATCH, PACKAGE_VERSION, RELEASE
+from k8slab.base.kubernetes_version import IMAGES, MINOR, PACKAGE_VERSION, published
+from k8slab.programs.machine.package_index import indexed
 from k8slab.programs.runtime.packages import INSTALLED
 
 FIRST = PACKAGE_VERSION
-"""The version that nodes start with."""
-PUBLISHED = tuple(f"{RELEASE}.{patch}" for patch in range(NEWEST_PATCH + 1))
-NEWEST = PUBLISHED[-1]
+"""The version of a package for which a node has no record."""
+NEWEST = published(MINOR)[-1]
 PACKAGES = {
     "kubeadm": "Command-line utility for administering a Kubernetes cluster",
     "kubectl": "Command-line utility for interacting with a Kubernetes cluster",
@@ -64,6 +64,16 @@ def installed(files: Mapping[str, Any], name: str) -> str:
     return str(files.get(f"{INSTALLED}/{name}") or FIRST)
 
 
+def available(files: Mapping[str, Any]) -> list[str]:
+    """Return the versions in a node's package index, oldest first."""
+    return [version for minor in indexed(files) for version in published(minor)] or published(MINOR)
+
+
+def superseded(files: Mapping[str, Any]) -> list[str]:
+    """Return the versions from earlier repositories than the newest one in a node's package index, oldest first."""
+    return [version for minor in IMAGES if minor < max(indexed(files)) for version in published(minor)]
+
+
 def present(files: Mapping[str, Any]) -> list[str]:
     """Return the Kubernetes packages that have not been removed."""
     return [name for name in PACKAGES if f"{REMOVED}/{name}" not in files]
@@ -79,30 +89,32 @@ def listed(files: Mapping[str, Any], others: list[str], patterns: list[str], fla
     sed/stable,now 4.9-1 amd64 [installed]
     """
     rows, upgradable = [], "--upgradable" in flags
+    offered = available(files)
+    newest = offered[-1]
     for name in sorted({*SYSTEM, *others} - {*PACKAGES} | {*present(files)}):
         now = installed(files, name) + REVISION if name in PACKAGES else SYSTEM.get(name, "1")
-        newer = name in PACKAGES and now != NEWEST + REVISION
+        newer = name in PACKAGES and now != newest + REVISION
         if (patterns and not any(fnmatchcase(name, pattern) for pattern in patterns)) or (upgradable and not newer):
             continue
         if upgradable:
-            rows.append(f"{name}/unknown {NEWEST}{REVISION} amd64 [upgradable from: {now}]\n")
+            rows.append(f"{name}/unknown {newest}{REVISION} amd64 [upgradable from: {now}]\n")
         else:
-            more = f",upgradable to: {NEWEST}{REVISION}" if newer else ""
+            more = f",upgradable to: {newest}{REVISION}" if newer else ""
             rows.append(f"{name}/{'unknown' if name in PACKAGES else 'stable'},now {now} amd64 [installed{more}]\n")
             if {"-a", "--all-versions"} & {*flags} and name in PACKAGES:
-                versions = (each + REVISION for each in reversed(PUBLISHED))
+                versions = (each + REVISION for each in reversed(offered))
                 rows += [f"{name}/unknown {each} amd64\n" for each in versions if each != now]
     return "".join(rows)
 
 
-def wanted(word: str) -> str | None:
-    """Return the newest published version that matches `kubeadm`, `kubeadm=X.Y.Z-1.1` or `kubeadm=X.Y.Z-*`, or None.
+def wanted(word: str, versions: list[str]) -> str | None:
+    """Return the newest of the versions that matches `kubeadm`, `kubeadm=X.Y.Z-1.1` or `kubeadm=X.Y.Z-*`, or None.
 
-    >>> wanted("kubeadm") == NEWEST, wanted(f"kubeadm={FIRST}-*") == FIRST, wanted("kubeadm=1.30.1-1.1")
-    (True, True, None)
+    >>> [wanted(word, ["1.30.1", "1.30.2"]) for word in ("kubeadm", "kubeadm=1.30.1-*", "kubeadm=1.31.1-1.1")]
+    ['1.30.2', '1.30.1', None]
     """
     _, equals, pattern = word.partition("=")
-    found = [each for each in PUBLISHED if not equals or fnmatchcase(each + REVISION, pattern)]
+    found = [each for each in versions if not equals or fnmatchcase(each + REVISION, pattern)]
     return found[-1] if found else None
 
 
