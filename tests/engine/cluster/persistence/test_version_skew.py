@@ -57,16 +57,17 @@ def test_a_file_of_another_version_opens_from_its_state_and_says_so(lab, version
 
 
 @pytest.mark.parametrize("version", [GIT_VERSION, EARLIER])
-def test_a_data_directory_of_another_version_says_so(lab, version, monkeypatch, caplog, tmp_path):
+def test_a_data_directory_of_another_version_says_so(version, monkeypatch, caplog, tmp_path):
     monkeypatch.setattr(keeper, "GIT_VERSION", version)
-    monkeypatch.setattr(dump, "GIT_VERSION", version)
+    lab = Lab(workers=0, kubernetes=version)
     keeper.keep(lab.cluster, DataDirectory(tmp_path / "data")).directory.close()
     assert keeper.restore(tmp_path / "data").server.version == version
     assert (version in caplog.text) == (version == EARLIER)
 
 
-def test_a_link_of_another_version_says_so(lab, monkeypatch):
+def test_a_link_of_another_version_is_replayed_with_it_and_says_so(lab, monkeypatch):
     with monkeypatch.context() as patch:
         patch.setattr(share_link, "GIT_VERSION", EARLIER)
         link = share_link.create_link(lab)
-    assert f"Kubernetes {EARLIER}, and was replayed with {GIT_VERSION}" in share_link.open_link(link)[1]
+    opened, notice = share_link.open_link(link)
+    assert f"made with Kubernetes {EARLIER}" in notice and versions(opened) == {EARLIER}

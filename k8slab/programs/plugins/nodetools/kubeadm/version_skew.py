@@ -12,8 +12,6 @@ from k8slab.programs.runtime import node_queries
 if TYPE_CHECKING:
     from k8slab.programs.runtime.context import Context
 
-_UNCHECKED = "Kubernetes does not support that, although a real node gives no warning."
-
 
 def server_version(shell: Context) -> str:
     """Return the version of the cluster's API server, without the `v`."""
@@ -25,7 +23,8 @@ def warn_of_kubelet(shell: Context) -> None:
     kubelet, server = installed(shell.files, "kubelet"), server_version(shell)
     if minor_of(kubelet) > minor_of(server):
         shell.complain(
-            f"k8slab: the kubelet (v{kubelet}) is newer than the API server (v{server}). {_UNCHECKED}"
+            f"k8slab: the kubelet (v{kubelet}) is newer than the API server (v{server}). Kubernetes does not support "
+            "that, although a real node gives no warning"
         )
 
 
@@ -33,9 +32,7 @@ def warn_of_kubeadm(shell: Context) -> None:
     """Print a note if this node's kubeadm has another minor version than the API server."""
     kubeadm, server = installed(shell.files, "kubeadm"), server_version(shell)
     if minor_of(kubeadm) != minor_of(server):
-        is_newer = minor_of(kubeadm) > minor_of(server)
-        advice = "Upgrade the control plane first." if is_newer else "Upgrade the package kubeadm first."
         shell.complain(
-            f"k8slab: kubeadm (v{kubeadm}) has another minor version than the API server (v{server}). {_UNCHECKED} "
-            + advice
+            f"k8slab: kubeadm (v{kubeadm}) has another minor version than the API server (v{server}). Upgrade the "
+            "control plane first, and then use a kubeadm of its version"
         )

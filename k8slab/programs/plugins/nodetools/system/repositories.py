@@ -34,9 +34,10 @@ def candidate(shell: Context, word: str) -> str | None:
         return version
     # Scripts for an earlier release of k8slab name its packages, and must keep working.
     if version := wanted(word, superseded(shell.files)):
+        minor = minor_of(version)
         shell.complain(
-            f"k8slab: {package} {version} comes from the repository for v1.{minor_of(version)}, which a real node "
-            f'would need in {SOURCE_LIST}. To start with that version, use Lab(kubernetes="1.{minor_of(version)}")'
+            f"k8slab: {package} {version} comes from the repository for v1.{minor}, which a real node would need in "
+            f'{SOURCE_LIST}. To start with that version, use Lab(kubernetes="1.{minor}")'
         )
         return version
     shell.complain(f"E: Version '{pattern}' for '{package}' was not found")
