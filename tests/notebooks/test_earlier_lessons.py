@@ -39,3 +39,9 @@ def test_updating_an_earlier_course_folder_keeps_work_and_progress(tmp_path):
         prepare(tmp_path)
     assert {path: (tmp_path / path).read_text(encoding="utf-8") for path in files} == files
     assert "still in the folder `en`" in (tmp_path / "start.ipynb").read_text(encoding="utf-8")
+
+
+def test_the_patch_upgrade_in_an_earlier_kubeadm_lesson_still_passes(shell, run_cell):
+    for source in load(Path(__file__).parent / "earlier_kubeadm.json").values():
+        assert "k8slab:" not in run_cell(source)[2]
+    assert [result.passed for result in shell.k8slab_tasks.results] == [True] * 3

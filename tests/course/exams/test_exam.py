@@ -1,7 +1,9 @@
 """Mock exams: the paper, the clock, the stored attempt and the result."""
 
+import gzip
 import json
 from collections import Counter
+from pathlib import Path
 
 import pytest
 
@@ -247,3 +249,19 @@ def test_the_pass_mark_is_66_percent_and_the_weakest_domain_names_its_lessons():
     assert "Storage" in result.advice() and len(result.lessons) >= 1
     assert result._repr_markdown_().count("Lessons for this task: ") == len(result.tasks)
     assert "&lt;b&gt;" in result._repr_markdown_() and "&lt;i&gt;" in result._repr_markdown_()
+
+
+def test_an_attempt_at_the_patch_upgrade_of_v1_36_keeps_its_points():
+    text = gzip.decompress((Path(__file__).parent / "stored" / "patch-upgrade.txt.gz").read_bytes()).decode()
+    assert exam_checks("cka")[9].run(Case({"exam_attempt": text}, own={"seed": 3})).passed
+    exam = Exam("cka", seed=3)
+    exam.restore(text)
+    assert exam.tasks[0].task.lab().get("node/control-plane-1").status.nodeInfo.kubeletVersion == "v1.36.2"
+
+
+def test_the_second_edition_replaces_only_the_upgrade_task():
+    first, second = ([one.template.name for one in Exam("cka", seed=3, edition=n).tasks] for n in (1, 2))
+    assert first[9] == "upgrade_control_plane"
+    assert second == [*first[:9], "upgrade_minor_version", *first[10:]]
+    with pytest.raises(ExamError, match="edition must be"):
+        Exam("cka", seed=3, edition=0)
