@@ -31,6 +31,7 @@ from k8slab.kube.apiserver.impersonation import claimed, impersonated
 from k8slab.kube.apiserver.presentation import present
 from k8slab.kube.apiserver.routes import locate, request_for
 from k8slab.kube.etcd.store import Store
+from tests.golden import intended
 from tests.golden.files import read_lines, recordings_in
 from tests.golden.placeholders import Bindings, differences
 
@@ -283,7 +284,7 @@ def compare(entry: dict[str, Any], response: Response, bindings: Bindings) -> li
     got = ['"' + text.replace("\\", "\\\\").replace('"', '\\"') + '"' for text in response.warnings]
     if warnings != got:
         found.append(f"warnings: recorded {warnings} got {got}")
-    return found
+    return intended.unexplained("api", entry["id"], found)
 
 
 def _comparable_events(recorded: Any, body: Any) -> tuple[Any, Any]:
@@ -390,6 +391,7 @@ def main(folder: Path, *only: str) -> int:
         file_equal, file_total = _run_file(path, only, over_http)
         print(f"  {path.stem}: {file_equal}/{file_total}")
         equal, total = equal + file_equal, total + file_total
+    intended.report("api")
     print(f"api: {equal}/{total}")
     return 0 if equal == total else 1
 

@@ -25,6 +25,7 @@ from k8slab.kube.client import Client
 from k8slab.notebook.terminal.host_disk import HostDisk
 from k8slab.notebook.terminal.typed_paths import in_command
 from k8slab.programs.kubectl import run
+from tests.golden import intended
 from tests.golden.fakenodes import FakeNodes
 from tests.golden.files import read_lines, recordings_in
 
@@ -164,6 +165,7 @@ def differences(recorded: dict[str, Any], got: Any) -> list[str]:
         missing = quantities(recorded[stream]) - quantities(mine)
         if "Events: <left out>" in wanted:
             have = EVENTS.sub("Events: <left out>", have)
+        have = intended.without_new_lines(" ".join(recorded["command"]), wanted, have)
         if recorded["command"][1:3] == ["rollout", "status"] and stream == "stdout":
             same = _same_progress(wanted, have)
         elif "events" in recorded["command"]:
@@ -240,5 +242,6 @@ def main(folder: Path, *only: str) -> int:
                 print("\n".join(found))
     if changed:
         print("Other texts of the newer client, which count as equal:", *changed, sep="\n  ")
+    intended.report("kubectl")
     print(f"kubectl: {equal}/{total}")
     return 0 if equal == total else 1

@@ -101,10 +101,28 @@ def differences(wanted: Any, got: Any, bindings: Bindings, path: str = "") -> li
         return found
     if isinstance(wanted, list) and isinstance(got, (list, tuple)):
         if len(wanted) != len(got):
-            return [f"{path}: recorded {wanted!r} got {list(got)!r}"]
+            return _unequal_lists(wanted, list(got), bindings, path)
         pairs = zip(wanted, got, strict=True)
         return [each for i, (w, g) in enumerate(pairs) for each in differences(w, g, bindings, f"{path}[{i}]")]
     if isinstance(wanted, str):
         return [] if bindings.fits(wanted, got) else [f"{path}: recorded {expand(wanted)!r} got {got!r}"]
     same = wanted == got and isinstance(wanted, bool) is isinstance(got, bool)
     return [] if same else [f"{path}: recorded {wanted!r} got {got!r}"]
+
+
+def _unequal_lists(wanted: list[Any], got: list[Any], bindings: Bindings, path: str) -> list[str]:
+    """Return the named items that only one list has, and the differences between the other items, in their order."""
+    left, right = [_name(item) for item in wanted], [_name(item) for item in got]
+    if None in left + right or set(left) == set(right):
+        return [f"{path}: recorded {wanted!r} got {got!r}"]
+    found = [f"{path}: only recorded: {name}" for name in left if name not in right]
+    found += [f"{path}: not recorded: {name}" for name in right if name not in left]
+    shared = [item for item in wanted if _name(item) in right], [item for item in got if _name(item) in left]
+    return found + differences(*shared, bindings, path)
+
+
+def _name(item: Any) -> str | None:
+    """Return the name of an object, of a group or resource in discovery, or of the field in an error's cause."""
+    if not isinstance(item, dict):
+        return None
+    return item.get("name") or item.get("resource") or item.get("field") or (item.get("metadata") or {}).get("name")

@@ -1,7 +1,7 @@
 """Eviction of Pods that use a device with a NoExecute taint that their claim does not tolerate.
 
 Follows pkg/controller/devicetainteviction/device_taint_eviction.go. Device drivers publish taints in ResourceSlices.
-DeviceTaintRules are off by default.
+DeviceTaintRules are not simulated.
 """
 
 from __future__ import annotations

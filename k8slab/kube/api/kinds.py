@@ -133,7 +133,11 @@ GROUPS: tuple[tuple[str, str, tuple[Row, ...]], ...] = (
     (
         "certificates.k8s.io",
         "v1",
-        (Row("certificatesigningrequests", "CertificateSigningRequest", False, ("csr",), ("approval", "status")),),
+        (
+            Row("certificatesigningrequests", "CertificateSigningRequest", False, ("csr",), ("approval", "status")),
+            Row("clustertrustbundles", "ClusterTrustBundle"),
+            Row("podcertificaterequests", "PodCertificateRequest", True, (), ("status",)),
+        ),
     ),
     (
         "networking.k8s.io",
@@ -199,6 +203,7 @@ GROUPS: tuple[tuple[str, str, tuple[Row, ...]], ...] = (
         "v1",
         (
             Row("deviceclasses", "DeviceClass"),
+            Row("devicetaintrules", "DeviceTaintRule", False, (), ("status",)),
             Row("resourceclaims", "ResourceClaim", True, (), ("status",)),
             Row("resourceclaimtemplates", "ResourceClaimTemplate", True),
             Row("resourceslices", "ResourceSlice"),
@@ -211,6 +216,11 @@ GROUPS: tuple[tuple[str, str, tuple[Row, ...]], ...] = (
             Row("flowschemas", "FlowSchema", False, (), ("status",)),
             Row("prioritylevelconfigurations", "PriorityLevelConfiguration", False, (), ("status",)),
         ),
+    ),
+    (
+        "storagemigration.k8s.io",
+        "v1",
+        (Row("storageversionmigrations", "StorageVersionMigration", False, (), ("status",)),),
     ),
 )
 """(group, version, rows) in the order of discovery."""
@@ -236,9 +246,8 @@ META_KINDS = frozenset({"Status", "APIGroup", "APIGroupList", "APIResourceList",
 STORAGE: dict[tuple[str, str], tuple[str, str]] = {
     ("autoscaling/v1", "HorizontalPodAutoscaler"): ("autoscaling", "v2"),
     ("events.k8s.io/v1", "Event"): ("", "v1"),
-    ("admissionregistration.k8s.io/v1", "MutatingAdmissionPolicy"): ("admissionregistration.k8s.io", "v1beta1"),
-    ("admissionregistration.k8s.io/v1", "MutatingAdmissionPolicyBinding"): ("admissionregistration.k8s.io", "v1beta1"),
     ("apiextensions.k8s.io/v1", "CustomResourceDefinition"): ("apiextensions.k8s.io", "v1beta1"),
+    ("storagemigration.k8s.io/v1", "StorageVersionMigration"): ("storagemigration.k8s.io", "v1beta1"),
 }
 """(apiVersion, kind) -> the (group, version) stored in etcd, if it differs from the request's version."""
 

@@ -94,7 +94,9 @@ FIELDS: dict[tuple[str, str], dict[str, Reader]] = {
     },
     ("batch", "jobs"): {"status.successful": FieldPath("status.succeeded", "0")},
     ("certificates.k8s.io", "certificatesigningrequests"): _paths("spec.signerName"),
-    ("resource.k8s.io", "resourceslices"): _paths("spec.nodeName", "spec.driver"),
+    ("certificates.k8s.io", "clustertrustbundles"): _paths("spec.signerName"),
+    ("certificates.k8s.io", "podcertificaterequests"): _paths("spec.signerName", "spec.podName", "spec.nodeName"),
+    ("resource.k8s.io", "resourceslices"): _paths("spec.nodeName", "spec.driver", "spec.pool.name"),
 }
 NO_NAMESPACE = frozenset({"certificatesigningrequests", "namespaces", "nodes", "resourceslices"})
 """The built-in resources that reject metadata.namespace. Other cluster-scoped ones accept it."""
@@ -110,6 +112,8 @@ UNSPECIFIC_REFUSAL = {
     ("events.k8s.io", "events"): "field label not supported: {}",
     ("batch", "jobs"): 'field label "{}" not supported for Job',
     ("certificates.k8s.io", "certificatesigningrequests"): "field label not supported: {}",
+    ("certificates.k8s.io", "clustertrustbundles"): "field label not supported: {}",
+    ("certificates.k8s.io", "podcertificaterequests"): "field label not supported: {}",
     ("resource.k8s.io", "resourceslices"): ("field label not supported for resource.k8s.io/v1, Kind=ResourceSlice: {}"),
 }
 DEFAULT_REFUSAL = '"{}" is not a known field selector: only "metadata.name", "metadata.namespace"'

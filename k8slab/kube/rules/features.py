@@ -1,119 +1,114 @@
-"""Removal of fields whose feature gates are off by default in Kubernetes 1.36.
+"""Removal of fields whose feature gates are off by default in Kubernetes 1.37.
 
 The API server drops these fields silently (`DropDisabledFields` in `pkg/api/pod/util.go` and similar functions), unless
-the stored object already has them.
+the stored object already uses the feature. The lab does not drop fields of a status.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from functools import partial
 from typing import Any
 
-from k8slab.kube.api.base import type_name
+from k8slab.kube.api.core_v1 import Lifecycle, PersistentVolumeClaim
 from k8slab.kube.rules.defaults.fill import change, each
 
-_CONTAINERS = ("containers", "initContainers", "ephemeralContainers")
-_CERTIFICATES = ("clusterTrustBundle", "podCertificate")
+_OWNER = "AtomicWriteVolumeUserFields"
+DISABLED: dict[str, dict[str, str]] = {
+    "ClusterTrustBundleProjection": {"user": _OWNER},
+    "ConfigMapVolumeSource": {"defaultUser": _OWNER},
+    "Device": {"nodeAllocatableResources": "DRANodeAllocatableResources"},
+    "DeviceCounterConsumption": {"compatibilityGroups": "DRADeviceCompatibilityGroups"},
+    "DeviceSubRequest": {"derivedAttributes": "DRADerivedAttributes"},
+    "DownwardAPIVolumeFile": {"user": _OWNER},
+    "DownwardAPIVolumeSource": {"defaultUser": _OWNER},
+    "EmptyDirVolumeSource": {"mode": "EmptyDirVolumeMode"},
+    "ExactDeviceRequest": {"derivedAttributes": "DRADerivedAttributes"},
+    "GRPCAction": {"mode": "GRPCContainerProbeTLS"},
+    "HTTPGetAction": {"protocol": "H2CContainerProbe"},
+    "JobSpec": {"scheduling": "WorkloadWithJob"},
+    "KeyToPath": {"user": _OWNER},
+    "LeaseSpec": {"preferredHolder": "CoordinatedLeaderElection", "strategy": "CoordinatedLeaderElection"},
+    "Lifecycle": {"stopSignal": "ContainerStopSignals"},
+    "NodeSpec": {"podPreemptionPolicy": "InPlacePodVerticalScalingSchedulerPreemption"},
+    "PodCertificateProjection": {"user": _OWNER},
+    "PodSpec": {"evictionResponders": "EvictionRequestAPI", "schedulingGroup": "GenericWorkload"},
+    "ProjectedVolumeSource": {"defaultUser": _OWNER},
+    "ResourceSliceSpec": {
+        "partitionTypeAttribute": "DRAPartitionableDevicesType",
+        "skipNodeOperations": "DRAOptionalNodeOperations",
+    },
+    "SecretVolumeSource": {"defaultUser": _OWNER},
+    "ServiceAccountTokenProjection": {"user": _OWNER},
+    "VolumeMount": {"bindMountOptions": "VolumeBindMountOptions"},
+}
+"""The disabled fields of each type, with their feature gates."""
+
+# The fields that lead to those types. They are listed because finding them from the annotations would slow start-up.
+_ROUTES = {
+    "CronJob DaemonSet Deployment Job JobTemplateSpec Lease Node Pod PodTemplateSpec ReplicaSet": "spec",
+    "ReplicationController ResourceClaim ResourceClaimTemplate ResourceClaimTemplateSpec ResourceSlice": "spec",
+    "StatefulSet": "spec",
+    "DaemonSetSpec DeploymentSpec JobSpec PodTemplate ReplicaSetSpec ReplicationControllerSpec": "template",
+    "StatefulSetSpec": "template",
+    "CronJobSpec": "jobTemplate",
+    "PodSpec": "containers initContainers ephemeralContainers volumes",
+    "Container EphemeralContainer": "lifecycle livenessProbe readinessProbe startupProbe volumeMounts",
+    "Lifecycle": "postStart preStop",
+    "LifecycleHandler": "httpGet",
+    "Probe": "grpc httpGet",
+    "Volume": "configMap downwardAPI emptyDir projected secret",
+    "ProjectedVolumeSource": "sources",
+    "VolumeProjection": "clusterTrustBundle configMap downwardAPI podCertificate secret serviceAccountToken",
+    "ConfigMapProjection ConfigMapVolumeSource DownwardAPIProjection DownwardAPIVolumeSource": "items",
+    "SecretProjection SecretVolumeSource": "items",
+    "ResourceClaimSpec ResourceSliceSpec": "devices",
+    "Device": "consumesCounters",
+    "DeviceClaim": "requests",
+    "DeviceRequest": "exactly firstAvailable",
+}
+_INSIDE = {name: tuple(fields.split()) for names, fields in _ROUTES.items() for name in names.split()}
 
 
 def without_disabled(obj: Any, old: Any = None) -> Any:
     """Return the object without the fields of disabled features; `old` is the stored object."""
-    rule = _RULES.get(type_name(obj.__class__))
-    return obj if rule is None or obj.spec is None else change(obj, spec=rule(obj.spec, old.spec if old else None))
+    if isinstance(obj, PersistentVolumeClaim):
+        return _claim(obj, old)
+    gates = _gates_used(obj)
+    return _without(gates - _gates_used(old), obj) if gates else obj
 
 
-def _pod(spec: Any, old: Any) -> Any:
-    """Drop stop signals, scheduling groups and certificate volume projections from a Pod spec."""
-    if spec.schedulingGroup is not None and (old is None or old.schedulingGroup is None):
-        spec = spec.replace(schedulingGroup=None)
-    if _has_signal(spec) and not (old is not None and _has_signal(old)):
-        spec = spec.replace(**{name: each(_without_signal, getattr(spec, name)) for name in _CONTAINERS})
-    unused = {name: None for name in _CERTIFICATES if old is None or not _has_source(old, name)}
-    return change(spec, volumes=each(partial(_without_sources, unused=unused), spec.volumes)) if unused else spec
+def _gates_used(obj: Any) -> set[str]:
+    """Return the disabled feature gates whose fields an object sets."""
+    gates = set()
+    pending = [obj]
+    for part in pending:
+        name = type(part).__name__
+        if name in DISABLED:
+            for field, gate in DISABLED[name].items():
+                if getattr(part, field) is not None:
+                    gates.add(gate)
+        for field in _INSIDE.get(name, ()):
+            value = getattr(part, field)
+            if value is not None:
+                pending += value if isinstance(value, tuple) else (value,)
+    return gates
 
 
-def _has_signal(spec: Any) -> bool:
-    return any(_signal(container) for name in _CONTAINERS for container in getattr(spec, name) or ())
+def _without(gates: set[str], part: Any) -> Any:
+    """Return a part of an object without the fields of some feature gates."""
+    if part is None or isinstance(part, tuple):
+        return each(partial(_without, gates), part)
+    name = type(part).__name__
+    dropped = {field: None for field, gate in DISABLED.get(name, {}).items() if gate in gates}
+    inside = {field: _without(gates, getattr(part, field)) for field in _INSIDE.get(name, ())}
+    result = change(part, **dropped, **inside)
+    # The API server also drops a lifecycle that held only a stop signal.
+    return None if result is not part and result == Lifecycle() else result
 
 
-def _signal(container: Any) -> str | None:
-    return container.lifecycle.stopSignal if container.lifecycle is not None else None
-
-
-def _without_signal(container: Any) -> Any:
-    if not _signal(container):
-        return container
-    lifecycle = container.lifecycle.replace(stopSignal=None)
-    is_empty = lifecycle.postStart is None and lifecycle.preStop is None
-    return container.replace(lifecycle=None if is_empty else lifecycle)
-
-
-def _has_source(spec: Any, name: str) -> bool:
-    """Return whether any projected volume has a source of this type."""
-    projections = (volume.projected for volume in spec.volumes or () if volume.projected is not None)
-    return any(getattr(source, name) is not None for projected in projections for source in projected.sources or ())
-
-
-def _without_sources(volume: Any, unused: dict[str, None]) -> Any:
-    if volume.projected is None:
-        return volume
-    sources = each(lambda source: change(source, **unused), volume.projected.sources)
-    return change(volume, projected=change(volume.projected, sources=sources))
-
-
-def _template(spec: Any, old: Any) -> Any:
-    template = spec.template
-    if template is None or template.spec is None:
-        return spec
-    before = old.template if old is not None else None
-    return change(
-        spec, template=change(template, spec=_pod(template.spec, before.spec if before is not None else None))
-    )
-
-
-def _stateful(spec: Any, old: Any) -> Any:
-    """Drop `maxUnavailable` from a StatefulSet's rolling update, so Pods are updated one at a time."""
-    spec = _template(spec, old)
-    rolling = spec.updateStrategy.rollingUpdate if spec.updateStrategy is not None else None
-    before = old.updateStrategy.rollingUpdate if old is not None and old.updateStrategy is not None else None
-    if rolling is None or rolling.maxUnavailable is None or (before is not None and before.maxUnavailable is not None):
-        return spec
-    return spec.replace(updateStrategy=spec.updateStrategy.replace(rollingUpdate=rolling.replace(maxUnavailable=None)))
-
-
-def _cron(spec: Any, old: Any) -> Any:
-    job = spec.jobTemplate
-    if job is None or job.spec is None:
-        return spec
-    before = old.jobTemplate if old is not None else None
-    return change(spec, jobTemplate=change(job, spec=_template(job.spec, before.spec if before is not None else None)))
-
-
-def _lease(spec: Any, old: Any) -> Any:
-    """Drop a Lease's coordinated leader election fields."""
-    if old is not None and (old.strategy or old.preferredHolder):
-        return spec
-    return change(spec, strategy=None, preferredHolder=None)
-
-
-def _claim(spec: Any, old: Any) -> Any:
+def _claim(obj: Any, old: Any) -> Any:
     """Drop a claim's dataSourceRef if it names a namespace; cross-namespace sources are disabled."""
-    source = spec.dataSourceRef
-    if source is None or not source.namespace or (old is not None and old.dataSourceRef == source):
-        return spec
-    return spec.replace(dataSourceRef=None)
-
-
-_RULES: dict[str, Callable[[Any, Any], Any]] = {
-    "core_v1.Pod": _pod,
-    "apps_v1.Deployment": _template,
-    "apps_v1.DaemonSet": _template,
-    "apps_v1.ReplicaSet": _template,
-    "core_v1.ReplicationController": _template,
-    "apps_v1.StatefulSet": _stateful,
-    "batch_v1.Job": _template,
-    "batch_v1.CronJob": _cron,
-    "coordination_v1.Lease": _lease,
-    "core_v1.PersistentVolumeClaim": _claim,
-}
+    source = obj.spec.dataSourceRef if obj.spec is not None else None
+    if source is None or not source.namespace or (old is not None and old.spec.dataSourceRef == source):
+        return obj
+    return obj.replace(spec=obj.spec.replace(dataSourceRef=None))

@@ -18,5 +18,7 @@ SAFE = (
     (29, "net.ipv4.tcp_keepalive_probes"),
     (32, "net.ipv4.tcp_rmem"),
     (32, "net.ipv4.tcp_wmem"),
+    (37, "net.ipv4.tcp_slow_start_after_idle"),
+    (37, "net.ipv4.tcp_notsent_lowat"),
 )
 """The safe sysctls, each with the minor version since which it is considered safe."""

@@ -19,8 +19,9 @@ _BULLET = re.compile(r"(\d+\.?|-|\*)\s")
 class FieldList:
     """The `explain` page for a kind or one of its fields."""
 
-    def __init__(self, document: Document, resource: Resource, recursive: bool) -> None:
+    def __init__(self, document: Document, resource: Resource, recursive: bool, max_depth: int = 0) -> None:
         self._document, self._resource, self._recursive = document, resource, recursive
+        self._max_depth = max_depth
 
     def explained(self, path: list[str]) -> str:
         """Return the page for a field path. Raises CommandError if the field does not exist."""
@@ -79,7 +80,8 @@ class FieldList:
             line = f"{blanks}{name}\t<{self._type(field)}>"
             if self._recursive:
                 yield line
-                if not any(self._element(field) is each for each in above):
+                is_deepest = len(blanks) == self._max_depth * len(_FIELD)
+                if not is_deepest and not any(self._element(field) is each for each in above):
                     yield from self._fields(field, blanks + _FIELD, above)
                 continue
             yield line + (" -required-" if name in element.get("required", ()) else "")

@@ -131,6 +131,7 @@ GLOBAL = (
     text("password"),
     text("profile", default="none"),
     text("profile-output", default="profile.pprof"),
+    text("proxy-url"),
     text("request-timeout", default="0"),
     text("server", "s"),
     text("tls-server-name"),

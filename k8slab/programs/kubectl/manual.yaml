@@ -137,6 +137,7 @@ flags:
   log-flush-frequency: The longest time between writes of the log.
   match-server-version: Refuse to work with a server of another version.
   max: The maximum number of replicas.
+  max-depth: How many levels of fields --recursive shows; 0 for all.
   max-log-requests: How many logs can be followed at the same time.
   max-unavailable: The number or percentage of Pods that may be unavailable.
   memory: The target average memory usage of the Pods, such as 80% of their requests or 500Mi.

@@ -13,6 +13,7 @@ from __future__ import annotations
 import sys
 from pathlib import Path
 
+from tests.golden import intended
 from tests.golden.controllers.actions import UnknownActionError
 from tests.golden.controllers.compare import compare
 from tests.golden.controllers.recording import Scenario, load
@@ -76,6 +77,7 @@ def main(folder: Path, *only: str) -> int:
         if there:
             print(f"  {path.stem}: {here}/{there}")
         equal, total = equal + here, total + there
+    intended.report("controllers")
     print(f"items: {equal}/{total}")
     print(f"at one steady pace: {steady}/{scenarios}")
     print(f"controllers: {passed}/{scenarios}")

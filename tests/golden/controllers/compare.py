@@ -14,6 +14,7 @@ from collections import Counter
 from collections.abc import Iterable
 from typing import Any
 
+from tests.golden import intended
 from tests.golden.controllers.recording import ABSENT, History, Scenario
 
 TOLERANCE = 2.0
@@ -115,7 +116,7 @@ def _compare_group(left: list[History], right: list[History], rests: list[float]
 
 def _compare_histories(left: History, right: History) -> list[str]:
     one, other = _summary(left), _summary(right)
-    differences = _difference(one, other)
+    differences = intended.unexplained("controllers", left.kind, _difference(one, other))
     if differences:
         return differences
     return _late(left, right)

@@ -330,6 +330,7 @@ class Look:
                 currentReplicas=current,
                 desiredReplicas=desired,
                 lastScaleTime=last,
+                observedGeneration=self.scaler.metadata.generation,
             )
         )
 

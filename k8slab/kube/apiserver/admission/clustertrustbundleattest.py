@@ -1,7 +1,4 @@
-"""ClusterTrustBundleAttest admission: a signer's bundle requires the `attest` permission (`certificates/ctbattest`).
-
-The resource is served only if its API version is enabled.
-"""
+"""ClusterTrustBundleAttest admission: a signer's bundle needs the `attest` permission (`certificates/ctbattest`)."""
 
 from __future__ import annotations
 

@@ -39,7 +39,9 @@ COLUMNS: dict[tuple[str, str], str] = {
     ("admissionregistration.k8s.io", "validatingadmissionpolicybindings"): "Name PolicyName ParamRef Age",
     ("admissionregistration.k8s.io", "mutatingadmissionpolicies"): "Name Mutations:integer ParamKind Age",
     ("admissionregistration.k8s.io", "mutatingadmissionpolicybindings"): "Name PolicyName ParamRef Age",
-    ("apiextensions.k8s.io", "customresourcedefinitions"): "Name Created_At:date",
+    ("apiextensions.k8s.io", "customresourcedefinitions"): (
+        "Name Scope Versions Created_At:date Group* Kind* ShortNames* Established:boolean*"
+    ),
     ("apiregistration.k8s.io", "apiservices"): "Name Service Available Age",
     ("apps", "controllerrevisions"): "Name Controller Revision Age",
     ("apps", "daemonsets"): (
@@ -56,6 +58,8 @@ COLUMNS: dict[tuple[str, str], str] = {
     ),
     ("batch", "jobs"): "Name Status Completions Duration Age Containers* Images* Selector*",
     ("certificates.k8s.io", "certificatesigningrequests"): "Name Age SignerName Requestor RequestedDuration Condition",
+    ("certificates.k8s.io", "clustertrustbundles"): "Name SignerName",
+    ("certificates.k8s.io", "podcertificaterequests"): "Name PodName ServiceAccountName NodeName SignerName State",
     ("coordination.k8s.io", "leases"): "Name Holder Age",
     ("discovery.k8s.io", "endpointslices"): "Name AddressType Ports Endpoints Age",
     ("flowcontrol.apiserver.k8s.io", "flowschemas"): (
@@ -78,6 +82,7 @@ COLUMNS: dict[tuple[str, str], str] = {
     ("rbac.authorization.k8s.io", "rolebindings"): "Name Role Age Users* Groups* ServiceAccounts*",
     ("rbac.authorization.k8s.io", "roles"): "Name Created_At:date",
     ("resource.k8s.io", "deviceclasses"): "Name Age",
+    ("resource.k8s.io", "devicetaintrules"): "Name Key Value Effect TimeAdded Age",
     ("resource.k8s.io", "resourceclaims"): "Name State Age",
     ("resource.k8s.io", "resourceclaimtemplates"): "Name Age",
     ("resource.k8s.io", "resourceslices"): "Name Node Driver Pool Age",
@@ -91,6 +96,7 @@ COLUMNS: dict[tuple[str, str], str] = {
     ("storage.k8s.io", "storageclasses"): "Name Provisioner ReclaimPolicy VolumeBindingMode AllowVolumeExpansion Age",
     ("storage.k8s.io", "volumeattachments"): "Name Attacher PV Node Attached:boolean Age",
     ("storage.k8s.io", "volumeattributesclasses"): "Name DriverName Age",
+    ("storagemigration.k8s.io", "storageversionmigrations"): "Name Resource",
 }
 COLUMNS["events.k8s.io", "events"] = COLUMNS["", "events"]
 GENERIC_CREATED = "Name Created_At:date"

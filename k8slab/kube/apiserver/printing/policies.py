@@ -96,3 +96,44 @@ def resource_slice(obj: Any, now: Now) -> list[Any]:
     spec = obj.spec or ResourceSliceSpec()
     pool = spec.pool.name if spec.pool is not None else ""
     return [obj.metadata.name, spec.nodeName or "", spec.driver or "", pool or "", now.age(obj)]
+
+
+def taint_rule(obj: Any, now: Now) -> list[Any]:
+    """Return the table cells of a DeviceTaintRule."""
+    taint = obj.spec.taint
+    return [obj.metadata.name, taint.key, taint.value or "", taint.effect, now.since(taint.timeAdded), now.age(obj)]
+
+
+def trust_bundle(obj: Any, now: Now) -> list[Any]:
+    """Return the table cells of a ClusterTrustBundle."""
+    return [obj.metadata.name, obj.spec.signerName or NONE]
+
+
+def certificate_request(obj: Any, now: Now) -> list[Any]:
+    """Return the table cells of a PodCertificateRequest."""
+    spec, conditions = obj.spec, obj.status.conditions if obj.status is not None else None
+    state = next((each.type for each in conditions or () if each.type in ("Issued", "Denied", "Failed")), "Pending")
+    names = (spec.podName, spec.serviceAccountName, spec.nodeName, spec.signerName)
+    return [obj.metadata.name, *(name or "" for name in names), state]
+
+
+def migration(obj: Any, now: Now) -> list[Any]:
+    """Return the table cells of a StorageVersionMigration."""
+    target = obj.spec.resource
+    return [obj.metadata.name, f"{target.resource}.{target.group}" if target.group else target.resource]
+
+
+def resource_definition(obj: Any, now: Now) -> list[Any]:
+    """Return the table cells of a CustomResourceDefinition."""
+    spec, conditions = obj.spec, obj.status.conditions if obj.status is not None else None
+    versions = sorted(f"{each.name}(storage)" if each.storage else each.name for each in spec.versions if each.served)
+    return [
+        obj.metadata.name,
+        spec.scope,
+        ",".join(versions),
+        obj.metadata.creationTimestamp,
+        spec.group,
+        spec.names.kind,
+        ",".join(spec.names.shortNames or ()),
+        any(each.type == "Established" and each.status == "True" for each in conditions or ()),
+    ]

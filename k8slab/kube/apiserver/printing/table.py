@@ -32,6 +32,11 @@ SCALES = ("autoscaling", "scales")
 CELLS: dict[str, Cells] = {
     "APIService": cluster.api_service,
     "CSIStorageCapacity": policies.storage_capacity,
+    "ClusterTrustBundle": policies.trust_bundle,
+    "CustomResourceDefinition": policies.resource_definition,
+    "DeviceTaintRule": policies.taint_rule,
+    "PodCertificateRequest": policies.certificate_request,
+    "StorageVersionMigration": policies.migration,
     "FlowSchema": policies.flow_schema,
     "MutatingAdmissionPolicy": policies.mutating_policy,
     "MutatingAdmissionPolicyBinding": policies.policy_binding,

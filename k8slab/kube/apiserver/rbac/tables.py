@@ -80,6 +80,8 @@ system:node
     READ | node.k8s.io | runtimeclasses
     get | resource.k8s.io | resourceclaims
     deletecollection | resource.k8s.io | resourceslices
+    READ | certificates.k8s.io | clustertrustbundles
+    create get list watch | certificates.k8s.io | podcertificaterequests
 system:node-problem-detector
     get | core | nodes
     patch | core | nodes/status
@@ -133,6 +135,7 @@ system:kube-scheduler
     get list patch update watch | resource.k8s.io | resourceclaims
     patch update | resource.k8s.io | resourceclaims/status
     READ | resource.k8s.io | resourceslices
+    READ | resource.k8s.io | devicetaintrules
 system:volume-scheduler
     get list patch update watch | core | persistentvolumes
     READ | storage.k8s.io | storageclasses
@@ -163,6 +166,8 @@ system:certificates.k8s.io:legacy-unknown-approver
     approve | certificates.k8s.io | signers | kubernetes.io/legacy-unknown
 system:service-account-issuer-discovery
     get | url | /.well-known/openid-configuration /.well-known/openid-configuration/ /openid/v1/jwks /openid/v1/jwks/
+system:cluster-trust-bundle-discovery
+    READ | certificates.k8s.io | clustertrustbundles
 csi-drivers
     create delete get list patch update watch | core | persistentvolumes
     get list patch update watch | core | persistentvolumeclaims
@@ -265,6 +270,7 @@ device-taint-eviction-controller
     READ | resource.k8s.io | resourceclaims
     READ | resource.k8s.io | resourceslices
     READ | resource.k8s.io | deviceclasses
+    READ | resource.k8s.io | devicetaintrules
     EVENTS
 generic-garbage-collector
     delete get list patch update watch | * | *

@@ -18,6 +18,7 @@ from k8slab.kube.apiserver.registry.service import ServiceStrategy
 from k8slab.kube.apiserver.registry.simple_strategies import (
     CountedStrategy,
     CreatedByUpdateStrategy,
+    DeviceTaintRuleStrategy,
     EventStrategy,
     LeaseStrategy,
     PodDisruptionBudgetStrategy,
@@ -58,6 +59,7 @@ STRATEGIES: dict[tuple[str, str], type[Strategy]] = {
     ("apps", "deployments"): DeploymentStrategy,
     ("apps", "replicasets"): WorkloadStrategy,
     ("apps", "statefulsets"): WorkloadStrategy,
+    ("autoscaling", "horizontalpodautoscalers"): CountedStrategy,
     ("batch", "cronjobs"): WorkloadStrategy,
     ("batch", "jobs"): JobStrategy,
     ("certificates.k8s.io", "certificatesigningrequests"): CertificateSigningRequestStrategy,
@@ -75,6 +77,7 @@ STRATEGIES: dict[tuple[str, str], type[Strategy]] = {
     ("rbac.authorization.k8s.io", "clusterroles"): RoleStrategy,
     ("rbac.authorization.k8s.io", "rolebindings"): BindingStrategy,
     ("rbac.authorization.k8s.io", "roles"): RoleStrategy,
+    ("resource.k8s.io", "devicetaintrules"): DeviceTaintRuleStrategy,
     ("resource.k8s.io", "resourceslices"): ResourceSliceStrategy,
     ("scheduling.k8s.io", "priorityclasses"): PriorityClassStrategy,
     ("storage.k8s.io", "csidrivers"): CountedStrategy,

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
 
 class CountedStrategy(Strategy):
-    """The registry strategy for kinds that have a generation although no controller reconciles them."""
+    """The registry strategy for kinds that have a generation."""
 
     counts_generations = True
 
@@ -95,6 +95,21 @@ class ResourceSliceStrategy(Strategy):
     def prepare_update(self, obj: Any, old: Any, call: Context) -> Any:
         """Set `timeAdded` as on creation. An existing taint gets a new time if the update omits it."""
         return self.prepare_create(obj, call)
+
+
+class DeviceTaintRuleStrategy(CountedStrategy):
+    """The strategy for DeviceTaintRules, which defaults `timeAdded` of the taint."""
+
+    def prepare_create(self, obj: Any, call: Context) -> Any:
+        """Set `timeAdded` if the taint lacks it."""
+        taint = obj.spec.taint if obj.spec is not None else None
+        if taint is None or taint.timeAdded:
+            return obj
+        return obj.replace(spec=obj.spec.replace(taint=taint.replace(timeAdded=call.now)))
+
+    def prepare_update(self, obj: Any, old: Any, call: Context) -> Any:
+        """Keep the status, and set `timeAdded` as on creation."""
+        return self.prepare_create(super().prepare_update(obj, old, call), call)
 
 
 def _timed(device: Device, now: str) -> Device:

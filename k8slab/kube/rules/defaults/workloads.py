@@ -46,7 +46,7 @@ with lazy_imports(globals()):
 
 QUARTER = RollingUpdateDeployment(maxUnavailable="25%", maxSurge="25%")
 ONE_BY_ONE = RollingUpdateDaemonSet(maxUnavailable=1, maxSurge=0)
-ALL_ORDINALS = RollingUpdateStatefulSetStrategy(partition=0)
+ALL_ORDINALS = RollingUpdateStatefulSetStrategy(partition=0, maxUnavailable=1)
 RETAIN = StatefulSetPersistentVolumeClaimRetentionPolicy(whenDeleted="Retain", whenScaled="Retain")
 NO_REPLICAS = ReplicaSetStatus(replicas=0)
 MAX_INT32 = 2**31 - 1
@@ -89,9 +89,8 @@ def stateful_set(obj: StatefulSet) -> StatefulSet:
     strategy = fill(spec.updateStrategy or StatefulSetUpdateStrategy(), type="RollingUpdate")
     if strategy.type == "RollingUpdate":
         rolling = strategy.rollingUpdate
-        strategy = change(
-            strategy, rollingUpdate=ALL_ORDINALS if rolling is None else fill_absent(rolling, partition=0)
-        )
+        rolling = ALL_ORDINALS if rolling is None else fill_absent(rolling, partition=0, maxUnavailable=1)
+        strategy = change(strategy, rollingUpdate=rolling)
     spec = change(
         spec,
         persistentVolumeClaimRetentionPolicy=retention,

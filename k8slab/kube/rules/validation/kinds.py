@@ -33,6 +33,7 @@ with lazy_imports(globals()):
         scaling,
         services,
         storage,
+        storedkinds,
         workloads,
     )
 
@@ -105,6 +106,12 @@ _RULES: dict[str, Callable[[], Rules]] = {
     "certificates_v1.CertificateSigningRequest": lambda: Rules(
         certificates.create, certificates.update, certificates.status
     ),
+    "certificates_v1.ClusterTrustBundle": lambda: Rules(storedkinds.trust_bundle, storedkinds.update_trust_bundle),
+    "certificates_v1.PodCertificateRequest": lambda: Rules(
+        storedkinds.certificate_request, storedkinds.update_metadata
+    ),
+    "resource_v1.DeviceTaintRule": lambda: Rules(storedkinds.taint_rule, storedkinds.update_taint_rule),
+    "storagemigration_v1.StorageVersionMigration": lambda: Rules(storedkinds.migration, storedkinds.update_metadata),
     "coordination_v1.Lease": lambda: Rules(core.create_lease, core.update_lease),
     "discovery_v1.EndpointSlice": lambda: Rules(endpoints.create_slice, endpoints.update_slice),
     "autoscaling_v1.HorizontalPodAutoscaler": lambda: Rules(

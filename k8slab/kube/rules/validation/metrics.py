@@ -13,6 +13,7 @@ from k8slab.kube.rules.validation.resources import container_resource_name
 
 KINDS = ("ContainerResource", "External", "Object", "Pods", "Resource")
 TARGETS = ("Utilization", "Value", "AverageValue")
+SCALING_TO_ZERO = "must specify at least one Object or External metric to support scaling to zero replicas"
 
 
 def metrics(spec: autoscaling_v2.HorizontalPodAutoscalerSpec, errors: Errors) -> None:
@@ -20,8 +21,7 @@ def metrics(spec: autoscaling_v2.HorizontalPodAutoscalerSpec, errors: Errors) ->
     for index, metric in enumerate(spec.metrics or ()):
         _metric(metric, f"spec.metrics[{index}]", errors)
     if spec.minReplicas == 0 and not any(one.type in ("External", "Object") for one in spec.metrics or ()):
-        text = "must specify at least one Object or External metric to support scaling to zero replicas"
-        errors.append(FieldError.forbidden("spec.metrics", text))
+        errors.append(FieldError.forbidden("spec.metrics", SCALING_TO_ZERO))
 
 
 def _metric(metric: autoscaling_v2.MetricSpec, path: str, errors: Errors) -> None:

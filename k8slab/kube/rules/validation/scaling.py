@@ -21,8 +21,8 @@ def scaler(obj: Any, errors: Errors) -> None:
     object_meta(obj.metadata, True, names.subdomain_name, errors)
     spec = obj.spec
     low, high = spec.minReplicas, spec.maxReplicas or 0
-    if low is not None and low < 1:
-        text = "must be greater than or equal to 1"
+    if low is not None and low < 0:
+        text = "must be greater than or equal to 0"
         errors.append(FieldError.invalid("spec.minReplicas", low, text))
     if high == 0:
         errors.append(FieldError.required("spec.maxReplicas", "must be set and greater than 0"))
@@ -38,6 +38,9 @@ def scaler(obj: Any, errors: Errors) -> None:
             # A v1 object is validated after conversion, so the error has the v2 path.
             path = "spec.metrics[0].resource.target.averageUtilization"
             errors.append(FieldError.invalid(path, target, "must be greater than 0"))
+        # A v1 object has its other metrics in an annotation.
+        if low == 0 and "autoscaling.alpha.kubernetes.io/metrics" not in (obj.metadata.annotations or {}):
+            errors.append(FieldError.forbidden("spec.metrics", metrics.SCALING_TO_ZERO))
     else:
         metrics.metrics(spec, errors)
         for name in ("scaleUp", "scaleDown") if spec.behavior is not None else ():

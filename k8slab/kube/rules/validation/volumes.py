@@ -66,6 +66,7 @@ _MISNAMED = {"cephfs": "cephFS", "downwardAPI": "downwarAPI"}
 """Upstream's spelling of these fields in the error about a second volume source."""
 MODE_TEXT = "must be a number between 0 and 0777 (octal), both inclusive"
 MAX_DRIVER = 63
+KEY_TYPES = ("RSA3072", "RSA4096", "ECDSAP256", "ECDSAP384", "ECDSAP521", "ED25519")
 PROJECTIONS = ("secret", "configMap", "downwardAPI", "serviceAccountToken", "clusterTrustBundle", "podCertificate")
 DOWNWARD_FIELDS = ("metadata.name", "metadata.namespace", "metadata.labels", "metadata.annotations", "metadata.uid")
 
@@ -222,6 +223,8 @@ def _projection(item: Any, volume: str, path: str, taken: set[str], errors: Erro
     if item.clusterTrustBundle is not None:
         _trust_bundle(item.clusterTrustBundle, f"{path}.clusterTrustBundle", errors)
         _take(item.clusterTrustBundle.path, item.clusterTrustBundle.path, volume, taken, errors)
+    if item.podCertificate is not None:
+        _pod_certificate(item.podCertificate, f"{path}.podCertificate", errors)
     if sum(getattr(item, name) is not None for name in PROJECTIONS) > 1:
         errors.append(FieldError.forbidden(path, "may not specify more than 1 volume type per source"))
 
@@ -256,6 +259,16 @@ def _trust_bundle(source: Any, path: str, errors: Errors) -> None:
         errors.append(FieldError.required(f"{path}.path"))
     else:
         local_path(source.path, f"{path}.path", errors)
+
+
+def _pod_certificate(source: Any, path: str, errors: Errors) -> None:
+    if not source.signerName:
+        errors.append(FieldError.required(f"{path}.signerName"))
+    if source.keyType not in KEY_TYPES:
+        errors.append(FieldError.not_supported(f"{path}.keyType", source.keyType or "", KEY_TYPES))
+    if not (source.credentialBundlePath or source.keyPath or source.certificateChainPath):
+        text = "specify at least one of credentialBundlePath, keyPath, and certificateChainPath"
+        errors.append(FieldError.required(path, text))
 
 
 def driver_name(name: str | None, path: str, errors: Errors) -> None:

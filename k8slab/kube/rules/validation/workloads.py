@@ -240,8 +240,18 @@ def _stateful_strategy(strategy: StatefulSetUpdateStrategy, errors: Errors) -> N
     elif strategy.type == "RollingUpdate":
         if strategy.rollingUpdate is not None:
             nonnegative(strategy.rollingUpdate.partition, f"{path}.rollingUpdate.partition", errors)
+            _max_unavailable(strategy.rollingUpdate.maxUnavailable, f"{path}.rollingUpdate.maxUnavailable", errors)
     else:
         errors.append(FieldError.invalid(path, quoted(strategy), "must be 'RollingUpdate' or 'OnDelete'"))
+
+
+def _max_unavailable(value: int | str | None, path: str, errors: Errors) -> None:
+    if value is None:
+        return
+    int_or_percent(value, path, errors)
+    if is_zero(value):
+        errors.append(FieldError.invalid(path, value, "cannot be 0"))
+    at_most_all(value, path, errors)
 
 
 def create_daemon_set(obj: DaemonSet, errors: Errors) -> None:

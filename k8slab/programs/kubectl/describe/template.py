@@ -128,11 +128,11 @@ def _resources(writer: Writer, resources: Object) -> None:
 
 
 def probe_text(probe: Object) -> str:
-    """Format a probe: `http-get http://:8080/healthz delay=0s timeout=1s period=10s #success=1 #failure=3`."""
+    """Format a probe as its action, its times and its thresholds."""
     numbers = (
         f"delay={probe.get('initialDelaySeconds', 0)}s timeout={probe.get('timeoutSeconds', 0)}s "
-        f"period={probe.get('periodSeconds', 0)}s #success={probe.get('successThreshold', 0)} "
-        f"#failure={probe.get('failureThreshold', 0)}"
+        f"period={probe.get('periodSeconds', 0)}s successThreshold={probe.get('successThreshold', 0)} "
+        f"failureThreshold={probe.get('failureThreshold', 0)}"
     )
     if probe.get("exec") is not None:
         return f"exec [{' '.join(probe['exec'].get('command') or ())}] {numbers}"

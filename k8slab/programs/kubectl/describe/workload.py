@@ -134,17 +134,31 @@ def describe_stateful_set(inv: Any, obj: Object) -> str:
     writer.field("Selector", selector_text(spec.get("selector")))
     labels(writer, obj["metadata"].get("labels"))
     notes(writer, obj["metadata"].get("annotations"))
+    for title, name in (("Service Name", "serviceName"), ("Pod Management Policy", "podManagementPolicy")):
+        if spec.get(name):
+            writer.field(title, spec[name])
     writer.field("Replicas", f"{spec.get('replicas', 1)} desired | {status.get('replicas', 0)} total")
-    strategy = spec.get("updateStrategy") or {}
-    writer.field("Update Strategy", strategy.get("type", ""))
-    partition = (strategy.get("rollingUpdate") or {}).get("partition")
-    if partition is not None:
-        writer.field("Partition", partition, 1)
+    _stateful_policies(writer, spec)
     writer.field("Pods Status", _pods_status(inv, obj))
     describe_template(writer, spec.get("template"))
     _claims(writer, spec.get("volumeClaimTemplates") or [])
     events(writer, inv, obj)
     return writer.text()
+
+
+def _stateful_policies(writer: Writer, spec: Object) -> None:
+    strategy = spec.get("updateStrategy") or {}
+    writer.field("Update Strategy", strategy.get("type", ""))
+    rolling = strategy.get("rollingUpdate") or {}
+    if rolling.get("partition") is not None:
+        writer.field("Partition", rolling["partition"], 1)
+        if rolling.get("maxUnavailable") is not None:
+            writer.field("MaxUnavailable", rolling["maxUnavailable"], 1)
+    retention = spec.get("persistentVolumeClaimRetentionPolicy")
+    if retention is not None:
+        writer.line(0, "Persistent Volume Claim Retention Policy:")
+        writer.field("WhenDeleted", retention.get("whenDeleted", ""), 1)
+        writer.field("WhenScaled", retention.get("whenScaled", ""), 1)
 
 
 def _claims(writer: Writer, claims: list[Object]) -> None:

@@ -121,7 +121,7 @@ def _acknowledge(inv: Any, path: str | None) -> None:
 
 _EMBED = boolean("embed-certs")
 COMMANDS = (
-    Command("set-cluster", _set_cluster, (_EMBED, text("proxy-url"))),
+    Command("set-cluster", _set_cluster, (_EMBED,)),
     Command("set-context", _set_context, (boolean("current"),)),
     Command(
         "set-credentials",

@@ -45,7 +45,7 @@ def _arguments(inv: Any) -> tuple[dict[str, Any], list[str]]:
     with_files = builder.has_files(inv)
     if not inv.args and not with_files:
         raise CommandError("pod, type/name or --filename must be specified")
-    if inv.dash < 0 and len(inv.args) > 1:
+    if len(names) > 1:
         raise inv.usage_error("exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead")
     if not command:
         raise CommandError("you must specify at least one command for the container")

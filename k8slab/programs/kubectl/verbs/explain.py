@@ -15,7 +15,7 @@ from k8slab.kube.api.scheme import NoMatch, Resource
 from k8slab.programs.kubectl.command import Command
 from k8slab.programs.kubectl.failure import CommandError
 from k8slab.programs.kubectl.fieldlist import FieldList
-from k8slab.programs.kubectl.flags import boolean, text
+from k8slab.programs.kubectl.flags import boolean, integer, text
 from k8slab.programs.kubectl.openapi import V2, Document
 from k8slab.programs.kubectl.wordwrap import indent, wrap
 
@@ -33,16 +33,21 @@ def run(inv: Any) -> None:
         )
     if len(inv.args) > 1:
         raise CommandError("We accept only this format: explain RESOURCE")
+    depth = inv.flags["max-depth"]
+    if depth > 0 and not inv.flags["recursive"]:
+        raise CommandError("--max-depth requires --recursive")
+    if depth < 0:
+        raise CommandError("--max-depth must be non-negative")
     if inv.flags["output"] not in ("plaintext", "plaintext-openapiv2"):
         raise CommandError(f"unrecognized format: {inv.flags['output']}")
     inv.access.knock()
     resource, path = _find(inv, inv.args[0])
     if inv.flags["output"] == "plaintext-openapiv2":
-        pages = FieldList(Document(inv.access, resource, V2), resource, inv.flags["recursive"])
+        pages = FieldList(Document(inv.access, resource, V2), resource, inv.flags["recursive"], depth)
         inv.write(pages.explained(path))
         return
     _header(inv, resource)
-    page = _Page(Document(inv.access, resource), inv.flags["recursive"])
+    page = _Page(Document(inv.access, resource), inv.flags["recursive"], depth)
     inv.write(page.explained(path))
     if not descriptions.available() and sys.platform == "emscripten":
         inv.write("k8slab: the browser site has no field descriptions. The API reference on kubernetes.io has them\n")
@@ -96,8 +101,8 @@ def _header(inv: Any, resource: Resource) -> None:
 class _Page:
     """The `explain` page for one schema."""
 
-    def __init__(self, document: Document, recursive: bool) -> None:
-        self._document, self._recursive = document, recursive
+    def __init__(self, document: Document, recursive: bool, max_depth: int = 0) -> None:
+        self._document, self._recursive, self._max_depth = document, recursive, max_depth
 
     def explained(self, path: list[str]) -> str:
         """Return the page for a field path. Raises CommandError if the field does not exist."""
@@ -127,7 +132,7 @@ class _Page:
         found = []
         for name, each in sorted(resolved.get("properties", {}).items()):
             found.append(self._field(name, each, name in required, level))
-            if self._recursive:
+            if self._recursive and level != self._max_depth:
                 found.append(self._fields(each, level + 1, [*above, resolved]))
         found += [self._fields(each, level, [*above, resolved]) for each in self._document.parts(resolved)]
         return "".join(found)
@@ -154,5 +159,7 @@ def _shown(value: Any) -> str:
 
 
 COMMAND = Command(
-    "explain", run, (text("api-version"), text("output", "o", default="plaintext"), boolean("recursive", "R"))
+    "explain",
+    run,
+    (text("api-version"), integer("max-depth"), text("output", "o", default="plaintext"), boolean("recursive", "R")),
 )

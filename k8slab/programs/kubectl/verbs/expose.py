@@ -151,7 +151,9 @@ def _run(inv: Any) -> Steps[None]:
         raise CommandError("--image is required")
     attached = check_flags(inv)
     if flags["restart"] not in ("Always", "OnFailure", "Never"):
-        raise inv.usage_error(f"invalid restart policy: {flags['restart']}")
+        raise CommandError(f"invalid restart policy: {flags['restart']}, valid values are: Always, OnFailure, Never")
+    if (policy := flags["image-pull-policy"]) not in ("", "Always", "IfNotPresent", "Never"):
+        raise CommandError(f"invalid image pull policy: {policy}, valid values are: Always, IfNotPresent, Never")
     if flags["expose"] and not flags["port"]:
         raise inv.usage_error("--port must be set when exposing a service")
     words = names[1:] + (inv.args[inv.dash :] if inv.dash >= 0 else [])

@@ -46,6 +46,8 @@ def run(inv: Any) -> Steps[None]:
         return
     if not inv.args and not builder.has_files(inv):
         raise _required(inv)
+    if inv.flags["label-columns"] and inv.flags["output"].startswith("custom-columns"):
+        raise CommandError(f"--label-columns option cannot be used with {inv.flags['output']} printer")
     if inv.flags["output-watch-events"] and not (inv.flags["watch"] or inv.flags["watch-only"]):
         raise CommandError("--output-watch-events option can only be used with --watch or --watch-only")
     form, _, argument = inv.flags["output"].partition("=")

@@ -1,0 +1,53 @@
+"""The intended differences between the lab and the recordings of an older Kubernetes, from `differences.yaml`."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from pathlib import Path
+from typing import NamedTuple
+
+import yaml
+
+
+class Rule(NamedTuple):
+    """How an intended difference shows in one area. `differences.yaml` describes the fields."""
+
+    name: str
+    area: str
+    example: str
+    lines: str
+    where: str = ""
+
+
+ENTRIES = yaml.safe_load(Path(__file__).with_name("differences.yaml").read_text(encoding="utf-8"))
+RULES = [Rule(name, **rule) for name, entry in ENTRIES.items() for rule in entry["rules"]]
+used: Counter[Rule] = Counter()
+"""How often each rule has explained a line."""
+
+
+def explains(area: str, subject: str, line: str) -> bool:
+    """Return whether a rule explains a line about a subject, and count its use."""
+    for rule in RULES:
+        if rule.area == area and re.search(rule.where, subject) and re.fullmatch(rule.lines, line):
+            used[rule] += 1
+            return True
+    return False
+
+
+def unexplained(area: str, subject: str, differences: list[str]) -> list[str]:
+    """Return the differences that are not intended."""
+    return [line for line in differences if not explains(area, subject, line)]
+
+
+def without_new_lines(command: str, recorded: str, output: str) -> str:
+    """Return kubectl's output without the lines that it has added since the recording."""
+    known = recorded.split("\n")
+    return "\n".join(line for line in output.split("\n") if line in known or not explains("kubectl", command, line))
+
+
+def report(area: str) -> None:
+    """Print the intended differences that the comparisons of an area have met."""
+    names = dict.fromkeys(rule.name for rule in RULES if rule.area == area and used[rule])
+    if names:
+        print("Intended differences (tests/golden/differences.yaml), which count as equal:", *names, sep="\n  ")
