@@ -4,7 +4,8 @@
 # A rule has these fields:
 #   area     api, controllers or kubectl.
 #   where    A pattern to search for in the request's id (api), the object's kind (controllers) or the command (kubectl).
-#   lines    A pattern for a whole line of the runner's report. For kubectl, it matches a new line of the output.
+#   lines    A pattern for a whole line of the runner's report. For kubectl, it matches a line of the output.
+#   was      For kubectl, the recorded form of that line. Without it, the line is new.
 #   example  A case or scenario that needs the rule. test_intended.py fails if it no longer does.
 The server reports v1.37:
   source: k8slab/base/kubernetes_version.py
@@ -32,6 +33,10 @@ StorageVersionMigrations are served:
     - area: api
       lines: '(groups|items): not recorded: storagemigration.k8s.io|paths.apis/storagemigration.k8s.io(/v1)?: recorded None got .*'
       example: discovery/legacy
+    - area: kubectl
+      where: api-versions
+      lines: storagemigration.k8s.io/v1
+      example: get-cluster
 MutatingAdmissionPolicies and their bindings are stored as v1:
   source: Pull request 137375
   rules:
@@ -50,6 +55,10 @@ A StatefulSet's maxUnavailable defaults to 1:
       where: ^StatefulSet$
       lines: 'spec.updateStrategy.rollingUpdate.maxUnavailable: recorded nothing ours 1'
       example: sts-ordered
+    - area: kubectl
+      where: describe sts
+      lines: 'MaxUnavailable: 1'
+      example: statefulset
 A HorizontalPodAutoscaler's minReplicas can be 0:
   source: Pull request 139648, and kube-apiserver v1.34.3 with the feature gate HPAScaleToZero
   rules:
@@ -68,3 +77,18 @@ HorizontalPodAutoscalers have a generation:
       where: ^HorizontalPodAutoscaler$
       lines: 'status.observedGeneration: recorded nothing ours <absent> -> 1'
       example: hpa-no-metrics
+kubectl describe names a probe's thresholds:
+  source: kubectl v1.37.1, in tests/comparison
+  rules:
+    - area: kubectl
+      where: describe
+      lines: '^(.*) successThreshold=(\d+) failureThreshold=(\d+)$'
+      was: '\1 #success=\2 #failure=\3'
+      example: quota-limits
+kubectl describe shows a StatefulSet's Service and policies:
+  source: Pull request 137547, and kubectl v1.37.1, in tests/comparison
+  rules:
+    - area: kubectl
+      where: describe sts
+      lines: 'Service Name: db|Pod Management Policy: OrderedReady|Persistent Volume Claim Retention Policy:|When(Deleted|Scaled): Retain'
+      example: statefulset

@@ -18,6 +18,7 @@ class Rule(NamedTuple):
     example: str
     lines: str
     where: str = ""
+    was: str = ""
 
 
 ENTRIES = yaml.safe_load(Path(__file__).with_name("differences.yaml").read_text(encoding="utf-8"))
@@ -26,24 +27,30 @@ used: Counter[Rule] = Counter()
 """How often each rule has explained a line."""
 
 
-def explains(area: str, subject: str, line: str) -> bool:
-    """Return whether a rule explains a line about a subject, and count its use."""
+def rule_for(area: str, subject: str, line: str) -> Rule | None:
+    """Return the rule that explains a line about a subject, and count its use."""
     for rule in RULES:
         if rule.area == area and re.search(rule.where, subject) and re.fullmatch(rule.lines, line):
             used[rule] += 1
-            return True
-    return False
+            return rule
+    return None
 
 
 def unexplained(area: str, subject: str, differences: list[str]) -> list[str]:
     """Return the differences that are not intended."""
-    return [line for line in differences if not explains(area, subject, line)]
+    return [line for line in differences if rule_for(area, subject, line) is None]
 
 
-def without_new_lines(command: str, recorded: str, output: str) -> str:
-    """Return kubectl's output without the lines that it has added since the recording."""
-    known = recorded.split("\n")
-    return "\n".join(line for line in output.split("\n") if line in known or not explains("kubectl", command, line))
+def as_recorded(command: str, recorded: str, output: str) -> str:
+    """Return kubectl's output with the intended changes undone."""
+    known, lines = recorded.split("\n"), []
+    for line in output.split("\n"):
+        rule = None if line in known else rule_for("kubectl", command, line)
+        if rule is None:
+            lines.append(line)
+        elif rule.was:
+            lines.append(re.sub(rule.lines, rule.was, line))
+    return "\n".join(lines)
 
 
 def report(area: str) -> None:

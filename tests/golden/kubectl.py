@@ -91,6 +91,7 @@ def _unwrapped(match: re.Match[str]) -> str:
 
 
 #: What kubectl v1.36 prints otherwise than v1.32, which made the recordings: the pattern, and the text of v1.32.
+#: Later changes are in `differences.yaml`.
 CLIENT_CHANGES = {
     "deletions name the namespace": (re.compile(r"(deleted) from \S+ namespace"), r"\1"),
     "wrong commands and flags are errors in small letters": (
@@ -165,7 +166,7 @@ def differences(recorded: dict[str, Any], got: Any) -> list[str]:
         missing = quantities(recorded[stream]) - quantities(mine)
         if "Events: <left out>" in wanted:
             have = EVENTS.sub("Events: <left out>", have)
-        have = intended.without_new_lines(" ".join(recorded["command"]), wanted, have)
+        have = intended.as_recorded(" ".join(recorded["command"]), wanted, have)
         if recorded["command"][1:3] == ["rollout", "status"] and stream == "stdout":
             same = _same_progress(wanted, have)
         elif "events" in recorded["command"]:

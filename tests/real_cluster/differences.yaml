@@ -1,4 +1,4 @@
-# The accepted differences between the real control plane (v1.34) and the lab (v1.36), for `make conformance`.
+# The accepted differences between the real control plane (v1.34) and the lab (v1.37), for `make conformance`.
 # An entry explains the differing lines that match `lines`, of the commands that match `command`.
 # A line begins with "-" if only the real side prints it, and with "+" if only the lab does.
 terminatingReplicas:
@@ -36,3 +36,7 @@ leader Lease:
   command: get leases? .*kube-controller-manager
   lines: '^(-.*"kube-controller-manager" not found|\+NAME HOLDER AGE|\+kube-controller-manager .*)$'
   reason: Not a version difference. The real controller manager runs without leader election here.
+kinds of v1.37:
+  command: api-resources|api-versions|apiservice
+  lines: '^\+(clustertrustbundles|podcertificaterequests|devicetaintrules|storageversionmigrations|(v1\.)?storagemigration\.k8s\.io)\b'
+  reason: These APIs are served by default since v1.37.

@@ -3,6 +3,8 @@
 A template's hash is computed from a dump of these Go structs, so generated names depend on field order and types.
 Entries have the form `GoName:type`; `~` abbreviates the package prefix `v1.`, and a leading `=` marks an embedded
 struct whose fields are inline in JSON.
+
+The fields are those of v1.36. With those of a later version, every workload of a saved lab would get another hash.
 """
 
 from __future__ import annotations

@@ -12,7 +12,7 @@ from typing import Any
 
 from k8slab.base.lazy import lazy_imports
 from k8slab.errors import ApiError
-from k8slab.kube.api.scheme import Resource
+from k8slab.kube.api.scheme import NoMatch, Resource
 from k8slab.kube.api.selector import Selector, parse_labels
 from k8slab.programs.kubectl.failure import CommandError
 
@@ -48,7 +48,12 @@ class Target:
 
 def find_resource(inv: Any, name: str) -> Resource:
     """Resolve a name to a resource. Raises NoMatch with kubectl's message."""
-    found = inv.access.scheme.resource(name)
+    try:
+        found = inv.access.scheme.resource(name)
+    except NoMatch as error:
+        if group := name.partition(".")[2]:
+            raise NoMatch(f'{error} in group "{group}"') from None
+        raise
     if name.partition(".")[0] in found.short_names:
         # A short name resolves to the preferred version, even if another version is given.
         found = inv.access.scheme.resource(f"{found.plural}.{found.group}".rstrip("."))

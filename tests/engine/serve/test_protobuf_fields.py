@@ -29,7 +29,9 @@ KINDS = {
     **{each: SCHEME.class_of(*each) for each in SUBRESOURCE_KINDS},
     ("v1", "DeleteOptions"): meta_v1.DeleteOptions,
 }
-needs_kubectl = pytest.mark.skipif(real_kubectl() is None, reason="no kubectl v1.36: run tests/comparison/install")
+needs_kubectl = pytest.mark.skipif(
+    real_kubectl() is None, reason="no kubectl of this version: run tests/comparison/install"
+)
 needs_control_plane = pytest.mark.skipif(bool(control_plane.MISSING), reason=control_plane.MISSING)
 
 

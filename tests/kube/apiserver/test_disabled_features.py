@@ -1,18 +1,19 @@
-"""Fields of features that v1.36 has off by default (`pkg/features/kube_features.go`) vanish without a word."""
+"""Fields of features that v1.37 has off by default (`pkg/features/kube_features.go`) vanish without a word."""
 
 from __future__ import annotations
 
 from tests.kube.apiserver.conftest import Lab
 
 CONTAINER = {"name": "c", "image": "app:1", "lifecycle": {"stopSignal": "SIGUSR1"}}
-BUNDLE = {"name": "v", "projected": {"sources": [{"clusterTrustBundle": {"name": "a", "path": "b"}}]}}
+BUNDLE = {"name": "v", "projected": {"sources": [{"clusterTrustBundle": {"name": "a", "path": "b", "user": 1}}]}}
 
 
 def test_of_pods(lab: Lab) -> None:
     spec = {"os": {"name": "linux"}, "schedulingGroup": {"podGroupName": "g"}, "volumes": [BUNDLE]}
     pod = lab.pod("p", containers=[CONTAINER], **spec)
     assert pod.spec.containers[0].lifecycle is None and pod.spec.schedulingGroup is None
-    assert pod.spec.volumes[0].projected.sources[0].clusterTrustBundle is None
+    bundle = pod.spec.volumes[0].projected.sources[0].clusterTrustBundle
+    assert (bundle.name, bundle.user) == ("a", None)
 
 
 def test_of_templates(lab: Lab) -> None:
@@ -22,7 +23,7 @@ def test_of_templates(lab: Lab) -> None:
     body = {"metadata": {"name": "w"}, "spec": spec | {"updateStrategy": strategy}}
     made = lab.create("statefulsets.apps", body)
     assert made.spec.template.spec.containers[0].lifecycle is None
-    assert made.spec.updateStrategy.rollingUpdate.maxUnavailable is None
+    assert made.spec.updateStrategy.rollingUpdate.maxUnavailable == 2
     assert made.spec.updateStrategy.rollingUpdate.partition == 1
 
 

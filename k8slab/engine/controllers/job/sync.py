@@ -261,7 +261,7 @@ class Sync:
             self.controller.trace.wait(
                 "job-back-off", subject_of(self.job), self.controller.clock.now + max(wait, BATCH_PERIOD)
             )
-            return 0, None  # v1.36.2 reports 0 even if other Pods run, which the API server then rejects
+            return active, None
         return self._create(missing)
 
     def _wanted_active(self) -> int:
