@@ -5,9 +5,11 @@ from __future__ import annotations
 import re
 from collections import Counter
 from pathlib import Path
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 import yaml
+
+from tests.golden.placeholders import Bindings, differences
 
 
 class Rule(NamedTuple):
@@ -36,9 +38,16 @@ def rule_for(area: str, subject: str, line: str) -> Rule | None:
     return None
 
 
-def unexplained(area: str, subject: str, differences: list[str]) -> list[str]:
+def unexplained(area: str, subject: str, lines: list[str]) -> list[str]:
     """Return the differences that are not intended."""
-    return [line for line in differences if rule_for(area, subject, line) is None]
+    return [line for line in lines if rule_for(area, subject, line) is None]
+
+
+def assert_as_recorded(request_id: str, recorded: Any, got: Any) -> None:
+    """Check that data equals a recorded answer of the API server, or differs from it as intended."""
+    found = [] if got == recorded else differences(recorded, got, Bindings())
+    assert unexplained("api", request_id, found) == []
+    assert found or got == recorded
 
 
 def as_recorded(command: str, recorded: str, output: str) -> str:

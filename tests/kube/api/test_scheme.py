@@ -9,6 +9,7 @@ from k8slab.kube.api.apps_v1 import Deployment
 from k8slab.kube.api.core_v1 import Pod
 from k8slab.kube.api.scheme import SCHEME, NoMatch, Resource
 from k8slab.kube.api.unstructured import Unstructured
+from tests.golden.intended import assert_as_recorded
 from tests.kube.api.recordings import records
 
 
@@ -119,7 +120,7 @@ def test_the_table_agrees_with_recorded_discovery():
         body = record["response"]["body"]
         if isinstance(body, dict) and body.get("kind") == "APIResourceList":
             group, _, version = body["groupVersion"].rpartition("/")
-            assert list(listed(group, version)) == body["resources"], body["groupVersion"]
+            assert_as_recorded(record["id"], body, body | {"resources": list(listed(group, version))})
             documents += 1
     assert documents > 15
 
@@ -134,4 +135,8 @@ def test_order_of_groups_agrees_with_recorded_discovery():
     ]
     recorded = [(group["metadata"]["name"], version["version"]) for group in groups for version in group["versions"]]
     ours = list(dict.fromkeys((entry.group, entry.version) for entry in SCHEME.all_resources()))
-    assert ours == [("", "v1"), *recorded]
+    assert_as_recorded("discovery", named([("", "v1"), *recorded]), named(ours))
+
+
+def named(versions):
+    return {"groups": [{"name": group or "core", "version": version} for group, version in versions]}

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+import json
 from typing import Any
 
 import pytest
 
-from k8slab.errors import ApiError
+from k8slab.errors import CommandError
 from k8slab.notebook.lab import Lab
 
 PEM = "-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----\n"
@@ -43,16 +44,19 @@ def manifest(kind: str, spec: dict[str, Any], name: str = "a") -> dict[str, Any]
     ],
 )
 def test_invalid_objects_are_refused(shared: Lab, kind: str, spec: dict[str, Any], message: str) -> None:
-    with pytest.raises(ApiError, match=message):
+    with pytest.raises(CommandError, match=message):
         shared.fork().apply(manifest(kind, spec), echo=False)
 
 
-def test_objects_are_stored_with_a_warning(shared: Lab, capsys: pytest.CaptureFixture[str]) -> None:
+def test_objects_are_stored_with_a_warning(shared: Lab) -> None:
     lab = shared.fork()
-    lab.apply(manifest("ClusterTrustBundle", {"trustBundle": PEM, "signerName": "example.com/s"}, "example.com:s:a"))
-    lab.apply(manifest("DeviceTaintRule", {"taint": {"key": "k", "effect": "NoSchedule"}}))
-    lab.apply(manifest("PodCertificateRequest", {"signerName": "example.com/s"}))
-    lab.apply(manifest("StorageVersionMigration", {"resource": {"group": "", "resource": "secrets"}}))
-    assert "".join(capsys.readouterr()).count("not simulated") == 4
+    for each in (
+        manifest("ClusterTrustBundle", {"trustBundle": PEM, "signerName": "example.com/s"}, "example.com:s:a"),
+        manifest("DeviceTaintRule", {"taint": {"key": "k", "effect": "NoSchedule"}}),
+        manifest("PodCertificateRequest", {"signerName": "example.com/s"}),
+        manifest("StorageVersionMigration", {"resource": {"group": "", "resource": "secrets"}}),
+    ):
+        output = lab.kubectl("create -f -", json.dumps(each), echo=False)
+        assert output.stderr == f"Warning: {output.not_simulated[0]}\n"
     assert str(lab.kubectl("get clustertrustbundles --no-headers")).split() == ["example.com:s:a", "example.com/s"]
     assert str(lab.kubectl("get devicetaintrules --no-headers")).split() == ["a", "k", "NoSchedule", "0s", "0s"]

@@ -4,6 +4,7 @@ import pytest
 
 from k8slab.kube.api.codec import from_dict, to_dict
 from k8slab.kube.rules.defaults import set_defaults
+from tests.golden.intended import assert_as_recorded
 from tests.kube.api.recordings import created
 
 TOKEN = "kube-api-access-"
@@ -116,7 +117,7 @@ def test_defaults_as_recorded(request_body, answer, request):
     if request_body["kind"] in SERVED_ELSEWHERE or answer["kind"] != request_body["kind"]:
         pytest.skip("not a stored object")
     obj = set_defaults(from_dict(request_body))
-    assert comparable(to_dict(obj)) == comparable(answer)
+    assert_as_recorded(request.node.callspec.id, comparable(answer), comparable(to_dict(obj)))
 
 
 @pytest.mark.parametrize(("request_body", "answer"), created(*FILES))

@@ -10,6 +10,7 @@ from k8slab.kube.api.scheme import SCHEME
 from k8slab.kube.rules.defaults import set_defaults
 from k8slab.kube.rules.patch import merge_patch
 from k8slab.kube.rules.validation import validate_create, validate_update
+from tests.golden.intended import assert_as_recorded
 from tests.kube.api.recordings import records
 
 UID = "00000000-0000-4000-8000-000000000001"
@@ -92,7 +93,8 @@ def test_creation_as_recorded(record):
     if answer["code"] == 201:
         assert errors == []
     else:
-        assert refused(obj, errors) == normal(answer["body"])
+        recorded, got = normal(answer["body"]), refused(obj, errors)
+        assert_as_recorded(record["id"], *({"message": text, "details": details} for text, details in (recorded, got)))
 
 
 def without_address(service):
