@@ -42,8 +42,6 @@ def disabled_fields(part: Any) -> set[str]:
 def test_no_kind_keeps_a_disabled_field() -> None:
     seen = set()
     for resource in SCHEME.all_resources():
-        if resource.kind == "CustomResourceDefinition":  # Its recursive schema makes a large sample.
-            continue
         full = convert(sample(resource.cls, zero=False)[0], resource.cls)
         seen |= disabled_fields(full)
         assert disabled_fields(without_disabled(full)) == set(), resource.kind
