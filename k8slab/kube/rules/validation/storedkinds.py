@@ -6,6 +6,8 @@ kube-apiserver v1.34 with the kinds' feature gates on.
 
 from __future__ import annotations
 
+from functools import partial
+
 from k8slab.errors import FieldError
 from k8slab.kube.api.certificates_v1 import (
     ClusterTrustBundle,
@@ -24,7 +26,7 @@ def trust_bundle(obj: ClusterTrustBundle, errors: Errors) -> None:
     """Validate a new ClusterTrustBundle."""
     spec = obj.spec or ClusterTrustBundleSpec()
     signer = spec.signerName or ""
-    object_meta(obj.metadata, False, lambda name, prefix=False: _bundle_name(signer, name, prefix), errors)
+    object_meta(obj.metadata, False, partial(_bundle_name, signer), errors)
     if signer:
         signer_name(signer, "spec.signerName", errors)
     _anchors(spec, errors)
