@@ -61,11 +61,11 @@ def expect_any_method(case, lab, path, service, *options):
 
 def expect_same(case, answers):
     lab, _ = case.begin(migrated)
-    for path, service in answers.items():
-        observe.expect_response(case, lab, f"http://shop.example.com{path}", service, SAME)
     listeners = [one for gateway in lab.list("gateways") for one in gateway.spec["listeners"]]
     has_http = any((one["protocol"], one["port"]) == ("HTTP", 80) for one in listeners)
     case.expect(has_http, "the Gateway's listener on port 80 must have the protocol `HTTP`")
+    for path, service in answers.items():
+        observe.expect_response(case, lab, f"http://shop.example.com{path}", service, SAME)
     hint = "A route without `hostnames` matches every host."
     observe.expect_response(case, lab, "http://blog.example.com/", "404 page not found", hint)
     for host, path in observe.routed_paths(lab):

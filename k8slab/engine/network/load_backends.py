@@ -45,7 +45,7 @@ class Backends:
         self._behind: dict[str, list[Backend]] = {}
         self._due: dict[str, int] = {}
         self.errors: dict[str, Errors | None] = {}
-        """The errors of each proxy that has one failing route and one working route, by container ID."""
+        """The errors of each proxy that has both failing and working routes, by container ID."""
 
     def ask(self, name: str, send: Callable[[HTTPRequest], Answer], request: HTTPRequest) -> Answer:
         """Send a sample request to the container with this ID, note where it goes, and return the response."""
@@ -61,7 +61,8 @@ class Backends:
         self._behind[name] = self._reachable(*own) if own else []
         self._due[name] = network.clock.now + (SECOND if own or 502 <= answer.status <= 504 else RECHECK)
         failing = [Errors(share, status) for share, status in answer.statuses if status >= 400]
-        self.errors[name] = failing[0] if len(failing) == 1 else None
+        is_partial = 0 < len(failing) < len(answer.statuses)
+        self.errors[name] = Errors(sum(each.share for each in failing), failing[0].status) if is_partial else None
         return answer
 
     def _reachable(self, proxy: Any, request: HTTPRequest) -> list[Backend]:

@@ -149,7 +149,7 @@ class Answer(NamedTuple):
         steps: the budget steps that the server spent.
         max_requests: the number of requests after which the server closes a kept-alive connection. 0 is unlimited.
         connection: the connection that carried it, if the request had one.
-        statuses: for an `unheard` request to an Ingress with a canary, the share and the status of each route.
+        statuses: for an `unheard` request that a proxy splits by weight, the share and the status of each route.
     """
 
     status: int

@@ -98,7 +98,7 @@ def ask(path, host="shop.test", route=ROUTE, served=0, gateway=GATEWAY, **header
 
 @pytest.mark.parametrize(
     ("path", "expected"),
-    [("/", "web/"), ("/api/x?a=b", "api/v1/x?a=b"), ("/api", "api/v1/"), ("/apis", "web/apis"),
+    [("/", "web/"), ("/api/x?a=b", "api/v1/x?a=b"), ("/api", "api/v1"), ("/apis", "web/apis"),
      ("/api/exact", "exact/api/exact")],
 )  # fmt: skip
 def test_the_most_precise_rule_holds(path, expected):
@@ -216,7 +216,8 @@ def test_the_status_follows_changes(lab):
     gateway = fork.get("gateway", "front", namespace="shop").status
     assert conditions(gateway)["Accepted"] == ("False", "ListenersNotValid", "All Listeners must be valid")
     why = 'Cannot find entryPoint for Gateway: no matching entryPoint for port 80 and protocol "HTTP"'
-    assert conditions(gateway["listeners"][0]) == {"Accepted": ("False", "PortUnavailable", why)}
+    assert conditions(gateway["listeners"][0])["Accepted"] == ("False", "PortUnavailable", why)
+    assert conditions(gateway)["Programmed"][:2] == ("False", "Invalid")
     before = fork.cluster.store.revision
     fork.run("3s")
     written = [event.kv.key for event in fork.cluster.store.events(before + 1) if "gateway.networking" in event.kv.key]

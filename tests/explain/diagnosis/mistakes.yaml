@@ -253,6 +253,21 @@ route-from-another-namespace:
   steps: [expose deployment web --port=80]
   ask: httproute/web
   cause: Gateway/main allowedRoutes
+listener-certificate-missing:
+  install: traefik
+  objects:
+  - {kind: Gateway, name: main, spec: {gatewayClassName: traefik, listeners: [{name: https, port: 443, protocol: HTTPS, tls: {certificateRefs: [{name: web-tls}]}}]}}
+  ask: gateway/main
+  cause: Gateway/main name
+  says: [Secret, web-tls]
+listener-certificate-malformed:
+  install: traefik
+  objects:
+  - {kind: Gateway, name: main, spec: {gatewayClassName: traefik, listeners: [{name: https, port: 443, protocol: HTTPS, tls: {certificateRefs: [{name: web-tls}]}}]}}
+  steps: [create secret generic web-tls --from-literal=tls.crt=text --from-literal=tls.key=text]
+  ask: gateway/main
+  cause: Gateway/main spec
+  says: [InvalidCertificateRef, web-tls]
 small-volume:
   question: disk
   objects:

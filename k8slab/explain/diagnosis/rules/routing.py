@@ -58,10 +58,9 @@ def ingress(view: Observer, obj: Any) -> list[Finding]:
 def gateway_object(view: Observer, obj: Any) -> list[Finding]:
     """Return the problems of a Gateway or a route, from its references and status conditions."""
     found = _references(view, obj)
-    patterns = ("status.conditions[]", "status.listeners[].conditions[]", "status.parents[].conditions[]")
-    conditions = (
-        one for pattern in patterns for _path, one in matches(obj, pattern) if field(one, "status") == "False"
-    )
+    # A listener's condition names the cause, while the Gateway's only says that a listener is invalid.
+    patterns = ("status.listeners[].conditions[]", "status.conditions[]", "status.parents[].conditions[]")
+    conditions = (one for pattern in patterns for _path, one in matches(obj, pattern) if field(one, "status") == "False")
     failed = [one for one in conditions if field(one, "type") in ("Accepted", "ResolvedRefs")]
     if failed and not problems(found):
         found.append(_refused(view, obj, failed[0]))

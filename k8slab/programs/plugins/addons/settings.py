@@ -29,17 +29,20 @@ TRAEFIK = AddonSettings(
     groups=("traefik.io", "traefik.containo.us"),
 )
 
+_FILTERS = "type requestRedirect urlRewrite requestHeaderModifier responseHeaderModifier"
 GATEWAY = AddonSettings(
     "Gateway API",
     groups=("gateway.networking.k8s.io",),
     fields={
         "GatewayClass": "controllerName description",
-        "Gateway": "gatewayClassName"
-        + _below("listeners", "name port hostname allowedRoutes protocol=HTTP protocol=HTTPS")
+        "Gateway": "gatewayClassName infrastructure.parametersRef allowedListeners.namespaces.from=None"
+        + _below("listeners", "name port hostname protocol=HTTP protocol=HTTPS")
+        + _below("listeners.allowedRoutes", "namespaces kinds.group kinds.kind=HTTPRoute")
         + _below("listeners.tls", "certificateRefs mode=Terminate"),
         "HTTPRoute": "parentRefs hostnames rules.name rules.matches"
-        + _below("rules.backendRefs", "name namespace port weight kind=Service")
-        + _below("rules.filters", "type requestRedirect requestHeaderModifier urlRewrite.path"),
+        + _below("rules.backendRefs", "name namespace port weight group kind=Service")
+        + _below("rules.filters", _FILTERS)
+        + _below("rules.backendRefs.filters", _FILTERS),
         "ReferenceGrant": "from to",
     },
 )

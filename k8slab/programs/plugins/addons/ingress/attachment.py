@@ -1,13 +1,14 @@
-"""Attachment of routes to Gateway listeners, and references to Services (`gateway.networking.k8s.io/v1`)."""
+"""Attachment of routes to Gateway listeners (`gateway.networking.k8s.io/v1`)."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from k8slab.errors import ApiError
 from k8slab.kube.api import codec
 from k8slab.kube.api.meta_v1 import LabelSelector
-from k8slab.kube.api.selector import from_label_selector
+from k8slab.kube.api.selector import Selector, from_label_selector
 from k8slab.programs.plugins.addons.ingress.routing import Objects
 
 GROUP = "gateway.networking.k8s.io"
@@ -16,6 +17,8 @@ CLASSES, GATEWAYS, ROUTES, GRANTS = (
 )
 NOT_ALLOWED, OTHER_HOSTS = "NotAllowedByListeners", "NoMatchingListenerHostname"
 """The reasons why a listener rejects a route that references it."""
+PROTOCOLS = ("HTTP", "HTTPS")
+"""The listener protocols that carry HTTPRoutes, which are the only routes that the lab simulates."""
 Spec = Mapping[str, Any]
 
 
@@ -27,10 +30,16 @@ def gateways(known: Objects, controller: str) -> list[Any]:
     return [each for each in known.objects(GATEWAYS) if (each.spec or {}).get("gatewayClassName") in own]
 
 
+def is_parent(gateway: Any, route: Any, parent: Spec) -> bool:
+    """Return whether an entry of a route's `parentRefs` refers to a Gateway."""
+    kind = parent.get("group", GROUP), parent.get("kind", "Gateway")
+    place = parent.get("namespace") or route.metadata.namespace, parent.get("name")
+    return kind == (GROUP, "Gateway") and place == (gateway.metadata.namespace, gateway.metadata.name)
+
+
 def named(gateway: Any, route: Any, parent: Spec) -> Iterator[Spec]:
     """Yield the listeners of a Gateway that a `parentRefs` entry refers to."""
-    place = parent.get("namespace") or route.metadata.namespace, parent.get("name")
-    if place != (gateway.metadata.namespace, gateway.metadata.name) or parent.get("kind", "Gateway") != "Gateway":
+    if not is_parent(gateway, route, parent):
         return
     for listener in gateway.spec.get("listeners") or ():
         is_meant = parent.get("sectionName") in (None, "", listener.get("name"))
@@ -38,26 +47,53 @@ def named(gateway: Any, route: Any, parent: Spec) -> Iterator[Spec]:
             yield listener
 
 
+def is_attached(known: Objects, gateway: Any, listener: Spec, route: Any) -> bool:
+    """Return whether a route names a listener, and the listener accepts it."""
+    parents = route.spec.get("parentRefs") or ()
+    is_named = any(each is listener for parent in parents for each in named(gateway, route, parent))
+    return is_named and not refusal(known, gateway, listener, route)
+
+
 def refusal(known: Objects, gateway: Any, listener: Spec, route: Any) -> str:
     """Return the reason why a listener rejects a route, or "" if it accepts the route."""
-    if not _admits(known, gateway, listener, route):
+    if not takes_http_routes(listener) or not _admits(known, gateway, listener, route.metadata.namespace):
         return NOT_ALLOWED
     own, names = listener.get("hostname") or "", route.spec.get("hostnames") or [""]
     return "" if any(is_host(own, name) or is_host(name, own) for name in names) else OTHER_HOSTS
 
 
-def _admits(known: Objects, gateway: Any, listener: Spec, route: Any) -> bool:
-    """Return whether a listener's `allowedRoutes` admits a route. The default is the Gateway's namespace only."""
-    allowed = listener.get("allowedRoutes") or {}
-    kinds, spaces = allowed.get("kinds") or (), allowed.get("namespaces") or {}
-    if kinds and all(each.get("kind") != "HTTPRoute" for each in kinds):
-        return False
-    where, home = spaces.get("from") or "Same", route.metadata.namespace
+def allowed_kinds(listener: Spec) -> list[tuple[str, str]]:
+    """Return the group and kind of the routes that a listener asks for. The default is HTTPRoute."""
+    kinds = (listener.get("allowedRoutes") or {}).get("kinds") or ({"kind": "HTTPRoute"},)
+    return [(each.get("group", GROUP), each.get("kind")) for each in kinds]
+
+
+def takes_http_routes(listener: Spec) -> bool:
+    """Return whether a listener's protocol and `allowedRoutes.kinds` admit HTTPRoutes."""
+    return listener.get("protocol") in PROTOCOLS and (GROUP, "HTTPRoute") in allowed_kinds(listener)
+
+
+def namespace_selector(listener: Spec) -> Selector | None:
+    """Return the selector for the namespaces of a listener's routes, or None if it has an unknown operator."""
+    spaces = _namespaces(listener)
+    given = spaces.get("selector") if spaces.get("from") == "Selector" else None
+    try:
+        return from_label_selector(None if given is None else codec.convert(given, LabelSelector))
+    except ApiError:
+        return None
+
+
+def _namespaces(listener: Spec) -> Spec:
+    return (listener.get("allowedRoutes") or {}).get("namespaces") or {}
+
+
+def _admits(known: Objects, gateway: Any, listener: Spec, namespace: str) -> bool:
+    """Return whether a listener admits the routes of a namespace. The default is the Gateway's namespace only."""
+    where = _namespaces(listener).get("from") or "Same"
     if where == "Selector":
-        found = known.namespace(home)
-        selector = codec.convert(spaces.get("selector") or {}, LabelSelector)
-        return found is not None and from_label_selector(selector).matches(found.metadata.labels)
-    return where == "All" or (where == "Same" and gateway.metadata.namespace == home)
+        found, selector = known.namespace(namespace), namespace_selector(listener)
+        return found is not None and selector is not None and selector.matches(found.metadata.labels)
+    return where == "All" or gateway.metadata.namespace == namespace
 
 
 def is_host(name: str, host: str) -> bool:
@@ -65,15 +101,6 @@ def is_host(name: str, host: str) -> bool:
     return not name or name.lower() == host.lower() or (name[:2] == "*." and host.lower().endswith(name[1:].lower()))
 
 
-def is_granted(known: Objects, route: Any, backend: Spec, kind: str = "Service") -> bool:
-    """Return whether a route or Gateway may refer to an object. Another namespace needs a ReferenceGrant."""
-    home, there = route.metadata.namespace, backend.get("namespace") or route.metadata.namespace
-    return there == home or any(
-        any((each.get("kind"), each.get("namespace")) == (route.kind, home) for each in grant.spec.get("from") or ())
-        and any(
-            each.get("kind") == kind and each.get("name") in (None, "", backend.get("name"))
-            for each in grant.spec.get("to") or ()
-        )
-        for grant in known.objects(GRANTS)
-        if grant.metadata.namespace == there
-    )
+def specificity(name: str | None) -> tuple[bool, int]:
+    """Return the precedence of a hostname: an exact name first, then the longest wildcard, then no name."""
+    return (not name.startswith("*"), len(name)) if name else (False, 0)

@@ -8,9 +8,11 @@ from typing import Any
 
 from k8slab.base.pki import certificates, ecdsa, extensions, keyfiles
 from k8slab.base.pki.x509 import pem, subject
-from k8slab.programs.plugins.addons.ingress.attachment import gateways, is_granted, is_host
+from k8slab.programs.plugins.addons.ingress import listeners
+from k8slab.programs.plugins.addons.ingress.references import namespace_of
 from k8slab.programs.plugins.addons.ingress.routing import Known
 from k8slab.programs.plugins.commands.network.tls_verification import misnamed
+from k8slab.programs.runtime.exchange import HTTPRequest
 
 NGINX = ("Kubernetes Ingress Controller Fake Certificate", ("Acme Co",), "ingress.local")
 TRAEFIK = ("TRAEFIK DEFAULT CERT", (), "traefik.default")
@@ -30,16 +32,13 @@ def of_host(known: Known, ingresses: list[Any], host: str) -> str:
     return ""
 
 
-def of_listener(known: Known, controller: str, port: int, host: str) -> str:
-    """Return the certificate (PEM) that a Gateway's HTTPS listener has for a host, or "" if there is none."""
-    for gateway in gateways(known, controller):
-        for listener in gateway.spec.get("listeners") or ():
-            is_https = (listener.get("protocol"), listener.get("port")) == ("HTTPS", port)
-            if is_https and is_host(listener.get("hostname") or "", host):
-                for each in (listener.get("tls") or {}).get("certificateRefs") or ():
-                    secret = known.secret(each.get("namespace") or gateway.metadata.namespace, each.get("name") or "")
-                    if is_granted(known, gateway, each, "Secret") and (text := _valid_for(secret, host)):
-                        return text
+def of_listener(known: Known, controller: str, handshake: HTTPRequest) -> str:
+    """Return the certificate (PEM) that a Gateway's HTTPS listener has for a handshake, or "" if there is none."""
+    host = handshake.host.lower()
+    for gateway, listener in listeners.for_request(known, controller, handshake, host):
+        for each in listener["tls"]["certificateRefs"]:
+            if text := _valid_for(known.secret(namespace_of(gateway, each), each["name"]), host):
+                return text
     return ""
 
 

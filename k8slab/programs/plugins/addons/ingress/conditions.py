@@ -1,26 +1,17 @@
-"""Conditions that Traefik sets on GatewayClasses, Gateways and HTTPRoutes (pkg/provider/kubernetes/gateway)."""
+"""The status of GatewayClasses, Gateways and HTTPRoutes: the Gateway API's conditions, with Traefik's messages."""
 
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
-from typing import Any, NamedTuple
+from typing import Any
 
-from k8slab.programs.plugins.addons.ingress import attachment
+from k8slab.programs.plugins.addons.ingress import attachment, listeners
 from k8slab.programs.plugins.addons.ingress.attachment import CLASSES, GROUP, ROUTES, Spec
+from k8slab.programs.plugins.addons.ingress.references import Condition, backend_problem
 from k8slab.programs.plugins.addons.ingress.routing import Objects
 
 Status = dict[str, Any]
-FINE = "No error found"
-KINDS = [{"group": GROUP, "kind": kind} for kind in ("HTTPRoute", "GRPCRoute")]
-
-
-class Condition(NamedTuple):
-    """A status condition, without its transition time."""
-
-    type: str
-    reason: str
-    message: str = ""
-    holds: bool = True
+SCHEDULED = "Gateway successfully scheduled"
 
 
 class Reporter:
@@ -74,55 +65,38 @@ class Reporter:
     # -- Gateways -----------------------------------------------------------------------------------------------------
 
     def _gateway(self, gateway: Any) -> Status:
-        before = {each.get("name"): each for each in (gateway.status or {}).get("listeners") or ()}
-        listeners, wrong = [], 0
-        for listener in gateway.spec.get("listeners") or ():
-            problem = self._problem(listener)
-            wrong += problem is not None
-            fine = [Condition(each, each, FINE) for each in ("Accepted", "ResolvedRefs", "Programmed")]
-            conditions = self._written(gateway, before.get(listener.get("name")), *([problem] if problem else fine))
-            listeners.append({
-                "name": listener.get("name"), "attachedRoutes": self._attached(gateway, listener),
-                "supportedKinds": [] if problem else KINDS, "conditions": conditions,
-            })  # fmt: skip
-        if wrong:
-            state = [Condition("Accepted", "ListenersNotValid", "All Listeners must be valid", False)]
-        else:
-            state = [Condition(each, each, "Gateway successfully scheduled") for each in ("Accepted", "Programmed")]
-        found: Status = {"conditions": self._written(gateway, gateway.status, *state), "listeners": listeners}
+        own = gateway.spec.get("listeners") or ()
+        states = [listeners.conditions(self.known, gateway, each, self.ports) for each in own]
+        found: Status = {
+            "conditions": self._written(gateway, gateway.status, *_summary(gateway, states)),
+            "listeners": [self._listener(gateway, each, state) for each, state in zip(own, states, strict=True)],
+        }
         return {"addresses": list(self.addresses), **found} if self.addresses else found
 
-    def _problem(self, listener: Spec) -> Condition | None:
-        port, protocol = listener.get("port"), listener.get("protocol")
-        if protocol not in ("HTTP", "HTTPS"):
-            return Condition("Accepted", "UnsupportedProtocol", f'Unsupported listener protocol "{protocol}"', False)
-        if port not in self.ports:
-            text = (
-                f'Cannot find entryPoint for Gateway: no matching entryPoint for port {port} and protocol "{protocol}"'
-            )
-            return Condition("Accepted", "PortUnavailable", text, False)
-        return None
-
-    def _attached(self, gateway: Any, listener: Spec) -> int:
-        """Return the number of routes attached to a listener."""
-        return sum(
-            any(each is listener for parent in route.spec.get("parentRefs") or ()
-                for each in attachment.named(gateway, route, parent))
-            and not attachment.refusal(self.known, gateway, listener, route)
-            for route in self.known.objects(ROUTES)
-        )  # fmt: skip
+    def _listener(self, gateway: Any, listener: Spec, state: list[Condition]) -> Status:
+        name, routes = listener.get("name"), self.known.objects(ROUTES)
+        before = next(
+            (each for each in (gateway.status or {}).get("listeners") or () if each.get("name") == name), None
+        )
+        return {
+            "name": name,
+            "attachedRoutes": sum(attachment.is_attached(self.known, gateway, listener, each) for each in routes),
+            "supportedKinds": [{"group": GROUP, "kind": "HTTPRoute"}] if attachment.takes_http_routes(listener) else [],
+            "conditions": self._written(gateway, before, *state),
+        }
 
     # -- routes -------------------------------------------------------------------------------------------------------
 
     def _parent(self, route: Any, parent: Spec, own: Sequence[Any]) -> Iterator[Status]:
         """Yield a route's status for one parent, if that parent is a Gateway of this controller."""
-        place = parent.get("namespace") or route.metadata.namespace, parent.get("name")
-        gateway = next((each for each in own if (each.metadata.namespace, each.metadata.name) == place), None)
+        gateway = next((each for each in own if attachment.is_parent(each, route, parent)), None)
         if gateway is None:
             return
-        listeners = attachment.named(gateway, route, parent)
-        reasons = [attachment.refusal(self.known, gateway, each, route) for each in listeners]
-        reason = "Accepted" if "" in reasons else next(iter(reasons), "NoMatchingParent")
+        named = attachment.named(gateway, route, parent)
+        reasons = {attachment.refusal(self.known, gateway, each, route) for each in named}
+        # The listener that comes closest to accepting the route gives the reason.
+        order = ("", attachment.OTHER_HOSTS, attachment.NOT_ALLOWED)
+        reason = next((each for each in order if each in reasons), "NoMatchingParent") or "Accepted"
         before = next(
             (each for each in (route.status or {}).get("parents") or () if each.get("parentRef") == parent), None
         )
@@ -132,22 +106,20 @@ class Reporter:
 
     def _resolved(self, route: Any) -> Condition:
         """Return the ResolvedRefs condition: whether all of a route's Services exist and may be referenced."""
-        for rule in route.spec.get("rules") or ():
-            for backend in rule.get("backendRefs") or ():
-                problem = self._missing(route, backend)
-                if problem is not None:
-                    return problem
-        return Condition("ResolvedRefs", "ResolvedRefs")
+        backends = (each for rule in route.spec.get("rules") or () for each in rule.get("backendRefs") or ())
+        problems = (backend_problem(self.known, route, each) for each in backends)
+        return next(filter(None, problems), Condition("ResolvedRefs", "ResolvedRefs"))
 
-    def _missing(self, route: Any, backend: Spec) -> Condition | None:
-        name, space = backend.get("name") or "", backend.get("namespace") or route.metadata.namespace
-        if not attachment.is_granted(self.known, route, backend):
-            text = f"Cannot load HTTPBackendRef core/Service/{space}/{name}: missing ReferenceGrant"
-            return Condition("ResolvedRefs", "RefNotPermitted", text, False)
-        service, why = self.known.service(space, name), ""
-        if service is None:
-            why = f'getting service: service "{name}" not found'
-        elif backend.get("port") not in [each.port for each in service.spec.ports or ()]:
-            why = "service port not found"
-        text = f"Cannot load HTTPBackendRef {space}/{name}: {why}"
-        return Condition("ResolvedRefs", "BackendNotFound", text, False) if why else None
+
+def _summary(gateway: Any, states: list[list[Condition]]) -> list[Condition]:
+    """Return a Gateway's conditions from those of its listeners. One listener that works is enough."""
+    works = any(map(listeners.is_programmed, states))
+    if problem := listeners.parameters_problem(gateway):
+        accepted = problem
+    elif all(each.holds for state in states for each in state):
+        accepted = Condition("Accepted", "Accepted", SCHEDULED)
+    else:
+        accepted = Condition("Accepted", "ListenersNotValid", "All Listeners must be valid", works)
+    if works:
+        return [accepted, Condition("Programmed", "Programmed", SCHEDULED)]
+    return [accepted, Condition("Programmed", "Invalid", accepted.message, False)]

@@ -8,7 +8,7 @@ from typing import Any
 
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.timestamps import rfc3339
-from k8slab.programs.plugins.addons.ingress import canary, gateway, routing
+from k8slab.programs.plugins.addons.ingress import canary, filters, gateway, routing
 from k8slab.programs.plugins.addons.ingress.routing import Known, Route
 from k8slab.programs.plugins.apps.web.nginx.matching import matched
 from k8slab.programs.runtime import queries
@@ -81,10 +81,8 @@ class Controller:
             return Answer(200, "ok", TEXT)
         known: Known | None = site.ask(queries.ClusterView()) if site.ask is not None else None
         host = (request.header("Host") or request.host).partition(":")[0]
-        turn = request.unheard or site.served
-        found = gateway.find(known, self.gateways, request, host, turn) if known is not None and self.gateways else None
-        if found is not None:
-            return found.answer or self._routed(found.request, site, known, found.route, host)
+        if known is not None and self.gateways and (backends := gateway.find(known, self.gateways, request, host)):
+            return self._weighted(request, site, known, backends, host)
         mine = self._mine(known) if known is not None else []
         canaries = [each for each in mine if self.is_nginx and canary.is_canary(each)]
         routes = routing.table([each for each in mine if each not in canaries])
@@ -97,6 +95,29 @@ class Controller:
             return self._page(308, request, (("Location", f"https://{host}{request.path}"),))
         candidates = routing.table(canaries).get(routing.server_name(routes, host), [])
         return self._split(request, site, known, route, host, candidates)
+
+    def _weighted(
+        self, request: HTTPRequest, site: Site, known: Known, backends: list[gateway.Backend], host: str
+    ) -> Answer:
+        """Answer a request with one of the backends of an HTTPRoute's rule."""
+        chosen = gateway.choose(backends, request.unheard or site.served)
+        if not request.unheard or len(backends) == 1:
+            return self._filtered(request, site, known, backends[chosen].route, host)
+        # A load sends only one sample request, so that request must find the Pods and the status of every backend.
+        total = sum(each.weight for each in backends)
+        upstreams = tuple(one for each in backends for one in routing.upstreams(known, each.route, each.weight))
+        request = request._replace(upstreams=upstreams)
+        answers = [self._filtered(request, site, known, each.route, host) for each in backends]
+        statuses = ((each.weight / total, answer.status) for each, answer in zip(backends, answers, strict=True))
+        return answers[chosen]._replace(statuses=tuple(statuses))
+
+    def _filtered(self, request: HTTPRequest, site: Site, known: Known, route: Route, host: str) -> Answer:
+        """Answer a request for one backend of an HTTPRoute: with a redirect, an error or the response of a Pod."""
+        if (redirect := filters.redirect(route, request)) is not None:
+            return redirect
+        if route.service is None:
+            return Answer(500, "Internal Server Error\n")
+        return filters.on_response(route, self._routed(request, site, known, route, host))
 
     def _split(
         self, request: HTTPRequest, site: Site, known: Known, route: Route, host: str, canaries: list[Route]
@@ -119,7 +140,7 @@ class Controller:
         known: Known | None = site.ask(queries.ClusterView()) if site.ask is not None else None
         found = certificates.of_host(known, self._mine(known), request.host.lower()) if known is not None else ""
         if not found and self.gateways and known is not None:
-            found = certificates.of_listener(known, self.gateways, request.port, request.host.lower())
+            found = certificates.of_listener(known, self.gateways, request)
         return Answer(200, found or certificates.own(self.is_nginx, site.started // SECOND))
 
     def _routed(
@@ -159,6 +180,7 @@ class Controller:
             path=rewritten(route, request.path), headers=tuple(headers.items()), tls=secure, client="", trusts=None,
             hops=request.hops + 1,
         )  # fmt: skip
+        onward = filters.on_request(route, onward)
         if request.unheard and not request.upstreams:
             onward = onward._replace(upstreams=routing.upstreams(known, route))
         turn = request.unheard or site.served

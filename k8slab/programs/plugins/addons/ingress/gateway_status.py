@@ -7,7 +7,7 @@ from typing import Any
 from k8slab.base.sim.clock import MILLISECOND
 from k8slab.base.sim.timestamps import rfc3339
 from k8slab.errors import ApiError
-from k8slab.kube.api.core_v1 import Namespace, Service
+from k8slab.kube.api.core_v1 import Namespace, Secret, Service
 from k8slab.kube.client import Informer
 from k8slab.programs.plugins.addons.ingress.attachment import CLASSES, GATEWAYS, GRANTS, ROUTES
 from k8slab.programs.plugins.addons.ingress.conditions import Reporter
@@ -29,7 +29,7 @@ class GatewayReports:
     def __init__(self, task: ClientInput, settings: Controller) -> None:
         self.client, self.clock, self.settings = task.client, task.client.clock, settings
         self._due: Any = None
-        kinds = (CLASSES, GATEWAYS, ROUTES, GRANTS, "services", "namespaces")
+        kinds = (CLASSES, GATEWAYS, ROUTES, GRANTS, "services", "secrets", "namespaces")
         self._informers = {kind: Informer(self.client, self.clock, kind) for kind in kinds}
         for informer in self._informers.values():
             informer.add_handler(self._changed, self._updated, self._changed)
@@ -54,6 +54,11 @@ class GatewayReports:
     def service(self, namespace: str, name: str) -> Service | None:
         """Return a Service by name, or None."""
         found: Service | None = self._informers["services"].get(namespace, name)
+        return found
+
+    def secret(self, namespace: str, name: str) -> Secret | None:
+        """Return a Secret by name, or None."""
+        found: Secret | None = self._informers["secrets"].get(namespace, name)
         return found
 
     def namespace(self, name: str) -> Namespace | None:

@@ -24,6 +24,9 @@ class Objects(Protocol):
     def namespace(self, name: str) -> Any:
         """Return a namespace, or None."""
 
+    def secret(self, namespace: str, name: str) -> Any:
+        """Return a Secret, or None."""
+
 
 class Known(Objects, Protocol):
     """The interface to the objects that an Ingress controller watches."""
@@ -37,9 +40,6 @@ class Known(Objects, Protocol):
     def configmap(self, namespace: str, name: str) -> Any:
         """Return a ConfigMap, or None."""
 
-    def secret(self, namespace: str, name: str) -> Any:
-        """Return a Secret, or None."""
-
 
 class Route(NamedTuple):
     """A routing rule from a path to a Service.
@@ -51,6 +51,7 @@ class Route(NamedTuple):
         notes: the Ingress's annotations.
         tls: whether the host has a certificate.
         elsewhere: the Service's namespace, if it differs from the rule's.
+        filters: the filters of an HTTPRoute's rule, and then those of its backend.
     """
 
     ingress: Any
@@ -60,6 +61,7 @@ class Route(NamedTuple):
     notes: Mapping[str, str]
     tls: bool
     elsewhere: str = ""
+    filters: tuple[Mapping[str, Any], ...] = ()
 
     @property
     def namespace(self) -> str:
