@@ -60,7 +60,9 @@ def gateway_object(view: Observer, obj: Any) -> list[Finding]:
     found = _references(view, obj)
     # A listener's condition names the cause, while the Gateway's only says that a listener is invalid.
     patterns = ("status.listeners[].conditions[]", "status.conditions[]", "status.parents[].conditions[]")
-    conditions = (one for pattern in patterns for _path, one in matches(obj, pattern) if field(one, "status") == "False")
+    conditions = (
+        one for pattern in patterns for _path, one in matches(obj, pattern) if field(one, "status") == "False"
+    )
     failed = [one for one in conditions if field(one, "type") in ("Accepted", "ResolvedRefs")]
     if failed and not problems(found):
         found.append(_refused(view, obj, failed[0]))
