@@ -108,7 +108,7 @@ unknown-protocol:
   thought: Only the port of a listener matters.
   cells:
     gateway: {replace: ["protocol: HTTP\n", "protocol: HTTPx\n"]}
-  points: 5
+  points: 1
   told: must have the protocol
 
 https-for-two-paths:

@@ -51,6 +51,8 @@ def test_a_listener_serves_only_while_its_secret_has_a_certificate_and_its_key()
     [
         {"listeners": [https(certificate={"name": "absent"})]},
         {"listeners": [https(certificate={"name": "far", "namespace": "team"})]},
+        {"listeners": [https(certificate={"name": "site", "group": "other.test"})]},
+        {"listeners": [https(certificate={"name": "site", "kind": "ConfigMap"})]},
         {"listeners": [https(tls={"options": {"other.test/source": "vault"}})]},
         {"listeners": [{"name": "https", "port": 443, "protocol": "HTTPS"}]},
         {"infrastructure": {"parametersRef": {"group": "", "kind": "ConfigMap", "name": "absent"}}},
@@ -182,9 +184,9 @@ def test_backends_that_do_not_resolve_fail_their_share_of_a_load():
 
 #: The request's path, the rule's prefix, its replacement and the result, as the API's table gives them.
 PREFIXES = [
-    ("/a/x", "/a", "/b", "/b/x"), ("/a/x", "/a", "/b/", "/b/x"), ("/a/x", "/a/", "/b", "/b/x"), ("/a", "/a", "/b", "/b"),
-    ("/a/", "/a", "/b", "/b/"), ("/a/x", "/a", "", "/x"), ("/a/", "/a", "", "/"), ("/a", "/a", "", "/"),
-    ("/a", "/a", "/", "/"), ("/x?q=1", "/", "/b", "/b/x?q=1"),
+    ("/a/x", "/a", "/b", "/b/x"), ("/a/x", "/a", "/b/", "/b/x"), ("/a/x", "/a/", "/b", "/b/x"),
+    ("/a", "/a", "/b", "/b"), ("/a/", "/a", "/b", "/b/"), ("/a/x", "/a", "", "/x"), ("/a/", "/a", "", "/"),
+    ("/a", "/a", "", "/"), ("/a", "/a", "/", "/"), ("/x?q=1", "/", "/b", "/b/x?q=1"),
 ]  # fmt: skip
 
 

@@ -33,7 +33,7 @@ def rule(*rules, **more):
     return route("a", *(rules or [to("red")]), **more)
 
 
-def filtering(*filters, matches=(prefix("/"),)):
+def filtering(*filters, matches=({},)):
     return rule({"filters": list(filters), "matches": list(matches)})
 
 

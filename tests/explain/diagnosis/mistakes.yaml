@@ -260,6 +260,7 @@ listener-certificate-missing:
   ask: gateway/main
   cause: Gateway/main name
   says: [Secret, web-tls]
+  verified: false
 listener-certificate-malformed:
   install: traefik
   objects:
@@ -268,6 +269,7 @@ listener-certificate-malformed:
   ask: gateway/main
   cause: Gateway/main spec
   says: [InvalidCertificateRef, web-tls]
+  verified: false
 small-volume:
   question: disk
   objects:
