@@ -65,7 +65,7 @@ def refusal(known: Objects, gateway: Any, listener: Spec, route: Any) -> str:
 def allowed_kinds(listener: Spec) -> list[tuple[str, str]]:
     """Return the group and kind of the routes that a listener asks for. The default is HTTPRoute."""
     kinds = (listener.get("allowedRoutes") or {}).get("kinds") or ({"kind": "HTTPRoute"},)
-    return [(each.get("group", GROUP), each.get("kind")) for each in kinds]
+    return [(each.get("group", GROUP), each["kind"]) for each in kinds]
 
 
 def takes_http_routes(listener: Spec) -> bool:
