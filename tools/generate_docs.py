@@ -28,6 +28,7 @@ from k8slab.programs.kubectl.help import _manual
 from k8slab.programs.kubectl.verbs import ROOT
 from k8slab.programs.runtime.packages import PACKAGES
 from k8slab.programs.runtime.registry import plugins
+from tools.api_fields import fields
 from tools.api_markdown import api, docstring, members
 from tools.teaching_plans import demos, term, tracks, workshop
 
@@ -172,7 +173,10 @@ def _code(names: Iterable[str]) -> str:
 
 SECTIONS: dict[str, Callable[..., Iterable[str]]] = {
     section.__name__: section
-    for section in (api, members, commands, magics, kubectl, images, curricula, flags, demos, term, tracks, workshop)
+    for section in (
+        *(api, members, commands, magics, kubectl, images, curricula, flags, fields),
+        *(demos, term, tracks, workshop),
+    )
 }
 
 

@@ -52,6 +52,7 @@ from k8slab.engine.cluster.metrics.usage_history import UsageHistory
 from k8slab.engine.cluster.node_groups import NodeGroups, checked_groups
 from k8slab.engine.cluster.registry import PLAUSIBLE, Registry
 from k8slab.engine.cluster.sessions import Sessions
+from k8slab.engine.cluster.standins.field_notices import FieldNotices
 from k8slab.engine.cluster.standins.generated_secrets import Suppliers
 from k8slab.engine.cluster.standins.operators import Operators
 from k8slab.engine.cluster.standins.webhooks import WebhookServers
@@ -226,6 +227,8 @@ class Cluster:
         self.client = Client(self.gate.handle, self.clock, self.trace, user=ADMIN, user_agent="kubectl", scheme=scheme)
         self.reader = Client(self.gate.read, self.clock, self.trace, user=ADMIN, user_agent="kubectl", scheme=scheme)
         """A client that reads from the store, even while no API server is running."""
+        notices = Client(self.server.handle, self.clock, self.trace, user=ADMIN, user_agent="k8slab", scheme=scheme)
+        self.server.on_stored = FieldNotices(notices).stored
         self.history = History(self.clock, self.store, self.trace, self.server.scheme, self.gate)
         self.images: Registry = Registry(self.gate, images)
         self.cni = Network(self.streams, self.store, self.clock, network)

@@ -14,7 +14,6 @@ from typing import Any
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.activity import REFUSAL, subject_of
 from k8slab.base.sim.clock import MILLISECOND
-from k8slab.base.sim.not_simulated import EVENT_REASON
 from k8slab.engine.scheduler import decisions as outcomes
 from k8slab.engine.scheduler.binding import Binder
 from k8slab.engine.scheduler.cache import LISTED, Cache
@@ -27,7 +26,6 @@ from k8slab.engine.scheduler.events import EventHint
 from k8slab.engine.scheduler.framework import CycleState, Plugin, PluginError, PostFilterResult, Status
 from k8slab.engine.scheduler.nominator import Nominator
 from k8slab.engine.scheduler.plugins import REGISTRY
-from k8slab.engine.scheduler.plugins.dynamic_resources import NO_ALLOCATION, UNALLOCATED
 from k8slab.engine.scheduler.queuedpod import QueuedPod
 from k8slab.engine.scheduler.runtime import Framework
 from k8slab.engine.scheduler.scheduling_queue import SchedulingQueue
@@ -351,8 +349,6 @@ class Scheduler(Candidate):
             self.nominator.delete(queued.info.key)
         self.queue.give_back(queued)
         self.recorder_for(pod).event(pod, "Warning", "FailedScheduling", message, "Scheduling")
-        if UNALLOCATED in message:
-            self.recorder_for(pod).event(pod, "Warning", EVENT_REASON, NO_ALLOCATION, "Scheduling")
         condition = {"type": "PodScheduled", "status": "False", "reason": reason, "message": message}
         try:
             self.patch_condition(pod, condition, nominated)

@@ -1,4 +1,4 @@
-"""The doubts of a diagnosis about objects with settings that the lab's add-ons ignore."""
+"""The doubts of a diagnosis about objects with settings that the lab or its add-ons ignore."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ from collections.abc import Iterable
 from dataclasses import replace
 
 from k8slab.base.i18n import _
+from k8slab.engine.cluster.standins.field_notices import not_simulated_fields
 from k8slab.explain.analysis.findings import Finding
 from k8slab.explain.analysis.graph import Key
 from k8slab.explain.analysis.near_misses import listed
@@ -13,10 +14,12 @@ from k8slab.explain.analysis.observer import Observer
 
 
 def ignored_settings(view: Observer, keys: Iterable[Key]) -> list[str]:
-    """Return the settings of some objects that an add-on ignores."""
-    operators = view.cluster.operators
-    objects = [view.graph.objects[key] for key in keys if key in view.graph.objects] if operators else []
-    return list(dict.fromkeys(name for obj in objects for name in operators.ignored_settings(obj)))
+    """Return the fields of some objects that are not simulated, and the settings that an add-on ignores."""
+    objects = [view.graph.objects[key] for key in keys if key in view.graph.objects] if view.is_live else []
+    names = [path for obj in objects for path in not_simulated_fields(obj)]
+    if operators := view.cluster.operators:
+        names += [name for obj in objects for name in operators.ignored_settings(obj)]
+    return list(dict.fromkeys(names))
 
 
 def with_doubt(view: Observer, finding: Finding) -> Finding:

@@ -62,6 +62,8 @@ class Surroundings(Protocol):
     webhook_servers: Any
     image_policy: Any
     """The backend that the ImagePolicyWebhook plugin calls."""
+    on_stored: Callable[[Any, Any], None] | None
+    """Called with the new and the old object, if any, after each write other than of a status."""
 
     def endpoint(self, plural: str, group: str = "", version: str = "v1") -> Endpoint:
         """Return the endpoint of a resource. Raise NotFound if the resource is not served."""

@@ -174,6 +174,7 @@ class APIServer:
         self.hooks = Hooks(self)
         self.webhooks: dict[str, Any] = {}
         self.image_policy: ImagePolicy | None = None
+        self.on_stored: Callable[[Any, Any], None] | None = None
         self.webhook_servers: Any = None
         """Finds the servers in Pods that implement admission webhooks."""
         self.aggregator = Aggregator(self)

@@ -5,6 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
+ALL = "*"
+"""The fields of a kind about which the add-on gives no notice."""
+
 
 class AddonSettings(NamedTuple):
     """An add-on's declaration of what it reads. Names are separated by white space.
@@ -44,6 +47,8 @@ class AddonSettings(NamedTuple):
             return found
         if obj.kind not in self.fields:
             return [*found, "spec"]
+        if self.fields[obj.kind] == ALL:
+            return found
         paths = _unread_fields(obj.spec, "", self.fields[obj.kind].split())
         return [*found, *sorted({f"spec.{path}" for path in paths})]
 
@@ -62,10 +67,10 @@ def _unread_fields(value: object, parent: str, declared: list[str]) -> Iterator[
             path = parent + name
             if any(each.startswith(f"{path}.") for each in declared):
                 yield from _unread_fields(inner, f"{path}.", declared)
-            elif _is_set(inner) and not _is_read(path, inner, declared):
+            elif is_set(inner) and not _is_read(path, inner, declared):
                 yield path
 
 
-def _is_set(value: object) -> bool:
+def is_set(value: object) -> bool:
     """Return whether a field asks for something. Charts and schemas fill in `false` and empty values."""
     return value is not False and value not in (None, "", [], (), {})

@@ -10,7 +10,6 @@ from typing import Any
 
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.clock import SECOND
-from k8slab.base.sim.not_simulated import EVENT_REASON
 from k8slab.engine.controllers.controller import Controller
 from k8slab.engine.controllers.csi.drivers import DRIVERS, Driver, brought
 from k8slab.engine.controllers.csi.topology import reachable_from
@@ -118,9 +117,6 @@ class VolumeProvisioner(Controller):
         self._create(self._volume(driver, chosen, claim, node))
         text = f"Successfully provisioned volume {_volume_name(claim)}"
         self._recorder(driver).event(claim, "Normal", "ProvisioningSucceeded", text)
-        if source := claim.spec.dataSource or claim.spec.dataSourceRef:
-            text = f'The volume is empty: k8slab does not simulate filling it from {source.kind} "{source.name}"'
-            self._recorder(driver).event(claim, "Warning", EVENT_REASON, text)
         self.queue.forget(Request(claim.metadata.namespace, claim.metadata.name))
         return None
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import Any, Protocol
 
 from k8slab.base.sim.clock import MILLISECOND, SECOND
-from k8slab.base.sim.not_simulated import EVENT_REASON
 from k8slab.engine.kubelet.heartbeat import NETWORK_NOT_READY
 from k8slab.engine.kubelet.host.containerd import REFUSED
 from k8slab.engine.kubelet.host.installed_files import lost_plugin
@@ -106,10 +105,6 @@ class Sandbox:
             text = f'{NO_NETWORK}plugin type="bridge" failed (add): {error}'
             self._again("FailedCreatePodSandBox", text, NETWORK_RETRY)
             return
-        for volume in worker.pod.spec.volumes or ():
-            if volume.image:
-                text = f'k8slab: the files of image volumes are not simulated, so volume "{volume.name}" is empty'
-                worker.event("Warning", EVENT_REASON, text)
         self.failures = 0
         self.ready = True
         worker.stage = ACTIVE

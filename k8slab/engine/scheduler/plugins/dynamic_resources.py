@@ -31,7 +31,6 @@ with lazy_imports(globals()):
 
 STATE = "DynamicResources"
 UNALLOCATED = "cannot allocate all claims"
-NO_ALLOCATION = "k8slab: the allocation of devices is not simulated, so this Pod stays Pending even if a device is free"
 
 
 class DynamicResources(Plugin):

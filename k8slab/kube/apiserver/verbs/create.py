@@ -91,4 +91,7 @@ def _commit(call: Call, obj: Any) -> Any:
 
             raise already_exists(endpoint.group_resource, obj.metadata.name)
         return obj
-    return call.answer(server.storage.create(endpoint, stored))
+    stored = server.storage.create(endpoint, stored)
+    if server.on_stored is not None:
+        server.on_stored(stored, None)
+    return call.answer(stored)

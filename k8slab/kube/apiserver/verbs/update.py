@@ -152,7 +152,10 @@ def commit_update(call: Call, obj: Any, old: Any, kv: KeyValue) -> Any:
         return old if obj == old else obj
     stored = obj if endpoint.to_storage is None else endpoint.to_storage(obj)
     verb = f"{call.request.verb} {call.subresource}" if call.subresource else call.request.verb
-    return call.answer(server.storage.update(endpoint, stored, kv, verb))
+    stored = server.storage.update(endpoint, stored, kv, verb)
+    if server.on_stored is not None and call.subresource != "status":
+        server.on_stored(stored, kv.value)
+    return call.answer(stored)
 
 
 def _was_last_finalizer(obj: Any, old: Any) -> bool:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from k8slab.programs.runtime.addon_settings import AddonSettings
+from k8slab.programs.runtime.addon_settings import ALL, AddonSettings
 
 _INGRESSES = "ingresses.networking.k8s.io"
 
@@ -29,22 +29,11 @@ TRAEFIK = AddonSettings(
     groups=("traefik.io", "traefik.containo.us"),
 )
 
-_FILTERS = "type requestRedirect urlRewrite requestHeaderModifier responseHeaderModifier"
+# The table of simulated fields (`field_table`) has the fields of Gateways and HTTPRoutes.
 GATEWAY = AddonSettings(
     "Gateway API",
     groups=("gateway.networking.k8s.io",),
-    fields={
-        "GatewayClass": "controllerName description",
-        "Gateway": "gatewayClassName infrastructure.parametersRef allowedListeners.namespaces.from=None"
-        + _below("listeners", "name port hostname protocol=HTTP protocol=HTTPS")
-        + _below("listeners.allowedRoutes", "namespaces kinds.group kinds.kind=HTTPRoute")
-        + _below("listeners.tls", "certificateRefs mode=Terminate"),
-        "HTTPRoute": "parentRefs hostnames rules.name rules.matches"
-        + _below("rules.backendRefs", "name namespace port weight group kind=Service")
-        + _below("rules.filters", _FILTERS)
-        + _below("rules.backendRefs.filters", _FILTERS),
-        "ReferenceGrant": "from to",
-    },
+    fields={"GatewayClass": "controllerName description", "Gateway": ALL, "HTTPRoute": ALL, "ReferenceGrant": ALL},
 )
 
 CERT_MANAGER = AddonSettings(

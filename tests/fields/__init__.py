@@ -1,0 +1,1 @@
+"""The tests of the table that says which fields are simulated."""
