@@ -19,7 +19,7 @@ from k8slab.base.lazy import lazy_imports, load_all
 from k8slab.kube.api.base import type_name
 from k8slab.kube.apiserver.admission import PLUGINS
 from k8slab.kube.apiserver.admission.plugin import Plugin
-from k8slab.kube.rules import defaults, features
+from k8slab.kube.rules import defaults
 from k8slab.kube.rules.validation import kinds
 
 ROOT = Path(__file__).parents[2]
@@ -150,7 +150,7 @@ def test_admission_placeholders_see_every_write_that_their_plugins_want():
 
 
 def test_tables_by_type_name_name_real_types():
-    for name in (*kinds._RULES, *features._RULES, *defaults._BY_TYPE):
+    for name in (*kinds._RULES, *defaults._BY_TYPE):
         module, _, kind = name.partition(".")
         cls = getattr(import_module(f"k8slab.kube.api.{module}"), kind)
         assert type_name(cls) == name and (name not in kinds._RULES or kinds.rules_of(cls))

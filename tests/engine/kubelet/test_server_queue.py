@@ -21,8 +21,8 @@ HOUR = 3600 * SECOND
 def settled(rps, limit=0, **fields):
     """Return a queue after an hour of load, its response times in ms, and the fraction of requests that it loses."""
     process = SimpleNamespace(program=Program(**{"latency": 0, "cpu_per_request": 0} | fields))
-    resources = SimpleNamespace(limits={"cpu": f"{limit}m"})
-    queue = ServerQueue(SimpleNamespace(process=process, actual=resources, probe_again=int), 0)
+    limits = {"cpu": f"{limit}m"}
+    queue = ServerQueue(SimpleNamespace(process=process, limit=limits.get, probe_again=int), 0)
     for now in (0, HOUR):
         queue.step(now, rps, HOUR, inf)
     response = queue.response(rps, HOUR)

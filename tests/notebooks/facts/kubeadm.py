@@ -16,3 +16,8 @@ def the_kubelet_refuses_swap(lab):
 def the_control_plane_uses_the_host_network(lab):
     found = kubectl(lab, "get pods -n kube-system -l tier=control-plane -o jsonpath={.items[*].spec.hostNetwork}")
     assert found.split() == ["true"] * 4
+
+
+def kubeadm_skips_no_minor_version(lab):
+    refusal = lab.node("control-plane-1").sh("kubeadm upgrade apply v1.39.0 --force", echo=False)
+    assert refusal.exit_code and "only 1 minor version at a time" in refusal.stderr

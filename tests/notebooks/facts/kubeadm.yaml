@@ -47,6 +47,9 @@ task-worker-node:
 - says: upgrade and restart its kubelet, and uncordon it
   output: ' Ready  .* v1\.37\.2'
   times: 2
+reveal-skew:
+- says: The control plane to v1.36, then to v1.37, and then the kubelets
+  probe: kubeadm_skips_no_minor_version
 preflight:
 - says: try to create a cluster without forwarding
   output: ip_forward contents are not set to 1

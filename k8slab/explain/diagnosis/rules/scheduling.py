@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.base.advice.scheduling import fix_text
 from k8slab.base.i18n import _
+from k8slab.base.sim.not_simulated import EVENT_REASON
 from k8slab.engine.scheduler.plugins.dynamic_resources import UNALLOCATED
 from k8slab.engine.scheduler.rejections import format_amount
 from k8slab.explain.analysis.commands import choice, describe, fix, guess, kubectl, listing, merge, shown
@@ -52,7 +53,7 @@ def pending(template: Template, pod: Any) -> list[Finding]:
     message = (unschedulable.message or "").partition(" no new claims")[0].partition(" preemption:")[0]
     if UNALLOCATED in message and template.view.is_live:
         cause = _("k8slab does not simulate the allocation of devices, so the manifest may be right")
-        return [template.problem("resourceClaims", cause, _LESSON, describe(pod, "FailedScheduling"))]
+        return [template.problem("resourceClaims", cause, _LESSON, describe(template.owner, EVENT_REASON))]
     return _unusable_volume_claim(template, pod) or _no_feasible_node(template, pod, message)
 
 

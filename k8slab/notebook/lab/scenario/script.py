@@ -82,6 +82,7 @@ LAB_SETTINGS: dict[str, Any] = {
     "desktop": bool,
     "files": str | None,
     "node_groups": dict[str, _Shape] | None,
+    "kubernetes": str | None,
 }
 
 

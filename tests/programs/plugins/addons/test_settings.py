@@ -64,8 +64,9 @@ spec: {gatewayClassName: traefik, listeners: [{name: a, port: 5432, protocol: TC
     ("addon", "kind", "spec", "ignored"),
     [
         (settings.CERT_MANAGER, "Certificate", {"dnsNames": ["a"], "duration": "1h", "uris": []}, ["spec.duration"]),
-        (settings.GATEWAY, "HTTPRoute", {"rules": [{"timeouts": {"request": "1s"}}]}, ["spec.rules.timeouts"]),
-        (settings.GATEWAY, "HTTPRoute", {"rules": [{"matches": [{"method": "GET"}]}, 5]}, []),
+        (settings.ARGO, "AnalysisTemplate", {"metrics": [{"name": "a"}, 5]}, []),
+        (settings.GATEWAY, "GatewayClass", {"parametersRef": {"name": "a"}}, ["spec.parametersRef"]),
+        (settings.GATEWAY, "HTTPRoute", {"rules": [{"timeouts": {"request": "1s"}}]}, []),
         (settings.PROMETHEUS_OPERATOR, "PrometheusRule", {}, ["spec"]),
     ],
 )

@@ -186,7 +186,7 @@ def test_a_claim_that_is_not_filled_from_its_source_says_so():
         echo=False,
     )
     lab.run("30s")
-    assert 'does not simulate filling it from VolumeSnapshot "before"' in out(lab, "describe pvc copy")
+    assert "spec.dataSource (the new volume is empty)" in out(lab, "describe pvc copy")
 
 
 @pytest.mark.parametrize("name", ["test-$RANDOM", "test-${RANDOM}"])
