@@ -27,7 +27,9 @@ SHARED = re.compile(
 )
 ACTING = re.compile(r"k8slab/(engine|kube/apiserver|programs/(containers|plugins/addons))/")
 #: Modules in those packages that only validate, warn, print, hash or store.
-PASSIVE = re.compile(r"warnings|podstandards|/printing|/tables|/persistence/|/serve/|/standins/|(/oci|hash)\.py")
+PASSIVE = re.compile(
+    r"warnings|podstandards|/printing|/tables|/persistence/|/serve/|/standins/|(/oci|hash|registry/autoscaling)\.py"
+)
 
 
 def effects():
@@ -89,12 +91,16 @@ def blank(value):
     return type(value)() if isinstance(value, str | int | tuple | list | dict) else None
 
 
-def fails_without(row, item):
+def absent(_value):
+    return None
+
+
+def fails_without(row, item, replacement):
     """Return whether a test fails while a field is hidden. A child process runs it, so that no cache is affected."""
     if child := os.fork():
         return os.waitpid(child, 0)[1] != 0
     try:
-        intercept(row, blank)
+        intercept(row, replacement)
         os._exit(any(report.failed for report in runtestprotocol(item, log=False)))
     finally:
         os._exit(0)
@@ -109,7 +115,7 @@ class Hiding:
     def pytest_runtestloop(self, session):
         items = {item.nodeid: item for item in session.items}
         for row, test in self.rows.items():
-            if test not in items or not fails_without(row, items[test]):
+            if test not in items or not any(fails_without(row, items[test], each) for each in (blank, absent)):
                 self.without_effect.append(f"{row}: {test} does not fail without the field")
         return True
 
@@ -118,6 +124,8 @@ def main(prefixes):
     """Check the rows, and return the exit status."""
     plugin = Hiding({row: test for row, test in effects().items() if row.startswith(tuple(prefixes or [""]))})
     files = sorted({test.partition("::")[0] for test in plugin.rows.values()})
+    if not files:
+        sys.exit(f"no field in {EFFECTS} starts with {' or '.join(prefixes)}")
     with tempfile.TemporaryDirectory() as folder:
         os.environ["XDG_CACHE_HOME"] = folder
         status = pytest.main(["-q", "--timeout=60", *files], plugins=[plugin])

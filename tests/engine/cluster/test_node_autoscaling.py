@@ -219,6 +219,7 @@ def test_two_nodes_do_not_rely_on_the_same_room():
 
 
 def test_the_log_names_what_is_ignored_or_invalid(lab):
+    assert "not simulated" not in logs(lab)
     deploy(lab, "web", 2, "10m", {f"{PREFIX}pod-scale-up-delay": "1m"})
     set_flags(lab, "--expander", "price", "--nodes=1:2:pool")
     assert "ignores the flag --expander=price" in logs(lab)

@@ -43,3 +43,12 @@ def test_pages_and_redirects_lead_through_the_proxy():
     assert (text.body, text.content_type) == (LINK, "text/plain")
     assert headers_of(moved) == [(b"location", f"{PROXY}/page/".encode())]
     assert (away.code, headers_of(away)) == (302, [])
+
+
+@pytest.mark.parametrize("method", ["HEAD", "OPTIONS", "PUT"])
+def test_the_proxy_passes_the_method_on(method):
+    lab = Lab(workers=1)
+    lab.kubectl("run web --image=httpd", echo=False)
+    lab.run("20s")
+    lab.cluster.gate.handle(request_for(method, f"{PROXY}/cart"))
+    assert f'"{method} /cart HTTP/1.1"' in lab.kubectl("logs web", echo=False).stdout

@@ -42,12 +42,14 @@ KINDS = (
 
 DROPPED = "its feature gate is off, so the API server drops it"
 _UNREAD = "Kubernetes does not act on it either"
+_ALIAS = "the API server copies it to serviceAccountName, which has the effect"
 _SELINUX = "the nodes do not run SELinux"
 _WINDOWS = "no node runs Windows"
 _NO_BACKEND = "the lab's storage drivers call no storage system"
 _NO_DEVICE = {"volumeDevices": "no device appears at the path"}
 _NO_ALLOCATION = "the scheduler allocates no device, and a Pod that waits for one stays Pending"
 _NO_OPTIONS = {"mountOptions": "the volume is mounted without options"}
+_WRITABLE = {"readOnly": "the volume is writable"}
 _STORAGE_SYSTEMS = """
     awsElasticBlockStore azureDisk azureFile cephfs cinder fc flexVolume flocker gcePersistentDisk glusterfs iscsi
     photonPersistentDisk portworxVolume quobyte rbd scaleIO storageos vsphereVolume
@@ -65,14 +67,18 @@ _PODS = {
     "PodSpec": Section(
         """
         activeDeadlineSeconds affinity automountServiceAccountToken containers dnsConfig dnsPolicy enableServiceLinks
-        ephemeralContainers hostAliases hostIPC hostNetwork hostPID hostUsers hostname hostnameOverride
+        ephemeralContainers hostAliases hostNetwork hostPID hostUsers hostname hostnameOverride
         imagePullSecrets initContainers nodeName nodeSelector os overhead preemptionPolicy priority priorityClassName
         readinessGates resources restartPolicy runtimeClassName schedulerName schedulingGates securityContext
-        serviceAccount serviceAccountName shareProcessNamespace subdomain terminationGracePeriodSeconds tolerations
+        serviceAccountName shareProcessNamespace subdomain terminationGracePeriodSeconds tolerations
         topologySpreadConstraints volumes
         """,
-        _each("evictionResponders schedulingGroup", DROPPED),
-        {"resourceClaims": _NO_ALLOCATION, "setHostnameAsFQDN": "the host name stays the short one"},
+        {**_each("evictionResponders schedulingGroup", DROPPED), "serviceAccount": _ALIAS},
+        {
+            "hostIPC": "the Pod does not see the node's shared memory",
+            "resourceClaims": _NO_ALLOCATION,
+            "setHostnameAsFQDN": "the host name stays the short one",
+        },
     ),
     "HostAlias": Section("hostnames ip"),
     "LocalObjectReference": Section("name"),
@@ -177,7 +183,7 @@ _VOLUMES = {
     "EphemeralVolumeSource": Section("volumeClaimTemplate"),
     "PersistentVolumeClaimTemplate": Section("metadata spec"),
     "HostPathVolumeSource": Section("path type"),
-    "NFSVolumeSource": Section("path readOnly server"),
+    "NFSVolumeSource": Section("path server", not_simulated=_WRITABLE),
     "PersistentVolumeClaimVolumeSource": Section("claimName readOnly"),
     "ProjectedVolumeSource": Section("defaultMode sources", {"defaultUser": DROPPED}),
     "VolumeProjection": Section(
@@ -220,7 +226,7 @@ _STORAGE = {
             """,
             _NO_BACKEND,
         ),
-        {"readOnly": "the volume is writable"},
+        _WRITABLE,
     ),
     "LocalVolumeSource": Section("path", {"fsType": "the path is a directory, so nothing is formatted"}),
     "VolumeNodeAffinity": Section("required"),
@@ -296,17 +302,21 @@ _AUTOSCALING = {
     "PodsMetricSource": Section("metric target"),
     "ResourceMetricSource": Section("name target"),
     "MetricIdentifier": Section("name selector"),
-    "MetricTarget": Section("averageUtilization averageValue type value"),
+    "MetricTarget": Section("averageUtilization averageValue value", {"type": "the value that is set implies it"}),
 }
 
 _NETWORKING = {
     "Service": Section("spec"),
-    "ServiceSpec": Section("""
-        allocateLoadBalancerNodePorts clusterIP clusterIPs externalIPs externalName externalTrafficPolicy
-        healthCheckNodePort internalTrafficPolicy ipFamilies ipFamilyPolicy loadBalancerClass loadBalancerIP
-        loadBalancerSourceRanges ports publishNotReadyAddresses selector sessionAffinity sessionAffinityConfig
-        trafficDistribution type
-    """),
+    "ServiceSpec": Section(
+        """
+        allocateLoadBalancerNodePorts clusterIP externalIPs externalName externalTrafficPolicy healthCheckNodePort
+        internalTrafficPolicy loadBalancerClass loadBalancerIP loadBalancerSourceRanges ports publishNotReadyAddresses
+        selector sessionAffinity sessionAffinityConfig trafficDistribution type
+        """,
+        _each(
+            "clusterIPs ipFamilies ipFamilyPolicy", "the cluster has only IPv4, and refuses a Service that needs IPv6"
+        ),
+    ),
     "ServicePort": Section("appProtocol name nodePort port protocol targetPort"),
     "SessionAffinityConfig": Section("clientIP"),
     "ClientIPConfig": Section("timeoutSeconds"),

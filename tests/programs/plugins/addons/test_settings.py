@@ -57,7 +57,9 @@ kind: Gateway
 metadata: {name: db}
 spec: {gatewayClassName: traefik, listeners: [{name: a, port: 5432, protocol: TCP}]}
 """)
-    assert [each.rpartition(": ")[2] for each in events(lab)] == ["spec.listeners.protocol"]
+    assert [each.rpartition(": ")[2] for each in events(lab)] == [
+        "spec.listeners.protocol (the listener serves nothing)"
+    ]
 
 
 @pytest.mark.parametrize(

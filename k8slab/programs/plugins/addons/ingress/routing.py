@@ -92,6 +92,7 @@ def is_governed(ingress: Any, classes: Iterable[Any], controller: str, name: str
 def table(ingresses: list[Any]) -> dict[str, list[Route]]:
     """Return the routes by host. Rules without a host are listed under ANY_HOST."""
     found: dict[str, list[Route]] = {}
+    defaults: list[tuple[str, Route]] = []
     for ingress in ingresses:
         notes = ingress.metadata.annotations or {}
         secure = {host for each in ingress.spec.tls or () for host in each.hosts or ()}
@@ -103,7 +104,11 @@ def table(ingresses: list[Any]) -> dict[str, list[Route]]:
                 routes.append(Route(ingress, path, kind, each.backend.service, notes, host in secure))
         if ingress.spec.defaultBackend is not None:
             backend = ingress.spec.defaultBackend.service
-            found.setdefault(ANY_HOST, []).append(Route(ingress, "/", PREFIX, backend, notes, False))
+            hosts = (ANY_HOST, *(rule.host.lower() for rule in ingress.spec.rules or () if rule.host))
+            defaults += [(host, Route(ingress, "/", PREFIX, backend, notes, host in secure)) for host in hosts]
+    # A default backend comes last, so that it gets only the requests that match no rule.
+    for host, route in defaults:
+        found.setdefault(host, []).append(route)
     return found
 
 
