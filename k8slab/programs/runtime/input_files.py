@@ -41,11 +41,14 @@ def text_of(shell: Context, tool: str, name: str, busybox: str = PLAIN, gnu: str
     return None
 
 
+def has_all_input(shell: TerminalContext) -> bool:
+    """Return whether a command can read its standard input at once, without waiting for a writer."""
+    return shell.input.endless or ((known := shell.input.known_by()) is not None and known <= shell.now + AT_ONCE)
+
+
 def lines_of(shell: TerminalContext, text: str | None) -> Iterator[str]:
     """Yield the lines of a string with their line endings. For None, yield those of standard input as they arrive."""
-    if text is None and (
-        shell.input.endless or ((known := shell.input.known_by()) is not None and known <= shell.now + AT_ONCE)
-    ):
+    if text is None and has_all_input(shell):
         text = shell.slurp()
     for line in shell.lines() if text is None else split_lines(text):
         shell.budget.spend()

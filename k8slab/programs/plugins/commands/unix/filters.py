@@ -11,7 +11,7 @@ from k8slab.base.sim.clock import SECOND
 from k8slab.programs.plugins.commands.unix.dd import DEVICES
 from k8slab.programs.plugins.commands.unix.stress import FULL, hoard, is_file, pour
 from k8slab.programs.runtime.console import NULL
-from k8slab.programs.runtime.input_files import CANNOT_OPEN, PLAIN, inputs, split_lines, text_of
+from k8slab.programs.runtime.input_files import CANNOT_OPEN, PLAIN, has_all_input, inputs, split_lines, text_of
 from k8slab.programs.runtime.numbers_text import encoded_length
 from k8slab.programs.runtime.options import Options, accept_only, parse
 from k8slab.programs.runtime.outcome import FOREVER, MAX_TEXT, WRITTEN_OUT, Pipe, Refused
@@ -43,7 +43,8 @@ def cat(shell: JobContext, argv: Argv) -> int:
             if lines is None:
                 status = 1
                 continue
-            if not options.values and name != "-":
+            # A node's journal records the whole file after each write, so a file is written once if possible.
+            if not options.values and (name != "-" or (is_file(shell.outputs.get(1)) and has_all_input(shell))):
                 shell.write("".join(lines))
                 continue
             for line in lines:
