@@ -35,7 +35,8 @@ from k8slab.classroom.grader.run.graded_batch import Details, Files, GradedBatch
 from k8slab.classroom.grader.run.shown_work import cells_of
 from k8slab.errors import K8sLabError
 
-_CHECK = re.compile(r'^<article class="(?:passed|failed)">$', re.MULTILINE)
+# A note can precede the first check on its line.
+_CHECK = re.compile(r'<article class="(?:passed|failed)">$', re.MULTILINE)
 _PICTURE = re.compile(r"<figure>(.*)</figure>", re.DOTALL)
 
 
