@@ -70,7 +70,8 @@ def test_the_top_level_has_at_most_twelve_packages_and_the_architecture_lists_th
 def test_no_file_knows_everything():
     long = {}
     for path in sorted(PACKAGE.rglob("*.py")):
-        if path.stem.endswith(("_v1", "_v2")):
+        # Generated modules have one line for each field or type of the API.
+        if path.stem.endswith(("_v1", "_v2", "fieldnumbers")):
             continue
         lines = len(path.read_text(encoding="utf-8").splitlines())
         if lines > 700:

@@ -9,7 +9,6 @@ from functools import partial
 from typing import Any, NoReturn
 
 from k8slab.base import patterns
-from k8slab.base.kubernetes_version import RELEASE
 from k8slab.programs.helm import functions, semver
 from k8slab.programs.helm.errors import Unsupported
 from k8slab.programs.helm.go_types import (
@@ -28,12 +27,14 @@ from k8slab.programs.kubectl.gotemplate_syntax import Call, ParseError
 
 MAX_STEPS = 300_000
 #: The build of Helm that the lab follows.
+CLIENT_VERSION = "v1.36"
+"""The version of Kubernetes that Helm 4.2 is built for, and that it assumes without a cluster."""
 BUILD = {
     "Version": "v4.2.0",
     "GitCommit": "0000000000000000000000000000000000000000",
     "GitTreeState": "clean",
     "GoVersion": "go1.26.3",
-    "KubeClientVersion": f"v{RELEASE}",
+    "KubeClientVersion": CLIENT_VERSION,
 }
 #: The API versions that Helm assumes without a cluster, by group.
 _BUILT_IN = {

@@ -7,11 +7,10 @@ import re
 from collections.abc import Callable
 from typing import Any, NamedTuple
 
-from k8slab.base.kubernetes_version import RELEASE
 from k8slab.kube.api import documents
 from k8slab.programs.helm import dependencies, schema, semver
 from k8slab.programs.helm.charts import FIELDS, Chart
-from k8slab.programs.helm.engine import DEFAULT_API_VERSIONS, Engine, Files, capabilities
+from k8slab.programs.helm.engine import CLIENT_VERSION, DEFAULT_API_VERSIONS, Engine, Files, capabilities
 from k8slab.programs.helm.errors import HelmError, Unsupported
 from k8slab.programs.helm.generators import Generators
 from k8slab.programs.helm.go_types import StringMap, to_int64
@@ -47,7 +46,7 @@ class Context(NamedTuple):
     seed: int
     now_us: int
     revision: int = 1
-    kube_version: str = f"v{RELEASE}.0"
+    kube_version: str = f"{CLIENT_VERSION}.0"
     api_versions: tuple[str, ...] = DEFAULT_API_VERSIONS
     lookup: Callable[[str, str, str, str], Values] = lambda *_: {}
     checks_schema: bool = True

@@ -10,6 +10,7 @@ from k8slab.classroom.grader.commands import batch
 from k8slab.classroom.grader.commands.regrade import regrade
 from k8slab.classroom.grader.export import grades_folder
 from k8slab.classroom.grader.record.earlier_batches import read_all
+from k8slab.course.structure.release import with_version
 from k8slab.errors import K8sLabError
 from tests.base.storage.kinds.grades import BY_HAND, CHECKS
 from tests.classroom.grader.submitting import EXERCISES, notebook
@@ -38,6 +39,7 @@ def by_hand(*rows):
 def grade(exercise, **answers):
     (folder := Path("-".join([exercise, *answers]))).mkdir(exist_ok=True)
     base = json.loads((EXERCISES / exercise / "exercise.ipynb").read_bytes())
+    base["metadata"] = with_version(base["metadata"])
     for name, seconds in answers.items():
         (folder / f"{name}.ipynb").write_text(json.dumps(notebook(f"seconds = {seconds}", base=base)))
     batch.grade_folder(folder, Path("exercises"), Path("checks"), GRADES, trust=True)

@@ -8,6 +8,7 @@ from k8slab.classroom.grader.model.submission import Submission
 from k8slab.classroom.grader.run.grade import grade_one
 from k8slab.classroom.grader.run.owner import candidates
 from k8slab.course import Exercise
+from k8slab.course.structure.release import with_version
 from tests.classroom.grader.submitting import EXERCISES, notebook
 
 SERVICE = """apiVersion: v1
@@ -23,7 +24,7 @@ def solved(learner, says=""):
     place = Counter(pod.metadata.namespace for pod in pods).most_common(1)[0][0]
     answers = f"pods, busiest, manifest = {len(pods)}, {place!r}, {SERVICE.format(place=place, **exercise.own)!r}"
     opening = f"from k8slab.course import Exercise\nexercise = Exercise('stocktaking', learner={says!r})"
-    return notebook(opening, answers, base={})
+    return notebook(opening, answers, base={"metadata": with_version({})})
 
 
 @pytest.fixture

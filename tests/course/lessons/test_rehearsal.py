@@ -7,6 +7,7 @@ import pytest
 
 from k8slab.course.lessons import rehearsal
 from k8slab.course.lessons.exercise import Exercise, ExerciseError
+from k8slab.course.structure.release import with_version
 
 CHECKS = """
 from k8slab.course import check
@@ -48,7 +49,7 @@ def exercise(tmp_path, monkeypatch):
 
     def save(*cells, name="exercise.ipynb"):
         code = [{"cell_type": "code", "source": cell.splitlines(keepends=True)} for cell in cells]
-        (folder / name).write_text(json.dumps({"cells": code}))
+        (folder / name).write_text(json.dumps({"cells": code, "metadata": with_version({})}))
         return folder / name
 
     return Exercise("count", tmp_path), save

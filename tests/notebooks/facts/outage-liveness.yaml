@@ -3,7 +3,7 @@ healthy:
   output: none lost
 task-probe:
 - says: Every 5 seconds, the kubelet requests the home page, and waits for the default timeout of 1 second
-  output: 'timeout=1s period=5s #success=1 #failure=2'
+  output: 'timeout=1s period=5s successThreshold=1 failureThreshold=2'
 trigger:
 - says: Every Pod has restarted, and requests are lost again and again
   output: ' [1-9] \(\S+ ago\)'

@@ -15,6 +15,7 @@ from collections.abc import Callable
 from typing import Any, NoReturn
 
 from k8slab.base.i18n import _
+from k8slab.base.kubernetes_version import GIT_VERSION
 from k8slab.base.pki.x509 import Authority, cluster_authority
 from k8slab.base.sim.clock import SECOND
 from k8slab.engine.cluster.cluster import Cluster
@@ -83,6 +84,8 @@ def _start(function: Callable[..., None], *arguments: Any) -> threading.Thread:
 
 class _Empty:
     """The initial state of a cluster that starts with an empty store, and in which no component ever runs."""
+
+    version = GIT_VERSION
 
     def enter(self, cluster: Cluster) -> Store:
         cluster.clock.now, self._cluster = 0, cluster
