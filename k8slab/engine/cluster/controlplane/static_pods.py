@@ -94,6 +94,7 @@ Place = tuple[str, str]
 class Composed(System, Protocol):
     """A cluster that knows where its components run."""
 
+    version: str
     authority: Authority
     places: dict[str, tuple[str, str]]
     replicas: dict[str, int]

@@ -59,7 +59,7 @@ def _section_of(obj: Any) -> str:
 def _is_from_template(obj: Any) -> bool:
     """Return whether a built-in workload has created an object, so that the workload has the Event."""
     owner = controller_of(obj)
-    return owner is not None and owner.kind in KINDS and "." not in owner.apiVersion
+    return owner is not None and owner.kind in KINDS and "." not in str(owner.apiVersion)
 
 
 @cache
