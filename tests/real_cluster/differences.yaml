@@ -40,3 +40,11 @@ kinds of v1.37:
   command: api-resources|api-versions|apiservice
   lines: '^\+(clustertrustbundles|podcertificaterequests|devicetaintrules|storageversionmigrations|(v1\.)?storagemigration\.k8s\.io)\b'
   reason: These APIs are served by default since v1.37.
+thresholds of a probe:
+  command: describe|rollout history
+  lines: '^(-.* #success=\d+ #failure=\d+|\+.* successThreshold=\d+ failureThreshold=\d+)$'
+  reason: kubectl v1.37 prints them by the names of their fields.
+columns of CustomResourceDefinitions:
+  command: get (crds?|customresourcedefinitions?)\b
+  lines: '^(-NAME CREATED AT|-\S+ TIME|\+NAME SCOPE VERSIONS CREATED AT|\+\S+ (Namespaced|Cluster) \S+ TIME)$'
+  reason: The API server has the columns SCOPE and VERSIONS since v1.37.
