@@ -106,12 +106,16 @@ def _compare_group(left: list[History], right: list[History], rests: list[float]
     one, other = [_summary(h) for h in left], [_summary(h) for h in right]
     unmatched = list(other)
     missing = []
+
+    def unintended(recorded: Any, ours: Any) -> list[str]:
+        return intended.unexplained("controllers", left[0].kind, _difference(recorded, ours))
+
     for summary in one:
-        if summary in unmatched:
-            unmatched.remove(summary)
+        if matches := [each for each in unmatched if not unintended(summary, each)]:
+            unmatched.remove(matches[0])
         else:
             missing.append(summary)
-    return [f"one of {len(left)}: " + "; ".join(_difference(a, b)) for a, b in zip(missing, unmatched, strict=True)]
+    return [f"one of {len(left)}: " + "; ".join(unintended(a, b)) for a, b in zip(missing, unmatched, strict=True)]
 
 
 def _compare_histories(left: History, right: History) -> list[str]:
