@@ -42,7 +42,7 @@ KINDS = (
 
 DROPPED = "its feature gate is off, so the API server drops it"
 _UNREAD = "Kubernetes does not act on it either"
-_ALIAS = "the API server copies it to serviceAccountName, which has the effect"
+_ALIAS = "it is an old name for serviceAccountName, which has the effect"
 _SELINUX = "the nodes do not run SELinux"
 _WINDOWS = "no node runs Windows"
 _NO_BACKEND = "the lab's storage drivers call no storage system"

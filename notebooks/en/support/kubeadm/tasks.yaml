@@ -271,7 +271,7 @@ fix-kubelet:
     wrong:
       systemctl enable: systemctl start
 
-# Released copies of the lesson have a patch upgrade.
+# Released versions of the lesson have a patch upgrade.
 upgrade:
   retired: true
   hint: You need three commands. The one in the middle is `apt-get install -y PACKAGE='VERSION-*'`.
