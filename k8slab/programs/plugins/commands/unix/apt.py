@@ -253,7 +253,7 @@ def _upgrade(shell: Context, names: Argv, flags: Argv) -> int:
         shell.write(f"Preparing to unpack .../{package}_{version}{REVISION}_amd64.deb ...\n")
         shell.write(f"Unpacking {new}{old} ...\nSetting up {new} ...\n")
         if package == "kubelet" and now and minor_of(version) > minor_of(now):
-            from k8slab.programs.plugins.nodetools.kubeadm.version_skew import warn_of_kubelet
+            from k8slab.programs.plugins.nodetools.system.version_skew import warn_of_kubelet
 
             warn_of_kubelet(shell)
     return 0

@@ -17,7 +17,7 @@ from k8slab.programs.machine.memory import swaps
 from k8slab.programs.plugins.nodetools.kubeadm.join_control_plane import PATIENCE, Etcd, missing_certs
 from k8slab.programs.plugins.nodetools.kubeadm.phases import phase
 from k8slab.programs.plugins.nodetools.kubeadm.upgrade import MANIFESTS, READING, kubectl
-from k8slab.programs.plugins.nodetools.kubeadm.version_skew import warn_of_kubeadm, warn_of_kubelet
+from k8slab.programs.plugins.nodetools.system.version_skew import warn_of_kubeadm, warn_of_kubelet
 from k8slab.programs.runtime import node_queries
 from k8slab.programs.runtime.filesystem import MARK
 

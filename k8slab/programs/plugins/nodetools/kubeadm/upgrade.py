@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.base.kubernetes_version import images_of, minor_of, published
 from k8slab.base.sim.clock import SECOND
-from k8slab.programs.plugins.nodetools.kubeadm import version_skew
+from k8slab.programs.plugins.nodetools.system import version_skew
 from k8slab.programs.plugins.nodetools.system.kubernetes_packages import installed, numbers
 from k8slab.programs.runtime import queries
 from k8slab.programs.runtime.date_format import strftime
