@@ -27,8 +27,6 @@ _SPECIAL_VERBS = {
 #: Every authenticated user may ask who they are and what they may do, and may read these URLs.
 _PUBLIC_RESOURCES = ("selfsubjectaccessreviews", "selfsubjectrulesreviews", "selfsubjectreviews")
 _PUBLIC_URLS = ("/api", "/healthz", "/livez", "/readyz", "/openapi", "/version", "/.well-known/openid", "/openid/")
-#: Every ServiceAccount may read the trust bundles, which are public.
-_PUBLIC_READS = {("certificates.k8s.io", "clustertrustbundles", verb) for verb in ("get", "list", "watch")}
 
 PROTOCOLS = ("TCP", "UDP", "SCTP")
 _USUAL_PORTS = (53, 80, 443, 8080)
@@ -94,8 +92,7 @@ def _operations(lab: Lab) -> Iterator[tuple[str, str, str, str, bool]]:
     for one in lab.client.scheme.all_resources():
         if one.plural not in _PUBLIC_RESOURCES:
             for subresource, verbs in (("", one.verbs), *((each.name, each.verbs) for each in one.subresources)):
-                private = [verb for verb in verbs if (one.group, one.plural, verb) not in _PUBLIC_READS]
-                yield from ((one.group, one.plural, subresource, verb, one.namespaced) for verb in private)
+                yield from ((one.group, one.plural, subresource, verb, one.namespaced) for verb in verbs)
     for (group, resource), verbs in _SPECIAL_VERBS.items():
         yield from ((group, resource, "", verb, resource in ("roles", "serviceaccounts")) for verb in verbs)
 

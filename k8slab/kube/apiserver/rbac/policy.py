@@ -46,7 +46,6 @@ BINDINGS = {
     "system:volume-scheduler": "User:system:kube-scheduler",
     "system:node": "",
     "system:service-account-issuer-discovery": "Group:system:serviceaccounts",
-    "system:cluster-trust-bundle-discovery": "Group:system:serviceaccounts",
     "csi-drivers": "User:system:csi-drivers ServiceAccount:kube-system:csi-provisioner",
 }
 """ClusterRoles, each with the subjects bound to it cluster-wide."""

@@ -166,8 +166,6 @@ system:certificates.k8s.io:legacy-unknown-approver
     approve | certificates.k8s.io | signers | kubernetes.io/legacy-unknown
 system:service-account-issuer-discovery
     get | url | /.well-known/openid-configuration /.well-known/openid-configuration/ /openid/v1/jwks /openid/v1/jwks/
-system:cluster-trust-bundle-discovery
-    READ | certificates.k8s.io | clustertrustbundles
 csi-drivers
     create delete get list patch update watch | core | persistentvolumes
     get list patch update watch | core | persistentvolumeclaims

@@ -39,7 +39,7 @@ resource-version:
   hint: '`kubectl get configmap prices -o yaml` shows it under `metadata`.'
   answer: |
     kubectl get configmap prices -o yaml | grep resourceVersion
-    # Answer: 485
+    # Answer: 483
   review:
     ask: At which revision of etcd was the ConfigMap `prices` last changed?
     setup: kubectl create configmap prices --from-literal=apple=3

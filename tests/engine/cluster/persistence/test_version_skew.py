@@ -71,3 +71,10 @@ def test_a_link_of_another_version_is_replayed_with_it_and_says_so(lab, monkeypa
         link = share_link.create_link(lab)
     opened, notice = share_link.open_link(link)
     assert f"made with Kubernetes {EARLIER}" in notice and versions(opened) == {EARLIER}
+
+
+def test_a_new_cluster_has_the_revisions_of_the_release_for_v1_36():
+    lab = Lab(workers=2)
+    lab.kubectl("create deployment shop --image=nginx:1.29 --replicas=2", echo=False)
+    lab.run("330s")
+    assert lab.cluster.store.revision == 979, "submitted answers such as `etcdctl compact 555` would lose their points"
