@@ -101,9 +101,10 @@ def test_a_failure_rule_can_ignore_an_eviction(status, failure):
 
 def test_a_success_policy_counts_indexes():
     script = {"command": ["sh", "-c", "[ $JOB_COMPLETION_INDEX = 1 ] || sleep 3600"]}
-    policy = {"rules": [{"succeededCount": 1}]}
-    lab = started(job(script, completionMode="Indexed", completions=2, parallelism=2, successPolicy=policy))
-    assert conditions(lab).get("Complete") == "SuccessPolicy"
+    for count, reason in ((1, "SuccessPolicy"), (2, None)):
+        policy = {"rules": [{"succeededCount": count}]}
+        lab = started(job(script, completionMode="Indexed", completions=3, parallelism=3, successPolicy=policy))
+        assert conditions(lab).get("Complete") == reason
 
 
 def test_a_cron_job_labels_its_jobs_and_keeps_some_that_failed():
