@@ -16,7 +16,7 @@ PYTEST := $(BIN)/python -m pytest -n $(WORKERS) --dist loadfile --no-loadscope-r
 # Tests of browsers and servers often wait, so they need one more worker to use all cores.
 PYTEST_WAITING := $(PYTEST) -n $$(($(WORKERS) + 1))
 # The tests with the marker `thorough` fill this many shards, and `make oldest` is one more.
-TEST_SHARDS := 17
+TEST_SHARDS := 18
 SHARDS := $(shell seq $$(($(TEST_SHARDS) + 1)))
 MEASURE = --costs=dist/costs.jsonl --timeout 900 $(TEST_OPTIONS)
 # With this setting, each pytest process would compile every test file again.
