@@ -53,6 +53,11 @@ class AddonSettings(NamedTuple):
         return [*found, *sorted({f"spec.{path}" for path in paths})]
 
 
+def below(parents: str, names: str) -> str:
+    """Return the path of each name below each parent. Parents, names and paths are separated by white space."""
+    return "".join(f" {parent}.{name} " for parent in parents.split() for name in names.split())
+
+
 def _is_read(name: str, value: object, declared: list[str]) -> bool:
     return name in declared or (isinstance(value, str) and f"{name}={value}" in declared)
 

@@ -9,6 +9,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import NamedTuple
 
+from k8slab.programs.runtime.addon_settings import below
+
 
 class Section(NamedTuple):
     """The rows of one type. A row that is not simulated, or has nothing to act on, covers all fields below it.
@@ -26,10 +28,6 @@ class Section(NamedTuple):
 
 def _each(names: str, text: str) -> dict[str, str]:
     return dict.fromkeys(names.split(), text)
-
-
-def _below(parents: str, names: str) -> str:
-    return "".join(f" {parent}.{name} " for parent in parents.split() for name in names.split())
 
 
 GATEWAY, ROUTE = "Gateway.gateway.networking.k8s.io", "HTTPRoute.gateway.networking.k8s.io"
@@ -338,22 +336,22 @@ _NETWORKING = {
     "IPBlock": Section("cidr except"),
 }
 
-_SELECTOR = "matchLabels" + _below("matchExpressions", "key operator values")
+_SELECTOR = "matchLabels" + below("matchExpressions", "key operator values")
 _FILTERS = "rules.filters rules.backendRefs.filters"
 _FILTER = (
     "type requestRedirect.port requestRedirect.scheme requestRedirect.statusCode"
-    + _below("requestRedirect urlRewrite", "hostname path.type path.replaceFullPath path.replacePrefixMatch")
-    + _below("requestHeaderModifier responseHeaderModifier", "add.name add.value set.name set.value remove")
+    + below("requestRedirect urlRewrite", "hostname path.type path.replaceFullPath path.replacePrefixMatch")
+    + below("requestHeaderModifier responseHeaderModifier", "add.name add.value set.name set.value remove")
 )
 _GATEWAY_API = {
     GATEWAY: Section(
         "gatewayClassName"
-        + _below("listeners", "hostname name port allowedRoutes.kinds.group allowedRoutes.namespaces.from")
-        + _below("listeners.allowedRoutes.namespaces.selector", _SELECTOR)
-        + _below("listeners.tls.certificateRefs", "group kind name namespace"),
+        + below("listeners", "hostname name port allowedRoutes.kinds.group allowedRoutes.namespaces.from")
+        + below("listeners.allowedRoutes.namespaces.selector", _SELECTOR)
+        + below("listeners.tls.certificateRefs", "group kind name namespace"),
         not_simulated={
             "addresses": "the Gateway has the address of its controller's Service",
-            **_each(_below("allowedListeners.namespaces", "from!=None selector"), "the lab has no ListenerSets"),
+            **_each(below("allowedListeners.namespaces", "from!=None selector"), "the lab has no ListenerSets"),
             "infrastructure": "no objects are created for the Gateway, and one with parameters is not accepted",
             "listeners.allowedRoutes.kinds.kind!=HTTPRoute": "only HTTPRoutes attach",
             **_each("listeners.protocol!=HTTP|HTTPS listeners.tls.mode!=Terminate", "the listener serves nothing"),
@@ -362,15 +360,15 @@ _GATEWAY_API = {
     ),
     ROUTE: Section(
         "hostnames"
-        + _below("parentRefs", "group kind name namespace port sectionName")
-        + _below("rules.backendRefs", "group name namespace port weight")
-        + _below("rules.matches", "method path.type path.value" + _below("headers queryParams", "name type value"))
-        + _below(_FILTERS, _FILTER),
+        + below("parentRefs", "group kind name namespace port sectionName")
+        + below("rules.backendRefs", "group name namespace port weight")
+        + below("rules.matches", "method path.type path.value" + below("headers queryParams", "name type value"))
+        + below(_FILTERS, _FILTER),
         {"rules.name": "only policies refer to it, and the lab has none"},
         {
             "rules.backendRefs.kind!=Service": "the backend does not resolve",
             "rules.timeouts": "requests have no time limit",
-            **_each(_below(_FILTERS, "cors extensionRef requestMirror"), "the filter is not applied"),
+            **_each(below(_FILTERS, "cors extensionRef requestMirror"), "the filter is not applied"),
         },
     ),
 }

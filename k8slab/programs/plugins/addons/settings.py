@@ -2,14 +2,9 @@
 
 from __future__ import annotations
 
-from k8slab.programs.runtime.addon_settings import ALL, AddonSettings
+from k8slab.programs.runtime.addon_settings import ALL, AddonSettings, below
 
 _INGRESSES = "ingresses.networking.k8s.io"
-
-
-def _below(parent: str, names: str) -> str:
-    return "".join(f" {parent}.{name} " for name in names.split())
-
 
 INGRESS_NGINX = AddonSettings(
     "ingress-nginx",
@@ -44,7 +39,7 @@ CERT_MANAGER = AddonSettings(
     groups=("cert-manager.io", "acme.cert-manager.io"),
     fields={
         "Certificate": "secretName commonName dnsNames ipAddresses isCA privateKey.algorithm=ECDSA"
-        + _below("issuerRef", "name kind group=cert-manager.io"),
+        + below("issuerRef", "name kind group=cert-manager.io"),
         "Issuer": "selfSigned ca.secretName",
         "ClusterIssuer": "selfSigned ca.secretName",
     },
@@ -63,7 +58,7 @@ METALLB = AddonSettings(
     },
 )
 
-_ANALYSIS = "args" + _below("metrics", "name count interval initialDelay failureLimit provider.job")
+_ANALYSIS = "args" + below("metrics", "name count interval initialDelay failureLimit provider.job")
 # Argo CD and Argo Rollouts share an API group, so they have one declaration.
 ARGO = AddonSettings(
     "Argo",
@@ -71,10 +66,10 @@ ARGO = AddonSettings(
     groups=("argoproj.io",),
     fields={
         "Rollout": "replicas selector template"
-        + _below("workloadRef", "apiVersion kind name")
-        + _below("strategy.canary", "canaryService stableService analysis steps.setWeight steps.pause steps.analysis")
-        + _below("strategy.blueGreen", "activeService previewService prePromotionAnalysis scaleDownDelaySeconds")
-        + _below("strategy.blueGreen", "autoPromotionEnabled autoPromotionSeconds"),
+        + below("workloadRef", "apiVersion kind name")
+        + below("strategy.canary", "canaryService stableService analysis steps.setWeight steps.pause steps.analysis")
+        + below("strategy.blueGreen", "activeService previewService prePromotionAnalysis scaleDownDelaySeconds")
+        + below("strategy.blueGreen", "autoPromotionEnabled autoPromotionSeconds"),
         "AnalysisTemplate": _ANALYSIS,
         "ClusterAnalysisTemplate": _ANALYSIS,
     },
@@ -97,7 +92,7 @@ PROMETHEUS_OPERATOR = AddonSettings(
             additionalScrapeConfigs externalLabels externalUrl scrapeInterval evaluationInterval
         """,
         "Alertmanager": f"{_SERVER} configSecret",
-        "ServiceMonitor": _MONITOR + _below("endpoints", _ENDPOINT),
-        "PodMonitor": _MONITOR + _below("podMetricsEndpoints", _ENDPOINT),
+        "ServiceMonitor": _MONITOR + below("endpoints", _ENDPOINT),
+        "PodMonitor": _MONITOR + below("podMetricsEndpoints", _ENDPOINT),
     },
 )
