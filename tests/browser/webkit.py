@@ -28,6 +28,12 @@ _SCREEN = f"{_WIDTH + 100}x{_HEIGHT + 200}x24"
 _COLLECT_ERRORS = """(window.uncaughtErrors = [],
     addEventListener("error", event => uncaughtErrors.push(event.message)),
     addEventListener("unhandledrejection", event => uncaughtErrors.push(String(event.reason))))"""
+#: Browsers report this as an error, but nothing was thrown: the other size changes are delivered in the next frame.
+_DEFERRED_RESIZE = "ResizeObserver loop completed with undelivered notifications."
+#: Resolves to the errors of the next 30 frames.
+_WATCH_FRAMES = """(async (count = uncaughtErrors.length) => {
+    for (let frame = 0; frame < 30; frame++) await new Promise(requestAnimationFrame);
+    return uncaughtErrors.slice(count); })()"""
 #: A proxy in the environment must not get the requests to the driver.
 _HTTP = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
@@ -90,8 +96,12 @@ class WebKit(Browser):
 
     @property
     def errors(self):
-        """The page's uncaught exceptions since `open` returned. The driver does not report earlier ones."""
-        return self.evaluate("window.uncaughtErrors")
+        """The page's uncaught exceptions since `open` returned. The driver does not report earlier ones.
+
+        A deferred resize counts only if it still recurs, because the layout then never settles.
+        """
+        thrown = [one for one in self.evaluate("window.uncaughtErrors") if one != _DEFERRED_RESIZE]
+        return thrown + self.evaluate(_WATCH_FRAMES)
 
     def resize(self, width, height):
         """Set the size of the page, which is at most the initial one."""
