@@ -21,6 +21,12 @@ from k8slab.base.storage.files import (
 )
 
 
+def is_shared(folder: Path) -> bool:
+    """Return whether a folder holds unrelated files: the home directory, the temporary one, or one of their parents."""
+    shared = (os.path.expanduser("~"), tempfile.gettempdir())
+    return folder == folder.parent or any(Path(one).resolve().is_relative_to(folder) for one in shared)
+
+
 @contextmanager
 def writing_folder(path: Path, *, sync: bool = True, replace: bool = False) -> Iterator[Path]:
     """Yield an empty folder, whose content moves to ``path`` if the block ends without an error. Raises OSError.

@@ -5,7 +5,8 @@ from __future__ import annotations
 import shlex
 from pathlib import Path
 
-from k8slab.course.importer.material import Material, MaterialError, is_shared
+from k8slab.base.storage.folders import is_shared
+from k8slab.course.importer.material import Material, MaterialError
 from k8slab.notebook.lab.files.folder import FolderContents, read_folder
 from k8slab.notebook.terminal.host_disk import HOME
 from k8slab.programs.runtime.image_queries import is_omitted

@@ -5,12 +5,12 @@ from __future__ import annotations
 import os
 import posixpath
 import re
-import tempfile
 from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path
 
 from k8slab.base import textfile
+from k8slab.base.storage.folders import is_shared
 from k8slab.course.importer.markdown_blocks import Block, LessonPage, Target
 from k8slab.course.importer.scripts import StepScripts
 from k8slab.course.structure.syllabus import SUPPORT
@@ -23,12 +23,6 @@ _PICTURES = (".png", ".jpg", ".jpeg", ".gif", ".svg", ".webp")
 
 class MaterialError(K8sLabError):
     """The material cannot be imported. The message names the file."""
-
-
-def is_shared(folder: Path) -> bool:
-    """Return whether a folder holds unrelated files: the home directory, the temporary one, or one of their parents."""
-    shared = (os.path.expanduser("~"), tempfile.gettempdir())
-    return folder == folder.parent or any(Path(one).resolve().is_relative_to(folder) for one in shared)
 
 
 class Folder:

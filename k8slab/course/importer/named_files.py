@@ -12,7 +12,8 @@ from pathlib import Path
 from string import Template
 from typing import NamedTuple
 
-from k8slab.course.importer.material import Folder, Material, MaterialError, is_shared
+from k8slab.base.storage.folders import is_shared
+from k8slab.course.importer.material import Folder, Material, MaterialError
 
 HOME = "/root"
 #: The files that commands may bring along. The lesson is published, so it takes no documents or keys.
