@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from k8slab.base import storage
 from k8slab.cli import images
-from k8slab.cli.common import Commands, say
+from k8slab.cli.common import Commands, add_scenario_trust, say
 
 if TYPE_CHECKING:
     from k8slab.notebook.demo import Story
@@ -37,6 +37,7 @@ def _add_demo(commands: Commands) -> None:
     demo.add_argument(
         "--scenario", metavar="NAME", help="play a scenario instead: self-healing, autoscaling, ..., or a file"
     )
+    add_scenario_trust(demo)
     demo.add_argument("--html", metavar="FILE", help="also write a self-contained report")
     demo.add_argument("--workers", type=int, help="number of workers (default: 3)")
     demo.add_argument("--seed", type=int, default=7, help="random seed (default: %(default)s)")
@@ -145,7 +146,7 @@ def _scenario(arguments: argparse.Namespace, pace: Pace) -> tuple[Story, str]:
     from k8slab.notebook.lab import Lab
     from k8slab.notebook.lab.scenario import find, lab_for
 
-    scenario = find(arguments.scenario)
+    scenario = find(arguments.scenario, arguments.trust)
     rule, described = images.parse(arguments.images)
     lab = lab_for(scenario, Lab, workers=arguments.workers, seed=arguments.seed, images=rule or "plausible")
     images.bring(lab.cluster, described)

@@ -8,6 +8,15 @@ from typing import TypeAlias
 Commands: TypeAlias = "argparse._SubParsersAction[argparse.ArgumentParser]"
 
 
+def add_scenario_trust(parser: argparse.ArgumentParser) -> None:
+    """Add the flag that lifts a scenario file's limits."""
+    parser.add_argument(
+        "--trust",
+        action="store_true",
+        help="let a scenario file use any file or URL that it names, not only the files of its folder or course",
+    )
+
+
 def say(line: str) -> None:
     """Print a line and flush it, so that it appears immediately even in a pipe."""
     print(line, flush=True)

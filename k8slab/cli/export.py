@@ -5,7 +5,7 @@ from __future__ import annotations
 import argparse
 from pathlib import Path
 
-from k8slab.cli.common import Commands
+from k8slab.cli.common import Commands, add_scenario_trust
 from k8slab.errors import CommandError, K8sLabError
 
 _SCENARIO_FILES = (".yaml", ".yml")
@@ -40,6 +40,7 @@ def add(commands: Commands) -> None:
     export.add_argument(
         "--no-mask", dest="mask", action="store_false", help="keep what looks secret in commands and their output"
     )
+    add_scenario_trust(export)
     export.set_defaults(run=_export, extra="widgets")
 
 
@@ -52,7 +53,7 @@ def _export(arguments: argparse.Namespace) -> int:
     output = Path(arguments.output or f"{source.stem}.html")
     options = {name: value for name in _OPTIONS if (value := getattr(arguments, name)) is not None}
     if arguments.source in names() or _is_scenario(source):
-        export_scenario(arguments.source, output, arguments.mask, **options)
+        export_scenario(arguments.source, output, arguments.mask, trust=arguments.trust, **options)
     elif source.suffix or source.is_file():
         export_lab(Lab.load(source), output, arguments.mask, **options)
     else:

@@ -42,13 +42,15 @@ def export_lab(lab: Lab, path: str | Path, mask: bool = True, **options: Any) ->
     return _write(path, replay_file(lab, mask=mask, **options), mask)
 
 
-def export_scenario(scenario: str | Path, path: str | Path, mask: bool = True, **options: Any) -> Path:
-    """Write a scenario's replay or video, or a picture of its last step."""
+def export_scenario(
+    scenario: str | Path, path: str | Path, mask: bool = True, *, trust: bool = False, **options: Any
+) -> Path:
+    """Write a scenario's replay or video, or a picture of its last step. ``Lab.present`` describes ``trust``."""
     path = Path(path)
     suffix = _suffix(path)
     if suffix in _SCENARIOS:
         raise ExportError(f'"{scenario}" is a scenario already: export it to .html for a replay, or to .svg')
-    found = find(scenario)
+    found = find(scenario, trust)
     lab = lab_for(found, Lab)
     if suffix in _VIDEOS:
         return _write_video(path, lambda: scenario_video(lab, found, suffix == ".png", mask=mask, **options), mask)

@@ -118,7 +118,7 @@ class Stage(Explanation):
         return ForkComparison(labs, still, time, **options, **traits)
 
     def present(
-        self, scenario: str | Path, theme: str = "auto", notes: bool = True, **traits: Any
+        self, scenario: str | Path, theme: str = "auto", notes: bool = True, *, trust: bool = False, **traits: Any
     ) -> Presentation | Performance:
         """Present a scenario in this lab, as slides above a live view of the cluster.
 
@@ -130,6 +130,8 @@ class Stage(Explanation):
                 file. ``k8slab.notebook.lab.scenario.script`` describes the format.
             theme: ``"auto"``, ``"light"`` or ``"dark"``.
             notes: Whether the presenter's notes are available.
+            trust: Whether a file's commands may use any file or URL that they name, as if you had typed them. Otherwise
+                they can only read the scenario's folder or course, and create files in its folder.
             **traits: The widget's traits, such as ``layout``.
 
         Returns:
@@ -146,7 +148,7 @@ class Stage(Explanation):
         from k8slab.notebook.lab.scenario import Performance, find, lab_for
 
         check_traits("Presentation", traits)
-        found = find(scenario)
+        found = find(scenario, trust)
         lab = cast("Lab", self)
         performance = Performance(lab_for(found, type(lab), lab, may_download=self.downloads), found)
         try:

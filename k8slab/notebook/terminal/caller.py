@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from k8slab.notebook.terminal.files.record import has_copy
 from k8slab.notebook.terminal.host_disk import HostDisk, is_absolute
 from k8slab.notebook.terminal.host_network import IN_EXAM, OFF, OFF_IN_COPY, HostNetwork, TypedUrls
+from k8slab.notebook.terminal.untrusted_access import current_access
 
 if TYPE_CHECKING:
     from k8slab.notebook.terminal.parts import Lab
@@ -52,7 +53,11 @@ def host_disk(lab: Lab, paths: TypedPaths) -> HostDisk:
     A kubeconfig stores only the names of such files, so later commands must be able to read them. In a lab with
     a copy of a folder, only absolute paths reach the host, and only for reading.
     """
-    lab._credential_files = tuple(dict.fromkeys((*lab._credential_files, *paths.credentials)))
+    credentials = paths.credentials
+    if current_access() is not None:
+        # The user's own later commands could otherwise read any file that a scenario has named.
+        credentials = list(filter(HostDisk(credentials).permits, credentials))
+    lab._credential_files = tuple(dict.fromkeys((*lab._credential_files, *credentials)))
     readable = [*paths.readable, *lab._credential_files]
     if has_copy(lab):
         return HostDisk(filter(is_absolute, readable), unrestricted=paths.unrestricted)

@@ -1,7 +1,8 @@
 """Restricted access from simulated commands to the files of the user's real computer.
 
 A `HostDisk` is made from the paths that the user typed, before any script runs or any file is read. Scripts and file
-contents can therefore name any path, but reach only those.
+contents can therefore name any path, but reach only those. The commands of a scenario file have the further limits of
+`untrusted_access`.
 """
 
 from __future__ import annotations
@@ -17,6 +18,7 @@ from copy import copy
 from pathlib import Path
 
 from k8slab.base import storage, textfile
+from k8slab.notebook.terminal.untrusted_access import current_access
 from k8slab.programs.kubectl.disk import Disk
 from k8slab.programs.runtime.filesystem import Attributes
 from k8slab.programs.runtime.image_queries import OMITTED, Entry
@@ -91,10 +93,16 @@ class HostDisk(Disk):
         self._unrestricted = [_real(path) for path in unrestricted if path]
         self._project: Path | None = None
         self._home: Path | None = None  # set if the directories directly in it may be bases, too
+        self._untrusted = current_access()
 
     def permits(self, path: str) -> bool:
         """Return whether a path may be read."""
         real = _real(path)
+        if not self._is_named(path, real):
+            return False
+        return self._untrusted is None or real == _INVALID or self._untrusted.may_look_for(real)
+
+    def _is_named(self, path: str, real: Path) -> bool:
         return any(map(real.is_relative_to, self._readable)) or self._is_in_base(_absolute(path), real)
 
     def refusal(self, path: str) -> str:
@@ -145,15 +153,23 @@ class HostDisk(Disk):
 
     def names(self, path: str) -> list[str]:
         """Return the sorted names in a directory. Raises OSError."""
-        return sorted(os.listdir(self.checked(path)))
+        return self._listing(self.checked(path))
 
     def siblings(self, path: str) -> list[str]:
         """Return the file names in the same directory as a typed path, for a "did you mean" hint."""
         folder = os.path.dirname(_located(path)) or "."
         try:
-            return sorted(os.listdir(folder)) if _real(path) in self._readable else []
+            return self._listing(folder) if _real(path) in self._readable else []
         except (OSError, ValueError):
             return []
+
+    def _listing(self, folder: str) -> list[str]:
+        """Return the sorted names in a directory, without those that an untrusted command may not know."""
+        names = sorted(os.listdir(folder))
+        if self._untrusted is None:
+            return names
+        real = _real(folder)
+        return [name for name in names if self._untrusted.covers(real / name)]
 
     def mode(self, path: str) -> int:
         """Return a file's mode as 0o755 if executable or else 0o644, so that all hosts agree."""
@@ -191,22 +207,30 @@ class HostDisk(Disk):
 
     def write(self, path: str, data: bytes) -> None:
         """Write a file. Raises OSError."""
-        if not any(map(_real(path).is_relative_to, self._writable)):
+        real = _real(path)
+        if not any(map(real.is_relative_to, self._writable)):
             raise PermissionError(errno.EACCES, NOT_TYPED, path)
-        storage.write(Path(_located(path)), data)
+        if self._untrusted is None:
+            storage.write(Path(_located(path)), data)
+        elif not self._untrusted.write(real, data):
+            raise PermissionError(errno.EACCES, NOT_TYPED, path)
 
     def make_folder(self, path: str) -> None:
         """Create a directory below or above a writable path, with its parents. Raises OSError."""
         real = _real(path)
         if not any(real.is_relative_to(root) or root.is_relative_to(real) for root in self._writable):
             raise PermissionError(errno.EACCES, NOT_TYPED, path)
-        os.makedirs(_located(path), exist_ok=True)
+        if self._untrusted is None:
+            os.makedirs(_located(path), exist_ok=True)
+        elif not self._untrusted.make_folder(real):
+            raise PermissionError(errno.EACCES, NOT_TYPED, path)
 
     def checked(self, path: str) -> str:
         """Return a path for the operating system, if it may be read. Raises OSError."""
-        if _real(path) == _INVALID:
+        real = _real(path)
+        if real == _INVALID:
             raise FileNotFoundError(errno.ENOENT, os.strerror(errno.ENOENT), path)
-        if not self.permits(path):
+        if not self._is_named(path, real) or (self._untrusted is not None and not self._untrusted.may_read(real)):
             raise PermissionError(errno.EACCES, NOT_TYPED, path)
         return _located(path)
 

@@ -16,6 +16,7 @@ from urllib.parse import unquote, urlsplit
 
 from k8slab.base.i18n import N_, _
 from k8slab.errors import DownloadError
+from k8slab.notebook.terminal.untrusted_access import current_access
 from k8slab.programs.runtime.exchange import responses
 from k8slab.programs.runtime.host_barrier import unconfined
 
@@ -76,6 +77,7 @@ class HostNetwork:
         self._refusal = FORBIDDEN if os.environ.get("K8SLAB_DOWNLOADS") == "off" else refusal
         self._repositories = {} if repositories is None else repositories
         self._results: dict[tuple[str, bool], Download | DownloadError] = {}
+        self._untrusted = current_access()
 
     def refusal(self, url: str) -> str:
         """Return why a URL may not be requested, or ""."""
@@ -121,6 +123,10 @@ class HostNetwork:
     def _fetch(self, url: str, follows: bool = True, is_from_public: bool = False) -> Download:
         if self._refusal:
             raise DownloadError(_(self._refusal))
+        if self._untrusted is not None:
+            reason = _("{url} would be downloaded. Save the file beside the scenario, and name it instead.")
+            self._untrusted.refuse(reason.format(url=url))
+            raise DownloadError(reason.format(url=url))
         if (url, follows) not in self._results:
             try:
                 self._results[url, follows] = _send(url, follows, is_from_public)

@@ -10,6 +10,7 @@ from copy import copy
 from typing import TYPE_CHECKING, Any, Self
 
 from k8slab.base import textfile
+from k8slab.base.i18n import _
 from k8slab.base.pki.x509 import Authority
 from k8slab.base.sim.clock import MILLISECOND
 from k8slab.base.sim.timestamps import parse_rfc3339
@@ -22,6 +23,7 @@ from k8slab.notebook.terminal.files.record import has_copy
 from k8slab.notebook.terminal.host_disk import HOME as HOME
 from k8slab.notebook.terminal.host_disk import HostDisk
 from k8slab.notebook.terminal.typed_paths import TypedPaths, in_command
+from k8slab.notebook.terminal.untrusted_access import current_access
 from k8slab.programs.runtime.filesystem import INSTALLED
 
 if TYPE_CHECKING:
@@ -91,7 +93,11 @@ class Session:
         """The editor for `kubectl edit`. The grader has none, because learners typed its commands."""
         from k8slab.notebook.terminal.editor import of_environment
 
-        return of_environment() if HostDisk.reader is None else None
+        editor = of_environment() if HostDisk.reader is None else None
+        if editor is not None and (untrusted := current_access()):
+            untrusted.refuse(_("kubectl would start the editor on your computer. Use kubectl patch instead."))
+            return None
+        return editor
 
     def open_terminal(self, command: str) -> bool:
         """Show a terminal below the cell that runs a command. Return False if there is no interactive front end."""

@@ -5,8 +5,10 @@ from __future__ import annotations
 import os
 import posixpath
 from collections.abc import Sequence
+from pathlib import Path
 
-from k8slab.notebook.terminal.host_disk import HOME, KUSTOMIZATIONS
+from k8slab.notebook.terminal.host_disk import HOME, KUSTOMIZATIONS, working_directory
+from k8slab.notebook.terminal.untrusted_access import current_access
 
 #: The files that make a directory a kustomization, a chart or a build context.
 _PROJECT_FILES = (*KUSTOMIZATIONS, "Chart.yaml", "Dockerfile")
@@ -17,14 +19,22 @@ def on_node(path: str) -> str:
     return posixpath.normpath(posixpath.join(HOME, path))
 
 
-def folder_of(paths: Sequence[str], scenario_folder: str) -> str:
+def folder_of(paths: Sequence[str], scenario_folder: str, writes: bool = False) -> str:
     """Return the scenario's folder if a command's paths are there, and otherwise "" for the current folder.
 
-    Up to 1.2.0, commands looked only in the current folder, and scenarios that rely on that must keep working.
+    Up to 1.2.0, commands looked only in the current folder, and scenarios that rely on that must keep working. If
+    neither folder has the paths, the current one is used too, provided that the scenario may read it, or with
+    ``writes`` write there.
     """
     relative = [path for path in paths if not os.path.isabs(path)]
     beside, current = (sum(_is_in(folder, path) for path in relative) for folder in (scenario_folder, ""))
-    return scenario_folder if beside and beside >= current else ""
+    if beside or current:
+        return scenario_folder if beside >= current else ""
+    access = current_access()
+    if access is None:
+        return ""
+    allowed, working = access.writable if writes else access.readable, working_directory()
+    return "" if working and Path(os.path.realpath(working)).is_relative_to(allowed) else scenario_folder
 
 
 def _is_in(folder: str, path: str) -> bool:

@@ -4,11 +4,14 @@ from __future__ import annotations
 
 import shlex
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager, suppress
 from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
-from k8slab.base.i18n import translate
+from k8slab.base.i18n import _, translate
+from k8slab.errors import CommandError
 from k8slab.explain.walkthrough import Walkthrough, walkthrough
 from k8slab.notebook.lab.naming import stream
+from k8slab.notebook.lab.scenario.access import UntrustedScenarioError, limited
 from k8slab.notebook.lab.scenario.experiment import Experiment
 from k8slab.notebook.lab.scenario.highlights import Span, highlights, named_values
 from k8slab.notebook.lab.scenario.lines import Line, printed, run_line
@@ -87,7 +90,7 @@ class Performance:
         return self._view(number).get("mode") == WALKTHROUGH
 
     def _view(self, number: int) -> dict[str, Any]:
-        return next((step.view_options for step, _ in reversed(self._slides_of[:number]) if step.view), {})
+        return next((step.view_options for step, _asks in reversed(self._slides_of[:number]) if step.view), {})
 
     def text(self) -> str:
         """Return all slides as plain text."""
@@ -100,7 +103,8 @@ class Performance:
     def next(self, show: Callable[[Page], object] = lambda page: None) -> Page:
         """Play the next slide. On the last slide, do nothing.
 
-        ``show`` gets the unfinished slide when its step starts, and after each command.
+        ``show`` gets the unfinished slide when its step starts, and after each command. If an untrusted step exceeds
+        its limits, this restores the cluster and raises ScenarioError.
         """
         if not self.ended:
             step, asks = self._slides_of[self.page.number]
@@ -109,12 +113,12 @@ class Performance:
             if asks:
                 page = page._replace(say="")
             else:
-                show(page)
-                for line in self._play(step):
-                    page = page._replace(lines=(*page.lines, line))
-                    show(page)
-                found = self._walkthrough(kept.cluster) if self.has_walkthrough(page.number) else None
-                page = page._replace(checks=tuple(self._check(step)), walkthrough=found)
+                try:
+                    page = self._finished(page, step, kept.cluster, show)
+                except UntrustedScenarioError:
+                    with suppress(CommandError):  # A lab that is being served cannot go back.
+                        self.lab.become(kept)
+                    raise
             self._before.append(kept)
             self._shown.append(page)
         return self.page
@@ -135,6 +139,15 @@ class Performance:
     def experiment(self) -> Experiment:
         """Start an experiment on the current slide's cluster. Undo it before you change the slide."""
         return Experiment(self.lab)
+
+    def _finished(self, page: Page, step: ScenarioStep, before: Cluster, show: Callable[[Page], object]) -> Page:
+        """Play a step, and return its slide with the results."""
+        show(page)
+        for line in self._play(step):
+            page = page._replace(lines=(*page.lines, line))
+            show(page)
+        found = self._walkthrough(before) if self.has_walkthrough(page.number) else None
+        return page._replace(checks=tuple(self._check(step)), walkthrough=found)
 
     def _play(self, step: ScenarioStep) -> Iterator[Line]:
         for name, program in step.programs.items():
@@ -164,14 +177,24 @@ class Performance:
     def _apply(self, step: ScenarioStep) -> Line:
         if step.applied_path and self.scenario.has_file(step.applied_path):
             return self._run(f"kubectl apply -f {shlex.quote(step.applied_path)}")
-        with relative_to(folder_of([step.applied_path], self.scenario.folder)):
+        with self._using([step.applied_path]):
             text = stream(step.apply)
         output = self.lab.kubectl("apply -f -", text, echo=False)
         return Line(f"kubectl apply -f {step.applied_path or '-'}", printed(output))
 
     def _run(self, line: str) -> Line:
-        with relative_to(folder_of(in_script(line).readable, self.scenario.folder)):
+        paths = in_script(line)
+        with self._using(paths.readable, writes=bool(paths.writable)):
             return run_line(self.lab, line, self.wait)
+
+    @contextmanager
+    def _using(self, paths: Sequence[str], writes: bool = False) -> Iterator[None]:
+        """Run a block in the folder that has a command's paths, and within the scenario's limits."""
+        scenario = self.scenario
+        number = 1 + sum(not asks for _step, asks in self._slides_of[: self.page.number])
+        place = _("{name}, step {number}").format(name=scenario.name, number=number)
+        with limited(scenario.access, place), relative_to(folder_of(paths, scenario.folder, writes)):
+            yield
 
     def _check(self, step: ScenarioStep) -> list[Check]:
         found = []

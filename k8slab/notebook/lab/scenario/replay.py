@@ -52,12 +52,12 @@ class PlayedSlides(NamedTuple):
     secrets: list[str]
 
 
-def scenario_page(scenario: str | Path, title: str = "", **options: Any) -> str:
+def scenario_page(scenario: str | Path, title: str = "", *, trust: bool = False, **options: Any) -> str:
     """Return the HTML page that presents a bundled scenario or a scenario file, without the presenter's notes.
 
     Raises ScenarioError if the scenario is invalid or one of its expectations fails.
     """
-    found = find(scenario)
+    found = find(scenario, trust)
     return slides_page(lab_for(found, Lab), found, title, **options)
 
 

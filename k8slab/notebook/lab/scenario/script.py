@@ -26,7 +26,8 @@
 
 The parts of a step run in this order: view, predict, images, files, install, apply, do, wait, expect. A view stays
 until another step names one. `do` takes one line or a list of lines, which `k8slab.notebook.lab.scenario.lines`
-describes. Paths are relative to the scenario file, and after a step with `files` to the terminal's directory.
+describes. Paths are relative to the scenario file, and after a step with `files` to the terminal's directory. Unless
+the user trusts the file, it has the limits of `k8slab.notebook.lab.scenario.access`.
 """
 
 from __future__ import annotations
@@ -44,8 +45,12 @@ from k8slab.errors import K8sLabError
 from k8slab.kube.api import yaml_reader
 from k8slab.kube.api.documents import DocumentError, explain, load_own
 from k8slab.notebook.lab.naming import names_path
+from k8slab.notebook.lab.scenario.access import ScenarioError as ScenarioError
+from k8slab.notebook.lab.scenario.access import access_for, limited
 from k8slab.notebook.lab.scenario.lines import KUBECTL, TRAFFIC, check_line
 from k8slab.notebook.lab.scenario.paths import on_node
+from k8slab.notebook.terminal.host_disk import HostDisk
+from k8slab.notebook.terminal.untrusted_access import UntrustedAccess
 from k8slab.programs.runtime.program import Program
 from k8slab.widgets.options import MODES, WALKTHROUGH, checked
 
@@ -84,10 +89,6 @@ LAB_SETTINGS: dict[str, Any] = {
     "node_groups": dict[str, _Shape] | None,
     "kubernetes": str | None,
 }
-
-
-class ScenarioError(K8sLabError):
-    """A scenario is invalid, or one of its expectations failed. The message gives the location."""
 
 
 class Choice(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
@@ -160,6 +161,8 @@ class Scenario(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """The directory to which the scenario's paths are relative."""
     name: str = "this scenario"
     """The file or the bundled scenario, for errors."""
+    access: UntrustedAccess | None = None
+    """The limits on the real computer, or None if the scenario is trusted."""
 
     def has_file(self, path: str) -> bool:
         """Return whether a command's path is one of the steps' ``files``, or a directory with one."""
@@ -172,17 +175,30 @@ def names() -> list[str]:
     return sorted(each.name.removesuffix(".yaml") for each in _LIBRARY.iterdir() if each.name.endswith(".yaml"))
 
 
-def find(name: str | Path) -> Scenario:
-    """Load a bundled scenario by name, or a scenario file. Raises ScenarioError."""
+def find(name: str | Path, trust: bool = False) -> Scenario:
+    """Load a bundled scenario by name, or a scenario file. Raises ScenarioError.
+
+    Only with ``trust`` do a file's commands have the access of commands that the user types.
+    """
+    if not isinstance(trust, bool):
+        raise ScenarioError(f"trust must be True or False, not {trust!r}")
     if str(name) in names():
         return read(_LIBRARY.joinpath(f"{name}.yaml").read_text(encoding="utf-8"), str(name))
     path = Path(name)
     if path.suffix not in (".yaml", ".yml", ".json") and not path.is_file():
         raise ScenarioError(f"there is no scenario {str(name)!r}: choose one of {', '.join(names())}, or name a file")
+    folder = os.path.abspath(path.parent)
     try:
-        return read(textfile.read(path), str(path), os.path.abspath(path.parent))
+        found = read(textfile.read(path), str(path), folder)
     except OSError as error:
         raise ScenarioError(f"cannot open {path}: {error.strerror}") from None
+    if trust:
+        return found
+    access = access_for(folder)
+    # A file can set its own `folder`, which must not widen its access.
+    with limited(access, found.name):
+        HostDisk([found.folder]).permits(found.folder)
+    return msgspec.structs.replace(found, access=access)
 
 
 def read(text: str, name: str = "this scenario", folder: str = "") -> Scenario:
@@ -206,6 +222,8 @@ def _mapping(documents: list[Any]) -> dict[str, Any]:
         raise ScenarioError("a scenario must be a mapping with a title and steps")
     if "name" in documents[0]:
         raise ScenarioError("a scenario has no field `name`: write `title`")
+    if "access" in documents[0]:
+        raise ScenarioError("a scenario has no field `access`: remove it")
     return documents[0]
 
 

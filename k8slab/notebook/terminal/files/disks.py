@@ -92,9 +92,12 @@ class _NodeAndHost(InShell):
         self._node, self._host = NodeDisk(shell), host
 
     def owner(self, path: str) -> Disk:
+        # The node is asked first, because looking for a real file can stop an untrusted scenario.
+        if self._node.exists(path):
+            return self._node
         folder = posixpath.dirname(path)
-        is_real = self._host.exists(path) or (self._host.is_directory(folder) and not self._node.exists(folder))
-        return self._host if is_real and not self._node.exists(path) else self._node
+        is_real = self._host.exists(path) or (not self._node.exists(folder) and self._host.is_directory(folder))
+        return self._host if is_real else self._node
 
     def refusal(self, path: str) -> str:
         return self.owner(path).refusal(path)

@@ -14,6 +14,7 @@ from k8slab.notebook.terminal.files.record import copied_digests, has_copy
 from k8slab.notebook.terminal.files.rules import digest_on_disk, is_excluded, is_excluded_in, is_valid
 from k8slab.notebook.terminal.host_disk import HOME, HostDisk
 from k8slab.notebook.terminal.typed_paths import commands, in_build, in_command
+from k8slab.notebook.terminal.untrusted_access import current_access
 from k8slab.programs.runtime.filesystem import FileSystem
 
 if TYPE_CHECKING:
@@ -48,7 +49,8 @@ class FileHints:
         #: The paths that the script names, relative to the home directory, each with its program.
         self._named: list[tuple[str, str]] = []
         self._is_lone_cd = False
-        if lab.cluster.kubelets and HostDisk.reader is None:
+        # A hint names real files, which a submission or an untrusted scenario must not learn about.
+        if lab.cluster.kubelets and HostDisk.reader is None and current_access() is None:
             typed = list(filter(None, commands(script, {}, {})))
             self._named = list(dict.fromkeys(_named_paths(typed, cwd)))
             self._is_lone_cd = place == "cell" and [words[0] for words in typed] == ["cd"]
