@@ -7,13 +7,49 @@ import time
 
 import pytest
 
+from k8slab.classroom.grader.checks.rubric import load_rubrics
 from k8slab.classroom.grader.commands.batch import grade_folder
 from k8slab.classroom.grader.mutation.run import Options, mutate_exercise
 from k8slab.classroom.grader.record.earlier_batches import read_all
+from k8slab.classroom.grader.run import dask_cluster as afar
+from k8slab.classroom.grader.run.grade import Settings
 from k8slab.errors import K8sLabError
 from tests.classroom.grader.submitting import EXERCISES, GOOD, ROOT, RUBRICS, notebook
 
 pytest.importorskip("distributed")
+
+CHECKS_WITH_DATA = """
+from pathlib import Path
+from k8slab.course import check
+
+DATA = Path(__file__).parent / "data"
+"""
+HIDDEN_CHECKS = f"""{CHECKS_WITH_DATA}
+from public_checks import DATA as PUBLIC
+
+@check("It is the sum", points=2, answers=("number",))
+def right(case):
+    expected = int((DATA / "deep/hidden.txt").read_text()) + int((PUBLIC / "public.txt").read_text())
+    case.expect(case.answer("number", int) == expected, "it is not")
+"""
+PUBLIC_CHECKS = f"""{CHECKS_WITH_DATA}
+@check("It is a number", answers=("number",))
+def number(case):
+    case.answer("number", int)
+"""
+COURSE_WITH_DATA = {
+    "grading/course.toml": "[exercises.sum]",
+    "grading/sum/checks.py": HIDDEN_CHECKS,
+    "grading/sum/data/deep/hidden.txt": "3",
+    "exercises/sum/checks.py": PUBLIC_CHECKS,
+    "exercises/sum/data/public.txt": "4",
+}
+
+
+def write_files(root, files):
+    for name, text in files.items():
+        (root / name).parent.mkdir(parents=True, exist_ok=True)
+        (root / name).write_text(text)
 
 
 @pytest.fixture
@@ -56,9 +92,9 @@ def test_workers_elsewhere_give_the_same_grades(tmp_path, scheduler):
     (tmp_path / "in/cem.ipynb").write_bytes(b"")
     for out, more in (("afar", {"dask": scheduler}), ("here", {})):
         assert grade_folder(tmp_path / "in", EXERCISES, RUBRICS, tmp_path / out, **more) == 0
-    afar, here = ([{**one, "executed": ""} for one in _plain(tmp_path / out)] for out in ("afar", "here"))
-    assert afar == here
-    assert [one["score"] for one in afar] == [6, 0, 0]
+    remote, here = ([{**one, "executed": ""} for one in _plain(tmp_path / out)] for out in ("afar", "here"))
+    assert remote == here
+    assert [one["score"] for one in remote] == [6, 0, 0]
     assert "division by zero" in (tmp_path / "afar/executed/ben.ipynb").read_text()
     assert "ada" in (tmp_path / "afar/feedback/ada.html").read_text()
     # Mutants are graded in this test too, because starting the cluster takes most of its time.
@@ -67,14 +103,34 @@ def test_workers_elsewhere_give_the_same_grades(tmp_path, scheduler):
     assert "1 tried, 1 killed" in lines[0]
 
 
+def test_checks_on_workers_read_the_subfolders_of_an_exercise(tmp_path, scheduler):
+    write_files(tmp_path, COURSE_WITH_DATA)
+    for learner, number in (("ada", 7), ("ben", 3)):
+        work = notebook(f"number = {number}", base={}) | {"metadata": {"k8slab": {"exercise": "sum"}}}
+        write_files(tmp_path, {f"in/{learner}.ipynb": json.dumps(work)})
+    grade_folder(*(tmp_path / name for name in ("in", "exercises", "grading", "out")), dask=scheduler)
+    assert {one.learner: one.score for one in read_all(tmp_path / "out")} == {"ada": 2, "ben": 0}
+
+
+def test_workers_get_no_submissions_grades_or_folders_of_tools(tmp_path):
+    others = ("in/ada.ipynb", "in.zip", "results/out/grades.json", "results/notes", ".git/config", "__pycache__/a.pyc")
+    write_files(tmp_path, COURSE_WITH_DATA | {f"grading/sum/{name}": "" for name in others})
+    rubric = load_rubrics(tmp_path / "grading", tmp_path / "exercises")["sum"]
+
+    def sent(*private):
+        rubrics = {"sum": rubric._replace(private=tuple((rubric.folder / name).resolve() for name in private))}
+        return list(afar._course(Settings(tmp_path / "exercises", rubrics)).checks["sum"])
+
+    assert sent("in", "in.zip", "results/out") == ["checks.py", "data/deep/hidden.txt"]
+    assert sent(".", "in.zip") == ["checks.py"]
+
+
 def _plain(out):
     assert read_all(out)
     return json.loads((out / "grades.json").read_text())["results"]
 
 
 def test_nobody_answers(tmp_path, monkeypatch):
-    from k8slab.classroom.grader.run import dask_cluster as afar
-
     monkeypatch.setattr(afar, "ANSWERING", 0.2)
     (tmp_path / "ada.ipynb").write_bytes(b"")
     with pytest.raises(K8sLabError, match="no Dask scheduler answers at nonsense"):

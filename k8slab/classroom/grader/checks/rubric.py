@@ -112,19 +112,21 @@ class Rubric(NamedTuple):
         """Return a hash of the settings and of the files of an exercise and its checks, which may read data files."""
         found = hashlib.sha256(self.digest().encode())
         for folder in (exercise.resolve(), self.folder.resolve()):
-            for path in self._files_in(folder):
+            for path in self.files_in(folder):
+                if path.suffix == ".po":  # A translation cannot affect a grade.
+                    continue
                 content = path.read_bytes()
                 found.update(f"\n{path.relative_to(folder)} {len(content)} ".encode(errors="replace") + content)
         return found.hexdigest()
 
-    def _files_in(self, folder: Path) -> Iterator[Path]:
-        """Yield the files that can affect a grade. Translations cannot, and hidden folders belong to tools."""
+    def files_in(self, folder: Path) -> Iterator[Path]:
+        """Yield the files below a resolved folder, without ``private`` paths and the hidden folders of tools."""
         for path in sorted(set(folder.glob("*")) - set(self.private)):
-            if path.is_file() and path.suffix != ".po":
+            if path.is_file():
                 yield path
             elif path.is_dir() and not path.name.startswith((".", "__pycache__")):
                 is_loop = folder.resolve().is_relative_to(path.resolve())
-                yield from () if is_loop else self._files_in(path)
+                yield from () if is_loop else self.files_in(path)
 
 
 def takes_files(rubric: Rubric | None) -> bool:

@@ -18,6 +18,7 @@ from uuid import uuid4
 import msgspec
 
 from k8slab.base.installer import install_command
+from k8slab.classroom.grader.checks.rubric import Rubric
 from k8slab.classroom.grader.intake.entries import NoRoomError
 from k8slab.classroom.grader.model.result import Result
 from k8slab.classroom.grader.model.submission import Submission, handed_in, read_bytes
@@ -32,6 +33,7 @@ AHEAD = 3
 #: The timeout in seconds for connecting to the Dask scheduler.
 ANSWERING = 15
 
+#: The contents of files, by their relative paths with forward slashes.
 Files = dict[str, bytes]
 
 
@@ -84,13 +86,21 @@ def grade_afar(address: str, found: Sequence[Submission], settings: Settings) ->
 
 
 def _course(settings: Settings) -> Course:
-    exercises = {name: _files(settings.exercises / name) for name in settings.rubrics}
-    checks = {name: _files(rubric.folder) for name, rubric in settings.rubrics.items()}
+    exercises = {name: _files(rubric, settings.exercises / name) for name, rubric in settings.rubrics.items()}
+    checks = {name: _files(rubric, rubric.folder) for name, rubric in settings.rubrics.items()}
     return Course(uuid4().hex, version(), exercises, checks, settings._replace(many=True))
 
 
-def _files(folder: Path) -> Files:
-    return {path.name: path.read_bytes() for path in sorted(folder.glob("*")) if path.is_file()}
+def _files(rubric: Rubric, folder: Path) -> Files:
+    """Return the files of a folder, and those of the subfolders that the rubric's checks may read."""
+    folder, files = folder.resolve(), {}
+    readable, _listable = rubric.access()
+    for path in rubric.files_in(folder):
+        name = path.relative_to(folder)
+        # A subfolder may hold submissions or grades, and a worker's jail does not know which paths those are.
+        if path.parent == folder or str((folder / name.parts[0]).resolve()) in readable:
+            files[name.as_posix()] = path.read_bytes()
+    return files
 
 
 def _received(future: Any, asked: dict[Any, Submission], settings: Settings) -> Result:
@@ -165,5 +175,6 @@ def _place(course: Course) -> Path:
                 folder = Path(_PLACES[course.number].name, part, exercise)
                 folder.mkdir(parents=True)
                 for name, data in files.items():
+                    (folder / name).parent.mkdir(parents=True, exist_ok=True)
                     (folder / name).write_bytes(data)
     return Path(_PLACES[course.number].name)
