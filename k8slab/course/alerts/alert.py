@@ -73,7 +73,7 @@ class Alert:
     def replay(self, *events: str) -> Display:
         """Show the signal and the alert's state in the first three minutes of each event.
 
-        Each event is simulated once, on a cluster of its own. The alert is evaluated every 15 seconds.
+        The metrics of each event were recorded on a simulated cluster. The alert is evaluated every 15 seconds.
 
         Args:
             *events: Any of the outages ``liveness``, ``retries``, ``autoscaler``, ``connections`` and ``zone``, and

@@ -1,11 +1,17 @@
-"""The events that an alert is tested against: the course's outages on one small shop, and harmless events."""
+"""The events that an alert is tested against: the course's outages on one small shop, and harmless events.
+
+Simulating them takes seconds, and no alert changes them, so the package includes their metrics.
+"""
 
 from __future__ import annotations
 
 from functools import cache
 from typing import NamedTuple
 
+import msgspec
+
 from k8slab.base.i18n import N_
+from k8slab.base.package_data import locate
 from k8slab.course.alerts.metrics import Metrics, Scraper
 from k8slab.errors import CommandError
 from k8slab.notebook.lab import Lab
@@ -14,6 +20,8 @@ from k8slab.programs.runtime.program import Program
 
 LENGTH = 180
 """The seconds for which an event is followed."""
+METRICS_FILE = "recorded_metrics.json"
+"""The file in this package with the metrics of all events. ``tools/record_alert_metrics.py`` writes it."""
 
 _SHOP = """
 apiVersion: apps/v1
@@ -89,9 +97,20 @@ REPLAYS = {
 }
 
 
-@cache
 def recorded(name: str) -> Metrics:
-    """Simulate an event on a new lab, and return its metrics. They are cached, because no alert changes them."""
+    """Return the stored metrics of an event, which equal those of `simulate`."""
+    return _read_metrics()[name]
+
+
+@cache
+def _read_metrics() -> dict[str, Metrics]:
+    content = locate("k8slab.course.alerts", METRICS_FILE).read_bytes()
+    # With `float` alone, a count of 2 replicas would become 2.0.
+    return msgspec.json.decode(content, type=dict[str, dict[str, dict[str, dict[int, int | float]]]])
+
+
+def simulate(name: str) -> Metrics:
+    """Simulate an event on a new lab, and return its metrics."""
     replay, lab = REPLAYS[name], Lab(workers=1)
     for image in ("shop:1.0", "shop:1.1"):
         lab.images[image] = Program(ready_after="30s", cpu_per_request="100ms", backlog=replay.backlog, ports=(80,))
