@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import hashlib
+from itertools import permutations
 
 from k8slab.classroom.gradebook.web import Request, Response
 from k8slab.classroom.grader.export.term_table import Row, duplicates_in, read_table
@@ -96,17 +97,24 @@ def settle(request: Request) -> Response:
     with request.change(f"Merged {whom}" if is_same else f"Kept {whom} apart"):
         merged: dict[str, str] = {}
         for pair in pairs:
-            source, target = sorted((merged.get(one, one) for one in pair), key=lambda one: _precedence(book, one))
+            source, target = sorted((_present_id(one, merged) for one in pair), key=lambda one: _precedence(book, one))
             if not is_same:
                 book.put(values.OTHER_PERSON, Key("", source, target), True)
-            elif {Key("", source, target), Key("", target, source)} & set(book.keys(values.OTHER_PERSON)):
+            elif any(book.get(values.OTHER_PERSON, Key("", *ids)) for ids in permutations((source, target))):
                 raise K8sLabError(
                     f"that would merge {source} and {target}, who are two people: decide on each pair by itself"
                 )
             elif source != target:
                 merging.merge(book, source, target)
-                merged = {old: target if now == source else now for old, now in merged.items()} | {source: target}
+                merged[source] = target
     return request.redirect("")
+
+
+def _present_id(learner: str, merged: dict[str, str]) -> str:
+    """Return the ID of the row that holds a learner now. ``merged`` has the target of each merge, by its source."""
+    while learner in merged:
+        learner = merged[learner]
+    return learner
 
 
 def pair_id(first: Row, second: Row) -> str:

@@ -9,6 +9,7 @@ import getpass
 import os
 import sqlite3
 import zlib
+from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from contextlib import closing, contextmanager, suppress
 from datetime import UTC, datetime
@@ -85,6 +86,23 @@ class Values(Mapping[Key, T]):
 
     def __len__(self) -> int:
         return len(self._texts)
+
+
+class _ReverseIndex:
+    """The keys of one kind, by their item and by their value's JSON. The database has no index for either."""
+
+    def __init__(self) -> None:
+        self.by_item: dict[str, set[Key]] = defaultdict(set)
+        self.by_value: dict[str, set[Key]] = defaultdict(set)
+
+    def update(self, key: Key, before: str | None, after: str | None) -> None:
+        """Record that a key's value has changed. None stands for no value."""
+        if before is not None:
+            self.by_item[key.item].remove(key)
+            self.by_value[before].remove(key)
+        if after is not None:
+            self.by_item[key.item].add(key)
+            self.by_value[after].add(key)
 
 
 class Change(NamedTuple):
@@ -218,6 +236,7 @@ class Gradebook:
         self.folder, self._sql = folder, connection
         self._number = 0
         self._seen: int | None = None
+        self._indexes: dict[str, _ReverseIndex] = {}
 
     def copy_to(self, connection: sqlite3.Connection) -> None:
         """Replace the content of another database with that of this one."""
@@ -287,6 +306,25 @@ class Gradebook:
         query = "SELECT subject, learner, item FROM entries WHERE kind = ? AND value IS NOT NULL"
         return [Key(*row) for row in self._sql.execute(query, [kind.name])]
 
+    def keys_with_item(self, kind: Kind[Any], item: str) -> list[Key]:
+        """Return the keys of a kind that have an item. Call it within `change`."""
+        return sorted(self._reverse_index(kind).by_item[item])
+
+    def keys_with_value(self, kind: Kind[T], value: T) -> list[Key]:
+        """Return the keys of a kind that have a value. Call it within `change`."""
+        return sorted(self._reverse_index(kind).by_value[msgspec.json.encode(value).decode()])
+
+    def _reverse_index(self, kind: Kind[Any]) -> _ReverseIndex:
+        """Return a kind's index, which is built on its first use in a change."""
+        assert self._number, "only the lock of `change` keeps other connections from outdating the index"
+        if kind.name not in self._indexes:
+            index = _ReverseIndex()
+            query = "SELECT subject, learner, item, value FROM entries WHERE kind = ?"
+            for subject, learner, item, text in self._sql.execute(query, [kind.name]):
+                index.update(Key(subject, learner, item), None, text)
+            self._indexes[kind.name] = index
+        return self._indexes[kind.name]
+
     def learners(self, kind: Kind[Any], subjects: Collection[str] | None = None) -> set[str]:
         """Return the learners who have a value of a kind, in all or some subjects."""
         return {key.learner for key in self.keys(kind) if subjects is None or key.subject in subjects}
@@ -319,6 +357,7 @@ class Gradebook:
                 yield
             finally:
                 self._number = 0
+                self._indexes.clear()
             if self._sql.execute("SELECT 1 FROM history WHERE change = ?", [number]).fetchone():
                 row = number, datetime.now(UTC).isoformat(timespec="seconds"), author, summary, is_fixed
                 self._sql.execute("INSERT INTO changes VALUES (?, ?, ?, ?, ?)", row)
@@ -350,6 +389,8 @@ class Gradebook:
             raise ConflictError(f"{other.author} has changed this since you opened the page ({other.summary})")
         self._sql.execute("REPLACE INTO entries VALUES (?, ?, ?, ?, ?, ?)", (kind, *key, self._number, text))
         self._sql.execute("INSERT INTO history VALUES (?, ?, ?, ?, ?, ?, ?)", (kind, *key, self._number, before, text))
+        if kind in self._indexes:
+            self._indexes[kind].update(key, before, text)
 
     def _entry(self, kind: str, key: Key) -> tuple[str | None, int]:
         return self._sql.execute(f"SELECT value, change FROM entries WHERE {_KEY}", (kind, *key)).fetchone() or (

@@ -58,9 +58,9 @@ def merge(book: Gradebook, source: str, target: str) -> None:
     for first, second in permutations((source, target)):
         book.put(values.OTHER_PERSON, Key("", first, second), None)
     of_source, of_target = _entries(book, source), _entries(book, target)
-    withdrawn = book.learners(values.WITHDRAWN)
+    are_both_withdrawn = all(book.get(values.WITHDRAWN, Key(learner=one)) for one in (source, target))
     absorb(book, source, target)
-    book.put(values.WITHDRAWN, Key(learner=target), {source, target} <= withdrawn or None)
+    book.put(values.WITHDRAWN, Key(learner=target), are_both_withdrawn or None)
     identifiers = dict.fromkeys([*kept.identifiers, as_identifier(source), *own.identifiers])
     person = Person(list(identifiers), max(own.rank, kept.rank), [*kept.former, *own.former])
     book.put(values.PERSON, Key(learner=target), person)
@@ -179,8 +179,8 @@ def _split(book: Gradebook, learner: str, other: str, name: str = "") -> None:
     book.put(values.LEARNER, Key(learner=other), merged.name)
     book.put(values.PERSON, Key(learner=other), merged.person)
     book.put(values.MERGED, Key("", learner, other), None)
-    for key, present_id in book.all(values.ALIAS).items():
-        if present_id == learner and key.item in map(same_id, theirs):
+    for key in book.keys_with_value(values.ALIAS, learner):
+        if key.item in map(same_id, theirs):
             book.put(values.ALIAS, key, None if key.item == same_id(other) else other)
     book.put(values.OTHER_PERSON, Key("", learner, other), True)
 
@@ -223,10 +223,11 @@ def require_no_later_marks(book: Gradebook, number: int) -> None:
     """
     if not any(value is None for value in book.written_by(number, values.LEARNER).values()):
         return
-    for learner in sorted(filter(None, book.written_by(number, values.ALIAS).values())):
-        kinds: tuple[Kind[Any], ...] = values.RESULT, values.MARK
+    kinds: tuple[Kind[Any], ...] = values.RESULT, values.MARK
+    written = {kind: book.written_by(number, kind) for kind in kinds}
+    for learner in sorted(set(filter(None, book.written_by(number, values.ALIAS).values()))):
         for kind in kinds:
-            keys = book.all(kind, learner=learner).keys() - book.written_by(number, kind).keys()
+            keys = [key for key in book.all(kind, learner=learner) if key not in written[kind]]
             if max((book.versions(kind, key)[-1][0] for key in keys), default=0) > number:
                 raise K8sLabError(
                     f"{learner} has got work or points since change {number}, so it cannot be undone. To end a merge, "

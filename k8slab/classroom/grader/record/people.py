@@ -58,8 +58,8 @@ def add_mentions(book: Gradebook, lists: Sequence[Sequence[Mention]], may_join: 
     for old, new in matcher.renamed.items():
         if old in before.names:
             absorb(book, old, new)
-    after = matcher.people
-    members = {one for one in after.names if one in before.names or one in matcher.renamed.values() or may_join(one)}
+    after, new_ids = matcher.people, set(matcher.renamed.values())
+    members = {one for one in after.names if one in before.names or one in new_ids or may_join(one)}
     for learner in sorted(members):
         book.put(values.LEARNER, Key(learner=learner), after.names[learner])
         book.put(values.PERSON, Key(learner=learner), after.persons.get(learner))
@@ -99,11 +99,11 @@ def absorb(book: Gradebook, source: str, target: str) -> None:
     move(book, source, target, None)
     for kind in PERSONAL:
         _move_entries(book, kind, source, target, None)
-    for key in (key for key in book.all(values.OTHER_PERSON) if key.item == source):
+    for key in book.keys_with_item(values.OTHER_PERSON, source):
         book.put(values.OTHER_PERSON, key, None)
         book.put(values.OTHER_PERSON, key._replace(item=target), True)
     # The instructor's tables may still have the earlier ID.
-    for key in (Key(item=same_id(source)), *(key for key, one in book.all(values.ALIAS).items() if one == source)):
+    for key in (Key(item=same_id(source)), *book.keys_with_value(values.ALIAS, source)):
         book.put(values.ALIAS, key, target)
     remove_learner(book, source)
 
