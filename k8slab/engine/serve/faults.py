@@ -11,6 +11,7 @@ from inspect import Parameter, signature
 from typing import TYPE_CHECKING, Any
 
 from k8slab.engine.cluster.faults.injection import VERBS
+from k8slab.engine.cluster.faults.port_warnings import port_warning
 from k8slab.errors import ApiError, K8sLabError, bad_request
 
 if TYPE_CHECKING:
@@ -39,7 +40,7 @@ def state(cluster: Cluster) -> dict[str, Any]:
 def inflict(cluster: Cluster, body: bytes) -> dict[str, Any]:
     """Inject or repair the fault that a request body names, and return the updated list of faults.
 
-    Raises ApiError (400) for an invalid request.
+    The result has a ``warning`` if a closed port lacks its usual effect. Raises ApiError (400) for an invalid request.
     """
     verb, targets = _parse_request(body)
     parameters = signature(getattr(cluster.faults, verb)).parameters
@@ -53,6 +54,8 @@ def inflict(cluster: Cluster, body: bytes) -> dict[str, Any]:
         raise
     except K8sLabError as error:
         raise bad_request(str(error)) from None
+    if verb == "close_port" and (warning := port_warning(cluster, targets[0], int(targets[1]))):
+        return {"warning": warning, **state(cluster)}
     return state(cluster)
 
 

@@ -1,5 +1,6 @@
 """Faults of the network break what goes there, and nothing else."""
 
+import json
 import re
 
 import pytest
@@ -9,6 +10,7 @@ from k8slab.engine.cluster.faults.injection import NoSuchTargetError
 from k8slab.engine.cluster.faults.network import NoSuchPortError
 from k8slab.engine.cluster.persistence.dump import dump
 from k8slab.engine.cluster.persistence.load import load
+from k8slab.engine.serve.faults import inflict
 from k8slab.kube.api.codec import encode_json
 
 PODS = """
@@ -117,17 +119,68 @@ def test_a_closed_node_port_is_closed_on_that_node(lab):
     assert [address for address, arrived in answers.items() if not arrived] == ["192.168.0.13"]
 
 
-def test_an_overlay_needs_its_port_on_every_machine():
+def test_an_overlay_needs_its_port_on_every_machine(capsys):
     lab = Lab(workers=3, network="vxlan")
     lab.apply("".join(PODS.format(name=f"p{number}", node=f"worker-{number}") for number in (1, 2, 3)), echo=False)
     assert lab.run_until_ready("2m") and reached(lab) == ALL
+    lab.faults.close_port("worker-2", 4789)
+    assert reached(lab) == ALL and "Flannel uses port 8472" in capsys.readouterr().err
     lab.faults.close_port("worker-2", 8472)
-    assert reached(lab) == {"p1p3", "p3p1"}
+    assert reached(lab) == {"p1p3", "p3p1"} and capsys.readouterr().err == ""
     assert "open UDP port 8472 on worker-2" in str(lab.packet("p1", lab.get("pod/p2").status.podIP))
     assert "the response is lost" in str(lab.packet("p2", lab.get("pod/p1").status.podIP))
     assert ready(lab, "worker-2") == "True"
     lab.faults.open_port("worker-2", 8472)
     assert reached(lab) == ALL
+
+
+@pytest.mark.parametrize(
+    ("node", "port", "reason"),
+    [
+        ("worker-2", 8472, "does not use VXLAN"),
+        ("worker-2", "4789", "does not use VXLAN"),
+        ("worker-2", 6443, "does not run on this node"),
+        ("control-plane-1", 10250, "the API server runs on this node"),
+        ("control-plane-1", 2380, "etcd's replication"),
+    ],
+)
+def test_closing_a_port_without_its_usual_effect_warns(lab, capsys, node, port, reason):
+    lab.faults.close_port(node, port)
+    warning = capsys.readouterr().err
+    assert warning.startswith(f"Port {port} is closed on {node}.") and reason in warning
+    assert list(lab.cluster.cni.links.closed) == [(node, int(port))]
+    lab.run("1m")
+    assert reached(lab) == ALL and ready(lab, node) == "True"
+    assert lab.kubectl("logs -n kube-system etcd-control-plane-1", echo=False).exit_code == 0
+
+
+def test_closing_a_port_with_an_effect_does_not_warn(lab, capsys):
+    node_port = lab.get("service/p2").spec.ports[0].nodePort
+    for node, port in (("worker-1", node_port), ("worker-1", 10250), ("control-plane-1", 6443)):
+        lab.faults.close_port(node, port)
+    assert capsys.readouterr().err == ""
+
+
+def test_a_replay_closes_the_port_and_does_not_repeat_the_warning(lab, capsys, tmp_path):
+    lab.faults.close_port("worker-2", 8472)
+    lab.run("10s")
+    capsys.readouterr()
+    lab.save(tmp_path / "lab")
+    for again in (Lab.load(tmp_path / "lab"), lab.fork(at=lab.now - 1)):
+        again.run(lab.now - again.now)
+        assert (again.history.digest(), list(again.cluster.cni.links.closed)) == (
+            lab.history.digest(),
+            [("worker-2", 8472)],
+        )
+    assert capsys.readouterr().err == ""
+
+
+def test_the_faults_endpoint_returns_the_warning(lab, capsys):
+    def close(port):
+        return inflict(lab.cluster, json.dumps({"verb": "close_port", "targets": ["worker-2", port]}).encode())
+
+    assert "does not use VXLAN" in close("8472")["warning"] and "warning" not in close("10250")
+    assert capsys.readouterr().err == ""
 
 
 def test_a_fault_is_lived_through_again(lab, tmp_path):

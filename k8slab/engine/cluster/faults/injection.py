@@ -206,10 +206,14 @@ class Faults(ConnectionFaults, Outages):
         self._enter("heal")
 
     def apply(self, verb: str, *targets: str) -> None:
-        """Inject a fault by its method name, as a replay does. Raises NoSuchTargetError for an unknown name."""
+        """Inject a fault by its method name, as a replay does: without warnings.
+
+        Raises NoSuchTargetError for an unknown name.
+        """
         if verb not in VERBS:
             raise NoSuchTargetError(f"there is no fault {verb!r}")
-        getattr(self, verb)(*targets)
+        method = self._close_port_quietly if verb == "close_port" else getattr(self, verb)
+        method(*targets)
 
     def targets(self, verb: str) -> list[str]:
         """List the nodes, components or controllers that a fault can target.

@@ -4,9 +4,14 @@
 
 from __future__ import annotations
 
+import sys
 from typing import Any
 
+from k8slab.base.lazy import lazy_imports
 from k8slab.errors import K8sLabError
+
+with lazy_imports(globals()):
+    from k8slab.engine.cluster.faults.port_warnings import port_warning
 
 MOST_PORT = 65_535
 
@@ -58,14 +63,22 @@ class Outages:
     def close_port(self, machine: str, port: int | str) -> None:
         """Make a node's firewall refuse connections from other nodes to a port. Local connections still work.
 
+        If a well-known port does not have its usual effect on this cluster or node, a warning says why.
+
         Args:
             machine: The node's name.
             port: The port. 6443 on a control plane node cuts kubelets and kubectl off from the API server. 10250 breaks
-                logs, exec and metrics for the node. A NodePort stops working on this node only.
+                logs, exec and metrics for the node. 8472 breaks the overlay of ``network="vxlan"``. A NodePort stops
+                working on this node only.
 
         Raises:
             NoSuchPortError: The port is not a number from 1 to 65535.
         """
+        self._close_port_quietly(machine, port)
+        if warning := port_warning(self._cluster, machine, int(port)):
+            print(warning, file=sys.stderr)
+
+    def _close_port_quietly(self, machine: str, port: int | str) -> None:
         self._enter("close_port", self._node(machine), _port(port))
 
     def open_port(self, machine: str, port: int | str) -> None:
