@@ -48,8 +48,7 @@ def chosen_names(selected: str) -> tuple[str, ...]:
 def draw(view: ViewInput) -> ModeDisplay:
     """Draw the chosen charts side by side. ``graph`` is the list of charts as plain data."""
     names = chosen_names(view.selected)
-    charts = charts_of(view.cluster, names, view.namespace, view.past)
-    charts = view.policy.advice(charts, [chart._replace(marks=()) for chart in charts])
+    charts = charts_of(view.cluster, names, view.namespace, view.past, view.policy)
     labels = {name: _(label) for name, (label, _empty) in _TEXTS.items()}
     labels[",".join(names)] = ", ".join(labels[name] for name in names)
     controls = view.controls(menu(_("Chart"), "selected", labels.items(), ",".join(names)))

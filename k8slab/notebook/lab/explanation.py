@@ -251,12 +251,10 @@ class Explanation(Networked, Travel):
 
         time = self.clock.now if at is None else self._past(at)
         key = self._key(self._resolve_target(target, namespace), namespace)
-        graph = cause_graph(
-            self.history,
-            key,
-            None if at is None else self.history.revision_at(time),
-            [entry for entry in (*self.cluster.told, *self.cluster.journal) if entry.time <= time],
-        )
+        revision = None if at is None else self.history.revision_at(time)
+        inputs = [entry for entry in (*self.cluster.told, *self.cluster.journal) if entry.time <= time]
+        # The inputs name the fault behind a node's failure, which is the cause in an exam or an incident.
+        graph = cause_graph(self.history, key, revision, self._help.advice(inputs, []))
         stored = self.cluster.store.get(key) if time == self.clock.now else None
         present = self._present_causes(stored.value) if stored else []
         lines = [*cause_lines(present), *(self._latest_warning(present[0]) if present else ())]
@@ -435,7 +433,7 @@ class Explanation(Networked, Travel):
         except AttributeError:
             raise CommandError(f"{target} has no replicas: name a Deployment, ReplicaSet or StatefulSet") from None
         now = self.cluster.clock.now
-        html = desired_actual_html(points, now, name=target, marks=marks_of(self.cluster))
+        html = desired_actual_html(points, now, name=target, marks=marks_of(self.cluster, policy=self._help))
         return Display(desired_actual_text(points, now), html, points)
 
     def layers(self, *images: str, **traits: Any) -> Display:

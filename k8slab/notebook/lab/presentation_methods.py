@@ -30,7 +30,7 @@ class Stage(Explanation):
     """The presentation methods of `Lab`."""
 
     def charts(self, *names: str, theme: Theme = "auto", **traits: Any) -> Charts:
-        """Chart the lab's history, with commands and faults marked on the time axis.
+        """Chart the lab's history, with commands and faults marked on the time axis, except in exams and incidents.
 
         Args:
             *names: The charts to show: ``"replicas"`` (desired and ready), ``"requests"`` (from ``traffic`` and from
@@ -60,7 +60,7 @@ class Stage(Explanation):
         if theme not in ("auto", "light", "dark"):
             raise CommandError(f"theme must be auto, light or dark, not {theme!r}")
         with self.lock:
-            return Charts(charts_of(self.cluster, names, namespace), theme, cursor)
+            return Charts(charts_of(self.cluster, names, namespace, policy=self._help), theme, cursor)
 
     def compare(
         self,

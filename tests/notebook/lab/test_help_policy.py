@@ -13,8 +13,9 @@ import pytest
 import k8slab
 from k8slab import K8sLabError, Lab
 from k8slab.base.sim.deep_copy import Mould
-from k8slab.course import Exam
+from k8slab.course import Case, Exam
 from k8slab.course.lessons.shell import make_shell
+from k8slab.explain.diagnosis.help_policy import HelpPolicy
 from k8slab.explain.views.display import Display
 from k8slab.explain.views.interactive import INTERACTIVE
 from k8slab.notebook.export import replay_page
@@ -54,9 +55,13 @@ ADVICE = {
     "typo": r"[Dd]id you mean pods",
     "yaml": r"(?i)did you mean .?containers",
     "repeat": r"already run this command",
+    # The journal of an exam or an incident includes its cause, which may be a fault or a command.
+    "fault-mark": r"close.port\W+worker-1\W+4711",
+    "command-mark": r"patch configmaps/settings",
 }
 #: The hints about the learner's own typing, which are no advice on a fault.
 TYPING = {"typo", "yaml", "repeat"}
+MARKS = "fault-mark command-mark"
 TYPO = "apiVersion: v1\nkind: Pod\nmetadata: {name: typo}\nspec:\n  contaners: []\n"
 
 
@@ -67,6 +72,7 @@ def with_mistakes(lab):
         assert not lab.kubectl(words, ROLE, echo=False).exit_code, line
     lab.run("20s")
     lab.kubectl("""patch configmap settings -p '{"data":{"MODE":"new"}}'""", echo=False)
+    lab.faults.close_port("worker-1", 4711)
     lab.run("2s")
     return lab
 
@@ -98,7 +104,7 @@ def contents(value):
     elif isinstance(value, str | int | float | msgspec.Struct | None) or dataclasses.is_dataclass(value):
         return str(value)
     else:
-        names = ("text", "html", "svg", "graph", "asked", "findings", "value", "children")
+        names = ("text", "html", "svg", "graph", "asked", "findings", "value", "children", "figure")
         parts = [repr(value), *(getattr(value, name, "") for name in names)]
         parts += [getattr(value, name)() for name in ("get_state", "still") if hasattr(value, name)]
         if hasattr(value, "close") and not isinstance(value, Display):
@@ -164,8 +170,8 @@ def cells(lab):
 
 #: The advice that each mode of the live view gives on an ordinary lab.
 BY_MODE = {
-    **dict.fromkeys(("board", "traffic", "owners", "control-plane", "request-path", "etcd", "chart"), ""),
-    **{"map": "diagnosis", "pod": "pod", "access": "access namesake", "reachability": "packet"},
+    **dict.fromkeys(("board", "traffic", "owners", "control-plane", "request-path", "etcd"), ""),
+    **{"chart": MARKS, "map": "diagnosis", "pod": "pod", "access": "access namesake", "reachability": "packet"},
 }
 #: The members of `Lab` that show something, each with a call and the advice that it gives on an ordinary lab.
 VIEWS = {
@@ -173,19 +179,19 @@ VIEWS = {
     "at": (lambda lab: lab.at()._repr_mimebundle_(), ""),
     "browser": (lambda lab: lab.fork().browser("svc/web").page, "packet"),
     "chaos": (lambda lab: attempt(lab.chaos, "svc/web", fixes=False), "diagnosis"),
-    "charts": (lambda lab: lab.charts().html, ""),
+    "charts": (lambda lab: lab.charts(), MARKS),
     "compare": (lambda lab: lab.compare(lab.fork()), ""),
     "compare_profiles": (lambda lab: lab.compare_profiles(ROLE, None, "MostAllocated", 1, timeout="1s"), ""),
     "diff": (lambda lab: lab.diff(lab.now - 22), ""),
     "explain": (explain, "scheduler"),
-    "export": (lambda lab: all_text(replay_page(lab)), "diagnosis"),
+    "export": (lambda lab: all_text(replay_page(lab)), f"diagnosis {MARKS}"),
     "kubectl": (cells, "typo yaml repeat deletion"),
     "layers": (lambda lab: attempt(lab.layers), ""),
     "map": (lambda lab: lab.map(), "diagnosis"),
     "packet": (lambda lab: lab.packet("pod/web", "http://web:80"), "packet"),
     "picture": (lambda lab: lab.picture(), ""),
     "reachability": (lambda lab: lab.reachability("default"), "packet"),
-    "recovery": (lambda lab: lab.recovery("deployment/web"), ""),
+    "recovery": (lambda lab: lab.recovery("deployment/web"), MARKS),
     "request_path": (lambda lab: lab.request_path(), ""),
     "shell": (terminal, "typo deletion"),
     "traffic": (lambda lab: lab.fork().traffic("svc/web", duration="1s"), ""),
@@ -253,6 +259,34 @@ def test_the_control_plane_view_names_a_fault_only_on_an_ordinary_lab(ordinary):
     for is_enabled in (True, False):
         lab.hints_enabled = is_enabled
         assert ("is stopped" in contents(live_view(lab, "control-plane"))) is is_enabled
+
+
+def test_the_picture_of_a_failed_check_has_marks_only_on_an_ordinary_lab(ordinary, exam_lab):
+    for lab, expected in ((ordinary, MARKS), (exam_lab, "")):
+        case = Case({})
+        case.labs.append(lab)
+        assert "web desired" in case.picture() and advice_in(case.picture()) == set(expected.split())
+
+
+@pytest.fixture(scope="module")
+def without_kubelet():
+    lab = Lab(workers=1)
+    lab.faults.crash("kubelet/worker-1")
+    lab.run("1m")
+    return lab
+
+
+#: The views of a chain of causes.
+CHAINS = {"why": lambda lab: lab.why("node/worker-1")}
+
+
+@pytest.mark.parametrize("name", CHAINS)
+@pytest.mark.parametrize("mode", ["on", "counted", "off"])
+def test_a_chain_of_causes_starts_with_the_fault_only_on_an_ordinary_lab(without_kubelet, name, mode):
+    lab = without_kubelet.fork()
+    lab._help = HelpPolicy(mode)
+    text = contents(CHAINS[name](lab))
+    assert "node-lifecycle-controller" in text and ("faults.crash" in text) == (mode == "on")
 
 
 def test_an_exam_keeps_the_observations(exam_lab):

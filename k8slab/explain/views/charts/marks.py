@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import TYPE_CHECKING
+
 from k8slab.base.i18n import _
 from k8slab.base.sim.journal import Entry
 from k8slab.engine.cluster.cluster import Cluster
@@ -9,15 +11,23 @@ from k8slab.engine.cluster.faults.names import is_marked_fault
 from k8slab.explain.views.charts.model import Mark, seconds
 from k8slab.explain.views.timeline_labels import fault_label, request_label
 
+if TYPE_CHECKING:
+    from k8slab.explain.diagnosis.help_policy import HelpPolicy
+
 #: Charts mark the newest commands and faults, this many of each.
 MAX_MARKS = 100
 
 
-def marks_of(cluster: Cluster, namespace: str = "", past: int | None = None) -> tuple[Mark, ...]:
+def marks_of(
+    cluster: Cluster, namespace: str = "", past: int | None = None, policy: HelpPolicy | None = None
+) -> tuple[Mark, ...]:
     """Return time-axis markers for the user's recent commands and injected faults, in time order.
 
     With ``namespace``, the requests to other namespaces are left out, and with ``past`` all that came later.
+    A view must pass its lab's ``policy``, because the journal of an exam or an incident includes the cause.
     """
+    if policy and not policy.shows_causes:
+        return ()
     entries = [entry for entry in (*cluster.told, *cluster.journal) if past is None or entry.time <= past]
     faults = list(filter(is_marked_fault, entries))
     commands = [entry for entry in entries if entry.kind in ("request", "traffic")]

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
-from typing import Any
+from typing import TYPE_CHECKING, Any
 from urllib.parse import SplitResult
 
 from k8slab.base.i18n import _
@@ -17,19 +17,26 @@ from k8slab.kube.api.podphase import is_terminal
 from k8slab.kube.api.quantity import milli
 from k8slab.kube.api.resources import pod_requests
 
+if TYPE_CHECKING:
+    from k8slab.explain.diagnosis.help_policy import HelpPolicy
+
 _SYSTEM = "kube-system"
 #: The number of the newest `lab.traffic` loads that each get a chart.
 MAX_LOADS = 4
 
 
 def charts_of(
-    cluster: Cluster, names: tuple[str, ...] = (), namespace: str = "", past: int | None = None
+    cluster: Cluster,
+    names: tuple[str, ...] = (),
+    namespace: str = "",
+    past: int | None = None,
+    policy: HelpPolicy | None = None,
 ) -> list[Chart]:
     """Return the named charts (default: all) that have data, optionally for one namespace only.
 
-    With ``past``, they end at that lab time, in microseconds.
+    With ``past``, they end at that lab time, in microseconds. The lab's help ``policy`` may remove their marks.
     """
-    source, marks, found = ChartInput(cluster, namespace, past), marks_of(cluster, namespace, past), []
+    source, marks, found = ChartInput(cluster, namespace, past), marks_of(cluster, namespace, past, policy), []
     for name in dict.fromkeys(ALIASES.get(name, name) for name in names or CHARTS):
         for chart in CHARTS[name](source):
             lines = tuple(line for line in chart.lines if line.points)
