@@ -100,7 +100,9 @@ def settle(request: Request) -> Response:
             source, target = sorted((_present_id(one, merged) for one in pair), key=lambda one: _precedence(book, one))
             if not is_same:
                 book.put(values.OTHER_PERSON, Key("", source, target), True)
-            elif any(book.get(values.OTHER_PERSON, Key("", *ids)) for ids in permutations((source, target))):
+            elif any(
+                book.get(values.OTHER_PERSON, Key("", *ids)) is not None for ids in permutations((source, target))
+            ):
                 raise K8sLabError(
                     f"that would merge {source} and {target}, who are two people: decide on each pair by itself"
                 )

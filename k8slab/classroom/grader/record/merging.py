@@ -58,7 +58,7 @@ def merge(book: Gradebook, source: str, target: str) -> None:
     for first, second in permutations((source, target)):
         book.put(values.OTHER_PERSON, Key("", first, second), None)
     of_source, of_target = _entries(book, source), _entries(book, target)
-    are_both_withdrawn = all(book.get(values.WITHDRAWN, Key(learner=one)) for one in (source, target))
+    are_both_withdrawn = all(book.get(values.WITHDRAWN, Key(learner=one)) is not None for one in (source, target))
     absorb(book, source, target)
     book.put(values.WITHDRAWN, Key(learner=target), are_both_withdrawn or None)
     identifiers = dict.fromkeys([*kept.identifiers, as_identifier(source), *own.identifiers])
