@@ -32,8 +32,9 @@ class Traffic:
         0.0
     """
 
-    def __init__(self, cluster: Cluster, load: Load) -> None:
-        self._cluster, self._load = cluster, load
+    def __init__(self, cluster: Cluster, load: Load, lab: Any = None) -> None:
+        # The lab is kept instead of its help policy, which is replaced when an exam ends.
+        self._cluster, self._load, self._lab = cluster, load, lab
         rates = [point[1] for point in load.schedule] or [load.rate]
         rate = "–".join(dict.fromkeys(f"{each:g}" for each in (min(rates), max(rates))))
         self._title = _("{url} from {where}, {rate} requests per second").format(
@@ -119,7 +120,8 @@ class Traffic:
     @property
     def html(self) -> str:
         """The results as HTML."""
-        return load_html(self._title, self._tally, self._end, marks_of(self._cluster))
+        marks = marks_of(self._cluster, policy=None if self._lab is None else self._lab._help)
+        return load_html(self._title, self._tally, self._end, marks)
 
     def __str__(self) -> str:
         return self.text

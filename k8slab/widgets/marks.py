@@ -73,8 +73,9 @@ class Marks:
         self.read_changes()
         entries = [*self._lab.cluster.told, *self._lab.cluster.journal][-3 * MOST :]
         inputs = input_marks(self._lab.cluster, entries)[-MOST:]
-        # The journal of an incident or an exam includes the cause, which a label would show without a request.
-        inputs = self._lab._help.advice(inputs, [mark._replace(label="") for mark in inputs])
+        # The journal of an incident or an exam includes the cause, which a label or a tooltip would show.
+        unnamed = [Mark(mark.time, "command", _("a command or a fault"), "") for mark in inputs]
+        inputs = self._lab._help.advice(inputs, unnamed)
         return sorted([*inputs, *self._events, *outage_marks(self._lab)[-MOST:]], key=lambda mark: mark.time)
 
 

@@ -309,4 +309,4 @@ class LoadView(Traffic, LiveHTML):
     __init__ = LiveHTML.__init__
 
     def _render(self) -> Traffic:
-        return Traffic(self._cluster, self._load)
+        return Traffic(self._cluster, self._load, self._lab)

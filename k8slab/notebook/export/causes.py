@@ -17,7 +17,6 @@ from k8slab.notebook.export.moment import Moment, inputs_of
 from k8slab.notebook.export.objects import target_of
 
 if TYPE_CHECKING:
-    from k8slab.engine.cluster.cluster import Cluster
     from k8slab.explain.analysis.findings import Finding
     from k8slab.notebook.export.masking import ReplayMask
     from k8slab.notebook.export.parts import Lab
@@ -27,17 +26,20 @@ if TYPE_CHECKING:
 MAX_DIAGNOSED = 30
 
 
-def recorded_causes(cluster: Cluster, keys: Mapping[str, str], end: Moment, mask: ReplayMask) -> dict[str, Any]:
+def recorded_causes(lab: Lab, keys: Mapping[str, str], end: Moment, mask: ReplayMask) -> dict[str, Any]:
     """Return each object's ``own`` revisions, and the ``writes`` of those revisions and of all their causes.
 
     The front end follows the causes itself, because a chain for each object would repeat most writes many times.
     """
+    cluster = lab.cluster
     own = {
         target: [version.mod_revision for version in cluster.store.versions(key, end.revision)]
         for target, key in keys.items()
     }
     revisions = [revision for each in own.values() for revision in each]
-    graph = shared_cause_graph(cluster.history, revisions, inputs_of(cluster)[: end.inputs])
+    # The inputs name the fault behind a node's failure, which is the cause in an exam or an incident.
+    inputs = lab._help.advice(inputs_of(cluster)[: end.inputs], [])
+    graph = shared_cause_graph(cluster.history, revisions, inputs)
     graph.remove_nodes_from([revision for revision, key in graph.nodes(data="key") if not mask.scope.includes_key(key)])
     writes = {}
     for revision, data in graph.nodes(data=True):

@@ -92,7 +92,7 @@ class Recorder:
 
     def details(self) -> dict[str, Any]:
         """Return what the inspector shows of the objects in all parts so far."""
-        causes = recorded_causes(self._cluster, self._objects.keys, self._end, self.mask)
+        causes = recorded_causes(self._lab, self._objects.keys, self._end, self.mask)
         usage = self._objects.usage(self._start.time, self._end.time)
         return {"cards": self._objects.cards, "usage": usage, **causes}
 

@@ -215,7 +215,7 @@ class Networked(Objects):
         from k8slab.notebook.lab.composable import composable
         from k8slab.widgets.load import Traffic
 
-        return composable("LoadView", self, Traffic(self.cluster, load), **traits)
+        return composable("LoadView", self, Traffic(self.cluster, load, self), **traits)
 
     def _url(self, target: str, namespace: str) -> str:
         """Return the URL for a target. A Service without a port uses its first port."""

@@ -176,8 +176,7 @@ class NodeAccess:
             case node_queries.InitObjects():
                 return founding(cluster, kubelet)
             case node_queries.SetPort(verb, port):
-                change = cluster.faults.close_port if verb == "close" else cluster.faults.open_port
-                return change(self.machine.name, port)
+                return cluster.faults.apply(f"{verb}_port", self.machine.name, str(port))
             case queries.Processes() | node_queries.NodeProcesses():
                 return sorted([*self.host.answer(node_queries.NodeProcesses()), *self.background.processes()])
             case image_queries.ImageQuery():

@@ -175,6 +175,11 @@ def test_a_replay_closes_the_port_and_does_not_repeat_the_warning(lab, capsys, t
     assert capsys.readouterr().err == ""
 
 
+def test_a_firewall_command_on_a_node_prints_only_its_own_output(lab, capsys):
+    lab.node("worker-2").run("iptables -A INPUT -p udp --dport 8472 -j DROP")
+    assert list(lab.cluster.cni.links.closed) == [("worker-2", 8472)] and capsys.readouterr().err == ""
+
+
 def test_the_faults_endpoint_returns_the_warning(lab, capsys):
     def close(port):
         return inflict(lab.cluster, json.dumps({"verb": "close_port", "targets": ["worker-2", port]}).encode())

@@ -131,6 +131,9 @@ def live_view(lab, mode):
         projector.enter(mode, "", None)
         projector.leave()
         assert sent or times or mode == "board"
+        if mode == "board":
+            view.send = lambda content, buffers=None: sent.append(content)
+            view._show_marks()
         return [sent, *(view._interactive.draw(past, is_live=True) for past in times), view]
 
 
@@ -147,6 +150,17 @@ def inspector(lab):
 def explain(lab):
     decision = lab.explain("pod/big", node="worker-1")
     return decision, decision.source.explain(), decision.source.ask(-1, "worker-1"), decision.live()
+
+
+def traffic(lab):
+    """Return a load's first picture and a later one. A load's chart marks only what happens while it runs."""
+    fork = lab.fork()
+    load = fork.traffic("svc/web", rps=1)
+    fork.run("1s")
+    fork.faults.close_port("worker-1", 4711)
+    fork.kubectl("label configmap settings late=yes", echo=False)
+    fork.run("1s")
+    return contents(load), fork.loads
 
 
 def terminal(lab):
@@ -170,8 +184,9 @@ def cells(lab):
 
 #: The advice that each mode of the live view gives on an ordinary lab.
 BY_MODE = {
-    **dict.fromkeys(("board", "traffic", "owners", "control-plane", "request-path", "etcd"), ""),
-    **{"chart": MARKS, "map": "diagnosis", "pod": "pod", "access": "access namesake", "reachability": "packet"},
+    **dict.fromkeys(("traffic", "owners", "control-plane", "request-path", "etcd"), ""),
+    **dict.fromkeys(("board", "chart"), MARKS),
+    **{"map": "diagnosis", "pod": "pod", "access": "access namesake", "reachability": "packet"},
 }
 #: The members of `Lab` that show something, each with a call and the advice that it gives on an ordinary lab.
 VIEWS = {
@@ -194,7 +209,7 @@ VIEWS = {
     "recovery": (lambda lab: lab.recovery("deployment/web"), MARKS),
     "request_path": (lambda lab: lab.request_path(), ""),
     "shell": (terminal, "typo deletion"),
-    "traffic": (lambda lab: lab.fork().traffic("svc/web", duration="1s"), ""),
+    "traffic": (traffic, MARKS),
     "view": (inspector, "diagnosis scheduler"),
     "why": (lambda lab: lab.why("pod/big"), "diagnosis"),
     **{f"mode {mode}": (lambda lab, mode=mode: live_view(lab, mode), kinds) for mode, kinds in BY_MODE.items()},
@@ -277,7 +292,7 @@ def without_kubelet():
 
 
 #: The views of a chain of causes.
-CHAINS = {"why": lambda lab: lab.why("node/worker-1")}
+CHAINS = {"why": lambda lab: lab.why("node/worker-1"), "export": lambda lab: all_text(replay_page(lab))}
 
 
 @pytest.mark.parametrize("name", CHAINS)
@@ -286,7 +301,7 @@ def test_a_chain_of_causes_starts_with_the_fault_only_on_an_ordinary_lab(without
     lab = without_kubelet.fork()
     lab._help = HelpPolicy(mode)
     text = contents(CHAINS[name](lab))
-    assert "node-lifecycle-controller" in text and ("faults.crash" in text) == (mode == "on")
+    assert "node-lifecycle-controller" in text and ("kubelet crashed" in text) == (mode == "on")
 
 
 def test_an_exam_keeps_the_observations(exam_lab):

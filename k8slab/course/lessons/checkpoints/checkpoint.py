@@ -89,7 +89,7 @@ def _is_copied(value: object) -> bool:
 
 
 def _without_widget(value: object) -> object:
-    return Traffic(value._cluster, value._load) if isinstance(value, Traffic) else value
+    return Traffic(value._cluster, value._load, value._lab) if isinstance(value, Traffic) else value
 
 
 def _mould(states: list[Variables], parts: Variables) -> tuple[Mould, set[str]]:
