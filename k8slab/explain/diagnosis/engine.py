@@ -16,7 +16,7 @@ from k8slab.explain.analysis.near_misses import absence
 from k8slab.explain.analysis.observer import Observer, Subject
 from k8slab.explain.analysis.trial import Trials
 from k8slab.explain.diagnosis.complaint.causes import explain
-from k8slab.explain.diagnosis.complaint.report import Complaint, reports_of, without_secrets
+from k8slab.explain.diagnosis.complaint.report import Complaint, Report, reports_of, without_secrets
 from k8slab.explain.diagnosis.coverage import coverage, failed_tests
 from k8slab.explain.diagnosis.ignored_settings import with_doubt
 from k8slab.explain.diagnosis.rules import RULES, examine, outages
@@ -34,13 +34,12 @@ def diagnose(
 ) -> Diagnosis:
     """Diagnose a request, an object (``kind/name``), a namespace or the cluster, as ``Lab.diagnose`` describes."""
     with lab.cluster.gate.lock:
-        of_request = _of_request(lab, complaint, verify) if complaint else None
-        if of_request is not None and target:
-            return of_request
+        if complaint and complaint.is_named:
+            return _of_request(complaint, reports_of(lab, complaint, None), verify)
         view = Observer(lab, examine)
         result = _examined(view, _resolve(lab, view, target, namespace or "default") if target else None, namespace)
         table, notes = Table(view), [*result.notes, *withdrawn_images(view)]
-        if of_request is not None:
+        if complaint and (of_request := _of_last_request(lab, complaint, result, verify)):
             return _joined(of_request, replace(result, notes=notes), lab, table, verify)
         if not result.findings:
             if not any(one.is_failure for one in result.notes):
@@ -49,22 +48,23 @@ def diagnose(
         return replace(result, findings=_judged(lab, table, result.findings, namespace, verify), notes=notes)
 
 
-def _of_request(lab: Subject, complaint: Complaint, verify: bool) -> Diagnosis | None:
-    """Diagnose a request. Return None if the user did not ask about it, and it works or cannot be repeated."""
-    findings, notes, tried = list[Finding](), list[Finding](), list[str]()
+def _of_last_request(lab: Subject, complaint: Complaint, cluster: Diagnosis, verify: bool) -> Diagnosis | None:
+    """Diagnose the user's last failed request. Return None if it works now, or cannot be repeated."""
     try:
-        reports = reports_of(lab, complaint)
+        reports = reports_of(lab, complaint, cluster)
     except K8sLabError:
-        if complaint.is_named:
-            raise
         return None
+    found = _of_request(complaint, reports, verify)
+    return found if any(one.request for one in (*found.findings, *found.notes)) else None
+
+
+def _of_request(complaint: Complaint, reports: list[Report], verify: bool) -> Diagnosis:
+    findings, notes, tried = list[Finding](), list[Finding](), list[str]()
     for report in reports:
         found = [with_doubt(report.view, one) for one in _merged(report.found)]
         findings += _judged(report.lab, Table(report.view), problems(found), None, verify)
         notes += [one for one in found if one.level != PROBLEM]
         tried.append(report.tried)
-    if not complaint.is_named and not any(one.request for one in (*findings, *notes)):
-        return None
     result = Diagnosis(findings, notes, complaint.request.url, tuple(tried))
     return without_secrets(reports[0].view, complaint.request, result)
 

@@ -103,7 +103,7 @@ class Explanation(Networked, Travel):
         Args:
             target: The URL of a request that fails, or an object as ``kind/name``. Without a target, every object in
                 ``namespace`` is diagnosed. Without a namespace too, your last failed request and every object of the
-                cluster are diagnosed.
+                cluster are diagnosed. A failure that may be intended, such as a denial, is then only a note.
             namespace: The target's or the source's namespace, by default ``lab.namespace``. Without a target, the
                 default is all.
             source: Where the request comes from: a Pod (``"pod/client"``), a workload's Pod (``"deployment/web"``), a

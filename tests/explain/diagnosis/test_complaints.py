@@ -180,16 +180,58 @@ def test_a_fix_that_repairs_the_service_but_not_the_request_is_not_verified(lab)
 def test_without_arguments_the_last_failed_request_is_explained(lab, command, source):
     run(lab, command)
     found = lab.diagnose()
-    assert "has no port 80" in found.findings[0].sentence
-    assert source in found.coverage[0]
-    assert not lab.diagnose(namespace="default").findings
-
-
-def test_a_failed_request_becomes_a_note_once_another_has_worked(lab):
-    run(lab, "kubectl exec -n other client -- sh -c 'wget -qO- web:8000; wget -qO- web.default:8000'")
-    found = lab.diagnose()
     assert not found.findings
-    assert "no Service `web`" in found.notes[0].sentence
+    assert "has no port 80" in found.notes[0].sentence
+    assert ":8000`." in found.notes[0].details[-1]
+    assert source in found.coverage[0]
+    assert "has no port 80" not in str(lab.diagnose(namespace="default"))
+
+
+def add_policy(lab, app, peers):
+    spec = {"podSelector": {"matchLabels": {"app": app}}, "ingress": [{"from": peers}]}
+    policy = {"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": {"name": app}, "spec": spec}
+    lab.apply(json.dumps(policy), echo=False)
+    lab.run("2s")
+
+
+@pytest.mark.parametrize(
+    ("client", "url", "cause"),
+    [
+        ("kubectl exec -n other client -- wget -T 1 -qO-", "http://api.default:3000", "NetworkPolicy `api`"),
+        ("kubectl exec -n other client -- wget -T 1 -qO-", "http://web.default:8000/gone", "status 404"),
+        ("kubectl exec -n other client -- wget -T 1 -qO-", "http://web:8000", "no Service `web`"),
+        ("curl -k", "https://localhost:6443/api/v1/secrets", "status 403"),
+    ],
+)
+def test_a_failure_that_may_be_intended_is_a_finding_only_for_its_url(lab, client, url, cause):
+    add_policy(lab, "api", [{"podSelector": {}}])
+    run(lab, f"{client} {url}")
+    found = lab.diagnose(verify=False)
+    assert not found.findings
+    assert cause in found.notes[0].sentence and cause in found.text and "Note: " in found.html
+    assert cause in lab.diagnose(url, verify=False).findings[0].sentence
+
+
+def test_a_broken_object_stays_a_finding_beside_an_intended_denial(lab):
+    add_policy(lab, "api", [{"podSelector": {}}])
+    run(lab, "kubectl set selector service web app=wbe; sleep 5")
+    run(lab, "kubectl exec -n other client -- wget -T 1 -qO- web.default:8000")
+    [broken] = lab.diagnose(verify=False).findings
+    assert (broken.field, broken.request.url) == ("spec.selector", "http://web.default:8000")
+    run(lab, "kubectl exec -n other client -- wget -T 1 -qO- api.default:3000")
+    found = lab.diagnose(verify=False)
+    assert [one.object for one in found.findings] == ["Service/web"]
+    assert 'run `lab.diagnose("http://api.default:3000")`' in found.notes[0].details[-1]
+
+
+def test_a_server_error_becomes_a_note_once_another_request_has_worked(lab):
+    run(lab, "kubectl run info --image=ghcr.io/stefanprodan/podinfo:6.7.0 --port=9898 --expose; sleep 30")
+    run(lab, "kubectl exec -n other client -- wget -qO- info.default:9898/status/500")
+    assert "status 500" in lab.diagnose(verify=False).findings[0].sentence
+    run(lab, "kubectl exec -n other client -- wget -qO- info.default:9898")
+    found = lab.diagnose(verify=False)
+    assert not found.findings
+    assert "status 500" in found.notes[0].sentence
 
 
 def test_a_failed_request_that_works_now_is_not_mentioned(lab):
@@ -393,7 +435,7 @@ def test_a_ping_fails_only_for_a_service(lab):
     run(lab, f"ping -c 1 {address}")
     assert "ping" not in str(lab.diagnose())
     run(lab, "kubectl exec -n other client -- ping -c 1 -W 1 web.default")
-    assert "`web` does not answer `ping`" in lab.diagnose().findings[0].sentence
+    assert "`web` does not answer `ping`" in lab.diagnose().notes[0].sentence
 
 
 def test_the_local_port_of_a_port_forward_is_offered(lab):

@@ -14,7 +14,7 @@ from k8slab.engine.network.user_requests import UserRequest
 from k8slab.explain.analysis.behaviour.requests import worker_of
 from k8slab.explain.analysis.graph import key_of
 from k8slab.explain.analysis.observer import Observer
-from k8slab.programs.runtime.exchange import NO_NAME, REFUSED, Answer, HTTPRequest, is_loopback
+from k8slab.programs.runtime.exchange import NO_ANSWER, NO_NAME, REFUSED, Answer, HTTPRequest, is_loopback
 
 if TYPE_CHECKING:
     from k8slab.kube.api.core_v1 import Pod
@@ -234,5 +234,7 @@ def _to_itself(view: Observer, source: Source, host: str, message: HTTPRequest, 
 def ask_server(view: Observer, leg: Leg, **changes: Any) -> Answer:
     """Send a leg's request straight to its server, with other values for some of its fields."""
     message = leg.request._replace(port=leg.server_port, unheard=1)._replace(**changes)
-    answer: Answer = worker_of(view.cluster, leg.server).exchange(message)
+    # A static Pod, such as the API server, has no worker under the UID of its mirror Pod.
+    worker = worker_of(view.cluster, leg.server)
+    answer: Answer = worker.exchange(message) if worker else Answer(NO_ANSWER)
     return answer

@@ -17,6 +17,7 @@ from k8slab.explain.analysis.observer import Observer, Subject
 from k8slab.explain.analysis.secret_masking import MASK
 from k8slab.explain.diagnosis.complaint import routing, summary
 from k8slab.explain.diagnosis.complaint.causes import explain, rule_before
+from k8slab.explain.diagnosis.complaint.intent import unless_intended
 from k8slab.explain.diagnosis.complaint.sender import NEW_POD, from_new_pod, is_only_for_pods, with_sender
 from k8slab.explain.diagnosis.coverage import local_images
 from k8slab.explain.diagnosis.rules import examine, outages
@@ -47,9 +48,10 @@ class Report(NamedTuple):
     tried: str
 
 
-def reports_of(lab: Subject, complaint: Complaint) -> list[Report]:
+def reports_of(lab: Subject, complaint: Complaint, cluster: Diagnosis | None) -> list[Report]:
     """Repeat a request on a fork. If only Pods can use its address, repeat it from a new Pod too.
 
+    ``cluster`` is the diagnosis of all objects if the user has not asked about the request, and otherwise None.
     Raises K8sLabError if requests cannot be repeated.
     """
     if not lab.cluster.kubelets or lab.cluster.cni.names.imported:
@@ -57,31 +59,29 @@ def reports_of(lab: Subject, complaint: Complaint) -> list[Report]:
             _("A request cannot be repeated here, because the real programs do not run. Diagnose its Service instead.")
         )
     fork, request = with_sender(lab, complaint.request)
-    first = _report(fork, request, complaint)
+    first = _report(fork, request, cluster)
     if not is_only_for_pods(first.view, request):
         return [first]
     # A Service's name without a source more likely stands for a Pod's request than for a browser's.
     if not complaint.has_source and not is_address(request.host):
-        inside = _report(*from_new_pod(fork, request, complaint.namespace), complaint)
+        inside = _report(*from_new_pod(fork, request, complaint.namespace), cluster)
         return [inside._replace(tried=f"{inside.tried} " + _("This name does not work outside the cluster."))]
     try:
-        inside = _report(*from_new_pod(fork, request, complaint.namespace), complaint)
+        inside = _report(*from_new_pod(fork, request, complaint.namespace), cluster)
     except K8sLabError:
         return [first]
     known = {one.identity for one in first.found}
     return [first, inside._replace(found=[one for one in inside.found if one.identity not in known])]
 
 
-def _report(fork: Subject, request: UserRequest, complaint: Complaint) -> Report:
+def _report(fork: Subject, request: UserRequest, cluster: Diagnosis | None) -> Report:
     view = Observer(fork, examine)
     attempts = repeat(view, request)
     found = explain(view, request, attempts)
     if request.pod is not None and request.pod.metadata.name == NEW_POD:
         found = [_for_any_pod(one) for one in found]
-    if not complaint.is_named:
-        # The user may have tested that a request is rejected, or corrected it since.
-        is_meant = request.is_latest and attempts[0].status not in (401, 403)
-        found = [one.note(unless=is_meant or bool(one.affected)) for one in found]
+    if cluster is not None:
+        found = unless_intended(view, request, attempts, found, cluster)
     elif not found:
         found = [*_on_the_path(view, attempts[0].legs), *summary.assumptions(view, attempts[0])]
     untested = [] if any(one.has_failed for one in attempts) else local_images(view, attempts[0].servers)
