@@ -207,6 +207,16 @@ class Clock:
         self.now = max(self.now, when)
         return True
 
+    def postpone(self, when: int) -> None:
+        """Move all earlier timers to ``when``, in their order, so that a periodic task runs once for the whole gap.
+
+        The journal does not record this, so it is only for a fork that is thrown away.
+        """
+        for timer in sorted((one for one in self._heap if one[0] < when), key=lambda one: one[:2]):
+            timer[0], timer[1] = when, self._seq
+            self._seq += 1
+        heapify(self._heap)
+
     def run_for(self, delay: int) -> None:
         """Run for ``delay`` microseconds of virtual time."""
         self.run_until(self.now + delay)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import posixpath
 import re
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Hashable, Set
 from copy import copy
 from typing import TYPE_CHECKING, Any, Self
 
@@ -13,9 +13,7 @@ from k8slab.base import textfile
 from k8slab.base.i18n import _
 from k8slab.base.pki.x509 import Authority
 from k8slab.base.sim.clock import MILLISECOND
-from k8slab.base.sim.timestamps import parse_rfc3339
 from k8slab.engine.cluster.controlplane.expiry import server_expiry_error
-from k8slab.kube.api.conditions import is_true
 from k8slab.kube.api.request import Response, UserInfo
 from k8slab.kube.apiserver.tokens.issuer import TokenError
 from k8slab.notebook.terminal.caller import host_disk, host_network
@@ -27,6 +25,7 @@ from k8slab.notebook.terminal.untrusted_access import current_access
 from k8slab.programs.runtime.filesystem import INSTALLED
 
 if TYPE_CHECKING:
+    from k8slab.kube.apiserver.server import APIServer
     from k8slab.notebook.terminal.editor import Editor
     from k8slab.notebook.terminal.parts import Lab
     from k8slab.programs.kubectl.disk import Disk
@@ -111,21 +110,11 @@ class Session:
         """Advance virtual time until ``predicate()`` holds, for at most ``timeout_us`` microseconds."""
         return self._cluster.run_until(predicate, timeout_us)
 
-    def remaining_grace_period(self, namespace: str | None, name: str | None) -> int:
-        """Return the microseconds until the last grace period of some terminating Pods ends. None selects all.
+    def time_of_change(self, state_of: Callable[[APIServer], Hashable], known: Set[Hashable], end: int) -> int | None:
+        """Return a lab time up to which a new state is worth waiting for, or None if there is none before `end`."""
+        from k8slab.notebook.terminal.forecast import time_of_change
 
-        A Pod on a node that is not ready does not count, because no kubelet will confirm that it has stopped.
-        """
-        server, now = self._cluster.server, self.clock.unix_us
-        with self._cluster.gate.lock:
-            nodes, pods = server.peek_all("nodes"), server.peek_all("pods", namespace)
-        ready = {node.metadata.name for node in nodes if node.status and is_true(node.status.conditions, "Ready")}
-        ends = [
-            parse_rfc3339(pod.metadata.deletionTimestamp)
-            for pod in pods
-            if pod.metadata.deletionTimestamp and name in (None, pod.metadata.name) and pod.spec.nodeName in ready
-        ]
-        return int(max([now, *ends]) - now)
+        return time_of_change(self._lab, state_of, known, end)
 
     def page(self, path: str, query: bytes) -> Response:
         """Return the API server's response for a path that belongs to no resource, such as `/metrics`."""

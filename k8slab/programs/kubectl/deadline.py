@@ -2,16 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Hashable
 from typing import Any
 
 from k8slab.base.sim.clock import MINUTE
+from k8slab.errors import ApiError
 from k8slab.programs.kubectl import duration
 from k8slab.programs.kubectl.invocation import FOREVER_US
 from k8slab.programs.kubectl.manifests import Info
 from k8slab.programs.kubectl.waiting import Steps, Until, is_live
 
-#: How long a command in a cell waits without progress. A longer wait would block the cell and erase the history.
+#: How long a command in a cell waits without progress before it checks whether more waiting can help.
 CELL_TIMEOUT = 10 * MINUTE
 STOPPED_WAITING = "k8slab: the lab stopped waiting. To set another time limit, use --timeout"
 
@@ -19,8 +20,8 @@ STOPPED_WAITING = "k8slab: the lab stopped waiting. To set another time limit, u
 class Deadline:
     """The moment at which a command stops waiting.
 
-    `--timeout` sets it. Otherwise it is one day away, and in a cell `CELL_TIMEOUT` after the last progress or the end
-    of the Pods' grace periods.
+    `--timeout` sets it. Otherwise it is one day after the last progress. A cell stops after `CELL_TIMEOUT` if its
+    session forecasts no progress for that day, because the wait would block the cell and erase the history.
 
     Attributes:
         has_passed: Whether a wait has reached the deadline. Later waits then end at once.
@@ -29,51 +30,55 @@ class Deadline:
     def __init__(self, inv: Any) -> None:
         self._inv, self._clock = inv, inv.session.clock
         self._timeout = duration.parse(inv.flags["timeout"])
-        self._latest: int = self._clock.now + (self._timeout or FOREVER_US)
-        # A terminal has Ctrl-C, and a container's session blocks no cell and cannot look up grace periods.
-        self._is_cell = hasattr(inv.session, "remaining_grace_period") and not is_live(inv)
-        self._end = self._check_at = self._latest
+        # A terminal has Ctrl-C, and a container's session blocks no cell and has no forecast.
+        self._is_cell = hasattr(inv.session, "time_of_change") and not is_live(inv)
+        self._end: int = self._clock.now + self._timeout
+        self._check_at = self._end
+        self._known: set[Hashable] = set()
         self.has_passed = False
-        if self._is_cell and not self._timeout:
-            self._end = self._clock.now
+        self.restart()
+
+    def restart(self) -> None:
+        """Start the time limit again after progress."""
+        if not self._timeout:
+            self._end = self._clock.now + FOREVER_US
+            self._check_at = self._clock.now + CELL_TIMEOUT if self._is_cell else self._end
+
+    def note(self, state: Hashable) -> None:
+        """Start the time limit again if a state is new. Pods that keep crashing only repeat earlier states."""
+        if state not in self._known:
+            self._known.add(state)
             self.restart()
 
-    def restart(self, delay_us: int = 0) -> None:
-        """Start the time limit again after progress. `delay_us` is the time that the next step is known to need."""
-        if self._is_cell and not self._timeout and not self.has_passed:
-            self._extend(delay_us)
-            # By this time, a deletion has reached the dependent Pods, and a failed node has become NotReady.
-            self._check_at = self._clock.now + CELL_TIMEOUT // 2
-
-    def _extend(self, delay_us: int) -> None:
-        self._end = min(max(self._end, self._clock.now + delay_us + CELL_TIMEOUT), self._latest)
-
     def wait(
-        self, predicate: Callable[[], object], infos: Sequence[Info], deleted: dict[str, Any] | None = None
+        self,
+        predicate: Callable[[], object],
+        state_of: Callable[[Any], Hashable],
+        deleted: dict[str, Any] | None = None,
     ) -> Steps[bool]:
-        """Wait until a predicate holds, and return whether it does. `infos` are the objects that the command awaits."""
+        """Wait until a predicate holds, and return whether it does.
+
+        `state_of` reads the state of the awaited objects from the API server of a fork. A new state is progress.
+        """
         while not self.has_passed:
-            moment = min(self._check_at, self._end)
-            if (yield Until(predicate, max(moment - self._clock.now, 0), deleted)):
+            if (yield Until(predicate, max(self._check_at - self._clock.now, 0), deleted)):
                 return True
             # The session ends a wait early if the script's own time is up.
-            if moment == self._end or self._clock.now < moment:
-                self.has_passed = True
-                if not self._timeout:
-                    self._inv.complain(STOPPED_WAITING)
-            else:
-                self._check_at = self._latest
-                self._allow_grace_periods(infos)
+            may_go_on = self._check_at <= self._clock.now < self._end
+            expected = self._inv.session.time_of_change(state_of, self._known, self._end) if may_go_on else None
+            if expected is not None:
+                self._check_at = min(expected + CELL_TIMEOUT, self._end)
+                continue
+            self.has_passed = True
+            if not self._timeout:
+                self._inv.complain(STOPPED_WAITING)
         return False
 
-    def _allow_grace_periods(self, infos: Sequence[Info]) -> None:
-        for namespace, name in dict.fromkeys(map(_related_pods, infos)):
-            if remaining := self._inv.session.remaining_grace_period(namespace, name):
-                self._extend(remaining)
 
-
-def _related_pods(info: Info) -> tuple[str | None, str | None]:
-    """Return the namespace and name of the Pods whose termination an object may wait for. None stands for all."""
-    if info.resource.group_resource == "namespaces":
-        return info.name, None
-    return info.namespace, info.name if info.resource.group_resource == "pods" else None
+def stored(server: Any, info: Info) -> Any:
+    """Return an object from the storage of a fork's API server, or None if it does not exist."""
+    resource = info.resource
+    try:
+        return server.peek(resource.plural, info.name, info.namespace, resource.group, resource.version)
+    except ApiError:  # Its CustomResourceDefinition is gone.
+        return None

@@ -72,6 +72,17 @@ def tails_file(node: Node) -> bool:
     return words[:1] == ["tail"] and _blocks_forever(node) and not {"/dev/null", "-F"} & {*words}
 
 
+@lru_cache(maxsize=1024)
+def has_while_loop(node: Node) -> bool:
+    """Return whether a script has a `while` or `until` loop, which unlike a `for` loop may never end.
+
+    >>> from k8slab.programs.shell.syntax import parse
+    >>> has_while_loop(parse("until nslookup db; do sleep 2; done")), has_while_loop(parse("for i in 1 2; do :; done"))
+    (True, False)
+    """
+    return node[:1] == ("while",) or any(has_while_loop(part) for part in node if isinstance(part, tuple))
+
+
 def spins(node: Node) -> bool:
     """Return whether a loop is a busy loop that does nothing, such as `while true; do :; done`."""
     return node[0] == "while" and only_waits(node[1]) and only_waits(node[2]) and not _mentions(node, ("sleep",))

@@ -1,10 +1,14 @@
-"""Commands that cannot finish in a cell stop after ten minutes in all, and those that can finish do."""
+"""Commands that cannot finish in a cell stop after ten minutes in all, and those that can finish do.
+
+Real kubectl has no time limit here, so the expected times follow from the manifests.
+"""
 
 import json
 
 import pytest
 
 from k8slab import Lab
+from k8slab.notebook.terminal import forecast
 from k8slab.notebook.terminal.command_line import run_script
 from tests.notebook.terminal.terminal_user import User
 
@@ -83,7 +87,7 @@ def test_a_grace_period_on_a_failed_node_is_not_awaited():
     lab = lab_with(pod("a", 20_000), pod("b", 900, "worker-2"), workers=2)
     lab.fail_node("worker-1")
     output, seconds = timed(lab, "delete pods a b")
-    assert seconds < 900 + 601 and STOPPED in output.stderr
+    assert seconds < 900 + 610 and STOPPED in output.stderr
     assert "pods/a" in output.stderr and "pods/b" not in output.stderr
 
 
@@ -109,6 +113,88 @@ def test_a_slow_rollout_finishes():
     lab = lab_with(workload("StatefulSet", replicas=5, minReadySeconds=300))
     output, seconds = timed(lab, "rollout status statefulset/web")
     assert output.exit_code == 0 and seconds > 1100
+
+
+def slow_start(seconds, **spec):
+    made = workload("StatefulSet", **spec)
+    probe = {"exec": {"command": ["true"]}, "initialDelaySeconds": seconds}
+    made["spec"]["template"]["spec"]["containers"][0]["readinessProbe"] = probe
+    return made
+
+
+def with_init_script(script):
+    made = workload("StatefulSet")
+    made["spec"]["template"]["spec"]["initContainers"] = [SLEEPER | {"name": "init", "command": ["sh", "-c", script]}]
+    return made
+
+
+@pytest.mark.parametrize("slow", [slow_start(2000), with_init_script("sleep 2000")], ids=["probe", "init"])
+def test_a_slow_start_is_awaited(slow):
+    output, seconds = timed(lab_with(slow), "rollout status statefulset/web")
+    assert output.exit_code == 0 and 1980 <= seconds < 2030
+
+
+def test_each_replica_may_take_a_day():
+    output, seconds = timed(lab_with(slow_start(50_000, replicas=2)), "rollout status statefulset/web")
+    assert output.exit_code == 0 and seconds > 99_900
+
+
+def test_a_forecast_in_samples_finds_a_late_change(monkeypatch):
+    monkeypatch.setattr(forecast, "MAX_TIMERS", 0)
+    output, seconds = timed(lab_with(slow_start(5000)), "rollout status statefulset/web")
+    assert output.exit_code == 0 and 4980 <= seconds < 5030
+
+
+def test_a_suspended_script_is_awaited_if_another_pod_changes(monkeypatch):
+    monkeypatch.setattr(forecast, "MAX_POLLING", 0)
+    server = pod("db", 1)
+    server["metadata"]["labels"] = {"app": "db"}
+    probe = {"httpGet": {"port": 80}, "initialDelaySeconds": 1500}
+    server["spec"]["containers"] = [{"name": "db", "image": "nginx:1.29", "readinessProbe": probe}]
+    lab = lab_with(server, with_init_script("until wget -T 1 -qO- db; do sleep 60; done"))
+    lab.kubectl("expose pod db --port=80", echo=False)
+    output, seconds = timed(lab, "rollout status statefulset/web")
+    assert output.exit_code == 0 and 1480 <= seconds < 1600
+
+
+def test_a_script_that_polls_in_vain_is_not_awaited():
+    lab = lab_with(with_init_script("until nslookup db; do sleep 60; done"))
+    output, seconds = timed(lab, "rollout status statefulset/web")
+    assert seconds < 700 and STOPPED in output.stderr
+
+
+def test_a_finalizer_that_your_controller_removes_late_is_awaited():
+    lab, times = lab_with(config_map("a"), workers=0), []
+
+    @lab.controller(watch="configmaps")
+    def release(client, request):
+        if request.name == "a":
+            times.append(lab.now)
+            if lab.now < 1500:
+                return 500
+            if client.list("configmaps", namespace="shop", field_selector="metadata.name=a"):
+                client.patch("configmaps", "a", {"metadata": {"finalizers": None}}, namespace="shop")
+        return None
+
+    output, seconds = timed(lab, "delete configmap a")
+    assert output.exit_code == 0 and 1470 <= seconds < 2000
+    # A call on the fork would have seen the time at which the command made its forecast.
+    assert not [one for one in times if 600 < one < 650]
+
+
+def test_an_idle_controller_of_yours_is_not_awaited():
+    lab = lab_with(config_map("a"), workers=0)
+    lab.controller(lambda client, request: None, watch="configmaps", name="idle")
+    output, seconds = timed(lab, "delete configmap a")
+    assert seconds < 601 and STOPPED in output.stderr
+
+
+def test_the_forecast_changes_nothing():
+    labs = [lab_with(config_map("a"), workload("Deployment")) for _ in range(2)]
+    for lab, flag in zip(labs, ("", "--timeout=10m"), strict=True):
+        timed(lab, f"delete configmap a {flag}")
+        lab.run("1m")
+    assert len({(lab.now, lab.cluster.store.revision, lab.clock.fired) for lab in labs}) == 1
 
 
 def test_a_background_delete_that_cannot_finish_keeps_running():

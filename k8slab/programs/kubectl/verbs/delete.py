@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import Any
 
 from k8slab.errors import ApiError
 from k8slab.programs.kubectl import builder
 from k8slab.programs.kubectl.command import Command
-from k8slab.programs.kubectl.deadline import Deadline
+from k8slab.programs.kubectl.deadline import Deadline, stored
 from k8slab.programs.kubectl.failure import CommandError, raise_all, with_source
 from k8slab.programs.kubectl.flags import ALL_NAMESPACES, DRY_RUN, FILES, SELECTOR, boolean, integer, period, text
 from k8slab.programs.kubectl.manifests import Info
@@ -140,7 +141,7 @@ def erase(inv: Any, info: Info) -> str:
 
 def wait_gone(inv: Any, deleted: list[tuple[Info, str]], deadline: Deadline) -> Steps[list[Info]]:
     """Wait until the objects with these UIDs are gone, and return those that remain at the deadline."""
-    infos, remaining = [info for info, _uid in deleted], []
+    remaining = []
     for info, uid in deleted:
         if gone(inv, info, uid):
             continue
@@ -148,11 +149,22 @@ def wait_gone(inv: Any, deleted: list[tuple[Info, str]], deadline: Deadline) -> 
         watch = inv.access.watch(info.resource, collector.receive, info.namespace, fields=f"metadata.name={info.name}")
         try:
             # The object may disappear between the get and the watch, so every event triggers another get.
-            if not (yield from deadline.wait(_Gone(inv, info, uid, collector), infos, _named(info))):
+            if (
+                yield from deadline.wait(
+                    _Gone(inv, info, uid, collector), partial(_count_existing, deleted), _named(info)
+                )
+            ):
+                deadline.restart()
+            else:
                 remaining.append(info)
         finally:
             watch.stop()
     return remaining
+
+
+def _count_existing(deleted: list[tuple[Info, str]], server: Any) -> int:
+    found = ((stored(server, info), uid) for info, uid in deleted)
+    return sum(obj is not None and obj.metadata.uid == uid for obj, uid in found)
 
 
 def timed_out(info: Info) -> CommandError:

@@ -2,20 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Hashable
+from functools import partial
 from typing import Any
 
-from k8slab.base.sim.clock import SECOND
 from k8slab.errors import ApiError
+from k8slab.kube.api.codec import to_dict
 from k8slab.kube.api.request import JSON_PATCH, STRATEGIC_MERGE_PATCH
 from k8slab.programs.kubectl import builder, tabular
 from k8slab.programs.kubectl.command import Command
-from k8slab.programs.kubectl.deadline import Deadline
+from k8slab.programs.kubectl.deadline import Deadline, stored
 from k8slab.programs.kubectl.describe.template import describe_template
 from k8slab.programs.kubectl.describe.writer import Writer
 from k8slab.programs.kubectl.failure import CommandError, raise_all
 from k8slab.programs.kubectl.flags import DRY_RUN, FILES, PRINT, SELECTOR, Flag, boolean, integer, manager, period
-from k8slab.programs.kubectl.invocation import FOREVER_US
 from k8slab.programs.kubectl.lastapplied import ANNOTATION as LAST_APPLIED
 from k8slab.programs.kubectl.manifests import Info
 from k8slab.programs.kubectl.printers import Printer
@@ -51,7 +51,6 @@ def _follow_status(inv: Any, info: Info) -> Steps[None]:
     collector = Collector()
     watch = inv.access.watch(info.resource, collector.receive, info.namespace, fields=f"metadata.name={info.name}")
     deadline, last = Deadline(inv), None
-    known_counts: set[tuple[tuple[str, int], ...]] = set()
     try:
         while True:
             obj = inv.access.get(info.resource, info.name, info.namespace)
@@ -62,10 +61,7 @@ def _follow_status(inv: Any, info: Info) -> Steps[None]:
                 inv.print(text)
                 if done or not inv.flags["watch"]:
                     return
-            # Pods that keep crashing repeat earlier counts, which is no progress.
-            if (counts := _replica_counts(obj)) not in known_counts:
-                known_counts.add(counts)
-                deadline.restart(_step_time(obj["spec"]))
+            deadline.note(_state(obj))
             yield from _await_news(info, collector, seen, deadline)
     except ApiError as error:
         raise CommandError("object has been deleted") if error.reason == "NotFound" and last else error from None
@@ -74,20 +70,22 @@ def _follow_status(inv: Any, info: Info) -> Steps[None]:
 
 
 def _await_news(info: Info, collector: Collector, seen: int, deadline: Deadline) -> Steps[None]:
-    if not (yield from deadline.wait(lambda: len(collector.events) > seen, [info])):
+    if not (yield from deadline.wait(lambda: len(collector.events) > seen, partial(_stored_state, info))):
         raise CommandError("timed out waiting for the condition")
 
 
-def _replica_counts(obj: dict[str, Any]) -> tuple[tuple[str, int], ...]:
-    return tuple((key, value) for key, value in (obj.get("status") or {}).items() if isinstance(value, int))
+def _state(obj: dict[str, Any]) -> Hashable:
+    """Return how far a rollout is: the numbers in the workload's status, and the line or the error for them."""
+    counts = frozenset((key, value) for key, value in (obj.get("status") or {}).items() if isinstance(value, int))
+    try:
+        return counts, rollout_message(obj)
+    except CommandError as error:
+        return counts, str(error)
 
 
-def _step_time(spec: dict[str, Any]) -> int:
-    """Return the microseconds that a workload's spec allows for one step of a rollout."""
-    progress_deadline: int = (spec.get("progressDeadlineSeconds") or 0) * SECOND
-    if spec.get("paused") or progress_deadline >= FOREVER_US:  # The controller reports no failure in these cases.
-        progress_deadline = 0
-    return max(progress_deadline, int(spec.get("minReadySeconds") or 0) * SECOND)
+def _stored_state(info: Info, server: Any) -> Hashable:
+    obj = stored(server, info)
+    return None if obj is None else _state(to_dict(obj))
 
 
 def _history(inv: Any) -> None:
