@@ -14,7 +14,7 @@ from k8slab.errors import K8sLabError
 from k8slab.explain.views.interactive import CHOICES, INTERACTIVE
 
 #: The options of a view, each with its default.
-OPTIONS: dict[str, Any] = {"mode": "board", "namespace": "", "system": True, "theme": "auto", "height": None}
+OPTIONS: dict[str, Any] = {"mode": "board", "namespace": "", "system": None, "theme": "auto", "height": None}
 OPTIONS |= dict.fromkeys(CHOICES, "")
 #: The traits of a view that control its lab's clock, and the time that it shows.
 CLOCK = ("speed", "paused", "time")
@@ -83,4 +83,5 @@ def checked(options: Mapping[str, Any], modes: Sequence[str] = MODES) -> dict[st
         from k8slab.explain.views.chart import chosen_names
 
         chosen_names(options.get("selected", ""))
-    return {**OPTIONS, **options, "system": bool(options.get("system", True))}
+    system = options.get("system")
+    return {**OPTIONS, **options, "system": None if system is None else bool(system)}

@@ -64,8 +64,8 @@ class KeptBoard(Kept):
             return still
         try:
             # The notebook has its own commands, and nobody has reviewed those of the terminal for publication.
-            options = {"namespace": view.namespace, "system": view.system, "theme": view.theme, "time": view.time}
-            page = lab._replay_page(commands="none", **options)
+            options = {"namespace": view.namespace, "system": view._system_option, "theme": view.theme}
+            page = lab._replay_page(commands="none", time=view.time, **options)
         except K8sLabError:
             return still
         return with_replay(still, page, view.height and max(view.height, HEIGHT))

@@ -33,7 +33,7 @@ def saved_picture(html: str, model_id: str) -> str:
 class Kept:
     """The static image that a notebook saves in place of a live view.
 
-    It reads the view's ``lab``, ``namespace``, ``system``, ``theme`` and ``model_id``.
+    It reads the view's ``lab``, ``namespace``, ``_system_option``, ``theme`` and ``model_id``.
     """
 
     #: Whether a live view without an output of its own may be in a layout, whose widget state a notebook can save.
@@ -68,7 +68,9 @@ class Kept:
         view = self._view
         with view.lab.lock:
             snapshot, namespaces = view.lab.cluster.snapshot(), [view.namespace] if view.namespace else None
-            return board_model(snapshot, namespaces, "", view.system, view.roster(), view.lab._help.shows_causes)
+            return board_model(
+                snapshot, namespaces, "", view._system_option, view.roster(), view.lab._help.shows_causes
+            )
 
     def display(self, bundle: dict[str, str]) -> None:
         """Display the static image in the notebook, above the live view that replaces it."""

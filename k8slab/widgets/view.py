@@ -69,7 +69,8 @@ class ClusterView(KeptWidget):
     - ``zoom``: the size of the map, such as ``"75%"`` or ``"fit"``.
     - ``subject``, ``port`` and ``request``: the choices of the access, reachability and request path modes.
     - ``detail``: the part of such a picture that was clicked.
-    - ``namespace`` and ``system``: show only one namespace's Pods; show the Pods of Kubernetes itself.
+    - ``namespace`` and ``system``: show only one namespace's Pods; show the Pods of Kubernetes itself. If you set
+      ``system`` to True, each is drawn. Otherwise a node only counts the healthy ones.
     - ``theme``: ``"auto"``, ``"light"`` or ``"dark"``. ``height``: pixels above which the picture scrolls, or None.
 
     ``svg`` and ``digraph`` are the mode's picture as an image and as a networkx graph, at the time that is shown.
@@ -95,7 +96,9 @@ class ClusterView(KeptWidget):
     speed = traitlets.Float(1.0).tag(sync=True)
     paused = traitlets.Bool(True).tag(sync=True)
     namespace = traitlets.Unicode("").tag(sync=True)
-    system = traitlets.Bool(True).tag(sync=True)
+    system = traitlets.Bool(True, allow_none=True).tag(sync=True)
+    #: Whether the healthy system Pods are drawn one by one, because Python code has set ``system`` to True.
+    unfolds_system = traitlets.Bool(False).tag(sync=True)
     selected = traitlets.Unicode("").tag(sync=True)
     subject = traitlets.Unicode("").tag(sync=True)
     selector = traitlets.Unicode("").tag(sync=True)
@@ -148,6 +151,18 @@ class ClusterView(KeptWidget):
     @traitlets.validate("speed")
     def _limit_speed(self, proposal: Any) -> float:
         return _speed(proposal["value"])
+
+    @traitlets.validate("system")
+    def _choose_system(self, proposal: Any) -> bool:
+        # The toolbar's checkbox only filters, so it keeps the choice between drawing and counting.
+        if "system" not in self._property_lock:
+            self.unfolds_system = bool(proposal["value"])
+        return proposal["value"] is not False
+
+    @property
+    def _system_option(self) -> bool | None:
+        """The value of the option ``system`` that gives what this view shows."""
+        return (self.unfolds_system or None) if self.system else False
 
     def _take(self, lab: Any, seq: int = 0) -> None:
         """Attach the view to a lab. Message sequence numbers continue from ``seq``."""
@@ -222,7 +237,9 @@ class ClusterView(KeptWidget):
             return self._kept.board()
         namespaces = [self.namespace] if self.namespace else None
         snapshot = self._lab.cluster.snapshot(self._past)
-        return board_model(snapshot, namespaces, show_system=self.system, shows_causes=self._lab._help.shows_causes)
+        return board_model(
+            snapshot, namespaces, show_system=self._system_option, shows_causes=self._lab._help.shows_causes
+        )
 
     @property
     def text(self) -> str:
@@ -404,8 +421,8 @@ class ClusterView(KeptWidget):
 
     def _exported_file(self, kind: str, **options: Any) -> Any:
         """Return the lab's scenario, or its replay with this view's filters and theme."""
-        view = {"namespace": self.namespace, "system": self.system, "theme": self.theme} if kind == "replay" else {}
-        return self._lab._exported_file(kind, **options, **view)
+        view = {"namespace": self.namespace, "system": self._system_option, "theme": self.theme}
+        return self._lab._exported_file(kind, **options, **(view if kind == "replay" else {}))
 
     def _send_picture(self) -> None:
         """Send the static picture to a front end of another version, which cannot show the live view."""

@@ -92,6 +92,7 @@ class WhatIf:
             self._experiment = self._performance.experiment()
             self._board.walkthrough = {}
             self._options = {name: getattr(self._board, name) for name in OPTIONS}
+            self._options["system"] = self._board._system_option
         self._show()
         return self._experiment
 

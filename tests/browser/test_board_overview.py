@@ -66,6 +66,14 @@ def test_limited_help_does_not_name_the_component_that_is_down(live):
     assert not [word for word in live.drawing().words() if "cheduler" in word or "restart" in word]
 
 
+def test_system_pods_are_drawn_on_request(live):
+    live.show(board=(view := played(WEB, "20s", workers=1).view(system=True)))
+    assert live.drawing().words().count("kube-proxy") == 2
+    click(live, "Hide system Pods")
+    assert live.drawing().words().count("kube-proxy") == 1
+    view.close()
+
+
 def test_routine_is_one_click_away(live):
     lab = played(WEB, "20s")
     live.show(board=lab.view())

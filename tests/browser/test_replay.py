@@ -329,6 +329,17 @@ def test_a_replay_skips_quiet_time_stops_at_each_command_and_steps_through(open_
     expect(page.locator(".k8slab-clock")).to_have_text("1h00m00s")
 
 
+@pytest.mark.parametrize(("options", "drawn", "counted"), [({"system": True}, 2, False), ({}, 0, True)])
+def test_a_replay_draws_the_system_pods_on_request(open_page, tmp_path, options, drawn, counted):
+    page = open_page(Lab(workers=1).export(tmp_path / "a.html", **options))
+    expect(page.locator(".k8slab-mirror [role=row]").first).to_be_attached()
+    words = Drawing(page.locator("canvas")).words()
+    assert (words.count("kube-proxy"), any(word[0].isdigit() and "system" in word for word in words)) == (
+        drawn,
+        counted,
+    )
+
+
 def test_the_first_step_has_the_list_of_its_view_and_its_output_scrolls_by_key(open_page, tmp_path):
     do = "[kubectl run a --image=nginx, kubectl describe node worker-1]"
     (tmp_path / "a.yaml").write_text(f"title: T\nlab: {{workers: 1}}\nsteps: [{{view: control-plane, do: {do}}}]")

@@ -75,8 +75,8 @@ export class Board {
   private readonly controlPlane = new ControlPlane();
   private readonly workloads: WorkloadStrip;
   private readonly spoken: HTMLElement = el("p", { class: "k8slab-hidden" });
-  /** The nodes whose system Pods the user has unfolded, by name. */
-  private readonly unfolded = new Set<string>();
+  /** The nodes whose system Pods the user has unfolded, or folded if the view unfolds all, by name. */
+  private readonly toggled = new Set<string>();
   private details = new Map<number, CardDetails>();
   private detailed: { overview?: Overview; step?: Step; state?: string; key: string } = { key: "" };
   private plan: Plan | null = null;
@@ -176,7 +176,7 @@ export class Board {
     const wanted = [this.selection(), this.focus].flatMap((thing) => (thing?.kind === "pod" ? [thing.slot] : []));
     const isUnfolded = ({ name, theirs }: ClusterNode) =>
       replica.namespace === "kube-system" ||
-      this.unfolded.has(name) ||
+      this.toggled.has(name) !== Boolean(this.session.model.get("unfolds_system")) ||
       theirs.slots.some((slot) => wanted.includes(slot) || found?.[slot] === 1);
     const state = `${replica.version}|${overview.timers.length && time}|${replica.list().map(isUnfolded)}`;
     if (overview === this.detailed.overview && step === this.detailed.step && state === this.detailed.state) return;
@@ -320,7 +320,7 @@ export class Board {
     const control = this.controlAt(event, thing);
     if (thing && control?.look === "link") {
       const { name } = this.replica.nodes[thing.slot];
-      if (!this.unfolded.delete(name)) this.unfolded.add(name);
+      if (!this.toggled.delete(name)) this.toggled.add(name);
     } else if (control && !this.session.model.get("recorded_modes")) this.actions.select(control.target);
     else this.session.named(() => this.actions.select(thing ? this.targetOf(thing) : ""));
     if (thing) this.mirror.goTo(thing);

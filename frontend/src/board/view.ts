@@ -188,6 +188,7 @@ export class View {
     this.steps = new StepThrough({ seekTime: actions.seekTime, close: () => this.closeSteps() });
     this.stepper.addEventListener("click", () => session.intend("walkthrough"));
     this.model.on("change:walkthrough", actions.refresh);
+    this.model.on("change:unfolds_system", actions.refresh);
     this.legend.element.append(this.loadKey);
     this.legend.element.append(el("span", { class: "k8slab-links" }, this.feed.toggle, this.stepper), this.replay.pill);
     this.creator = createDialog(actions.act, actions.create);

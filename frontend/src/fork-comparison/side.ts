@@ -18,7 +18,8 @@ type Listener = (message: { side?: number }, buffers: DataView[]) => void;
 /** Return a read-only model that exchanges only one side's messages with the kernel. */
 function sideModel(model: AnyModel, side: number, signal: AbortSignal) {
   return {
-    get: (trait: string) => model.get(trait),
+    // A comparison has no system Pods by default, so they are drawn if they are asked for.
+    get: (trait: string) => model.get(trait === "unfolds_system" ? "system" : trait),
     set() {},
     save_changes() {},
     send: (message: object) => model.send({ ...message, side }),

@@ -41,7 +41,7 @@ export interface Part {
   /** The diagnosed causes at the end of the part, as HTML, by object. */
   problems?: Record<string, string[]>;
   page?: Page;
-  view?: { mode: string; namespace: string; system: boolean; selected: string };
+  view?: { mode: string; namespace: string; system: boolean | null; selected: string };
   drawings?: Message[];
   walkthrough?: Walkthrough;
 }
@@ -50,7 +50,7 @@ export interface Recording {
   options: {
     mode: string;
     namespace: string;
-    system: boolean;
+    system: boolean | null;
     selected: string;
     theme: string;
     height: number | null;

@@ -21,6 +21,11 @@ const BOARD = "board";
 /** While a replay plays, the requests of the traffic diagram start again after this many milliseconds. */
 const REPEAT = 1200;
 
+/** Return the board's traits for the option `system`: true draws the system Pods, false hides them, null counts them. */
+function systemTraits(system: boolean | null): { system: boolean; unfolds_system: boolean } {
+  return { system: system !== false, unfolds_system: system === true };
+}
+
 /** The view's model. It ignores a change to a mode that was not recorded, which a key or a picture may ask for. */
 class RecordedModel extends Model {
   override set(name: string, value: unknown): void {
@@ -50,6 +55,7 @@ export class Source {
     const constants = { schema: LOOK.schema, paused: true, height: null, branch: { names: [], at: 0 } };
     const state = {
       ...options,
+      ...systemTraits(options.system),
       ...constants,
       speed: options.speed ?? 1,
       walkthrough,
@@ -96,6 +102,7 @@ export class Source {
       const first = index < this.count ? (walkthrough?.steps?.length ?? 0) - 1 : 0;
       this.update({
         ...view,
+        ...systemTraits(view.system),
         recorded_modes: [BOARD, view.mode],
         walkthrough: walkthrough ? { ...walkthrough, first } : null,
       });

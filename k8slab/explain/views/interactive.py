@@ -45,7 +45,7 @@ class ViewInput:
     #: The available width in CSS pixels.
     width: int = 900
     theme: Theme = "auto"
-    system: bool = True
+    system: bool | None = None
     namespace: str = ""
     #: False for a still picture, whose controls would do nothing.
     is_live: bool = False

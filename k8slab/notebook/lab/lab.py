@@ -381,7 +381,7 @@ class Lab(Stage):
         *,
         mode: str = "board",
         namespace: str = "",
-        system: bool = True,
+        system: bool | None = None,
         theme: str = "auto",
         height: int | None = None,
         **options: Any,
@@ -393,7 +393,7 @@ class Lab(Stage):
                 ``"owners"`` (owner references), ``"control-plane"`` (writes and watch events), ``"pod"`` (the inside of
                 a Pod), or ``"map"``, ``"access"``, ``"reachability"``, ``"request-path"``, ``"etcd"`` or ``"chart"``.
             namespace: Show only the Pods of this namespace.
-            system: Whether to show Kubernetes' own Pods.
+            system: True draws Kubernetes' own Pods, and False hides them. By default each node counts the healthy ones.
             theme: ``"auto"``, ``"light"`` or ``"dark"``.
             height: The height in pixels above which the view scrolls. By default, it grows with its content.
             **options: Other traits of ``ClusterView``, such as ``selected="pod/web"``, ``speed=10``, ``paused=False``,
@@ -426,7 +426,9 @@ class Lab(Stage):
         from k8slab.explain.views.interactive import INTERACTIVE, ViewInput, draw_mode
 
         with self.lock:
-            return draw_mode(mode, ViewInput(self, **options)) if mode in INTERACTIVE else self.picture()
+            if mode in INTERACTIVE:
+                return draw_mode(mode, ViewInput(self, **options))
+            return self._board_picture(options["system"])
 
     def map(self, namespace: str | None = None, **options: Any) -> ClusterView | Display:
         """Show the objects of an application and the references between them. A broken reference is marked.
@@ -551,9 +553,12 @@ class Lab(Stage):
             >>> "worker-1" in Lab().picture().text
             True
         """
+        return self._board_picture(None)
+
+    def _board_picture(self, system: bool | None) -> Display:
         from k8slab.explain.views.board import board_html, board_model, board_svg, board_text
 
-        model = board_model(self.cluster.snapshot(), shows_causes=self._help.shows_causes)
+        model = board_model(self.cluster.snapshot(), show_system=system, shows_causes=self._help.shows_causes)
         return Display(board_text(model), board_html(model), model, partial(board_svg, theme="light"))
 
     def _repr_mimebundle_(self, **_: Any) -> dict[str, str]:

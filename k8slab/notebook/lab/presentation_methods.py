@@ -109,7 +109,7 @@ class Stage(Explanation):
         checked({"namespace": namespace, "theme": theme})
         check_traits("ForkComparison", traits)
         labs, titles = (self, fork), [str(name) for name in names or (_("Original"), _("Fork"))]
-        still, time = still_comparison(labs, titles, namespace, system, theme)
+        still, time = still_comparison(labs, titles, namespace, bool(system), theme)
         try:
             from k8slab.widgets.fork_comparison import ForkComparison
         except ImportError:

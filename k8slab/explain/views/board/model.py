@@ -68,7 +68,7 @@ class Board(NamedTuple):
     waiting: Cells
     show_system: bool = True
     facts: tuple[Fact, ...] = ()
-    #: Whether healthy system Pods are drawn one by one, because their namespace was chosen.
+    #: Whether healthy system Pods are drawn one by one, because they or their namespace were chosen.
     unfolds_system: bool = False
 
     def facts_of(self, kind: type[F]) -> list[F]:
@@ -132,7 +132,7 @@ def board_model(
     snapshot: Any,
     namespaces: Iterable[str] | None = None,
     selector: str = "",
-    show_system: bool = True,
+    show_system: bool | None = None,
     roster: Roster | None = None,
     shows_causes: bool = False,
 ) -> Board:
@@ -141,13 +141,15 @@ def board_model(
     A snapshot is any object with ``time``, ``revision`` and ``list(resource)``. That of a simulated cluster also
     gives the usage and the overloaded Pods of its time.
 
-    ``namespaces`` and ``selector`` (a label selector, as in kubectl) filter the Pods, and ``show_system`` includes
-    kube-system. The nodes' bars count all their Pods regardless of the filter. ``roster`` holds the snapshot's Pods, if
-    they are already indexed. ``shows_causes`` adds what a limited help policy hides.
+    ``namespaces`` and ``selector`` (a label selector, as in kubectl) filter the Pods. ``show_system`` draws the Pods of
+    kube-system if it is True, and hides them if it is False. By default the healthy ones are only counted. The nodes'
+    bars count all their Pods regardless of the filter. ``roster`` holds the snapshot's Pods, if they are already
+    indexed. ``shows_causes`` adds what a limited help policy hides.
     """
     roster = roster or Roster(snapshot.list("pods"))
     nodes, namespaces = snapshot.list("nodes"), None if namespaces is None else frozenset(namespaces)
-    places = roster.places({node.metadata.name: node for node in nodes}, _choice(namespaces, selector, show_system))
+    has_system = show_system is not False
+    places = roster.places({node.metadata.name: node for node in nodes}, _choice(namespaces, selector, has_system))
     requests, sample = Requests(), usage_at(snapshot)
     boxes = tuple(_box(node, places[node.metadata.name], requests, sample) for node in nodes)
     totals = Counter(roster.nodes)
@@ -160,9 +162,9 @@ def board_model(
             facts = [*Overview(cluster, snapshot.revision, snapshot.time, roster, shows_causes).facts.values()]
     boxes = tuple(box._replace(hidden=totals[box.name] - len(box.pods), is_off=box.name in off) for box in boxes)
     shown = tuple(fact for fact in facts if _is_chosen(fact, namespaces))
-    unfolds = not SYSTEM_NAMESPACES.isdisjoint(namespaces or ())
+    unfolds = bool(show_system) or not SYSTEM_NAMESPACES.isdisjoint(namespaces or ())
     waiting = _cells(places[""], requests)
-    return Board(snapshot.time, snapshot.revision, boxes, waiting, show_system, shown, unfolds)
+    return Board(snapshot.time, snapshot.revision, boxes, waiting, has_system, shown, unfolds)
 
 
 def _is_chosen(fact: Fact, namespaces: Collection[str] | None) -> bool:

@@ -113,4 +113,4 @@ def _is_shown(view: ViewInput, obj: object) -> bool:
     namespace = metadata.name if getattr(obj, "kind", "") == "Namespace" else metadata.namespace
     if view.namespace:
         return not namespace or namespace == view.namespace
-    return view.system or namespace != "kube-system"
+    return view.system is not False or namespace != "kube-system"
