@@ -18,6 +18,8 @@ jobs:
       CI: ""
     steps:
       - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # tests/compatibility reads the previous release
       - uses: actions/setup-python@v6
         with:
           python-version: "3.11"
