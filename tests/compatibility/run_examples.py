@@ -99,5 +99,4 @@ if __name__ == "__main__":
     given, written = map(Path, sys.argv[1:])
     ipython = InteractiveShell.instance(colors="nocolor")
     results = {name: result_of(ipython, *block) for name, *block in json.loads(given.read_text("utf-8"))}
-    about = {"package": k8slab.__file__, "version": k8slab.__version__}
-    written.write_text(json.dumps({**about, "results": results}), "utf-8")
+    written.write_text(json.dumps({"package": k8slab.__file__, "results": results}), "utf-8")

@@ -12,6 +12,7 @@ from pathlib import Path
 
 import pytest
 
+from k8slab import __version__
 from tests.compatibility import earlier_release
 from tests.compatibility.earlier_release import ROOT
 from tests.compatibility.run_examples import RAISED
@@ -23,8 +24,8 @@ RELEASE = earlier_release.chosen_release()
 PAGES = earlier_release.manual(RELEASE)
 IN_CI = [page for page in PAGES if page == "docs/tutorial.md"]
 INTENDED = tomllib.loads((HERE / "intended_differences.toml").read_text("utf-8"))
-#: What differs between two runs of one release: addresses in memory, free ports and temporary names.
-VARYING = re.compile(r"0x[\da-f]{6,}|(?<=127\.0\.0\.1:)\d{5}|\btmp\w{8}\b")
+#: What is no result: addresses in memory, free ports, temporary names, and the size of a file with the front end.
+VARYING = re.compile(r"0x[\da-f]{6,}|(?<=127\.0\.0\.1:)\d{5}|\btmp\w{8}\b|(?<=\.html \()[\d.]+(?= [kM]B)")
 
 needs_history = pytest.mark.skipif(not PAGES, reason="needs the git history: run `git fetch --unshallow`")
 
@@ -49,7 +50,7 @@ def results(tree, examples, folder):
     subprocess.run([sys.executable, HERE / "run_examples.py", given, written], cwd=work, env=environment, check=True)
     found = json.loads(written.read_text("utf-8"))
     assert Path(found["package"]).is_relative_to(tree), "the examples ran with another k8slab"
-    own = re.compile("|".join(map(re.escape, (str(folder), str(tree), found["version"]))))
+    own = re.compile("|".join(map(re.escape, (str(folder), str(tree), __version__, RELEASE))))
     return {name: VARYING.sub("*", own.sub("*", text)).splitlines() for name, text in found["results"].items()}
 
 
