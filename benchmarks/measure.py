@@ -7,7 +7,11 @@ import resource
 import time
 from collections.abc import Callable, Iterable, Iterator
 from statistics import median
-from typing import NamedTuple
+from typing import NamedTuple, TypeVar
+
+Size = TypeVar("Size")
+
+SMALLEST = "K8SLAB_BENCH_SMALLEST"
 
 
 class Figure(NamedTuple):
@@ -24,6 +28,11 @@ class Times(NamedTuple):
 
     wall: float
     cpu: float
+
+
+def sized(full: Size, smallest: Size) -> Size:
+    """Return a benchmark's input: the full one, or the smallest if the run only checks that the benchmark works."""
+    return smallest if SMALLEST in os.environ else full
 
 
 def compared(name: str, peer: str, pairs: list[tuple[Times, Times]]) -> Iterator[Figure]:
