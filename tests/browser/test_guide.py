@@ -162,6 +162,8 @@ def test_a_beginner_takes_the_first_lesson(open_lesson, course):
     check.click()
     expect(learner.bar).not_to_contain_text("To finish this lesson")
     expect(check).to_be_hidden()
+    expect(page.get_by_role("button", name="Reset the cluster")).to_be_visible()
+    expect(page.locator("#k8slab-dock label", has_text="kube-system")).not_to_have_css("display", "none")
     assert learner.count == "16 of 16" and "Pods never move" in text_on_page(page)
 
     # In the whole notebook too, Shift+Enter leaves a result in view.

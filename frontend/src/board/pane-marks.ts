@@ -51,7 +51,10 @@ export class PaneMarks {
   }
 
   private draw(): void {
-    for (const mark of this.marks) mark.replaceChildren(...(this.moment ? this.content(this.moment, mark) : []));
+    for (const mark of this.marks) {
+      mark.replaceChildren(...(this.moment ? this.content(this.moment, mark) : []));
+      mark.parentElement?.classList.toggle("has-mark", mark.hasChildNodes());
+    }
   }
 
   private content(moment: Moment, mark: HTMLElement): HTMLElement[] {

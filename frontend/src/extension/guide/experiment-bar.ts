@@ -8,8 +8,12 @@ import { Widget } from "@lumino/widgets";
 import { _ } from "../../i18n";
 import { button, containsFocus, element } from "../../terminal/dom";
 import type { Connection, LessonState } from "../dock/connection";
-import { rootOf } from "../notebook/notebooks";
+import { forEachCodeCell, outputsOf, rootOf } from "../notebook/notebooks";
 import { hasNewEdits, kindOf } from "./steps";
+
+/** Tell whether a check cell's output has this verdict, in the form that `explain/views/result_box.py` writes. */
+const hasVerdict = (cell: CodeCell, passed: boolean) =>
+  outputsOf(cell).some(({ data }) => String(data["text/html"]).includes(`"k8slab-feedback" data-passed="${passed}"`));
 
 export class ExperimentBar extends Widget {
   private readonly text = element("p", { role: "status" });
@@ -20,6 +24,7 @@ export class ExperimentBar extends Widget {
     hidden: "",
   });
   private kept: string[] = [];
+  private state: LessonState | null = null;
 
   constructor(
     app: JupyterFrontEnd,
@@ -41,9 +46,13 @@ export class ExperimentBar extends Widget {
       if (explanation) void this.explain(explanation);
       if (file) void app.commands.execute("k8slab:sandbox", { cwd: rootOf(panel), file });
     }, this);
+    forEachCodeCell(panel.content, (cell) =>
+      cell.model.outputs.changed.connect(() => kindOf(cell).role === "check" && this.draw(this.state), this),
+    );
   }
 
   private draw(state: LessonState | null): void {
+    this.state = state;
     this.kept = state?.kept ?? [];
     const [text, buttons] = state ? this.content(state) : ["", []];
     this.reopenTab.hidden = !this.kept.length;
@@ -69,8 +78,8 @@ export class ExperimentBar extends Widget {
         _("Your changes stay until you reset."),
         button(_("Reset the cluster"), () => this.reset()),
       ];
-      if (place === "stage" || !changes || !this.checks.length) return [stay, [reset]];
-      const check = button(_("Check my solution"), () => this.check(), { class: "is-primary k8slab-check" });
+      if (place === "stage" || !changes || !this.checks.length || this.isSolved) return [stay, [reset]];
+      const check = button(_("Check my solution"), () => this.check(), { class: "is-primary" });
       return [stay, [check, reset]];
     }
     if (place === "lesson") return ["", []];
@@ -81,6 +90,11 @@ export class ExperimentBar extends Widget {
 
   private get checks(): CodeCell[] {
     return this.panel.content.widgets.filter((cell) => kindOf(cell).role === "check") as CodeCell[];
+  }
+
+  private get isSolved(): boolean {
+    const { checks } = this;
+    return checks.some((cell) => hasVerdict(cell, true)) && !checks.some((cell) => hasVerdict(cell, false));
   }
 
   /** Check the cluster. An answer that the learner has written but not yet run is a part of the solution. */

@@ -31,6 +31,7 @@ export function pinBoard(panel: NotebookPanel, dock: Dock, bar: Widget): void {
   const showBar = (isShown: boolean) => {
     bar.setHidden(!isShown);
     menu.ariaExpanded = String(isShown);
+    pinned.toggleClass("is-menu-closed", !isShown);
     panel.fit();
   };
   const menu = button(_("Menu"), () => showBar(bar.isHidden), { class: "k8slab-menu-toggle" });
