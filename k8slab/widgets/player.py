@@ -3,6 +3,9 @@
 A lab that is displayed or playing has one thread, or an asyncio task in a browser. Widgets queue their requests from
 whichever thread the kernel calls them on, and the player runs them in order. Any other lab has no thread, and a thread
 never keeps a lab alive. The player holds the lab's lock during every job and refresh, so widgets need not take it.
+
+A playing lab gets up to 30 frames a second. While nothing happens, the player sleeps until the clock's next timer or
+a widget's next refresh. A request or an input from another thread, such as a cell's, wakes it.
 """
 
 from __future__ import annotations
@@ -13,16 +16,22 @@ import threading
 import time
 from collections import deque
 from collections.abc import Callable
+from math import inf
 from typing import Any, Protocol
 from weakref import WeakSet, ref
 
 from k8slab.base.sim.clock import SECOND
+from k8slab.engine.cluster.observation import observers_of
 
 FRAME = 1 / 30
 IDLE = 1 / 10
+#: The most real seconds between two frames of a playing lab.
+MAX_SLEEP = 0.25
+#: After a request or an input, a playing lab gets every frame for this many real seconds, because more usually follow.
+AWAKE = 0.25
 #: The real seconds that a refresh waits for the lab's lock. A running cell may hold the lock for minutes.
 LOCK_TIMEOUT = 0.05
-#: The most real seconds that one frame accounts for, so that a busy cell or a closed laptop causes no jump.
+#: The most real seconds that a late frame makes up for, so that a busy cell or a closed laptop causes no jump.
 MAX_STEP = 0.25
 MIN_SPEED, MAX_SPEED = 0.1, 3600.0
 #: A terminal's clock stops after this many real seconds without input, because grading replays that time.
@@ -33,7 +42,11 @@ _IN_USE: WeakSet[Player] = WeakSet()
 
 
 class Listener(Protocol):
-    """The interface of a widget that the lab's update loop (`Player`) refreshes."""
+    """The interface of a widget that the lab's update loop (`Player`) refreshes.
+
+    A widget that needs frames while the cluster is quiet also has the attribute ``refresh_due``. That is the value of
+    `time.monotonic` at which it needs the next one.
+    """
 
     def refresh(self) -> None:
         """Tell the front end what has changed; called on the player's thread, at most 30 times a second."""
@@ -58,6 +71,10 @@ class Player:
         self._alone = False  # code started the clock while no widget was displayed
         self._last = 0.0
         self._owed = 0.0
+        self._speed = 1.0  # the speed since the last frame
+        self._skipped = 0.0  # the real seconds that the current sleep is longer than a frame
+        self._awake_until = 0.0
+        self._thread_in_frame: int | None = None
         self._used: float | None = None  # the real time of the last input, while a terminal runs the clock
         #: Whether the user paused the clock. Typing in a terminal then does not start it.
         self.held = False
@@ -74,7 +91,8 @@ class Player:
             raise ValueError(f"speed must be a positive number (lab seconds per real second), not {speed!r}")
         self._lab.speed = min(max(float(speed), MIN_SPEED), MAX_SPEED)
         self._lab.playing, self.held, self._used = True, False, None
-        self._last = time.monotonic()
+        self._last, self._speed = time.monotonic(), self._lab.speed
+        self._awake_until = self._last + AWAKE
         self._alone = not self._listeners
         self._wake.set()
         if self._alone:
@@ -143,6 +161,15 @@ class Player:
         self._wake.set()
         self._start()
 
+    def _follow_lab(self) -> None:
+        """End a playing lab's sleep after an input from outside a frame. The lab's observers call this."""
+        if self._lab.playing and self._thread_in_frame != threading.get_ident():
+            now = time.monotonic()
+            was_asleep, self._awake_until = now >= self._awake_until, now + AWAKE
+            # A frame for each input would slow down a cell that sends thousands.
+            if was_asleep:
+                self._wake.set()
+
     @property
     def running(self) -> bool:
         """True if the player's thread (or task) is running."""
@@ -166,11 +193,28 @@ class Player:
         if not self._goes_on():
             return None
         began = time.monotonic()
-        self.frame(began)
-        return max(0.002, self._pace() - (time.monotonic() - began))
+        self._thread_in_frame = threading.get_ident()
+        try:
+            self.frame(began)
+        finally:
+            self._thread_in_frame = None
+        self._skipped = self._time_to_skip(began)
+        pace = FRAME + self._skipped if self._lab.playing else IDLE
+        return max(0.002, pace - (time.monotonic() - began))
 
-    def _pace(self) -> float:
-        return FRAME if self._lab.playing else IDLE
+    def _time_to_skip(self, now: float) -> float:
+        """Return the real seconds by which a playing lab's next frame may be put off, because nothing is due."""
+        lab = self._lab
+        if not lab.playing or now < self._awake_until or not lab.lock.acquire(blocking=False):
+            return 0.0
+        try:
+            clock = lab.cluster.clock
+            timer = clock.next_time()
+            until_timer = inf if timer is None else (timer - clock.now) / SECOND / lab.speed
+            refresh = min((getattr(one, "refresh_due", inf) for one in tuple(self._listeners)), default=inf)
+        finally:
+            lab.lock.release()
+        return max(0.0, min(until_timer, refresh - now, MAX_SLEEP) - FRAME)
 
     def _goes_on(self) -> bool:
         with self._guard:
@@ -179,6 +223,11 @@ class Player:
 
     def frame(self, now: float) -> None:
         """Run the queued jobs, advance lab time up to the real time ``now`` (seconds), and refresh the listeners."""
+        if self._jobs:
+            self._awake_until = time.monotonic() + AWAKE
+            if self._lab.playing and self._skipped:
+                # The time that passed during the sleep belongs before the request, or `sleep 1` would end early.
+                self._advance(min(now - FRAME, self._last + self._skipped))
         while self._jobs:
             listener, job, args = self._jobs.popleft()
             with self._lab.lock:
@@ -191,7 +240,7 @@ class Player:
             self.release()
         if self._lab.playing:
             self._advance(now)
-        self._last = now
+        self._last, self._speed = now, self._lab.speed
         self.tell()
 
     def tell(self) -> None:
@@ -209,13 +258,16 @@ class Player:
                 self._lab.lock.release()
 
     def _advance(self, now: float) -> None:
-        self._owed += min(max(now - self._last, 0.0), MAX_STEP) * self._lab.speed * SECOND
+        passed = min(max(now - self._last, 0.0), MAX_STEP + self._skipped)
+        self._last = max(self._last, now)
+        self._owed += passed * self._speed * SECOND
         whole = int(self._owed)
         self._owed -= whole
         if whole:
             try:
                 with self._lab.lock:
                     if self._lab.playing:
+                        observers_of(self._lab).follow(self)
                         self._lab.cluster.advance(whole)
             except Exception as error:
                 self._lab.playing = self._alone = False

@@ -8,6 +8,7 @@ from collections import deque
 from collections.abc import Callable
 from html import escape
 from itertools import count
+from math import inf
 from typing import Any
 
 import traitlets
@@ -295,6 +296,11 @@ class ShellView(KeptWidget):
         if self.on_exit is not None and self._tabs and all(tab.mode == "closed" for tab in self._tabs.values()):
             on_exit, self.on_exit = self.on_exit, None
             on_exit()
+
+    @property
+    def refresh_due(self) -> float:
+        """The real time of the next refresh. A command's waits are not timers of the clock, so they need each frame."""
+        return inf if all(tab.session.is_idle for tab in self._tabs.values()) else 0.0
 
     def report(self, error: BaseException) -> None:
         """Show an error from the lab's update loop above the terminal."""

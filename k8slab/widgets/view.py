@@ -42,7 +42,7 @@ if TYPE_CHECKING:
     from k8slab.widgets.inspection import Inspection
 
 #: The minimum number of seconds between messages that update only the time.
-TICK = 0.1
+TICK = 0.2
 
 
 class _ShownTime(LabTime):
@@ -566,6 +566,11 @@ class ClusterView(KeptWidget):
             self._pass_on(message)
             self._kept.outdate()
             self._show_details(changed_only=True)
+
+    @property
+    def refresh_due(self) -> float:
+        """The real time at which the clock of a playing lab is sent next."""
+        return self._sent + TICK
 
     def _follow_lab(self) -> None:
         """Update the traits of a view that no page shows. The player updates the others, once per frame."""

@@ -25,6 +25,9 @@ class WhatIf:
     ``longest`` is the real time that a wait should take at most, in seconds.
     """
 
+    #: The player refreshes a wait in every frame.
+    refresh_due = 0.0
+
     def __init__(self, performance: Any, slides: Any, board: ClusterView, longest: float) -> None:
         self._slides, self._board, self._longest = slides, board, longest
         self._performance, self._lab = performance, performance.lab

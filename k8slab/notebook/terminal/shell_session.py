@@ -325,6 +325,11 @@ class ShellSession:
                 return Update(output, "line", self._prompt)
             return Update(output, "edit" if self._edit else "keys" if self._pager else "busy", "", self._edit)
 
+    @property
+    def is_idle(self) -> bool:
+        """Whether no command or background job waits for lab time, so that the caller may poll less often."""
+        return self._login.is_idle and not self._console.jobs and not self._queue
+
     def _follow_cluster(self) -> None:
         """Log in again if the lab has another cluster. In a lesson that happens often, so the shell keeps its state."""
         is_lesson = any(lab._actions is not None for lab in (self.lab, self._console.lab))

@@ -223,6 +223,16 @@ class Script(Process):
         awaited = self._pending[0].waitable if self._pending else None
         return self if isinstance(awaited, LineRequest) else awaited.reader() if isinstance(awaited, Script) else None
 
+    @property
+    def is_idle(self) -> bool:
+        """Whether the script waits for nothing but the user, with no time limit."""
+        for wait in self._pending:
+            awaited = wait.waitable
+            is_idle = awaited.is_idle if isinstance(awaited, Script) else awaited.request() is awaited
+            if not is_idle or wait.limit < FOREVER:
+                return False
+        return True
+
     def interrupt(self) -> bool:
         """Pass Ctrl-C to the foreground command. A script without a prompt is killed by its parent instead."""
         if any(wait.waitable.interrupt() for wait in self._pending):
