@@ -1,23 +1,34 @@
 """The live view of 100,000 Pods, in JupyterLab and headless Chromium: the first picture, and the delay of changes.
 
+An earlier release is measured in the same run, with its own front end and extension.
 The kernel, the server and the browser share the cores. On a busy machine, only their CPU times are meaningful.
 """
 
 from __future__ import annotations
 
-import tempfile
 import time
+from collections import defaultdict
 from collections.abc import Iterator
 from pathlib import Path
 from statistics import median, quantiles
 from typing import Any
 
-from benchmarks.measure import Figure, detail
+from benchmarks.measure import Figure, detail, sized
+from benchmarks.release import beside, notebooks
+from k8slab.widgets.static_fallback import QUIET
 
-PODS, NODES = 100_000, 5_000
-UPDATES, SECONDS = 30, 8
+VERSION, COMMIT = "1.2.0", "86e49256"
+PODS, NODES = sized((100_000, 5_000), (200, 10))
+ROUNDS, SECONDS = sized((7, 4), (1, 1))
+UPDATES = 30
 CHANGED = PODS // 100
 """Pods that change in each update."""
+
+_SIZE = f"{PODS:,} Pods on {NODES:,} nodes"
+_FIRST_FRAME = f"first live frame of {_SIZE}"
+_DELAY = f"from a change to its frame, at {UPDATES} × {CHANGED:,} changes/s"
+_MEDIAN, _SLOW = f"{_DELAY}: median", f"{_DELAY}: 95th percentile"
+_PUBLISHED = (_FIRST_FRAME, _MEDIAN, _SLOW, "one update, page styling", "one update, page layout")
 
 _LAB = """
 from benchmarks.view import Churn, crowd
@@ -85,79 +96,95 @@ class Churn:
 
 
 def figures() -> Iterator[Figure]:
-    """Measure the first picture, and the delay from a change to its frame."""
-    from playwright.sync_api import sync_playwright
-
-    from tests.browser.jupyter import CHROMIUM, FLAGS, Notebook, Server, write_notebook
+    """Measure the first picture, and the delay from a change to its frame. The two trees take turns."""
+    from tests.browser.jupyter import CHROMIUM
 
     if not Path(CHROMIUM).exists():
         print(f"skipped: no Chromium at {CHROMIUM} (set the variable CHROMIUM to its path)")
         return
-    folder = Path(tempfile.mkdtemp(prefix="k8slab-bench-"))
-    write_notebook(folder / "view.ipynb", _LAB, "view = lab.view()\nview", "churn = Churn(lab)\nlab.play()")
-    server = Server(folder)
-    try:
-        with sync_playwright() as playwright:
-            browser = playwright.chromium.launch(executable_path=CHROMIUM, args=FLAGS)
-            notebook = Notebook(browser, server, "view.ipynb")
-            yield from _measured(notebook, Clocks(notebook, server))
-    finally:
-        server.close()
+    with notebooks(VERSION, COMMIT, _LAB, "view = lab.view()\nview", "churn = Churn(lab)") as opened:
+        ours, theirs = boards = [Board(*one) for one in opened]
+        for board in boards:
+            board.open()
+        for turn in range(ROUNDS):
+            for board in reversed(boards) if turn % 2 else boards:
+                board.play()
+    for (name, unit), values in ours.measured.items():
+        figure = beside(VERSION, name, unit, values, theirs.measured[name, unit])
+        if name in _PUBLISHED:
+            yield figure
+        else:
+            detail(name, figure.value, f"{unit} ({figure.peer})")
 
 
-class Clocks:
-    """The CPU seconds that each part has used: the kernel, JupyterLab's server, the page's main thread."""
+class Board:
+    """The live view of one tree. ``measured`` has the values of each figure, by its name and unit."""
 
     def __init__(self, notebook: Any, server: Any) -> None:
         import psutil
 
-        self._notebook, self._server = notebook, psutil.Process(server.process.pid)
+        self.measured: dict[tuple[str, str], list[float]] = defaultdict(list)
+        self._notebook, self._page = notebook, notebook.page
+        self._server = psutil.Process(server.process.pid)
+        self._kernel = psutil.Process(notebook.ask("__import__('os').getpid()"))
         self._browser = notebook.context.new_cdp_session(notebook.page)
         self._browser.send("Performance.enable", {"timeDomain": "threadTicks"})
 
-    def read(self) -> dict[str, float]:
-        """By part."""
+    def open(self) -> None:
+        """Create the lab, and measure its first pictures."""
+        page = self._page
+        page.evaluate(_RUN, 0)
+        page.wait_for_function(
+            "() => window.jupyterapp.shell.currentWidget.content.widgets[0].model.executionState === 'idle'",
+            timeout=300_000,
+        )
+        page.evaluate(_WATCH)
+        before = self._cpu()
+        start = page.evaluate(_RUN, 1)
+        page.wait_for_function("() => window.drawn.length && window.still", timeout=120_000)
+        still, live = page.evaluate("() => [window.still, window.drawn[0][1]]")
+        self._settle()
+        self.measured[f"first picture of {_SIZE}", "s"].append((still - start) / 1000)
+        self.measured[_FIRST_FRAME, "s"].append((live - start) / 1000)
+        for part, used in self._cpu().items():
+            self.measured[f"both pictures, {part}", "s CPU"].append(used - before[part])
+        page.evaluate(_RUN, 2)
+
+    def play(self) -> None:
+        """Let the Pods change for some seconds, and measure the delay and the CPU time of an update."""
+        self._page.evaluate("() => { window.drawn.length = 0; }")
+        before = self._cpu()
+        self._notebook.run("churn.began.clear(); lab.play()")
+        self._page.wait_for_timeout(1000 * SECONDS)
+        self._page.wait_for_function("() => window.drawn.length > 2")
+        after = self._cpu()
+        self._notebook.run("lab.pause()")
+        self._settle()
+        began = {int(at): when for at, when in self._notebook.ask("churn.began").items()}
+        took = _delays(began, self._page.evaluate("() => window.drawn"))
+        self.measured[_MEDIAN, "ms"].append(median(took))
+        self.measured[_SLOW, "ms"].append(quantiles(took, n=20)[-1])
+        self.measured["updates shown", "per second"].append(len(took) / SECONDS)
+        for part, used in after.items():
+            self.measured[f"one update, {part}", "ms CPU"].append(1000 * (used - before[part]) / len(took))
+
+    def _settle(self) -> None:
+        """Wait until the kernel has saved its still picture, so that it takes no CPU time from the other tree."""
+        self._page.wait_for_timeout(1000 * QUIET)
+        while self._kernel.cpu_percent(interval=0.5) > 10:
+            pass
+
+    def _cpu(self) -> dict[str, float]:
+        """Return the CPU seconds so far of the kernel, of JupyterLab's server, and of the page's main thread."""
         found = {one["name"]: one["value"] for one in self._browser.send("Performance.getMetrics")["metrics"]}
-        server = self._server.cpu_times()
         return {
-            "kernel": self._notebook.ask("__import__('time').process_time()"),
-            "server": server.user + server.system,
+            "kernel": sum(self._kernel.cpu_times()[:2]),
+            "server": sum(self._server.cpu_times()[:2]),
             "page": found["TaskDuration"],
             "page scripts": found["ScriptDuration"],
-            "page layout": found["LayoutDuration"] + found["RecalcStyleDuration"],
+            "page styling": found["RecalcStyleDuration"],
+            "page layout": found["LayoutDuration"],
         }
-
-
-def _measured(notebook: Any, clocks: Clocks) -> Iterator[Figure]:
-    page = notebook.page
-    page.evaluate(_RUN, 0)
-    page.wait_for_function(
-        "() => window.jupyterapp.shell.currentWidget.content.widgets[0].model.executionState === 'idle'",
-        timeout=300_000,
-    )
-    page.evaluate(_WATCH)
-    before = clocks.read()
-    start = page.evaluate(_RUN, 1)
-    page.wait_for_function("() => window.drawn.length && window.still", timeout=120_000)
-    still, live = page.evaluate("() => [window.still, window.drawn[0][1]]")
-    page.wait_for_timeout(6000)
-    ready = clocks.read()
-    page.evaluate(_RUN, 2)
-    page.wait_for_timeout(1000 * SECONDS)
-    after = clocks.read()
-    notebook.run("lab.pause()")
-    began = {int(at): when for at, when in notebook.ask("churn.began").items()}
-    took = sorted(_delays(began, page.evaluate("() => window.drawn")))
-    detail(f"first picture of {PODS:,} Pods on {NODES:,} nodes", (still - start) / 1000, "s")
-    yield Figure(f"first live frame of {PODS:,} Pods on {NODES:,} nodes", (live - start) / 1000, "s")
-    for part in ready:
-        detail(f"both pictures, {part}", ready[part] - before[part], "s CPU")
-    delay = f"from a change to its frame, at {UPDATES} × {CHANGED:,} changes/s"
-    detail(f"{delay}: median", median(took), "ms")
-    yield Figure(f"{delay}: 95th percentile", quantiles(took, n=20)[-1], "ms")
-    detail("updates shown per second", len(took) / SECONDS)
-    for part in after:
-        detail(f"one update, {part}", 1000 * (after[part] - ready[part]) / len(took), "ms CPU")
 
 
 def _delays(began: dict[int, float], drawn: list[list[float]]) -> list[float]:
