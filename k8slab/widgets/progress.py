@@ -1,4 +1,4 @@
-"""A progress bar for long runs of the simulation."""
+"""A progress bar for long runs of the simulation, and the temporary output in which a notebook shows progress."""
 
 from __future__ import annotations
 
@@ -11,6 +11,7 @@ from k8slab.base.i18n import _
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.duration import format_duration
 from k8slab.base.terminal_escaping import unescaped
+from k8slab.widgets.headless_runs import is_headless
 
 PATIENCE = 1.0
 """Seconds until the bar appears."""
@@ -69,9 +70,46 @@ class Progress:
             self._bar.end()
 
 
-def _bar() -> _Bar:
+class TemporaryOutput:
+    """An output of the running cell that is replaced in place. As a context manager, it is emptied at the end."""
+
+    def __init__(self) -> None:
+        self._handle: Any = None
+
+    def show(self, html: str, text: str) -> None:
+        """Display the output, or replace its content."""
+        from IPython.display import display
+
+        data = {"text/html": html, "text/plain": text}
+        if self._handle is None:
+            self._handle = display(data, raw=True, display_id=True)
+        else:
+            self._handle.update(data, raw=True)
+
+    def clear(self) -> None:
+        """Empty the output, so that a saved notebook keeps nothing of it."""
+        if self._handle is not None:
+            self.show("", "")
+
+    def __enter__(self) -> TemporaryOutput:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.clear()
+
+
+def is_watched() -> bool:
+    """Return whether a person runs the current code in a notebook, and not a script, papermill or the grader."""
+    return _has_kernel() and not is_headless()
+
+
+def _has_kernel() -> bool:
     shell = sys.modules["IPython"].get_ipython() if "IPython" in sys.modules else None
-    if getattr(shell, "kernel", None) is not None:
+    return getattr(shell, "kernel", None) is not None
+
+
+def _bar() -> _Bar:
+    if _has_kernel():
         return _NotebookBar()
     return _TerminalBar() if sys.stderr is not None and sys.stderr.isatty() else _Bar()
 
@@ -93,7 +131,7 @@ class _Bar:
 
 class _NotebookBar(_Bar):
     def __init__(self) -> None:
-        self._handle: Any = None
+        self._output = TemporaryOutput()
 
     def show(self, done: int, whole: int, is_open: bool = False) -> None:
         # A kernel in a browser cannot be interrupted while it runs a cell.
@@ -105,18 +143,10 @@ class _NotebookBar(_Bar):
         text = f"{self._words(done, whole, is_open)} ({way})"
         value = "" if is_open else f' value="{done}" max="{whole}"'
         html = f'<progress{value} style="width:16em"></progress> {text}'
-        self._publish({"text/html": html, "text/plain": text})
+        self._output.show(html, text)
 
     def end(self) -> None:
-        self._publish({"text/html": "", "text/plain": ""})
-
-    def _publish(self, data: dict[str, str]) -> None:
-        from IPython.display import display
-
-        if self._handle is None:
-            self._handle = display(data, raw=True, display_id=True)
-        else:
-            self._handle.update(data, raw=True)
+        self._output.clear()
 
 
 class _TerminalBar(_Bar):

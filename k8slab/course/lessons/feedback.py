@@ -111,6 +111,10 @@ class Feedback:
             seen.update([verdict.reason], () if verdict.passed else hints[:1])
         return rows
 
+    def _rows(self) -> list[str]:
+        """Return each result as HTML."""
+        return [_row(*row) for row in self._details()]
+
     def __repr__(self) -> str:
         lines = [self._headline()] if self.verdicts else []
         lines[:0] = [f"! {self._shown(self.warning)}"] if self.warning else []
@@ -128,7 +132,7 @@ class Feedback:
         if self.warning:
             warning = marked(self._shown(self.warning))
             parts.insert(0, block("row strong", warning))
-        parts += [_row(*row) for row in self._details()]
+        parts += self._rows()
         parts += [block("row muted", f"○&nbsp; {marked(one)}") for one in self._locked()]
         parts += [block("row", marked(self._shown(note))) for note in self.notes]
         for name, text in self.manifests.items():

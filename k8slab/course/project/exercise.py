@@ -18,6 +18,7 @@ from k8slab.course.lessons.rehearsal import CannotRehearse, saved_notebook
 from k8slab.course.lessons.stored_files import Store, cell_source
 from k8slab.course.project import experiments, files, shop, views
 from k8slab.course.project.files import ANSWER, CELL_ID, CODE, MILESTONES, Files, ProjectError
+from k8slab.course.project.progress import chaos_progress, run_with_progress
 from k8slab.explain.hints.manifest import field, objects_in
 
 if TYPE_CHECKING:
@@ -179,8 +180,15 @@ class ProjectExercise(Exercise):
         if not all(observe.find(lab, "services", part) for part in shop.PORTS):
             raise ProjectError(_("the shop is not in this cluster yet: run the cell with `exercise.apply(lab)` first"))
         chosen = list(names) or (experiments.FAILURES if self.name == MILESTONES[-1] else experiments.UPDATES)
-        urls = experiments.targets(lab, chosen)
-        return lab.chaos(urls, experiments=chosen, objectives=experiments.OBJECTIVES, rps=experiments.RPS, fixes=False)
+        with chaos_progress() as progress:
+            return lab.chaos(
+                experiments.targets(lab, chosen),
+                experiments=chosen,
+                objectives=experiments.OBJECTIVES,
+                rps=experiments.RPS,
+                fixes=False,
+                progress=progress,
+            )
 
     def check(self, lab: Any = None, task: int | None = None, yaml: str = "", **answers: Any) -> Feedback:
         """Check your saved files on new clusters, and store a copy of them in the notebook for grading.
@@ -201,7 +209,7 @@ class ProjectExercise(Exercise):
         if not self._solution:
             self._store.write(files.to_stored(found))
         self._progress.note(_CHECKED, [_digest(found)])
-        verdicts = [self._run([one], {ANSWER: found}, None)[0] for one in views.with_progress(self._checks)]
+        verdicts = run_with_progress(self._checks, lambda one: self._run([one], {ANSWER: found}, None)[0], self.folder)
         is_stored = not self._solution and self._store.can_write
         feedback = self._feedback(verdicts, STORED if is_stored else "", self._ignored())
         feedback.header = views.scorecard(self._states(verdicts))

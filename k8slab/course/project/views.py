@@ -2,14 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Sequence
 from html import escape
 from pathlib import Path
 from urllib.parse import quote
 
 from k8slab.base.i18n import N_, _
-from k8slab.course.checks.check import Check
-from k8slab.course.lessons.exercise import running_shell
 from k8slab.course.lessons.predict import marked
 from k8slab.course.project.files import MILESTONES
 from k8slab.explain.views.result_box import block, check_mark, result_box
@@ -61,18 +59,3 @@ def _milestone(index: int) -> str:
 def _row(items: Iterable[str], width: str = "0") -> str:
     style = f"display:inline-block;min-width:{width};margin-right:1em"
     return block("row", " ".join(f'<span style="{style}">{one}</span>' for one in items))
-
-
-def with_progress(checks: Sequence[Check]) -> Iterator[Check]:
-    """Yield checks while a notebook shows which one runs, because the experiments take a while."""
-    if getattr(running_shell(), "kernel", None) is None:
-        yield from checks
-        return
-    from IPython.display import display
-
-    line = display({"text/plain": ""}, raw=True, display_id=True)
-    for number, one in enumerate(checks, 1):
-        text = _("Running check {number} of {total}…").format(number=number, total=len(checks))
-        line.update({"text/plain": text}, raw=True)
-        yield one
-    line.update({"text/plain": ""}, raw=True)

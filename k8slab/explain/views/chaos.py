@@ -134,6 +134,11 @@ def _loss(row: Data) -> str:
     return _("{lost} lost within {time}").format(lost=lost, time=time) if row["lost"] else _("no request lost")
 
 
+def run_result(row: Data) -> str:
+    """Return a run's verdict with its lost requests, as one phrase."""
+    return _verdict(row) if row["lost"] is None else f"{_verdict(row)} · {_loss(row)}"
+
+
 def _figures(row: Data, chart: Chart | None) -> Iterator[str]:
     colour, mark = {True: ("good", "✓"), False: ("bad", "✗"), None: ("muted", "–")}[row["passed"]]
     yield div("", bold(row["experiment"]), line("muted", row["target"]))

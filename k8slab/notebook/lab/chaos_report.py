@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Protocol, runtime_checkable
 
 from k8slab.base.i18n import _
 from k8slab.base.sim.gc_tuning import seldom
@@ -31,6 +31,14 @@ if TYPE_CHECKING:
     from k8slab.notebook.lab.lab import Lab
 
 Listener = Callable[[int, int, str], object]
+
+
+@runtime_checkable
+class OutcomeListener(Protocol):
+    """A `Listener` that also gets the outcome of each run."""
+
+    def add_outcome(self, outcome: Outcome) -> None:
+        """Take the outcome of the run that has just ended."""
 
 
 def _find(lab: Subject, key: Key | None) -> Diagnosis:
@@ -85,6 +93,8 @@ def run_chaos(
                     (progress or (lambda done, *_rest: bar.look(done)))(done, total, step)
                     with unchanged(lab):
                         found.append(next(outcomes))
+                    if isinstance(progress, OutcomeListener):
+                        progress.add_outcome(found[-1])
                 outcomes.close()
                 return found
 
