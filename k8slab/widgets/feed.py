@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Iterator
 from itertools import islice
 from typing import Any
 
@@ -102,10 +103,8 @@ class Feed:
             entries = cluster.store.entries(self._revision + 1)
         except CompactedError:
             return self.snapshot()
-        now, writes = cluster.clock.now, cluster.trace.writes
-        # A heartbeat that changes nothing is not displayed.
-        written = ((writes.get(event.kv.mod_revision), event) for event in entries if not is_renewal(event))
-        changes = ((write.time if write else now, event) for write, event in written)
+        now = cluster.clock.now
+        changes = _with_times(entries, cluster.trace.writes, now)
         out = encoder.frame(changes, islice(cluster.journal, self._journalled, None), self._time)
         encoder.follow_power(out, cluster.faults.failed_nodes, now)
         self._revision, self._journalled = cluster.store.revision, len(cluster.journal)
@@ -121,6 +120,15 @@ class Feed:
         """Return a message that updates only the time and the usage."""
         self._time = self._cluster.clock.now
         return self._encoder.tick()
+
+
+def _with_times(entries: Iterable[Any], writes: Any, now: int) -> Iterator[tuple[int, Any]]:
+    """Yield the events among the store's log entries, each after the lab time of its write."""
+    for event in entries:
+        # A heartbeat that changes nothing is not displayed.
+        if not is_renewal(event):
+            write = writes.get(event.kv.mod_revision)
+            yield write.time if write else now, event
 
 
 def _as_history(*messages: Message) -> list[Message]:

@@ -51,7 +51,7 @@ def pod_state(pod: Any) -> tuple[int, str]:
     status, phase, reason = pod.status, "", ""
     if status is not None:
         if status.phase == "Running" and pod.metadata.deletionTimestamp is None and not status.initContainerStatuses:
-            # This is the fast path for healthy Pods, which are nearly all Pods in a large cluster.
+            # This is the fast path for running Pods, which are nearly all Pods in a large cluster.
             for container in status.containerStatuses or ():
                 if container.state is not None and container.state.waiting is not None:
                     break
@@ -59,6 +59,7 @@ def pod_state(pod: Any) -> tuple[int, str]:
                 for condition in status.conditions or ():
                     if condition.type == "Ready" and condition.status == "True":
                         return _WELL
+                return NOT_READY, _terminated_reason(status) or "Running"
         phase, reason = status.phase or "", status.reason or ""
     if pod.metadata.deletionTimestamp is not None:
         return (UNKNOWN, "Unknown") if reason == "NodeLost" else (TERMINATING, "Terminating")
