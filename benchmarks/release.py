@@ -61,6 +61,8 @@ def notebooks(version: str, commit: str, *cells: str) -> Iterator[list[tuple[Any
         playwright, opened = stack.enter_context(sync_playwright()), []
         for tree in (ROOT, release.tree):
             subprocess.run([sys.executable, tree / "frontend/build.py"], check=True, stdout=subprocess.DEVNULL)
+            # Otherwise the first tree's view would compile the widget libraries for both.
+            python(tree, release.folder, "-c", "import ipykernel, k8slab; k8slab.Lab().view()")
             folder = Path(tempfile.mkdtemp(dir=name))
             write_notebook(folder / "bench.ipynb", *cells)
             server = _server(tree, folder, release.folder / "bytecode")
