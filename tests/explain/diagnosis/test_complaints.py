@@ -224,14 +224,29 @@ def test_a_broken_object_stays_a_finding_beside_an_intended_denial(lab):
     assert 'run `lab.diagnose("http://api.default:3000")`' in found.notes[0].details[-1]
 
 
-def test_a_server_error_becomes_a_note_once_another_request_has_worked(lab):
+def test_a_status_500_that_the_application_does_not_log_as_an_error_is_a_note(lab):
     run(lab, "kubectl run info --image=ghcr.io/stefanprodan/podinfo:6.7.0 --port=9898 --expose; sleep 30")
     run(lab, "kubectl exec -n other client -- wget -qO- info.default:9898/status/500")
-    assert "status 500" in lab.diagnose(verify=False).findings[0].sentence
-    run(lab, "kubectl exec -n other client -- wget -qO- info.default:9898")
     found = lab.diagnose(verify=False)
     assert not found.findings
     assert "status 500" in found.notes[0].sentence
+    assert lab.diagnose("http://info.default:9898/status/500", verify=False).findings
+
+
+@pytest.mark.parametrize(
+    ("directive", "cause"), [("proxy_pass http://web:81", "has no port 81"), ("try_files $uri /a", "status 500")]
+)
+def test_a_failing_server_is_a_finding_until_another_request_has_worked(lab, directive, cause):
+    server = f"server {{ location /a {{ {directive}; }} location / {{ return 200; }} }}"
+    script = f"echo '{server}' > /etc/nginx/conf.d/default.conf; nginx -s reload"
+    run(lab, "kubectl run proxy --image=nginx:1.29 --port=80 --expose; sleep 30")
+    lab.kubectl(["exec", "proxy", "--", "sh", "-c", script], echo=False)
+    run(lab, "sleep 2; kubectl exec -n other client -- wget -qO- proxy.default/a")
+    assert cause in lab.diagnose(verify=False).findings[0].sentence
+    run(lab, "kubectl exec -n other client -- wget -qO- web.default:8000")
+    found = lab.diagnose(verify=False)
+    assert not found.findings
+    assert cause in found.notes[0].sentence
 
 
 def test_a_failed_request_that_works_now_is_not_mentioned(lab):

@@ -10,6 +10,8 @@ from k8slab.engine.network.user_requests import UserRequest
 from k8slab.explain.analysis.behaviour.attempts import Attempt
 from k8slab.explain.analysis.findings import PROBLEM, Diagnosis, Finding
 from k8slab.explain.analysis.observer import Observer
+from k8slab.explain.diagnosis.complaint.response import logged_errors
+from k8slab.explain.diagnosis.complaint.routing import is_controller
 
 
 def unless_intended(
@@ -20,20 +22,31 @@ def unless_intended(
     ``cluster`` is the diagnosis without the request.
     """
     attempt = next((one for one in attempts if one.has_failed), attempts[0])
+    has_broken = request.is_latest and _shows_broken_server(view, attempt)
     return [
-        one if one.level != PROBLEM or _is_mistake(one, request, attempt, cluster) else _as_note(view, request, one)
+        one if one.level != PROBLEM or _is_mistake(one, cluster, has_broken) else _as_note(view, request, one)
         for one in causes
     ]
 
 
-def _is_mistake(cause: Finding, request: UserRequest, attempt: Attempt, cluster: Diagnosis) -> bool:
+def _is_mistake(cause: Finding, cluster: Diagnosis, has_broken: bool) -> bool:
     """Return whether something other than the failure itself shows that nobody has intended a cause."""
     for known in (*cluster.findings, *cluster.notes):
         if (known.key, known.field, known.sentence) == (cause.key, cause.field, cause.sentence):
             return known.level == PROBLEM
-    # These responses say that a server has failed. Any other failure may be a server's or the network's refusal.
-    is_server_error = attempt.status >= 500 or attempt.is_loop
-    return is_server_error and request.is_latest and attempt.legs[-1].hop.action != "deny"
+    return has_broken
+
+
+def _shows_broken_server(view: Observer, attempt: Attempt) -> bool:
+    """Return whether a response says that a server has failed. Any other failure may be a deliberate refusal."""
+    leg = attempt.legs[-1]
+    if attempt.is_loop:
+        return True
+    if attempt.status < 500 or leg.hop.action == "deny":
+        return False
+    # An application may send such a status on purpose, as `/status/500` and a maintenance page do.
+    is_own_status = leg.server is not None and leg.answer.status >= 500 and not is_controller(view, leg)
+    return not is_own_status or bool(logged_errors(leg.answer))
 
 
 def _as_note(view: Observer, request: UserRequest, cause: Finding) -> Finding:

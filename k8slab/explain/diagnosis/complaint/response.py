@@ -35,6 +35,11 @@ def _works(answer: Answer) -> bool:
     return 0 < answer.status < 400
 
 
+def logged_errors(answer: Answer) -> list[str]:
+    """Return the lines that report an error, among those that a server logs for a request."""
+    return [line for line in answer.log if _ERROR_LINE.search(line)]
+
+
 def wrong_response(
     view: Observer, request: UserRequest, pod: Pod, leg: Leg, before: Leg | None, rule: Rule | None
 ) -> list[Finding]:
@@ -180,7 +185,7 @@ def _own_error(template: Template, request: UserRequest, leg: Leg) -> Finding:
     view, answer, name = template.view, leg.answer, template.owner.metadata.name
     cause = _("`{name}` itself answers `{method} {path}` with the status {status}")
     cause = cause.format(name=name, method=leg.request.method, path=leg.request.route, status=answer.status)
-    lines = [view.mask.log(one).strip()[:300] for one in answer.log if _ERROR_LINE.search(one)]
+    lines = [view.mask.log(one).strip()[:300] for one in logged_errors(answer)]
     text = " ".join(re.sub(r"(?s)<head>.*?</head>|<[^>]*>", " ", view.mask.log(answer.body[:2000])).split())[:200]
     if lines:
         details = [_("It logs: `{line}`").format(line=lines[-1].replace("`", "'"))]
