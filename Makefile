@@ -150,9 +150,10 @@ $(DEMO): pyproject.toml constraints.txt | $(BIN)/python
 	@touch $@
 
 # Users get JupyterLab, the server and the grader, without the tests' tools. The installer is not quiet, to show progress.
+# Python compiles each module on first use, which is far cheaper than compiling all of them beforehand.
 $(LEARNER): $(SOURCES) | $(BIN)/python
 	@echo "Installing JupyterLab and k8slab into $(VENV): a few minutes, once."
-	@$(PIP) --editable '.[lab,serve,grading,cluster]'
+	@$(PIP) --no-compile --editable '.[lab,serve,grading,cluster]'
 	@touch $@ $(DEMO)
 
 $(DOCS): $(SOURCES) | $(BIN)/python

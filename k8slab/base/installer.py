@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import re
+import shutil
 import sys
 from importlib import metadata
+from importlib.util import find_spec
 from pathlib import Path
 
 
@@ -17,7 +19,9 @@ def install_command(requirement: str) -> str:
     python = f'"{sys.executable}"' if " " in sys.executable else sys.executable
     if Path(sys.prefix, "pipx_metadata.json").exists():
         return f"pipx runpip {Path(sys.prefix).name} install {packages}"
-    if Path(sys.prefix, "uv-receipt.toml").exists() or _installer() == "uv":
+    # `make lab` may have used a uv that is not on the PATH. Its environment has pip.
+    uses_uv = _installer() == "uv" and (shutil.which("uv") or not find_spec("pip"))
+    if uses_uv or Path(sys.prefix, "uv-receipt.toml").exists():
         return f"uv pip install --python {python} {packages}"
     return f"{python} -m pip install {packages}"
 

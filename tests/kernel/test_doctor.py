@@ -63,6 +63,16 @@ def test_advice_fits_the_installer(monkeypatch, tmp_path, marker, command):
     assert installer.install_command("k8slab[lab]") == command
 
 
+@pytest.mark.parametrize(
+    ("has_uv", "has_pip", "uses_uv"), [(True, True, True), (False, True, False), (False, False, True)]
+)
+def test_advice_names_pip_if_the_uv_that_installed_is_not_on_the_path(monkeypatch, has_uv, has_pip, uses_uv):
+    monkeypatch.setattr(installer, "_installer", lambda: "uv")
+    monkeypatch.setattr(installer.shutil, "which", lambda name: has_uv)
+    monkeypatch.setattr(installer, "find_spec", lambda name: has_pip)
+    assert installer.install_command("nbgrader").startswith("uv pip") == uses_uv
+
+
 def test_the_kernel_is_installed_for_the_user_where_python_is_everybodys(monkeypatch):
     calls = []
 
