@@ -15,9 +15,11 @@ WORKERS ?= 2
 PYTEST := $(BIN)/python -m pytest -n $(WORKERS) --dist loadfile --no-loadscope-reorder
 # Tests of browsers and servers often wait, so they need one more worker to use all cores.
 PYTEST_WAITING := $(PYTEST) -n $$(($(WORKERS) + 1))
-# The tests with the marker `thorough` fill this many shards, and `make oldest` is one more.
+# The tests with the marker `thorough` fill this many shards, and `make oldest` and `make bench-smallest` are two more.
 TEST_SHARDS := 18
-SHARDS := $(shell seq $$(($(TEST_SHARDS) + 1)))
+OLDEST_SHARD := $(shell echo $$(($(TEST_SHARDS) + 1)))
+BENCH_SHARD := $(shell echo $$(($(TEST_SHARDS) + 2)))
+SHARDS := $(shell seq $(BENCH_SHARD))
 MEASURE = --costs=dist/costs.jsonl --timeout 900 $(TEST_OPTIONS)
 # With this setting, each pytest process would compile every test file again.
 unexport PYTHONDONTWRITEBYTECODE
@@ -25,7 +27,7 @@ FRONTEND := $(BIN)/python frontend/build.py --install-node
 # Installing builds the front end and copies the JupyterLab extension, so a change to it installs again.
 SOURCES := pyproject.toml constraints.txt k8slab/course/lessons/cell_roles.json k8slab/explain/views/theme.py frontend/package-lock.json $(wildcard frontend/src/*.* frontend/src/*/*.* frontend/src/*/*/*.* k8slab/widgets/static/*)
 
-.PHONY: lab demo docs reference pictures lite lite-serve frontend test-tools test integration tiers thorough quick oldest newest installations conformance upstream windows release bench lint lint-types lint-python lint-frontend format clean
+.PHONY: lab demo docs reference pictures lite lite-serve frontend test-tools test integration tiers thorough quick oldest newest installations conformance upstream windows release bench bench-smallest lint lint-types lint-python lint-frontend format clean
 
 lab: $(LEARNER)  ## JupyterLab on a fresh copy of the course
 	$(BIN)/k8slab lab
@@ -80,8 +82,9 @@ thorough:  ## the variations that CI leaves out: one shard with SHARD=3, or else
 shard-%: test-tools $(ALL_WHEELS) $(HOSTS)
 	$(PYTEST_WAITING) --dist worksteal --tier thorough --shard $*/$(TEST_SHARDS) $(TEST_OPTIONS)
 
-.PHONY: shard-$(lastword $(SHARDS))
-shard-$(lastword $(SHARDS)): oldest
+.PHONY: shard-$(OLDEST_SHARD) shard-$(BENCH_SHARD)
+shard-$(OLDEST_SHARD): oldest
+shard-$(BENCH_SHARD): bench-smallest
 
 # pytest exits with 5 if the folders hold only slow tests.
 quick: $(STAMP)  ## the quick tests in the folders of the changed files, or of FILES, and every case of a changed lesson or exercise
@@ -113,9 +116,13 @@ windows: $(STAMP)  ## the course in Python for Windows under Wine, compared with
 release: $(STAMP)  ## the packages, the manual and the site, tried outside the checkout: dist/release
 	$(BIN)/python -m tools.release
 
-bench: $(STAMP)  ## figures beside named peers
+bench: $(STAMP)  ## figures beside named peers; NAMES="view playing" runs some
 	$(BIN)/python -m compileall -q k8slab
-	$(BIN)/python -m benchmarks
+	$(BIN)/python -m benchmarks $(NAMES)
+
+bench-smallest: $(STAMP)  ## every benchmark with its smallest input, to check that it works; also takes NAMES
+	$(BIN)/python -m compileall -q k8slab
+	$(BIN)/python -m benchmarks --smallest $(NAMES)
 
 lint: lint-types lint-python lint-frontend  ## types, style, banned APIs, layers
 

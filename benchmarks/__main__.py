@@ -4,19 +4,21 @@ from __future__ import annotations
 
 import argparse
 import importlib
+import math
+import os
 import pkgutil
 import subprocess
 import sys
 
 import benchmarks
-from benchmarks.measure import show
+from benchmarks.measure import SMALLEST, show
 
-HELPERS = {"__main__", "homework", "measure", "httpload", "release"}
+HELPERS = {"__main__", "fresh_clone", "homework", "measure", "httpload", "release"}
 #: The modules of the table in README.md, in its order. The others help with profiling, and run only by name.
 PUBLISHED = (
     "control_plane startup scale network keeping real_cluster diagnosis stress chaos chaos_release practice serve map "
-    "view terminal next_lesson checkpoints site_start replay grading gradebook hub scheduler lab_start make_demo "
-    "walkthrough"
+    "view playing terminal next_lesson checkpoints site_start replay grading gradebook hub scheduler lab_start "
+    "make_lab make_demo walkthrough"
 ).split()
 MODULES = [module.name for module in pkgutil.iter_modules(benchmarks.__path__) if module.name not in HELPERS]
 
@@ -28,16 +30,37 @@ def main(arguments: list[str]) -> None:
         return
     parser = argparse.ArgumentParser(prog="python -m benchmarks", description="Measure k8slab.")
     parser.add_argument("name", nargs="*", help=", ".join(MODULES))
+    parser.add_argument(
+        "--smallest",
+        action="store_true",
+        help="use the smallest inputs, and by default run all benchmarks",
+    )
     parser.epilog = "scheduler takes options of its own: python -m benchmarks scheduler --help"
-    names = parser.parse_args(arguments).name or PUBLISHED
+    options = parser.parse_args(arguments)
+    if options.smallest:
+        # The variable reaches the processes that the benchmarks start.
+        os.environ[SMALLEST] = "1"
+    names = options.name or (MODULES if options.smallest else PUBLISHED)
     if unknown := [name for name in names if name not in MODULES]:
         parser.error(f"there is no benchmark {unknown[0]!r}: {', '.join(MODULES)}")
     if len(names) == 1:
-        print(f"| **`{names[0]}`** | | |", flush=True)
-        show(importlib.import_module(f"benchmarks.{names[0]}").figures())
+        _run(names[0])
     # Each module gets a new process, so that its imports, memory and crashes do not affect the next one.
     elif failed := [name for name in names if subprocess.call([sys.executable, "-m", "benchmarks", name])]:
         sys.exit(f"error: these benchmarks failed: {', '.join(failed)}")
+
+
+def _run(name: str) -> None:
+    """Print a module's figures. Exit with an error if it has none, or if one is not a finite number."""
+    print(f"| **`{name}`** | | |", flush=True)
+    has_figure = False
+    for figure in importlib.import_module(f"benchmarks.{name}").figures():
+        show([figure])
+        if not math.isfinite(figure.value):
+            sys.exit(f"error: the benchmark {name} has no value for: {figure.name}")
+        has_figure = True
+    if not has_figure:
+        sys.exit(f"error: the benchmark {name} yielded no figure")
 
 
 if __name__ == "__main__":

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from time import process_time
 
-from benchmarks.measure import Figure, detail
+from benchmarks.measure import Figure, detail, sized
 from k8slab.base.sim.causes import Trace
 from k8slab.base.sim.clock import SECOND, Clock
 from k8slab.base.sim.seed import Streams
@@ -24,9 +24,9 @@ from k8slab.kube.api.request import Options, Request, WatchEvent
 from k8slab.kube.apiserver import APIServer
 from k8slab.kube.etcd.store import Store
 
-OBJECTS = 5000
+OBJECTS = sized(5000, 50)
 WATCHERS = 5
-NODES = 500
+NODES = sized(500, 5)
 
 
 class Bench:

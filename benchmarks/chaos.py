@@ -7,8 +7,10 @@ from collections.abc import Iterator
 from functools import partial
 from importlib.resources import files
 
-from benchmarks.measure import Figure, cpu, detail
+from benchmarks.measure import Figure, cpu, detail, sized
 from k8slab import Lab
+
+RUNS = sized((1, 4, 16), (1,))
 
 
 def figures() -> Iterator[Figure]:
@@ -26,11 +28,11 @@ def figures() -> Iterator[Figure]:
 
 
 def _growth() -> Iterator[Figure]:
-    lab, targets = Lab(), [f"svc/web-{number}" for number in range(16)]
+    lab, targets = Lab(), [f"svc/web-{number}" for number in range(max(RUNS))]
     for name in (one.removeprefix("svc/") for one in targets):
         lab.kubectl(f"create deployment {name} --image=nginx --replicas=2", echo=False)
         lab.kubectl(f"expose deployment {name} --port=80", echo=False)
     lab.run("1m")
-    for count in (1, 4, 16):
+    for count in RUNS:
         took = cpu(partial(lab.chaos, targets[:count], experiments="rollout", fixes=False))
         yield Figure(f"one chaos run in a report of {count}", took / count, "s CPU")

@@ -13,10 +13,11 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from benchmarks.measure import Figure
+from benchmarks.measure import Figure, sized
 from benchmarks.release import ROOT, Release, python
 
 VERSION, COMMIT = "1.0.0", "07b70900"
+REPEATS = sized(3, 1)
 _BOUTIQUE = "us-central1-docker.pkg.dev/google-samples/microservices-demo/{}:v0.10.3"
 _PORTS = {
     **{"ad": 9555, "cart": 7070, "checkout": 5050, "currency": 7000, "email": 8080, "payment": 50051},
@@ -45,11 +46,12 @@ def figures() -> Iterator[Figure]:
         # An exercise is loaded from the folder that has its name.
         (folder := Path(name, "project-survive")).mkdir()
         release = Release(VERSION, COMMIT, folder)
-        for title, objects in (("Online Boutique", _boutique()), ("the voting application", _voting())):
+        applications = [("Online Boutique", _boutique()), ("the voting application", _voting())]
+        for title, objects in sized(applications, applications[1:]):
             (folder / "app.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": objects}))
-            yield release.compare(f"`k8slab chaos` with fixes, on {title}", _chaos)
+            yield release.compare(f"`k8slab chaos` with fixes, on {title}", _chaos, REPEATS)
         (folder / "solution.json").write_text(json.dumps(_solution()))
-        yield release.compare("checking `project-survive`", _check)
+        yield release.compare("checking `project-survive`", _check, REPEATS)
 
 
 def _chaos(tree: Path, folder: Path) -> float:

@@ -16,7 +16,7 @@ from collections.abc import Iterator
 from statistics import median
 from typing import Any, NamedTuple
 
-from benchmarks.measure import Figure, detail, number, resident
+from benchmarks.measure import Figure, detail, number, resident, sized
 from k8slab.course.lessons.short_tasks import load_tasks, solved
 from k8slab.course.structure.release import read_notebook
 from k8slab.course.structure.syllabus import LessonEntry, read_course
@@ -104,6 +104,7 @@ def _compared(where: str, unit: str, lessons: list[list[Run]]) -> Iterator[Figur
 def figures() -> Iterator[Figure]:
     """Measure all lessons except the stages in new processes, and three lessons in the site."""
     lessons = [lesson for lesson in read_course().lessons if not (lesson.support / "solution.py").is_file()]
+    lessons = sized(lessons, [one for one in lessons if one.name == SITE_LESSONS[0]])
     found = []
     with multiprocessing.get_context("spawn").Pool(1, maxtasksperchild=1) as pool:
         for lesson in lessons:

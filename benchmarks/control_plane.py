@@ -18,14 +18,21 @@ from typing import NamedTuple
 
 import psutil
 
-from benchmarks.measure import Figure, detail, number, wall, with_bytecode
+from benchmarks.measure import Figure, detail, number, sized, wall, with_bytecode
 from k8slab import Lab
 from tests.real_cluster import shop
 from tests.real_cluster.control_plane import PROGRAMS, ControlPlane, eventually
 
 INSTALL = Path(__file__).parents[1] / "tests/real_cluster/install"
-REPLICAS = 100
+REPLICAS = sized(100, 3)
 CREATE = "create deployment {name} --image=nginx:1.29 --replicas={replicas}"
+#: The names and units of what `_measure` returns.
+_ROWS = {
+    "`k8slab serve`: start-up until it serves": "s",
+    f"`k8slab serve`: rolling out {REPLICAS} Pods on 3 nodes": "s",
+    "`k8slab serve`: CPU time for that rollout": "s CPU",
+    "`k8slab serve`: resident memory after it": "MiB",
+}
 
 
 class Started(NamedTuple):
@@ -109,24 +116,18 @@ def _roll_out_in_lab(lab: Lab, name: str, replicas: int) -> None:
 
 def figures() -> Iterator[Figure]:
     """Measure the real control plane, `k8slab serve`, and a lab on its virtual clock, one after the other."""
+    peer = ""
     if subprocess.call([INSTALL]):
-        print("skipped: tests/real_cluster/install could not install the real control plane")
-        return
-    rows = {
-        "`k8slab serve`: start-up until it serves": "s",
-        f"`k8slab serve`: rolling out {REPLICAS} Pods on 3 nodes": "s",
-        "`k8slab serve`: CPU time for that rollout": "s CPU",
-        "`k8slab serve`: resident memory after it": "MiB",
-    }
-    with tempfile.TemporaryDirectory() as cache:
-        real, served = _measure(_real), _measure(partial(_served, cache))
-    for (name, unit), ours, theirs in zip(rows.items(), served, real, strict=True):
-        yield Figure(name, ours, unit, f"real control plane: {number(theirs)} {unit}")
+        print("    only the lab: tests/real_cluster/install could not install the control plane and kubectl")
+    else:
+        with tempfile.TemporaryDirectory() as cache:
+            real, served = _measure(_real), _measure(partial(_served, cache))
+        for (name, unit), ours, theirs in zip(_ROWS.items(), served, real, strict=True):
+            yield Figure(name, ours, unit, f"real control plane: {number(theirs)} {unit}")
+        peer = f"real control plane: {number(real[1])} s"
     lab = Lab(workers=3)
     _roll_out_in_lab(lab, "warm-up", 3)
     began = lab.now
     seconds = wall(lambda: _roll_out_in_lab(lab, "web", REPLICAS))
-    yield Figure(
-        "the same rollout in a `Lab`, on the virtual clock", seconds, "s", f"real control plane: {number(real[1])} s"
-    )
+    yield Figure("the same rollout in a `Lab`, on the virtual clock", seconds, "s", peer)
     detail("lab time of that rollout", lab.now - began, "s")

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from benchmarks.measure import Figure, cpu, detail
+from benchmarks.measure import Figure, cpu, detail, sized
 from k8slab.base.sim.clock import Clock
 from k8slab.kube.etcd.store import Store
 
-EVENTS = 200_000
+EVENTS, WRITES = sized((200_000, 50_000), (2_000, 500))
 
 
 class _Ticker:
@@ -42,7 +42,7 @@ def _simpy() -> None:
 
 def _puts() -> None:
     store = Store()
-    for number in range(50_000):
+    for number in range(WRITES):
         store.put(f"/registry/pods/default/p{number % 5000}", number)
 
 
@@ -50,4 +50,4 @@ def figures() -> Iterator[Figure]:
     """Measure timers and writes per second."""
     ours, theirs = EVENTS / cpu(_clock, 3) / 1e6, EVENTS / cpu(_simpy, 3) / 1e6
     yield Figure("timers fired by the clock", ours, "million/s", f"SimPy: {theirs:.3g} million/s")
-    detail("writes to the store, with history", 50_000 / cpu(_puts, 3), "per second")
+    detail("writes to the store, with history", WRITES / cpu(_puts, 3), "per second")

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from functools import partial
 
-from benchmarks.measure import Figure, cpu, detail
+from benchmarks.measure import Figure, cpu, detail, sized
 from k8slab import Lab
 
 
@@ -34,13 +34,13 @@ def _unmatched(applications: int) -> Lab:
 
 def figures() -> Iterator[Figure]:
     """Measure after a first diagnosis, which imports the rules."""
-    labs = {count: _lab(count) for count in (10, 100)}
+    labs = {count: _lab(count) for count in sized((10, 100), (10,))}
     detail("the first diagnosis in a process", cpu(labs[10].diagnose), "s CPU")
     for count, lab in labs.items():
         detail(f"{count} applications, without trying fixes", cpu(partial(lab.diagnose, verify=False), 3), "s CPU")
         yield Figure(f"diagnosing {count} applications and trying the fixes", cpu(lab.diagnose), "s CPU")
     costs: dict[str, list[float]] = {"diagnosis": [], "map": []}
-    for count in (30, 300):
+    for count in sized((30, 300), (1, 10)):
         lab = _unmatched(count)
         # The first map in a process imports the widgets, which would hide how its cost grows.
         str(labs[10].map())

@@ -15,7 +15,7 @@ from urllib.parse import urlsplit
 
 from msgspec.structs import replace
 
-from benchmarks.measure import Figure, number, wall
+from benchmarks.measure import Figure, number, sized, wall
 from k8slab.classroom.gradebook.demo import SECOND
 from k8slab.classroom.grader.checks.rubric import Outline
 from k8slab.classroom.grader.intake.assignment_rules import Assignment
@@ -28,7 +28,9 @@ from k8slab.classroom.grader.record.standings import Standings
 from k8slab.classroom.grader.run.graded_batch import StoredResult
 from tests.classroom.gradebook.serving import served
 
-ASSIGNMENTS, DUE = 20, datetime(2026, 3, 10, 23, 59)
+ASSIGNMENTS, DUE = sized(20, 3), datetime(2026, 3, 10, 23, 59)
+FEW, MANY = 50, sized(500, 51)
+REPEATS = sized(7, 1)
 
 
 def fill(folder: Path, learners: int, samples: list[StoredResult], outline: Outline) -> None:
@@ -64,7 +66,7 @@ def _get(url: str) -> bytes:
 def _seconds(folder: Path, learners: int) -> dict[str, float]:
     """Return the median times of the server's start with an empty cache, and of the page after each kind of change."""
     seconds: dict[str, list[float]] = defaultdict(list)
-    for turn in range(7):
+    for turn in range(REPEATS):
         with open_gradebook(folder) as book:
             book.set_notes({f"column {name}": "" for name in book.subjects(values.ASSIGNMENT)})
             start = time.perf_counter()
@@ -95,9 +97,9 @@ def figures() -> Iterator[Figure]:
         with open_gradebook(Path(folder, "demo")) as book:
             samples, outline = list(book.all(values.RESULT, [SECOND]).values()), outline_of(book, SECOND)
         seconds = {}
-        for learners in (50, 500):
+        for learners in (FEW, MANY):
             fill(Path(folder, str(learners)), learners, samples, outline._replace(criteria=()))
             seconds[learners] = _seconds(Path(folder, str(learners)), learners)
-    for case, large in seconds[500].items():
-        peer = f"50 learners: {number(seconds[50][case])} s; the ratio is {number(large / seconds[50][case])}"
-        yield Figure(f"500 learners and 20 assignments: {case}", large, "s", peer)
+    for case, large in seconds[MANY].items():
+        peer = f"{FEW} learners: {number(seconds[FEW][case])} s; the ratio is {number(large / seconds[FEW][case])}"
+        yield Figure(f"{MANY} learners and {ASSIGNMENTS} assignments: {case}", large, "s", peer)

@@ -23,7 +23,7 @@ from statistics import mean
 from typing import Any
 
 from benchmarks.homework import EXERCISES, NAME, hand_in, notebook
-from benchmarks.measure import Figure, detail
+from benchmarks.measure import Figure, detail, sized
 from k8slab.classroom.grader.authoring.wrong_solutions import load_right
 from k8slab.classroom.grader.checks.rubric import load_rubrics
 from k8slab.classroom.grader.model.submission import Submission
@@ -32,7 +32,7 @@ from k8slab.classroom.grader.workers.forks import Template
 from k8slab.course.structure.release import read_exercise
 from k8slab.course.structure.syllabus import read_course
 
-COUNT, LARGE = 20, 200
+COUNT, LARGE = sized((20, 200), (2, 2))
 ROOT = EXERCISES.parent
 #: The exercises of this part run stress tests, so they are measured separately.
 STAGES = "Build your own Kubernetes"
@@ -58,7 +58,7 @@ def figures() -> Iterator[Figure]:
             detail(f"a notebook in a class where all have {what}", cpu / COUNT, "s CPU")
         yield Figure(f"{LARGE} different notebooks with two workers", _class(Path(folder, "large"), LARGE, 2)[1], "s")
         names = [one.name for lesson in read_course().lessons if lesson.part != STAGES for one in lesson.exercises]
-        seconds, name = _slowest_exercise(Path(folder, "all"), names)
+        seconds, name = _slowest_exercise(Path(folder, "all"), sized(names, [NAME]))
         yield Figure(f"a notebook of the slowest exercise without a stress test (`{name}`)", seconds, "s")
         seconds, name = _slowest_exercise(Path(folder, "stage-3"), ["release-and-replace"])
         yield Figure(f"a notebook of an exercise with a stress test (`{name}`)", seconds, "s")
@@ -74,7 +74,7 @@ def _slowest_exercise(out: Path, names: Sequence[str]) -> tuple[float, str]:
         for name in names:
             reference, times = read_exercise(EXERCISES / name), []
             solutions = [one.notebook(reference) for one in load_right(ROOT / "grading" / name)]
-            for number, solved in enumerate([reference, *solutions]):
+            for number, solved in enumerate([reference, *sized(solutions, solutions[:1])]):
                 path = out / f"{name}-{number}.ipynb"
                 path.write_text(json.dumps(solved), encoding="utf-8")
                 began = time.perf_counter()
@@ -133,7 +133,7 @@ def _run(command: Sequence[str], folder: Path) -> tuple[float, float]:
     path = {"PYTHONPATH": os.pathsep.join([str(ROOT), *filter(None, [os.environ.get("PYTHONPATH")])])}
     done = subprocess.run(command, cwd=folder, env={**os.environ, **path}, capture_output=True, text=True, check=False)
     if done.returncode:
-        raise RuntimeError(f"{' '.join(command)}:\n{done.stderr[-3000:]}")
+        raise RuntimeError(f"{' '.join(command)} exited with {done.returncode}:\n{(done.stdout + done.stderr)[-3000:]}")
     return _cpu() - before, time.perf_counter() - start
 
 

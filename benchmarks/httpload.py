@@ -14,8 +14,10 @@ import ssl
 import sys
 import time
 
-CREATIONS = 4000
-WRITES = 500
+from benchmarks.measure import sized
+
+CREATIONS = sized(4000, 40)
+WRITES = sized(500, 20)
 WRITE_PERIOD = 0.01
 #: Connections over which the watched writes come: each waits for its answer.
 WRITERS = 20

@@ -15,15 +15,15 @@ from pathlib import Path
 from typing import NamedTuple
 
 from benchmarks import homework
-from benchmarks.measure import Figure, detail
+from benchmarks.measure import Figure, detail, sized
 from k8slab.base.hub_client.client import Client, Unavailable
 from k8slab.base.hub_client.protocol import Receipt
 from k8slab.classroom.grader import intake
 from tests.classroom.hub.real_hub import ROOT, RealHub
 
-LEARNERS = 200
+LEARNERS = sized(200, 4)
 #: The learners begin in groups of this size, one group each second.
-GROUP = 10
+GROUP = sized(10, 1)
 #: A notebook with the pictures of its boards has about this many bytes of outputs.
 OUTPUT_BYTES = 500_000
 #: A learner without a receipt clicks again after this many seconds, and gives up after the second number.

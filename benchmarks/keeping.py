@@ -7,11 +7,11 @@ import tempfile
 from collections.abc import Iterator
 from pathlib import Path
 
-from benchmarks.measure import Figure, cpu, detail
+from benchmarks.measure import Figure, cpu, detail, sized
 from k8slab import Lab
 from k8slab.engine.serve.cluster_loading import find, keep_lab
 
-WRITES = 5_390
+WRITES = sized(5_390, 20)
 
 
 def _written(lab: Lab) -> None:

@@ -6,7 +6,10 @@ import subprocess
 import sys
 from collections.abc import Iterator
 
-from benchmarks.measure import Figure, cpu, detail, peak_mebibytes, wall
+from benchmarks.measure import Figure, cpu, detail, peak_mebibytes, sized, wall
+
+NODES, PODS = sized((500, 5000), (2, 10))
+IDLE_NODES = sized(100, 2)
 
 
 def _deployment(replicas: int) -> dict:
@@ -52,7 +55,7 @@ def figures() -> Iterator[Figure]:
     detail("lab.fork()", cpu(lab.fork, 5), "s CPU")
     demo = [sys.executable, "-m", "k8slab.cli", "demo"]
     detail("k8slab demo", wall(lambda: subprocess.run(demo, check=True, capture_output=True)), "s")
-    idle = Lab(workers=100)
-    detail("10 idle minutes of 100 nodes", cpu(lambda: idle.run("10m")), "s CPU")
-    yield Figure("creating 500 nodes and rolling out 5,000 Pods", cpu(lambda: _rollout(500, 5000)), "s CPU")
+    idle = Lab(workers=IDLE_NODES)
+    detail(f"10 idle minutes of {IDLE_NODES} nodes", cpu(lambda: idle.run("10m")), "s CPU")
+    yield Figure(f"creating {NODES} nodes and rolling out {PODS:,} Pods", cpu(lambda: _rollout(NODES, PODS)), "s CPU")
     detail("peak memory", peak_mebibytes(), "MiB")

@@ -4,23 +4,22 @@ from __future__ import annotations
 
 import json
 import os
-import socket
 import subprocess
 import sys
 import tempfile
 import time
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import closing, suppress
 from http.client import HTTPConnection
 from pathlib import Path
 
 import psutil
 
-from benchmarks.measure import Figure, Times, compared
+from benchmarks.measure import Figure, Times, compared, sized
 from k8slab.course.records.progress import Progress
 
-REPEATS = 5
-PATIENCE_SECONDS = 300
+REPEATS = sized(5, 1)
+PATIENCE_SECONDS = 900
 _PROGRAMS = Path(sys.executable).parent
 _OURS, _PLAIN = [_PROGRAMS / "k8slab", "lab"], [_PROGRAMS / "jupyter", "lab", "--allow-root"]
 
@@ -50,20 +49,22 @@ def _finish_lesson(copy: Path, number: int) -> None:
 
 
 def _start(command: list[Path | str], folder: Path) -> Times:
-    """Return the time until a server answers a request, and the CPU time of its processes until then."""
-    with socket.create_server(("127.0.0.1", 0)) as free:
-        port = free.getsockname()[1]
+    return time_start([*command, "--no-browser"], folder, os.environ)
+
+
+def time_start(command: Sequence[Path | str], folder: Path, variables: Mapping[str, str]) -> Times:
+    """Return the time until a command's Jupyter server answers a request, and its processes' CPU time until then."""
     names = ("JUPYTER_CONFIG_DIR", "JUPYTER_RUNTIME_DIR", "IPYTHONDIR")
-    environment = {**os.environ, **dict.fromkeys(names, str(folder)), "K8SLAB_LANGUAGE": "en"}
+    environment = {**variables, **dict.fromkeys(names, str(folder)), "K8SLAB_LANGUAGE": "en"}
     # An installed package has compiled modules, so a checkout may write them too.
     environment.pop("PYTHONDONTWRITEBYTECODE", None)
-    arguments, start = [*command, "--no-browser", f"--port={port}"], time.perf_counter()
+    start = time.perf_counter()
     with (
         (folder / "log").open("w") as log,
-        subprocess.Popen(arguments, cwd=folder, env=environment, stdout=log, stderr=log) as process,
+        subprocess.Popen(command, cwd=folder, env=environment, stdout=log, stderr=log) as process,
     ):
         try:
-            while not _answers(port):
+            while not any(map(_answers, folder.glob("jpserver-*.json"))):
                 if process.poll() is not None or time.perf_counter() - start > PATIENCE_SECONDS:
                     raise RuntimeError((folder / "log").read_text(encoding="utf-8"))
                 time.sleep(0.02)
@@ -72,10 +73,13 @@ def _start(command: list[Path | str], folder: Path) -> Times:
             process.terminate()
 
 
-def _answers(port: int) -> bool:
-    with suppress(OSError), closing(HTTPConnection("127.0.0.1", port, timeout=PATIENCE_SECONDS)) as connection:
-        connection.request("GET", "/api")
-        return connection.getresponse().status == 200
+def _answers(runtime_file: Path) -> bool:
+    """Tell whether the server that wrote a runtime file answers. The file may still be incomplete."""
+    with suppress(OSError, ValueError):
+        port = json.loads(runtime_file.read_bytes())["port"]
+        with closing(HTTPConnection("127.0.0.1", port, timeout=PATIENCE_SECONDS)) as connection:
+            connection.request("GET", "/api")
+            return connection.getresponse().status == 200
     return False
 
 

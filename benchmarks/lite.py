@@ -7,7 +7,7 @@ import time
 from collections.abc import Iterator
 from typing import Any
 
-from benchmarks.measure import Figure
+from benchmarks.measure import Figure, sized
 from benchmarks.site_start import KERNEL, LESSON, ROOT, SITE, visit
 
 #: The board sets `data-time` when it has painted. The time counts from the start of the top page's navigation.
@@ -35,20 +35,20 @@ def _practice(page: Any, address: str) -> list[Figure]:
     page.goto(address + LESSON)
     page.wait_for_function(KERNEL)
     times = []
-    for seed in (1, 2, 3):
+    for seed in sized((1, 2, 3), (1,)):
         began = time.monotonic()
         page.evaluate(_EXECUTE, f"from k8slab.course import Incident\nIncident(seed={seed}, level={seed}).lab.now")
         times.append(time.monotonic() - began)
-    found = [Figure("the slowest of 3 incidents, in a started kernel", max(times), "s")]
+    found = [Figure(f"the slowest of {len(times)} incidents, in a started kernel", max(times), "s")]
     page.goto(f"{address}tree/index.html?practice=cka&seed=7")
     exam, times = Practice(page), []
     exam.shows("Start the exam")
-    for button in ("Start the exam", *["Next →"] * 16):
+    for button in ("Start the exam", *["Next →"] * sized(16, 1)):
         began = time.monotonic()
         exam.press(button)
         exam.terminal.wait_for_prompt()
         times.append(time.monotonic() - began)
-    return [*found, Figure("the slowest of 17 exam tasks, from the click to the prompt", max(times), "s")]
+    return [*found, Figure(f"the slowest of {len(times)} exam tasks, from the click to the prompt", max(times), "s")]
 
 
 def _first_page(page: Any, address: str) -> list[Figure]:

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from benchmarks.measure import Figure, cpu, detail
+from benchmarks.measure import Figure, cpu, detail, sized
 from k8slab import Lab
 from tests.shared_data import SHARED
 
 #: Google's demo application is not part of this project. Without its manifest, its figures are left out.
 BOUTIQUE = SHARED / "manifests" / "online-boutique.yaml"
-NODES, DEPLOYMENTS, REPLICAS = 100, 100, 30
+NODES, DEPLOYMENTS, REPLICAS = sized((100, 100, 30), (2, 2, 2))
 
 
 def _draw(lab: Lab) -> str:
@@ -33,4 +33,6 @@ def figures() -> Iterator[Figure]:
         lab.kubectl(f"create deployment app-{number} --image=nginx:1.29 --replicas={REPLICAS}", echo=False)
         lab.kubectl(f"expose deployment app-{number} --port=80", echo=False)
     lab.run_until_ready()
-    yield Figure("the map of 3,000 Pods in 100 Deployments", cpu(lambda: _draw(lab)), "s CPU")
+    yield Figure(
+        f"the map of {DEPLOYMENTS * REPLICAS:,} Pods in {DEPLOYMENTS} Deployments", cpu(lambda: _draw(lab)), "s CPU"
+    )

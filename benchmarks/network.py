@@ -5,14 +5,15 @@ from __future__ import annotations
 import json
 from collections.abc import Iterator
 
-from benchmarks.measure import Figure, cpu, detail
+from benchmarks.measure import Figure, cpu, detail, sized
 from k8slab import Lab, Program
 from k8slab.base.sim.clock import SECOND
 from k8slab.engine.network.proxy.rulebook import DELAY
 from k8slab.kube.api import codec
 
-REQUESTS, SECONDS = 100_000, 100
-NODES, SERVICES, ENDPOINTS = 100, 1_000, 10
+REQUESTS, SECONDS = sized((100_000, 100), (100, 1))
+NODES, SERVICES, ENDPOINTS = sized((100, 1_000, 10), (2, 2, 2))
+PEAKS = sized(range(24, 48, 2), range(46, 48, 2))
 
 
 def _served() -> Lab:
@@ -38,8 +39,8 @@ def _busy() -> Lab:
 
 
 def _outages(lab: Lab) -> None:
-    """Ramp the load up to twelve peaks, most of which cause a restart cascade."""
-    for peak in range(24, 48, 2):
+    """Ramp the load up to each peak. Most peaks cause a restart cascade."""
+    for peak in PEAKS:
         lab.fork().traffic("svc/shop", rps={"0s": 10, "30s": peak}, timeout="5s", duration="3m")
 
 
@@ -96,7 +97,7 @@ def figures() -> Iterator[Figure]:
     requests = cpu(lambda: lab.traffic("svc/web", rps=REQUESTS / SECONDS, duration=SECONDS))
     yield Figure(f"{REQUESTS:,} requests through `lab.traffic`", requests, "s CPU")
     busy = _busy()
-    detail("12 forks with three minutes of a restart cascade", cpu(lambda: _outages(busy)), "s CPU")
+    detail(f"{len(PEAKS)} forks with three minutes of a restart cascade", cpu(lambda: _outages(busy)), "s CPU")
     storm = cpu(lambda: busy.traffic("svc/shop", rps=REQUESTS / SECONDS, duration=SECONDS, retries=2))
     detail(f"{REQUESTS:,} requests to overloaded servers, with two retries each", storm, "s CPU")
     proxies = _Proxies()

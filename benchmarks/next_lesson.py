@@ -21,10 +21,10 @@ from pathlib import Path
 from statistics import median
 from typing import Any
 
-from benchmarks.measure import Figure
+from benchmarks.measure import Figure, sized
 
-LESSONS = 4
-READING_SECONDS = 10
+LESSONS = sized(4, 1)
+READING_SECONDS = sized(10, 1)
 #: The pause between two checkouts, in which the first one's next spare kernel finishes starting.
 PAUSE_SECONDS = 6
 #: The script returns the seconds from its start to the end of each phase. It follows the link first, if there is one.

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from functools import partial
 
-from benchmarks.measure import Figure, cpu, detail
+from benchmarks.measure import Figure, cpu, detail, sized
 
-SEEDS, LEVELS = range(1, 5), (1, 2, 3)
+SEEDS, LEVELS = sized((range(1, 5), (1, 2, 3)), (range(1, 2), (1,)))
 
 
 def _slowest(what: str, makers: dict[str, Callable[[], object]]) -> Figure:
@@ -24,4 +24,5 @@ def figures() -> Iterator[Figure]:
 
     incidents = {f"seed {seed}, level {level}": partial(Incident, seed, level) for level in LEVELS for seed in SEEDS}
     yield _slowest("incidents", incidents)
-    yield _slowest("exam tasks", {name: template.draw(1).lab for name, template in templates().items()})
+    tasks = list(templates().items())
+    yield _slowest("exam tasks", {name: template.draw(1).lab for name, template in sized(tasks, tasks[:1])})

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from random import Random
 
-from benchmarks.measure import Figure, cpu
+from benchmarks.measure import Figure, cpu, sized
 from k8slab import Lab
 from k8slab.kube.raft.group import Group
 
-WRITES, CLIENTS = 50_000, 100
+WRITES, CLIENTS = sized(50_000, 100), 100
 
 
 class _Writes:
@@ -47,7 +47,7 @@ class _Idle:
 
 def _in_turn(*works: Callable[[], object]) -> list[float]:
     """Return the least CPU seconds of each function. They alternate, so that other load affects all alike."""
-    rounds = [[cpu(work, 1) for work in works] for _ in range(30)]
+    rounds = [[cpu(work, 1) for work in works] for _ in range(sized(30, 1))]
     return [min(times) for times in zip(*rounds, strict=True)]
 
 

@@ -8,9 +8,9 @@ import tempfile
 from collections.abc import Iterator
 from pathlib import Path
 
-from benchmarks.measure import Figure, cpu, detail
+from benchmarks.measure import Figure, cpu, detail, sized
 
-NODES, DEPLOYMENTS, REPLICAS = 100, 100, 30
+NODES, DEPLOYMENTS, REPLICAS = sized((100, 100, 30), (2, 2, 2))
 
 
 def _import(path: Path) -> None:
@@ -36,5 +36,5 @@ def figures() -> Iterator[Figure]:
             path = Path(folder, f"cluster.{form}")
             path.write_text(lab.kubectl(f"get nodes,all -A -o {form}", echo=False).stdout, encoding="utf-8")
             detail("size of the dump", path.stat().st_size / 1e6, "MB")
-            name = f"a twin of 3,000 Pods on 100 nodes, from {form.upper()}"
+            name = f"a twin of {DEPLOYMENTS * REPLICAS:,} Pods on {NODES} nodes, from {form.upper()}"
             yield Figure(name, cpu(lambda path=path: _import(path)), "s CPU")

@@ -8,11 +8,11 @@ from pathlib import Path
 from statistics import median
 from tempfile import TemporaryDirectory
 
-from benchmarks.measure import Figure, number
+from benchmarks.measure import Figure, number, sized
 from benchmarks.site_start import ROOT, SITE, visit
 from k8slab import Lab
 
-ROUNDS = 3
+ROUNDS = sized(3, 1)
 MAX_KILOBYTES, MAX_SHARE = 500, 0.1
 EMBED = '<!doctype html><meta charset="utf-8"><body><script src="site/k8slab.js" data-lab="new.k8slab"></script>'
 #: Notes the time after the first frame that shows a drawn board with its nodes. It counts from the navigation's start.

@@ -12,11 +12,11 @@ import sys
 from collections.abc import Callable, Iterator
 
 from benchmarks.lab import _deployment
-from benchmarks.measure import Figure, cpu, detail, peak_mebibytes
+from benchmarks.measure import Figure, cpu, detail, peak_mebibytes, sized
 
-PODS, NODES = 10_000, 500
-IDLE_NODES, IDLE_MINUTES = 5_000, 10
-CREATED = 150_000
+PODS, NODES = sized((10_000, 500), (10, 2))
+IDLE_NODES, IDLE_MINUTES = sized(5_000, 5), 10
+CREATED = sized(150_000, 15)
 KWOK = "kwok's published limit: 60 s"
 
 
@@ -85,13 +85,13 @@ def _measured(name: str) -> dict[str, float]:
 def figures() -> Iterator[Figure]:
     """Measure each part in a new process."""
     rolled = _measured("rollout")
-    yield Figure("rolling out 10,000 Pods on 500 nodes", rolled["rollout"], "s CPU", KWOK)
+    yield Figure(f"rolling out {PODS:,} Pods on {NODES} nodes", rolled["rollout"], "s CPU", KWOK)
     detail("a rolling update of those Pods", rolled["update"], "s CPU")
     quiet = _measured("idle")
-    yield Figure("creating a lab of 5,000 nodes", quiet["start"], "s CPU")
+    yield Figure(f"creating a lab of {IDLE_NODES:,} nodes", quiet["start"], "s CPU")
     detail("10 idle minutes of that lab", quiet["idle"], "s CPU")
     detail("revisions in those minutes", quiet["revisions"])
-    yield Figure("peak memory of 150,000 Pods, with history and journal", _measured("memory")["memory"], "MiB")
+    yield Figure(f"peak memory of {CREATED:,} Pods, with history and journal", _measured("memory")["memory"], "MiB")
 
 
 if __name__ == "__main__":

@@ -19,7 +19,7 @@ import time
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any, NamedTuple
 
-from benchmarks.measure import Figure, detail, show
+from benchmarks.measure import Figure, detail, show, sized
 from k8slab.base.sim.causes import Trace
 from k8slab.base.sim.clock import SECOND, Clock
 from k8slab.base.sim.seed import Streams
@@ -308,9 +308,10 @@ class Meter:
 
 #: The workloads in README.md: the usual one, one with spreading, and the one that is slowest beside its threshold.
 PUBLISHED = ("SchedulingBasic", "TopologySpreading", "SchedulingPodMatchingAntiAffinity")
+SCALE = sized(100, 1)
 
 
-def figures(names: Sequence[str] = PUBLISHED, scale: int = 100) -> Iterator[Figure]:
+def figures(names: Sequence[str] = PUBLISHED, scale: int = SCALE) -> Iterator[Figure]:
     """Measure the named workloads, or all for no names, with `scale` percent of their nodes and Pods."""
     for case in CASES:
         if not names or case.name in names:
@@ -323,7 +324,7 @@ def figures(names: Sequence[str] = PUBLISHED, scale: int = 100) -> Iterator[Figu
 def main(arguments: Sequence[str]) -> None:
     """Print the figures of the workloads that the arguments select."""
     parser = argparse.ArgumentParser(prog="python -m benchmarks scheduler", description=__doc__.splitlines()[0])
-    parser.add_argument("--scale", type=int, default=100, help="percent of nodes and Pods")
+    parser.add_argument("--scale", type=int, default=SCALE, help="percent of nodes and Pods")
     parser.add_argument("names", nargs="*")
     args = parser.parse_args(arguments)
     unknown = set(args.names) - {case.name for case in CASES}

@@ -12,12 +12,12 @@ import threading
 import time
 from collections.abc import Iterator
 
-from benchmarks.measure import Figure, detail, resident
+from benchmarks.measure import Figure, detail, resident, sized
 
-PODS = 5000
+PODS = sized(5000, 5)
 CREATORS = 8
-WATCHERS = 1000
-IDLERS = 10_000
+WATCHERS = sized(1000, 20)
+IDLERS = sized(10_000, 50)
 TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io"
 
 
@@ -70,7 +70,7 @@ def _idle(server: object) -> None:
     finally:
         ended.set()
         observer.join()
-    detail("memory for 10,000 idle connections", (most[0] - before) / 2**20, "MiB")
+    detail(f"memory for {IDLERS:,} idle connections", (most[0] - before) / 2**20, "MiB")
     detail("slowest response to another client meanwhile", seen["worst answer"] * 1000, "ms")
     detail("connections that stayed open", seen["held"])
 
@@ -86,13 +86,13 @@ def figures() -> Iterator[Figure]:
     _fill(cluster)
     gc.collect()
     with Server(cluster, port=0) as server:
-        yield Figure("listing 5,000 Pods as a Table", _list_seconds(server), "s")
+        yield Figure(f"listing {PODS:,} Pods as a Table", _list_seconds(server), "s")
         created = _load(server, "creators", CREATORS)
         detail("creating ConfigMaps over 8 connections", created["creates/s"], "requests/s")
         before = time.process_time()
         seen = _load(server, "watchers", WATCHERS)
-        detail("1,000 watches at 100 writes/s: mean lag", seen["mean lag"], "s")
-        yield Figure("1,000 watches at 100 writes/s: worst lag", seen["worst lag"], "s")
+        detail(f"{WATCHERS:,} watches at 100 writes/s: mean lag", seen["mean lag"], "s")
+        yield Figure(f"{WATCHERS:,} watches at 100 writes/s: worst lag", seen["worst lag"], "s")
         detail(f"events received, of {seen['expected']:,}", seen["events"])
         detail("the server's time for them", time.process_time() - before, "s CPU")
         _idle(server)

@@ -21,14 +21,14 @@ from typing import Any
 
 import psutil
 
-from benchmarks.measure import Figure
+from benchmarks.measure import Figure, sized
 from lite.serve import Handler, server
 
 ROOT = Path(__file__).parents[1]
 SITE = ROOT / "dist/lite"
 LESSON = "notebooks/index.html?path=lessons/01-first-cluster.ipynb"
 LAPTOP = {"width": 1366, "height": 768}
-READING_MILLISECONDS = 10_000
+READING_MILLISECONDS = sized(10_000, 1_000)
 KERNEL = """() => window.jupyterapp?.shell.currentWidget?.sessionContext?.session?.kernel?.status === "idle" """
 _RUN_FIRST_CELL = """() => { const { commands, shell } = window.jupyterapp;
   const { content } = shell.currentWidget;
@@ -143,7 +143,7 @@ def _memory(page: Any) -> float:
 def figures() -> list[Figure]:
     """Build the site, and open ten lessons in a row."""
     subprocess.run([ROOT / "lite/build"], check=True)
-    return [Figure(name, value, unit) for (name, unit), value in measure(SITE, lessons=10).items()]
+    return [Figure(name, value, unit) for (name, unit), value in measure(SITE, lessons=sized(10, 3)).items()]
 
 
 def compare(site: Path, other: Path, rounds: int = 3, lessons: int = 2) -> bool:

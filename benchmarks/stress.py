@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from typing import Any
 
-from benchmarks.measure import Figure, cpu
+from benchmarks.measure import Figure, cpu, sized
 from k8slab import Client, Lab
 
-RUNS = 100
+RUNS = sized(100, 2)
 
 
 def reconcile(client: Client, request: Any) -> None:

@@ -5,11 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterator
 from pathlib import Path
 
-from benchmarks.measure import Figure, cpu
+from benchmarks.measure import Figure, cpu, sized
 from k8slab import Lab
 from k8slab.course.checks.prepared import prepare
 
 LESSON = Path(__file__).parents[1] / "notebooks/en/support/outage-priority/scenario.py"
+VALUES, SEEDS = sized((4, 3), (1, 1))
 OUTAGE = """
 kubectl create priorityclass production --value={priority}
 kubectl patch deployment shop -p '{"spec": {"template": {"spec": {"priorityClassName": "production"}}}}'
@@ -35,7 +36,7 @@ def figures() -> Iterator[Figure]:
     lab.kubectl("expose deployment web --port=80", echo=False)
     lab.run("30s")
     lesson = prepare(LESSON.read_text(encoding="utf-8"), 1)
-    outages = cpu(lambda: lesson.sweep(OUTAGE, priority=[0, 99, 100, 101], seeds=3))
-    yield Figure("a sweep of 12 runs of the lesson on priorities", outages, "s CPU")
-    updates = cpu(lambda: lab.sweep(UPDATE, unavailable=[0, 1, 3, 6], seeds=3))
-    yield Figure("a sweep of 12 rolling updates of nginx, with 3,000 requests each", updates, "s CPU")
+    outages = cpu(lambda: lesson.sweep(OUTAGE, priority=[0, 99, 100, 101][:VALUES], seeds=SEEDS))
+    yield Figure(f"a sweep of {VALUES * SEEDS} runs of the lesson on priorities", outages, "s CPU")
+    updates = cpu(lambda: lab.sweep(UPDATE, unavailable=[0, 1, 3, 6][:VALUES], seeds=SEEDS))
+    yield Figure(f"a sweep of {VALUES * SEEDS} rolling updates of nginx, with 3,000 requests each", updates, "s CPU")

@@ -13,12 +13,12 @@ from pathlib import Path
 from statistics import median
 from typing import Any
 
-from benchmarks.measure import Figure, detail
+from benchmarks.measure import Figure, detail, sized
 from benchmarks.site_start import ROOT, SITE
 from lite.serve import server
 
 EXERCISE = "dead-scheduler"
-REPEAT = 15
+REPEAT = sized(15, 1)
 
 #: Times the next key: from its keydown event until the frame that shows `pattern` has been painted.
 _TIME_NEXT_KEY = """(rows, pattern) => {

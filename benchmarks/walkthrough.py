@@ -10,21 +10,22 @@ from collections.abc import Iterator
 from pathlib import Path
 from statistics import median
 
-from benchmarks.measure import Figure, number
+from benchmarks.measure import Figure, number, sized
 from benchmarks.release import ROOT, Release, python
 
 VERSION, COMMIT = "1.2.0", "86e49256"
-REPEATS, VIEW_REPEATS = 7, 5
+REPEATS, VIEW_REPEATS = sized((7, 5), (1, 1))
+NODES, PODS = sized((50, 1500), (2, 10))
 #: The program that prints the CPU time of the rollout, after the imports and the start of the lab.
-_ROLLOUT = """
+_ROLLOUT = f"""
 import time
 from k8slab import Lab
 
-lab = Lab(workers=50)
+lab = Lab(workers={NODES})
 start = time.process_time()
-lab.kubectl("create deployment web --image=nginx:1.29 --replicas=1500", echo=False)
+lab.kubectl("create deployment web --image=nginx:1.29 --replicas={PODS}", echo=False)
 lab.run("2m")
-assert lab.get("deployment/web").status.readyReplicas == 1500
+assert lab.get("deployment/web").status.readyReplicas == {PODS}
 print(time.process_time() - start)
 """
 #: The program that prints the figures of a tree's own benchmark `view`.
@@ -50,7 +51,7 @@ def figures() -> Iterator[Figure]:
 
     with tempfile.TemporaryDirectory() as name:
         release = Release(VERSION, COMMIT, Path(name), "frontend", "benchmarks", "tests")
-        yield release.compare("rolling out 1,500 Pods on 50 nodes", _rollout, REPEATS)
+        yield release.compare(f"rolling out {PODS:,} Pods on {NODES} nodes", _rollout, REPEATS)
         if not Path(CHROMIUM).exists():
             print(f"skipped: no Chromium at {CHROMIUM} (set the variable CHROMIUM to its path)")
             return

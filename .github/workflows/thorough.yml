@@ -12,14 +12,15 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        shard: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19]
+        shard: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20]
     env:
       # With CI set, the tests fail without the published manifests, which are not in the repository.
       CI: ""
     steps:
       - uses: actions/checkout@v5
         with:
-          fetch-depth: 0 # tests/compatibility reads the previous release
+          # Tests and benchmarks take earlier releases from the history.
+          fetch-depth: 0
       - uses: actions/setup-python@v6
         with:
           python-version: "3.11"

@@ -1,6 +1,8 @@
 """The shards of `make thorough` hold each of its tests once, and fit into their time."""
 
+import os
 import re
+import shutil
 import subprocess
 import sys
 
@@ -36,8 +38,16 @@ def test_a_shard_that_does_not_exist_is_an_error(suite):
 
 def test_the_workflow_runs_every_shard():
     job = yaml.safe_load((ROOT / ".github/workflows/thorough.yml").read_text())["jobs"]["thorough"]
-    # The last shard is `make oldest`.
-    assert job["strategy"]["matrix"]["shard"] == list(range(1, TEST_SHARDS + 2))
+    # The last two shards are `make oldest` and `make bench-smallest`.
+    assert job["strategy"]["matrix"]["shard"] == list(range(1, TEST_SHARDS + 3))
+
+
+@pytest.mark.skipif(not shutil.which("make"), reason="needs make")
+@pytest.mark.parametrize(("extra", "command"), [(1, "tests/oldest/run"), (2, "-m benchmarks --smallest")])
+def test_the_last_shards_run_their_own_commands(extra, command):
+    make = ["make", "--dry-run", "thorough", f"SHARD={TEST_SHARDS + extra}"]
+    printed = subprocess.check_output(make, cwd=ROOT, env={"PATH": os.environ["PATH"]}, text=True)
+    assert command in printed and "--shard" not in printed
 
 
 def test_no_shard_is_too_long():
