@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from importlib import import_module
 from pathlib import Path
 
 from k8slab.errors import K8sLabError
@@ -16,10 +17,8 @@ def locate(package: str, name: str = "") -> Path:
 
     A path from `__file__` would depend on where the calling module is, and would be wrong after that module moves.
     """
-    # This import is slow, and most commands of the command line need no data.
-    from importlib import resources
-
-    path = Path(str(resources.files(package)), name)
+    # `importlib.resources` finds the same folder, but importing it would slow down every start.
+    path = Path(import_module(package).__path__[0], name)
     if not path.exists():
         raise MissingDataError(f"the installation is incomplete, because {path} is missing: install k8slab again")
     return path

@@ -4,13 +4,15 @@ from __future__ import annotations
 
 import gc
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager
+from itertools import count
 
 SELDOM = 50_000
 """Allocations between garbage collections while the clock runs.
 
 With Python's default of 700, collections take a tenth of the run time.
 """
+_BOOTS = count()
 
 
 @contextmanager
@@ -32,6 +34,14 @@ def undisturbed(lasting: bool = False) -> Iterator[None]:
             gc.unfreeze()
         if was_enabled:
             gc.enable()
+
+
+def booting() -> AbstractContextManager[None]:
+    """Disable garbage collection while a cluster boots.
+
+    A process's first boot also imports modules and fills caches, so its objects count as lasting.
+    """
+    return undisturbed(lasting=next(_BOOTS) == 0)
 
 
 @contextmanager

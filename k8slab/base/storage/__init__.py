@@ -4,10 +4,13 @@
 file needs that people change over time: it notices a second writer, and falls back on a backup.
 """
 
-from k8slab.base.storage.files import NO_ROOM, is_temporary, rename, update, write
-from k8slab.base.storage.folders import scratch_folder, writing_folder
-from k8slab.base.storage.locks import ConflictError, exclusive, locked
-from k8slab.base.storage.work_file import WorkFile, free_name
+from k8slab.base.lazy import lazy_exports
+
+with lazy_exports(globals()):
+    from k8slab.base.storage.files import NO_ROOM, is_temporary, rename, update, write
+    from k8slab.base.storage.folders import scratch_folder, writing_folder
+    from k8slab.base.storage.locks import ConflictError, exclusive, locked
+    from k8slab.base.storage.work_file import WorkFile, free_name
 
 __all__ = [
     "NO_ROOM",

@@ -15,7 +15,7 @@ from k8slab.base.pki.x509 import Authority, cluster_authority
 from k8slab.base.sim.causes import Trace
 from k8slab.base.sim.clock import EPOCH_US, SECOND, Clock
 from k8slab.base.sim.duration import parse_duration
-from k8slab.base.sim.gc_tuning import undisturbed
+from k8slab.base.sim.gc_tuning import booting
 from k8slab.base.sim.journal import Entry, Journal, JournalError
 from k8slab.base.sim.seed import Streams
 from k8slab.engine.cluster import addons
@@ -269,7 +269,7 @@ class Cluster:
         self.metrics.adapter = Adapter(self)
         self._compose(parts, specs, pods)
         if past is None:
-            with undisturbed():
+            with booting():
                 self._boot(pods)
         else:
             past.resume(self)

@@ -10,7 +10,6 @@ from typing import TYPE_CHECKING, Any
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.clock import Clock
 from k8slab.engine.network.cni import CNI, POD_NETWORK
-from k8slab.engine.network.flows import Flow, hashed_port, new_port
 from k8slab.engine.network.hops import REACHED, End, Hop, Source
 from k8slab.engine.network.links import Links
 from k8slab.engine.network.names import Names
@@ -27,6 +26,7 @@ from k8slab.programs.runtime.registry import plugins
 
 with lazy_imports(globals()):
     from k8slab.engine.network import routes, user_requests
+    from k8slab.engine.network.flows import Flow, hashed_port, new_port
     from k8slab.engine.network.packet import Packet
     from k8slab.programs.runtime.recent_requests import Sightings
 

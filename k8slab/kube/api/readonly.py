@@ -6,6 +6,7 @@ the cluster without a revision, a watch event or a cause.
 
 from __future__ import annotations
 
+from functools import cache
 from types import NoneType, UnionType
 from typing import Annotated, Any, NoReturn, Union, get_args, get_origin
 
@@ -103,6 +104,7 @@ def _map_fields(kind: Any) -> Places:
     return known
 
 
+@cache
 def _inner(hint: Any) -> tuple[bool | None] | None:
     """Return the `Places` marker for a field's type, in a tuple, or None if it cannot contain maps."""
     origin = get_origin(hint)

@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-import pickle
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Self, cast
@@ -21,6 +20,8 @@ from k8slab.notebook.lab.core import Core, Duration
 from k8slab.notebook.lab.naming import CommandError
 
 with lazy_imports(globals()):
+    import pickle
+
     from k8slab.base.sim.deep_copy import twin
     from k8slab.notebook.lab.moment import Moment
 

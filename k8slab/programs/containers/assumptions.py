@@ -14,7 +14,6 @@ from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.clock import MILLISECOND
 from k8slab.kube.api import core_v1 as core
 from k8slab.kube.api import quantity
-from k8slab.programs.containers.images.listen_ports import listen_ports
 from k8slab.programs.containers.images.reference import parse_reference
 from k8slab.programs.containers.images.registry import UNKNOWN, ImageRegistry
 from k8slab.programs.containers.images.repository import Image
@@ -24,6 +23,7 @@ from k8slab.programs.runtime.program import Program
 
 with lazy_imports(globals()):
     from k8slab.programs.containers.ignored_settings import significant_settings
+    from k8slab.programs.containers.images.listen_ports import listen_ports
 
 LISTED = frozenset(f"docker.io/library/{name}" for name in ("alpine", "busybox", "debian", "ubuntu"))
 """The images whose programs `runtime.packages` lists. For others it has only the base system and a few tools."""

@@ -17,7 +17,6 @@ from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.not_simulated import MAX_RESULTS, Isolated, NotSimulated
 from k8slab.programs.containers.file_changes import FileChanges
-from k8slab.programs.containers.placeholder_page import PlaceholderPage
 from k8slab.programs.containers.webserver import unhidden
 from k8slab.programs.runtime import queries
 from k8slab.programs.runtime.appended_files import Appends, thinned, whole
@@ -39,6 +38,7 @@ from k8slab.programs.runtime.wakeups import Wakeups
 from k8slab.programs.shell.endless import endless, is_felt, only_asks
 
 with lazy_imports(globals()):
+    from k8slab.programs.containers.placeholder_page import PlaceholderPage
     from k8slab.programs.containers.response_samples import Samples
     from k8slab.programs.shell import pacing
     from k8slab.programs.shell.checkpoint import Checkpoint, asks, go_on, main_loops

@@ -5,9 +5,9 @@ from __future__ import annotations
 import posixpath
 import re
 from functools import partial
-from html import escape
 from typing import TYPE_CHECKING
 
+from k8slab.base.lazy import lazy_imports
 from k8slab.programs.runtime import queries
 from k8slab.programs.runtime.bitnami import settled
 from k8slab.programs.runtime.budget import Budget
@@ -16,6 +16,9 @@ from k8slab.programs.runtime.host_barrier import as_server
 from k8slab.programs.runtime.mounts import MARK, mount_of
 from k8slab.programs.runtime.origin import Origin, own_address, versions
 from k8slab.programs.runtime.servers import server_of
+
+with lazy_imports(globals()):
+    from html import escape
 
 if TYPE_CHECKING:
     from k8slab.programs.containers.execution import Execution

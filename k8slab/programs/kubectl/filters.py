@@ -12,7 +12,6 @@ from collections.abc import Sequence
 from k8slab.base.lazy import lazy_imports
 from k8slab.programs.kubectl.failure import CommandError
 from k8slab.programs.runtime.registry import plugins
-from k8slab.programs.shell.commandline import command_node
 
 with lazy_imports(globals()):
     from k8slab.programs.shell import Shell

@@ -25,6 +25,8 @@ BINARY = "\x7fELF\x02\x01\x01" + "\0" * 9
 """The header of a program file. The program's name follows it, so that copies of the file also run."""
 COMPILED = "compiled"
 """The name that marks a binary compiled in a container. The program itself follows it."""
+OMITTED = "\0[k8slab omitted the contents of this large file] "
+"""The text that follows the first bytes of a large file, and precedes its checksum."""
 TINY = tuple("/" + name for name in "bin dev etc home lib lib64 proc root run sys tmp usr var".split())
 """The top-level directories of an image that contains only busybox."""
 STANDARD = (

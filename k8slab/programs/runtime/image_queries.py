@@ -8,14 +8,12 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from k8slab.programs.runtime.built_image import BuiltImage, Layer
-from k8slab.programs.runtime.filesystem import Attributes
+from k8slab.programs.runtime.filesystem import OMITTED, Attributes
 from k8slab.programs.runtime.node_queries import NodeQuery
 from k8slab.programs.runtime.queries import T
 
 VALUED = frozenset("-t --tag -f --file --build-arg --target --label --platform --progress --format --network".split())
 """The options of `docker build` that take a value. The terminal needs them to find the typed paths."""
-OMITTED = "\0[k8slab omitted the contents of this large file] "
-"""The text that follows the first bytes of a large file, and precedes its checksum."""
 MAX_FILES, MAX_BYTES, MAX_DEPTH = 3000, 16 << 20, 60
 """The limits of a build context, and of a folder that is copied into a lab."""
 BULKY = (".git", ".venv", "venv", "__pycache__", "node_modules")

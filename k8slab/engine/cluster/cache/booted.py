@@ -9,7 +9,6 @@ booted. The second is kept as a template (`Mould`), and later requests get copie
 from __future__ import annotations
 
 import json
-import pickle
 from collections import Counter
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager, suppress
@@ -18,6 +17,8 @@ from typing import TYPE_CHECKING, Any
 from k8slab.base.lazy import lazy_imports
 
 with lazy_imports(globals()):
+    import pickle
+
     from k8slab.base.sim.deep_copy import Mould
 
 if TYPE_CHECKING:

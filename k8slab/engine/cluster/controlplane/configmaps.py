@@ -38,9 +38,9 @@ def objects(pod_network: str, addons: bool, version: str) -> list[dict[str, Any]
     `addons` is true if kubeadm installs kube-proxy and CoreDNS.
     """
     return [
-        _config_map("kubeadm-config", "ClusterConfiguration", _cluster(pod_network, addons, version)),
+        _config_map("kubeadm-config", "ClusterConfiguration", yaml.safe_dump(_cluster(pod_network, addons, version))),
         *_readable("kubeadm:nodes-kubeadm-config", "kubeadm-config"),
-        _config_map("kubelet-config", "kubelet", configuration.data(NodeSpec(""))),
+        _config_map("kubelet-config", "kubelet", configuration.text(NodeSpec(""))),
         *_readable("kubeadm:kubelet-config", "kubelet-config"),
         *(_readable("kube-proxy", "kube-proxy", READERS[:1]) if addons else ()),
     ]
@@ -69,8 +69,7 @@ def _cluster(pod_network: str, addons: bool, version: str) -> dict[str, Any]:
     }
 
 
-def _config_map(name: str, key: str, data: dict[str, Any]) -> dict[str, Any]:
-    text = yaml.safe_dump(data)
+def _config_map(name: str, key: str, text: str) -> dict[str, Any]:
     metadata = {"name": name, "namespace": NAMESPACE}
     return {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": {key: text}}
 

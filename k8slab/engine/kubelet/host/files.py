@@ -136,10 +136,12 @@ class Files(MutableMapping[str, str]):
         found |= {path + "/": "" for path, kind in machine.host.kinds.items() if kind == "directory" and path != "/"}
         for place in sorted(machine.directories.kept, key=len):
             root = place.rstrip("/") + "/"
-            found = {path: text for path, text in found.items() if not path.startswith(root) or path == root}
+            for path in [path for path in found if path.startswith(root) and path != root]:
+                del found[path]
             for name, text in machine.directories.present(place).items():
                 found[place + name if name in ("", MARK) else root + name] = text
-        found = {path: text for path, text in found.items() if not _is_manifest(path)}
+        for path in [path for path in found if path.startswith(MANIFESTS) and _is_manifest(path)]:
+            del found[path]
         # A network plugin's file exists while it is valid, also in the directory that its Pod mounts. A corrupted
         # file stays until the plugin rewrites it.
         for path in machine.world.configurations.broken:

@@ -37,7 +37,6 @@ from k8slab.engine.kubelet.pod.status_manager import SYNC_RETRY, Reporter
 from k8slab.engine.kubelet.pod.stopping import KILLED, Stopper
 from k8slab.engine.kubelet.prober.probes import LIVENESS, PROBE_WAITS, READINESS, STARTUP, Probe, probes_of
 from k8slab.engine.kubelet.processes.incoming_requests import Callers
-from k8slab.engine.kubelet.processes.pod_queries import ask, is_own
 from k8slab.engine.kubelet.volumes.sharing import Sharing
 from k8slab.engine.kubelet.volumes.writes import write_file
 from k8slab.errors import ApiError

@@ -9,10 +9,13 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING, Any, NamedTuple
 
+from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.clock import MILLISECOND
 from k8slab.engine.kubelet.pod.container import RUNNING, Container
-from k8slab.engine.kubelet.processes.cpu_quota import idle_time
 from k8slab.kube.api import quantity
+
+with lazy_imports(globals()):
+    from k8slab.engine.kubelet.processes.cpu_quota import idle_time
 
 if TYPE_CHECKING:
     from k8slab.engine.kubelet.interfaces import Host

@@ -31,7 +31,6 @@ from k8slab.programs.containers.images.declaration import READS_ALL, UserSetting
 from k8slab.programs.containers.images.reference import parse_reference
 from k8slab.programs.containers.images.settings import has_settings
 from k8slab.programs.containers.images.variables import variables
-from k8slab.programs.containers.placeholder_page import PlaceholderPage
 from k8slab.programs.containers.process import Process
 from k8slab.programs.runtime.registry import server_spec
 
@@ -42,6 +41,7 @@ with lazy_imports(globals()):
     from k8slab.engine.kubelet.processes.placeholder_configuration import configuration
     from k8slab.engine.kubelet.processes.sampling import Sampler
     from k8slab.engine.kubelet.volumes.subpaths import without_links
+    from k8slab.programs.containers.placeholder_page import PlaceholderPage
 
 
 class Launching(Host, Protocol):

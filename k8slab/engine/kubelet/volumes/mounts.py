@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from string import ascii_lowercase
 from typing import TYPE_CHECKING, Any
 
 from k8slab.base.lazy import lazy_imports
@@ -161,7 +160,7 @@ class Mounts:
         """Return a container's mount points, with the properties of the storage behind them."""
         mounts = {mount_path(each): each for each in container.volumeMounts or () if each.name in self.places}
         points = tuple(self._backed(each, mounts[each.path]) if each.path in mounts else each for each in points)
-        devices = {name: f"/dev/sd{ascii_lowercase[1 + number % 25]}" for number, name in enumerate(self.disks)}
+        devices = {name: f"/dev/sd{chr(ord('b') + number % 25)}" for number, name in enumerate(self.disks)}
         names = {path: mount.name for path, mount in mounts.items() if mount.name in devices}
         return on_disks(points, {path: (devices[name], self.disks[name]) for path, name in names.items()})
 

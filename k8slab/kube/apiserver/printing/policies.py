@@ -4,10 +4,13 @@ from __future__ import annotations
 
 from typing import Any
 
+from k8slab.base.lazy import lazy_imports
 from k8slab.kube.api.flowcontrol_v1 import FlowSchemaSpec, PriorityLevelConfigurationSpec
-from k8slab.kube.api.resource_v1 import ResourceSliceSpec
 from k8slab.kube.api.selector import as_go_prints
 from k8slab.kube.apiserver.printing.cells import NONE, Now
+
+with lazy_imports(globals()):
+    from k8slab.kube.api.resource_v1 import ResourceSliceSpec
 
 UNSET = "<unset>"
 

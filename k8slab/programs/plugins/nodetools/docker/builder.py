@@ -17,9 +17,9 @@ from k8slab.programs.plugins.nodetools.docker.dockerfile import BuildError, Inst
 from k8slab.programs.plugins.nodetools.docker.stage import Stage, archive_entries
 from k8slab.programs.plugins.nodetools.docker.store import Store
 from k8slab.programs.runtime.built_image import BuiltImage, Config, Layer, digest
-from k8slab.programs.runtime.filesystem import FURNISHED
+from k8slab.programs.runtime.filesystem import FURNISHED, OMITTED
 from k8slab.programs.runtime.globs import is_pattern
-from k8slab.programs.runtime.image_queries import OMITTED, CachedLayer, CacheLayer, Entry, RunStep
+from k8slab.programs.runtime.image_queries import CachedLayer, CacheLayer, Entry, RunStep
 from k8slab.programs.runtime.node_queries import BaseImage
 
 if TYPE_CHECKING:
