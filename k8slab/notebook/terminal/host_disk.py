@@ -18,10 +18,13 @@ from copy import copy
 from pathlib import Path
 
 from k8slab.base import storage, textfile
+from k8slab.base.lazy import lazy_imports
 from k8slab.notebook.terminal.untrusted_access import current_access
 from k8slab.programs.kubectl.disk import Disk
-from k8slab.programs.runtime.filesystem import Attributes
-from k8slab.programs.runtime.image_queries import OMITTED, Entry
+from k8slab.programs.runtime.filesystem import OMITTED, Attributes
+
+with lazy_imports(globals()):
+    from k8slab.programs.runtime.image_queries import Entry
 
 #: The directory of a node that stands for the notebook's directory.
 HOME = "/root"

@@ -8,11 +8,14 @@ from dataclasses import replace
 from itertools import chain, dropwhile, islice, product
 from typing import Any, NamedTuple, Self
 
+from k8slab.base.lazy import lazy_imports
 from k8slab.programs.kubectl.command import Parsed, find, parse
 from k8slab.programs.kubectl.failure import CommandError
 from k8slab.programs.kubectl.flags import FILES, Flag
 from k8slab.programs.kubectl.verbs import ROOT
-from k8slab.programs.runtime import image_queries, pflag
+
+with lazy_imports(globals()):
+    from k8slab.programs.runtime import image_queries, pflag
 
 _PROGRAMS = ("kubectl", "k", "helm", "kustomize")
 _BUILDERS = ("docker", "podman", "buildah")
