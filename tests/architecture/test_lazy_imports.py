@@ -101,6 +101,16 @@ def test_lazy_names_exist_and_are_used_only_where_a_placeholder_works():
     assert [(str(path), *use) for path, tree in files for use in misuses(tree, lazy_names(tree))] == []
 
 
+def test_no_name_is_imported_both_eagerly_and_lazily():
+    def names(statements: list[ast.stmt]) -> set[str]:
+        imports = (one for one in statements if isinstance(one, ast.Import | ast.ImportFrom))
+        return {alias.asname or alias.name for one in imports for alias in one.names}
+
+    for path, tree in sources("lazy_imports"):
+        in_blocks = [one for block in tree.body if isinstance(block, ast.With) for one in block.body]
+        assert names(tree.body) & names(in_blocks) == set(), path
+
+
 @pytest.mark.parametrize(
     "code",
     [
