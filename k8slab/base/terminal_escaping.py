@@ -4,14 +4,10 @@ from __future__ import annotations
 
 import re
 import sys
+import traceback
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager, redirect_stderr, redirect_stdout
 from typing import Any, TextIO
-
-from k8slab.base.lazy import lazy_imports
-
-with lazy_imports(globals()):
-    import traceback
 
 #: C0 except tab and line ends, DEL, and C1. A carriage return alone could overwrite a line.
 _CONTROL = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f]|\r(?!\n)")

@@ -13,7 +13,8 @@ import pytest
 #: The libraries that a first lab may import, with whatever they import themselves.
 LIBRARIES = """
     __future__ array base64 bisect contextvars copy csv dataclasses datetime fnmatch gc hashlib heapq hmac http
-    importlib.util inspect ipaddress json msgspec pathlib random shlex textwrap threading urllib.parse weakref yaml zlib
+    importlib.util inspect ipaddress json msgspec pathlib random shlex textwrap threading traceback urllib.parse
+    weakref yaml zlib
 """.split()
 MAX_MODULES, MAX_CALLS = 770, 215_000
 #: The steps of the benchmark `startup`. Only calls of k8slab's own functions count, because libraries vary by version.
