@@ -1,20 +1,16 @@
-"""Walkthroughs: what they and the board that shows causes cost, beside the last release without them."""
+"""Walkthroughs: what they cost, beside the last release without them."""
 
 from __future__ import annotations
 
-import json
-import subprocess
-import sys
 import tempfile
 from collections.abc import Iterator
 from pathlib import Path
-from statistics import median
 
-from benchmarks.measure import Figure, number, sized
-from benchmarks.release import ROOT, Release, python
+from benchmarks.measure import Figure, sized
+from benchmarks.release import Release, python
 
 VERSION, COMMIT = "1.2.0", "86e49256"
-REPEATS, VIEW_REPEATS = sized((7, 5), (1, 1))
+REPEATS = sized(7, 1)
 NODES, PODS = sized((50, 1500), (2, 10))
 #: The program that prints the CPU time of the rollout, after the imports and the start of the lab.
 _ROLLOUT = f"""
@@ -28,13 +24,6 @@ lab.run("2m")
 assert lab.get("deployment/web").status.readyReplicas == {PODS}
 print(time.process_time() - start)
 """
-#: The program that prints the figures of a tree's own benchmark `view`.
-_VIEW = """
-import json
-from benchmarks.view import figures
-
-print(json.dumps(list(figures())))
-"""
 #: Press the button, and return the milliseconds until the frame after the first step is in the page.
 _PRESS = """() => new Promise(done => {
   const start = performance.now();
@@ -46,34 +35,20 @@ _PRESS = """() => new Promise(done => {
 
 
 def figures() -> Iterator[Figure]:
-    """Measure a rollout and the live view beside the release, and then a first press of **Step through**."""
+    """Measure a rollout beside the release, and then a first press of **Step through**."""
     from tests.browser.jupyter import CHROMIUM
 
     with tempfile.TemporaryDirectory() as name:
-        release = Release(VERSION, COMMIT, Path(name), "frontend", "benchmarks", "tests")
+        release = Release(VERSION, COMMIT, Path(name))
         yield release.compare(f"rolling out {PODS:,} Pods on {NODES} nodes", _rollout, REPEATS)
         if not Path(CHROMIUM).exists():
             print(f"skipped: no Chromium at {CHROMIUM} (set the variable CHROMIUM to its path)")
             return
-        yield from _live_view(release)
         yield Figure("opening the walkthrough of lesson 1's node failure", _opening(Path(name)), "s")
 
 
 def _rollout(tree: Path, folder: Path) -> float:
     return float(python(tree, folder, "-c", _ROLLOUT))
-
-
-def _live_view(release: Release) -> Iterator[Figure]:
-    """Run the benchmark `view` of both trees in turn, and compare the medians of its figures."""
-    subprocess.run([sys.executable, release.tree / "frontend/build.py"], check=True, capture_output=True)
-    runs: dict[Path, list[list[Figure]]] = {ROOT: [], release.tree: []}
-    for tree in [*runs] * VIEW_REPEATS:
-        printed = python(tree, release.folder, "-c", _VIEW).splitlines()[-1]
-        runs[tree].append([Figure(*one) for one in json.loads(printed)])
-    for index, figure in enumerate(runs[ROOT][0]):
-        now, then = (median(run[index].value for run in own) for own in runs.values())
-        peer = f"k8slab {VERSION}: {number(then)} {figure.unit}, a ratio of {now / then:.2f}"
-        yield figure._replace(value=now, peer=peer)
 
 
 def _opening(folder: Path) -> float:
