@@ -9,6 +9,8 @@ import os
 import pkgutil
 import subprocess
 import sys
+import tempfile
+from concurrent.futures import ThreadPoolExecutor
 
 import benchmarks
 from benchmarks.measure import SMALLEST, show
@@ -45,9 +47,27 @@ def main(arguments: list[str]) -> None:
         parser.error(f"there is no benchmark {unknown[0]!r}: {', '.join(MODULES)}")
     if len(names) == 1:
         _run(names[0])
-    # Each module gets a new process, so that its imports, memory and crashes do not affect the next one.
-    elif failed := [name for name in names if subprocess.call([sys.executable, "-m", "benchmarks", name])]:
+    elif failed := _failed(names, options.smallest):
         sys.exit(f"error: these benchmarks failed: {', '.join(failed)}")
+
+
+def _failed(names: list[str], is_smallest: bool) -> list[str]:
+    """Run each module in a new process, so that its imports, memory and crashes affect no other. Name the failures."""
+
+    def run(name: str) -> int:
+        command = [sys.executable, "-m", "benchmarks", name]
+        if not is_smallest:
+            return subprocess.call(command)
+        # Two modules run at a time, so each one's output is printed when it has ended.
+        with tempfile.TemporaryFile("w+", errors="replace") as output:
+            code = subprocess.call(command, stdout=output, stderr=output)
+            output.seek(0)
+            print(output.read(), end="", flush=True)
+        return code
+
+    # Measurements need an idle machine, but the figures of the smallest inputs mean nothing.
+    with ThreadPoolExecutor(2 if is_smallest else 1) as pool:
+        return [name for name, code in zip(names, pool.map(run, names), strict=True) if code]
 
 
 def _run(name: str) -> None:

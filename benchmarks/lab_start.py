@@ -15,7 +15,7 @@ from pathlib import Path
 
 import psutil
 
-from benchmarks.measure import Figure, Times, compared, sized
+from benchmarks.measure import Figure, Times, compared, free_port, sized
 from k8slab.course.records.progress import Progress
 
 REPEATS = sized(5, 1)
@@ -49,7 +49,7 @@ def _finish_lesson(copy: Path, number: int) -> None:
 
 
 def _start(command: list[Path | str], folder: Path) -> Times:
-    return time_start([*command, "--no-browser"], folder, os.environ)
+    return time_start([*command, "--no-browser", f"--port={free_port()}"], folder, os.environ)
 
 
 def time_start(command: Sequence[Path | str], folder: Path, variables: Mapping[str, str]) -> Times:

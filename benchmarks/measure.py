@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import resource
+import socket
 import time
 from collections.abc import Callable, Iterable, Iterator
 from statistics import median
@@ -79,6 +80,13 @@ def with_bytecode(cache: str) -> dict[str, str]:
     environment = {**os.environ, "PYTHONPYCACHEPREFIX": cache}
     environment.pop("PYTHONDONTWRITEBYTECODE", None)
     return environment
+
+
+def free_port() -> int:
+    """Return a port that is free now. Two Jupyter servers that start together may both choose their default port."""
+    with socket.create_server(("127.0.0.1", 0)) as free:
+        port: int = free.getsockname()[1]
+    return port
 
 
 def number(value: float) -> str:

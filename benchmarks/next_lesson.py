@@ -21,7 +21,7 @@ from pathlib import Path
 from statistics import median
 from typing import Any
 
-from benchmarks.measure import Figure, sized
+from benchmarks.measure import Figure, free_port, sized
 
 LESSONS = sized(4, 1)
 READING_SECONDS = sized(10, 1)
@@ -68,7 +68,7 @@ def _server(python: Path) -> Iterator[str]:
         environment = {**os.environ, **dict.fromkeys(names, folder), "JUPYTER_TOKEN": token, "K8SLAB_LANGUAGE": "en"}
         # An installed package has compiled modules, so a checkout may write them too.
         environment.pop("PYTHONDONTWRITEBYTECODE", None)
-        command = [python, "-m", "k8slab.cli", "lab", "--no-browser"]
+        command = [python, "-m", "k8slab.cli", "lab", "--no-browser", f"--port={free_port()}"]
         with (
             (state / "log").open("w") as log,
             subprocess.Popen(command, cwd=state, env=environment, stdout=log, stderr=log) as process,
