@@ -94,7 +94,9 @@ class Curriculum(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
         return [one for listed in self.domains.values() for one in listed]
 
 
-class _CourseSpec(msgspec.Struct, forbid_unknown_fields=True):
+class CourseSpec(msgspec.Struct, forbid_unknown_fields=True):
+    """The content of a course file."""
+
     title: str
     parts: list[_PartSpec] = []
     lessons: list[Name | _LessonSpec] = []
@@ -292,14 +294,14 @@ def _parse(text: str) -> object:
     return yaml_reader.load(text, on_repeat=yaml_reader.warning(COURSE_FILE))
 
 
-def _read_spec(file: Path) -> _CourseSpec:
+def _read_spec(file: Path) -> CourseSpec:
     try:
         text = textfile.read(file)
     except OSError as error:
         raise CourseError(f"cannot read {file}: {error.strerror}") from None
     with yaml_reader.naming_pasted(text):
         try:
-            return msgspec.convert(_parse(text), _CourseSpec)
+            return msgspec.convert(_parse(text), CourseSpec)
         except (yaml_reader.YamlError, msgspec.ValidationError) as error:
             raise CourseError(f"{file} is not a valid course file: {error}") from None
 

@@ -150,7 +150,7 @@ def read(path: Path) -> tuple[dict[str, Any], str]:
         raise Unreadable("the file is JSON, but not a notebook: hand in the .ipynb file itself") from None
 
 
-class _Lean(msgspec.Struct):
+class LeanNotebook(msgspec.Struct):
     """A notebook without cell outputs, which can be large and are never used."""
 
     cells: list[_LeanCell]
@@ -171,7 +171,7 @@ def _parse(data: bytes) -> Any:
     if data.count(b"[") + data.count(b"{") > MAX_CONTAINERS:
         raise Unreadable(f"the file has {len(data) >> 20} MiB; clear all outputs and hand it in again")
     with contextlib.suppress(msgspec.MsgspecError, UnicodeDecodeError, RecursionError):
-        return msgspec.to_builtins(msgspec.json.decode(data, type=_Lean))
+        return msgspec.to_builtins(msgspec.json.decode(data, type=LeanNotebook))
     if len(data) > MAX_ODD_BYTES:
         raise Unreadable(f"the file has {len(data) >> 20} MiB; clear all outputs and hand it in again")
     try:

@@ -12,6 +12,7 @@ from k8slab.base.terminal_escaping import unescaped
 from k8slab.classroom.grader.model.result import Result
 from k8slab.classroom.grader.model.submission import Submission
 from k8slab.classroom.grader.run.dask_cluster import grade_afar
+from k8slab.classroom.grader.run.decoded_types import prepare_types
 from k8slab.classroom.grader.run.grade import Settings, grade_one
 from k8slab.classroom.grader.run.result_cache import ResultCache, key_of
 from k8slab.classroom.grader.workers.forks import Template
@@ -51,6 +52,7 @@ def grade_many(
 def _here(found: list[Submission], settings: Settings, workers: Workers) -> Generator[Result]:
     """Yield results as they finish. Threads are enough, because the slow work runs in the template's processes."""
     assert workers.template is not None
+    prepare_types()
     with ThreadPoolExecutor(max(workers.threads, 1)) as pool:
         futures = [pool.submit(grade_one, one, settings, workers.template) for one in found]
         try:

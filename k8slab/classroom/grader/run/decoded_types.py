@@ -1,0 +1,23 @@
+"""The types that the grader's threads decode, which must be prepared before those threads start.
+
+msgspec analyzes a type on its first use, and the process crashes if another thread uses that type meanwhile.
+"""
+
+from __future__ import annotations
+
+import msgspec
+
+from k8slab.classroom.grader.checks.extension_proxy import Brought
+from k8slab.classroom.grader.checks.messages import Answer
+from k8slab.classroom.grader.model.replay_recording import Recording
+from k8slab.classroom.grader.model.result import Result
+from k8slab.classroom.grader.model.submission import LeanNotebook
+from k8slab.classroom.grader.repository.report import Report
+from k8slab.classroom.grader.workers.reference import Reference
+from k8slab.course.structure.syllabus import CourseSpec
+
+
+def prepare_types() -> None:
+    """Let msgspec analyze the types in the calling thread."""
+    for kind in (Answer, Brought, CourseSpec, LeanNotebook, Recording, Reference, Report, Result):
+        msgspec.json.Decoder(kind)
