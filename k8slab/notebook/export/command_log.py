@@ -12,11 +12,11 @@ from k8slab.base.i18n import _, ngettext
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.duration import format_duration
 from k8slab.explain.analysis.secret_masking import MASK
-from k8slab.notebook.export.commands import output_within, public_command, public_output, typed_patches
-from k8slab.notebook.export.masking import ReplayMask
+from k8slab.notebook.export.arguments import public_command
+from k8slab.notebook.export.commands import output_within, public_output
+from k8slab.notebook.export.masking import ReplayMask, Sources
 from k8slab.notebook.export.moment import Moment, inputs_of
 from k8slab.notebook.export.options import ExportError
-from k8slab.notebook.export.secret_scan import SecretScan
 from k8slab.widgets.marks import input_mark
 
 if TYPE_CHECKING:
@@ -44,20 +44,17 @@ class CommandLog:
         entries: what the file holds, in the order of time.
         secrets: a line for each thing that looks secret in the commands and their output.
         remarks: a sentence if something is left out.
-        scan: the scan that knows the secret values.
     """
 
-    def __init__(self, lab: Lab, start: Moment, end: Moment, mask: ReplayMask, level: str, is_masked: bool) -> None:
+    def __init__(self, lab: Lab, start: Moment, end: Moment, mask: ReplayMask, level: str) -> None:
         self._lab, self._mask, self._end = lab, mask, end
-        # A value may look secret only in a command outside the range.
-        self.scan = SecretScan(mask, (text for one in lab._command_history for text in (one.text, one.output)))
-        self._is_masked, self._is_whole, self._shortened = is_masked, level == ALL, 0
+        self._is_whole, self._shortened = level == ALL, 0
         self._places: list[tuple[str, str]] = []
         # The commands of an incident or an exam include the cause.
         is_listed = level != NONE and lab._help.shows_causes
         placed = [*self._faults(start), *self._commands(start)] if is_listed else []
         self.entries = [entry for _position, entry in sorted(placed, key=lambda one: (one[1].time, one[0]))]
-        self.secrets = self.scan.findings(self._places)
+        self.secrets = mask.findings(self._places)
         remark = ngettext(
             "{n} command is shortened, because it may show logs, manifests or the values of variables. "
             'To keep it whole, export with commands="all".',
@@ -93,12 +90,12 @@ class CommandLog:
             return
         place = _("the command at {time}").format(time=format_duration(typed.time) if typed.time else "0s")
         self._places += [(place, text), (place, output)]
-        if self._is_masked:
-            text, output = self.scan.masked(text), self.scan.masked(output)
+        shown, masked = self._mask.typed(text), self._mask.typed(output)
         if not self._is_whole:
-            shown = public_command(text), public_output(text, output)
-            self._shortened += shown != (text, output)
-            text, output = shown[0], _("(output left out)") if shown[1] == MASK else shown[1]
+            public = public_command(shown), public_output(text, masked)
+            self._shortened += public != (shown, masked)
+            shown, masked = public[0], _("(output left out)") if public[1] == MASK else public[1]
+        text, output = shown, masked
         is_elsewhere = typed.node not in ("", next(iter(cluster.kubelets), ""))
         yield LogEntry(typed.time, f"[{typed.node}] {text}" if is_elsewhere else text, "" if is_slow else output)
         if is_slow and output:
@@ -113,8 +110,6 @@ def log_level(commands: str | None, is_masked: bool) -> str:
     return commands
 
 
-def lab_mask(lab: Lab, namespace: str) -> ReplayMask:
-    """Return the mask of a lab's export, which also knows the Secrets that its commands never stored."""
-    unstored = (secret for command in lab._command_history for secret in command.secrets)
-    patches = typed_patches(command.text for command in lab._command_history)
-    return ReplayMask(lab.cluster, namespace, [*unstored, *patches])
+def lab_mask(lab: Lab, namespace: str, is_on: bool = True, level: str = PUBLIC) -> ReplayMask:
+    """Return the mask of a lab's export, which also knows the secrets in commands outside the exported range."""
+    return ReplayMask(lab.cluster, namespace, Sources(lab._command_history), is_on, is_on and level != ALL)

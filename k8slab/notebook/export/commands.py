@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Collection
 from typing import TYPE_CHECKING
 
 from k8slab.explain.analysis.secret_masking import MASK, without_output
@@ -19,13 +19,6 @@ if TYPE_CHECKING:
 _LISTING_VERBS = ("apply", "cordon", "uncordon", "drain")
 #: A table's row, or a line such as `pod/web created`.
 _ROW = re.compile(r"\S+  |[\w.-]+/\S+")
-#: Where a command goes on with a variable's value, a patch, a container's command line, or a file's content.
-_PRIVATE_RESTS = (
-    r"""(\s(--env|-e)[= ]+|\sset\s+env\s.*?\s)["']?\w[\w.-]*=|^\w+=""",
-    r"\s(--patch|--overrides)[= ]|\spatch\s.*?\s-p[= ]?",
-    r"\s(run|create|debug)\s(.*?\s)?--\s",
-    r"(?<![\w-])(echo|printf|sed|awk|export)\s|<<",
-)
 #: The verbs that print tables, or a line about each change, unless one of `_DETAIL_FLAGS` asks for more.
 _PUBLIC_VERBS = (
     *_LISTING_VERBS,
@@ -36,16 +29,6 @@ _DETAIL_FLAGS = ("list", "revision", "stdin", "attach", "raw", "template")
 _FILTER = re.compile(r"\|\s*(grep|head|tail|sort|uniq|wc)\b[^|;&\n]*")
 #: A line of a manifest or a patch, which an error may quote.
 _QUOTED = re.compile(r"[\s{@+-]")
-
-
-def public_command(command: str) -> str:
-    """Return a command up to the place where it may quote a manifest or a file.
-
-    >>> public_command("kubectl run db --image=mysql --env USER=me --port=3306")
-    'kubectl run db --image=mysql --env USER=[REDACTED]'
-    """
-    ends = [found.end() for pattern in _PRIVATE_RESTS if (found := re.search(pattern, command, re.DOTALL))]
-    return command[: min(ends)] + MASK if ends else command
 
 
 def public_output(command: str, output: str) -> str:
@@ -106,10 +89,3 @@ def _stays_within(scope: Scope, scheme: Scheme, words: list[str], contexts: Coll
 def _prints_rows(words: list[str]) -> bool:
     parsed = preview(words)
     return parsed.verb in (*_LISTING_VERBS, "get", "top") and parsed.flags.get("output") in (None, "", "wide", "name")
-
-
-def typed_patches(lines: Iterable[str]) -> Iterator[str]:
-    """Yield the JSON and YAML in the commands about Secrets. kubectl drops a patch whose object it cannot find."""
-    for line in (line for line in lines if "secret" in line.lower()):
-        words = (word for command in commands(line, {}, {}) for word in command)
-        yield from (re.sub(r"^(-p|--patch)=?", "", word) for word in words if ":" in word)

@@ -1,38 +1,32 @@
-"""Masking of all text in an export: Secrets' values, the output of containers, and the names of other namespaces."""
+"""Masking of all text in an export: secrets, the output of containers, and the names of other namespaces."""
+
+# i18n: engine-errors
 
 from __future__ import annotations
 
-import json
 import re
-from base64 import b64decode, b64encode
-from collections.abc import Callable, Container, Iterable, Iterator
-from contextlib import suppress
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import cached_property
 from html import escape, unescape
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 
-from k8slab.explain.analysis.secret_masking import MASK, MIN_LENGTH_IN_WORD, SecretMask, without_output
-from k8slab.kube.api import documents
+from k8slab.base.i18n import _
+from k8slab.explain.analysis.secret_masking import MASK, SecretMask, without_output
 from k8slab.notebook.export.moment import inputs_of
 from k8slab.notebook.export.namespace import Scope
+from k8slab.notebook.export.options import ExportError
+from k8slab.notebook.export.public_words import PublicWords
+from k8slab.notebook.export.secret_patterns import generated_parts
+from k8slab.notebook.export.secret_scan import SecretScan
+from k8slab.notebook.export.secret_values import Place, Reach, SecretValues, replaced
+from k8slab.notebook.export.spellings import Spellings, Text
 
 if TYPE_CHECKING:
     from k8slab.engine.cluster.cluster import Cluster
+    from k8slab.notebook.terminal.command_history import TypedCommand
 
 T = TypeVar("T")
 
-_SECRETS = "/registry/secrets/"
-#: For the types that Kubernetes fills in itself, the only confidential key. The others hold words such as "true".
-_CONFIDENTIAL = {"bootstrap.kubernetes.io/token": "token-secret", "kubernetes.io/service-account-token": "token"}
-_CREATE_SECRET = re.compile(r"\bcreate\s(?:.*\s)?secret\s")
-#: The values in `kubectl create secret`. They are masked even if they are short, or if the command has failed.
-_LITERAL = re.compile(
-    r"""(--from-literal[= ]+|--docker-password[= ]+)((?:"(?:\\.|[^"\\])*"|'[^']*'|\$\([^)]*\)|\\.|\S)+)"""
-)
-_MAY_BE_ESCAPED = re.compile(r"[^A-Za-z0-9!#$%()*+,./:;=?@^_|~-]")
-_BETWEEN_WORDS = r"(?:\\u[0-9a-fA-F]{4}|\\x[0-9a-fA-F]{2}|\\[nrt]|[^A-Za-z0-9])+?"
-#: A longer value is a file, whose lines are masked one by one.
-_MAX_REQUOTED = 1000
 #: A write's summary of a field that holds a termination message or a command line.
 _PRIVATE_CHANGE = re.compile(r"\b((?:terminated|waiting)\.message|\w+\.(?:command|args)) (?:= |.* (?:->|→) ).*")
 #: The credentials and the query in the URL of a request.
@@ -44,27 +38,49 @@ _HTML_TEXT = re.compile(
 )
 
 
-class ReplayMask(SecretMask):
-    """The mask through which the text of an export passes.
+class Sources(NamedTuple):
+    """What an export scans beside the cluster's objects and inputs.
 
-    It knows the values of all Secrets in the cluster's history, of those in server-side dry runs, and of the
-    ``unstored`` ones. A value that is part of an object's name or of an image stays readable there, because the board
-    shows those.
+    Attributes:
+        commands: a lab's commands, with their input, output and files.
+        scripts: further commands.
+        texts: further texts, such as captions and output.
+        secrets: the Secrets that the API server may never have got, as plain data.
+    """
+
+    commands: Iterable[TypedCommand] = ()
+    scripts: Iterable[str] = ()
+    texts: Iterable[str] = ()
+    secrets: Iterable[Any] = ()
+
+
+class ReplayMask:
+    """The mask through which the text of an export passes, and the check of the finished file.
+
+    It knows the secrets in every revision of every object, in every input, and in the ``sources``.
 
     Args:
         cluster: The cluster.
         namespace: The only namespace that is exported, or "".
-        unstored: Secrets or their patches that the API server may never have got, as plain data or text.
-        readable: Words that stay although a Secret has them as a value.
+        sources: What else may have secrets.
+        is_on: The option `mask`. Without it, only the cluster's own texts lose the values of Secrets.
+        is_strict: Whether arguments that are not known to be harmless count as secrets too.
     """
 
     def __init__(
-        self, cluster: Cluster, namespace: str = "", unstored: Iterable[Any] = (), readable: Container[str] = ()
+        self,
+        cluster: Cluster,
+        namespace: str = "",
+        sources: Sources | None = None,
+        is_on: bool = True,
+        is_strict: bool = False,
     ) -> None:
-        super().__init__(cluster)
         self.scope = Scope(cluster, namespace)
-        self._unstored, self._readable = list(unstored), readable
+        self._cluster, self._sources = cluster, sources or Sources()
+        self._is_on, self._is_strict = is_on, is_strict
         self._masked: dict[str, str] = {}  # The summaries of objects repeat most of their texts.
+        self._places: dict[str, list[Place]] = {}
+        self._listed: dict[str, None] = {}
 
     def text(self, text: str) -> str:
         """Mask a text of the cluster. Do this before the text is cut, because a part of a value is not recognized."""
@@ -72,24 +88,13 @@ class ReplayMask(SecretMask):
             self._masked[text] = self._drawn(without_output(text))
         return self._masked[text]
 
-    def secrets(self, text: str) -> str:
-        """Mask only the values of Secrets, for a text that a scenario's author has chosen to show."""
-        if _CREATE_SECRET.search(text):
-            text = _LITERAL.sub(_masked_literal, text)
-        if any(value in text for value in self._values):
-            parts = self._names.split(text) if self._names else [text]
-            text = "".join(part if index % 2 else self.log(part) for index, part in enumerate(parts))
-        return self._requoted.sub(MASK, text) if self._requoted else text
+    def typed(self, text: str, mask: str = MASK, encoded_mask: str = MASK) -> str:
+        """Mask the secrets in a command, its output, a file or a caption, unless the option `mask` is off."""
+        return replaced(text, self._places_in(text), mask, encoded_mask) if self._is_on else text
 
     def html(self, html: str) -> str:
         """Mask the texts in a view's HTML, and leave its markup as it is. The view leaves out containers' output."""
-
-        def replace(found: re.Match[str]) -> str:
-            text = unescape(found[1] or "")
-            masked = self._drawn(text)
-            return found[0] if masked == text else escape(masked)
-
-        return _HTML_TEXT.sub(replace, html)
+        return _in_markup(html, self._drawn)
 
     def data(self, value: T) -> T:
         """Mask each string in lists and in the values of dicts."""
@@ -99,44 +104,125 @@ class ReplayMask(SecretMask):
         """Mask the title of a moving request, such as `GET web/search?key=1`."""
         return self.text(_URL_SECRETS.sub(MASK, title))
 
+    def findings(self, places: Iterable[tuple[str, str]]) -> list[str]:
+        """Return a line for each secret in some texts, which are given with the names of their places."""
+        lines = []
+        for name, text in places:
+            end = 0
+            for place in self._places_in(text):
+                if place.end > end:
+                    self._listed[place.value], end = None, place.end
+                    what = self._values.description(place.value, text)
+                    lines.append(_("{what} in {place}").format(what=what, place=name))
+        return list(dict.fromkeys(lines))
+
+    # -- The finished file --------------------------------------------------------------------------------------------
+
+    def may_be_in(self, text: str) -> bool:
+        """Return False if `swept` would change no part of a long text."""
+        return self._is_on and self._values.may_be_in(text)
+
+    def swept(self, text: str) -> str:
+        """Mask the values that no part of a file may have. This suits any string, also one that a program reads."""
+        return replaced(text, self._values.places(text, Reach.EVERYWHERE), MASK, MASK) if self._is_on else text
+
+    def swept_svg(self, svg: str) -> str:
+        """Return an image after `swept` has masked its texts."""
+        return _in_markup(svg, self.swept) if self.may_be_in(svg) else svg
+
+    def check(self, texts: Iterable[str]) -> list[str]:
+        """Search the texts of a finished file for the secrets. Return a remark for each ordinary word among them.
+
+        Raises ExportError if the file has a value that is masked everywhere.
+        """
+        if not self._is_on:
+            return []
+        texts = list(dict.fromkeys(texts))
+        whole = "\n".join(texts)
+        for text in texts if self.may_be_in(whole) else ():
+            for place in self._values.places(text, Reach.EVERYWHERE):
+                raise ExportError(
+                    f"the file is not written, because it would still hold {self._values.description(place.value)}: "
+                    "export a lab without that value, or use mask=False or --no-mask and do not publish the file"
+                )
+        ordinary = [value for value in self._listed if self._values.reach(value) is not Reach.EVERYWHERE]
+        searched = Text(whole if ordinary else "")
+        kept = [self._values.description(value) for value in ordinary if any(Spellings(value).as_word(searched))]
+        remark = _("Not masked everywhere: {what} is short, a common word or part of a name, so the file still has it.")
+        return [remark.format(what=what) for what in dict.fromkeys(kept)]
+
+    # -- The secrets --------------------------------------------------------------------------------------------------
+
     def _drawn(self, text: str) -> str:
-        return self.scope.text(self.secrets(_PRIVATE_CHANGE.sub(rf"\1 = {MASK}", text)))
+        text = _PRIVATE_CHANGE.sub(rf"\1 = {MASK}", text)
+        places = [one for one in self._places_in(text) if self._is_on or self._values.is_of_secret(one.value)]
+        return self.scope.text(replaced(text, places, MASK, MASK))
+
+    def _places_in(self, text: str) -> list[Place]:
+        if text not in self._places:
+            self._places[text] = self._values.places(text)
+        return self._places[text]
 
     @cached_property
-    def _requoted(self) -> re.Pattern[str] | None:
-        """A pattern for the values that YAML and JSON may fold or escape, which leaves only their words intact."""
-        patterns = []
-        for value in sorted(self._values, key=lambda one: (-len(one), one)):
-            words = re.findall("[A-Za-z0-9]+", value)
-            if _MAY_BE_ESCAPED.search(value) and MIN_LENGTH_IN_WORD <= sum(map(len, words)) <= _MAX_REQUOTED:
-                patterns.append(_BETWEEN_WORDS.join(words))
-        return re.compile("|".join(dict.fromkeys(patterns))) if patterns else None
-
-    @cached_property
-    def _names(self) -> re.Pattern[str] | None:
-        """A pattern for the names and images that contain a value, or None if there are none."""
+    def _values(self) -> SecretValues:
         objects = [version.value for version in self.scope.versions]
-        names = {obj.metadata.name for obj in objects}
-        pods = (obj for obj in objects if obj.kind == "Pod" and obj.spec)
-        names |= {container.image or "" for pod in pods for container in pod.spec.containers or ()}
-        found = sorted(name for name in names if any(value in name for value in self._values))
-        # After "=", a name that equals a value is the value of a variable.
-        patterns = [
-            "(?<!=)" * (name in self._values) + re.escape(name) for name in sorted(found, key=len, reverse=True)
-        ]
-        return re.compile(rf"(?<![\w-])({'|'.join(patterns)})(?![\w-])") if patterns else None
+        scan = SecretScan({obj.metadata.name for obj in objects if obj.kind == "Secret"})
+        commands = list(self._sources.commands)
+        paths = _scan_inputs(scan, self._cluster) + [path for command in commands for path in command.files]
+        scan.data(objects)
+        # A container can be older than the retained history of its Secrets.
+        for value in SecretMask(self._cluster)._read():
+            scan.secret_value(value)
+        printed = _scan_commands(scan, commands)
+        for script in self._sources.scripts:
+            scan.command(script)
+        scan.data([*self._sources.texts, *self._sources.secrets])
+        values = SecretValues(scan, lambda: PublicWords([*objects, self._cluster.setup], paths, scan.syntax))
+        if self._is_strict:
+            values.add_unknown_arguments(printed)
+        return values
 
-    def _read(self) -> Iterator[str]:
-        return (value for value in self._all_values() if value not in self._readable)
 
-    def _all_values(self) -> Iterator[str]:
-        yield from super()._read()
-        stored = (version.value for version in self.scope.versions if version.key.startswith(_SECRETS))
-        requests = (entry.data for entry in inputs_of(self._cluster) if entry.kind == "request")
-        secrets: list[object] = [{"type": one.type, "data": dict(one.data or {})} for one in stored]
-        secrets += [request.get("body") for request in requests if request.get("resource") == "secrets"]
-        for value in dict.fromkeys(value for secret in (*secrets, *self._unstored) for value in _values_of(secret)):
-            yield from _spellings(value)
+def _scan_inputs(scan: SecretScan, cluster: Cluster) -> list[str]:
+    """Scan the journal and the refused requests, and return the names of the files and images in them."""
+    names = []
+    for data in (*(entry.data for entry in inputs_of(cluster)), *(one.request for one in cluster.gate.refusals)):
+        if data.get("verb") == "write_file":
+            _node, path, text = data["targets"]
+            scan.file(text, path)
+            names.append(path)
+            continue
+        if data.get("resource") == "secrets":
+            scan.secret(data.get("body"))
+        if "image" in data:
+            names.append(str(data.get("name")))
+        scan.data(data)
+    return names
+
+
+def _scan_commands(scan: SecretScan, commands: Sequence[TypedCommand]) -> set[str]:
+    """Scan a lab's commands, and return the IDs that the lab printed before the user typed them."""
+    typed: set[str] = set()
+    printed: set[str] = set()
+    for command in commands:
+        scan.command(command.text)
+        for path, text in (("", command.stdin), *command.files.items()):
+            scan.file(text, path)
+        scan.data([command.secrets, command.printed])
+        typed.update(generated_parts("\n".join([command.text, command.stdin, *command.files.values()])))
+        printed.update(part for part in generated_parts(command.output) if part not in typed)
+    return printed
+
+
+def _in_markup(markup: str, convert: Callable[[str], str]) -> str:
+    """Convert the texts in HTML or SVG, and leave the markup as it is."""
+
+    def replace(found: re.Match[str]) -> str:
+        text = unescape(found[1] or "")
+        converted = convert(text)
+        return found[0] if converted == text else escape(converted)
+
+    return _HTML_TEXT.sub(replace, markup)
 
 
 def mapped(value: T, convert: Callable[[str], object]) -> T:
@@ -161,39 +247,3 @@ def texts_in(value: object) -> list[str]:
 def drawn_texts(html: str) -> Iterator[str]:
     """Yield the texts in a view's HTML."""
     return (unescape(text) for text in _HTML_TEXT.findall(html))
-
-
-def _masked_literal(found: re.Match[str]) -> str:
-    key, equals, _value = found[2].partition("=") if "literal" in found[1] else ("", "", "")
-    return found[1] + (key.lstrip("'\"") + equals if equals else "") + MASK
-
-
-def _values_of(secret: Any) -> Iterator[bytes]:
-    """Yield the values in a Secret or in a patch of one. Either may be invalid, or may still be YAML or JSON text."""
-    if isinstance(secret, str):
-        with suppress(documents.DocumentError):
-            secret = documents.load(secret)
-    for operation in secret if isinstance(secret, list) else ():  # a JSON patch
-        field, _slash, key = str(documents.map_at(operation).get("path")).lstrip("/").partition("/")
-        value = documents.map_at(operation).get("value")
-        yield from _values_of({field: {key: value} if key else value})
-    confidential = _CONFIDENTIAL.get(str(documents.map_at(secret).get("type")))
-    for field in ("data", "stringData"):
-        for key, value in documents.map_at(secret, field).items():
-            if value is None or confidential not in (None, key):
-                continue
-            if isinstance(value, bytes):
-                yield value
-                continue
-            text = value if isinstance(value, str) else json.dumps(value, default=str)
-            yield text.encode(errors="replace")
-            if field == "data":
-                with suppress(ValueError):
-                    yield b64decode("".join(text.split()), validate=True)
-
-
-def _spellings(value: bytes) -> Iterator[str]:
-    """Yield a value as text and in base64. A registry's credentials are one JSON value, whose parts `jq` prints."""
-    text = value.decode(errors="replace")
-    yield from (text, b64encode(value).decode())
-    yield from re.findall(r'"(?:password|auth)": ?"((?:\\.|[^"\\])+)"', text)

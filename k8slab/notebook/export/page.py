@@ -3,16 +3,18 @@
 from __future__ import annotations
 
 import json
+import re
 import zlib
-from base64 import b64encode
-from collections.abc import Mapping
+from base64 import b64decode, b64encode
+from collections.abc import Iterator, Mapping
 from functools import cache
 from hashlib import sha256
-from html import escape
+from html import escape, unescape
 from typing import Any
 
 from k8slab.base.i18n import _, language
 from k8slab.explain.views.theme import theme_css
+from k8slab.notebook.export.masking import ReplayMask, mapped
 from k8slab.widgets.frontend_bundles import REPLAY, bundle, module_message, style_text
 
 _PAGE = """<!doctype html>
@@ -39,6 +41,24 @@ _PAGE = """<!doctype html>
 _POLICY = (
     "default-src 'none'; base-uri 'none'; form-action 'none'; img-src data:; style-src 'unsafe-inline'; script-src"
 )
+_JSON_STRING = re.compile(r'"(?:[^"\\]++|\\.)*+"')
+
+
+def masked_page(title: str, recording: Mapping[str, Any], mask: ReplayMask) -> tuple[str, list[str]]:
+    """Return the page of a recording without its secrets, and the remarks of `ReplayMask.check`, which may raise."""
+    if mask.may_be_in(_json(recording)):
+        recording = mapped(recording, cache(mask.swept))
+    page = page_html(mask.swept(title), recording)
+    return page, mask.check(_texts_of(page))
+
+
+def _texts_of(page: str) -> Iterator[str]:
+    """Yield the strings that a finished page has from a lab: its title, and those in its compressed recording."""
+    title, packed = re.findall(r'(?:<title>|id="recording">)([^<]*)', page)[:2]
+    yield unescape(title)
+    # The board's binary messages are strings in base64, which the search decodes.
+    for string in dict.fromkeys(_JSON_STRING.findall(zlib.decompress(b64decode(packed)).decode())):
+        yield json.loads(string) if "\\" in string else string[1:-1]
 
 
 def page_html(title: str, recording: Mapping[str, Any]) -> str:
@@ -67,7 +87,11 @@ def _front_end(_language: str) -> tuple[str, str]:
 
 def _packed(data: Mapping[str, Any]) -> str:
     """Return JSON, compressed and in base64, so that no text of a user can end its element."""
-    return b64encode(zlib.compress(json.dumps(data, separators=(",", ":")).encode(), 9)).decode()
+    return b64encode(zlib.compress(_json(data).encode(), 9)).decode()
+
+
+def _json(data: Mapping[str, Any]) -> str:
+    return json.dumps(data, separators=(",", ":"), default=lambda binary: b64encode(binary).decode())
 
 
 def _source_hash(script: str) -> str:

@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-from base64 import b64encode
 from collections.abc import Iterable, Mapping, Sequence
 from itertools import chain
 from typing import TYPE_CHECKING, Any
@@ -120,7 +119,7 @@ class Recorder:
         return {
             "time": self._end.time,
             "revision": self._end.revision,
-            "messages": [[one.content, [b64encode(each).decode() for each in one.buffers]] for one in messages],
+            "messages": [[one.content, [bytes(each) for each in one.buffers]] for one in messages],
             "events": [event_row(time, event) for time, event in events],
             "marks": marks,
         }

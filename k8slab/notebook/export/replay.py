@@ -12,10 +12,10 @@ from k8slab.explain.walkthrough import walkthrough
 from k8slab.notebook.export.causes import present_problems
 from k8slab.notebook.export.command_log import NONE, CommandLog, lab_mask, log_level
 from k8slab.notebook.export.drawings import RECORDED_MODES, drawings_over_time, masked, mentions_other
-from k8slab.notebook.export.masking import ReplayMask, mapped
+from k8slab.notebook.export.masking import ReplayMask
 from k8slab.notebook.export.moment import Moment, changes_between, moment_at
 from k8slab.notebook.export.options import ExportError, board_options, check_namespace, check_time, time_range
-from k8slab.notebook.export.page import page_html
+from k8slab.notebook.export.page import masked_page
 from k8slab.notebook.export.recording import MAX_CHANGES, Recorder
 from k8slab.notebook.export.result import Exported
 from k8slab.notebook.export.walkthrough import masked_steps
@@ -63,23 +63,25 @@ def replay_file(
         first, last = (moment_at(cluster, time) for time in time_range(cluster, start, end))
         check_namespace(lab.cluster, options["namespace"])
         check_time(options["time"], first.time, last.time)
-        recorder = Recorder(lab, first, lab_mask(lab, options["namespace"]))
+        recorder = Recorder(lab, first, lab_mask(lab, options["namespace"], mask, commands))
         recorder.check_size(last, limit)
         drawings = _drawings(lab, options, first, last, recorder.mask)
         parts = [recorder.begin(), recorder.advance(last)]
         problems = present_problems(lab, options["namespace"]) if last.time == cluster.clock.now else {}
         parts[-1]["problems"] = recorder.problems(problems)
-        log = CommandLog(lab, first, last, recorder.mask, commands, mask)
+        log = CommandLog(lab, first, last, recorder.mask, commands)
         recording = {"parts": parts, "drawings": drawings, "log": log.entries, **recorder.details()}
         steps = _steps(lab, first, last, recorder.mask) if commands != NONE or options["stepping"] else None
         if steps:
-            recording["walkthrough"] = mapped(steps, log.scan.masked) if mask else steps
+            recording["walkthrough"] = steps
         elif options["stepping"]:
             raise ExportError("this lab has no walkthrough for that time: choose another start, or the mode board")
-    if options["selected"] and options["mode"] in (BOARD, *DIAGRAMS, "map"):
-        options["selected"] = _target(options["selected"], options["namespace"] or lab.namespace, recording["cards"])
-    page = page_html(str(title) or _("Replay of a Kubernetes cluster"), {**recording, "options": options})
-    return Exported(page, log.remarks, log.secrets)
+        if options["selected"] and options["mode"] in (BOARD, *DIAGRAMS, "map"):
+            namespace = options["namespace"] or lab.namespace
+            options["selected"] = _target(options["selected"], namespace, recording["cards"])
+        title = str(title) or _("Replay of a Kubernetes cluster")
+        page, remarks = masked_page(title, {**recording, "options": options}, recorder.mask)
+    return Exported(page, [*remarks, *log.remarks], log.secrets)
 
 
 def _drawings(lab: Lab, options: Mapping[str, Any], first: Moment, last: Moment, mask: ReplayMask) -> list[Any]:

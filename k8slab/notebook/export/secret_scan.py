@@ -1,115 +1,359 @@
-"""The scan for what looks secret, in a shared cluster and in the commands and output of an export."""
+"""The scan for secrets in parsed objects, files and commands, for an export and for a shared cluster.
+
+Each text is parsed, also inside another text, so the result does not depend on the layout of YAML or on shell quoting.
+"""
 
 from __future__ import annotations
 
 import json
+import posixpath
 import re
-from collections.abc import Iterable, Iterator
-from typing import NamedTuple
+from base64 import b64decode
+from collections.abc import Container, Iterator, Mapping, Sequence
+from contextlib import suppress
+from itertools import pairwise
+from typing import TYPE_CHECKING, Any
 
-from k8slab.base.i18n import N_, _
-from k8slab.base.sim.journal import Entry
-from k8slab.engine.cluster.cluster import Cluster
-from k8slab.explain.analysis.secret_masking import MASK, MIN_LENGTH_IN_WORD
-from k8slab.notebook.export.masking import ReplayMask
+from msgspec import Struct
+from yaml import MappingNode, Node, SequenceNode
+
+from k8slab.base.i18n import _
+from k8slab.kube.api import documents, yaml_reader
+from k8slab.notebook.export.secret_patterns import ASSIGNED, PASSWORD, is_credential_name, may_have_secret, suspects
+from k8slab.notebook.export.shell_words import EXPANSION, simple_commands
+
+if TYPE_CHECKING:
+    from k8slab.base.sim.journal import Entry
+    from k8slab.engine.cluster.cluster import Cluster
 
 _PREFIX = "/registry/secrets/"
 #: A Secret's manifest in YAML or JSON, or the command or kustomization that creates one.
 _DEFINITION = re.compile(r"""kind[\\"'\s]*:[\\"'\s]*Secret\b|create\s+secret\s|secretGenerator""")
-#: The name of a variable, a flag or a field that holds a credential.
-_NAME = (
-    r"(?P<name>[\w.-]{0,60}?(?:passw(?:or)?d|[_.-]pass|secret|token|(?:api|access|secret|private)[_-]?key|key-data))"
+#: For the types that Kubernetes fills in itself, the only confidential key. The others hold words such as "true".
+_CONFIDENTIAL = {"bootstrap.kubernetes.io/token": "token-secret", "kubernetes.io/service-account-token": "token"}
+#: A reference, a template, a Boolean, a size, or what a program prints in place of a value.
+_NO_VALUE = re.compile(
+    r"\$(?-i:[A-Z_]+)|\$[({].*[)}]|\{\{.*\}\}|<[a-z].*>.*|true|false|null|none|~|\d+ bytes|data\+omitted|[.*=-]*",
+    re.IGNORECASE | re.DOTALL,
 )
-#: A reference such as `$TOKEN`, a placeholder, a nested field, a Boolean and a size are not values.
-_VALUE = (
-    r"""(?P<quote>["']?)(?![$<{\[(|>*&`-]|(?:true|false|null|redacted|\d+ bytes|data\+omitted)(?!\w))"""
-    r"""(?P<value>(?<=")[^"\n]+(?=")|(?<=')[^'\n]+(?=')|[^\s"',;&|{}]+)"""
-)
-_ASSIGNED = N_("the value of {name}")
-#: What looks secret, each with its description. The group `value` is masked.
-_PATTERNS = [
-    (
-        N_("a private key"),
-        r"-----BEGIN [A-Z ]*PRIVATE KEY-----(?:\s|\\n)*(?P<value>[\w+/=:,\s\\-]*?[\w+/=])(?:\s|\\n)*(?:-----END|\Z)",
-    ),
-    (_ASSIGNED, rf"(?<![\w.-]){_NAME}={_VALUE}"),
-    (_ASSIGNED, rf"(?<!\S)(?=--){_NAME} +{_VALUE}"),
-    (_ASSIGNED, rf"""(?:^[ -]*|[{{,] *)["']?{_NAME}["']?: *{_VALUE}"""),
-    (_ASSIGNED, rf"""\bname"?: *["']?{_NAME}["']?,?\s*"?value"?: *{_VALUE}"""),
-    (N_("a token"), r"\bAuthorization: *(?:Bearer|Basic|token) +(?P<value>[\w.~+/=-]+)"),
-    # JSON Web Tokens, kubeadm's bootstrap tokens, and the keys of well-known services.
-    (N_("a token"), r"(?-i:(?<![\w-])(?P<value>eyJ[\w-]{8,}\.[\w-]{8,}\.[\w-]*))"),
-    (N_("a token"), r"(?-i:(?<![\w.-])(?P<value>[a-z0-9]{6}\.(?=[a-z]*\d)[a-z0-9]{16})(?![\w.-]))"),
-    (N_("a token"), r"(?-i:(?<![\w-])(?P<value>(?:gh[opsu]_|github_pat_|glpat-|xox[abp]-|sk-|AKIA)[\w-]{16,}))"),
-    (N_("a password"), r"://[^\s/@:]*:(?![$\[])(?P<value>[^\s/@]+)@"),
-    (N_("a password"), r"""\bcurl\b[^\n|]{0,500} (?:-u|--user) *["']?[^\s:]+:(?![$\[])(?P<value>[^\s"']+)"""),
-    (N_("a password"), r"""\b(?:mysql|mariadb)\w*\b[^\n|]{0,500} (?-i:-p)["']?(?![$\[])(?P<value>[^\s"']+)"""),
-]
-_COMPILED = [(what, re.compile(pattern, re.IGNORECASE | re.MULTILINE)) for what, pattern in _PATTERNS]
-
-
-class Suspect(NamedTuple):
-    """A part of a text that looks secret: its description, which does not quote it, and its position."""
-
-    what: str
-    start: int
-    end: int
-
-
-def suspects(text: str) -> list[Suspect]:
-    """Return the parts of a text that look secret, in their order and without overlaps.
-
-    >>> suspects("kubectl run db --env PASSWORD=hunter2 --env USER=me")
-    [Suspect(what='the value of PASSWORD', start=30, end=37)]
-    """
-    found = [
-        Suspect(_(what).format(name=match.groupdict().get("name")), *match.span("value"))
-        for what, pattern in _COMPILED
-        for match in pattern.finditer(text)
-    ]
-    kept: list[Suspect] = []
-    for one in sorted(found, key=lambda one: (one.start, -one.end)):
-        if not kept or one.start >= kept[-1].end:
-            kept.append(one)
-    return kept
+_PLACEHOLDER = re.compile(r"\[?redacted\]?|cmVkYWN0ZWQ=", re.IGNORECASE)
+#: The flags that take a password, by a word that comes before them in the command.
+_PASSWORD_FLAGS = {
+    **dict.fromkeys(("login", "sshpass", "mongo", "mongosh", "mongodump", "mongorestore"), "-p"),
+    **dict.fromkeys(("redis-cli", "valkey-cli"), "-a"),
+    "sqlcmd": "-P",
+}
+#: The flag of MySQL's clients. After a name such as `mysql`, other programs use it for a patch or a port.
+_ATTACHED_PASSWORD = re.compile(r"-p(?![={\[]|\d+:\d+)")
+#: The flags that take `USER:PASSWORD`.
+_USER_FLAG = re.compile(r"-[A-Za-z]*?[uU](?P<attached>.*:.*)?|--(?:proxy-)?user(?:=(?P<assigned>.*))?", re.DOTALL)
+#: A word of a command that reads a password from its standard input.
+_READS_PASSWORD = re.compile(r"--password-stdin|chpasswd")
+_SUBSTITUTION = re.compile(r"(?:/[^/]*/|[\d,$]*)s([/|#,@]).*?(?<!\\)\1(.*?)(?<!\\)\1\w*", re.DOTALL)
+_ENCODED_PEM = re.compile(r"LS0tLS1CRUdJTi[A-Za-z0-9+/]+=*")
+_PEM = re.compile(r"-----BEGIN [^-]+-----[^-]*")
+_UNSCANNED_FIELDS = frozenset(("managedFields", "conditions", "ownerReferences"))
+#: Texts in texts are parsed down to this depth.
+_MAX_DEPTH = 6
 
 
 class SecretScan:
-    """Lists and masks what looks secret in the ``texts`` of one export, and the values of Secrets.
+    """Collects the secrets in what it is given.
 
-    A value that looks secret in one text is masked in all, unless it could be an ordinary word or number.
+    Args:
+        secret_names: The names of the cluster's Secrets, which a field such as `existingSecret` may hold.
+
+    Attributes:
+        found: each value, with a description that does not quote it.
+        keys: each value of a Secret, with its keys there.
+        arguments: the arguments of commands and containers, and the values of their variables.
+        syntax: the names of programs, subcommands and flags.
     """
 
-    def __init__(self, mask: ReplayMask, texts: Iterable[str]) -> None:
-        self._mask = mask
-        values = {text[one.start : one.end] for text in texts for one in suspects(text)}
-        distinctive = (
-            one for one in values if len(one) >= MIN_LENGTH_IN_WORD or not (one.isalpha() or one.isdecimal())
-        )
-        patterns = [rf"(?<![\w.-]){re.escape(one)}(?![\w-])" for one in sorted(distinctive, key=len, reverse=True)]
-        self._values = re.compile("|".join(patterns)) if patterns else None
+    def __init__(self, secret_names: Container[str] = ()) -> None:
+        self.found: dict[str, str] = {}
+        self.keys: dict[str, set[str]] = {}
+        self.arguments: dict[str, None] = {}
+        self.syntax: set[str] = set()
+        self._secret_names, self._depth = secret_names, 0
+        self._texts: set[str] = set()
+        # The revisions of an object share most of their parts.
+        self._visited: dict[int, object] = {}
 
-    def findings(self, places: Iterable[tuple[str, str]]) -> list[str]:
-        """Return a line for each thing that is masked in some texts, which are given with the names of their places."""
-        found = []
-        for place, text in places:
-            kinds = [one.what for one in suspects(text)]
-            if self._mask.secrets(rest := self._without_suspects(text)) != rest:
-                kinds.append(_("a Secret's value"))
-            elif not kinds and self.masked(text) != text:
-                kinds.append(_("a value that looks secret in another command"))
-            found += [_("{what} in {place}").format(what=what, place=place) for what in kinds]
-        return list(dict.fromkeys(found))
+    def data(self, value: Any) -> None:
+        """Scan an API object, or plain data such as a patch or Helm's values."""
+        if isinstance(value, str):
+            self.text(value)
+        elif isinstance(value, Struct | Mapping | list | tuple) and id(value) not in self._visited:
+            self._visited[id(value)] = value
+            if isinstance(value, Struct):
+                self._mapping({name: getattr(value, name) for name in value.__struct_fields__})
+            elif isinstance(value, Mapping):
+                self._mapping(value)
+            else:
+                self._sequence(value)
 
-    def masked(self, text: str) -> str:
-        """Return a text with `MASK` in place of each secret."""
-        text = self._without_suspects(self._mask.secrets(text))
-        return self._values.sub(MASK, text) if self._values else text
+    def secret(self, secret: Any) -> None:
+        """Scan a Secret or a patch of one. Either may be invalid, or may still be YAML or JSON text."""
+        if isinstance(secret, str):
+            secret = next(iter(_parsed(secret)), None)
+        for operation in secret if isinstance(secret, list) else ():  # a JSON patch
+            field, _slash, key = str(documents.map_at(operation).get("path")).lstrip("/").partition("/")
+            value = documents.map_at(operation).get("value")
+            self.secret({field: {key: value} if key else value})
+        if not isinstance(secret, Mapping):
+            return
+        confidential = _CONFIDENTIAL.get(str(secret.get("type")))
+        for field in ("data", "stringData"):
+            for key, value in secret[field].items() if isinstance(secret.get(field), Mapping) else ():
+                if value is not None and confidential in (None, key):
+                    self.secret_value(_decoded(value) if field == "data" else _as_text(value), str(key))
 
-    def _without_suspects(self, text: str) -> str:
-        for one in reversed(suspects(text)):
-            text = text[: one.start] + MASK + text[one.end :]
-        return text
+    def secret_value(self, value: str, key: str = "") -> None:
+        """Add the value of a Secret's key, and scan the file that it may be."""
+        value = value.strip()
+        if value and EXPANSION not in value and not _PLACEHOLDER.fullmatch(value):
+            self.found[value] = _("a Secret's value")
+            self.keys.setdefault(value, set()).add(key)
+            self.text(value)
+
+    def file(self, text: str, path: str = "") -> None:
+        """Scan a file or a standard input. A single line counts as an argument, because `echo` may have written it."""
+        self.text(text)
+        line = text.strip()
+        if "\n" not in line and not (_parsed(line) and line[:1] in "{["):
+            self._argument(line)
+            self._named(posixpath.splitext(posixpath.basename(path))[0], line)
+
+    def text(self, text: str) -> None:
+        """Scan a text that may be YAML, JSON, a script, a configuration file or a program's output."""
+        if text in self._texts or self._depth >= _MAX_DEPTH:
+            return
+        self._texts.add(text)
+        if not may_have_secret(text) and "env" not in text:
+            return
+        self._depth += 1
+        parsed = _parsed(text)
+        self.data(parsed)
+        self._patterns(text)
+        if not parsed and _DEFINITION.search(text):
+            self._invalid_secret(text)
+        if not parsed and re.search(r"\s-", text):
+            self._script(text, is_typed=False)
+        for encoded in _ENCODED_PEM.findall(text):
+            self.text(_decoded(encoded))
+        self._depth -= 1
+
+    def command(self, script: str) -> None:
+        """Scan a command line or a script."""
+        self._script(script, is_typed=True)
+        for comment in re.findall(r"(?<!\S)#.*", script):
+            self._patterns(comment)
+
+    def _add(self, value: str, what: str) -> None:
+        value = value.strip()
+        if EXPANSION not in value and not _NO_VALUE.fullmatch(value) and not _PLACEHOLDER.fullmatch(value):
+            self.found.setdefault(value, what)
+
+    def _named(self, name: Any, value: Any) -> None:
+        """Add a value if its name is that of a credential."""
+        if not isinstance(name, str) or not isinstance(value, str | int | float):
+            return
+        if is_credential_name(name) and not self._is_reference(name, str(value)):
+            self._add(str(value), _(ASSIGNED).format(name=name))
+        elif name.lower() in ("authorization", "proxy-authorization", "auth") and len(str(value)) >= 12:
+            self._add(str(value).rpartition(" ")[2], _("a token"))
+
+    def _is_reference(self, name: str, value: str) -> bool:
+        return name.lower().endswith("secret") and value in self._secret_names
+
+    def _patterns(self, text: str) -> None:
+        for one in suspects(text):
+            name = text[max(0, one.start - 20) : one.start].rstrip("\"'=: ")
+            if not self._is_reference(name, text[one.start : one.end]):
+                self._add(text[one.start : one.end], one.what)
+
+    def _argument(self, text: str) -> None:
+        # A certificate is public, and the patterns find a private key.
+        self.arguments[_PEM.sub("", _ENCODED_PEM.sub("", text))] = None
+
+    def _mapping(self, fields: Mapping[Any, Any]) -> None:
+        if fields.get("kind") == "Secret":
+            self.secret(fields)
+        if "value" in fields:  # a variable, a header, or an operation of a JSON patch
+            for label in ("name", "path", *(() if "effect" in fields or "operator" in fields else ("key",))):
+                self._named(fields.get(label), fields["value"])
+        for name, value in fields.items():
+            if value is None or name in _UNSCANNED_FIELDS:
+                continue
+            self._named(name, value)
+            if isinstance(value, list | tuple):
+                self._list_field(name, value, fields)
+            self.data(value)
+
+    def _list_field(self, name: str, items: Sequence[Any], fields: Mapping[Any, Any]) -> None:
+        if name in ("command", "args"):
+            parts = [fields[part] for part in ("command", "args") if isinstance(fields.get(part), list | tuple)]
+            self._words([str(word) for part in parts for word in part], is_typed=True)
+        for item in items:
+            if name == "env":
+                self._argument(str(item.get("value") if isinstance(item, Mapping) else getattr(item, "value", "")))
+            elif name == "secretGenerator" and isinstance(literals := documents.map_at(item).get("literals"), list):
+                for key, _equals, value in (str(literal).partition("=") for literal in literals):
+                    self.secret_value(value.strip("\"'"), key)
+            elif name.endswith(("asswords", "okens")):
+                self._named(name[:-1], item)
+
+    def _sequence(self, items: Sequence[Any]) -> None:
+        for first, second in pairwise(items):
+            if isinstance(first, str) and first.startswith("--") and isinstance(second, str):
+                self._flag(first, second)
+        for item in items:
+            self.data(item)
+
+    def _flag(self, flag: str, following: str) -> None:
+        if not flag.startswith("--no-") and not following.startswith("-"):
+            self._named(flag, following)
+
+    def _invalid_secret(self, text: str) -> None:
+        """Scan the manifest of a Secret that has a syntax error."""
+        for block in re.findall(r"^ *(?:data|stringData):(.*(?:\n[ \t].*)*)", text, re.MULTILINE):
+            for key, value in re.findall(r"""([\w.-]+): +["']?([^\s"',{}|>]+)""", block):
+                self.secret_value(value, key)
+
+    # -- Commands -----------------------------------------------------------------------------------------------------
+
+    def _script(self, script: str, is_typed: bool) -> None:
+        commands, invalid = simple_commands(script)
+        if invalid:
+            self._patterns(script)
+            self._words([word.strip("\"'") for word in script.split()], is_typed)
+        for command, following in zip(commands, [*commands[1:], None], strict=False):
+            for name, value in command.assignments:
+                self._named(name, value)
+                self._word(value, is_typed)
+            self._words(command.words, is_typed)
+            for text in command.inputs:
+                self.file(text, command.output)
+            if command.words[:1] in (["echo"], ["printf"]) and command.words[1:]:
+                printed = command.words[-1].removesuffix("\\n")
+                self._named(posixpath.splitext(posixpath.basename(command.output))[0], printed)
+                if following and any(map(_READS_PASSWORD.fullmatch, following.words)):
+                    self._add(printed.partition(":")[2] if "chpasswd" in following.words else printed, _(PASSWORD))
+
+    def _words(self, words: list[str], is_typed: bool) -> None:
+        """Scan a command's words. The program may be any of them, as after `sudo` or `kubectl exec POD --`."""
+        earlier: set[str] = set()
+        if is_typed:
+            self.syntax.update(words[: 3 if words[:1] in (["kubectl"], ["k"], ["helm"]) else 1])
+            self.syntax.update(word.partition("=")[0] for word in words if word.startswith("--"))
+        for word, following in pairwise([*words, ""]):
+            if "sed" in earlier and (substitution := _SUBSTITUTION.fullmatch(word)):
+                self._word(substitution[2], is_typed)
+                continue
+            self._word(word, is_typed)
+            self._credential_flag(word, following, earlier)
+            if not earlier.isdisjoint(("secret", "secrets")) or any(re.match("secrets?/", one) for one in earlier):
+                self._secret_argument(word, following)
+            if len(earlier) < 50:
+                earlier.add(posixpath.basename(word) if word.startswith("/") else word)
+        if "helm" in earlier:
+            self.data(_helm_values(words))
+        if "htpasswd" in earlier and any(re.fullmatch(r"-\w*b\w*", word) for word in words):
+            self._add(words[-1], _(PASSWORD))
+
+    def _word(self, word: str, is_typed: bool) -> None:
+        if is_typed and not ("\n" in word and _parsed(word)):
+            self._argument(word)
+        # In `--env=NAME=VALUE` and `-eNAME=VALUE`, the value is the rest of the word, with its spaces and commas.
+        rest = re.sub(r"^--(?:env|from-literal|build-arg|patch|overrides|set-literal)=|^-[ep]=?", "", word)
+        name, equals, value = rest.partition("=")
+        if equals and re.fullmatch(r"[\w./\[\]-]+", name):
+            self._named(name.rpartition("]")[2], re.split(r",[\w.\[\]-]+=", value)[0])
+            self.text(value)
+        self.text(rest)
+
+    def _credential_flag(self, word: str, following: str, earlier: set[str]) -> None:
+        if word.startswith("--") or ("set" in earlier and "config" in earlier):
+            self._flag(word, following)
+        for flag in (_PASSWORD_FLAGS[program] for program in earlier & _PASSWORD_FLAGS.keys()):
+            if word.startswith(flag) and not (word == flag and following.startswith("-")):
+                self._add(word[2:].removeprefix("=") or following, _(PASSWORD))
+        if _ATTACHED_PASSWORD.match(word) and any(one.startswith(("mysql", "mariadb")) for one in earlier):
+            self._add(word[2:], _(PASSWORD))
+        if not earlier.isdisjoint(("curl", "etcdctl")) and (user := _USER_FLAG.fullmatch(word)):
+            self._add((user["attached"] or user["assigned"] or following).partition(":")[2], _(PASSWORD))
+        if "redis-cli" in earlier and word.lower() in ("auth", "requirepass"):
+            self._add(following, _(PASSWORD))
+
+    def _secret_argument(self, word: str, following: str) -> None:
+        """Scan an argument of a command about a Secret. The command may have failed before it built a request."""
+        flag, equals, value = word.partition("=")
+        if flag == "--from-literal":
+            key, equals, literal = (value if equals else following).partition("=")
+            self.secret_value(literal if equals else key, key)
+        elif flag == "--docker-password":
+            self.secret_value(value if equals else following)
+        elif ":" in word:
+            self.secret(re.sub(r"^(-p|--patch)=?", "", word))
+
+
+def _parsed(text: str) -> list[Any]:
+    """Return the mappings and lists of a YAML or JSON text, with all scalars as text. Invalid documents are skipped."""
+    found: list[Any] = []
+    for document in documents.split(text) if ":" in text or text.lstrip().startswith("[") else ():
+        # The actions of a Helm template are not YAML.
+        for variant in dict.fromkeys((document, re.sub(r"(?m)^\s*\{\{.*\}\}$|\{\{.*?\}\}", "", document))):
+            with suppress(yaml_reader.YamlError):
+                found += map(_plain, yaml_reader.compose_all(variant))
+                break
+    return [one for one in found if not isinstance(one, str)]
+
+
+def _plain(node: Node) -> Any:
+    if isinstance(node, SequenceNode):
+        return [_plain(item) for item in node.value]
+    if not isinstance(node, MappingNode):
+        return node.value
+    fields: dict[str, Any] = {}
+    for number, (key, value) in enumerate(node.value):
+        name, plain = str(key.value), _plain(value)
+        if name == "<<" and isinstance(plain, dict):
+            fields = plain | fields
+            continue
+        if name in fields:  # The text still has the value that a repeated key replaces.
+            fields[f"{number}/{name}"] = fields[name]
+        fields[name] = plain
+    return fields
+
+
+def _helm_values(words: list[str]) -> dict[str, Any]:
+    """Return the values that the flags of a Helm command set together."""
+    from k8slab.programs.helm.errors import HelmError
+    from k8slab.programs.helm.values import assign
+
+    values: dict[str, Any] = {}
+    for word, following in pairwise([*words, ""]):
+        flag, equals, line = word.partition("=")
+        if flag in ("--set", "--set-string"):
+            with suppress(HelmError):
+                # Only the grouping matters, and a large index would build a long list.
+                assign(values, re.sub(r"\[(\d+)\]", r".\1", line if equals else following), as_strings=True)
+    return values
+
+
+def _as_text(value: Any) -> str:
+    return value if isinstance(value, str) else json.dumps(value, default=str)
+
+
+def _decoded(value: Any) -> str:
+    """Return the text that a value in base64 stands for, or else the value itself."""
+    if isinstance(value, bytes):
+        return value.decode(errors="surrogateescape")
+    try:
+        return b64decode("".join(_as_text(value).split()), validate=True).decode()
+    except ValueError:
+        return _as_text(value)
 
 
 def included_secrets(cluster: Cluster) -> list[str]:
@@ -135,7 +379,7 @@ def _written(cluster: Cluster) -> Iterator[str]:
 
 def _in_input(entry: Entry) -> list[str]:
     """Return a line for each thing that looks secret in a journal entry, unless the entry is a Secret."""
-    data = entry.data
+    data, scan = entry.data, SecretScan()
     if data.get("resource") == "secrets" and entry.name:
         return []
     if data.get("verb") == "write_file":
@@ -144,5 +388,6 @@ def _in_input(entry: Entry) -> list[str]:
         is_named = entry.kind == "request" and entry.name
         place = f"{data['resource']}/{entry.name}" if is_named else _("the input of a command")
         text = json.dumps(data, default=str)
-    kinds = [_("a Secret")] if _DEFINITION.search(text) else [one.what for one in suspects(text)]
+    scan.data(data)
+    kinds = [_("a Secret")] if _DEFINITION.search(text) else scan.found.values()
     return [_("{what} in {place}").format(what=what, place=place) for what in kinds]

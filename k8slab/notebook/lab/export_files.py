@@ -10,6 +10,8 @@ from typing import Any
 
 from k8slab.base import storage
 from k8slab.base.i18n import _
+from k8slab.notebook.export.command_log import lab_mask
+from k8slab.notebook.export.masking import drawn_texts
 from k8slab.notebook.export.options import ExportError
 from k8slab.notebook.export.picture import picture_svg
 from k8slab.notebook.export.replay import replay_file
@@ -38,7 +40,7 @@ def export_lab(lab: Lab, path: str | Path, mask: bool = True, **options: Any) ->
     if suffix in _SCENARIOS:
         return _write(path, scenario_text(lab, mask=mask, **options), mask)
     if suffix == ".svg":
-        return _write(path, Exported(picture_svg(lab, **options)))
+        return _write(path, _picture(lab, **options))
     return _write(path, replay_file(lab, mask=mask, **options), mask)
 
 
@@ -57,7 +59,7 @@ def export_scenario(
     if suffix != ".svg":
         return _write(path, slides_file(lab, found, mask=mask, **options), mask)
     rehearse(lab, found)
-    return _write(path, Exported(picture_svg(lab, **options)))
+    return _write(path, _picture(lab, **options))
 
 
 def _suffix(path: Path) -> str:
@@ -69,6 +71,14 @@ def _suffix(path: Path) -> str:
     return path.suffix.lower()
 
 
+def _picture(lab: Lab, **options: Any) -> Exported:
+    """Return a lab's SVG image, after the search for secrets in it. Raises ExportError."""
+    with lab.lock:
+        mask = lab_mask(lab, "")
+        svg = mask.swept_svg(picture_svg(lab, **options))
+        return Exported(svg, mask.check(drawn_texts(svg)))
+
+
 def _write_video(path: Path, make: Callable[[], Video], is_masked: bool) -> Path:
     """Write a video or a captioned picture. It is made only if the extra is installed."""
     try:
@@ -76,9 +86,13 @@ def _write_video(path: Path, make: Callable[[], Video], is_masked: bool) -> Path
     except ImportError:
         raise missing_extra(path.name, "video") from None
     video = make()
-    images = list(images_of(video))
+    images, remarks = list(images_of(video)), list(video.remarks)
+    if video.mask:
+        images = [image._replace(svg=video.mask.swept_svg(image.svg)) for image in images]
+        # A frame's texts are searched together, because a value may be wrapped over two lines.
+        remarks[:0] = video.mask.check("\n".join(drawn_texts(image.svg)) for image in images)
     cut = [_("A caption is too long for its frame, and is cut: shorten it, or split its step.")]
-    _report(video.secrets, [*video.remarks, *cut * any(image.is_cut for image in images)], is_masked)
+    _report(video.secrets, [*remarks, *cut * any(image.is_cut for image in images)], is_masked)
     return _save(path, encode(images, path.suffix.lower()))
 
 

@@ -4,7 +4,7 @@ import pytest
 
 from k8slab import Lab
 from k8slab.cli import main
-from k8slab.notebook.export.secret_scan import suspects
+from k8slab.notebook.export.secret_patterns import suspects
 from k8slab.notebook.lab.scenario import find, lab_for, rehearse
 from tests.notebook.export.unpacking import all_text
 
@@ -49,6 +49,7 @@ def test_a_scenario_lists_and_masks_secrets_and_still_plays(tmp_path, capsys):
         "  a Secret's value in step 2",
         "  the value of PASSWORD in step 2",
         "  a value that looks secret in another command in step 2",
+        "Not masked everywhere: a Secret's value is short, a common word or part of a name, so the file still has it.",
     ]
     assert not any(value in text + listed for value in ("hunter2", "czNjcjN0", "user=secret"))
     scenario = find(tmp_path / "demo.yaml")

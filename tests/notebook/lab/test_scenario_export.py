@@ -60,7 +60,7 @@ def test_a_node_failure_becomes_captioned_steps(capsys):
     before = lab.cluster.dump_journal()
     scenario, pages = assert_repeats(lab, title="A node fails")
     assert (lab.cluster.dump_journal(), capsys.readouterr().out) == (before, "")
-    assert (scenario.title, scenario.lab) == ("A node fails", {"workers": 2, "seed": 3})
+    assert (scenario.title, scenario.lab) == ("A node fails", {"workers": 2, "seed": 3, "kubernetes": "1.37"})
     create, fail, notice, evict = scenario.steps
     assert create.lines[1:] == ("wait 20s", "kubectl get pods -o wide")
     assert pages[1].lines[-1].output == shown.rstrip()

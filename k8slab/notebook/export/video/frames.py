@@ -18,6 +18,7 @@ from k8slab.notebook.export.options import ExportError
 if TYPE_CHECKING:
     from k8slab.engine.cluster.cluster import Cluster
     from k8slab.explain.views.theme import Theme
+    from k8slab.notebook.export.masking import ReplayMask
     from k8slab.notebook.export.picture import Picture
 
 #: The maximum length of a video.
@@ -59,13 +60,17 @@ class Frame(NamedTuple):
 
 
 class Video(NamedTuple):
-    """A video that is ready to be drawn. ``remarks`` and ``secrets`` are those of `Exported`."""
+    """A video that is ready to be drawn. ``remarks`` and ``secrets`` are those of `Exported`.
+
+    The ``mask`` checks the images of the frames before they are encoded.
+    """
 
     title: str
     theme: Theme
     frames: Sequence[Frame]
     remarks: Sequence[str] = ()
     secrets: Sequence[str] = ()
+    mask: ReplayMask | None = None
 
 
 def reading_time(texts: Iterable[str]) -> float:

@@ -42,7 +42,7 @@ _SKIMMED = 100
 
 
 class _Planned(NamedTuple):
-    """A frame that is neither drawn nor masked yet."""
+    """A frame that is not drawn yet."""
 
     time: int
     revision: int | None
@@ -76,18 +76,16 @@ def lab_video(
         check_time(options["time"], first, last)
         if options["time"] is not None:
             first, last = (first, options["time"]) if is_still else (options["time"], last)
-        replay_mask = lab_mask(lab, options["namespace"])
         level = log_level(commands, mask)
-        log = _Causes(lab, moment_at(cluster, first), moment_at(cluster, last), replay_mask, level, mask)
+        replay_mask = lab_mask(lab, options["namespace"], mask, level)
+        log = _Causes(lab, moment_at(cluster, first), moment_at(cluster, last), replay_mask, level)
         plan = _plan(lab, first, last, replay_mask, log.entries, is_still)
-        secrets = [*log.secrets, *log.scan.findings((_place(one.time), text) for one in plan for text in one.caption)]
-        hide = log.scan.masked if mask else str
-        frames = [Frame([str(title)], None, reading_time([str(title)]))] if title and not is_still else []
+        title = replay_mask.swept(str(title))
+        frames = [Frame([title], None, reading_time([title]))] if title and not is_still else []
         for one, painted in zip(plan, _pictures(lab, options, first, plan), strict=True):
             picture = exported(painted, replay_mask)
-            actions = [action._replace(text=hide(action.text)) for action in one.actions]
-            frames.append(Frame([*map(hide, one.caption)], picture, one.seconds, actions, one is plan[-1]))
-        return Video(str(title), options["theme"], frames, log.remarks, secrets)
+            frames.append(Frame(one.caption, picture, one.seconds, one.actions, one is plan[-1]))
+        return Video(title, options["theme"], frames, log.remarks, log.secrets, replay_mask)
 
 
 def _pictures(lab: Lab, options: dict[str, Any], first: int, plan: list[_Planned]) -> list[Picture]:
@@ -126,10 +124,6 @@ def _is_error(output: str) -> bool:
 
 def _plain(time: int) -> _Planned:
     return _Planned(time, None, [_("Cluster at {time}").format(time=format_duration(time) if time else "0s")], LOOK)
-
-
-def _place(time: int) -> str:
-    return _("the caption at {time}").format(time=format_duration(time))
 
 
 def _explained(entries: list[ShownEntry], log: list[LogEntry]) -> Iterator[_Planned]:

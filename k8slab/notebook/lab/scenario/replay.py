@@ -10,15 +10,14 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.base.i18n import _, translate
 from k8slab.notebook.export.causes import present_problems
-from k8slab.notebook.export.commands import output_within, typed_patches
+from k8slab.notebook.export.commands import output_within
 from k8slab.notebook.export.drawings import RECORDED_MODES, Drawer, Drawing, masked, mentions_other
-from k8slab.notebook.export.masking import ReplayMask, mapped, texts_in
+from k8slab.notebook.export.masking import ReplayMask, Sources, mapped, texts_in
 from k8slab.notebook.export.moment import Moment, moment_at
 from k8slab.notebook.export.options import ExportError, board_options, check_namespace
-from k8slab.notebook.export.page import page_html
+from k8slab.notebook.export.page import masked_page
 from k8slab.notebook.export.recording import Recorder
 from k8slab.notebook.export.result import Exported
-from k8slab.notebook.export.secret_scan import SecretScan
 from k8slab.notebook.export.walkthrough import masked_steps
 from k8slab.notebook.lab.lab import Lab
 from k8slab.notebook.lab.scenario import Page, Performance, Scenario, ScenarioError, find, lab_for, missed
@@ -43,12 +42,11 @@ class _Slide(NamedTuple):
 
 
 class PlayedSlides(NamedTuple):
-    """A scenario's slides, each with the page that an export may show, the masks, and what looks secret."""
+    """A scenario's slides, each with the page that an export may show, the mask, and what looks secret."""
 
     slides: list[_Slide]
     pages: list[dict[str, Any]]
     mask: ReplayMask
-    scan: SecretScan
     secrets: list[str]
 
 
@@ -73,7 +71,7 @@ def slides_file(lab: Lab, scenario: Scenario, title: str = "", mask: bool = True
         raise ExportError(f"a scenario's replay takes only the options {known}: its steps decide the rest")
     opening = board_options(options)
     with lab.lock:
-        slides, pages, replay_mask, scan, secrets = play_slides(Performance(lab, scenario), options, mask)
+        slides, pages, replay_mask, secrets = play_slides(Performance(lab, scenario), options, mask)
         recorder = Recorder(lab, slides[0].end, replay_mask)
         recorder.check_size(slides[-1].end)
         parts = [recorder.begin(), *(recorder.advance(slide.end) for slide in slides[1:])]
@@ -83,11 +81,10 @@ def slides_file(lab: Lab, scenario: Scenario, title: str = "", mask: bool = True
             part["view"] = {name: view[name] for name in ("mode", "namespace", "system", "selected")}
             part["drawings"] = [masked(drawing, replay_mask) for drawing in drawings]
             if slide.page.walkthrough:
-                steps = masked_steps(lab.cluster, slide.page.walkthrough, replay_mask)
-                part["walkthrough"] = mapped(steps, scan.masked) if mask else steps
+                part["walkthrough"] = masked_steps(lab.cluster, slide.page.walkthrough, replay_mask)
             part["problems"] = recorder.problems(slide.problems)
         recording = {"parts": parts, "drawings": [], "options": opening, **recorder.details()}
-        return Exported(page_html(str(title) or translate(scenario.title), recording), secrets=secrets)
+        return Exported(*masked_page(str(title) or translate(scenario.title), recording, replay_mask), secrets)
 
 
 def play_slides(performance: Performance, options: Mapping[str, Any], mask: bool) -> PlayedSlides:
@@ -97,13 +94,16 @@ def play_slides(performance: Performance, options: Mapping[str, Any], mask: bool
         slides = list(_play(performance, options))
     namespace = options.get("namespace", "")
     check_namespace(lab.cluster, namespace)
-    patches = typed_patches(line.command for slide in slides for line in slide.page.lines)
-    replay_mask = ReplayMask(lab.cluster, namespace, [*secrets, *patches])
+    lines = [line for slide in slides for line in slide.page.lines]
+    texts = [*(line.output for line in lines), *(slide.page.say for slide in slides)]
+    texts += [check.output for slide in slides for check in slide.page.checks]
+    scripts = [line.command for line in lines]
+    scripts += [check.command for slide in slides for check in slide.page.checks]
+    replay_mask = ReplayMask(lab.cluster, namespace, Sources(lab._command_history, scripts, texts, secrets), mask)
     pages = [page_within(lab, slide, replay_mask.scope) for slide in slides]
     places = [(_("slide {number}").format(number=page["number"]), text) for page in pages for text in texts_in(page)]
-    scan = SecretScan(replay_mask, (text for _place, text in places))
-    shown = [_masked_page(page, scan) for page in pages] if mask else pages
-    return PlayedSlides(slides, shown, replay_mask, scan, scan.findings(places))
+    shown = [_masked_page(page, replay_mask) for page in pages]
+    return PlayedSlides(slides, shown, replay_mask, replay_mask.findings(places))
 
 
 def shows_other(slide: _Slide, mask: ReplayMask) -> bool:
@@ -130,11 +130,11 @@ def page_within(lab: Lab, slide: _Slide, scope: Scope) -> dict[str, Any]:
     return {**page, "lines": lines}
 
 
-def _masked_page(page: dict[str, Any], scan: SecretScan) -> dict[str, Any]:
+def _masked_page(page: dict[str, Any], mask: ReplayMask) -> dict[str, Any]:
     lines = [
-        (text, output, spans * (scan.masked(output) == output), *rest) for text, output, spans, *rest in page["lines"]
+        (text, output, spans * (mask.typed(output) == output), *rest) for text, output, spans, *rest in page["lines"]
     ]
-    return mapped({**page, "lines": lines}, scan.masked)
+    return mapped({**page, "lines": lines}, mask.typed)
 
 
 def _play(performance: Performance, options: Mapping[str, Any]) -> Iterator[_Slide]:

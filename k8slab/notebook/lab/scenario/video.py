@@ -123,19 +123,17 @@ def scenario_video(
         filming = _Filming(lab, scenario, options)
         played = play_slides(filming, options, mask)
         heading, *about = _paragraphs(played.pages[0]["say"]) or [""]
-        opening = [str(title) or heading, *about]
+        opening = [played.mask.swept(str(title)) or heading, *about]
         frames = [Frame(opening, None, reading_time(opening))]
         with closing(Painter(lab, board_options(options))) as board:
             for number, shots in filming.shots.items():
-                frames += _frames(lab, played, number, shots, board, played.scan.masked if mask else str)
+                frames += _frames(lab, played, number, shots, board)
     if not is_still:
         check_length(sum(frame.seconds for frame in frames))
-    return Video(opening[0], options["theme"], frames[-1:] if is_still else frames, secrets=played.secrets)
+    return Video(opening[0], options["theme"], frames[-1:] if is_still else frames, (), played.secrets, played.mask)
 
 
-def _frames(
-    lab: Lab, played: PlayedSlides, number: int, shots: list[_Shot], board: Painter, hide: Callable[[str], str]
-) -> Iterator[Frame]:
+def _frames(lab: Lab, played: PlayedSlides, number: int, shots: list[_Shot], board: Painter) -> Iterator[Frame]:
     """Yield the frames of one slide. The last one stays until its caption is read."""
     slide, page, mask = played.slides[number], played.pages[number], played.mask
     if shows_other(slide, mask) or any(shot.picture.shows_other(mask.scope) for shot in shots):
@@ -154,9 +152,8 @@ def _frames(
         causes = list(_causes(shots, actions[: kept[-1]]))
         yield Frame(caption[:1], shots[0].picture, reading_time(caption[:1]) + GLANCE)
         for entry in shown_entries(lab.cluster, slide.page.walkthrough, mask):
-            texts = [*map(hide, entry.caption)]
             commands = [action for start, action in causes if start <= (entry.time, entry.revision)]
-            yield Frame(texts, board.paint(entry.time, entry.revision), reading_time(texts), commands)
+            yield Frame(entry.caption, board.paint(entry.time, entry.revision), reading_time(entry.caption), commands)
         # The entries have shown the changes, so only the output is left.
         printing = [count for count, action in enumerate(actions, 1) if action.output or count == len(actions)]
         shots = [shots[0], *(shots[-1]._replace(begun=count, ended=count) for count in printing or [0])]

@@ -4,18 +4,18 @@
 
 from __future__ import annotations
 
+from base64 import b64encode
 from typing import Any
 
 import msgspec
 
 from k8slab.base.i18n import _
+from k8slab.base.kubernetes_version import PATCH
 from k8slab.engine.cluster.addons import default_storage_class
 from k8slab.engine.network.plugins import BUILTIN, default_network
-from k8slab.explain.analysis.secret_masking import MASK
-from k8slab.notebook.export.masking import ReplayMask, mapped, texts_in
+from k8slab.notebook.export.masking import ReplayMask, Sources, mapped, texts_in
 from k8slab.notebook.export.options import ExportError
 from k8slab.notebook.export.result import Exported
-from k8slab.notebook.export.secret_scan import SecretScan
 from k8slab.notebook.lab.lab import Lab
 from k8slab.notebook.lab.scenario.from_lab.actions import actions_of
 from k8slab.notebook.lab.scenario.from_lab.document import document
@@ -24,10 +24,12 @@ from k8slab.notebook.lab.scenario.from_lab.steps import steps_of
 from k8slab.notebook.lab.scenario.script import Scenario, ScenarioStep
 from k8slab.programs.kubectl import seen_secrets
 
-#: The number of commands and other inputs that a scenario may have. Each is rehearsed on a fork.
+#: The number of commands and other inputs that a scenario may have. Each is rehearsed.
 MAX_ACTIONS = 500
-#: Unlike `MASK`, this is a valid word for a shell, a string in YAML, a name in Kubernetes, and base64.
+#: Unlike `[REDACTED]`, this is a valid word for a shell, a string in YAML, a name in Kubernetes, and base64.
 PLACEHOLDER = "redacted"
+#: A value in base64 gets the same placeholder, so that a client's password still matches that of its server.
+_ENCODED_PLACEHOLDER = b64encode(PLACEHOLDER.encode()).decode()
 
 
 def scenario_text(lab: Lab, title: str = "", mask: bool = True, **options: Any) -> Exported:
@@ -36,7 +38,7 @@ def scenario_text(lab: Lab, title: str = "", mask: bool = True, **options: Any) 
         raise ExportError(f"a scenario has no option {given[0]!r}: export it whole, and edit its steps")
     with lab.lock:
         _check(lab)
-        actions, settings = actions_of(lab), _settings(lab.cluster.setup)
+        actions, settings = actions_of(lab), _settings(lab.cluster.setup, lab.cluster.version)
         if len(actions) > MAX_ACTIONS:
             raise ExportError(
                 f"a scenario holds at most {MAX_ACTIONS} commands and changes, and this lab has {len(actions):,}: "
@@ -50,18 +52,18 @@ def scenario_text(lab: Lab, title: str = "", mask: bool = True, **options: Any) 
             steps = steps_of(rehearsal.lab.cluster, rehearsal.played)
         if not steps:
             raise ExportError("this lab has nothing to write as a step: run some commands, and export it again")
-        # `kubectl create secret` must stay a command even if a demo's password is "secret".
-        values = ReplayMask(lab.cluster, "", unstored, readable=["secret"])
-        places = _places(steps)
-        scan = SecretScan(values, [*(text for _place, text in places), *remarks])
-        secrets = scan.findings(places)
-        if mask:
-            masked = [_masked(step, scan) for step in steps]
-            remarks = [*map(scan.masked, remarks), *(_broken(Lab(**settings), steps, masked) if secrets else ())]
-            steps = masked
-    scenario = Scenario(str(title) or _("A recorded demo"), tuple(steps), lab=settings)
-    advice = _("Edit the title and each step's caption, `say`. Only the presenter sees the `notes`.")
-    return Exported(document(scenario, [advice, *remarks]), remarks, secrets)
+        scripts = [line for step in steps for line in step.lines]
+        texts = [text for step in steps for text in (step.apply, *step.files.values(), *texts_in(step.images))]
+        values = ReplayMask(lab.cluster, "", Sources(lab._command_history, scripts, texts, unstored), mask, mask)
+        secrets = values.findings(_places(steps))
+        masked = [_masked(step, values) for step in steps]
+        remarks = [_masked_text(remark, values) for remark in remarks]
+        remarks += _broken(Lab(**settings), steps, masked) if masked != steps else []
+        scenario = Scenario(values.swept(str(title)) or _("A recorded demo"), tuple(masked), lab=settings)
+        advice = _("Edit the title and each step's caption, `say`. Only the presenter sees the `notes`.")
+        text = document(scenario, [advice, *remarks])
+        # The remarks of the check stay out of the file, where they would tell a reader what to look for.
+        return Exported(text, [*values.check([text]), *remarks], secrets)
 
 
 def _places(steps: list[ScenarioStep]) -> list[tuple[str, str]]:
@@ -70,9 +72,12 @@ def _places(steps: list[ScenarioStep]) -> list[tuple[str, str]]:
     return [(_("step {number}").format(number=number), text) for number, step in numbered for text in texts_in(step)]
 
 
-def _masked(step: ScenarioStep, scan: SecretScan) -> ScenarioStep:
-    data = mapped(msgspec.to_builtins(step), lambda text: scan.masked(text).replace(MASK, PLACEHOLDER))
-    return msgspec.convert(data, ScenarioStep)
+def _masked(step: ScenarioStep, mask: ReplayMask) -> ScenarioStep:
+    return msgspec.convert(mapped(msgspec.to_builtins(step), lambda text: _masked_text(text, mask)), ScenarioStep)
+
+
+def _masked_text(text: str, mask: ReplayMask) -> str:
+    return mask.typed(text, PLACEHOLDER, _ENCODED_PLACEHOLDER)
 
 
 def _broken(lab: Lab, steps: list[ScenarioStep], masked: list[ScenarioStep]) -> list[str]:
@@ -95,7 +100,7 @@ def _check(lab: Lab) -> None:
         )
 
 
-def _settings(setup: dict[str, Any]) -> dict[str, Any]:
+def _settings(setup: dict[str, Any], version: str) -> dict[str, Any]:
     """Return the arguments of `Lab` for a cluster's set-up, without the defaults that no player overrides."""
     components = setup.get("components")
     defaults = {
@@ -104,4 +109,6 @@ def _settings(setup: dict[str, Any]) -> dict[str, Any]:
         "storage_class": default_storage_class(components),
     }
     settings = setup | {"network": setup.get("network", BUILTIN), "storage_class": setup.get("storage_class", "")}
+    # The default version changes with k8slab's releases, and the names of Pods depend on it.
+    settings["kubernetes"] = version.removeprefix("v").removesuffix(f".{PATCH}")
     return {name: value for name, value in settings.items() if name not in defaults or value != defaults[name]}

@@ -60,6 +60,8 @@ class Rehearsal:
         self._original, self.lab = original, lab
         self.played: list[Played] = []
         self.left_out: list[str] = []
+        #: A fork that has played the same steps as the lab. A fork costs far more than a step, so it is used again.
+        self._spare: Lab | None = None
 
     def play(self, actions: list[Action]) -> None:
         """Play the actions, and then wait until the original's present time."""
@@ -69,6 +71,7 @@ class Rehearsal:
             _wait_until(self.lab, action.time - LEAD)
             if action.namespace not in ("", self.lab.namespace):
                 _wait_until(self.lab, action.time)
+                self._spare = None
                 self._keep(ScenarioStep(do=(f"{KUBECTL} config set-context --current --namespace={action.namespace}",)))
             if chosen := self._choose(action, deadline=actions[0].time if actions else end):
                 _wait_until(self.lab, chosen[1])
@@ -99,31 +102,34 @@ class Rehearsal:
         inexact, deadline = None, max(deadline, self.lab.clock.now)
         for spelling in action.spellings:
             start = action.time
-            effects, end = self._try(spelling, start)
+            effects, end, trial = self._try(spelling, start)
             if effects is None or _untimed(effects) != _untimed(wanted):
                 continue
             if inexact is None and end <= deadline + (MAX_DELAY if wanted else LEAD):
                 inexact = spelling, start
             if wanted and 0 < (delay := effects[0][0] - wanted[0][0]) <= LEAD:
                 start -= delay
-                effects, end = self._try(spelling, start)
+                effects, end, trial = self._try(spelling, start)
             if effects == wanted and end <= deadline:
+                self._spare = trial
                 return spelling, start
         return inexact
 
-    def _try(self, step: ScenarioStep, start: int) -> tuple[list[Effect] | None, int]:
-        """Play a step on a fork. Return its effects, or None if it fails, and the time at which it ends."""
-        trial = _fork_with_shells(self.lab)
+    def _try(self, step: ScenarioStep, start: int) -> tuple[list[Effect] | None, int, Lab]:
+        """Play a step on a fork. Return its effects, or None if it fails, the time at which it ends, and the fork."""
+        trial, self._spare = self._spare or _fork_with_shells(self.lab), None
         _wait_until(trial, start)
         try:
-            return _play(trial, step), trial.clock.now
+            return _play(trial, step), trial.clock.now, trial
         except K8sLabError:
-            return None, start
+            return None, start, trial
 
     def _keep(self, step: ScenarioStep) -> None:
         lab, start = self.lab, self.lab.clock.now
         node = next(iter(lab.cluster.kubelets.values()), None)
         new = {name: text for name, text in step.files.items() if not node or node.files.get(on_node(name)) != text}
+        if new != step.files:  # The trial has written the unchanged files too.
+            self._spare = None
         step = replace(step, files=new)
         lab._command_history.clear()
         changes = bool(_play(lab, step) or step.files)
