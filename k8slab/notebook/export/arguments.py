@@ -38,15 +38,16 @@ _KEYED_FLAGS = ("env", "from-literal", "annotation", "annotations", "set", "set-
 _ASSIGNING_VERBS = ("label", "taint", "set image", "set selector")
 #: The programs whose flags and arguments are only names, paths and numbers.
 _PLAIN_PROGRAMS = frozenset(
-    """apt apt-get apt-mark cat cd chmod chown column cp crictl cut date df diff dig du find free grep head host
+    """apt apt-get apt-mark cat cd chmod chown column cp cut date df diff dig du find free grep head host
     hostname id ip iptables iptables-save journalctl kill kubectx kubens kustomize less ln ls mkdir modprobe more
-    mount mv nano nc nft nslookup ping ps pwd reboot rm rmdir seq sleep sort ss ssh stat swapoff swapon systemctl tail
+    mount mv nano nc nft nslookup ping ps pwd reboot rm rmdir seq sleep sort ss stat swapoff swapon systemctl tail
     tar top touch traceroute tree uname uniq uptime vi vim wc which whoami""".split()
 )
 #: The programs that also take credentials, each with its harmless flags.
 _FLAGS_OF = {
     "curl": r"-[sSfLIikv]+|-[moX]|--(max-time|connect-timeout|cacert|cert|key|head|silent|insecure)",
     "wget": r"-[qS]*(O-?)?|-T|--(timeout|spider)",
+    "crictl": r"-[aqo]|--(name|pod|state|tail|all|output|runtime-endpoint)",
     "docker": r"-[adqtf]|-it|--(rm|name|tag|file|all)",
     "etcdctl": r"-w|--(endpoints|cacert|cert|key|prefix|keys-only|write-out|data-dir|cluster)",
     "etcdutl": r"-w|--(data-dir|write-out)",
@@ -54,7 +55,12 @@ _FLAGS_OF = {
     "minikube": r"-[pn]|--(nodes|driver|url|all)",
 }
 #: After these subcommands, the arguments are data or a container's command line.
-_TAKE_DATA = {"docker": ("run", "exec", "create", "login"), "etcdctl": ("put", "user"), "kubeadm": ("token",)}
+_TAKE_DATA = {
+    "crictl": ("exec",),
+    "docker": ("run", "exec", "create", "login"),
+    "etcdctl": ("put", "user"),
+    "kubeadm": ("token",),
+}
 #: The programs that run the command after their own flags and numbers.
 _WRAPPERS = ("sudo", "watch", "time", "timeout")
 
@@ -92,6 +98,8 @@ def _cut(words: Sequence[str], first: int = 0) -> _Cut | None:
         first += 1 + len([*takewhile(re.compile(r"-\w+|\d[\w.]*").fullmatch, words[first + 1 :])])
     if first >= len(words):
         return None
+    if words[first] == "ssh" and all(re.fullmatch(r"[\w.][\w.@-]*", host) for host in words[first + 1 : first + 2]):
+        return _cut(words, first + 2)
     program = posixpath.basename(words[first])
     if not _is_name(words[first]):
         return first, _key_length(words[first])

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from typing import TYPE_CHECKING, Any
 
 from k8slab.engine.cluster.faults.power import off_after
@@ -23,11 +23,14 @@ _UNCOUNTED = "kube-system"
 
 
 class NamespaceFilter(Filter):
-    """Shows one namespace, or with "" all. The Pods of the others stay without names, to fill the nodes' bars."""
+    """Shows one namespace, or with "" all. The Pods of the others stay without names, to fill the nodes' bars.
 
-    def __init__(self, namespace: str) -> None:
+    ``mask`` converts the taints, which are the only free text in the board's binary messages.
+    """
+
+    def __init__(self, namespace: str, mask: Callable[[str], str] = str) -> None:
         super().__init__()
-        self._namespace = namespace
+        self._namespace, self._mask = namespace, mask
         self._keys: set[str] = set()  # the facts that are recorded
 
     def pod(self, pod: Any) -> Any:
@@ -38,6 +41,14 @@ class NamespaceFilter(Filter):
         namespace = "" if self._namespace == _UNCOUNTED else _UNCOUNTED
         status = pod.status and PodStatus(phase=pod.status.phase, conditions=pod.status.conditions)
         return pod.replace(metadata=ObjectMeta(name="", namespace=namespace), status=status)
+
+    def node(self, node: Any) -> Any:
+        """Return what is recorded of a node."""
+        if not any(one.value for one in node.spec.taints or ()):
+            return node
+        masked = (self._mask(f"{one.key}={one.value or ''}").partition("=")[2] for one in node.spec.taints)
+        taints = tuple(one.replace(value=value) for one, value in zip(node.spec.taints, masked, strict=True))
+        return node.replace(spec=node.spec.replace(taints=taints))
 
     def facts(self, changes: Iterable[FactChange]) -> list[FactChange]:
         """Return the changes of the facts about the namespace and the cluster."""

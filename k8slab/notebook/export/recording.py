@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.base.sim.clock import MILLISECOND, SECOND
 from k8slab.notebook.export.causes import recorded_causes
-from k8slab.notebook.export.frames import RecordedFeed
+from k8slab.notebook.export.frames import NamespaceFilter, RecordedFeed
 from k8slab.notebook.export.moment import Moment, changes_between, inputs_of
 from k8slab.notebook.export.objects import ObjectHistory
 from k8slab.notebook.export.options import ExportError
@@ -40,7 +40,8 @@ class Recorder:
         self._lab, self._cluster = lab, lab.cluster
         self._start = self._end = start
         self._inputs = inputs_of(lab.cluster)
-        self._feed = RecordedFeed(lab.cluster, mask.scope.namespace, lab._help.shows_causes)
+        shown = NamespaceFilter(mask.scope.namespace, mask.typed)
+        self._feed = RecordedFeed(lab.cluster, mask.scope.namespace, lab._help.shows_causes, shown)
         self.mask = mask
         # The lab's descriptions of simulated images do not apply to a real cluster.
         about = None if hasattr(lab, "_mirror_state") else lab.images.about

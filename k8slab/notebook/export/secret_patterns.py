@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from functools import lru_cache
 from typing import NamedTuple
 
 from k8slab.base.i18n import N_, _
@@ -33,7 +34,9 @@ _PATTERNS = [
     (ASSIGNED, rf"(?<!\S)(?=--)(?!--no-){_NAME} +{_VALUE}"),
     (ASSIGNED, rf"""(?:^[ \t-]*+|[{{,#] *+)["']?{_NAME}(?:["']: *|: +){_VALUE}"""),
     (ASSIGNED, rf"""\bname"?: *["']?{_NAME}["']?{_GAP}"?value"?: *{_VALUE}"""),
-    # XML, the configuration of Redis, and the summary of a write.
+    # Source code, XML, the configuration of Redis, and the summary of a write.
+    (ASSIGNED, rf"""[(\[] *["']{_NAME}["'](?:, *|\] *= *)(?=["']){_VALUE}(?=["'] *(?:[);]|$))"""),
+    (ASSIGNED, rf"""["']{_NAME}["'] *=> *{_VALUE}"""),
     (ASSIGNED, rf"<{_NAME}>\s*+(?![$\[])(?P<value>[^<]+)</"),
     (ASSIGNED, rf"^[ \t]*+(?P<name>requirepass|masterauth) +{_VALUE}"),
     (ASSIGNED, rf"(?<![\w.-]){_NAME} {_VALUE} (?:->|→) "),
@@ -44,6 +47,9 @@ _PATTERNS = [
     (N_("a token"), r"(?-i:(?<![\w.-])(?P<value>[a-z0-9]{6}\.(?=[a-z]*\d)[a-z0-9]{16})(?![\w.-]))"),
     (N_("a token"), r"(?-i:(?<![\w-])(?P<value>(?:gh[opsu]_|github_pat_|glpat-|xox[abp]-|sk-|AKIA)[\w-]{16,}))"),
     (PASSWORD, r"://[^\s/@:]*:(?![$\[])(?P<value>[^\s/\"]+)@"),
+    (N_("a token"), r"\bhttps?://(?P<value>[\w.-]{10,})@"),
+    (PASSWORD, rf"\blogin\s+\S+\s+password\s+{_VALUE}"),
+    (PASSWORD, rf"(?<!\S)pass:{_VALUE}"),
     (PASSWORD, r"(?<![\w.-])[\w.-]++:(?![$\[])(?P<value>[^\s/]{1,200})@tcp\("),
     (PASSWORD, r"\b(?:identified (?:with \w+ )?by|password) +'(?![$\[])(?P<value>[^'\n]+)'"),
     (PASSWORD, r"""\bcurl\b[^\n|]{0,500} (?:-u|--user) *["']?[^\s:]+:(?![$\[])(?P<value>[^\s"']+)"""),
@@ -52,10 +58,14 @@ _PATTERNS = [
 _COMPILED = [(what, re.compile(pattern, re.IGNORECASE | re.MULTILINE)) for what, pattern in _PATTERNS]
 #: Each text with a secret has one of these. Most texts have none, and need neither the patterns nor a parser.
 _HINT = re.compile(
-    r"pass|pw|secret|token|key|cred|auth|identified|login|@|eyJ|\.[a-z0-9]{16}|gh._|github_|glpat|xox|sk-|AKIA|LS0tLS"
-    r"|curl|mysql|mariadb|redis|mongo|etcdctl|sqlcmd",
-    re.IGNORECASE,
+    r"pass|pw|secret|token|key|cred|auth|identified|login|@|eyj|\.[a-z0-9]{16}|gh._|github_|glpat|xox|sk-|akia|ls0tls"
+    r"|curl|mysql|mariadb|redis|mongo|etcdctl|sqlcmd|cookie"
 )
+#: A name that may hold a credential, such as `STRIPE_KEY` or `DB_PASSWORD_PROD`, unless it ends like a setting.
+_LIKELY_NAME = re.compile(r"[A-Z0-9_]*(?:_KEY|(?:PASSWORD|SECRET|TOKEN)_[A-Z0-9_]+)")
+_SETTING_NAME = re.compile(r"(?:PUBLIC_KEY|FILE|PATH|DIR|NAME|NAMESPACE|REF|UR[LI]|ENDPOINT|TYPE|HEADER|PREFIX)$")
+#: Technical words with digits, which occur within longer names.
+_TERM = re.compile(r"k8s|ipv[46]|x509|base64|sha\d{3}|md5|utf8|oauth2|int(?:32|64)|http2|i18n|amd64", re.IGNORECASE)
 _RUN = re.compile(r"[A-Za-z0-9]{6,}")
 _DURATION = re.compile(r"(?:\d+(?:h|ms?|s))+")
 
@@ -70,7 +80,7 @@ class Suspect(NamedTuple):
 
 def may_have_secret(text: str) -> bool:
     """Return whether a text is worth a scan."""
-    return _HINT.search(text) is not None
+    return _HINT.search(text.lower()) is not None
 
 
 def suspects(text: str) -> list[Suspect]:
@@ -91,6 +101,7 @@ def suspects(text: str) -> list[Suspect]:
     return kept
 
 
+@lru_cache(maxsize=4096)
 def is_credential_name(name: str) -> bool:
     """Return whether a variable, a flag or a field of this name holds a credential.
 
@@ -100,15 +111,27 @@ def is_credential_name(name: str) -> bool:
     return may_have_secret(name) and _WHOLE_NAME.fullmatch(name) is not None
 
 
+def is_likely_credential(name: str, value: str) -> bool:
+    """Return whether a variable with a less certain name holds a credential, judging by its value too.
+
+    >>> is_likely_credential("STRIPE_KEY", "a1-b2-c3-d4"), is_likely_credential("SORT_KEY", "created")
+    (True, False)
+    """
+    if not _LIKELY_NAME.fullmatch(name) or _SETTING_NAME.search(name) or _DURATION.fullmatch(value):
+        return False
+    has_digits = re.search(r"\d", value) is not None and re.search("[A-Za-z]", value) is not None
+    return not value.startswith("/") and len(value) >= (7 if has_digits else 16)
+
+
 def generated_parts(text: str) -> list[str]:
     """Return the runs of letters and digits that are not a word, a number, a quantity or a word with a number.
 
-    >>> generated_parts("sha256sum 500Mi Version2 1h30m15s k8slab p4ssw0rd x7Lm9pw")
+    >>> generated_parts("sha256sum 500Mi Version2 1h30m15s HelloK8sWorld p4ssw0rd x7Lm9pw")
     ['p4ssw0rd', 'x7Lm9pw']
     """
     parts = []
     for run in _RUN.findall(text):
-        changes = len(re.findall(r"\d+|\D+", run)) - 1
+        changes = len(re.findall(r"\d+|\D+", _TERM.sub("a", run))) - 1
         has_both_cases = not (run.islower() or run.isupper())
         if (changes >= 2 and has_both_cases) or (changes >= 4 and len(run) >= 8 and not _DURATION.fullmatch(run)):
             parts.append(run)

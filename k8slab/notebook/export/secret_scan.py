@@ -8,18 +8,28 @@ from __future__ import annotations
 import json
 import posixpath
 import re
+import textwrap
 from base64 import b64decode
 from collections.abc import Container, Iterator, Mapping, Sequence
 from contextlib import suppress
+from functools import lru_cache
 from itertools import pairwise
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
+from msgspec.structs import astuple
 from yaml import MappingNode, Node, SequenceNode
 
 from k8slab.base.i18n import _
 from k8slab.kube.api import documents, yaml_reader
-from k8slab.notebook.export.secret_patterns import ASSIGNED, PASSWORD, is_credential_name, may_have_secret, suspects
+from k8slab.notebook.export.secret_patterns import (
+    ASSIGNED,
+    PASSWORD,
+    is_credential_name,
+    is_likely_credential,
+    may_have_secret,
+    suspects,
+)
 from k8slab.notebook.export.shell_words import EXPANSION, simple_commands
 
 if TYPE_CHECKING:
@@ -47,12 +57,13 @@ _PASSWORD_FLAGS = {
 _ATTACHED_PASSWORD = re.compile(r"-p(?![={\[]|\d+:\d+)")
 #: The flags that take `USER:PASSWORD`.
 _USER_FLAG = re.compile(r"-[A-Za-z]*?[uU](?P<attached>.*:.*)?|--(?:proxy-)?user(?:=(?P<assigned>.*))?", re.DOTALL)
-#: A word of a command that reads a password from its standard input.
-_READS_PASSWORD = re.compile(r"--password-stdin|chpasswd")
 _SUBSTITUTION = re.compile(r"(?:/[^/]*/|[\d,$]*)s([/|#,@]).*?(?<!\\)\1(.*?)(?<!\\)\1\w*", re.DOTALL)
+_TAINT_EFFECT = re.compile(r":(?:NoSchedule|PreferNoSchedule|NoExecute)-?$")
+_COMMENT = re.compile(r"(?:^[ \t]*#.*\n?)+", re.MULTILINE)
 _ENCODED_PEM = re.compile(r"LS0tLS1CRUdJTi[A-Za-z0-9+/]+=*")
 _PEM = re.compile(r"-----BEGIN [^-]+-----[^-]*")
-_UNSCANNED_FIELDS = frozenset(("managedFields", "conditions", "ownerReferences"))
+#: The fields of built-in kinds that Kubernetes fills in itself.
+_UNSCANNED_FIELDS = frozenset(("managedFields", "ownerReferences", "status", "involvedObject", "source"))
 #: Texts in texts are parsed down to this depth.
 _MAX_DEPTH = 6
 
@@ -84,14 +95,17 @@ class SecretScan:
         """Scan an API object, or plain data such as a patch or Helm's values."""
         if isinstance(value, str):
             self.text(value)
-        elif isinstance(value, Struct | Mapping | list | tuple) and id(value) not in self._visited:
-            self._visited[id(value)] = value
-            if isinstance(value, Struct):
-                self._mapping({name: getattr(value, name) for name in value.__struct_fields__})
-            elif isinstance(value, Mapping):
-                self._mapping(value)
-            else:
-                self._sequence(value)
+            return
+        if isinstance(value, int | float) or id(value) in self._visited:
+            return
+        self._visited[id(value)] = value
+        if isinstance(value, Struct):
+            pairs = zip(value.__struct_fields__, astuple(value), strict=True)
+            self._mapping({name: one for name, one in pairs if one is not None and name not in _UNSCANNED_FIELDS})
+        elif isinstance(value, list | tuple):
+            self._sequence(value)
+        elif isinstance(value, Mapping):
+            self._mapping(value)
 
     def secret(self, secret: Any) -> None:
         """Scan a Secret or a patch of one. Either may be invalid, or may still be YAML or JSON text."""
@@ -140,6 +154,8 @@ class SecretScan:
             self._invalid_secret(text)
         if not parsed and re.search(r"\s-", text):
             self._script(text, is_typed=False)
+        for comment in _COMMENT.findall(text):  # A comment may have an earlier version of a manifest's lines.
+            self.text(textwrap.dedent(re.sub(r"(?m)^[ \t]*#+", "", comment)))
         for encoded in _ENCODED_PEM.findall(text):
             self.text(_decoded(encoded))
         self._depth -= 1
@@ -151,7 +167,7 @@ class SecretScan:
             self._patterns(comment)
 
     def _add(self, value: str, what: str) -> None:
-        value = value.strip()
+        value = _TAINT_EFFECT.sub("", value.strip())
         if EXPANSION not in value and not _NO_VALUE.fullmatch(value) and not _PLACEHOLDER.fullmatch(value):
             self.found.setdefault(value, what)
 
@@ -159,9 +175,10 @@ class SecretScan:
         """Add a value if its name is that of a credential."""
         if not isinstance(name, str) or not isinstance(value, str | int | float):
             return
-        if is_credential_name(name) and not self._is_reference(name, str(value)):
+        is_credential = is_credential_name(name) or is_likely_credential(name, str(value))
+        if is_credential and not self._is_reference(name, str(value)):
             self._add(str(value), _(ASSIGNED).format(name=name))
-        elif name.lower() in ("authorization", "proxy-authorization", "auth") and len(str(value)) >= 12:
+        elif name.lower() in ("authorization", "proxy-authorization", "auth", "cookie") and len(str(value)) >= 12:
             self._add(str(value).rpartition(" ")[2], _("a token"))
 
     def _is_reference(self, name: str, value: str) -> bool:
@@ -180,14 +197,13 @@ class SecretScan:
     def _mapping(self, fields: Mapping[Any, Any]) -> None:
         if fields.get("kind") == "Secret":
             self.secret(fields)
-        if "value" in fields:  # a variable, a header, or an operation of a JSON patch
-            for label in ("name", "path", *(() if "effect" in fields or "operator" in fields else ("key",))):
+        if "value" in fields:  # a variable, a header, a taint, or an operation of a JSON patch
+            for label in ("name", "key", "path"):
                 self._named(fields.get(label), fields["value"])
         for name, value in fields.items():
-            if value is None or name in _UNSCANNED_FIELDS:
-                continue
-            self._named(name, value)
-            if isinstance(value, list | tuple):
+            if isinstance(name, str) and _may_be_credential(name):
+                self._named(name, value)
+            if isinstance(name, str) and isinstance(value, list | tuple):
                 self._list_field(name, value, fields)
             self.data(value)
 
@@ -235,11 +251,18 @@ class SecretScan:
             self._words(command.words, is_typed)
             for text in command.inputs:
                 self.file(text, command.output)
+                self._password_input(text, command.words)
             if command.words[:1] in (["echo"], ["printf"]) and command.words[1:]:
-                printed = command.words[-1].removesuffix("\\n")
-                self._named(posixpath.splitext(posixpath.basename(command.output))[0], printed)
-                if following and any(map(_READS_PASSWORD.fullmatch, following.words)):
-                    self._add(printed.partition(":")[2] if "chpasswd" in following.words else printed, _(PASSWORD))
+                printed = command.words[-1].replace("\\n", "\n")
+                self.file(printed, command.output)
+                self._password_input(printed, following.words if following else [])
+
+    def _password_input(self, text: str, reader: list[str]) -> None:
+        """Add a standard input if the command that reads it takes a password from there."""
+        if "--password-stdin" in reader:
+            self._add(text, _(PASSWORD))
+        elif "chpasswd" in reader:
+            self._add(text.partition(":")[2], _(PASSWORD))
 
     def _words(self, words: list[str], is_typed: bool) -> None:
         """Scan a command's words. The program may be any of them, as after `sudo` or `kubectl exec POD --`."""
@@ -251,7 +274,8 @@ class SecretScan:
             if "sed" in earlier and (substitution := _SUBSTITUTION.fullmatch(word)):
                 self._word(substitution[2], is_typed)
                 continue
-            self._word(word, is_typed)
+            # The escapes of `printf` are line breaks in what it prints.
+            self._word(word.replace("\\n", "\n") if earlier & {"echo", "printf"} else word, is_typed)
             self._credential_flag(word, following, earlier)
             if not earlier.isdisjoint(("secret", "secrets")) or any(re.match("secrets?/", one) for one in earlier):
                 self._secret_argument(word, following)
@@ -259,7 +283,8 @@ class SecretScan:
                 earlier.add(posixpath.basename(word) if word.startswith("/") else word)
         if "helm" in earlier:
             self.data(_helm_values(words))
-        if "htpasswd" in earlier and any(re.fullmatch(r"-\w*b\w*", word) for word in words):
+        is_htpasswd = "htpasswd" in earlier and any(re.fullmatch(r"-\w*b\w*", word) for word in words)
+        if is_htpasswd or earlier & {"add_user", "change_password"}:  # The latter belong to `rabbitmqctl`.
             self._add(words[-1], _(PASSWORD))
 
     def _word(self, word: str, is_typed: bool) -> None:
@@ -283,6 +308,8 @@ class SecretScan:
             self._add(word[2:], _(PASSWORD))
         if not earlier.isdisjoint(("curl", "etcdctl")) and (user := _USER_FLAG.fullmatch(word)):
             self._add((user["attached"] or user["assigned"] or following).partition(":")[2], _(PASSWORD))
+        if "curl" in earlier and word in ("-b", "--cookie"):
+            self._add(following.partition("=")[2], _("a token"))
         if "redis-cli" in earlier and word.lower() in ("auth", "requirepass"):
             self._add(following, _(PASSWORD))
 
@@ -296,6 +323,12 @@ class SecretScan:
             self.secret_value(value if equals else following)
         elif ":" in word:
             self.secret(re.sub(r"^(-p|--patch)=?", "", word))
+
+
+@lru_cache(maxsize=4096)
+def _may_be_credential(name: str) -> bool:
+    """Return whether a field's name is worth a closer look. All objects have the same few names."""
+    return may_have_secret(name)
 
 
 def _parsed(text: str) -> list[Any]:
@@ -389,5 +422,5 @@ def _in_input(entry: Entry) -> list[str]:
         place = f"{data['resource']}/{entry.name}" if is_named else _("the input of a command")
         text = json.dumps(data, default=str)
     scan.data(data)
-    kinds = [_("a Secret")] if _DEFINITION.search(text) else scan.found.values()
+    kinds = [_("a Secret")] if scan.keys or _DEFINITION.search(text) else scan.found.values()
     return [_("{what} in {place}").format(what=what, place=place) for what in kinds]

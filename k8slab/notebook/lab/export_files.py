@@ -40,7 +40,7 @@ def export_lab(lab: Lab, path: str | Path, mask: bool = True, **options: Any) ->
     if suffix in _SCENARIOS:
         return _write(path, scenario_text(lab, mask=mask, **options), mask)
     if suffix == ".svg":
-        return _write(path, _picture(lab, **options))
+        return _write(path, _picture(lab, mask, **options))
     return _write(path, replay_file(lab, mask=mask, **options), mask)
 
 
@@ -59,7 +59,7 @@ def export_scenario(
     if suffix != ".svg":
         return _write(path, slides_file(lab, found, mask=mask, **options), mask)
     rehearse(lab, found)
-    return _write(path, _picture(lab, **options))
+    return _write(path, _picture(lab, mask, **options))
 
 
 def _suffix(path: Path) -> str:
@@ -71,10 +71,10 @@ def _suffix(path: Path) -> str:
     return path.suffix.lower()
 
 
-def _picture(lab: Lab, **options: Any) -> Exported:
+def _picture(lab: Lab, is_masked: bool, **options: Any) -> Exported:
     """Return a lab's SVG image, after the search for secrets in it. Raises ExportError."""
     with lab.lock:
-        mask = lab_mask(lab, "")
+        mask = lab_mask(lab, "", is_masked)
         svg = mask.swept_svg(picture_svg(lab, **options))
         return Exported(svg, mask.check(drawn_texts(svg)))
 

@@ -105,18 +105,24 @@ JOB = (
 #: A second set, which was written after the scan.
 LATER_CASES = {
     "merge-key": ("apply", POD + "    env:\n    - &b {name: SMTP_PASSWORD, value: ''}\n    - {<<: *b, value: @@}\n"),
-    "quoted-keys": ("apply", POD + "    env:\n    - 'value' : \"@@\"\n      \"name\" : JWT_SECRET\n"),
+    "quoted-keys": ("apply", POD + '    env:\n    - \'value\' : "@@"\n      "name" : JWT_SECRET\n'),
     "explicit-key": ("apply", POD + "    env:\n    - ? name\n      : PGPASSWORD\n      ? value\n      : @@\n"),
     "continued": ("apply", POD + '    env:\n    - name: TOKEN\n      value: "@@\\\n        -rest"\n'),
     "crlf": ("apply", (POD + "    env:\n    - value: @@\n      name: PASSWD\n").replace("\n", "\r\n")),
     "repeated": ("apply", POD + "    env:\n    - name: PASSWORD\n      value: @@\n      value: other-one\n"),
-    "commented-out": ("apply", POD + "    env:\n    # - name: PASSWORD\n    #   value: @@\n    - {name: A, value: b}\n"),
+    "commented-out": (
+        "apply",
+        POD + "    env:\n    # - name: PASSWORD\n    #   value: @@\n    - {name: A, value: b}\n",
+    ),
     "java-options": ("apply", POD + "    env:\n    - {name: JAVA_OPTS, value: -Xmx1g -Ddb.password=@@}\n"),
     "jdbc": ("apply", POD + "    env:\n    - {name: URL, value: 'jdbc:mysql://db/a?user=me&password=@@'}\n"),
     "suffix": ("apply", POD + "    env:\n    - {name: DB_PASSWORD_PROD, value: @@}\n"),
     "stripe": ("apply", POD + "    env:\n    - {name: STRIPE_KEY, value: @@}\n"),
     "probe": ("apply", POD + "    livenessProbe:\n      exec: {command: [mysqladmin, ping, -p@@]}\n"),
-    "cron-script": ("apply", JOB + "            args:\n            - |\n              export PGPASSWORD='@@'\n              pg_dump\n"),
+    "cron-script": (
+        "apply",
+        JOB + "            args:\n            - |\n              export PGPASSWORD='@@'\n              pg_dump\n",
+    ),
     "list": ("apply", LIST + "{apiVersion: v1, kind: Secret, metadata: {name: NAME}, data: {a: %%}}\n"),
     "ini": ("apply", MAP + '  my.cnf: |\n    [client]\n    password="@@"\n'),
     "toml": ("apply", MAP + "  a.toml: |\n    [api]\n    api_key   =   '@@'\n"),
@@ -125,7 +131,10 @@ LATER_CASES = {
     "netrc": ("apply", MAP + "  netrc: machine a.test login me password @@\n"),
     "php": ("apply", MAP + "  a.php: |\n    define('DB_PASSWORD', '@@');\n"),
     "binary-data": ("apply", MAP + "  a: b\nbinaryData:\n  password: %%\n"),
-    "unknown-kind": ("apply", "apiVersion: a.test/v1\nkind: Db\nmetadata: {name: NAME}\nspec:\n  auth: {password: @@}\n"),
+    "unknown-kind": (
+        "apply",
+        "apiVersion: a.test/v1\nkind: Db\nmetadata: {name: NAME}\nspec:\n  auth: {password: @@}\n",
+    ),
     "broken-secret": ("apply", SECRET + "stringData:\n  a: @@\n\tb: c\n"),
     "overrides": (
         "kubectl",
@@ -157,9 +166,12 @@ LATER_CASES = {
     "git": ("shell", "git clone https://@@@git.test/a.git"),
     "kustomize": (
         "shell",
-        "mkdir k; printf 'secretGenerator:\\n- name: a\\n  literals: [b=@@]\\n' > k/kustomization.yaml; kubectl apply -k k",
+        "mkdir k; printf 'secretGenerator:\\n- name: a\\n  literals: [b=@@]\\n' > k/kustomization.yaml; "
+        "kubectl apply -k k",
     ),
 }
+#: In these cases, nothing but its form tells a value from an ordinary argument.
+NEED_GENERATED = ["encode"]
 #: The forms of a value: one that a generator could have made, and one that only its place reveals.
 GENERATED, WORDS = "Zq{}x7Lm9pw", "zq{}-open-sesame"
 

@@ -69,6 +69,27 @@ def test_a_node_failure_becomes_captioned_steps(capsys):
     assert "as NotReady" in notice.say and "deletes Pod" in evict.say and "deletes Pod" not in fail.say
 
 
+@pytest.mark.parametrize("version", ["1.36", "1.37.0"])
+def test_a_demo_states_its_version(version):
+    lab = Lab(workers=1, kubernetes=version)
+    lab.fail_node("worker-1")
+    assert assert_repeats(lab)[0].lab["kubernetes"] == version
+
+
+def test_the_rehearsal_forks_rarely_and_goes_back_if_a_spelling_does_not_fit(monkeypatch):
+    lab, forks, fork = Lab(workers=1), [], Lab.fork
+    lab.node("control-plane-1").run("NAME=kept")
+    for number in range(6):
+        lab.kubectl(f"create configmap c{number}", echo=False)
+    with monkeypatch.context() as patch:
+        patch.setattr(Lab, "fork", lambda self: forks.append(self) or fork(self))
+        lab.export("../demo.yaml")
+    assert len(forks) == 1
+    monkeypatch.setattr("k8slab.notebook.lab.scenario.from_lab.rehearsal.CHECKPOINT_STEPS", 4)
+    lab.node("control-plane-1").run("kubectl create configmap $NAME")
+    assert lines_of(assert_repeats(lab)[0])[-1] == "node control-plane-1 kubectl create configmap $NAME"
+
+
 def test_long_output_gets_its_own_step_and_a_caption_has_the_reason_of_a_refusal():
     lab = Lab(workers=1)
     lab.kubectl("create quota none --hard=pods=0", echo=False)

@@ -134,6 +134,7 @@ def test_the_warning_names_secrets_however_they_were_made():
     lab.run("1m")
     assert lab.kubectl("delete secret inside", echo=False).exit_code == 0
     expected = ["default/kept", "default/gone (deleted)", "default/inside (deleted)", "a Secret in /root/s.json"]
+    expected.append("a Secret in pods/maker")
     assert included_secrets(lab.cluster) == expected
     lab.kubectl("run db --image=mysql --env=MYSQL_ROOT_PASSWORD=hunter2", echo=False)
     assert included_secrets(lab.cluster) == [*expected, "the value of MYSQL_ROOT_PASSWORD in pods/db"]

@@ -58,7 +58,8 @@ def scenario_text(lab: Lab, title: str = "", mask: bool = True, **options: Any) 
         secrets = values.findings(_places(steps))
         masked = [_masked(step, values) for step in steps]
         remarks = [_masked_text(remark, values) for remark in remarks]
-        remarks += _broken(Lab(**settings), steps, masked) if masked != steps else []
+        if masked != steps and not rehearsal.is_repeated_by(Lab(**settings), masked):
+            remarks += _broken(Lab(**settings), steps, masked)
         scenario = Scenario(values.swept(str(title)) or _("A recorded demo"), tuple(masked), lab=settings)
         advice = _("Edit the title and each step's caption, `say`. Only the presenter sees the `notes`.")
         text = document(scenario, [advice, *remarks])

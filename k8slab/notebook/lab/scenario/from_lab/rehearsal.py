@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from contextlib import suppress
 from itertools import zip_longest
 from typing import TYPE_CHECKING, Any, NamedTuple
 
@@ -31,6 +32,8 @@ if TYPE_CHECKING:
 LEAD = 100 * MILLISECOND
 #: A command with changes may delay the next action by this much, if it cannot be written otherwise.
 MAX_DELAY = 30 * SECOND
+#: After this many steps, the rehearsal forks its lab again, so that going back repeats few of them.
+CHECKPOINT_STEPS = 20
 #: An input's time, and what identifies it whichever client has sent it.
 Effect = tuple[int, Any]
 
@@ -51,6 +54,10 @@ class Played(NamedTuple):
 class Rehearsal:
     """Repeats the actions of an ``original`` cluster in a new ``lab``, where they reach no real file or URL.
 
+    A fork costs far more than a step, and an action's first spelling usually fits. So that spelling is played in the
+    lab itself. If it does not fit, the lab goes back to a checkpoint, and spellings are tried on forks until a first
+    one fits again.
+
     Attributes:
         played: the actions that are written.
         left_out: a sentence for each of the others.
@@ -60,8 +67,9 @@ class Rehearsal:
         self._original, self.lab = original, lab
         self.played: list[Played] = []
         self.left_out: list[str] = []
-        #: A fork that has played the same steps as the lab. A fork costs far more than a step, so it is used again.
-        self._spare: Lab | None = None
+        self._expects_first = True
+        #: A fork of the lab, and the number of steps that it has played.
+        self._checkpoint: tuple[Lab, int] | None = None
 
     def play(self, actions: list[Action]) -> None:
         """Play the actions, and then wait until the original's present time."""
@@ -71,9 +79,12 @@ class Rehearsal:
             _wait_until(self.lab, action.time - LEAD)
             if action.namespace not in ("", self.lab.namespace):
                 _wait_until(self.lab, action.time)
-                self._spare = None
                 self._keep(ScenarioStep(do=(f"{KUBECTL} config set-context --current --namespace={action.namespace}",)))
-            if chosen := self._choose(action, deadline=actions[0].time if actions else end):
+            deadline = max(actions[0].time if actions else end, self.lab.clock.now)
+            if self._keeps_first(action, deadline):
+                continue
+            if chosen := self._choose(action, deadline):
+                self._expects_first = chosen == (action.spellings[0], action.time)
                 _wait_until(self.lab, chosen[1])
                 self._keep(chosen[0])
                 continue
@@ -93,48 +104,79 @@ class Rehearsal:
                 return _("From {time} on, the scenario's history differs from this lab's").format(time=_shown(time))
         return ""
 
+    def is_repeated_by(self, lab: Lab, steps: list[ScenarioStep]) -> bool:
+        """Play steps in a new lab, and return whether they have the rehearsal's effects, at whatever times."""
+        try:
+            for step in steps:
+                _play(lab, step)
+        except K8sLabError:
+            return False
+        return _untimed(_effects(lab.cluster.journal)) == _untimed(_effects(self.lab.cluster.journal))
+
+    def _keeps_first(self, action: Action, deadline: int) -> bool:
+        """Play an action's first spelling in the lab, and return whether it fits. If it does not, undo it."""
+        # A fork does not have the commands that run in the background.
+        has_jobs = any(one.commands or one.followers or one.started for one in self.lab.background.values())
+        if has_jobs or not (self._expects_first and action.spellings):
+            return False
+        now, count = self.lab.clock.now, len(self.played)
+        if self._checkpoint is None or count - self._checkpoint[1] >= CHECKPOINT_STEPS:
+            self._checkpoint = _fork_with_shells(self.lab), count
+        _wait_until(self.lab, action.time)
+        with suppress(K8sLabError):
+            if self._keep(action.spellings[0]) == self._wanted(action) and self.lab.clock.now <= deadline:
+                return True
+        del self.played[count:]
+        (self.lab, done), self._checkpoint, self._expects_first = self._checkpoint, None, False
+        for played in self.played[done:]:
+            _wait_until(self.lab, played.start)
+            _play(self.lab, played.step)
+        _wait_until(self.lab, now)
+        return False
+
+    def _wanted(self, action: Action) -> list[Effect]:
+        return _effects(self._original.journal.entries[position] for position in action.inputs)
+
     def _choose(self, action: Action, deadline: int) -> tuple[ScenarioStep, int] | None:
         """Return the first spelling that has the action's effects at their times, and the time at which it starts.
 
         It must end before the next action. If there is no such spelling, other times are better than a lost change.
         """
-        wanted = _effects(self._original.journal.entries[position] for position in action.inputs)
-        inexact, deadline = None, max(deadline, self.lab.clock.now)
+        wanted, inexact = self._wanted(action), None
         for spelling in action.spellings:
             start = action.time
-            effects, end, trial = self._try(spelling, start)
+            effects, end = self._try(spelling, start)
             if effects is None or _untimed(effects) != _untimed(wanted):
                 continue
             if inexact is None and end <= deadline + (MAX_DELAY if wanted else LEAD):
                 inexact = spelling, start
             if wanted and 0 < (delay := effects[0][0] - wanted[0][0]) <= LEAD:
                 start -= delay
-                effects, end, trial = self._try(spelling, start)
+                effects, end = self._try(spelling, start)
             if effects == wanted and end <= deadline:
-                self._spare = trial
                 return spelling, start
         return inexact
 
-    def _try(self, step: ScenarioStep, start: int) -> tuple[list[Effect] | None, int, Lab]:
-        """Play a step on a fork. Return its effects, or None if it fails, the time at which it ends, and the fork."""
-        trial, self._spare = self._spare or _fork_with_shells(self.lab), None
+    def _try(self, step: ScenarioStep, start: int) -> tuple[list[Effect] | None, int]:
+        """Play a step on a fork. Return its effects, or None if it fails, and the time at which it ends."""
+        trial = _fork_with_shells(self.lab)
         _wait_until(trial, start)
         try:
-            return _play(trial, step), trial.clock.now, trial
+            return _play(trial, step), trial.clock.now
         except K8sLabError:
-            return None, start, trial
+            return None, start
 
-    def _keep(self, step: ScenarioStep) -> None:
+    def _keep(self, step: ScenarioStep) -> list[Effect]:
+        """Play a step in the lab, write it down, and return its effects."""
         lab, start = self.lab, self.lab.clock.now
         node = next(iter(lab.cluster.kubelets.values()), None)
         new = {name: text for name, text in step.files.items() if not node or node.files.get(on_node(name)) != text}
-        if new != step.files:  # The trial has written the unchanged files too.
-            self._spare = None
         step = replace(step, files=new)
         lab._command_history.clear()
-        changes = bool(_play(lab, step) or step.files)
+        effects = _play(lab, step)
         rows = 1 + sum(len(command.printed.splitlines()) for command in lab._command_history)
-        self.played.append(Played(step, start, lab.clock.now, changes, rows))
+        self.played.append(Played(step, start, lab.clock.now, bool(effects or step.files), rows))
+        return effects
 
 
 def first_difference(lab: Lab, steps: list[ScenarioStep], variants: list[ScenarioStep]) -> int:
