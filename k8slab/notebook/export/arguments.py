@@ -119,7 +119,8 @@ def _cut_with_flags(words: Sequence[str], first: int, program: str) -> _Cut | No
 
     plain = [word.strip("\"'") for word in words[first + 1 :]]
     command, path, _rest = find_command(plain) if program == "helm" else find(ROOT, plain)
-    verb, flags = path.partition(" ")[2], {}
+    verb = path.partition(" ")[2]
+    flags: dict[str, Flag] = {}
     for flag in (*GLOBAL, *command.flags):
         flags |= {f"--{flag.name}": flag, f"-{flag.short}": flag}
     waiting: Flag | None = None

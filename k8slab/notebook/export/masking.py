@@ -141,8 +141,9 @@ class ReplayMask:
         whole = "\n".join(texts)
         for text in texts if self.may_be_in(whole) else ():
             for place in self._values.places(text, Reach.EVERYWHERE):
+                what = self._values.description(place.value)
                 raise ExportError(
-                    f"the file is not written, because it would still hold {self._values.description(place.value)}: "
+                    f"the file is not written, because it would still hold {what}: "
                     "export a lab without that value, or use mask=False or --no-mask and do not publish the file"
                 )
         ordinary = [value for value in self._listed if self._values.reach(value) is not Reach.EVERYWHERE]

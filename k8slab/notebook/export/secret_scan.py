@@ -53,11 +53,14 @@ _PASSWORD_FLAGS = {
     **dict.fromkeys(("redis-cli", "valkey-cli"), "-a"),
     "sqlcmd": "-P",
 }
-#: The flag of MySQL's clients. After a name such as `mysql`, other programs use it for a patch or a port.
-_ATTACHED_PASSWORD = re.compile(r"-p(?![={\[]|\d+:\d+)")
+#: After an object's name such as `mysql` or `login`, the flag `-p` may also take a patch or a port.
+_PATCH_OR_PORT = re.compile(r"[{\[].*|[\d.:]*\d:\d+(?:/\w+)?|\w+:\s.*", re.DOTALL)
 #: The flags that take `USER:PASSWORD`.
 _USER_FLAG = re.compile(r"-[A-Za-z]*?[uU](?P<attached>.*:.*)?|--(?:proxy-)?user(?:=(?P<assigned>.*))?", re.DOTALL)
 _SUBSTITUTION = re.compile(r"(?:/[^/]*/|[\d,$]*)s([/|#,@]).*?(?<!\\)\1(.*?)(?<!\\)\1\w*", re.DOTALL)
+#: The headers that hold credentials, and the field that has them in a registry's configuration.
+_HEADERS = ("authorization", "proxy-authorization", "cookie", "auth")
+_CREDENTIALS = re.compile(r"[A-Za-z]+ [^\s$]+|[^\s$]{12,}")
 _TAINT_EFFECT = re.compile(r":(?:NoSchedule|PreferNoSchedule|NoExecute)-?$")
 _COMMENT = re.compile(r"(?:^[ \t]*#.*\n?)+", re.MULTILINE)
 _ENCODED_PEM = re.compile(r"LS0tLS1CRUdJTi[A-Za-z0-9+/]+=*")
@@ -178,7 +181,7 @@ class SecretScan:
         is_credential = is_credential_name(name) or is_likely_credential(name, str(value))
         if is_credential and not self._is_reference(name, str(value)):
             self._add(str(value), _(ASSIGNED).format(name=name))
-        elif name.lower() in ("authorization", "proxy-authorization", "auth", "cookie") and len(str(value)) >= 12:
+        elif name.lower() in _HEADERS and _CREDENTIALS.fullmatch(str(value)):
             self._add(str(value).rpartition(" ")[2], _("a token"))
 
     def _is_reference(self, name: str, value: str) -> bool:
@@ -301,11 +304,15 @@ class SecretScan:
     def _credential_flag(self, word: str, following: str, earlier: set[str]) -> None:
         if word.startswith("--") or ("set" in earlier and "config" in earlier):
             self._flag(word, following)
-        for flag in (_PASSWORD_FLAGS[program] for program in earlier & _PASSWORD_FLAGS.keys()):
-            if word.startswith(flag) and not (word == flag and following.startswith("-")):
-                self._add(word[2:].removeprefix("=") or following, _(PASSWORD))
-        if _ATTACHED_PASSWORD.match(word) and any(one.startswith(("mysql", "mariadb")) for one in earlier):
-            self._add(word[2:], _(PASSWORD))
+        attached = word[2:].removeprefix("=")
+        takes_password = any(_PASSWORD_FLAGS[program] == word[:2] for program in earlier & _PASSWORD_FLAGS.keys())
+        if takes_password and not attached:
+            password = "" if following.startswith("-") else following
+        else:  # MySQL's clients prompt for the password unless it is attached.
+            is_mysql = word.startswith("-p") and any(one.startswith(("mysql", "mariadb")) for one in earlier)
+            password = attached if takes_password or is_mysql else ""
+        if password and not _PATCH_OR_PORT.fullmatch(password):
+            self._add(password, _(PASSWORD))
         if not earlier.isdisjoint(("curl", "etcdctl")) and (user := _USER_FLAG.fullmatch(word)):
             self._add((user["attached"] or user["assigned"] or following).partition(":")[2], _(PASSWORD))
         if "curl" in earlier and word in ("-b", "--cookie"):

@@ -25,8 +25,8 @@ _MIN_PIN = 6
 _QUANTITY = re.compile(r"v?(?:[\d.]{1,4}(?:[hms]|ms|[KMG]i?))+|v?\d{1,3}(?:\.\d{1,3}){1,3}")
 #: A word stands in for each occurrence of a value, to find out which of them the scan takes for a secret.
 _PROBE = "zprobe{}z"
-#: Occurrences that are probed one by one each cost a scan, so any further ones are masked without a probe.
-_MAX_PROBES = 200
+#: Each probe scans the whole text. After this many characters, the remaining occurrences are masked without one.
+_MAX_PROBED = 200_000
 
 
 class Reach(Enum):
@@ -147,11 +147,7 @@ class SecretValues:
             return
         attached = re.finditer(rf"(?<=\s-\w){re.escape(value)}(?![\w-])", text.text)
         spans = sorted({*spellings.as_word(text), *(found.span() for found in attached)})
-        yield from spans[_MAX_PROBES:]
-        for number, (start, end) in enumerate(spans[:_MAX_PROBES]):
-            probe = _PROBE.format(number)
-            if probe in _found_in(text.text[:start] + probe + text.text[end:]):
-                yield start, end
+        yield from _probed(text.text, value, spans)
 
     def _reach_of(self, value: str) -> Reach:
         is_word = value.isascii() and value.isalpha()
@@ -179,6 +175,25 @@ def _found_in(text: str) -> dict[str, str]:
     scan.text(text)
     scan.command(text)
     return scan.found
+
+
+def _probed(text: str, value: str, spans: list[Span]) -> list[Span]:
+    """Return the occurrences of a value that the scan takes for a secret."""
+
+    def found_with(chosen: list[Span]) -> dict[str, str]:
+        parts, end = [], 0
+        for span in chosen:
+            parts += [text[end : span[0]], _PROBE.format(span[0])]
+            end = span[1]
+        return _found_in("".join(parts) + text[end:])
+
+    found = found_with(spans)
+    confirmed = [span for span in spans if _PROBE.format(span[0]) in found]
+    if value not in found_with(confirmed):
+        return confirmed
+    # The value is also a part of the text's structure, as in `password: password`.
+    count = _MAX_PROBED // len(text)
+    return [*(span for span in spans[:count] if _PROBE.format(span[0]) in found_with([span])), *spans[count:]]
 
 
 def replaced(text: str, places: Iterable[Place], mask: str, encoded_mask: str) -> str:

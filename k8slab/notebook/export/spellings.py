@@ -123,7 +123,8 @@ class Spellings:
                 yield start, end
 
     def _truncated(self, text: str) -> Iterator[Span]:
-        for start in _starts(text, self.value[:_MIN_PART]):
+        end = 0
+        for start in (one for one in _starts(text, self.value[:_MIN_PART]) if one >= end):
             pairs = zip(self.value, text[start : start + len(self.value)], strict=False)
             part = "".join(own for own, _other in takewhile(lambda pair: pair[0] == pair[1], pairs))
             end = start + len(part)

@@ -120,6 +120,8 @@ def test_an_ordinary_demo_is_not_masked(capsys):
     lab.kubectl(f"annotate deployment web owner={pod.metadata.uid} colour=#1a2b3c", echo=False)
     lab.kubectl("create secret generic regcred", echo=False)
     lab.kubectl("annotate deployment web example.com/auth-secret=regcred", echo=False)
+    lab.kubectl("create configmap login", echo=False)
+    lab.kubectl("""patch configmap login -p '{"data": {"a": "b"}}'""", echo=False)
     node = lab.node("worker-1")
     node.run(f"crictl stop {node.run('crictl ps -q --name nginx').stdout.split()[0][:13]}")
     lab.run("5s")

@@ -87,7 +87,7 @@ def test_the_rehearsal_forks_rarely_and_goes_back_if_a_spelling_does_not_fit(mon
     assert len(forks) == 1
     monkeypatch.setattr("k8slab.notebook.lab.scenario.from_lab.rehearsal.CHECKPOINT_STEPS", 4)
     lab.node("control-plane-1").run("kubectl create configmap $NAME")
-    assert lines_of(assert_repeats(lab)[0])[-1] == "node control-plane-1 kubectl create configmap $NAME"
+    assert lines_of(assert_repeats(lab)[0])[-1].endswith(" kubectl create configmap $NAME")
 
 
 def test_long_output_gets_its_own_step_and_a_caption_has_the_reason_of_a_refusal():

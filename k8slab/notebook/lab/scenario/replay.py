@@ -94,16 +94,20 @@ def play_slides(performance: Performance, options: Mapping[str, Any], mask: bool
         slides = list(_play(performance, options))
     namespace = options.get("namespace", "")
     check_namespace(lab.cluster, namespace)
-    lines = [line for slide in slides for line in slide.page.lines]
-    texts = [*(line.output for line in lines), *(slide.page.say for slide in slides)]
-    texts += [check.output for slide in slides for check in slide.page.checks]
-    scripts = [line.command for line in lines]
-    scripts += [check.command for slide in slides for check in slide.page.checks]
-    replay_mask = ReplayMask(lab.cluster, namespace, Sources(lab._command_history, scripts, texts, secrets), mask)
+    replay_mask = ReplayMask(lab.cluster, namespace, _sources(lab, slides, secrets), mask)
     pages = [page_within(lab, slide, replay_mask.scope) for slide in slides]
     places = [(_("slide {number}").format(number=page["number"]), text) for page in pages for text in texts_in(page)]
     shown = [_masked_page(page, replay_mask) for page in pages]
     return PlayedSlides(slides, shown, replay_mask, replay_mask.findings(places))
+
+
+def _sources(lab: Lab, slides: list[_Slide], secrets: list[Any]) -> Sources:
+    """Return the commands of the slides, and all their other texts, for the scan for secrets."""
+    from k8slab.widgets.present import plain
+
+    scripts = dict.fromkeys(one.command for slide in slides for one in (*slide.page.lines, *slide.page.checks))
+    texts = texts_in([plain(slide.page._replace(notes="")) for slide in slides])
+    return Sources(lab._command_history, scripts, [text for text in texts if text not in scripts], secrets)
 
 
 def shows_other(slide: _Slide, mask: ReplayMask) -> bool:
