@@ -178,7 +178,8 @@ class ReplayMask:
         for script in self._sources.scripts:
             scan.command(script)
         scan.data([*self._sources.texts, *self._sources.secrets])
-        values = SecretValues(scan, lambda: PublicWords([*objects, self._cluster.setup], paths, scan.syntax))
+        latest = [*{version.key: version.value for version in self.scope.versions}.values(), self._cluster.setup]
+        values = SecretValues(scan, lambda: PublicWords(latest, paths, scan.syntax))
         if self._is_strict:
             values.add_unknown_arguments(printed)
         return values

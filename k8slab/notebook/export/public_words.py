@@ -30,7 +30,7 @@ class PublicWords:
     """The names, images, keys and other public fields of a cluster's objects.
 
     Args:
-        objects: Every version of every object, and the cluster's set-up.
+        objects: The last version of every object, also of deleted ones, and the cluster's set-up.
         names: Further names, such as those of files.
         syntax: The names of the programs, subcommands and flags in the commands.
     """
@@ -77,7 +77,8 @@ class PublicWords:
         if isinstance(value, Struct):
             self._texts.update(value.__struct_fields__)
             for name in value.__struct_fields__:
-                self._add(getattr(value, name), name)
+                if (inner := getattr(value, name)) is not None:
+                    self._add(inner, name)
         elif isinstance(value, Mapping):
             self._texts.update(map(str, value))
             for name, inner in value.items() if field not in _PRIVATE_FIELDS else ():

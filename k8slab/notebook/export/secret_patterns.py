@@ -55,11 +55,12 @@ _PATTERNS = [
     (PASSWORD, r"""\bcurl\b[^\n|]{0,500} (?:-u|--user) *["']?[^\s:]+:(?![$\[])(?P<value>[^\s"']+)"""),
     (PASSWORD, r"""\b(?:mysql|mariadb)\w*\b[^\n|]{0,500} (?-i:-p)["']?(?![$\[])(?P<value>[^\s"']+)"""),
 ]
-_COMPILED = [(what, re.compile(pattern, re.IGNORECASE | re.MULTILINE)) for what, pattern in _PATTERNS]
+#: The patterns with a name are slow, and can match only if a text has such an ending before a separator.
+_HAS_NAME = re.compile(rf"""{_ENDING}[\s=:>"']""", re.IGNORECASE)
 #: Each text with a secret has one of these. Most texts have none, and need neither the patterns nor a parser.
 _HINT = re.compile(
     r"pass|pw|secret|token|key|cred|auth|identified|login|@|eyj|\.[a-z0-9]{16}|gh._|github_|glpat|xox|sk-|akia|ls0tls"
-    r"|curl|mysql|mariadb|redis|mongo|etcdctl|sqlcmd|cookie"
+    r"|curl|mysql|mariadb|redis|mongo|etcdctl|sqlcmd|rabbitmq|cookie"
 )
 #: A name that may hold a credential, such as `STRIPE_KEY` or `DB_PASSWORD_PROD`, unless it ends like a setting.
 _LIKELY_NAME = re.compile(r"[A-Z0-9_]*(?:_KEY|(?:PASSWORD|SECRET|TOKEN)_[A-Z0-9_]+)")
@@ -89,10 +90,14 @@ def suspects(text: str) -> list[Suspect]:
     >>> suspects("kubectl run db --env PASSWORD=hunter2 --env USER=me")
     [Suspect(what='the value of PASSWORD', start=30, end=37)]
     """
+    if not may_have_secret(text):
+        return []
+    has_name = _HAS_NAME.search(text)
     found = [
         Suspect(_(what).format(name=match.groupdict().get("name")), *match.span("value"))
-        for what, pattern in (_COMPILED if may_have_secret(text) else ())
-        for match in pattern.finditer(text)
+        for what, pattern in _PATTERNS
+        if what != ASSIGNED or has_name
+        for match in re.finditer(pattern, text, re.IGNORECASE | re.MULTILINE)
     ]
     kept: list[Suspect] = []
     for one in sorted(found, key=lambda one: (one.start, -one.end)):

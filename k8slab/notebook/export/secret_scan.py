@@ -13,7 +13,7 @@ from base64 import b64decode
 from collections.abc import Container, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import lru_cache
-from itertools import pairwise
+from itertools import pairwise, takewhile
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
@@ -271,7 +271,8 @@ class SecretScan:
         """Scan a command's words. The program may be any of them, as after `sudo` or `kubectl exec POD --`."""
         earlier: set[str] = set()
         if is_typed:
-            self.syntax.update(words[: 3 if words[:1] in (["kubectl"], ["k"], ["helm"]) else 1])
+            count = 3 if words[:1] in (["kubectl"], ["k"], ["helm"]) else 1
+            self.syntax.update(takewhile(str.isalpha, words[:count]))
             self.syntax.update(word.partition("=")[0] for word in words if word.startswith("--"))
         for word, following in pairwise([*words, ""]):
             if "sed" in earlier and (substitution := _SUBSTITUTION.fullmatch(word)):

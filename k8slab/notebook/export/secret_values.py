@@ -11,7 +11,7 @@ from typing import NamedTuple
 from k8slab.base.i18n import _
 from k8slab.explain.analysis.secret_masking import MIN_LENGTH, MIN_LENGTH_IN_WORD
 from k8slab.notebook.export.public_words import PublicWords
-from k8slab.notebook.export.secret_patterns import generated_parts
+from k8slab.notebook.export.secret_patterns import generated_parts, may_have_secret
 from k8slab.notebook.export.secret_scan import SecretScan
 from k8slab.notebook.export.spellings import Span, Spellings, Text
 
@@ -172,8 +172,9 @@ class SecretValues:
 def _found_in(text: str) -> dict[str, str]:
     """Return the secrets in one text, which may be a command."""
     scan = SecretScan()
-    scan.text(text)
-    scan.command(text)
+    if may_have_secret(text):
+        scan.text(text)
+        scan.command(text)
     return scan.found
 
 

@@ -54,11 +54,6 @@ class Text:
                 parts.append((found.span(), b64decode(encoded[: len(encoded) - (len(encoded) % 4 == 1)] + "==")))
         return parts
 
-    @cached_property
-    def all_decoded(self) -> bytes:
-        """The content of all base64 in the text."""
-        return b"\0".join(content for _span, content in self.decoded)
-
 
 class Spellings:
     """The spellings of one value."""
@@ -68,6 +63,9 @@ class Spellings:
         self._bytes = value.encode(errors="surrogateescape" if _is_escaped_binary(value) else "replace")
         # `echo` adds a line break before `base64` encodes the value.
         self._encoded = [b64encode(self._bytes + end).decode() for end in (b"", b"\n")]
+        # Within longer base64, the value's beginning has one of three forms, depending on its offset.
+        shifted = (b64encode(bytes(shift) + self._bytes[:9]).decode()[skip:] for shift, skip in enumerate((0, 2, 3)))
+        self._encoded_starts = [_letters(one[:_MIN_PART]) for one in shifted if len(self._bytes) >= _MIN_PART]
 
     def may_be_in(self, text: Text) -> bool:
         """Return False if no spelling is in a text. This is much faster than the search for their places."""
@@ -75,7 +73,7 @@ class Spellings:
             self._letters[:_MIN_PART] in text.letters
             or self.value in text.text
             or any(encoded in text.text for encoded in self._encoded)
-            or self._bytes in text.all_decoded
+            or any(start in text.letters for start in self._encoded_starts)
         )
 
     def anywhere(self, text: Text) -> Iterator[Span]:
@@ -100,7 +98,7 @@ class Spellings:
                 end = start + len(encoded)
                 if not (text.text[start - 1 : start].isalnum() or text.text[end : end + 1].isalnum()):
                     yield start, end
-        if is_long and self._bytes in text.all_decoded:
+        if is_long and any(start in text.letters for start in self._encoded_starts):
             yield from (span for span, content in text.decoded if self._bytes in content)
 
     @cached_property
