@@ -105,7 +105,8 @@ def _sources(lab: Lab, slides: list[_Slide], secrets: list[Any]) -> Sources:
     """Return the commands of the slides, and all their other texts, for the scan for secrets."""
     from k8slab.widgets.present import plain
 
-    scripts = dict.fromkeys(one.command for slide in slides for one in (*slide.page.lines, *slide.page.checks))
+    scripts = dict.fromkeys(line.command for slide in slides for line in slide.page.lines)
+    scripts |= dict.fromkeys(check.command for slide in slides for check in slide.page.checks)
     texts = texts_in([plain(slide.page._replace(notes="")) for slide in slides])
     return Sources(lab._command_history, scripts, [text for text in texts if text not in scripts], secrets)
 
