@@ -199,9 +199,12 @@ class Stage(Explanation):
             >>> "do: fail_node worker-1" in lab.export("outage.yaml").read_text()
             True
         """
-        from k8slab.notebook.lab.export_files import export_lab
+        from k8slab.base.sim.gc_tuning import seldom
 
-        return export_lab(cast("Lab", self), path, mask, start=start, end=end, **options)
+        with seldom():
+            from k8slab.notebook.lab.export_files import export_lab
+
+            return export_lab(cast("Lab", self), path, mask, start=start, end=end, **options)
 
     def _replay_page(self, **options: Any) -> str:
         """Return the page of a replay, for the widgets, which may not import the export."""
