@@ -266,6 +266,9 @@ class SecretScan:
             self._add(text, _(PASSWORD))
         elif "chpasswd" in reader:
             self._add(text.partition(":")[2], _(PASSWORD))
+        elif reader[:1] == ["base64"] and not {"-d", "--decode"} & set(reader):
+            # This is how Kubernetes' documentation prepares a value for a Secret's manifest.
+            self._add(text, _("a value for base64"))
 
     def _words(self, words: list[str], is_typed: bool) -> None:
         """Scan a command's words. The program may be any of them, as after `sudo` or `kubectl exec POD --`."""

@@ -170,8 +170,6 @@ LATER_CASES = {
         "kubectl apply -k k",
     ),
 }
-#: In these cases, nothing but its form tells a value from an ordinary argument.
-NEED_GENERATED = ["encode"]
 #: The forms of a value: one that a generator could have made, and one that only its place reveals.
 GENERATED, WORDS = "Zq{}x7Lm9pw", "zq{}-open-sesame"
 

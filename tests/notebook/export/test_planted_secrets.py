@@ -15,7 +15,7 @@ from k8slab.notebook.export.arguments import public_command
 from k8slab.notebook.export.masking import ReplayMask, Sources
 from k8slab.notebook.lab.export_files import export_scenario
 from k8slab.notebook.lab.scenario import find, lab_for, rehearse
-from tests.notebook.export.planted import CASES, GENERATED, LATER_CASES, NEED_GENERATED, POD, WORDS, leaked, plant
+from tests.notebook.export.planted import CASES, GENERATED, LATER_CASES, POD, WORDS, leaked, plant
 from tests.notebook.export.unpacking import all_text, recording_of
 
 
@@ -41,12 +41,11 @@ def names(lab):
 def test_no_planted_secret_reaches_a_replay_or_a_demo(cases, form):
     lab = Lab(workers=1)
     values = plant(lab, cases, form)
-    unknown = [name for name in NEED_GENERATED if name in cases]
     assert leaked(values, lab.export("open.yaml", mask=False).read_text()) == list(cases)
     assert leaked(values, all_text(lab.export("a.html").read_text())) == []
-    assert leaked(values, all_text(lab.export("all.html", commands="all").read_text())) == unknown
+    assert leaked(values, all_text(lab.export("all.html", commands="all").read_text())) == []
     assert leaked(values, lab.export("a.svg").read_text()) == []
-    assert leaked(values, lab.export("a.yaml").read_text()) == (unknown if form == WORDS else [])
+    assert leaked(values, lab.export("a.yaml").read_text()) == []
     assert names(played("a.yaml")) == names(lab)
 
 

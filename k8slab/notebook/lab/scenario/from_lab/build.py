@@ -12,7 +12,7 @@ import msgspec
 from k8slab.base.i18n import _
 from k8slab.base.kubernetes_version import PATCH
 from k8slab.engine.cluster.addons import default_storage_class
-from k8slab.engine.network.plugins import BUILTIN, default_network
+from k8slab.engine.network.plugins import default_network
 from k8slab.notebook.export.masking import ReplayMask, Sources, mapped, texts_in
 from k8slab.notebook.export.options import ExportError
 from k8slab.notebook.export.result import Exported
@@ -21,6 +21,7 @@ from k8slab.notebook.lab.scenario.from_lab.actions import actions_of
 from k8slab.notebook.lab.scenario.from_lab.document import document
 from k8slab.notebook.lab.scenario.from_lab.rehearsal import Rehearsal, first_difference
 from k8slab.notebook.lab.scenario.from_lab.steps import steps_of
+from k8slab.notebook.lab.scenario.lab_setup import settings_of
 from k8slab.notebook.lab.scenario.script import Scenario, ScenarioStep
 from k8slab.programs.kubectl import seen_secrets
 
@@ -109,7 +110,7 @@ def _settings(setup: dict[str, Any], version: str) -> dict[str, Any]:
         "network": default_network(components),
         "storage_class": default_storage_class(components),
     }
-    settings = setup | {"network": setup.get("network", BUILTIN), "storage_class": setup.get("storage_class", "")}
+    settings = settings_of(setup)
     # The default version changes with k8slab's releases, and the names of Pods depend on it.
     settings["kubernetes"] = version.removeprefix("v").removesuffix(f".{PATCH}")
     return {name: value for name, value in settings.items() if name not in defaults or value != defaults[name]}
