@@ -1,7 +1,5 @@
 """Masking of all text in an export: secrets, the output of containers, and the names of other namespaces."""
 
-# i18n: engine-errors
-
 from __future__ import annotations
 
 import re
@@ -141,11 +139,11 @@ class ReplayMask:
         whole = "\n".join(texts)
         for text in texts if self.may_be_in(whole) else ():
             for place in self._values.places(text, Reach.EVERYWHERE):
-                what = self._values.description(place.value)
-                raise ExportError(
-                    f"the file is not written, because it would still hold {what}: "
+                problem = _(
+                    "the file is not written, because it would still hold {what}: "
                     "export a lab without that value, or use mask=False or --no-mask and do not publish the file"
                 )
+                raise ExportError(problem.format(what=self._values.description(place.value)))
         ordinary = [value for value in self._listed if self._values.reach(value) is not Reach.EVERYWHERE]
         searched = Text(whole if ordinary else "")
         kept = [self._values.description(value) for value in ordinary if any(Spellings(value).as_word(searched))]
