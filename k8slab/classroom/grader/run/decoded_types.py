@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import msgspec
 
-from k8slab.classroom.grader.checks.extension_proxy import Brought
 from k8slab.classroom.grader.checks.messages import Answer
 from k8slab.classroom.grader.model.replay_recording import Recording
 from k8slab.classroom.grader.model.result import Result
@@ -19,5 +18,5 @@ from k8slab.course.structure.syllabus import CourseSpec
 
 def prepare_types() -> None:
     """Let msgspec analyze the types in the calling thread."""
-    for kind in (Answer, Brought, CourseSpec, LeanNotebook, Recording, Reference, Report, Result):
+    for kind in (Answer, CourseSpec, LeanNotebook, Recording, Reference, Report, Result):
         msgspec.json.Decoder(kind)
