@@ -33,7 +33,7 @@ SHOW = "kubectl create configmap c --dry-run=client -o yaml"
 #: The commands that write a file, with `{}` for its path.
 WRITERS = [
     "kubectl cp p:/etc/hostname {}",
-    "kubectl kustomize {root}/sent/own -o {}",
+    "kubectl kustomize own -o {}",
     "kubectl config set-context made --kubeconfig={}",
     "kubectl cluster-info dump --output-directory={}",
 ]
@@ -76,6 +76,11 @@ def write(files):
 
 def tree():
     return {path: path.is_file() and path.read_bytes() for path in Path().rglob("*") if path.name != "talk.yaml"}
+
+
+def typed(path):
+    """Return a path without the drive and the backslashes of Windows, which mean other things in a command."""
+    return os.path.splitdrive(path.as_posix())[1]
 
 
 def refused(path):
@@ -150,7 +155,7 @@ def test_no_hint_names_a_file_outside_the_folder(play):
 
 def test_a_key_that_a_scenario_names_is_not_granted_to_later_cells(running, root):
     lab, key = running.fork(), root / "private/key.pem"
-    write({"sent/talk.yaml": f"title: T\nsteps: [do: 'kubectl config set-credentials u --client-key={key}']"})
+    write({"sent/talk.yaml": f"title: T\nsteps: [do: 'kubectl config set-credentials u --client-key={typed(key)}']"})
     rehearse(lab, find("sent/talk.yaml"))
     write({"private/key.pem": SECRET})
     assert "client-key-data" not in lab.kubectl("config view --flatten -o jsonpath='{.users[1]}'", echo=False).stdout
@@ -159,7 +164,7 @@ def test_a_key_that_a_scenario_names_is_not_granted_to_later_cells(running, root
 
 
 def test_a_file_on_the_node_is_no_reason_to_stop(play, root):
-    path = (root / "private/app/map.yaml").as_posix()
+    path = typed(root / "private/app/map.yaml")
     line = f"kubectl version; mkdir -p {os.path.dirname(path)}; {SHOW} > {path}; kubectl apply -f {path}"
     assert "configmap/c created" in play(line)
 
@@ -190,12 +195,13 @@ def test_the_home_directory_is_no_course_and_keeps_its_hidden_files(play, root, 
 
 @pytest.mark.parametrize("command", WRITERS)
 def test_nothing_is_written_outside_the_folder(play, root, command):
-    before, line = tree(), command.format((root / "private/new/made").as_posix(), root=root.as_posix())
-    with refused(root / "private/new"):
-        play(line)
-    assert tree() == before
-    play(line, trust=True)
-    assert Path("private/new/made").exists() or "kustomize" in line
+    os.chdir("sent")
+    line = command.format("../private/made")
+    with refused(root / "private/made"):
+        play(line, path="talk.yaml")
+    assert not (root / "private/made").exists()
+    play(line, path="talk.yaml", trust=True)
+    assert (root / "private/made").exists()
 
 
 @pytest.mark.parametrize("place", ["private", "sent"])
@@ -203,12 +209,13 @@ def test_nothing_is_written_outside_the_folder(play, root, command):
 def test_a_file_is_replaced_only_with_trust(play, root, command, place):
     path = root / place / "mine"
     path.write_text(FILES["private/config"], encoding="utf-8")
-    before, line = tree(), command.format(path.as_posix(), root=root.as_posix())
+    os.chdir("sent")
+    line = command.format(f"../{place}/mine")
     with refused(path):
-        play(line)
-    assert tree() == before
-    play(line, trust=True)
-    assert tree() != before
+        play(line, path="talk.yaml")
+    assert path.read_text(encoding="utf-8") == FILES["private/config"]
+    play(line, path="talk.yaml", trust=True)
+    assert path.read_text(encoding="utf-8") != FILES["private/config"]
 
 
 @pytest.mark.parametrize("name", ["plotly.py", "lib/yaml.PYC", ".git/hooks/pre-commit", ".envrc"])
@@ -248,7 +255,7 @@ def test_a_stopped_step_is_undone_and_an_edited_file_is_kept(running, root):
 
 def test_the_editor_is_started_only_with_trust(play, monkeypatch):
     write({"editor.py": "open('started', 'w').close()"})
-    monkeypatch.setenv("KUBE_EDITOR", f'"{sys.executable}" editor.py')
+    monkeypatch.setenv("KUBE_EDITOR", f"{sys.executable} editor.py")
     with refused("kubectl would start the editor"):
         play("kubectl edit pod p")
     assert not Path("started").exists()
