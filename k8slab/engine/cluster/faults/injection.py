@@ -8,16 +8,8 @@ from collections.abc import Mapping
 from typing import Any, Protocol
 
 from k8slab.base.lazy import lazy_imports
-from k8slab.engine.cluster.faults.links import (
-    BACKUP_VERB,
-    DISK_VERBS,
-    ETCDCTL_VERB,
-    LINK_VERBS,
-    MEMBER_VERBS,
-    ConnectionFaults,
-    NoSuchTargetError,
-)
-from k8slab.engine.cluster.faults.names import METHODS
+from k8slab.engine.cluster.faults.fault_table import VERBS, Kind, fault_of
+from k8slab.engine.cluster.faults.links import ConnectionFaults, NoSuchTargetError
 from k8slab.engine.cluster.faults.network import Outages
 from k8slab.engine.cluster.faults.stopped import record_stopped
 from k8slab.engine.cluster.parts import System
@@ -46,19 +38,8 @@ class Breakable(System, Protocol):
 
 __all__ = ["VERBS", "Faults", "NoSuchTargetError"]
 
-NODE_VERBS = ("fail_node", "recover_node", "shutdown_node")
 KEPT = ("/etc/kubernetes/", "/root/.kube/", "/var/lib/etcd/", "/var/lib/kubelet/pki/")
 """The directories with generated files: kubeadm's certificates and kubeconfigs, and etcd's data."""
-FILE_VERBS = ("write_manifest", "remove_manifest", "write_file", "remove_file", "order_runtime")
-PROCESS_VERBS = ("crash", "stop", "start", "pause", "resume")
-CLOUD_VERBS = ("stop_machine", "start_machine", "delete_machine", "fail_cloud", "recover_cloud", "limit_cloud")
-PROBE_VERBS = ("fail_probe", "pass_probe")
-NETWORK_VERBS = ("take_route", "restore_route", "remove_plugin", "restore_plugin", "close_port", "open_port")
-ETCD_VERBS = (*DISK_VERBS, *MEMBER_VERBS, BACKUP_VERB, ETCDCTL_VERB)
-VERBS = frozenset(
-    (*NODE_VERBS, *FILE_VERBS, *PROCESS_VERBS, *CLOUD_VERBS, *PROBE_VERBS, *NETWORK_VERBS, *LINK_VERBS, *ETCD_VERBS)
-) | {"heal", *METHODS.values()}
-"""The names that `Faults.apply` accepts."""
 
 
 class Faults(ConnectionFaults, Outages):
@@ -216,7 +197,7 @@ class Faults(ConnectionFaults, Outages):
         method(*targets)
 
     def targets(self, verb: str) -> list[str]:
-        """List the nodes, components or controllers that a fault can target.
+        """List the nodes, components or controllers that a fault accepts as its first argument.
 
         Args:
             verb: The name of a fault method, such as ``"crash"``.
@@ -225,15 +206,19 @@ class Faults(ConnectionFaults, Outages):
             >>> Lab(workers=1).faults.targets("fail_node")
             ['control-plane-1', 'worker-1']
         """
-        if verb in NODE_VERBS:
+        fault = fault_of(verb)
+        kind = next(iter(fault.parameters.values()), None) if fault else None
+        if kind is Kind.NODE:
             return list(self._cluster.kubelets)
-        if verb in ("pause", "resume"):
-            return list(self._controllers())
-        if verb in (*LINK_VERBS, "restore_link"):
+        if kind in (Kind.LINK_END, Kind.LINK_ENDS):
             return self._machines()
-        if verb in (*DISK_VERBS, *MEMBER_VERBS, "repair_disk"):
-            return self._masters()
-        return list(self._cluster.components) if verb in PROCESS_VERBS else []
+        if kind is Kind.CONTROL_PLANE_NODE:
+            return list(self._masters())
+        if kind is Kind.INSTANCE and self._cluster.provider is not None:
+            return list(self._cluster.provider.machines)
+        if kind is Kind.CONTROLLER:
+            return list(self._controllers())
+        return list(self._cluster.components) if kind is Kind.COMPONENT else []
 
     def _enter(self, verb: str, *targets: str) -> None:
         with self._cluster.gate.lock:

@@ -33,12 +33,6 @@ class NoSuchTargetError(K8sLabError):
     """A fault's target does not exist, or an argument is invalid. The message lists the valid values."""
 
 
-LINK_VERBS = ("partition", "cut_link", "slow_link", "lossy_link", "mend_link")
-BACKUP_VERB, ETCDCTL_VERB = "restore_etcd", "tell_etcd"
-MEMBER_VERBS = ("time_out", "drop_message")
-DISK_VERBS = ("slow_disk", "fill_disk", "wipe_disk", "mend_disk")
-
-
 class ConnectionFaults:
     """The link and disk faults of ``Faults``."""
 
@@ -150,11 +144,11 @@ class ConnectionFaults:
     def restore_etcd(self, backup: str) -> None:
         """Restore etcd from a backup's contents, for ``lab.etcd.restore``. Raises FormatError if they are invalid."""
         check(backup)
-        self._enter(BACKUP_VERB, backup)
+        self._enter("restore_etcd", backup)
 
     def tell_etcd(self, machine: str, address: str, port: str, body: str, tls: str) -> Any:
         """Send and record a write request from ``etcdctl`` on a node, and return the response."""
-        self._enter(ETCDCTL_VERB, machine, address, port, body, tls)
+        self._enter("tell_etcd", machine, address, port, body, tls)
         return self._answer
 
     def _enter(self, verb: str, *targets: str) -> None:

@@ -1,0 +1,65 @@
+"""The labels and sentences of faults, filled in from the table of faults and translated."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from k8slab.base.i18n import _
+from k8slab.engine.cluster.faults.fault_table import Fault, Kind, Variant, fault_of
+
+#: A longer value is shortened in the middle.
+MAX_VALUE = 100
+
+
+def fault_label(verb: str, targets: Sequence[str]) -> str:
+    """Return the label of a fault, for time axes and lists of changes.
+
+    >>> fault_label("fail_node", ["worker-1"])
+    'power off worker-1'
+    """
+    wording, values = _look_up(verb, targets)
+    return _(wording.label).format_map(values)
+
+
+def fault_title(verb: str, targets: Sequence[str]) -> str:
+    """Return the label of a fault with a capital letter, for slides and tooltips.
+
+    >>> fault_title("partition", ["worker-1", "worker-2"])
+    'Cut off worker-1, worker-2'
+    """
+    wording, values = _look_up(verb, targets)
+    return _capitalized(_(wording.label)).format_map(values)
+
+
+def fault_sentence(verb: str, targets: Sequence[str]) -> str:
+    """Return the sentence that tells what a fault does.
+
+    >>> fault_sentence("fail_node", ["worker-1"])
+    'Node worker-1 loses power.'
+    """
+    wording, values = _look_up(verb, targets)
+    return _(wording.sentence).format_map(values)
+
+
+def _look_up(verb: str, targets: Sequence[str]) -> tuple[Fault | Variant, dict[str, str]]:
+    """Return the wording of a fault, and the values that may fill it. A stored journal may have any verb."""
+    fault = fault_of(verb)
+    if fault is None:
+        return Fault({}, "{verb}", "{verb}"), {"verb": _shown(verb)}
+    values = {}
+    for index, (name, kind) in enumerate(fault.parameters.items()):
+        if kind is not Kind.CONTENT:
+            given = targets[index:] if kind is Kind.LINK_ENDS else targets[index : index + 1]
+            values[name] = ", ".join(map(str, given))
+    variant = next((one for one in fault.variants if one.applies(values[one.parameter])), None)
+    return variant or fault, {name: _shown(value) for name, value in values.items()}
+
+
+def _shown(value: str) -> str:
+    if len(value) > MAX_VALUE:
+        value = f"{value[: MAX_VALUE // 2]}…{value[-MAX_VALUE // 2 :]}"
+    return "".join(filter(str.isprintable, value))
+
+
+def _capitalized(text: str) -> str:
+    return text[:1].upper() + text[1:]
