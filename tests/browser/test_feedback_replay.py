@@ -38,7 +38,7 @@ def tab(chromium):
 
 def expect_replay(page):
     """Require that the replay has its mark, and ends in the state of the picture."""
-    expect(page.locator(".k8slab-marks .is-fault")).to_contain_text("fail node worker-1")
+    expect(page.locator(".k8slab-marks .is-fault")).to_contain_text("power off worker-1")
     page.locator(".k8slab-view").press("l")
     expect(page.locator(".k8slab-view")).to_contain_text("2 of 3 nodes Ready")
 

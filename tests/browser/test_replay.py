@@ -197,7 +197,7 @@ def test_a_prediction_hides_its_outcome_also_after_going_back(files, open_page):
         assert "new" not in Drawing(page.locator("canvas")).words()
         page.keyboard.press("ArrowLeft")
         expect(main).to_contain_text("3 of 3 nodes Ready")
-        expect(main).not_to_contain_text(re.compile("fail worker|NotReady|powered off"), use_inner_text=True)
+        expect(main).not_to_contain_text(re.compile("power off worker|NotReady|powered off"), use_inner_text=True)
         page.keyboard.press("ArrowLeft")
     for _ in range(3):
         page.keyboard.press("PageDown")
@@ -320,7 +320,7 @@ def test_a_replay_skips_quiet_time_stops_at_each_command_and_steps_through(open_
     expect(page.get_by_role("button", name="Replay")).to_be_visible(timeout=30_000)
     first, second = page.evaluate("seen")
     assert first.split() == "1h00m00s kubectl get node worker-1 -o name node/worker-1".split()
-    assert second.endswith("fail node worker-1")
+    assert second.endswith("power off worker-1")
     page.get_by_role("button", name="Step through").click()
     expect(sentence).to_have_text("Node worker-1 loses power.")
     page.keyboard.press("PageDown")

@@ -217,7 +217,7 @@ def test_the_timeline_marks_commands_faults_and_events(front):
     front.frame()
     marks = front.last("marks")["marks"]
     assert {mark[1] for mark in marks} == {"command", "fault", "event"}
-    assert next(mark for mark in marks if mark[1] == "fault")[2] == "fail node worker-1"
+    assert next(mark for mark in marks if mark[1] == "fault")[2] == "power off worker-1"
     assert next(mark for mark in marks if mark[1] == "command")[2] == "create deployments/web"
 
 

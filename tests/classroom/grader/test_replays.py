@@ -127,7 +127,7 @@ def test_a_replay_has_no_value_that_its_picture_hides():
     # The learner's own Pod has gone at the end, and only the chart names its Deployment.
     assert answer.output not in answer.picture and answer.output in shown
     marks = [mark[1:3] for part in unpacked(replays.page(answer.replay))["parts"] for mark in part["marks"]]
-    assert ["fault", "fail node worker-1"] in marks
+    assert ["fault", "power off worker-1"] in marks
 
 
 def test_a_replay_is_deterministic_and_in_the_learners_language(recording):
@@ -241,7 +241,7 @@ def grades(graded, tmp_path):
 def test_the_feedback_folder_has_the_replay(grades):
     page = (grades / "feedback/ada.html").read_text(encoding="utf-8")
     assert f'<a href="{NAME}">' in page and "<script" not in page
-    assert "fail node worker-1" in text_in((grades / "feedback" / NAME).read_text(encoding="utf-8"))
+    assert "power off worker-1" in text_in((grades / "feedback" / NAME).read_text(encoding="utf-8"))
     assert "replay" not in read_all(grades)[0].tests[0]
 
 

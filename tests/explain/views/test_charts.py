@@ -156,10 +156,10 @@ def test_commands_and_faults_are_marked(loaded):
         (0, "create deployments/web", False),
         (0, "create services/web", False),
         (20, "start traffic", False),
-        (40, "fail node worker-1", True),
+        (40, "power off worker-1", True),
         (51, "stop traffic", False),
     ]
-    assert "fail node worker-1" in charts.html
+    assert "power off worker-1" in charts.html
 
 
 @pytest.mark.parametrize("replicas", [0, 1, 3, 7, 25, 1234])

@@ -61,7 +61,7 @@ def test_other_namespaces_and_credentials_are_left_out(lab, mode):
     assert "hunter2" not in whole.html + whole.svg
 
 
-@pytest.mark.parametrize(("mode", "cause"), [("etcd", "quorum"), ("chart", "fail node")])
+@pytest.mark.parametrize(("mode", "cause"), [("etcd", "quorum"), ("chart", "power off")])
 def test_limited_help_hides_the_fault(lab, mode, cause):
     exam = lab.fork()
     exam.hints_enabled = False

@@ -29,7 +29,7 @@ def test_the_log_has_cells_the_terminal_and_faults_in_their_order():
     session.poll()
     assert log_of(lab) == [
         [5 * SECOND, "kubectl get node worker-1 -o name", "node/worker-1", ""],
-        [5 * SECOND, "", "", "fail node worker-1"],
+        [5 * SECOND, "", "", "power off worker-1"],
         [5 * SECOND, "kubectl create namespace shop", "namespace/shop created", ""],
         [5 * SECOND, "sleep 3; kubectl get namespace shop -o name", "", ""],
         [9 * SECOND, "", "namespace/shop", ""],
