@@ -165,16 +165,3 @@ SENTENCES: dict[str, tuple[str, str]] = {
 }
 #: The verbs of requests, as they follow "a request to".
 VERBS = (N_("create"), N_("update"), N_("patch"), N_("delete"), N_("evict"), N_("get"), N_("list"), N_("watch"))
-FAULTS = {
-    "fail_node": N_("Node {target} loses power."),
-    "shutdown_node": N_("Node {target} shuts down."),
-    "recover_node": N_("Node {target} is powered on again."),
-    "crash": N_("The component {target} crashes."),
-    "stop": N_("The component {target} is stopped."),
-    "start": N_("The component {target} is started."),
-    "pause": N_("The controller {target} is paused."),
-    "resume": N_("The controller {target} is resumed."),
-    "fail_probe": N_("You make a probe fail: {target}."),
-    "pass_probe": N_("You let a probe succeed again: {target}."),
-    "heal": N_("You undo all faults."),
-}

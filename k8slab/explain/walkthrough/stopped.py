@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any
 
 from k8slab.base.sim.activity import WAIT
+from k8slab.engine.cluster.faults.power import POWER_OFF
 from k8slab.explain.walkthrough.model import API_SERVER, FAULT, SCHEDULER, Occurrence
 from k8slab.explain.walkthrough.span import Span
 from k8slab.kube.api.ownership import controller_of
@@ -49,7 +50,7 @@ def unattended(cluster: Cluster, occurrences: list[Occurrence]) -> Iterator[Occu
 
 def _needs(cluster: Cluster, last: Occurrence) -> Iterator[tuple[str, Any, str]]:
     kind, namespace, _ = subject = last.subject
-    if last.actor == FAULT and last.details["verb"] in ("fail_node", "shutdown_node"):
+    if last.actor == FAULT and last.details["verb"] in POWER_OFF:
         subject = "Node", "", last.details["targets"][0]
     elif kind == "Pod":
         yield from _needs_of_pod(cluster, last)

@@ -8,14 +8,14 @@ from typing import TYPE_CHECKING
 from k8slab.base.i18n import N_, _, translate_engine
 from k8slab.base.sim.activity import WAIT
 from k8slab.base.sim.clock import SECOND
-from k8slab.engine.cluster.faults.names import describe_fault
+from k8slab.engine.cluster.faults.wording import fault_sentence
 from k8slab.explain.analysis.secret_masking import SecretMask, without_output
 from k8slab.explain.analysis.write_reason import reason_text
 from k8slab.explain.walkthrough.folding import first_round
 from k8slab.explain.walkthrough.model import FAULT, KUBELET, SCHEDULER, USER, Entry, Occurrence
 from k8slab.explain.walkthrough.names import actor_name, duration_name, listed, objects_name, plural
 from k8slab.explain.walkthrough.reasons import reason_from_objects, requests_of
-from k8slab.explain.walkthrough.sentences import FAULTS, SENTENCES
+from k8slab.explain.walkthrough.sentences import SENTENCES
 
 if TYPE_CHECKING:
     from k8slab.engine.cluster.cluster import Cluster
@@ -185,8 +185,4 @@ def _probe_output(one: Occurrence) -> str:
 
 
 def _fault_text(fault: Occurrence) -> str:
-    verb, targets = fault.details["verb"], fault.details["targets"]
-    action, target = describe_fault(verb, targets)
-    if verb in FAULTS:
-        return _(FAULTS[verb]).format(target=target)
-    return _("You change the cluster from outside its API: {action}.").format(action=f"{action} {target}".strip())
+    return fault_sentence(fault.details["verb"], fault.details["targets"])

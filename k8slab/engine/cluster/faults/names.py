@@ -10,23 +10,6 @@ METHODS = {"mend_link": "restore_link", "mend_disk": "repair_disk", "take_route"
 _FILE_VERBS = ("write_file", "remove_file")
 #: systemd keeps its own state here, beside the fault that starts or stops a service.
 _SYSTEMD_RECORDS = "/run/systemd/units/"
-#: A longer target is a file's content or a backup, not a name.
-_MAX_NAME = 63
-
-
-def describe_fault(verb: str, targets: list[str]) -> tuple[str, str]:
-    """Describe a journalled fault as an action and its targets.
-
-    >>> describe_fault("take_route", ["worker-1", "worker-2"])
-    ('remove route', 'worker-1 worker-2')
-    """
-    action = METHODS.get(verb, verb).replace("_", " ")
-    if is_attribute_change(verb, targets):
-        action = "set attributes"
-    elif verb in _FILE_VERBS and targets[1].endswith("/"):
-        action = "create directory" if verb == "write_file" else "remove directory"
-    names = ("".join(filter(str.isprintable, one)) for one in targets[:2] if len(one) <= _MAX_NAME)
-    return action, " ".join(names)
 
 
 def is_marked_fault(entry: Entry) -> bool:

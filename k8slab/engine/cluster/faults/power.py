@@ -6,13 +6,17 @@ from collections.abc import Collection
 from typing import Any
 
 from k8slab.base.sim.journal import Entry
+from k8slab.engine.cluster.faults.fault_table import undone_by
+
+#: The faults after which a node is powered off.
+POWER_OFF = undone_by("recover_node")
 
 
 def power_changes(entry: Entry, off: Collection[str]) -> dict[str, bool]:
     """Return the nodes that a journal entry switches, each with whether it is off then. ``off`` were off before."""
     verb = entry.data["verb"] if entry.kind == "fault" else ""
-    if verb in ("fail_node", "shutdown_node", "recover_node"):
-        return dict.fromkeys(entry.data["targets"], verb != "recover_node")
+    if verb in POWER_OFF or verb == "recover_node":
+        return dict.fromkeys(entry.data["targets"], verb in POWER_OFF)
     return dict.fromkeys(off, False) if verb == "heal" else {}
 
 
