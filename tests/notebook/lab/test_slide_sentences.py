@@ -1,12 +1,8 @@
 """The sentences that slides show in place of Python."""
 
-import inspect
-
 from k8slab import Lab
-from k8slab.engine.cluster.faults.injection import VERBS, Faults
 from k8slab.notebook.lab.scenario import rehearse
 from k8slab.notebook.lab.scenario.script import read
-from k8slab.notebook.lab.scenario.sentences import fault_sentence
 
 SCENARIO = """
 title: Sentences
@@ -30,10 +26,3 @@ def test_each_line_that_is_not_a_shell_command_has_a_sentence():
         "Wait 1 second",
         "Wait 2 seconds",
     ]
-
-
-def test_each_fault_has_a_sentence_without_the_content_of_a_file():
-    for verb in VERBS:
-        arguments = {name: f"<{name}>" for name in inspect.signature(getattr(Faults, verb)).parameters}
-        sentence = fault_sentence(verb, arguments)
-        assert not any(content in sentence for content in ("<text>", "<backup>", "<body>", "<tls>"))

@@ -23,7 +23,8 @@ from collections.abc import Callable
 from typing import Any, NamedTuple
 
 from k8slab.base.sim.clock import SECOND
-from k8slab.engine.cluster.faults.injection import VERBS
+from k8slab.engine.cluster.faults.fault_table import VERBS
+from k8slab.engine.cluster.faults.wording import fault_title
 from k8slab.errors import CommandError
 from k8slab.kube.api import yaml_reader
 from k8slab.notebook.lab.scenario import sentences
@@ -102,7 +103,7 @@ def _sentence(verb: str, bound: inspect.BoundArguments, options: dict[str, Any])
         return sentences.traffic_sentence(bound.arguments["target"], bound.arguments["rps"], options)
     if verb == WAIT:
         return sentences.wait_sentence(str(bound.args[0]))
-    return sentences.fault_sentence(verb, bound.arguments)
+    return fault_title(verb, bound.args)
 
 
 def _on_node(lab: Any, text: str) -> Line:
