@@ -10,7 +10,7 @@ import json
 from inspect import Parameter, signature
 from typing import TYPE_CHECKING, Any
 
-from k8slab.engine.cluster.faults.injection import VERBS
+from k8slab.engine.cluster.faults.fault_table import VERBS
 from k8slab.engine.cluster.faults.port_warnings import port_warning
 from k8slab.errors import ApiError, K8sLabError, bad_request
 

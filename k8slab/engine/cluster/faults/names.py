@@ -1,12 +1,11 @@
-"""The names of faults: those that journals store, and those that users see."""
+"""Tests for the journalled faults that only keep records in files, which views leave out."""
 
 from __future__ import annotations
 
 from k8slab.base.sim.journal import Entry
-from k8slab.programs.runtime.filesystem import ADDED_FILES, FOLDER_FILES, MARK
+from k8slab.engine.cluster.faults.fault_table import ATTRIBUTES
+from k8slab.programs.runtime.filesystem import ADDED_FILES, FOLDER_FILES
 
-#: The method names of faults that journals store under an older name. The older name is an alias.
-METHODS = {"mend_link": "restore_link", "mend_disk": "repair_disk", "take_route": "remove_route"}
 _FILE_VERBS = ("write_file", "remove_file")
 #: systemd keeps its own state here, beside the fault that starts or stops a service.
 _SYSTEMD_RECORDS = "/run/systemd/units/"
@@ -32,4 +31,4 @@ def is_file_record(entry: Entry) -> bool:
 
 def is_attribute_change(verb: str, targets: list[str]) -> bool:
     """Return whether a journalled fault changes only a file's mode, owner or time, as many commands do in passing."""
-    return verb in _FILE_VERBS and targets[1].endswith(MARK)
+    return verb in _FILE_VERBS and ATTRIBUTES.applies(targets[1])

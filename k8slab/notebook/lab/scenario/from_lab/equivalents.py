@@ -9,7 +9,8 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.base.i18n import _
 from k8slab.base.sim.clock import SECOND
-from k8slab.engine.cluster.faults.names import METHODS
+from k8slab.engine.cluster.faults.fault_table import method_of
+from k8slab.engine.cluster.faults.wording import fault_label
 from k8slab.kube.api import documents
 from k8slab.kube.api.request import JSON_PATCH, MERGE_PATCH, STRATEGIC_MERGE_PATCH
 from k8slab.notebook.lab.network import INTERNET
@@ -48,7 +49,7 @@ def name_of(entry: Entry) -> str:
         target = "/".join(filter(None, (data["resource"], entry.name, data.get("subresource"))))
         return _("the API request {request}").format(request=f"{data['verb']} {target}")
     if entry.kind == "fault":
-        return " ".join((data["verb"], *data["targets"][:2]))
+        return fault_label(data["verb"], data["targets"])
     names = {
         "extension": _("your Python code {name}"),
         "image": _("the image {name}"),
@@ -83,7 +84,7 @@ def _fault(cluster: Cluster, verb: str, targets: list[str]) -> list[ScenarioStep
         return []
     if verb == "write_file" and targets[0] == next(iter(cluster.kubelets)) and not targets[1].endswith("/"):
         return [ScenarioStep(files={targets[1].removeprefix(f"{HOME}/"): targets[2]})]
-    return [ScenarioStep(do=(shlex.join([METHODS.get(verb, verb), *targets]),))]
+    return [ScenarioStep(do=(shlex.join([method_of(verb), *targets]),))]
 
 
 def _traffic(cluster: Cluster, entry: Entry) -> list[str]:
