@@ -9,25 +9,19 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING, Any
 
+from k8slab.base.i18n import ENGLISH, using
 from k8slab.base.sim.journal import Entry
+from k8slab.engine.cluster.faults.fault_table import undone_by
+from k8slab.engine.cluster.faults.power import POWER_OFF
+from k8slab.engine.cluster.faults.wording import fault_label
 from k8slab.engine.cluster.history import Change, History
 from k8slab.kube.api.differences import changes
 
 if TYPE_CHECKING:
     import networkx
 
-# i18n: engine "containerd crashed"
-# i18n: engine "containerd stopped"
-# i18n: engine-words
-SILENCING = {
-    "fail_node": "power cut",
-    "crash": "kubelet crashed",
-    "stop": "kubelet stopped",
-    "shutdown_node": "shut down",
-    "stop_machine": "machine stopped",
-    "delete_machine": "machine deleted",
-}
-"""The faults that stop a node's heartbeats, with their descriptions."""
+SILENCING = POWER_OFF | undone_by("start") | {"stop_machine", "delete_machine"}
+"""The faults that stop a node's heartbeats."""
 CONFESSIONS = ("node is shutting down", "container runtime is down")
 """The messages in which a kubelet itself reports why its node is not ready."""
 
@@ -43,7 +37,8 @@ def cause_graph(
     The result is a ``networkx.DiGraph`` of revisions with the attributes time (lab time, microseconds), actor, verb,
     key, kind, name, note and summary. Edges go from cause to effect. The search starts at the object's own writes and
     follows their causes back to external inputs. ``inputs`` is the cluster's journal, which links an unresponsive node
-    to the fault that caused it. A fault has no revision, so it gets a negative number in the graph.
+    to the fault that caused it. A fault has no revision, so it gets a negative number in the graph, and it
+    also has the attribute targets.
     """
     import networkx
 
@@ -126,6 +121,8 @@ def _blame(graph: networkx.DiGraph, number: int, node: str, faults: list[tuple[i
         return
     place, fault = known[-1]
     verb, target = fault.data["verb"], fault.data["targets"][0]
+    with using(ENGLISH):
+        summary = fault_label(verb, [target])
     graph.add_node(
         place,
         time=fault.time,
@@ -135,7 +132,8 @@ def _blame(graph: networkx.DiGraph, number: int, node: str, faults: list[tuple[i
         kind="Node",
         name=node,
         note=f"lab.faults.{verb}({target!r})",
-        summary=SILENCING[verb].replace("kubelet", target.partition("/")[0]),
+        summary=summary,
+        targets=[target],
         own=False,
     )
     graph.add_edge(place, number)

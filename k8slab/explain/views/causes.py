@@ -11,6 +11,7 @@ from typing import Any
 
 from k8slab.base.i18n import N_, _, ngettext, translate_engine
 from k8slab.base.sim.duration import format_duration
+from k8slab.engine.cluster.faults.wording import fault_label
 from k8slab.explain.analysis.write_reason import reason_text
 from k8slab.explain.views.diagnosis import CAUSE_CSS, cause_html
 from k8slab.explain.views.frame import columns, table
@@ -91,11 +92,17 @@ def step_of(revision: int, data: dict[str, Any], causes: tuple[int, ...]) -> Tim
         data["time"],
         data["actor"],
         title,
-        translate_engine(what),
+        _summary(data),
         reason_text(_why(data, what)),
         causes,
         own,
     )
+
+
+def _summary(data: dict[str, Any]) -> str:
+    if "targets" in data:
+        return fault_label(data["verb"], data["targets"])
+    return translate_engine(data.get("summary") or data["verb"])
 
 
 def _why(data: dict[str, Any], what: str) -> str:
@@ -109,10 +116,9 @@ def _rows(graph: Any) -> list[tuple[object, ...]]:
     for revision in _in_order(graph):
         data = graph.nodes[revision]
         because = ", ".join(map(_number, sorted(graph.predecessors(revision))))
-        what = data.get("summary") or data["verb"]
         name = f"{data['kind']}/{data['name']}"
         time, note = format_duration(data["time"]), data.get("note", "")
-        rows.append((time, _number(revision), data["actor"], name, translate_engine(what), reason_text(note), because))
+        rows.append((time, _number(revision), data["actor"], name, _summary(data), reason_text(note), because))
     return rows
 
 

@@ -167,7 +167,7 @@ def test_why_leads_a_silent_node_back_to_the_fault_and_the_last_heartbeat():
     assert newest.spec.nodeName == "worker-2"
     graph = lab.why(f"pod/{newest.metadata.name}").graph
     fault = next(number for number in graph if number < 0)
-    assert graph.nodes[fault]["summary"] == "power cut" and graph.nodes[fault]["name"] == "worker-1"
+    assert graph.nodes[fault]["summary"] == "power off worker-1" and graph.nodes[fault]["name"] == "worker-1"
     (silence,) = graph.successors(fault)
     assert "Ready True -> Unknown" in graph.nodes[silence]["summary"]
     kinds = {graph.nodes[cause]["kind"] for cause in graph.predecessors(silence)}

@@ -64,7 +64,7 @@ def test_faults_and_what_learners_brought_are_as_they_were():
     assert output(lab, "get configmap notes -o jsonpath={.data.work}") == "an hour of it"
     assert lab.at("31s").get("configmaps", "default", "notes") is not None
     assert [lab.at("1m").get("nodes", None, "worker-2").status.conditions[-1].status] == ["True"]
-    assert "power cut" in str(lab.why("node/worker-2"))
+    assert "power off worker-2" in str(lab.why("node/worker-2"))
     assert "shop:v2" in lab.images
     assert "queue" in repr(lab.metrics)
     lab.run("1m")
