@@ -5,8 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any
 
+from k8slab.engine.cluster.faults.fault_table import undone_by
 from k8slab.engine.cluster.faults.power import power_changes
 from k8slab.engine.kubelet.host.services import Service
+
+_STOPS = undone_by("start") | undone_by("resume")
 
 
 def record_stopped(cluster: Any, names: Iterable[str]) -> None:
@@ -34,8 +37,8 @@ def record_earlier_faults(cluster: Any) -> None:
     for entry in (one for one in cluster.told if one.kind == "fault"):
         verb, targets = entry.data["verb"], entry.data["targets"]
         changes = dict.fromkeys(log.stopped, False) if verb == "heal" else {}
-        if verb in ("crash", "stop", "start", "pause", "resume"):
-            changes[targets[0]] = verb not in ("start", "resume")
+        if verb in _STOPS or verb in ("start", "resume"):
+            changes[targets[0]] = verb in _STOPS
         elif verb in ("remove_manifest", "write_manifest"):
             own = targets[0], targets[1].removesuffix(".yaml")
             changes = {name: verb == "remove_manifest" for name, place in cluster.places.items() if place == own}

@@ -10,6 +10,7 @@ from collections.abc import Iterable, Iterator
 from typing import Any
 
 from k8slab.base.sim.duration import format_duration
+from k8slab.engine.cluster.faults.fault_table import undone_by
 from k8slab.engine.cluster.persistence.formats import FormatError
 from k8slab.engine.controllers.cloud.provider import RUNNING
 from k8slab.engine.network.links import pair
@@ -102,14 +103,8 @@ def _clock(record: Record, until: int, revision: int) -> Record:
 def _faults(records: list[Record], until: int) -> Record:
     """Return the faults that were active at ``until``, derived from the fault inputs."""
     found: dict[str, dict[str, None]] = {"failed": {}, "crashed": {}, "paused": {}}
-    begins = {
-        "fail_node": "failed",
-        "shutdown_node": "failed",
-        "crash": "crashed",
-        "stop": "crashed",
-        "pause": "paused",
-    }
     ends = {"recover_node": "failed", "start": "crashed", "resume": "paused"}
+    begins = {verb: name for end, name in ends.items() for verb in undone_by(end)}
     for verb, targets in _verbs(records, until):
         if verb == "heal":
             found = {name: {} for name in found}
