@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING
 
 from k8slab.base.sim.journal import Entry, Journal
 from k8slab.course.checks.prepared import new_inputs, prepare, since
+from k8slab.engine.cluster.faults.fault_table import inverse_calls
 from k8slab.errors import K8sLabError
 
 if TYPE_CHECKING:
@@ -21,21 +22,6 @@ if TYPE_CHECKING:
 
 #: The journal entry that the live view's Start button writes before restoring a static Pod.
 START_BUTTON = {"button": "Start"}
-
-#: For each fault that ``heal`` undoes: the verb that undoes it, and how many of the fault's targets that verb takes.
-_UNDO = {
-    **dict.fromkeys(("fail_node", "shutdown_node"), ("recover_node", 1)),
-    **dict.fromkeys(("crash", "stop"), ("start", 1)),
-    **dict.fromkeys(("cut_link", "slow_link", "lossy_link"), ("mend_link", 2)),
-    **dict.fromkeys(("slow_disk", "fill_disk", "wipe_disk"), ("mend_disk", 1)),
-    "pause": ("resume", 1),
-    "take_route": ("restore_route", 2),
-    "remove_plugin": ("restore_plugin", 1),
-    "close_port": ("open_port", 2),
-    "fail_probe": ("pass_probe", 2),
-    "stop_machine": ("start_machine", 1),
-    "fail_cloud": ("recover_cloud", 1),
-}
 
 _Fault = tuple[str, ...]
 
@@ -51,6 +37,9 @@ def without_shortcuts(scenario: str, journal: Journal) -> tuple[Journal, str]:
     if not done:
         return journal, ""
     prepared = journal.entries[: len(journal) - len(done)]
+    # Only the inverse of a partition depends on the other nodes, and finding them takes a lab.
+    has_partition = any(_fault(one)[0] == "partition" for one in journal)
+    nodes = prepare(scenario, journal.entries[0].data["seed"]).faults.targets("partition") if has_partition else []
     kept: list[Entry] = []
     used: dict[str, None] = {}
     for previous, entry in zip([done[0], *done], done, strict=False):
@@ -61,7 +50,7 @@ def without_shortcuts(scenario: str, journal: Journal) -> tuple[Journal, str]:
         used[name] = None
         verb, *targets = _fault(entry)
         if verb == "heal":
-            kept += _undo_own(kept, prepared, entry.time)
+            kept += _undo_own(kept, prepared, entry.time, nodes)
         elif verb == "write_manifest":
             # The Crash button removed the manifest that Start restores, so both are left out.
             kept = [one for one in kept if _fault(one) != ("remove_manifest", *targets[:2])]
@@ -121,16 +110,15 @@ def _shortcut(entry: Entry, previous: Entry, prepared: list[Entry]) -> str:
     return {"heal": "`lab.faults.heal()`", "restore_etcd": "`lab.etcd.restore()`"}.get(verb, "") if injected else ""
 
 
-def _undo_own(done: list[Entry], prepared: list[Entry], time: int) -> list[Entry]:
+def _undo_own(done: list[Entry], prepared: list[Entry], time: int, nodes: list[str]) -> list[Entry]:
     """Build the entries that undo the learner's own faults, and none of the scenario's."""
-    given = {_undo(one) for one in prepared}
-    own = dict.fromkeys(undo for undo in map(_undo, done) if undo and undo not in given)
+    given = set(_inverses(prepared, nodes))
+    own = dict.fromkeys(call for call in _inverses(done, nodes) if call not in given)
     return [Entry(time, "fault", {"verb": verb, "targets": targets}) for verb, *targets in own]
 
 
-def _undo(entry: Entry) -> _Fault:
-    verb, *targets = _fault(entry)
-    return (_UNDO[verb][0], *targets[: _UNDO[verb][1]]) if verb in _UNDO else ()
+def _inverses(entries: list[Entry], nodes: list[str]) -> list[_Fault]:
+    return [call for verb, *targets in map(_fault, entries) for call in inverse_calls(verb, targets, nodes)]
 
 
 def _fault(entry: Entry) -> _Fault:

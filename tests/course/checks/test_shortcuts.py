@@ -65,6 +65,16 @@ def test_other_shortcuts_are_named_and_left_out(name):
     assert again.images["shop:1.0"] == prepare(SCENARIO, 1).images["shop:1.0"]
 
 
+def test_heal_undoes_a_partition_and_a_cloud_quota_of_the_learner():
+    scenario = SCENARIO.replace("workers=2", "workers=2, cloud=True")
+    lab = prepare(scenario, 1)
+    lab.faults.partition("worker-2")
+    lab.cloud.quota("routes", 0)
+    lab.faults.heal()
+    cluster = judged(lab, scenario)[0].cluster
+    assert not cluster.cni.links.cut and not cluster.provider.quotas and cluster.cni.links.closed
+
+
 def test_heal_is_no_shortcut_if_the_scenario_injects_no_fault():
     scenario = "\n".join(line for line in SCENARIO.splitlines() if "lab.faults" not in line)
     lab = prepare(scenario, 1)
