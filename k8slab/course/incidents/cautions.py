@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 from k8slab.course.checks.task import Task, type_lines
 from k8slab.course.incidents.effects import Effect, written
 from k8slab.course.incidents.plan import ENTRY_NODE, Plan
+from k8slab.engine.cluster.faults.wording import fault_label
 from k8slab.errors import K8sLabError
 from k8slab.explain.analysis.behaviour.protections import ADMISSION_KINDS
 from k8slab.explain.analysis.behaviour.requests import stop_loads
@@ -51,7 +52,8 @@ def with_boot_cautions(lab: Lab, plan: Plan, effects: list[Effect]) -> list[Effe
     effects = list(effects)
     for node in (ENTRY_NODE, *plan.values["workers"].split()) if effects else ():
         for unit in _disabled_units(lab, node):
-            starts = [index for index, one in enumerate(effects) if f"started {unit} on {node}" in one.changes]
+            start = fault_label("start", [f"{unit}/{node}"])
+            starts = [index for index, one in enumerate(effects) if start in one.changes]
             index = starts[-1] if starts else -1
             caution = f"Caution: {unit} runs on {node}, but is disabled, so the node fails again after a reboot."
             effects[index] = effects[index]._replace(cautions=(*effects[index].cautions, caution))

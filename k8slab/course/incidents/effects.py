@@ -15,11 +15,11 @@ from k8slab.course.incidents.plan import Plan
 from k8slab.course.incidents.state import State
 from k8slab.engine.cluster.cluster import enter
 from k8slab.engine.cluster.faults.names import is_file_record
+from k8slab.engine.cluster.faults.wording import fault_label
 from k8slab.errors import K8sLabError
 from k8slab.explain.analysis.behaviour.differences import differences
 from k8slab.explain.analysis.behaviour.requests import stop_loads
 from k8slab.explain.analysis.forks import internal_fork
-from k8slab.explain.views.timeline_labels import fault_label
 from k8slab.kube.api.codec import encode_json
 
 if TYPE_CHECKING:
@@ -101,7 +101,8 @@ class _Meter:
         before = internal_fork(lab) if index in self._measured else None
         changes = [change for entry in action.entries for change in _replayed(lab, entry)]
         # `systemctl start` is journalled as a stop and a start, even if the service was not running.
-        changes = [one for one, later in pairwise([*changes, ""]) if later != one.replace("stopped", "started", 1)]
+        restarts = _restarts(action.entries)
+        changes = [one for one, later in pairwise([*changes, ""]) if (one, later) not in restarts]
         effect = Effect(action.entries[0].time, action.command, list(dict.fromkeys(changes)), UNMEASURED, "")
         if before is None:
             return effect
@@ -151,6 +152,12 @@ class _Meter:
         if without.works or (without.rate == 1 and not states[end].works):
             return None
         return HELPED, "This was not enough by itself, but your later changes fail without it."
+
+
+def _restarts(entries: list[Entry]) -> set[tuple[str, str]]:
+    """Return the labels of stopping and of starting each component that these entries start."""
+    started = [one.data["targets"] for one in entries if one.kind == "fault" and one.data["verb"] == "start"]
+    return {(fault_label("stop", targets), fault_label("start", targets)) for targets in started}
 
 
 def _judged(old: State, new: State, lost: int) -> tuple[str, str]:
@@ -282,19 +289,4 @@ def described(entry: Entry) -> str:
     """Describe a journal entry that changes a node or an image."""
     if entry.kind == "image":
         return f"changed the image {entry.data.get('name') or ', '.join(entry.data['names'])}"
-    verb, targets = entry.data["verb"], entry.data["targets"]
-    if verb in ("write_file", "write_manifest"):
-        return f"wrote {targets[1]} on {targets[0]}"
-    if verb in ("remove_file", "remove_manifest"):
-        return f"removed {targets[1]} on {targets[0]}"
-    if verb in ("start", "stop") and "/" in targets[0]:
-        service, node = targets[0].split("/", 1)
-        return f"started {service} on {node}" if verb == "start" else f"stopped {service} on {node}"
-    if verb == "order_runtime":
-        return f"ran `crictl {targets[1]}` on {targets[0]}"
-    if verb == "tell_etcd":
-        return "sent a write request to etcd"
-    if verb == "fill_disk":
-        return f"filled the database of etcd on {targets[0]}"
-    # Some faults carry a whole file or backup as an argument.
-    return fault_label(verb, targets)
+    return fault_label(entry.data["verb"], entry.data["targets"])
