@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Any
 
+from k8slab.engine.cluster.faults.fault_table import VERBS
 from k8slab.errors import K8sLabError
 from k8slab.explain.hints.fields import Fields, resource_of, versions_of
 from k8slab.kernel.cells import manifest_of
@@ -22,7 +23,6 @@ _COMMAND = re.compile(r"^\s*%{0,2}kubectl[ \t]+")
 _APPLY = re.compile(r"^\s*%%apply[ \t]+")
 #: An unfinished string as the first argument of a lab's method.
 _CALL = re.compile(r"\b(?P<lab>\w+)\.(?:faults\.)?(?P<method>\w+)\(\s*(?P<quote>[\"'])(?P<text>[^\"']*)$")
-_NODES = ("fail_node", "recover_node", "shutdown_node", "node")
 _OBJECTS = ("why", "get", "explain", "delete", "patch", "recovery")
 #: The fields that refer to an object, keyed by their own name or by the name of the field above `name`.
 _REFERENCES = {
@@ -90,10 +90,10 @@ def _in_call(line: str, offset: int, namespace: dict[str, Any]) -> Offer | None:
     lab = namespace.get(call["lab"]) if call else None
     if not isinstance(lab, Lab):
         return None
-    if call["method"] in _NODES:
+    if call["method"] == "node":
         candidates = list(lab.cluster.kubelets)
-    elif call["method"] == "crash":
-        candidates = list(lab.cluster.components)
+    elif call["method"] in VERBS:
+        candidates = lab.faults.targets(call["method"])
     elif call["method"] in _OBJECTS:
         command = f"get {call['text']}"
         candidates = complete_command(command, len(command), lab.session())

@@ -28,6 +28,7 @@ def cursor(text):
     ("cell", "written", "offered"),
     [
         ("lab.fail_node('wor|", "wor", ["worker-1", "worker-2"]),
+        ("lab.faults.pause('replicas|", "replicas", ["replicaset-controller"]),
         ('lab.why("node/con|', "node/con", ["node/control-plane-1"]),
         ("kubectl cordon worker|", "worker", ["worker-1", "worker-2"]),
         ("apiVersion: apps/v1\nkind: Dep|", "Dep", ["Deployment"]),
