@@ -10,7 +10,8 @@ import anywidget
 import ipywidgets
 import traitlets
 
-from k8slab.base.i18n import N_, _, pgettext, translate_engine
+from k8slab.base.i18n import ENGLISH, _, pgettext, translate_engine, using
+from k8slab.engine.cluster.faults.wording import menu_title
 from k8slab.engine.cluster.observation import observers_of
 from k8slab.errors import K8sLabError
 from k8slab.explain.views.frame import esc
@@ -35,6 +36,11 @@ RATE = 10
 LOAD = "-load"
 
 _ROW = {"width": "auto"}
+with using(ENGLISH):
+    _PALETTE = {
+        menu_title(verb): verb
+        for verb in ("fail_node", "shutdown_node", "recover_node", "crash", "start", "pause", "resume", "heal")
+    }
 
 
 class Styling(anywidget.AnyWidget):
@@ -241,21 +247,12 @@ class Sliders(Commands):
 class Palette(Commands):
     """A menu for choosing a fault and injecting it into the lab: ``lab.palette``."""
 
-    WORDS = {
-        N_("Cut a node's power"): "fail_node",
-        N_("Shut down a node"): "shutdown_node",
-        N_("Power a node on"): "recover_node",
-        N_("Crash a component"): "crash",
-        N_("Start a component"): "start",
-        N_("Pause a controller"): "pause",
-        N_("Resume a controller"): "resume",
-        N_("Undo all faults"): "heal",
-    }
+    #: The menu's verbs, by their English titles.
+    WORDS = dict(_PALETTE)
 
     def __init__(self, lab: Any, **traits: Any) -> None:
-        self.fault = ipywidgets.Dropdown(
-            options={_(text): verb for text, verb in self.WORDS.items()}, description=_("Fault"), layout=_ROW
-        )
+        options = {menu_title(verb) if text in _PALETTE else text: verb for text, verb in self.WORDS.items()}
+        self.fault = ipywidgets.Dropdown(options=options, description=_("Fault"), layout=_ROW)
         self.target = ipywidgets.Dropdown(description=_("Target"), layout=_ROW)
         self.do = ipywidgets.Button(description=_("Apply")).add_class("k8slab-primary")
         super().__init__(lab, _("Inject a fault"), [self.fault, self.target, self.do], **traits)

@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 
-from k8slab.base.i18n import _
-from k8slab.engine.cluster.faults.fault_table import Fault, Kind, Variant, fault_of
+from k8slab.base.i18n import _, pgettext
+from k8slab.engine.cluster.faults.fault_table import FAULTS, Fault, Kind, Variant, fault_of
 
 #: A longer value is shortened in the middle.
 MAX_VALUE = 100
+#: Chinese has spaces around a name, but none between its own words.
+_SPACE_IN_CHINESE = re.compile("(?<=[\u4e00-\u9fff]) (?=[\u4e00-\u9fff])")
 
 
 def fault_label(verb: str, targets: Sequence[str]) -> str:
@@ -39,6 +42,33 @@ def fault_sentence(verb: str, targets: Sequence[str]) -> str:
     """
     wording, values = _look_up(verb, targets)
     return _(wording.sentence).format_map(values)
+
+
+def menu_title(verb: str) -> str:
+    """Return the title of a fault of a node, component or controller in a menu, where the target is chosen later.
+
+    >>> menu_title("fail_node")
+    'Power off a node'
+    """
+    nouns = {
+        Kind.NODE: pgettext("target of a fault", "a node"),
+        Kind.COMPONENT: pgettext("target of a fault", "a component"),
+        Kind.CONTROLLER: pgettext("target of a fault", "a controller"),
+    }
+    return _respaced(fault_title(verb, [nouns[kind] for kind in FAULTS[verb].parameters.values()]))
+
+
+def button_title(verb: str) -> str:
+    """Return the title of a fault with one target, for a button that is beside that target.
+
+    >>> button_title("fail_node")
+    'Power off'
+    """
+    return _capitalized(_respaced(fault_label(verb, [])))
+
+
+def _respaced(text: str) -> str:
+    return _SPACE_IN_CHINESE.sub("", " ".join(text.split()))
 
 
 def _look_up(verb: str, targets: Sequence[str]) -> tuple[Fault | Variant, dict[str, str]]:
