@@ -8,6 +8,7 @@ from typing import Any
 import ipywidgets
 
 from k8slab.base.i18n import _, translate_engine
+from k8slab.engine.cluster.faults.wording import fault_title
 from k8slab.errors import K8sLabError
 from k8slab.explain.views.frame import esc
 from k8slab.explain.views.ring import ring_html
@@ -68,9 +69,9 @@ class RingPanel(Panel):
 
     def _of_member(self, seat: Any) -> list[Any]:
         if seat.role == "down":
-            return [self._button(_("Start {name}").format(name=seat.name), self.ring.start, seat.name)]
-        crash = self._button(_("Crash {name}").format(name=seat.name), self.ring.crash, seat.name)
-        return [self._button(_("Time out {name}").format(name=seat.name), self.ring.time_out, seat.name), crash]
+            return [self._button(fault_title("start", [seat.name]), self.ring.start, seat.name)]
+        crash = self._button(fault_title("crash", [seat.name]), self.ring.crash, seat.name)
+        return [self._button(fault_title("time_out", [seat.name]), self.ring.time_out, seat.name), crash]
 
     def _write(self) -> None:
         self.written += 1

@@ -12,6 +12,7 @@ from math import cos, dist, pi, sin
 from msgspec import Struct
 
 from k8slab.base.i18n import N_, _, pgettext, translate_engine
+from k8slab.engine.cluster.faults.wording import button_title, fault_title
 from k8slab.explain.views.frame import Svg, columns, esc, text_width
 from k8slab.explain.views.panel import bold, div, heading, legend, line, panel, span
 from k8slab.explain.views.theme import Theme
@@ -183,10 +184,7 @@ def _links(svg: Svg, places: dict[str, Point], cut: Sequence[tuple[str, str]], l
     for one, other in combinations(places, 2):
         broken = (one, other) in cut or (other, one) in cut
         fault = "mend_link" if broken else "cut_link"
-        title = (
-            _("Restore the link between {one} and {other}") if broken else _("Cut the link between {one} and {other}")
-        )
-        svg.open(*((title.format(one=one, other=other), f"{fault} {one} {other}") if live else ()))
+        svg.open(*((fault_title(fault, [one, other]), f"{fault} {one} {other}") if live else ()))
         svg.line(*places[one], *places[other], "vermillion" if broken else "faint", 2 if broken else 1, "3 6" * broken)
         if live:  # A wide transparent stroke makes the thin line easy to click.
             (x1, y1), (x2, y2) = places[one], places[other]
@@ -265,14 +263,10 @@ def _term(term: int) -> str:
 
 def _buttons(seat: Seat) -> list[str]:
     if seat.role != "down":
-        actions = {_("Time out"): f"time_out {seat.name}", _("Crash"): f"crash {seat.program}"}
+        targets = {"time_out": seat.name, "crash": seat.program}
     else:
-        actions = (
-            {_("Power on"): f"recover_node {seat.name}"}
-            if seat.is_off
-            else {pgettext("program", "Start"): f"start {seat.program}"}
-        )
-    return [_button(text, seat.name, act) for text, act in actions.items()]
+        targets = {"recover_node": seat.name} if seat.is_off else {"start": seat.program}
+    return [_button(button_title(verb), seat.name, f"{verb} {target}") for verb, target in targets.items()]
 
 
 def _button(text: str, target: str, act: str) -> str:

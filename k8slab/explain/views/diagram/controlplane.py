@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from typing import Any
 
-from k8slab.base.i18n import N_, _, pgettext
+from k8slab.base.i18n import N_, _
+from k8slab.engine.cluster.faults.wording import button_title
 from k8slab.explain.views.diagram.model import BAD, PLAIN, Box, Card, Diagram, Link, in_order
 from k8slab.explain.views.state import NODE_READY, is_ready, node_state, roles
 
@@ -108,7 +109,7 @@ def about_part(selected: str, name: str, down: bool, log: Sequence[str] = (), ha
         ],
         "conditions": [],
         "events": [],
-        "actions": [[verb, pgettext("program", "Start") if down else _("Crash"), call, not down]],
+        "actions": [[verb, button_title(verb), call, not down]],
     }
 
 
