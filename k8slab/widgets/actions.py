@@ -6,17 +6,21 @@ import shlex
 from typing import Any
 
 from k8slab.base.i18n import N_, _
+from k8slab.engine.cluster.faults.wording import fault_sentence
 from k8slab.errors import K8sLabError
 
 #: The verbs that ``lab.submit`` handles.
 LAB_VERBS = frozenset({"fail", "recover", "cordon", "uncordon", "drain", "delete", "step"})
 #: The components that run only as static Pods, and that are stopped by removing their manifest.
 STATIC = ("kube-apiserver", "etcd")
-_SAID = {
-    "fail": N_("{name} is powered off. The control plane will notice when it misses the node's heartbeats."),
-    "recover": N_("{name} is powered on and is booting."),
-    "crash": N_("{name} has stopped. The objects that it manages stay as they are."),
-    "start": N_("{name} is running again and catching up."),
+#: The faults that the board's buttons inject, by the action's verb.
+_FAULTS = {"fail": "fail_node", "recover": "recover_node", "crash": "crash", "start": "start"}
+#: What the user can expect after each of them.
+_OUTLOOK = {
+    "fail": N_("The control plane will notice when it misses the node's heartbeats."),
+    "recover": N_("It is booting."),
+    "crash": N_("The objects that it manages stay as they are."),
+    "start": N_("It is catching up."),
 }
 
 
@@ -26,11 +30,11 @@ def perform(lab: Any, verb: str, target: str, args: dict[str, Any]) -> str:
     Raises K8sLabError for an unknown verb, and passes on the lab's errors.
     """
     if verb in LAB_VERBS:
-        return lab.submit(verb, target, args) or (_(_SAID[verb]).format(name=target) if verb in _SAID else "")
+        return lab.submit(verb, target, args) or (_message(verb, target) if verb in _FAULTS else "")
     if verb in ("crash", "start"):
         name = target.removeprefix("component/")
         _switch(lab, name, verb == "start")
-        return _(_SAID[verb]).format(name=name)
+        return _message(verb, name)
     if verb == "probe":
         act = lab.faults.pass_probe if args.get("on") else lab.faults.fail_probe
         act(f"{args.get('namespace') or 'default'}/{target.removeprefix('pod/')}", str(args.get("kind")))
@@ -42,6 +46,10 @@ def perform(lab: Any, verb: str, target: str, args: dict[str, Any]) -> str:
         name, image = (shlex.quote(str(args.get(key) or "").strip()) for key in ("name", "image"))
         return _kubectl(lab, f"create deployment {name} --image={image} --replicas={int(args.get('replicas') or 1)}")
     raise K8sLabError(f"there is no action {verb!r}")
+
+
+def _message(verb: str, target: str) -> str:
+    return f"{fault_sentence(_FAULTS[verb], [target])} {_(_OUTLOOK[verb])}"
 
 
 def _kubectl(lab: Any, command: str, namespace: str = "") -> str:
