@@ -14,6 +14,7 @@ import msgspec
 from k8slab.base import package_data, textfile
 from k8slab.base.sim.clock import MINUTE, SECOND
 from k8slab.base.sim.duration import parse_duration
+from k8slab.engine.cluster.faults.fault_table import FAULTS, Kind
 from k8slab.engine.network.load_schedule import parse_schedule
 from k8slab.errors import K8sLabError
 from k8slab.kube.api import yaml_reader
@@ -35,7 +36,10 @@ PLACEHOLDERS = (
     *("target", "target_kind", "target_port", "target_replicas"),
 )
 #: The methods of ``lab.faults`` that an entry can call, with their arguments. A learner can undo each in the terminal.
-INJECTIONS = {"fill_disk": ("NODE",), "close_port": ("NODE", "PORT"), "remove_plugin": ("NODE",)}
+INJECTIONS = {
+    verb: tuple(name.upper() if kind is Kind.VALUE else "NODE" for name, kind in FAULTS[verb].parameters.items())
+    for verb in ("fill_disk", "close_port", "remove_plugin")
+}
 
 #: `{end}` belongs to JSONPath and `{print}` to awk. The shell and curl put `$` and `%` before their braces.
 _PLACEHOLDER = re.compile(r"(?<![$%])\{(?!end\}|print\})(\w+)\}")
