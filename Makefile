@@ -25,7 +25,7 @@ MEASURE = --costs=dist/costs.jsonl --timeout 900 $(TEST_OPTIONS)
 unexport PYTHONDONTWRITEBYTECODE
 FRONTEND := $(BIN)/python frontend/build.py --install-node
 # Installing builds the front end and copies the JupyterLab extension, so a change to it installs again.
-SOURCES := pyproject.toml constraints.txt k8slab/course/lessons/cell_roles.json k8slab/explain/views/theme.py frontend/package-lock.json $(wildcard frontend/src/*.* frontend/src/*/*.* frontend/src/*/*/*.* k8slab/widgets/static/*)
+SOURCES := pyproject.toml constraints.txt k8slab/course/lessons/cell_roles.json k8slab/explain/views/theme.py k8slab/engine/cluster/faults/fault_table.py frontend/package-lock.json $(wildcard frontend/src/*.* frontend/src/*/*.* frontend/src/*/*/*.* k8slab/widgets/static/*)
 
 .PHONY: lab demo docs reference pictures lite lite-serve frontend test-tools test integration tiers thorough quick oldest newest installations conformance upstream windows release bench bench-smallest lint lint-types lint-python lint-frontend format clean
 

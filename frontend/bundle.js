@@ -8,8 +8,8 @@ import { rspack } from "@rspack/core";
 const BUNDLES = resolve("../k8slab/widgets/bundles");
 const EXTENSION = resolve("../k8slab/kernel/settings/labextensions/k8slab");
 const manifest = JSON.parse(readFileSync("package.json", "utf8"));
-const { THEME_COLOURS } = process.env;
-if (!THEME_COLOURS) throw new Error("THEME_COLOURS is not set. Run `python frontend/build.py`.");
+const { THEME_COLOURS, FAULT_LABELS } = process.env;
+if (!THEME_COLOURS || !FAULT_LABELS) throw new Error("The constants are not set. Run `python frontend/build.py`.");
 
 /** @type {import("@rspack/core").Configuration} */
 const common = {
@@ -43,7 +43,7 @@ const widgets = {
     clean: true,
   },
   optimization: { splitChunks: false },
-  plugins: [new rspack.DefinePlugin({ THEME_COLOURS })],
+  plugins: [new rspack.DefinePlugin({ THEME_COLOURS, FAULT_LABELS })],
 };
 
 // JupyterLab provides these packages to its extensions, which must not bring a second copy.
@@ -57,7 +57,7 @@ const extension = {
   entry: {},
   output: { path: `${EXTENSION}/static`, filename: "[name].[contenthash].js", publicPath: "auto", clean: true },
   plugins: [
-    new rspack.DefinePlugin({ THEME_COLOURS }),
+    new rspack.DefinePlugin({ THEME_COLOURS, FAULT_LABELS }),
     new rspack.container.ModuleFederationPluginV1({
       name: "k8slab",
       library: { type: "var", name: ["_JUPYTERLAB", "k8slab"] },

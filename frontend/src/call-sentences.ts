@@ -1,5 +1,6 @@
 // What the calls of a lab do, as the sentences that lessons show in place of Python.
 
+import { faultTitle } from "./faults";
 import { _, N_, ngettext } from "./i18n";
 
 /** Patterns, whose groups fill the placeholders of their sentences. */
@@ -7,8 +8,6 @@ export type Sentences = [RegExp, string][];
 
 const CALLS: Sentences = [
   [/^run\("(?<duration>[^"]+)"\)$/, N_("Wait {duration}")],
-  [/^(faults\.)?fail_node\("(?<node>[\w.-]+)"\)$/, N_("Power off {node}")],
-  [/^(faults\.)?recover_node\("(?<node>[\w.-]+)"\)$/, N_("Power on {node}")],
   [/^browser\("(?<target>[^"]+)"\)$/, N_("Open {target} in the browser")],
   [/^packet\("(?<source>[^"]+)", "(?<target>[^"]+)"\)$/, N_("Trace a request from {source} to {target}")],
   [/^packet\("(?<source>[^"]+)", \w+_ip\)$/, N_("Trace a request from {source} to the remembered address")],
@@ -25,9 +24,11 @@ const CALLS: Sentences = [
   [/^why\("(?<target>[^"]+)"\)$/, N_("Show what led to {target}")],
   [/^explain\("(?<target>[^"]+)"\)$/, N_("Show how the scheduler placed {target}")],
   [/^install\("(?<name>[\w-]+)"(, echo=False)?\)$/, N_("Install {name}")],
-  [/^faults\.stop\("(?<name>[\w-]+)"\)$/, N_("Stop {name}")],
   [/^sweep\("""$/, N_("Run this script on a fork for each value:")],
 ];
+
+/** The faults that lessons show as sentences. The others stay code, because learners go on to write such calls. */
+const FAULT_CALL = /^(?:faults\.)?(?<verb>fail_node|recover_node|(?<=faults\.)stop)\("(?<target>[\w.-]+)"\)$/;
 
 const UNITS: Record<string, (count: number) => string> = {
   s: (count) => ngettext("{n} second", "{n} seconds", count),
@@ -50,4 +51,7 @@ export function sentence(table: Sentences, code: string): string | undefined {
 }
 
 /** Return the sentence of a call such as `run("10s")`, if it has one. */
-export const callSentence = (call: string) => sentence(CALLS, call);
+export function callSentence(call: string): string | undefined {
+  const fault = FAULT_CALL.exec(call)?.groups;
+  return fault ? faultTitle(fault.verb, fault.target) : sentence(CALLS, call);
+}

@@ -35,7 +35,7 @@ function fill(text: string, values: Values = {}): string {
   return text.replace(/\{(\w+)\}/g, (all, name) => (Object.hasOwn(values, name) ? String(values[name]) : all));
 }
 
-/** Translate a message, and fill its placeholders: `_("Fail {node}", { node })`. */
+/** Translate a message, and fill its placeholders: `_("Install {name}", { name })`. */
 export function _(message: string, values?: Values): string {
   return fill(lookUp(message) ?? message, values);
 }

@@ -116,8 +116,8 @@ def test_step_lets_time_pass(notebook, view):
 
 def test_a_node_fails_when_the_button_is_pressed_and_recovers(notebook, view, shot):
     pick(view, "worker-1")
-    view.get_by_role("button", name="Fail", exact=True).click()
-    view.get_by_role("button", name="Recover").wait_for()
+    view.get_by_role("button", name="Power off", exact=True).click()
+    view.get_by_role("button", name="Power on").wait_for()
     assert notebook.ask("list(lab.faults.failed_nodes)") == ["worker-1"]
     notebook.run("lab.run('60s')")
     notebook.page.wait_for_function(
@@ -126,8 +126,8 @@ def test_a_node_fails_when_the_button_is_pressed_and_recovers(notebook, view, sh
     notebook.run("lab.run('6m')")
     wait_for_counts(notebook, Running=6, Terminating=2)
     shot(view, "failed")
-    view.get_by_role("button", name="Recover").click()
-    view.get_by_role("button", name="Fail", exact=True).wait_for()
+    view.get_by_role("button", name="Power on").click()
+    view.get_by_role("button", name="Power off", exact=True).wait_for()
     notebook.run("lab.run('60s')")
     wait_for_counts(notebook, Running=6, Terminating=0)
     assert notebook.ask("list(lab.faults.failed_nodes)") == []

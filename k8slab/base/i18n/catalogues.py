@@ -16,6 +16,8 @@ from typing import Any
 
 #: The catalogue of the TypeScript and JavaScript sources.
 FRONTEND = "frontend.po"
+#: The catalogue of the table of faults, which both Python and the front end read.
+FAULTS = "library-faults.po"
 #: The catalogue of the texts that the simulation stores or raises.
 ENGINE = "engine.po"
 #: gettext's separator between a context and a message.
@@ -100,4 +102,9 @@ def library(code: str) -> Catalogue:
 @cache
 def frontend(code: str) -> Catalogue:
     """Return the translations of the front end's messages."""
-    return Catalogue(path for path in files(code) if path.name == FRONTEND)
+    return frontend_in(files(code))
+
+
+def frontend_in(paths: Iterable[Path]) -> Catalogue:
+    """Return the translations of the front end's messages, from all catalogues of a language."""
+    return Catalogue(sorted(path for path in paths if path.name in (FRONTEND, FAULTS)))

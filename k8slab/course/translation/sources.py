@@ -41,8 +41,13 @@ _PROSE_FIELDS = (
     *("symptom", "hints", "explanation", "consequence"),
 )
 _KEYWORDS: dict[str, Any] = {"_": None, "N_": None, "gettext": None, "ngettext": (1, 2), "pgettext": ((1, "c"), 2)}
-#: The packages whose messages go into each `library-NAME.po`. All others are in library.po.
-_LIBRARIES = {"course": ("course", "classroom/grader"), "views": ("explain/views",), "widgets": ("widgets",)}
+#: The packages or files whose messages go into each `library-NAME.po`. All others are in library.po.
+_LIBRARIES = {
+    "faults": ("engine/cluster/faults/fault_table.py",),
+    "course": ("course", "classroom/grader"),
+    "views": ("explain/views",),
+    "widgets": ("widgets",),
+}
 
 
 class Template(Catalog):

@@ -82,7 +82,7 @@ function sharedReason(replica, code) {
 const KEYS = [
   [_("1 to 9"), _("choose a view, in the order of the menu")], ["/", _("find a Pod or node")], ["Tab", _("move the focus to the picture")], [_("Arrows"), _("move between nodes and Pods")], ["Enter", _("select and show details")], ["Esc", _("deselect")],
   ["p", _("play or pause")], ["s", _("step one second")], [_("[ and ]"), _("go back or forward in time")], ["l", _("return to the present")],
-  ["f", _("fail or recover the node")], ["c", _("cordon or uncordon the node")], ["d", _("drain the node")], ["Delete", _("delete the Pod")], ["r, l", _("in Traffic: fail the readiness or liveness probe")], ["?", _("show this list")],
+  ["f", _("power the node off or on")], ["c", _("cordon or uncordon the node")], ["d", _("drain the node")], ["Delete", _("delete the Pod")], ["r, l", _("in Traffic: fail the readiness or liveness probe")], ["?", _("show this list")],
 ];
 
 export function helpDialog(close) {

@@ -1,6 +1,7 @@
 // The inspector: what is selected, what one can do with it, and what is known of it.
 
 import { isInputMethodKey } from "../../../frontend/src/terminal/input-method";
+import { buttonTitle, faultTitle } from "../../../frontend/src/faults";
 import { _, ngettext } from "../../../frontend/src/i18n";
 import { button, el, stateIcon } from "./elements.js";
 import { CORDONED, POWERED_OFF, READY } from "./replica.js";
@@ -127,9 +128,10 @@ export class Inspector {
     }
     if (thing.kind === "pod") return head.code ? [make("delete", _("Delete Pod"), "kubectl delete pod (Delete)", true), ...this.owner(card)] : [];
     const off = head.flags & POWERED_OFF;
+    const power = off ? "recover_node" : "fail_node";
     const cordoned = head.flags & CORDONED;
     return [
-      off ? make("recover", _("Recover"), _("Power the node on (f)")) : make("fail", _("Fail"), _("Power the node off (f)"), true),
+      make(off ? "recover" : "fail", buttonTitle(power), `${faultTitle(power, head.title)} (f)`, !off),
       cordoned ? make("uncordon", _("Uncordon"), "kubectl uncordon (c)") : make("cordon", _("Cordon"), _("kubectl cordon: no new Pods (c)")),
       make("drain", _("Drain"), _("kubectl drain: evict its Pods (d)")),
     ];

@@ -1,6 +1,7 @@
 """The table of faults: the parameters, the inverse, the label and the sentence of each one.
 
-All views and the front end word a fault from this table, through `wording.py`.
+All views and the front end word a fault from this table, through `wording.py` or `frontend/src/faults.ts`. The front
+end's build imports this module, so it needs only the standard library.
 """
 
 from __future__ import annotations
