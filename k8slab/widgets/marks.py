@@ -3,18 +3,17 @@
 from __future__ import annotations
 
 from collections import deque
-from collections.abc import Iterable
+from itertools import islice
 from typing import Any, NamedTuple
 
 from k8slab.base.i18n import N_, _
-from k8slab.base.sim.journal import Entry
-from k8slab.engine.cluster.faults.names import is_marked_fault
+from k8slab.base.sim.user_actions import Input, in_order
+from k8slab.explain.views.action_labels import is_fault, label_of, newest_marked
 from k8slab.explain.views.board.components import outage_of
-from k8slab.explain.views.timeline_labels import fault_label, request_label
 from k8slab.kube.etcd.renewal import is_renewal
 from k8slab.widgets.feed import EVENTS, MAX_PAST
 
-#: The maximum number of marks from the journal, and from Events. The newest are kept.
+#: The maximum number of marks from the user's actions, and from Events. The newest are kept.
 MOST = 200
 
 #: The labels of the Events that get a mark, by the kind of their object, their reason and the start of their message.
@@ -71,24 +70,11 @@ class Marks:
     def all(self) -> list[Mark]:
         """Return the marks in time order."""
         self.read_changes()
-        entries = [*self._lab.cluster.told, *self._lab.cluster.journal][-3 * MOST :]
-        inputs = input_marks(self._lab.cluster, entries)[-MOST:]
-        # The journal of an incident or an exam includes the cause, which a label or a tooltip would show.
+        inputs = [input_mark(one) for one in in_order(islice(newest_marked(self._lab.cluster), MOST))]
+        # The inputs of an incident or an exam include the cause, which a label or a tooltip would show.
         unnamed = [Mark(mark.time, "command", _("a command or a fault"), "") for mark in inputs]
         inputs = self._lab._help.advice(inputs, unnamed)
         return sorted([*inputs, *self._events, *outage_marks(self._lab)[-MOST:]], key=lambda mark: mark.time)
-
-
-def input_marks(cluster: Any, entries: Iterable[Entry]) -> list[Mark]:
-    """Return the marks of the commands and faults among a cluster's journal entries."""
-    named = (one for one in cluster.trace.log.inputs if one.command and one.entry)
-    commands = {_identity(one.entry): one.command.name for one in named}
-    return list(filter(None, (input_mark(entry, commands.get(_identity(entry), "")) for entry in entries)))
-
-
-def _identity(entry: Entry) -> tuple[int, str, str]:
-    """Return what tells a request apart. A fork has copies of the entries, so their identities would not."""
-    return entry.time, str(entry.data.get("resource")), entry.name
 
 
 def outage_marks(lab: Any, count: int | None = None) -> list[Mark]:
@@ -102,24 +88,9 @@ def outage_marks(lab: Any, count: int | None = None) -> list[Mark]:
     return marks
 
 
-def input_mark(entry: Entry, command: str = "") -> Mark | None:
-    """Return the mark of a journal entry, or None if it is neither a command nor a fault."""
-    data = entry.data
-    if is_marked_fault(entry):
-        text = fault_label(data["verb"], data["targets"])
-        return Mark(entry.time, "fault", text, text.replace(" node ", " "))
-    if entry.kind == "traffic":
-        text = _("stop traffic") if "stop" in data else _("start traffic")
-        return Mark(entry.time, "command", text, text)
-    if entry.kind != "request":
-        return None
-    resource = data.get("resource", "")
-    # Dry runs and reviews, such as `kubectl auth can-i`, change nothing.
-    if data.get("options", {}).get("dry_run") or (resource.endswith("reviews") and not entry.name):
-        return None
-    text = request_label(data, f"{resource}/{entry.name}".rstrip("/"), command)
-    label = request_label(data, "Pod" if resource == "pods" else entry.name or resource, command)
-    return Mark(entry.time, "command", text, label)
+def input_mark(one: Input) -> Mark:
+    """Return the mark of a command's change or of a fault."""
+    return Mark(one.time, "fault" if is_fault(one) else "command", *label_of(one))
 
 
 def event_mark(time: int, event: Any) -> Mark | None:

@@ -26,7 +26,7 @@ _PARTS = {USER: "you", FAULT: "", API_SERVER: "api", "etcd": "etcd", SCHEDULER: 
 #: What changes a container before its status says so.
 _UNREPORTED = ("start", "restart", "exit", "kill", "start-failed", "crash-back-off", "pull-back-off")
 #: What a component does on its own, without a request to the API server.
-_LOCAL = (*_UNREPORTED, "pull", "stop", "unhealthy", "metric", "traffic")
+_LOCAL = (*_UNREPORTED, "pull", "stop", "unhealthy", "metric", "traffic", "exec")
 
 
 def steps_data(cluster: Cluster, found: Walkthrough) -> dict[str, Any]:

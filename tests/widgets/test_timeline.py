@@ -6,8 +6,8 @@ from k8slab import K8sLabError, Lab
 from k8slab.base.i18n import using
 from k8slab.base.sim.clock import SECOND
 from k8slab.engine.cluster.faults.injection import VERBS
+from k8slab.engine.cluster.faults.wording import fault_label
 from k8slab.explain.views.charts.marks import marks_of
-from k8slab.explain.views.timeline_labels import fault_label
 from k8slab.widgets.feed import Feed
 from k8slab.widgets.marks import Marks
 from k8slab.widgets.protocol import POWERED_OFF

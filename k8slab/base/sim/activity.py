@@ -1,7 +1,7 @@
-"""The record of what components do besides writing: steps on a node, refusals and waits, and the inputs that start it.
+"""The record of what components do besides writing: steps on a node, refusals and waits.
 
 A walkthrough reads this record together with the history. Nothing in the simulation reads it, so it changes no history.
-It is not saved with a lab. A replay records it again, without refused requests and without the names of commands.
+It is not saved with a lab. A replay records it again, without refused requests.
 """
 
 from __future__ import annotations
@@ -11,13 +11,13 @@ from typing import Any, ClassVar, NamedTuple
 
 from msgspec import Struct
 
-from k8slab.base.sim.journal import Entry
+from k8slab.base.sim.user_actions import Command, Input  # noqa: F401 (a lab that 1.3.0 pickled names them here)
 
 ACTION, REFUSAL, WAIT = "action", "refusal", "wait"
 #: The kind of the record with which a wait ends before its timer does.
 END = "end"
-#: The numbers of records and of inputs that are kept. Older ones are dropped.
-MAX_ACTIVITIES, MAX_INPUTS = 20_000, 2_000
+#: The number of records that are kept. Older ones are dropped.
+MAX_ACTIVITIES = 20_000
 
 #: An object's kind, namespace and name.
 Subject = tuple[str, str, str]
@@ -54,36 +54,6 @@ class Activity(Struct, frozen=True, gc=False):
         return self.what, self.subject, self.details.get("container", "")
 
 
-class Command:
-    """One run of a command, such as ``kubectl drain``. All its requests refer to this same object.
-
-    Its name has no arguments, because they may contain confidential values.
-    """
-
-    def __init__(self, name: str) -> None:
-        self.name = name
-
-
-class Input(Struct, frozen=True):
-    """An input from outside that changed something or was refused.
-
-    Attributes:
-        revision, last: the newest write before it, and after it.
-        number: the number of activities that had been recorded before it.
-        entry: its journal entry, or None for a request that the journal does not keep.
-        actor, command: the user who sent a request, and the command if it is known.
-    """
-
-    unchanging: ClassVar[bool] = True
-    time: int
-    revision: int
-    last: int
-    number: int
-    entry: Entry | None
-    actor: str = ""
-    command: Command | None = None
-
-
 class Sizes(NamedTuple):
     """The numbers of activities, stops and outages in an `ActivityLog`."""
 
@@ -93,7 +63,7 @@ class Sizes(NamedTuple):
 
 
 class ActivityLog:
-    """The newest activities and inputs of a cluster.
+    """The newest activities of a cluster.
 
     Attributes:
         count: the number of activities so far, with those that were dropped.
@@ -105,7 +75,6 @@ class ActivityLog:
 
     def __init__(self) -> None:
         self.activities: deque[Activity] = deque(maxlen=MAX_ACTIVITIES)
-        self.inputs: deque[Input] = deque(maxlen=MAX_INPUTS)
         self.count = 0
         self.waits: dict[WaitKey, Activity] = {}
         self.outages: list[tuple[int, str]] = []

@@ -2,6 +2,7 @@
 
 External requests (notebook cells, widgets, HTTP), faults and time advances enter here. Components inside the cluster
 call the API server directly. Replaying the journal on a cluster with the same setup reproduces its history.
+Beside the journal, the gate records the command, click or call that each input belongs to (`sim.user_actions`).
 """
 
 from __future__ import annotations
@@ -17,11 +18,12 @@ from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar, cast
 import msgspec
 
 from k8slab.base.lazy import lazy_imports
-from k8slab.base.sim.activity import Input
 from k8slab.base.sim.causes import Trace
 from k8slab.base.sim.clock import SECOND, Clock
 from k8slab.base.sim.gc_tuning import seldom
 from k8slab.base.sim.journal import Entry, Journal
+from k8slab.base.sim.user_actions import ActionLog, Input, Origin, TypedCommand, UserAction
+from k8slab.engine.cluster.entry_effects import changes_by_itself, name_of, without_commands
 from k8slab.engine.cluster.standins.stored_kinds import with_warning
 from k8slab.errors import K8sLabError
 from k8slab.kube.api.codec import to_dict
@@ -122,6 +124,7 @@ class Gate:
 
     def __init__(self, clock: Clock, server: APIServer, journal: Journal, trace: Trace) -> None:
         self.clock, self.server, self.journal, self.trace = clock, server, journal, trace
+        self.actions = ActionLog()
         self._accounted = (clock.now, clock.fired)
         self.way: Any = server
         self._is_advancing = False
@@ -134,11 +137,32 @@ class Gate:
 
     def __setstate__(self, state: dict[str, Any]) -> None:
         self.__dict__.update(state)
+        if "actions" not in state:  # Release 1.3.0 pickled this lab.
+            self.actions = ActionLog(without_commands(self.journal.entries))
         self._get_lock()
 
     def _get_lock(self) -> None:
         self.lock = threading.RLock()
         _GATES[id(self)] = self
+
+    def new_action(self, origin: Origin, name: str = "", command: TypedCommand | None = None) -> UserAction:
+        """Return the record of an action that begins now. It joins `actions` with its first input."""
+        now, position, thread = self.clock.now, len(self.journal), threading.get_ident()
+        return UserAction(origin, now, position, name, command, self.actions.sessions, thread)
+
+    @contextlib.contextmanager
+    def action(self, origin: Origin, name: str = "", command: TypedCommand | None = None) -> Iterator[UserAction]:
+        """Record this thread's inputs in the block as one action, unless they are part of a running one."""
+        if running := self.actions.current:
+            yield running
+            return
+        action = self.new_action(origin, name, command)
+        try:
+            with self.actions.performing(action):
+                yield action
+        finally:
+            with self.lock:
+                self.actions.finish(action)
 
     def handle(self, request: Request, waited: bool = False) -> Response:
         """Pass an external request to the API server. A replayed request has already ``waited`` for the disk."""
@@ -146,7 +170,7 @@ class Gate:
             if self.server.is_passing:
                 self._await_store()
             if request.verb in READ_VERBS and not self._has_side_effects(request):
-                response = self._pass(request, None)
+                response = self._pass(request, self._new_input(None))
                 if response.code == 403:
                     self._note_refusal(dump_request(request))
                 return response
@@ -155,8 +179,8 @@ class Gate:
             plain = dump_request(request)
             # Use the journalled form of the body, so that a replay decodes exactly the same data.
             request = msgspec.structs.replace(request, body=plain.get("body"))
-            self.record("request", plain)
-            return with_warning(request, self._pass_journalled(request, plain))
+            entry = self._journal("request", plain)
+            return with_warning(request, self._pass_journalled(request, self._new_input(entry)))
 
     def _has_side_effects(self, request: Request) -> bool:
         """Return whether a GET request reaches a program: in a container, or an admission webhook."""
@@ -195,34 +219,37 @@ class Gate:
     def _has_store(self) -> bool:
         return not self.server.is_passing
 
-    def _pass(self, request: Request, entry: Entry | None) -> Response:
-        """Send a request, and record it as an input if it changed something or was refused."""
+    def _pass(self, request: Request, one: Input) -> Response:
+        """Send a request, and note in its input what became of it. A refused read joins the running action."""
         trace = self.trace
-        time, revision, number = self.clock.now, trace.revision, trace.log.count
         if self.server.store.numbering is not None:
             request = request.replace(outside=True)
         with trace.acting(request.user.name, note=request.user_agent):
             way = self.way if not request.server else self.way.to(request.server)
             response: Response = way.handle(request)
-            is_refused = _is_refused(request, response)
+            one.is_refused = _is_refused(request, response)
             # The API server has recorded most refusals itself, but none while it is down.
-            if is_refused and trace.log.count == number:
+            if one.is_refused and trace.log.count == one.number:
                 note_refusal(self.server, request, response.code, response.body)
-        if is_refused or (entry is not None and trace.revision != revision):
-            trace.log.inputs.append(
-                Input(time, revision, trace.revision, number, entry, request.user.name, request.command)
-            )
+        one.actor, one.command, one.last = request.user.name, request.command, trace.revision
+        if request.command and (action := self.actions.current) and not action.name.startswith("kubectl "):
+            action.name = request.command.name
+        if one.entry is None and one.is_refused:
+            self._add_input(one)
         return response
 
-    def _pass_journalled(self, request: Request, plain: dict[str, Any]) -> Response:
+    def _pass_journalled(self, request: Request, one: Input) -> Response:
         """Send a journalled request, and remove it from the journal if it was rejected without side effects."""
-        server, refused = self.server, False
+        assert one.entry is not None
+        server, plain, refused = self.server, one.entry.data, False
         before = self._side_effect_counters()
         # Saving a stream's state is slow, and only a Service draws from the allocators' streams.
         server.streams.mark(*(("clusterip", "nodeport") if request.resource == "services" else ()))
         try:
-            response = self._pass(request, self.journal.entries[-1])
+            response = self._pass(request, one)
             refused = not response.is_success and not _is_proxied_to_pod(request)
+            sends_data = _is_proxied_to_pod(request) and request.verb not in READ_VERBS
+            one.is_changed = not one.is_refused and (one.last != one.revision or sends_data)
         except Exception:
             refused = True
             raise
@@ -231,6 +258,12 @@ class Gate:
             server.streams.rewind(refused, but="audit")
             if refused:
                 self.journal.entries.pop()
+                one.entry = None
+            if not refused or one.is_refused:
+                self._add_input(one)
+        if request.resource == "pods" and request.subresource in SESSIONS and response.is_success:
+            self.actions.note_session(response.body.number)
+            one.is_changed |= response.body.has_changed
         if refused and server.running:
             self._note_refusal(plain)
         return response
@@ -264,13 +297,29 @@ class Gate:
             self.observers.require_writable()
 
     def record(self, kind: str, data: dict[str, Any]) -> None:
+        """Journal an input that is not a request, and add it to the running action."""
+        entry = self._journal(kind, data)
+        one = self._new_input(entry)
+        one.is_changed = changes_by_itself(entry)
+        self._add_input(one)
+
+    def _journal(self, kind: str, data: dict[str, Any]) -> Entry:
         """Journal an input, preceded by the time that has passed since the last entry."""
         self.require_writable()
         self.account()
         self.journal.append(self.clock.now, kind, data)
-        if kind in ("fault", "metric", "traffic"):
-            trace, entry = self.trace, self.journal.entries[-1]
-            trace.log.inputs.append(Input(entry.time, trace.revision, trace.revision, trace.log.count, entry))
+        return self.journal.entries[-1]
+
+    def _new_input(self, entry: Entry | None) -> Input:
+        """Return the input for the journal's newest entry, or for a request that is not journalled."""
+        revision, position = self.trace.revision, len(self.journal) - (entry is not None)
+        return Input(self.clock.now, revision, revision, self.trace.log.count, entry, position=position)
+
+    def _add_input(self, one: Input) -> None:
+        """Add an input to the running action. Without one, the input is a call of its own."""
+        with self.action(Origin.CALL, name_of(one)) as action:
+            action.position = min(action.position, one.position)
+            self.actions.add_input(action, one)
 
     def account(self) -> None:
         """Journal the time that has passed since the last entry, and apply the renewals that are due.

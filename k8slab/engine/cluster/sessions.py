@@ -55,6 +55,7 @@ class Sessions:
         self._count += 1
         session.number, session.inlet = self._count, self.send
         self._sessions[session.number] = session
+        session.on_change = self._note_change
         return session
 
     def ask(self, forward: Any, request: HTTPRequest) -> Answer:
@@ -107,6 +108,8 @@ class Sessions:
             if session is None or session.status is not None:
                 return
             gate.record("stream", data)
+            if data["action"] in ("input", "screen"):
+                gate.actions.note_session(session.number)
             with gate.trace.acting("client", note=f"session {session.number}"):
                 self._act(session, data["action"], data["values"])
 
@@ -146,6 +149,10 @@ class Sessions:
 
     def _forget_ended(self) -> None:
         self._sessions = {number: each for number, each in self._sessions.items() if each.status is None}
+        self._cluster.gate.actions.keep_sessions(self._sessions)
+
+    def _note_change(self, number: int) -> None:
+        self._cluster.gate.actions.note_session_change(number)
 
 
 def _dump(request: HTTPRequest) -> list[Any]:

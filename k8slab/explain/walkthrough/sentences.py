@@ -15,6 +15,7 @@ SENTENCES: dict[str, tuple[str, str]] = {
     # Inputs
     "metric": (N_("You change a metric."), ""),
     "traffic": (N_("You change the load."), ""),
+    "exec": (N_("You run a command in a container."), ""),
     # Writes
     "create": (N_("{actor} creates {objects}."), ""),
     "update": (N_("{actor} changes {objects}: {change}."), ""),

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, NamedTuple
 
-from k8slab.base.sim.activity import Input
-from k8slab.engine.cluster.faults.names import is_marked_fault
+from k8slab.base.sim.user_actions import Input
 
 if TYPE_CHECKING:
     from k8slab.engine.cluster.cluster import Cluster
@@ -38,7 +37,7 @@ def span_of(cluster: Cluster, since: int | None, until: int | None, skipped: int
     end = cluster.clock.now if until is None else until
     last = cluster.store.revision if until is None else cluster.history.revision_at(until)
     log = cluster.trace.log
-    inputs = (one for one in log.inputs if (since or 0) <= one.time <= end and one.number >= skipped)
+    inputs = (one for one in cluster.gate.actions.inputs() if (since or 0) <= one.time <= end and one.number >= skipped)
     commands = _commands([one for one in inputs if _counts(cluster, one)])
     if since is None:
         if not commands:
@@ -54,13 +53,18 @@ def span_of(cluster: Cluster, since: int | None, until: int | None, skipped: int
 
 
 def _counts(cluster: Cluster, one: Input) -> bool:
-    """Return whether components may react to an input."""
-    if one.entry is None or one.entry.kind == "request":
-        return True
-    if one.entry.kind != "fault":
+    """Return whether components may react to an input. A lab that was stored without its actions has no revisions."""
+    if one.is_refused:
+        # A replay does not repeat a refused request, so it has no record of the refusal to explain.
+        return one.revision > 0
+    if not one.is_changed or one.entry is None or not one.revision:
+        return False
+    kind, data = one.entry.kind, one.entry.data
+    if kind == "fault":
+        return not (data["verb"].endswith("_file") and data["targets"][1].startswith(_USER_FILES))
+    if kind in ("metric", "traffic"):
         return bool(cluster.server.peek_all("horizontalpodautoscalers", group="autoscaling", version="v2"))
-    verb, targets = one.entry.data["verb"], one.entry.data["targets"]
-    return is_marked_fault(one.entry) and not (verb.endswith("_file") and targets[1].startswith(_USER_FILES))
+    return kind == "request" or "session" in data
 
 
 def _commands(inputs: list[Input]) -> list[list[Input]]:

@@ -8,9 +8,11 @@ from itertools import islice
 from operator import itemgetter
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from k8slab.base.sim.activity import ACTION, END, REFUSAL, WAIT, Activity, Input, Subject, WaitKey, subject_of
+from k8slab.base.sim.activity import ACTION, END, REFUSAL, WAIT, Activity, Subject, WaitKey, subject_of
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.not_simulated import EVENT_REASON
+from k8slab.base.sim.user_actions import Input
+from k8slab.engine.cluster.gate import SESSIONS
 from k8slab.engine.cluster.history import Change
 from k8slab.explain.walkthrough.model import API_SERVER, FAULT, USER, Occurrence
 from k8slab.explain.walkthrough.span import Span
@@ -108,7 +110,11 @@ class Timeline:
     def _take_input(self, numbered: tuple[int, Input]) -> None:
         self._command, self._input = numbered
         entry, revision = self._input.entry, self._input.revision
-        if entry is not None and entry.kind != "request":
+        if entry is None or self._input.is_refused:
+            return
+        if entry.kind == "stream" or entry.data.get("subresource") in SESSIONS:
+            self._add(Occurrence(entry.time, ACTION, USER, "exec", ("", "", ""), revision, {}, ""))
+        elif entry.kind != "request":
             # Each fault gets its own entry.
             actor, variant = FAULT if entry.kind == "fault" else USER, str(len(self.occurrences))
             self._add(Occurrence(entry.time, ACTION, actor, entry.kind, ("", "", ""), revision, entry.data, variant))

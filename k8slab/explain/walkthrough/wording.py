@@ -98,7 +98,7 @@ class Wording:
         """Return why occurrences happened, without the time that is left of a wait."""
         first = group[0]
         if first.actor == FAULT or first.actor == USER:
-            is_request = first.what not in ("fault", "metric", "traffic")
+            is_request = first.what not in ("fault", "metric", "traffic", "exec")
             return _("you asked for it, and the API server stores the change in etcd") if is_request else ""
         if (first.actor, first.what) == (SCHEDULER, "bind"):
             return self._decision(first)

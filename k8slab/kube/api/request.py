@@ -130,7 +130,7 @@ class Request(Struct, frozen=True, kw_only=True):
     note: Any = None
     """The request's audit record, if the HTTP front end has started one (`apiserver.audit`)."""
     command: Any = None
-    """The run of a command that sent the request (`sim.activity.Command`), if the client tells it."""
+    """The run of a command that sent the request (`sim.user_actions.Command`), if the client tells it."""
 
     def replace(self, **changes: Any) -> Request:
         """Return a copy with some fields changed."""

@@ -11,13 +11,14 @@ from typing import TYPE_CHECKING, NamedTuple
 from k8slab.base.i18n import _, ngettext
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.duration import format_duration
+from k8slab.base.sim.user_actions import in_order
 from k8slab.explain.analysis.secret_masking import MASK
+from k8slab.explain.views.action_labels import label_of, newest_marked
 from k8slab.notebook.export.arguments import public_command
 from k8slab.notebook.export.commands import output_within, public_output
 from k8slab.notebook.export.masking import ReplayMask, Sources
-from k8slab.notebook.export.moment import Moment, inputs_of
+from k8slab.notebook.export.moment import Moment
 from k8slab.notebook.export.options import ExportError
-from k8slab.widgets.marks import input_mark
 
 if TYPE_CHECKING:
     from k8slab.notebook.export.parts import Lab
@@ -68,11 +69,10 @@ class CommandLog:
         """Yield the inputs that belong to no command, each with its position in the journal."""
         cluster = self._lab.cluster
         owned = {position for command in self._lab._command_history for position in command.inputs}
-        for position, entry in enumerate(inputs_of(cluster), -len(cluster.told)):
-            if position in owned or not start.time <= entry.time <= self._end.time:
-                continue
-            if (mark := input_mark(entry)) and self._mask.scope.includes_input(entry):
-                yield position, LogEntry(entry.time, sentence=self._mask.text(mark.text))
+        for one in in_order(newest_marked(cluster)):
+            is_shown = one.position not in owned and start.time <= one.time <= self._end.time
+            if is_shown and self._mask.scope.includes_input(one.entry):
+                yield one.position, LogEntry(one.time, sentence=self._mask.text(label_of(one).text))
 
     def _commands(self, start: Moment) -> Iterator[tuple[float, LogEntry]]:
         for one in self._lab._command_history:

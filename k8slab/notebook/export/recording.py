@@ -9,13 +9,15 @@ from itertools import chain
 from typing import TYPE_CHECKING, Any
 
 from k8slab.base.sim.clock import MILLISECOND, SECOND
+from k8slab.base.sim.user_actions import Input, in_order
+from k8slab.explain.views.action_labels import newest_marked
 from k8slab.notebook.export.causes import recorded_causes
 from k8slab.notebook.export.frames import NamespaceFilter, RecordedFeed
 from k8slab.notebook.export.moment import Moment, changes_between, inputs_of
 from k8slab.notebook.export.objects import ObjectHistory
 from k8slab.notebook.export.options import ExportError
 from k8slab.widgets.encoder import EVENTS, event_row
-from k8slab.widgets.marks import Mark, event_mark, input_marks, outage_marks
+from k8slab.widgets.marks import Mark, event_mark, input_mark, outage_marks
 
 if TYPE_CHECKING:
     from k8slab.kube.etcd.store import Event
@@ -40,6 +42,7 @@ class Recorder:
         self._lab, self._cluster = lab, lab.cluster
         self._start = self._end = start
         self._inputs = inputs_of(lab.cluster)
+        self._marked = in_order(newest_marked(lab.cluster))
         shown = NamespaceFilter(mask.scope.namespace, mask.typed)
         self._feed = RecordedFeed(lab.cluster, mask.scope.namespace, lab._help.shows_causes, shown)
         self.mask = mask
@@ -69,7 +72,8 @@ class Recorder:
         """Return the first part, which has the cluster's state at the start."""
         earlier = self._inputs[: self._start.inputs]
         self._objects.begin(self._start)
-        marks = self._marks([entry for entry in earlier if entry.time == self._start.time], [])
+        own = [one for one in self._marked if one.time == self._start.time and self._precedes(one, self._start)]
+        marks = self._marks(own, [])
         return self._part(self._feed.begin(self._start, earlier), [], marks)
 
     def advance(self, end: Moment) -> Part:
@@ -81,7 +85,8 @@ class Recorder:
         # The next slide's outage may begin at the very instant at which this one ends.
         known = outage_marks(self._lab, end.records.outages if end.records else None)
         outages = [mark for mark in known if self._end.time <= mark.time <= end.time]
-        marks = sorted([*self._marks(inputs, events), *outages], key=lambda mark: mark.time)
+        own = [one for one in self._marked if self._precedes(one, end) and not self._precedes(one, self._end)]
+        marks = sorted([*self._marks(own, events), *outages], key=lambda mark: mark.time)
         self._end = end
         return self._part(self._feed.advance(changes, inputs, end), events, marks)
 
@@ -106,13 +111,15 @@ class Recorder:
             if self.mask.scope.includes_event(event)
         ]
 
-    def _marks(self, inputs: Iterable[Any], events: Iterable[tuple[int, Any]]) -> list[Mark]:
+    def _precedes(self, one: Input, moment: Moment) -> bool:
+        """Return whether an input came before a moment. One from before the lab was opened has only its time."""
+        return one.time <= moment.time if one.position < 0 else len(self._cluster.told) + one.position < moment.inputs
+
+    def _marks(self, inputs: list[Input], events: Iterable[tuple[int, Any]]) -> list[Mark]:
         # The inputs of an incident or an exam include the cause, and a file cannot hide a tooltip.
-        shown = filter(self.mask.scope.includes_input, self._lab._help.advice(inputs, []))
-        marks = [
-            mark._replace(text=self.mask.text(mark.text), label=self.mask.text(mark.label))
-            for mark in input_marks(self._cluster, shown)
-        ]
+        allowed = self._lab._help.advice(inputs, [])
+        shown = (input_mark(one) for one in allowed if self.mask.scope.includes_input(one.entry))
+        marks = [mark._replace(text=self.mask.text(mark.text), label=self.mask.text(mark.label)) for mark in shown]
         marks += filter(None, (event_mark(time, event) for time, event in events))
         return sorted(marks, key=lambda mark: mark.time)
 

@@ -8,8 +8,8 @@ from typing import Any
 from k8slab.base.kubernetes_version import GIT_VERSION
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim import request_log
-from k8slab.base.sim.activity import Command
 from k8slab.base.sim.not_simulated import not_simulated
+from k8slab.base.sim.user_actions import Command
 from k8slab.errors import ApiError, ConnectionRefused
 from k8slab.kube.api.kinds import SERVER_VERSION
 from k8slab.kube.api.request import KNOCK, STRATEGIC_MERGE_PATCH, Options, Preconditions, Request, UserInfo

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from k8slab.base.lazy import lazy_imports
-from k8slab.base.sim import activity
+from k8slab.base.sim import user_actions
 from k8slab.base.sim.timestamps import parse_rfc3339
 from k8slab.kube.api.request import MERGE_PATCH, UserInfo
 from k8slab.programs.kubectl.access import Access
@@ -40,7 +40,7 @@ class Invocation:
         self.place = place(session, parsed.flags.get("kubeconfig") or "")
         way = self._way()
         self.access = Access(session.client, way.user, self.warn, self._impersonated())
-        self.access.command = activity.Command(parsed.path)
+        self.access.command = user_actions.Command(parsed.path)
         self.access.server = way.server or getattr(session, "server", "")
         self.address = way.address
         self.access.obstacle, self.access.refusal = way.obstacle, way.refusal

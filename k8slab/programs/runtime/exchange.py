@@ -20,6 +20,8 @@ REFUSED, NO_NAME, NO_ANSWER, OTHER, UNTRUSTED, OUTDATED, EMPTY = 0, -1, -2, -3, 
 """Special status codes, in order: connection refused, unknown host, timeout, wrong protocol, untrusted certificate,
 client's TLS version too old, and connection closed without a response.
 """
+READ_METHODS = ("GET", "HEAD", "OPTIONS")
+"""The HTTP methods that change nothing."""
 TWO = ":status"
 """The header that only HTTP/2 responses have."""
 CHANGING = "changing"

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any, Generic, Protocol, TypeVar
 
 from msgspec import Struct
 
-from k8slab.programs.runtime.exchange import Answer, HTTPRequest
+from k8slab.programs.runtime.exchange import READ_METHODS, Answer, HTTPRequest
 
 if TYPE_CHECKING:
     from k8slab.programs.runtime.resolver import Lookup  # noqa: F401 (named in a quoted base class)
@@ -217,3 +217,16 @@ class WithEtcFiles(Query[T], frozen=True):
 
     files: Mapping[str, str]
     query: HostQuery[T]
+
+
+def may_change(query: Query[Any]) -> bool:
+    """Return whether a query can change something. Every request to a database can, because its body is not read."""
+    while isinstance(query, FromProcess | WithEtcFiles):
+        query = query.query
+    if isinstance(query, Exchange):
+        request = query.request
+        is_lookup = request.protocol in ("dns", "dns-tcp", "tls")
+        return not is_lookup and (request.protocol != "http" or request.method not in READ_METHODS)
+    if isinstance(query, Sysctl):
+        return query.text is not None
+    return isinstance(query, SendLoad | SendSignal | WriteRootFile)

@@ -9,8 +9,8 @@ from k8slab.base.i18n import N_, _
 from k8slab.base.sim.journal import Entry
 from k8slab.course.lessons.checkpoints.own_files import is_own_file
 from k8slab.engine.cluster.faults.names import is_attribute_change, is_file_record
+from k8slab.engine.cluster.faults.wording import fault_label
 from k8slab.engine.cluster.sessions import BROWSED, FORWARDED
-from k8slab.explain.views.timeline_labels import fault_label
 
 MAX_NAMED = 4
 _CHANGED = N_("changed {target}")

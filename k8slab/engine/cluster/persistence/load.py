@@ -16,8 +16,10 @@ from k8slab.base.kubernetes_version import stored_version
 from k8slab.base.pki import ecdsa, rsa
 from k8slab.base.pki.x509 import Authority
 from k8slab.base.sim.journal import Entry, Journal
+from k8slab.base.sim.user_actions import ActionLog
 from k8slab.engine.cluster.cluster import Cluster, enter
 from k8slab.engine.cluster.controlplane import audit_log
+from k8slab.engine.cluster.entry_effects import without_commands
 from k8slab.engine.cluster.extensions.components import Library
 from k8slab.engine.cluster.persistence.encoding import encode_record
 from k8slab.engine.cluster.persistence.formats import FormatError
@@ -111,6 +113,7 @@ class Past:
             server.tokens.resume(rsa.PrivateKey(*(int(prime, 16) for prime in keys["tokens"])), keys["signed"])
         cluster.extensions.library = self.library
         cluster.told = [Entry(one["time"], one["input"], one["data"]) for one in self._of("input")]
+        cluster.gate.actions = ActionLog(without_commands(cluster.told, -len(cluster.told)))
         with unrecorded(cluster):
             for entry in cluster.told:
                 if entry.kind in ("image", "metric"):
@@ -241,12 +244,12 @@ def _wake(cluster: Cluster, component: Any) -> None:
 def unrecorded(cluster: Cluster) -> Iterator[None]:
     """Suspend journaling within the block, for inputs that are already recorded."""
     gate = cluster.gate
-    journal, accounted = gate.journal, gate._accounted
-    gate.journal = Journal()
+    kept = gate.journal, gate.actions, gate._accounted
+    gate.journal, gate.actions = Journal(), ActionLog()
     try:
         yield
     finally:
-        gate.journal, gate._accounted = journal, accounted
+        gate.journal, gate.actions, gate._accounted = kept
 
 
 def _resume_cloud(cloud: Any, record: Record) -> None:

@@ -180,6 +180,8 @@ class Exec(Session):
     def ask(self, query: Query[Any]) -> Any:
         """Answer a query from the command, about other processes or about the outside."""
         main = self.container.process
+        if queries.may_change(query):
+            self.note_change()
         if isinstance(query, queries.RootFiles | queries.Environment | queries.WriteRootFile):
             return self.worker.ask(queries.FromProcess(main, query))
         if isinstance(query, queries.MemoryUsage):
@@ -234,6 +236,7 @@ class Exec(Session):
 
     def act(self, kind: str, value: Any) -> None:
         """Apply one of the command's side effects, such as a file write or a signal."""
+        self.note_change()
         if kind == "file":
             path, text = value
             self._write(path, text)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from itertools import groupby
 from operator import itemgetter
 from typing import Any
@@ -33,6 +34,10 @@ class Session:
 
     has_screen = False
     """True if the client is the lab's terminal, which can show an editor."""
+    has_changed = False
+    """True once the session has changed its container, or has sent data or load to an application."""
+    on_change: Callable[[int], None] | None = None
+    """The function that gets the session's number after each such change, set by the caller."""
     _has_server = False
 
     def __init__(self, worker: Worker, container: Container, options: dict[str, Any], sink: Any) -> None:
@@ -175,6 +180,12 @@ class Session:
         """Return how long to collect what the process does before it is delivered."""
         return LEAST_WAIT
 
+    def note_change(self) -> None:
+        """Report a change for the record of the user's actions."""
+        self.has_changed = True
+        if self.on_change is not None:
+            self.on_change(self.number)
+
     def act(self, kind: str, value: Any) -> None:
         """Apply a side effect of the session's process. Subclasses override this."""
 
@@ -238,6 +249,7 @@ class Attach(Session):
         """Send the client's input. Ctrl-C stops a server as SIGTERM does, whereas a script handles the key itself."""
         can_stop = self.tty and self.process.script is None and not self._is_interrupted()
         super().type(text)
+        self.note_change()
         if can_stop and self._is_interrupted() and not self.container.stopping:
             self.worker.stopper.strike(self.container)
 

@@ -4,12 +4,10 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from k8slab.base.i18n import _
-from k8slab.base.sim.journal import Entry
+from k8slab.base.sim.user_actions import Input, in_order
 from k8slab.engine.cluster.cluster import Cluster
-from k8slab.engine.cluster.faults.names import is_marked_fault
+from k8slab.explain.views.action_labels import is_fault, label_of, newest_marked
 from k8slab.explain.views.charts.model import Mark, seconds
-from k8slab.explain.views.timeline_labels import fault_label, request_label
 
 if TYPE_CHECKING:
     from k8slab.explain.diagnosis.help_policy import HelpPolicy
@@ -24,27 +22,20 @@ def marks_of(
     """Return time-axis markers for the user's recent commands and injected faults, in time order.
 
     With ``namespace``, the requests to other namespaces are left out, and with ``past`` all that came later.
-    A view must pass its lab's ``policy``, because the journal of an exam or an incident includes the cause.
+    A view must pass its lab's ``policy``, because the inputs of an exam or an incident include the cause.
     """
     if policy and not policy.shows_causes:
         return ()
-    entries = [entry for entry in (*cluster.told, *cluster.journal) if past is None or entry.time <= past]
-    faults = list(filter(is_marked_fault, entries))
-    commands = [entry for entry in entries if entry.kind in ("request", "traffic")]
-    commands = [entry for entry in commands if not namespace or _namespace_of(entry) in ("", namespace)]
-    chosen = sorted((*commands[-MAX_MARKS:], *faults[-MAX_MARKS:]), key=lambda entry: entry.time)
-    return tuple(Mark(seconds(entry.time), _text(entry), entry.kind == "fault") for entry in chosen)
+    faults: list[Input] = []
+    commands: list[Input] = []
+    for one in newest_marked(cluster):
+        chosen = faults if is_fault(one) else commands
+        if len(chosen) < MAX_MARKS and (past is None or one.time <= past) and _is_within(one, namespace):
+            chosen.append(one)
+    return tuple(Mark(seconds(one.time), label_of(one).text, is_fault(one)) for one in in_order(commands + faults))
 
 
-def _namespace_of(entry: Entry) -> str:
-    return entry.name if entry.data.get("resource") == "namespaces" else str(entry.data.get("namespace") or "")
-
-
-def _text(entry: Entry) -> str:
-    data = entry.data
-    if entry.kind == "fault":
-        # Some faults carry a whole file or backup as an argument.
-        return fault_label(data["verb"], data["targets"])
-    if entry.kind == "traffic":
-        return _("stop traffic") if "stop" in data else _("start traffic")
-    return request_label(data, f"{data.get('resource', '')}/{entry.name}".rstrip("/"))
+def _is_within(one: Input, namespace: str) -> bool:
+    assert one.entry is not None
+    own = one.entry.name if one.entry.data.get("resource") == "namespaces" else one.entry.data.get("namespace")
+    return not namespace or not own or own == namespace

@@ -1,0 +1,37 @@
+"""What a journal entry says about its action: whether it is a change, and what to call it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from k8slab.base.sim.journal import Entry
+from k8slab.base.sim.user_actions import Input, Origin, UserAction
+from k8slab.engine.cluster.faults.names import is_marked_fault
+from k8slab.programs.runtime.exchange import READ_METHODS
+
+
+def changes_by_itself(entry: Entry) -> bool:
+    """Return whether an entry is a change whatever follows. For requests and exec sessions, the gate observes that."""
+    if entry.kind == "fault":
+        return is_marked_fault(entry)
+    if entry.kind == "stream":
+        # A request from the browser or through a forwarded port has its method after its port.
+        return entry.data["action"] in ("browsed", "forwarded") and entry.data["values"][1] not in READ_METHODS
+    return entry.kind in ("traffic", "metric", "image", "extension")
+
+
+def name_of(one: Input) -> str:
+    """Return the name of an action that consists of one input."""
+    if one.command is not None:
+        return one.command.name
+    if one.entry is None:
+        return "request"
+    return str(one.entry.data["verb"]) if one.entry.kind == "fault" else one.entry.kind
+
+
+def without_commands(entries: Iterable[Entry], first: int = 0) -> Iterator[UserAction]:
+    """Yield a call for each entry of a lab that was stored without its actions. ``first`` is the first position."""
+    for position, entry in enumerate(entries, first):
+        if entry.kind != "advance":
+            one = Input(entry.time, 0, 0, 0, entry, position=position, is_changed=changes_by_itself(entry))
+            yield UserAction(Origin.CALL, entry.time, position, name_of(one), inputs=[one])
