@@ -9,6 +9,7 @@ from typing import Any
 import traitlets
 
 from k8slab.base.i18n import _
+from k8slab.base.sim.user_actions import Origin
 from k8slab.explain.views.browser.page import (
     FRAME,
     Page,
@@ -150,7 +151,8 @@ class BrowserView(PageAttributes, KeptWidget):
             self._player.held = False
             self._player.use()
         else:
-            with self.lab._acting(f"browser: {kind} {message.get('url') or self._browser.loaded.url}"):
+            shown = f"browser: {kind} {message.get('url') or self._browser.loaded.url}"
+            with self.lab._acting(shown), self.lab._clicked(Origin.BROWSER, "browse", shown):
                 self._navigate(kind, message)
 
     def _explain(self) -> None:

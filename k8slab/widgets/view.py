@@ -11,6 +11,7 @@ import traitlets
 
 from k8slab.base.i18n import _, translate_engine
 from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.user_actions import Origin
 from k8slab.engine.cluster.observation import observers_of
 from k8slab.errors import K8sLabError
 from k8slab.explain.views.board import Board, board_digraph, board_html, board_model, board_svg, board_text
@@ -518,7 +519,10 @@ class ClusterView(KeptWidget):
             self._fork(args["past"])
             self._player.ask(self, self._act, {**intent, "args": {**args, "past": None}})
         elif verb != "fork":
-            with self._lab._acting(f"board: {verb} {target}"):
+            with (
+                self._lab._acting(f"board: {verb} {target}"),
+                self._lab._clicked(Origin.BOARD, verb, f"board: {verb} {target}"),
+            ):
                 self._say(perform(self._lab, verb, target, args), "info")
 
     def _step_through(self, found: Walkthrough, first: int = 0, stops: bool = False) -> None:

@@ -6,13 +6,14 @@ does, so it changes no history.
 
 from __future__ import annotations
 
+import re
 from collections import deque
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass, field, replace
 from enum import StrEnum
-from typing import Any, ClassVar, NamedTuple
+from typing import Any, ClassVar, Literal, NamedTuple
 
 from msgspec import Struct
 
@@ -22,6 +23,9 @@ from k8slab.base.sim.journal import Entry
 MAX_DETAILED = 1000
 #: The number of characters that are kept of a command's output.
 MAX_OUTPUT = 4000
+#: The limits of a transcript, for a command that runs for long, such as `watch`.
+MAX_TRANSCRIPT, MAX_REQUESTS = 100_000, 500
+_PROMPT = re.compile(r"root@[\w.-]+:[^\n#]*# \Z")
 
 
 class Origin(StrEnum):
@@ -114,17 +118,24 @@ class TypedCommand:
         """Add to the output. One character beyond the limit shows that it is incomplete."""
         self.output += text[: MAX_OUTPUT + 1 - len(self.output)]
 
+    @property
+    def printed(self) -> str:
+        """The output without a prompt. A long one ends after a whole line, so that a secret can still be recognized."""
+        if len(self.output) > MAX_OUTPUT:
+            return self.output.rpartition("\n")[0] + "\n…"
+        return _PROMPT.sub("", self.output).rstrip()
+
 
 class Line(NamedTuple):
     """What the user typed or pressed in a widget, as its screen shows it. ``position`` is the journal's length then.
 
-    ``is_answer`` is true for input to a running program, such as a line in a container's shell.
+    An ``answer`` is input for a running program, such as a container's shell, and a ``save`` is one in an editor.
     """
 
     time: int
     position: int
     text: str
-    is_answer: bool = False
+    kind: Literal["command", "answer", "save", "interrupt"] = "command"
 
 
 @dataclass
@@ -179,6 +190,12 @@ class UserAction:
         """The positions of its entries in the journal."""
         return [one.position for one in self.inputs if one.entry is not None and one.position >= 0]
 
+    def add_to_transcript(self, requests: Sequence[Any] = (), output: str = "") -> None:
+        """Add requests and output to the transcript, up to its limits."""
+        kept = self.transcript = self.transcript or Transcript()
+        kept.requests += requests[: MAX_REQUESTS - len(kept.requests)]
+        kept.output += output[: MAX_TRANSCRIPT - len(kept.output)]
+
 
 class _Finished(Struct, frozen=True):
     """The actions that no longer change, which all copies of a cluster share."""
@@ -201,8 +218,9 @@ class ActionLog:
         sessions: the number of exec sessions so far.
     """
 
-    def __init__(self, actions: Iterable[UserAction] = ()) -> None:
-        self.count = self.sessions = 0
+    def __init__(self, actions: Iterable[UserAction] = (), replaced: ActionLog | None = None) -> None:
+        """Begin with finished actions. They take over the open exec sessions of the log that this one replaces."""
+        self.count, self.sessions = 0, replaced.sessions if replaced else 0
         self._actions: dict[int, UserAction] = {}
         self._unfinished: dict[int, UserAction] = {}
         #: The latest input of each open exec session, with its action.
@@ -211,10 +229,14 @@ class ActionLog:
         #: The numbers of the newest actions that have texts, and of the newest calls without a journal entry.
         self._detailed: deque[int] = deque()
         self._refused: deque[int] = deque()
+        sessions = {one.position: number for number, (_action, one) in replaced._sessions.items()} if replaced else {}
         for action in actions:
             action.number = -1
             self.add(action)
             self.finish(action)
+            for one in action.inputs:
+                if one.entry is not None and one.position in sessions:
+                    self._sessions[sessions[one.position]] = action, one
 
     def __getstate__(self) -> dict[str, Any]:
         changing = self._unfinished | {action.number: action for action, _input in self._sessions.values()}

@@ -11,9 +11,9 @@ from typing import TYPE_CHECKING, NamedTuple
 from k8slab.base.i18n import _, ngettext
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.duration import format_duration
-from k8slab.base.sim.user_actions import in_order
+from k8slab.base.sim.user_actions import TypedCommand, UserAction, in_order
 from k8slab.explain.analysis.secret_masking import MASK
-from k8slab.explain.views.action_labels import label_of, newest_marked
+from k8slab.explain.views.action_labels import label_of, marked_inputs
 from k8slab.notebook.export.arguments import public_command
 from k8slab.notebook.export.commands import output_within, public_output
 from k8slab.notebook.export.masking import ReplayMask, Sources
@@ -22,7 +22,6 @@ from k8slab.notebook.export.options import ExportError
 
 if TYPE_CHECKING:
     from k8slab.notebook.export.parts import Lab
-    from k8slab.notebook.terminal.command_history import TypedCommand
 
 #: The values of the option `commands`.
 NONE, PUBLIC, ALL = "none", "public", "all"
@@ -67,28 +66,27 @@ class CommandLog:
 
     def _faults(self, start: Moment) -> Iterator[tuple[float, LogEntry]]:
         """Yield the inputs that belong to no command, each with its position in the journal."""
-        cluster = self._lab.cluster
-        owned = {position for command in self._lab._command_history for position in command.inputs}
-        for one in in_order(newest_marked(cluster)):
-            is_shown = one.position not in owned and start.time <= one.time <= self._end.time
-            if is_shown and self._mask.scope.includes_input(one.entry):
+        calls = (action for action in self._lab.cluster.gate.actions if action.command is None)
+        for one in in_order(one for action in calls for one in marked_inputs(action)):
+            if start.time <= one.time <= self._end.time and self._mask.scope.includes_input(one.entry):
                 yield one.position, LogEntry(one.time, sentence=self._mask.text(label_of(one).text))
 
     def _commands(self, start: Moment) -> Iterator[tuple[float, LogEntry]]:
-        for one in self._lab._command_history:
-            if start.time <= one.time <= self._end.time and not _NAVIGATION.fullmatch(one.text):
+        for action in self._lab.cluster.gate.actions:
+            typed = action.command
+            if typed and start.time <= action.time <= self._end.time and not _NAVIGATION.fullmatch(typed.text):
                 # A command that changed nothing has the position of the input after it.
-                yield from ((one.position - 0.5, entry) for entry in self._entries_of(one))
+                yield from ((action.position - 0.5, entry) for entry in self._entries_of(action, typed))
 
-    def _entries_of(self, typed: TypedCommand) -> Iterator[LogEntry]:
+    def _entries_of(self, action: UserAction, typed: TypedCommand) -> Iterator[LogEntry]:
         cluster, text = self._lab.cluster, typed.text.strip()
         text = re.sub(r"^k ", "kubectl ", text if typed.node else text.removesuffix(" --namespace=default"))
-        is_slow = typed.ended - typed.time > SECOND
+        is_slow = typed.ended - action.time > SECOND
         printed = typed.printed if typed.ended <= self._end.time or not is_slow else ""
         output = output_within(self._mask.scope, cluster.server.scheme, text, printed, [typed.namespace])
         if output is None:
             return
-        place = _("the command at {time}").format(time=format_duration(typed.time) if typed.time else "0s")
+        place = _("the command at {time}").format(time=format_duration(action.time) if action.time else "0s")
         self._places += [(place, text), (place, output)]
         shown, masked = self._mask.typed(text), self._mask.typed(output)
         if not self._is_whole:
@@ -97,7 +95,7 @@ class CommandLog:
             shown, masked = public[0], _("(output left out)") if public[1] == MASK else public[1]
         text, output = shown, masked
         is_elsewhere = typed.node not in ("", next(iter(cluster.kubelets), ""))
-        yield LogEntry(typed.time, f"[{typed.node}] {text}" if is_elsewhere else text, "" if is_slow else output)
+        yield LogEntry(action.time, f"[{typed.node}] {text}" if is_elsewhere else text, "" if is_slow else output)
         if is_slow and output:
             yield LogEntry(typed.ended, output=output)
 
@@ -112,4 +110,6 @@ def log_level(commands: str | None, is_masked: bool) -> str:
 
 def lab_mask(lab: Lab, namespace: str, is_on: bool = True, level: str = PUBLIC) -> ReplayMask:
     """Return the mask of a lab's export, which also knows the secrets in commands outside the exported range."""
-    return ReplayMask(lab.cluster, namespace, Sources(lab._command_history), is_on, is_on and level != ALL)
+    return ReplayMask(
+        lab.cluster, namespace, Sources(lab.cluster.gate.actions.commands()), is_on, is_on and level != ALL
+    )

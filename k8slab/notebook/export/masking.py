@@ -20,8 +20,8 @@ from k8slab.notebook.export.secret_values import Place, Reach, SecretValues, rep
 from k8slab.notebook.export.spellings import Spellings, Text
 
 if TYPE_CHECKING:
+    from k8slab.base.sim.user_actions import TypedCommand
     from k8slab.engine.cluster.cluster import Cluster
-    from k8slab.notebook.terminal.command_history import TypedCommand
 
 T = TypeVar("T")
 

@@ -4,14 +4,15 @@
 
 from __future__ import annotations
 
-from collections import deque
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager
 from functools import cached_property
-from typing import TYPE_CHECKING, Any, Self
+from typing import TYPE_CHECKING, Any, Self, cast
 
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.clock import SECOND, Clock
 from k8slab.base.sim.duration import format_duration, parse_duration
+from k8slab.base.sim.user_actions import Line, Origin
 from k8slab.engine.cluster.cluster import Cluster
 from k8slab.engine.cluster.extensions.methods import LearnersCode
 from k8slab.engine.cluster.history import History
@@ -38,8 +39,8 @@ if TYPE_CHECKING:
     from k8slab.kube.apiserver.audit import AuditLog
     from k8slab.kube.client import Client
     from k8slab.notebook.lab.etcd import Etcd
+    from k8slab.notebook.lab.lab import Lab
     from k8slab.notebook.lab.recorder import Recorder
-    from k8slab.notebook.terminal.command_history import TypedCommand
     from k8slab.notebook.terminal.host_network import Repository
     from k8slab.notebook.terminal.shell_state import Terminal
     from k8slab.notebook.terminal.typed_urls import TypedNames
@@ -69,6 +70,7 @@ class Core(LearnersCode):
     _observers: Observers | None = None
     _commands: Any = None
     """The log of commands that an incident keeps for its post-mortem (`course.incidents.commands.CommandLog`)."""
+    _lesson: Any = None
     _actions: Any = None
     """The log of what a learner does between a lesson's cells (`course.lessons.checkpoints.actions.ActionLog`)."""
 
@@ -78,13 +80,6 @@ class Core(LearnersCode):
         from k8slab.explain.diagnosis.help_policy import HelpPolicy
 
         return HelpPolicy()
-
-    @cached_property
-    def _command_history(self) -> deque[TypedCommand]:
-        """The newest commands that led to the cluster's state, from cells, terminals and the board."""
-        from k8slab.notebook.terminal.command_history import MAX_COMMANDS
-
-        return deque(maxlen=MAX_COMMANDS)
 
     @cached_property
     def _typed_names(self) -> TypedNames:
@@ -124,7 +119,15 @@ class Core(LearnersCode):
     def __getstate__(self) -> dict[str, Any]:
         # A copy has no running clock, server or logins, because threads and ports belong to this lab.
         own = {"playing": False, "keyboard": None, "_player": None, "_server": None, "background": {}, "_terminals": {}}
-        return {**self.__dict__, **own, "_recorder": None, "_commands": None, "_actions": None, "_observers": None}
+        return {
+            **self.__dict__,
+            **own,
+            "_recorder": None,
+            "_commands": None,
+            "_actions": None,
+            "_lesson": None,
+            "_observers": None,
+        }
 
     def __repr__(self) -> str:
         groups = self.cluster.node_groups
@@ -160,6 +163,16 @@ class Core(LearnersCode):
             vars(self).update(attributes, cluster=cluster)
             if self._observers is not None:
                 self._observers.move_to(cluster)
+
+    @contextmanager
+    def _clicked(self, origin: Origin, name: str, shown: str) -> Iterator[None]:
+        """Lock the cluster, and record the block as one action in a widget. ``shown`` describes it to the user."""
+        from k8slab.notebook.terminal.running_command import collecting_details
+
+        with self.lock, self.cluster.gate.action(origin, name) as action, collecting_details(cast("Lab", self)):
+            action.lines.append(Line(self.clock.now, len(self.cluster.journal), shown))
+            self.cluster.gate.actions.add(action)
+            yield
 
     def _acting(self, description: str = "") -> AbstractContextManager[object]:
         """Return a context manager for a widget's action that locks the cluster and records the action."""

@@ -23,6 +23,7 @@ with lazy_imports(globals()):
     import pickle
 
     from k8slab.base.sim.deep_copy import twin
+    from k8slab.engine.cluster.persistence.stored_actions import restore_actions
     from k8slab.notebook.lab.moment import Moment
 
 if TYPE_CHECKING:
@@ -122,12 +123,11 @@ class Travel(Core):
             journal = Journal.loads(self.cluster.dump_journal())
             library = Library(self.cluster.extensions.brought)
             logs = audit_log.dump(self.cluster.kubelets, until)  # read requests are not in the journal
+            actions = [one for one in twin(self.cluster.gate.actions) if one.time <= until]
         again = replay(journal, until, library)
         audit_log.resume(again, logs)
-        fork, kept = self._fork_with(again), len(again.journal)
-        earlier = (one for one in tuple(self._command_history) if one.time <= until)
-        fork._command_history.extend(twin(one) for one in earlier if max(one.inputs, default=-1) < kept)
-        return fork
+        restore_actions(again, actions)
+        return self._fork_with(again)
 
     def sweep(
         self,
@@ -248,9 +248,7 @@ class Travel(Core):
         if self._server is not None and self._server.running:
             raise CommandError("this lab is being served: first call stop() on the server that lab.serve() returned")
         rules = {"_help": self._help.stricter(other._help), "_is_exam": self._is_exam or other._is_exam}
-        self._replace_cluster(
-            other.cluster, namespace=other.namespace, _command_history=other._command_history, **rules
-        )
+        self._replace_cluster(other.cluster, namespace=other.namespace, **rules)
 
     def save(self, path: str | Path) -> None:
         """Save the lab and its history to a file, which ``Lab.load`` opens in this and every later release.

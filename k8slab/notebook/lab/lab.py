@@ -12,6 +12,7 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from k8slab.base.sim.user_actions import Origin
 from k8slab.engine.cluster.addons import default_storage_class
 from k8slab.engine.cluster.cluster import new_cluster
 from k8slab.engine.cluster.default_version import default_version
@@ -159,9 +160,11 @@ class Lab(Stage):
             'traefik.io/ingress-controller'
         """
         from k8slab.notebook.lab.addons import install
-        from k8slab.notebook.terminal.command_history import recording
+        from k8slab.notebook.terminal.running_command import new_command, running
 
-        with recording(self, f"install {name}", is_typed=False):
+        command = new_command(self, f"install {name}")
+        command.is_typed = False
+        with running(self, Origin.CALL, command):
             install(self, name, echo)
 
     # -- files ---------------------------------------------------------------------------
@@ -190,7 +193,9 @@ class Lab(Stage):
         """
         from k8slab.notebook.lab.files.adding import add_folder
 
-        for notice in add_folder(self, _folder_path(folder)):
+        with self.cluster.gate.action(Origin.CALL, "add_files"):
+            notices = add_folder(self, _folder_path(folder))
+        for notice in notices:
             print(notice)
 
     def save_files(self, folder: str | Path) -> None:

@@ -17,11 +17,12 @@ from typing import TYPE_CHECKING
 from k8slab.base.i18n import N_, _
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.not_simulated import collecting
+from k8slab.base.sim.user_actions import Origin
 from k8slab.notebook.terminal.caller import Caller, host_disk, host_network
-from k8slab.notebook.terminal.command_history import recording
 from k8slab.notebook.terminal.files.record import has_copy
 from k8slab.notebook.terminal.host_disk import HostDisk
 from k8slab.notebook.terminal.kubectl_session import COMMAND_TIME, HOME, Session
+from k8slab.notebook.terminal.running_command import new_command, running
 from k8slab.notebook.terminal.typed_paths import Composed, in_command, in_script
 from k8slab.programs.kubectl import run
 from k8slab.programs.kubectl.command import Modules
@@ -95,8 +96,9 @@ def without_pause() -> Iterator[None]:
 def run_kubectl(lab: Lab, command: str | list[str], stdin: str = "", server: str = "") -> Output:
     """Run a kubectl command from a cell or from Python. If it changes the cluster, `COMMAND_TIME` passes."""
     line = command if isinstance(command, str) else shlex.join(map(str, command))
-    is_typed = not isinstance(command, Composed) or bool(command.typed)
-    with recording(lab, _completed(line, lab), stdin=stdin, is_typed=is_typed) as typed:
+    typed = new_command(lab, _completed(line, lab), stdin=stdin)
+    typed.is_typed = not isinstance(command, Composed) or bool(command.typed)
+    with running(lab, Origin.CELL, typed):
         output = _run_kubectl(lab, command, stdin, server)
         typed.write(output._in_order)
     return output

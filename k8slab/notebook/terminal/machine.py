@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.not_simulated import collecting, not_simulated
+from k8slab.base.sim.user_actions import Origin
 from k8slab.engine.cluster.machine import MachineHandle
 from k8slab.engine.kubelet.processes.listeners import Listener
 from k8slab.engine.kubelet.server.execs import SINGLE_WRITES
@@ -14,11 +15,11 @@ from k8slab.errors import CommandError
 from k8slab.explain.hints.failed_pulls import with_advice
 from k8slab.notebook.terminal.background import Follower, Held
 from k8slab.notebook.terminal.caller import Caller
-from k8slab.notebook.terminal.command_history import recording
 from k8slab.notebook.terminal.infinite_loops import LOOP_TIME, is_endless
 from k8slab.notebook.terminal.keyboard import ScriptKeyboard
 from k8slab.notebook.terminal.node_access import UNREACHABLE, NodeAccess, login_error
 from k8slab.notebook.terminal.node_session import NodeSession
+from k8slab.notebook.terminal.running_command import new_command, running
 from k8slab.notebook.terminal.ssh import prompted, with_logins
 from k8slab.programs.kubectl import run
 from k8slab.programs.kubectl.output import Output
@@ -81,7 +82,8 @@ class Machine(MachineHandle):
         if error := login_error(self._lab, self.name):
             return Output("", error, UNREACHABLE)
         logged = self._lab._logged(f"root@{self.name}:~# {script}", nullcontext())
-        with logged, recording(self._lab, script, self.name, stdin) as typed, collecting() as results:
+        typed = new_command(self._lab, script, self.name, stdin)
+        with logged, running(self._lab, Origin.SCRIPT, typed), collecting() as results:
             output = _ScriptRun(self, self._lab, session or Caller(self._lab.keyboard)).run(with_logins(script), stdin)
             typed.write(output._in_order)
         output.not_simulated = tuple(results)

@@ -10,17 +10,16 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any, Protocol
 
 if TYPE_CHECKING:
-    from collections import deque
     from collections.abc import Mapping
     from contextlib import AbstractContextManager
 
     from k8slab.base.sim.clock import Clock
+    from k8slab.base.sim.user_actions import Origin
     from k8slab.engine.cluster.cluster import Cluster
     from k8slab.engine.cluster.history import History
     from k8slab.explain.diagnosis.help_policy import HelpPolicy
     from k8slab.kube.client import Client
     from k8slab.notebook.terminal.background import Background
-    from k8slab.notebook.terminal.command_history import TypedCommand
     from k8slab.notebook.terminal.host_network import Repository
     from k8slab.notebook.terminal.shell_state import Terminal
     from k8slab.notebook.terminal.typed_urls import TypedNames
@@ -38,6 +37,7 @@ class Lab(Protocol):
     _is_exam: bool
     _has_cells: bool
     _actions: Any
+    _lesson: Any
     _credential_files: tuple[str, ...]
     _files_folder: str
     _file_digests: Mapping[str, str]
@@ -45,9 +45,6 @@ class Lab(Protocol):
 
     @property
     def _help(self) -> HelpPolicy: ...
-
-    @property
-    def _command_history(self) -> deque[TypedCommand]: ...
 
     @property
     def _typed_names(self) -> TypedNames: ...
@@ -70,6 +67,8 @@ class Lab(Protocol):
     def terminal(self, machine: str) -> Terminal: ...
 
     def _open_view(self, url: str, is_cell: bool) -> str: ...
+
+    def _clicked(self, origin: Origin, name: str, shown: str) -> AbstractContextManager[object]: ...
 
     def _acting(self, description: str = "") -> AbstractContextManager[object]: ...
 

@@ -5,15 +5,17 @@ from __future__ import annotations
 import posixpath
 import re
 from collections import deque
+from collections.abc import Iterator
+from contextlib import contextmanager
 from typing import TYPE_CHECKING, Literal, NamedTuple
 
 from k8slab.base.i18n import N_, _
 from k8slab.base.sim.not_simulated import NotSimulated, collecting
+from k8slab.base.sim.user_actions import Line, Origin, UserAction
 from k8slab.engine.cluster.machine import MachineHandle
 from k8slab.errors import CommandError
 from k8slab.explain.hints import fullwidth
 from k8slab.explain.hints.commands import line_hint
-from k8slab.notebook.terminal.command_history import TypedCommand, noting_effects
 from k8slab.notebook.terminal.interactive import file_transfer
 from k8slab.notebook.terminal.interactive.completion import Completion, complete
 from k8slab.notebook.terminal.interactive.pager import Pager
@@ -22,6 +24,8 @@ from k8slab.notebook.terminal.interactive.script import Script
 from k8slab.notebook.terminal.interactive.waits import Console, LineRequest, ScreenRequest
 from k8slab.notebook.terminal.node_access import NodeAccess, login_error
 from k8slab.notebook.terminal.refusals import NOTE
+from k8slab.notebook.terminal.running_command import collecting_details, keeps_transcripts
+from k8slab.notebook.terminal.ssh import PROMPT
 from k8slab.programs.runtime.console import ALTERNATE, ERR, NORMAL, OUT, SavedAs
 
 if TYPE_CHECKING:
@@ -108,11 +112,57 @@ class ShellSession:
 
     def _write(self, _stream: object, text: str) -> None:
         self._screen.write(text)
-        # A program that draws a whole screen, such as `watch`, leaves no output behind.
-        if self._console.running is not None and not self._screen.is_alternate:
-            self._console.running[0].write(plain(text))
+        if action := self._running:
+            # A program that draws a whole screen, such as `watch`, leaves no output behind.
+            if action.command is not None and not self._screen.is_alternate:
+                action.command.write(plain(text))
+            if keeps_transcripts(self.lab) and not PROMPT.fullmatch(plain(text)):
+                action.add_to_transcript(output=plain(text))
         if self.lab._actions is not None:
             self.lab._actions.note_output(plain(text))
+
+    # -- the record of the user's actions ---------------------------------------------------------------------------
+
+    @property
+    def _running(self) -> UserAction | None:
+        return self._console.running[0] if self._console.running else None
+
+    @contextmanager
+    def _performing(self, action: UserAction | None) -> Iterator[None]:
+        """Give the inputs of a block to a command. Without one, they are an action of the terminal itself."""
+        gate = self._console.cluster.gate
+        own = gate.new_action(Origin.TERMINAL)
+        try:
+            with gate.actions.performing(action or own), collecting_details(self.lab):
+                yield
+        finally:
+            gate.actions.finish(own)
+
+    def _note_line(self, text: str, kind: Literal["answer", "save", "interrupt"]) -> None:
+        """Add what the user has typed or pressed to the running command."""
+        if action := self._running:
+            action.lines.append(Line(self.lab.clock.now, len(self._console.cluster.journal), text, kind))
+
+    def _note_typed(self, line: str) -> None:
+        prompt = plain(self._prompt)
+        shown = (prompt + line).rstrip()
+        if self._login.reader() is None:
+            self._note_line(shown, "answer")
+        else:
+            earlier = self._console.lines if prompt == "> " else []
+            self._console.lines = [*earlier, Line(self.lab.clock.now, len(self._console.cluster.journal), shown)]
+
+    def _follow_command(self) -> None:
+        """Notice whether the running command has ended, or waits for the user."""
+        if self._console.running is not None:
+            action, shell = self._console.running
+            assert action.command is not None
+            action.command.ended = self.lab.clock.now
+            if self._login.reader() is shell:
+                self._console.running = None
+            elif self._login.request() is not None:
+                action.command.is_interactive = True
+        self._console.finish_commands()
 
     # -- input ------------------------------------------------------------------------------------------------------
 
@@ -140,6 +190,8 @@ class ShellSession:
             self._request.text, self._request.is_typed = line, is_typed
             self._console.remember(line)
             self._check_line(line)
+            if line.strip():
+                self._note_typed(line)
             if self.lab._actions is not None:
                 self.lab._actions.note_typed(line if is_typed else "")
             self._step(plain(self._prompt) + line if line.strip() else "")
@@ -168,9 +220,10 @@ class ShellSession:
                 self.send_keys("\x03")
             elif self._edit is None:
                 self._prompt = ""
-                if self._console.running is not None:
-                    self._console.running[0].interrupted_at = self.lab.clock.now
-                with self.lab._acting("^C"):
+                if (action := self._running) and action.command is not None:
+                    action.command.interrupted_at = self.lab.clock.now
+                self._note_line("^C", "interrupt")
+                with self.lab._acting("^C"), self._performing(action):
                     self._login.interrupt()
                 self._step()
 
@@ -204,6 +257,7 @@ class ShellSession:
             if not request.screen.refusal:
                 self._saved = text
                 request.saved.append(text)
+                self._note_line(f"(saved {self._edit.name})", "save")
                 self._step(f"(saved {self._edit.name})")
             return request.screen.refusal
 
@@ -233,6 +287,7 @@ class ShellSession:
             if "\0" in path or shell.denial(path, path not in shell.files):
                 return f'"{name}" E212: Can\'t open file for writing'
             self._request.saved.append(SavedAs(path, text))
+            self._note_line(f"(saved {name})", "save")
             self._step(f"(saved {name})")
             return ""
 
@@ -269,12 +324,15 @@ class ShellSession:
 
     def upload(self, name: str, data: bytes) -> str:
         """Write a file into the working directory, and return a confirmation. Raises CommandError."""
-        with self.lab._acting(f"(uploaded {plain(name)})"):
+        with (
+            self.lab._acting(f"(uploaded {plain(name)})"),
+            self.lab._clicked(Origin.TERMINAL, "upload", f"(uploaded {plain(name)})"),
+        ):
             return file_transfer.upload(*self._at_prompt(), name, data)
 
     def read_file(self, name: str) -> bytes:
         """Return the content of a file that the user wants to save. Raises CommandError."""
-        with self.lab._acting():
+        with self.lab._acting(), self._performing(None):
             return file_transfer.read(*self._at_prompt(), name)
 
     def _at_prompt(self) -> tuple[NodeAccess, Shell]:
@@ -298,9 +356,12 @@ class ShellSession:
     def close(self) -> None:
         """End the session, its commands and its background jobs."""
         with self.lab._acting():
-            for process in (self._login, *self._console.jobs):
-                process.kill()
+            with self._performing(self._running):
+                for process in (self._login, *self._console.jobs):
+                    process.kill()
             self._console.jobs.clear()
+            self._console.running = None
+            self._console.finish_commands()
             self._queue.clear()
             self._prompt = ""
             self._notice(None)
@@ -346,33 +407,20 @@ class ShellSession:
             return
         with self.lab._acting(action), collecting() as results:
             for job in tuple(self._console.jobs):
-                job.step()
+                with self._performing(job.action):
+                    job.step()
             self._console.jobs[:] = [job for job in self._console.jobs if job.code is None]
             self._screen.mark()
-            with noting_effects(self.lab) as effects:
+            with self._performing(self._running):
                 self._login.step()
-            self._add_to_command(effects)
-            self._note_in_journal(results)
+                self._note_in_journal(results)
+            self._follow_command()
         while self._console.notices:
             self._screen.write_notice(self._console.notices.popleft())
         if self._login.code is not None:
             self.close()
         elif (request := self._login.request()) is not self._request:
             self._notice(request)
-
-    def _add_to_command(self, effects: TypedCommand) -> None:
-        """Add the effects of one step to the record of the running command, and notice how it ends."""
-        if self._console.running is None:
-            return
-        command, shell = self._console.running
-        command.inputs += effects.inputs
-        command.files |= effects.files
-        command.secrets += [one for one in effects.secrets if one not in command.secrets]
-        command.ended = self.lab.clock.now
-        if self._login.reader() is shell:
-            self._console.running = None
-        elif self._login.request() is not None:
-            command.is_interactive = True
 
     def _note_in_journal(self, results: list[NotSimulated]) -> None:
         """Note the first new result for the grader. A script that is replayed reports its earlier results again."""

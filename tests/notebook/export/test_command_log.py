@@ -3,9 +3,9 @@
 import pytest
 
 from k8slab import Lab
+from k8slab.base.sim.user_actions import MAX_OUTPUT
 from k8slab.explain.views.diagram.controlplane import YOU
 from k8slab.notebook.export import replay_page
-from k8slab.notebook.terminal.command_history import MAX_OUTPUT
 from k8slab.notebook.terminal.shell_session import ShellSession
 from tests.notebook.export.unpacking import all_text, recording_of
 

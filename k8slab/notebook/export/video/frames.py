@@ -33,7 +33,7 @@ _ONE_CHANGE = SECOND // 4
 _PODS_AND_NODES = ("/registry/pods/", "/registry/minions/")
 
 
-class Action(NamedTuple):
+class ShownCommand(NamedTuple):
     """A command with its output and the spans of it that are highlighted, or else a sentence such as "Wait 10s"."""
 
     text: str
@@ -55,7 +55,7 @@ class Frame(NamedTuple):
     caption: Sequence[str]
     picture: Picture | None
     seconds: float
-    actions: Sequence[Action] = ()
+    actions: Sequence[ShownCommand] = ()
     is_result: bool = False
 
 

@@ -20,8 +20,8 @@ from k8slab.notebook.export.rerun import rerun
 from k8slab.notebook.export.video.entries import ShownEntry, shown_entries
 from k8slab.notebook.export.video.frames import (
     LOOK,
-    Action,
     Frame,
+    ShownCommand,
     Video,
     check_length,
     count_that_fits,
@@ -31,9 +31,9 @@ from k8slab.notebook.export.video.frames import (
 from k8slab.widgets.options import TRAFFIC
 
 if TYPE_CHECKING:
+    from k8slab.base.sim.user_actions import TypedCommand, UserAction
     from k8slab.notebook.export.masking import ReplayMask
     from k8slab.notebook.export.parts import Lab
-    from k8slab.notebook.terminal.command_history import TypedCommand
 
 #: The most frames of a video that has no walkthrough.
 _MAX_PLAIN_FRAMES = 30
@@ -48,14 +48,14 @@ class _Planned(NamedTuple):
     revision: int | None
     caption: Sequence[str]
     seconds: float
-    actions: Sequence[Action] = ()
+    actions: Sequence[ShownCommand] = ()
 
 
 class _Causes(CommandLog):
     """The log without the commands that only looked, which would push the causes off a frame."""
 
-    def _entries_of(self, typed: TypedCommand) -> Iterator[LogEntry]:
-        return super()._entries_of(typed) if typed.inputs or _is_error(typed.printed) else iter(())
+    def _entries_of(self, action: UserAction, typed: TypedCommand) -> Iterator[LogEntry]:
+        return super()._entries_of(action, typed) if action.is_changed or _is_error(typed.printed) else iter(())
 
 
 def lab_video(
@@ -128,7 +128,7 @@ def _plain(time: int) -> _Planned:
 
 def _explained(entries: list[ShownEntry], log: list[LogEntry]) -> Iterator[_Planned]:
     """Yield a frame for each entry, with the latest commands and faults below it."""
-    actions: list[Action] = []
+    actions: list[ShownCommand] = []
     for entry in entries:
         is_input = entry.actor in (USER, FAULT)
         count = sum(one.time <= entry.start for one in log)
@@ -142,15 +142,15 @@ def _explained(entries: list[ShownEntry], log: list[LogEntry]) -> Iterator[_Plan
         yield _Planned(entry.time, entry.revision, entry.caption, seconds, actions)
         # The walkthrough words a fault better than the log does.
         if is_input and new and new[-1].sentence:
-            actions = [*actions, Action(entry.caption[0], is_command=False)]
+            actions = [*actions, ShownCommand(entry.caption[0], is_command=False)]
 
 
-def _after(actions: Sequence[Action], new: list[LogEntry]) -> list[Action]:
+def _after(actions: Sequence[ShownCommand], new: list[LogEntry]) -> list[ShownCommand]:
     """Return the actions of the next frame. Output appears only once, and that of a slow command only if it failed."""
     shown = [action._replace(output="") for action in actions]
     for one in new:
         if one.command:
-            shown.append(Action(one.command, one.output))
+            shown.append(ShownCommand(one.command, one.output))
         elif "error" in one.output.lower() and (typed := [action for action in shown if action.is_command]):
             shown = [*(action for action in shown if action is not typed[-1]), typed[-1]._replace(output=one.output)]
     return shown

@@ -15,7 +15,7 @@ from k8slab.explain.views.board.layout import DETAILS
 from k8slab.explain.views.frame import Svg, fit, text_width
 from k8slab.notebook.export.picture import Picture
 from k8slab.notebook.export.video.caption import Caption
-from k8slab.notebook.export.video.frames import LOOK, Action, Video
+from k8slab.notebook.export.video.frames import LOOK, ShownCommand, Video
 from k8slab.notebook.export.video.terminal import Terminal
 
 #: The size of a frame in pixels.
@@ -105,7 +105,7 @@ def _draw_header(page: Svg, title: str, time: int, previous: int | None) -> None
         page.text(right - width / 2, 32, jump, 20, "on-light", 700, "middle")
 
 
-def _with_output(page: Svg, action: Action, top: float) -> Iterator[str]:
+def _with_output(page: Svg, action: ShownCommand, top: float) -> Iterator[str]:
     """Yield a page with each part of a long output, which takes the place of the picture."""
     terminal = Terminal([action], _INNER, HEIGHT - _FOOTER - _SIGN - top, _MAX_PARTS)
     for part in range(terminal.parts):

@@ -11,7 +11,7 @@ from typing import NamedTuple
 from k8slab.base.i18n import ngettext
 from k8slab.explain.views.frame import Svg, cell_width, esc, text_width
 from k8slab.explain.views.theme import MONO
-from k8slab.notebook.export.video.frames import Action
+from k8slab.notebook.export.video.frames import ShownCommand
 
 #: Earlier actions stay while the box has at most this many rows.
 _FEW_ROWS = 3
@@ -53,7 +53,7 @@ class Terminal:
         overflows: whether the newest action has more rows than the box.
     """
 
-    def __init__(self, actions: Sequence[Action], width: float, height: float, max_parts: int = 1) -> None:
+    def __init__(self, actions: Sequence[ShownCommand], width: float, height: float, max_parts: int = 1) -> None:
         self._width, room = width, width - 2 * _PADDING - 8
         newest = actions[-1].output.splitlines() if actions else []
         widest = max((cell_width(line.expandtabs()) for line in newest if _is_table_row(line)), default=0)
@@ -101,7 +101,7 @@ def _is_table_row(line: str) -> bool:
     return line.strip().count("   ") > 1
 
 
-def _lines(action: Action, columns: int, most: int) -> Iterator[_Line]:
+def _lines(action: ShownCommand, columns: int, most: int) -> Iterator[_Line]:
     """Yield an action's lines, each in at most that many rows.
 
     The command, highlights and errors rank first, and then the first and the last line.

@@ -108,7 +108,8 @@ def _sources(lab: Lab, slides: list[_Slide], secrets: list[Any]) -> Sources:
     scripts = dict.fromkeys(line.command for slide in slides for line in slide.page.lines)
     scripts |= dict.fromkeys(check.command for slide in slides for check in slide.page.checks)
     texts = texts_in([plain(slide.page._replace(notes="")) for slide in slides])
-    return Sources(lab._command_history, scripts, [text for text in texts if text not in scripts], secrets)
+    commands = lab.cluster.gate.actions.commands()
+    return Sources(commands, scripts, [text for text in texts if text not in scripts], secrets)
 
 
 def shows_other(slide: _Slide, mask: ReplayMask) -> bool:

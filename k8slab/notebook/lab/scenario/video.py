@@ -22,8 +22,8 @@ from k8slab.notebook.export.video.entries import shown_entries
 from k8slab.notebook.export.video.frames import (
     GLANCE,
     LOOK,
-    Action,
     Frame,
+    ShownCommand,
     Video,
     check_length,
     reading_time,
@@ -162,7 +162,7 @@ def _frames(lab: Lab, played: PlayedSlides, number: int, shots: list[_Shot], boa
     yield last._replace(seconds=max(last.seconds, reading_time(caption)), is_result=True)
 
 
-def _causes(shots: list[_Shot], actions: list[Action]) -> Iterator[tuple[tuple[int, int], Action]]:
+def _causes(shots: list[_Shot], actions: list[ShownCommand]) -> Iterator[tuple[tuple[int, int], ShownCommand]]:
     """Yield the lines that changed the lab, without output, each with the lab time and revision at which it began."""
     ends = [(shot, shot.revision) for shot in shots if shot.revision is not None]
     for (before, revision), (after, _revision) in pairwise(ends):
@@ -171,9 +171,9 @@ def _causes(shots: list[_Shot], actions: list[Action]) -> Iterator[tuple[tuple[i
                 yield (before.picture.time, revision), action._replace(output="")
 
 
-def _with_actions(caption: Sequence[str], shots: list[_Shot], actions: list[Action]) -> Iterator[Frame]:
+def _with_actions(caption: Sequence[str], shots: list[_Shot], actions: list[ShownCommand]) -> Iterator[Frame]:
     """Yield a frame for each shot. A command's output appears when the command has ended."""
-    previous: list[Action] = []
+    previous: list[ShownCommand] = []
     for shot in shots:
         running = [action._replace(output="") for action in actions[shot.ended : shot.begun]]
         shown = [*actions[: shot.ended], *running]
@@ -181,12 +181,12 @@ def _with_actions(caption: Sequence[str], shots: list[_Shot], actions: list[Acti
         previous = shown
 
 
-def _time_for(action: Action) -> float:
+def _time_for(action: ShownCommand) -> float:
     return max(LOOK, reading_time([action.text[:_SKIMMED], action.output[:_SKIMMED]]) - GLANCE)
 
 
-def _action(text: str, output: str, highlights: Sequence[Sequence[int]], is_sentence: bool = False) -> Action:
-    return Action(text, output, highlights, is_command=not is_sentence)
+def _action(text: str, output: str, highlights: Sequence[Sequence[int]], is_sentence: bool = False) -> ShownCommand:
+    return ShownCommand(text, output, highlights, is_command=not is_sentence)
 
 
 def _caption(page: Mapping[str, Any]) -> list[str]:

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
+from k8slab.base.sim.user_actions import Origin, UserAction
 from k8slab.engine.cluster.machine import MachineHandle
-from k8slab.notebook.terminal import command_history
 from k8slab.notebook.terminal.caller import host_network
 from k8slab.notebook.terminal.files.hints import FileHints
 from k8slab.notebook.terminal.files.record import has_copy
@@ -15,6 +15,7 @@ from k8slab.notebook.terminal.interactive.live_shell import LiveShell, Wait, Wak
 from k8slab.notebook.terminal.interactive.replay_log import Cursor, Diverged, Log, Snapshot
 from k8slab.notebook.terminal.interactive.waits import Console, LineRequest, Process, ScreenRequest
 from k8slab.notebook.terminal.node_access import UNREACHABLE, NodeAccess, login_error
+from k8slab.notebook.terminal.running_command import new_command, program_of
 from k8slab.notebook.terminal.shell_state import TABLES
 from k8slab.notebook.terminal.ssh import with_logins
 from k8slab.notebook.terminal.typed_paths import in_script
@@ -63,12 +64,14 @@ class Script(Process):
         stdin: the standard input; None is the keyboard.
 
     Attributes:
+        action: the record of the command that started it, if it is a background job.
         has_screen: whether it may open an editor or redraw the screen.
         host: the real files that the user typed in the current command.
         started: the lab time from which its shell counts.
         waits, work: the number of waits, and of waits plus commands, in the current run.
     """
 
+    action: UserAction | None = None
     shell: LiveShell
     waits: int
     work: int
@@ -172,17 +175,18 @@ class Script(Process):
     @unconfined
     def begin_command(self, command: str) -> None:
         """Record a command that was entered at the prompt, and give it access to the files that it names."""
+        typed, self._typed_lines = "".join(self._typed_lines), []
+        # A script can make the prompt read from a file, so the command must be what came from the keyboard.
+        is_typed = f"\n{typed}".endswith(f"\n{command}")
         if command.strip():
-            typed = command_history.begin(self.console.lab, command.strip(), self.node)
-            typed.directory, self.console.running = self.shell.cwd, (typed, self)
-            self.console.lab._command_history.append(typed)
-        self._grant(command)
+            details = new_command(self.console.lab, command.strip(), self.node)
+            details.directory, details.is_typed = self.shell.cwd, is_typed
+            gate = self.console.cluster.gate
+            self.console.begin(gate.new_action(Origin.TERMINAL, program_of(command), details), self)
+        self._grant(command if is_typed else "")
 
     def _grant(self, command: str) -> None:
         """Give access to the real files and URLs that a command names, and end that of the previous command."""
-        typed, self._typed_lines = "".join(self._typed_lines), []
-        # A script can make the prompt read from a file, so the command must be what came from the keyboard.
-        command = command if f"\n{typed}".endswith(f"\n{command}") else ""
         self.access.network = host_network(self.console.lab, self._typed_names.urls_in(command))
         paths = in_script(command, self._typed_names.aliases)
         lab = self.console.lab
@@ -347,7 +351,7 @@ class Script(Process):
         job.connect(dict.fromkeys((OUT, ERR), self.write))
         known = {each.pid for each in (*self.shell.jobs, *self.shell.inherited)}
         self._jobs = {number: each for number, each in self._jobs.items() if each.code is None or number in known}
-        self._jobs[pid] = job
+        self._jobs[pid], job.action = job, self.console.cluster.gate.actions.current
         self.console.jobs.append(job)
         job.step()  # The next command may use the job's port.
         return True

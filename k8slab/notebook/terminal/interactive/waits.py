@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 from k8slab.programs.runtime.console import ERR, OUT, FullScreen, SavedAs
 
 if TYPE_CHECKING:
-    from k8slab.notebook.terminal.command_history import TypedCommand
+    from k8slab.base.sim.user_actions import Line, UserAction
     from k8slab.notebook.terminal.files.hints import FileHints
     from k8slab.notebook.terminal.interactive.script import Script
     from k8slab.notebook.terminal.parts import Lab
@@ -33,6 +33,7 @@ class Console:
         notices: like hints, but shown at once, while a command runs.
         file_hints: the hints about the running command's files, which are decided at the next prompt.
         running: the command that was typed last and the shell that runs it, until that shell asks for the next one.
+        lines: what has been typed of the next command.
         is_helpful: whether a user reads the hints and notices about kubectl commands.
     """
 
@@ -45,7 +46,9 @@ class Console:
         self.hints: deque[str] = deque(maxlen=MAX_HINTS)
         self.notices: deque[str] = deque(maxlen=MAX_HINTS)
         self.file_hints: FileHints | None = None
-        self.running: tuple[TypedCommand, Script] | None = None
+        self.running: tuple[UserAction, Script] | None = None
+        self.lines: list[Line] = []
+        self._unfinished: list[UserAction] = []
         self.is_helpful = True
 
     def is_settled(self) -> bool:
@@ -54,6 +57,21 @@ class Console:
         As in cells, it waits for the cluster to react, unless the lab is paused.
         """
         return self.clock.now >= self.settled_at or not self.lab.playing
+
+    def begin(self, action: UserAction, shell: Script) -> None:
+        """Record a command that a shell has read at its prompt. The inputs that follow in this step are its own."""
+        action.lines, self.lines = self.lines, []
+        self.running = action, shell
+        self._unfinished.append(action)
+        self.cluster.gate.actions.add(action)
+        self.cluster.gate.actions.switch_to(action)
+
+    def finish_commands(self) -> None:
+        """Finish the records of the commands that have ended, and that have no background job left."""
+        held = [job.action for job in self.jobs] + [self.running[0] if self.running else None]
+        for action in [one for one in self._unfinished if one not in held]:
+            self._unfinished.remove(action)
+            self.cluster.gate.actions.finish(action)
 
     def remember(self, line: str) -> None:
         """Add a line to the history."""

@@ -10,7 +10,7 @@ from k8slab.errors import K8sLabError
 from k8slab.explain.views.frame import Svg
 from k8slab.notebook.export.picture import picture_svg
 from k8slab.notebook.export.video import frames
-from k8slab.notebook.export.video.frames import Action, Frame, Video
+from k8slab.notebook.export.video.frames import Frame, ShownCommand, Video
 from k8slab.notebook.export.video.from_lab import lab_video
 from k8slab.notebook.export.video.layout import images_of
 from k8slab.notebook.export.video.terminal import Terminal
@@ -108,7 +108,7 @@ def test_a_scenario_of_one_namespace_leaves_out_the_others():
 def test_what_does_not_fit_is_marked_and_an_error_stays(outage):
     output = "\n".join([*["evicting"] * 20, "error: the budget forbids it", *["retrying"] * 20])
     picture = lab_video(outage, True, mode="control-plane").frames[0].picture
-    frame = Frame(["Heading", "word " * 400], picture, 1, [Action("kubectl drain", output)], is_result=True)
+    frame = Frame(["Heading", "word " * 400], picture, 1, [ShownCommand("kubectl drain", output)], is_result=True)
     video = Video("", "light", [frame, frame._replace(is_result=False)])
     (still,) = texts(video._replace(frames=[frame]))
     assert "the budget forbids it" in still and "more lines" in still
@@ -145,7 +145,7 @@ def test_an_entry_shows_its_cause_and_no_later_command():
 @pytest.mark.parametrize("count", [15, 200])
 def test_long_output_wraps_and_continues_in_place_of_the_picture(outage, count):
     output = "\n".join(f"1s   Warning   pod/web   {'word ' * 30}cause-{number}." for number in range(count))
-    frame = lab_video(outage, True).frames[0]._replace(actions=[Action("kubectl get events", output)])
+    frame = lab_video(outage, True).frames[0]._replace(actions=[ShownCommand("kubectl get events", output)])
     first, *parts, _end = texts(Video("", "light", [frame, frame._replace(actions=())]))
     assert "nodes Ready" in first and "nodes Ready" not in str(parts) and 1 < len(parts) <= 4
     assert all(f"cause-{number}." in str(parts) for number in range(15))
@@ -193,8 +193,8 @@ def test_the_traffic_picture_of_a_lab_shows_past_failures():
 
 
 def test_an_earlier_listing_does_not_stay_without_its_rows():
-    listing = Action("kubectl get pods", "NAME   STATUS\na      Error\nb      Running")
-    actions = [Action("kubectl run a", "pod/a created"), listing, Action("Wait", is_command=False)]
+    listing = ShownCommand("kubectl get pods", "NAME   STATUS\na      Error\nb      Running")
+    actions = [ShownCommand("kubectl run a", "pod/a created"), listing, ShownCommand("Wait", is_command=False)]
     svg = Svg(1000, 300, "light")
     Terminal(actions, 1000, 300).draw(svg, 0, 0)
     assert "kubectl run a" in svg.render("") and "kubectl get pods" not in svg.render("")

@@ -1,4 +1,4 @@
-"""What a user did in a lab: its commands, and the journal's inputs that belong to no command."""
+"""The actions of a lab as a scenario may repeat them: its commands, and the inputs that belong to no command."""
 
 from __future__ import annotations
 
@@ -22,9 +22,9 @@ from k8slab.notebook.terminal.typed_paths import in_script
 
 if TYPE_CHECKING:
     from k8slab.base.sim.journal import Entry
+    from k8slab.base.sim.user_actions import TypedCommand, UserAction
     from k8slab.engine.cluster.cluster import Cluster
     from k8slab.notebook.lab.lab import Lab
-    from k8slab.notebook.terminal.command_history import TypedCommand
 
 #: These commands only move around in a terminal. Each later command has its own node and directory.
 _NAVIGATION = re.compile(r"(cd|ssh)( +[^\s;&|]+)?|clear|reset|exit|logout|history")
@@ -38,8 +38,8 @@ _WAITS = re.compile(r"kubectl\s(.*\s)?(drain|delete|wait|rollout status)\s[^|;&]
 _APPLY = [KUBECTL, "apply", "-f", "-"]
 
 
-class Action(NamedTuple):
-    """A command or another input.
+class Repetition(NamedTuple):
+    """A command or another input, with the ways in which a scenario may repeat it.
 
     Attributes:
         position: the journal's length before it.
@@ -58,28 +58,31 @@ class Action(NamedTuple):
     namespace: str = ""
 
 
-def actions_of(lab: Lab) -> list[Action]:
+def actions_of(lab: Lab) -> list[Repetition]:
     """Return a lab's actions in their order."""
-    commands = [one for one in lab._command_history if one.inputs or not _NAVIGATION.fullmatch(one.text)]
     journal = lab.cluster.journal
     # After this position, kubectl on the first node has other contexts than kubectl in a cell.
     configured = next((at for at, entry in enumerate(journal) if _KUBECONFIG in entry.data.get("targets", ())), inf)
-    actions = [_command_action(lab.cluster, one, bool(one.node) and one.position > configured) for one in commands]
+    actions = []
+    for one in lab.cluster.gate.actions:
+        if one.command and (one.positions or not _NAVIGATION.fullmatch(one.command.text)):
+            needs_node = bool(one.command.node) and one.position > configured
+            actions.append(_command_action(lab.cluster, one, one.command, needs_node))
     owned = {position for action in actions for position in action.inputs}
     others = (position for position in range(len(journal)) if position not in owned)
     return in_order([*actions, *input_actions(lab.cluster, list(others))])
 
 
-def in_order(actions: list[Action]) -> list[Action]:
+def in_order(actions: list[Repetition]) -> list[Repetition]:
     """Sort actions. A command that changed nothing has the position of the input after it."""
     return sorted(actions, key=lambda action: (action.time, action.position, not action.is_command))
 
 
-def input_actions(cluster: Cluster, positions: list[int]) -> list[Action]:
+def input_actions(cluster: Cluster, positions: list[int]) -> list[Repetition]:
     """Return an action for each of these journal entries that a scenario must repeat."""
     entries = ((position, cluster.journal.entries[position]) for position in positions)
     return [
-        Action(position, entry.time, equivalents.name_of(entry), equivalents.spellings(cluster, entry), [position])
+        Repetition(position, entry.time, equivalents.name_of(entry), equivalents.spellings(cluster, entry), [position])
         for position, entry in entries
         if matters(entry)
     ]
@@ -98,16 +101,16 @@ def matters(entry: Entry) -> bool:
     return entry.kind != "note" and not (entry.kind == "stream" and "session" in entry.data)
 
 
-def _command_action(cluster: Cluster, command: TypedCommand, needs_node: bool) -> Action:
+def _command_action(cluster: Cluster, action: UserAction, command: TypedCommand, needs_node: bool) -> Repetition:
     first_line = command.text.strip().partition("\n")[0]
     needs_user = command.is_interactive or _NEEDS_USER.match(command.text)
     name = _("{command} (interactive)").format(command=first_line) if needs_user else first_line
-    spellings = [] if needs_user else _spellings(cluster, command, needs_node)
+    spellings = [] if needs_user else _spellings(cluster, command, action.time, needs_node)
     namespace = "" if command.node else command.namespace
-    return Action(command.position, command.time, name, spellings, command.inputs, True, namespace)
+    return Repetition(action.position, action.time, name, spellings, action.positions, True, namespace)
 
 
-def _spellings(cluster: Cluster, command: TypedCommand, needs_node: bool) -> list[ScenarioStep]:
+def _spellings(cluster: Cluster, command: TypedCommand, start: int, needs_node: bool) -> list[ScenarioStep]:
     text, files = _with_files(command)
     if text.startswith(f"{INSTALL} ") and not command.node:
         return [ScenarioStep(do=(text,))]
@@ -122,7 +125,7 @@ def _spellings(cluster: Cluster, command: TypedCommand, needs_node: bool) -> lis
         files[name] = command.stdin
     texts = [text]
     if command.interrupted_at is not None:
-        texts = [_ending_within(text, command.interrupted_at - command.time)]
+        texts = [_ending_within(text, command.interrupted_at - start)]
     elif text.startswith(f"{KUBECTL} delete "):
         texts.append(f"{text} --wait=false")  # The user may have gone on elsewhere while a terminal waited.
     if command.directory != HOME:

@@ -55,7 +55,8 @@ def scenario_text(lab: Lab, title: str = "", mask: bool = True, **options: Any) 
             raise ExportError("this lab has nothing to write as a step: run some commands, and export it again")
         scripts = [line for step in steps for line in step.lines]
         texts = [text for step in steps for text in (step.apply, *step.files.values(), *texts_in(step.images))]
-        values = ReplayMask(lab.cluster, "", Sources(lab._command_history, scripts, texts, unstored), mask, mask)
+        sources = Sources(lab.cluster.gate.actions.commands(), scripts, texts, unstored)
+        values = ReplayMask(lab.cluster, "", sources, mask, mask)
         secrets = values.findings(_places(steps))
         masked = [_masked(step, values) for step in steps]
         remarks = [_masked_text(remark, values) for remark in remarks]

@@ -17,7 +17,7 @@ from k8slab.engine.cluster.gate import SESSIONS
 from k8slab.errors import K8sLabError
 from k8slab.notebook.export.moment import changes_between, moment_at
 from k8slab.notebook.export.options import time_range
-from k8slab.notebook.lab.scenario.from_lab.actions import Action, in_order, input_actions, matters
+from k8slab.notebook.lab.scenario.from_lab.actions import Repetition, in_order, input_actions, matters
 from k8slab.notebook.lab.scenario.lines import KUBECTL, NO_PATHS, run_line
 from k8slab.notebook.lab.scenario.paths import on_node
 from k8slab.notebook.lab.scenario.playback import write_files
@@ -71,7 +71,7 @@ class Rehearsal:
         #: A fork of the lab, and the number of steps that it has played.
         self._checkpoint: tuple[Lab, int] | None = None
 
-    def play(self, actions: list[Action]) -> None:
+    def play(self, actions: list[Repetition]) -> None:
         """Play the actions, and then wait until the original's present time."""
         end = self._original.clock.now
         while actions:
@@ -113,7 +113,7 @@ class Rehearsal:
             return False
         return _untimed(_effects(lab.cluster.journal)) == _untimed(_effects(self.lab.cluster.journal))
 
-    def _keeps_first(self, action: Action, deadline: int) -> bool:
+    def _keeps_first(self, action: Repetition, deadline: int) -> bool:
         """Play an action's first spelling in the lab, and return whether it fits. If it does not, undo it."""
         # A fork does not have the commands that run in the background.
         has_jobs = any(one.commands or one.followers or one.started for one in self.lab.background.values())
@@ -134,10 +134,10 @@ class Rehearsal:
         _wait_until(self.lab, now)
         return False
 
-    def _wanted(self, action: Action) -> list[Effect]:
+    def _wanted(self, action: Repetition) -> list[Effect]:
         return _effects(self._original.journal.entries[position] for position in action.inputs)
 
-    def _choose(self, action: Action, deadline: int) -> tuple[ScenarioStep, int] | None:
+    def _choose(self, action: Repetition, deadline: int) -> tuple[ScenarioStep, int] | None:
         """Return the first spelling that has the action's effects at their times, and the time at which it starts.
 
         It must end before the next action. If there is no such spelling, other times are better than a lost change.
@@ -172,9 +172,10 @@ class Rehearsal:
         node = next(iter(lab.cluster.kubelets.values()), None)
         new = {name: text for name, text in step.files.items() if not node or node.files.get(on_node(name)) != text}
         step = replace(step, files=new)
-        lab._command_history.clear()
+        earlier = lab.cluster.gate.actions.count
         effects = _play(lab, step)
-        rows = 1 + sum(len(command.printed.splitlines()) for command in lab._command_history)
+        commands = (one.command for one in lab.cluster.gate.actions.since(earlier) if one.command)
+        rows = 1 + sum(len(command.printed.splitlines()) for command in commands)
         self.played.append(Played(step, start, lab.clock.now, bool(effects or step.files), rows))
         return effects
 
