@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import contextlib
 import json
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from itertools import pairwise
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.base.sim.journal import Entry
 from k8slab.course.incidents import users
-from k8slab.course.incidents.commands import CommandLog
+from k8slab.course.incidents.learner_commands import LearnerCommand
 from k8slab.course.incidents.plan import Plan
 from k8slab.course.incidents.state import State
 from k8slab.engine.cluster.cluster import enter
@@ -34,13 +34,6 @@ _SHORTCUTS = ("heal", "mend_disk", "restore_etcd")
 _BOOKKEEPING = ("managedFields", "resourceVersion", "generation", "last-applied-configuration", ".status")
 
 
-class Action(NamedTuple):
-    """One command of the learner: its text, if known, and the changes that it recorded in the lab."""
-
-    command: str
-    entries: list[Entry]
-
-
 class Effect(NamedTuple):
     """The effect of one command: its changes, a verdict such as `HELPED`, the reason, and any cautions."""
 
@@ -52,22 +45,7 @@ class Effect(NamedTuple):
     cautions: tuple[str, ...] = ()
 
 
-def actions_of(entries: Sequence[Entry], start: int, log: CommandLog) -> list[Action]:
-    """Group the lab's recorded changes, from index ``start`` on, by the command that made them."""
-    found: list[Action] = []
-    last: object = None
-    for index, entry in enumerate(entries[start:], start):
-        if entry.kind in ("request", "fault", "stream", "image"):
-            command = log.command_of(index, entry)
-            group = ("time", entry.time) if command is None else command
-            if group != last and not (entry.kind == "stream" and command is None and found):
-                found.append(Action("" if command is None else log.texts[command], []))
-            found[-1].entries.append(entry)
-            last = group
-    return found
-
-
-def measure(start: Lab, plan: Plan, actions: list[Action]) -> list[Effect]:
+def measure(start: Lab, plan: Plan, actions: list[LearnerCommand]) -> list[Effect]:
     """Replay the learner's commands, and return whether each one helped or harmed the users.
 
     `start` is the lab at the time of the alert. Commands that changed nothing are omitted.
@@ -81,7 +59,7 @@ def measure(start: Lab, plan: Plan, actions: list[Action]) -> list[Effect]:
 class _Meter:
     """A helper that measures each learner action by comparing the lab with and without it."""
 
-    def __init__(self, plan: Plan, actions: list[Action]) -> None:
+    def __init__(self, plan: Plan, actions: list[LearnerCommand]) -> None:
         self._plan, self._actions = plan, actions
         relevant = [
             index
@@ -103,7 +81,7 @@ class _Meter:
         # `systemctl start` is journalled as a stop and a start, even if the service was not running.
         restarts = _restarts(action.entries)
         changes = [one for one, later in pairwise([*changes, ""]) if (one, later) not in restarts]
-        effect = Effect(action.entries[0].time, action.command, list(dict.fromkeys(changes)), UNMEASURED, "")
+        effect = Effect(action.entries[0].time, action.text, list(dict.fromkeys(changes)), UNMEASURED, "")
         if before is None:
             return effect
         self._states = self._states or [State(before.fork(), self._plan)]

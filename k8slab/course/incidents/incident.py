@@ -16,7 +16,6 @@ from k8slab.course.checks.prepared import with_values
 from k8slab.course.checks.task import Task
 from k8slab.course.incidents import checks, users
 from k8slab.course.incidents.catalogue import IncidentError, all_faults
-from k8slab.course.incidents.commands import CommandLog
 from k8slab.course.incidents.plan import alert, incident_values, linked_draw, plan
 from k8slab.course.incidents.record import Record, cell_id
 from k8slab.course.incidents.scenario import SOURCE
@@ -145,7 +144,6 @@ class Incident:
         found = plan(own)
         task = Task(alert(own), with_values(SOURCE, own), CHECKS, own, found.solution, self.seed)
         self._plan, self.task, self.lab = found, task, task.lab()
-        self.lab._commands = self._commands = CommandLog(self.lab)
         self.assessment = assessment_in(own)
         if self.assessment:
             help_log.limit_diagnosis(self.lab, self.assessment)
@@ -332,4 +330,4 @@ class Incident:
         self._note(is_solved=False)
         with self.lab.lock:
             lab = self.lab.fork()
-        return write_postmortem(self.task, self._plan, lab, self._commands)
+        return write_postmortem(self.task, self._plan, lab)

@@ -14,9 +14,9 @@ from k8slab.course.checks.task import Task, filled
 from k8slab.course.incidents import effects, users
 from k8slab.course.incidents.cautions import with_boot_cautions, with_cautions
 from k8slab.course.incidents.chain import USERS, chain
-from k8slab.course.incidents.commands import CommandLog
 from k8slab.course.incidents.diagnosis import Diagnosis, diagnose
 from k8slab.course.incidents.effects import HARMED, HELPED, NEUTRAL, UNMEASURED, Effect
+from k8slab.course.incidents.learner_commands import commands_since, count_commands
 from k8slab.course.incidents.plan import Plan, Planned
 from k8slab.course.incidents.scenario import NOTE
 from k8slab.course.lessons.predict import marked
@@ -100,12 +100,12 @@ class PostMortem(NamedTuple):
         return "\n".join(_text(self))
 
 
-def write_postmortem(task: Task, plan: Plan, lab: Lab, log: CommandLog) -> PostMortem:
+def write_postmortem(task: Task, plan: Plan, lab: Lab) -> PostMortem:
     """Build an incident's post-mortem from a copy of the learner's lab.
 
     The copy's time advances until a fix has taken effect.
     """
-    entries, start = list(lab.cluster.journal.entries), task.lab()
+    log, start = lab.cluster.gate.actions, task.lab()
     prepared = start.cluster.journal.entries
     notes = [index for index, entry in enumerate(prepared) if entry.kind == "note" and NOTE in entry.data]
     tally, alert = _finished(lab, plan), prepared[notes[-1]].time
@@ -119,7 +119,7 @@ def write_postmortem(task: Task, plan: Plan, lab: Lab, log: CommandLog) -> PostM
         since, until = (prepared[index].data["revision"] for index in (first, end))
         found = [_translated(step) for step in chain(start, prepared[first:end], since, until, loss)]
         causes.append(Cause(fault, prepared[first].time, found, lessons.get(fault.kind.lesson, fault.kind.lesson)))
-    measured = with_cautions(task, effects.measure(start, plan, effects.actions_of(entries, notes[-1], log)))
+    measured = with_cautions(task, effects.measure(start, plan, commands_since(log, notes[-1])))
     measured = with_boot_cautions(lab, plan, measured)
     marks = [Mark(seconds(cause.time), _("fault"), True) for cause in causes] + [Mark(seconds(alert), _("alert"))]
     marks += [Mark(seconds(one.time), _verdict(one)[1]) for one in measured if one.verdict in (HELPED, HARMED)]
@@ -130,7 +130,7 @@ def write_postmortem(task: Task, plan: Plan, lab: Lab, log: CommandLog) -> PostM
     last = max((loss.last for loss in tally.losses), default=alert)
     recovery = last if tally.seconds[-1].time - last >= max(10, users.period(plan.values) - 2) * SECOND else None
     distractions = [filled(one.explanation, plan.values) for one in plan.distractions]
-    commands = max(len(log.texts), len(measured))
+    commands = max(count_commands(log, notes[-1]), len(measured))
     usual = _usual_error(tally)
     return PostMortem(causes, diagnoses, distractions, measured, commands, alert, recovery, tally.lost, chart, usual)
 

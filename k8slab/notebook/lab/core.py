@@ -68,8 +68,6 @@ class Core(LearnersCode):
     """Whether the user can run Python. In the sandbox they cannot, so messages and views name no Python calls."""
     _recorder: Recorder | None = None
     _observers: Observers | None = None
-    _commands: Any = None
-    """The log of commands that an incident keeps for its post-mortem (`course.incidents.commands.CommandLog`)."""
     _lesson: Any = None
     _actions: Any = None
     """The log of what a learner does between a lesson's cells (`course.lessons.checkpoints.actions.ActionLog`)."""
@@ -119,15 +117,8 @@ class Core(LearnersCode):
     def __getstate__(self) -> dict[str, Any]:
         # A copy has no running clock, server or logins, because threads and ports belong to this lab.
         own = {"playing": False, "keyboard": None, "_player": None, "_server": None, "background": {}, "_terminals": {}}
-        return {
-            **self.__dict__,
-            **own,
-            "_recorder": None,
-            "_commands": None,
-            "_actions": None,
-            "_lesson": None,
-            "_observers": None,
-        }
+        readers = {"_recorder": None, "_actions": None, "_lesson": None, "_observers": None}
+        return {**self.__dict__, **own, **readers}
 
     def __repr__(self) -> str:
         groups = self.cluster.node_groups
@@ -180,7 +171,7 @@ class Core(LearnersCode):
 
     def _logged(self, command: str, context: AbstractContextManager[object]) -> AbstractContextManager[object]:
         """Wrap a command's context manager so that the command is logged, if the lab has a command log."""
-        log = self._commands or self._actions
+        log = self._actions
         return context if log is None else log.running(command, context)
 
     def terminal(self, machine: str) -> Terminal:
