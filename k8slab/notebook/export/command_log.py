@@ -110,6 +110,5 @@ def log_level(commands: str | None, is_masked: bool) -> str:
 
 def lab_mask(lab: Lab, namespace: str, is_on: bool = True, level: str = PUBLIC) -> ReplayMask:
     """Return the mask of a lab's export, which also knows the secrets in commands outside the exported range."""
-    return ReplayMask(
-        lab.cluster, namespace, Sources(lab.cluster.gate.actions.commands()), is_on, is_on and level != ALL
-    )
+    sources = Sources(lab.cluster.gate.actions.commands())
+    return ReplayMask(lab.cluster, namespace, sources, is_on, is_on and level != ALL)

@@ -69,8 +69,7 @@ class Core(LearnersCode):
     _recorder: Recorder | None = None
     _observers: Observers | None = None
     _lesson: Any = None
-    _actions: Any = None
-    """The log of what a learner does between a lesson's cells (`course.lessons.checkpoints.actions.ActionLog`)."""
+    """The reader of a lesson that runs on this lab (`course.lessons.checkpoints.learner_actions.LearnerActions`)."""
 
     @cached_property
     def _help(self) -> HelpPolicy:
@@ -117,7 +116,7 @@ class Core(LearnersCode):
     def __getstate__(self) -> dict[str, Any]:
         # A copy has no running clock, server or logins, because threads and ports belong to this lab.
         own = {"playing": False, "keyboard": None, "_player": None, "_server": None, "background": {}, "_terminals": {}}
-        readers = {"_recorder": None, "_actions": None, "_lesson": None, "_observers": None}
+        readers = {"_recorder": None, "_lesson": None, "_observers": None}
         return {**self.__dict__, **own, **readers}
 
     def __repr__(self) -> str:
@@ -167,12 +166,7 @@ class Core(LearnersCode):
 
     def _acting(self, description: str = "") -> AbstractContextManager[object]:
         """Return a context manager for a widget's action that locks the cluster and records the action."""
-        return self._logged(description, self.lock if self._recorder is None else self._recorder.acting(description))
-
-    def _logged(self, command: str, context: AbstractContextManager[object]) -> AbstractContextManager[object]:
-        """Wrap a command's context manager so that the command is logged, if the lab has a command log."""
-        log = self._actions
-        return context if log is None else log.running(command, context)
+        return self.lock if self._recorder is None else self._recorder.acting(description)
 
     def terminal(self, machine: str) -> Terminal:
         """Return the state that a node's shell keeps between scripts: variables, functions and background jobs.

@@ -10,7 +10,7 @@ import posixpath
 import re
 import shlex
 from collections.abc import Iterator
-from contextlib import contextmanager, nullcontext
+from contextlib import contextmanager
 from contextvars import ContextVar
 from typing import TYPE_CHECKING
 
@@ -106,8 +106,7 @@ def run_kubectl(lab: Lab, command: str | list[str], stdin: str = "", server: str
 
 def _run_kubectl(lab: Lab, command: str | list[str], stdin: str, server: str) -> Output:
     before = lab.history.revision
-    line = command if isinstance(command, str) else " ".join(map(str, command))
-    with lab._logged(f"kubectl {line.removeprefix('kubectl ')}", nullcontext()), collecting() as results:
+    with collecting() as results:
         if isinstance(command, str) and not server and needs_shell(command, lab):
             output = run_script(lab, command, stdin)
         else:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from contextlib import nullcontext
 from typing import TYPE_CHECKING, Any
 
 from k8slab.base.sim.clock import SECOND
@@ -81,9 +80,8 @@ class Machine(MachineHandle):
         """Run shell commands like ``sh``, without printing their output. ``session`` is for internal use."""
         if error := login_error(self._lab, self.name):
             return Output("", error, UNREACHABLE)
-        logged = self._lab._logged(f"root@{self.name}:~# {script}", nullcontext())
         typed = new_command(self._lab, script, self.name, stdin)
-        with logged, running(self._lab, Origin.SCRIPT, typed), collecting() as results:
+        with running(self._lab, Origin.SCRIPT, typed), collecting() as results:
             output = _ScriptRun(self, self._lab, session or Caller(self._lab.keyboard)).run(with_logins(script), stdin)
             typed.write(output._in_order)
         output.not_simulated = tuple(results)

@@ -36,7 +36,6 @@ class Lab(Protocol):
     _downloads: bool
     _is_exam: bool
     _has_cells: bool
-    _actions: Any
     _lesson: Any
     _credential_files: tuple[str, ...]
     _files_folder: str
@@ -71,5 +70,3 @@ class Lab(Protocol):
     def _clicked(self, origin: Origin, name: str, shown: str) -> AbstractContextManager[object]: ...
 
     def _acting(self, description: str = "") -> AbstractContextManager[object]: ...
-
-    def _logged(self, command: str, context: AbstractContextManager[object]) -> AbstractContextManager[object]: ...

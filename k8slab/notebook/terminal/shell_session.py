@@ -118,8 +118,6 @@ class ShellSession:
                 action.command.write(plain(text))
             if keeps_transcripts(self.lab) and not PROMPT.fullmatch(plain(text)):
                 action.add_to_transcript(output=plain(text))
-        if self.lab._actions is not None:
-            self.lab._actions.note_output(plain(text))
 
     # -- the record of the user's actions ---------------------------------------------------------------------------
 
@@ -192,8 +190,6 @@ class ShellSession:
             self._check_line(line)
             if line.strip():
                 self._note_typed(line)
-            if self.lab._actions is not None:
-                self.lab._actions.note_typed(line if is_typed else "")
             self._step(plain(self._prompt) + line if line.strip() else "")
 
     def _check_line(self, line: str) -> None:
@@ -393,7 +389,7 @@ class ShellSession:
 
     def _follow_cluster(self) -> None:
         """Log in again if the lab has another cluster. In a lesson that happens often, so the shell keeps its state."""
-        is_lesson = any(lab._actions is not None for lab in (self.lab, self._console.lab))
+        is_lesson = any(lab._lesson is not None for lab in (self.lab, self._console.lab))
         if self._console.cluster is self.lab.cluster or not (is_lesson or self._login.code is None):
             return
         was_idle = self._login.reader() is self._login and not self._console.jobs

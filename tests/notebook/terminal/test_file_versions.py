@@ -7,7 +7,6 @@ import pytest
 
 from k8slab import Lab
 from k8slab.course.incidents.effects import is_change
-from k8slab.course.lessons.checkpoints.changes import describe
 from k8slab.errors import CommandError
 from k8slab.explain.views.charts.marks import marks_of
 from k8slab.notebook.sandbox import added_files
@@ -176,7 +175,8 @@ def test_the_record_is_not_shown_as_a_change():
     marks, length = marks_of(lab.cluster), len(lab.cluster.whole_journal())
     lab.save_files("work")
     [entry] = lab.cluster.whole_journal().entries[length:]
-    assert marks_of(lab.cluster) == marks and not is_change(entry) and not describe(entry, None)
+    assert marks_of(lab.cluster) == marks and not is_change(entry)
+    assert not lab.cluster.gate.actions.inputs()[-1].is_changed
 
 
 @pytest.mark.parametrize("marker", ["pyvenv.cfg", "conda-meta/history"])

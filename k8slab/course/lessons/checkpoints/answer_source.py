@@ -16,7 +16,7 @@ from typing import TYPE_CHECKING
 from k8slab.base.i18n import _, translate_engine
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.journal import Entry
-from k8slab.course.lessons.checkpoints.actions import Action
+from k8slab.course.lessons.checkpoints.learner_actions import LearnerAction
 from k8slab.course.lessons.checkpoints.own_files import is_own_file
 from k8slab.course.lessons.short_tasks import MARKER, with_answer
 from k8slab.notebook.lab import recorded_cell
@@ -58,7 +58,7 @@ class Template:
         """Whether the cell runs commands after the learner's, which may do what the checks look for."""
         return not all(map(_PYTHON.match, self._after))
 
-    def sources(self, actions: Sequence[Action], max_pause: int = MAX_PAUSE) -> Iterator[str]:
+    def sources(self, actions: Sequence[LearnerAction], max_pause: int = MAX_PAUSE) -> Iterator[str]:
         """Yield the cells that may repeat these actions, the most readable first."""
         given = [*self._before, *self._after]
         typed = [self._command(one) for one in actions if one.node]
@@ -70,7 +70,7 @@ class Template:
         if (writing := [one for one in actions if one.entries]) != stored:
             yield from self._recorded(actions, writing, max_pause)
 
-    def _recorded(self, actions: Sequence[Action], stored: list[Action], max_pause: int) -> Iterator[str]:
+    def _recorded(self, actions: Sequence[LearnerAction], stored: list[LearnerAction], max_pause: int) -> Iterator[str]:
         """Yield the cells that replay the `stored` actions from a recording, and run the others as commands."""
         given = [*self._before, *self._after]
         typed = [self._command(one) for one in actions if one.node]
@@ -84,7 +84,7 @@ class Template:
                 source += "\n" + textwrap.indent(_("The task's cell had these lines:") + "\n" + left_out, "# ")
             yield with_recording(source, stored, max_pause)
 
-    def manifests(self, actions: Sequence[Action]) -> list[str]:
+    def manifests(self, actions: Sequence[LearnerAction]) -> list[str]:
         """Return a cell with the manifest that the learner wrote last, if the task asks for a manifest."""
         texts = [entry.data["targets"][-1] for one in actions for entry in one.entries if is_own_file(entry)]
         latest = list(filter(_MANIFEST.search, texts))[-1:] if self._asks_for_manifest else []
@@ -95,7 +95,7 @@ class Template:
         before, after = ([line for line in lines if line in kept] for lines in (self._before, self._after))
         return with_answer(self._name, "\n".join([*self._magic, *before, *commands, *after])).rstrip()
 
-    def _command(self, action: Action) -> str:
+    def _command(self, action: LearnerAction) -> str:
         text = re.sub(r"^k ", "kubectl ", action.text.replace("\\\n", ""))
         if text.startswith("kubectl "):
             own, separator, program = text.partition(" -- ")
@@ -109,7 +109,7 @@ def _commands(source: str) -> list[str]:
     return [found[0] for found in _LINE.finditer(source)]
 
 
-def with_recording(source: str, actions: Sequence[Action], max_pause: int = MAX_PAUSE) -> str:
+def with_recording(source: str, actions: Sequence[LearnerAction], max_pause: int = MAX_PAUSE) -> str:
     """Return a cell's source with comments that replay these actions before the cell runs."""
     if not actions:
         return source
@@ -128,7 +128,7 @@ def with_recording(source: str, actions: Sequence[Action], max_pause: int = MAX_
     return "\n".join([source.rstrip(), heading, *titles, *data])
 
 
-def _title(action: Action) -> str:
+def _title(action: LearnerAction) -> str:
     paths = [entry.data["targets"][1].replace(MARK, "/") for entry in action.entries if is_own_file(entry)]
     return (action.text or ", ".join(action.changes or paths) or "…").splitlines()[0]
 

@@ -8,7 +8,7 @@ from typing import Any
 
 from k8slab.base.i18n import _
 from k8slab.base.sim.clock import SECOND
-from k8slab.course.lessons.checkpoints.changes import summary
+from k8slab.course.lessons.checkpoints.learner_actions import summary
 from k8slab.course.lessons.checkpoints.runner import Runner
 from k8slab.course.lessons.saved_lesson import Cell
 from k8slab.course.lessons.task_cells import has_blank

@@ -9,8 +9,8 @@ import sys
 from collections.abc import Callable, Sequence
 
 from k8slab.base.i18n import _
-from k8slab.course.lessons.checkpoints.actions import Action
 from k8slab.course.lessons.checkpoints.checkpoint import Checkpoint, CheckpointError, Variables
+from k8slab.course.lessons.checkpoints.learner_actions import LearnerAction
 from k8slab.course.lessons.checkpoints.workspace import Experiment, Workspace
 from k8slab.course.lessons.saved_lesson import Cell
 
@@ -47,7 +47,7 @@ class Navigator:
         if index + 1 == self.kept_from:
             self._resume_kept()
 
-    def leave(self, used: Sequence[Action] = ()) -> None:
+    def leave(self, used: Sequence[LearnerAction] = ()) -> None:
         """Keep the live cluster for later. The `used` actions belong to the lesson, so they are no experiment."""
         workspace = self.workspace
         self._on_leave()

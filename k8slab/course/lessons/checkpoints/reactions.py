@@ -8,8 +8,8 @@ from typing import NamedTuple
 from k8slab.base.i18n import _
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.duration import format_seconds
-from k8slab.course.lessons.checkpoints.changes import summary
 from k8slab.course.lessons.checkpoints.checkpoint import is_simulated
+from k8slab.course.lessons.checkpoints.learner_actions import summary
 from k8slab.course.lessons.checkpoints.workspace import Experiment
 from k8slab.explain.views.display import Display
 from k8slab.explain.views.frame import columns

@@ -16,11 +16,11 @@ from typing import Any, Literal
 from k8slab.base.i18n import N_, _
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.duration import format_duration
-from k8slab.course.lessons.checkpoints.actions import Action
 from k8slab.course.lessons.checkpoints.answer_source import replay_recording
 from k8slab.course.lessons.checkpoints.cell_finder import CellFinder
 from k8slab.course.lessons.checkpoints.checkpoint import is_simulated
 from k8slab.course.lessons.checkpoints.file_trials import FileTrials
+from k8slab.course.lessons.checkpoints.learner_actions import LearnerAction
 from k8slab.course.lessons.checkpoints.navigator import Navigator
 from k8slab.course.lessons.checkpoints.quiet import run_quietly, run_trial
 from k8slab.course.lessons.checkpoints.stored_work import StoredWork
@@ -216,7 +216,7 @@ class Runner(TaskCells):
 
     # -- running the steps above a cell -------------------------------------------------------------------------------
 
-    def _go_to(self, index: int, used: Sequence[Action] = (), shown: int = -1) -> None:
+    def _go_to(self, index: int, used: Sequence[LearnerAction] = (), shown: int = -1) -> None:
         """Give a cell the cluster that it starts from. The `used` actions are repeated, so they are no experiment."""
         if self.navigator.is_keeping and index >= self.navigator.kept_from:
             return

@@ -14,8 +14,8 @@ import msgspec
 from k8slab.base.i18n import N_, _
 from k8slab.base.sim.journal import Entry
 from k8slab.course.checks import answers
-from k8slab.course.lessons.checkpoints.changes import summary
 from k8slab.course.lessons.checkpoints.checkpoint import Checkpoint, Variables
+from k8slab.course.lessons.checkpoints.learner_actions import summary
 from k8slab.course.lessons.checkpoints.workspace import Workspace
 from k8slab.course.records import results
 from k8slab.notebook.lab import recorded_cell

@@ -12,9 +12,9 @@ from functools import cached_property
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.base.sim.journal import Entry
-from k8slab.course.lessons.checkpoints.actions import Action
 from k8slab.course.lessons.checkpoints.answer_source import Template, with_recording
 from k8slab.course.lessons.checkpoints.checkpoint import Checkpoint, is_simulated
+from k8slab.course.lessons.checkpoints.learner_actions import LearnerAction
 from k8slab.course.lessons.checkpoints.own_files import OwnFiles
 from k8slab.course.lessons.checkpoints.quiet import run_trial
 from k8slab.course.lessons.saved_lesson import Cell
@@ -34,7 +34,7 @@ class Answer(NamedTuple):
     """The source of a cell that answers a task, and the learner's actions that it repeats."""
 
     source: str
-    actions: Sequence[Action] = ()
+    actions: Sequence[LearnerAction] = ()
 
 
 class Outcome(NamedTuple):
@@ -55,7 +55,7 @@ class TaskTrials:
         self._shell, self._cell, self._task, self.start, self._files = shell, cell, task, start, files
         self._outcomes: dict[str, Outcome] = {}
         #: The actions that wrong attempts have set aside. A later attempt may still finish them.
-        self._begun: list[Action] = []
+        self._begun: list[LearnerAction] = []
 
     @cached_property
     def reference(self) -> Outcome:
@@ -66,13 +66,13 @@ class TaskTrials:
         """Return whether a cell with this source solves the task."""
         return self._try(source).passed
 
-    def is_about_task(self, action: Action) -> bool:
+    def is_about_task(self, action: LearnerAction) -> bool:
         """Return whether an action changes an object that the lesson's answer changes too."""
         return bool(action.entries and _targets(action.entries) & self.reference.targets)
 
-    def solved_by(self, lab: Lab, actions: Sequence[Action]) -> Answer | None:
+    def solved_by(self, lab: Lab, actions: Sequence[LearnerAction]) -> Answer | None:
         """Return a cell that repeats the learner's solution, if their actions have solved the task on this lab."""
-        own = [one for one in actions if one.origin == "outside"]
+        own = [one for one in actions if one.role == "outside"]
         if answer := self._sent_from_container(own):
             return answer
         groups = self._possible_commands(lab, own)
@@ -96,14 +96,14 @@ class TaskTrials:
         source = self._best(self._template.sources(chosen, max_pause=sys.maxsize))
         return Answer(source, chosen) if source else None
 
-    def hint_after(self, actions: Sequence[Action]) -> str:
+    def hint_after(self, actions: Sequence[LearnerAction]) -> str:
         """Return the hint for the learner's changes to the task's objects, without their other changes, or ""."""
         related = list(filter(self.is_about_task, actions))
-        if not any(one.origin == "outside" for one in related):
+        if not any(one.role == "outside" for one in related):
             return ""
         return self._try(with_recording(with_answer(self._cell.task, ""), related)).hint
 
-    def _sent_from_container(self, actions: list[Action]) -> Answer | None:
+    def _sent_from_container(self, actions: list[LearnerAction]) -> Answer | None:
         """Try the latest `kubectl exec` commands for a task that asks for an HTTP request.
 
         A container sends its requests while lab time passes, so the log of actions does not have them.
@@ -116,7 +116,9 @@ class TaskTrials:
                 return Answer(source, commands[-count:])
         return None
 
-    def _plain_source(self, actions: list[Action], related: list[Action], needed: list[Action]) -> str:
+    def _plain_source(
+        self, actions: list[LearnerAction], related: list[LearnerAction], needed: list[LearnerAction]
+    ) -> str:
         """Return a cell that passes with only the work on the task's own objects, or ""."""
         chosen = [one for one in actions if one in related or one in needed]
         # What came before a deletion was a mistake that the learner has removed.
@@ -134,9 +136,9 @@ class TaskTrials:
         first_node = next(iter(self.start.lab.cluster.kubelets), "")
         return Template(self._cell.task, self._cell.source, self._task.answer, first_node)
 
-    def finished_by(self, source: str, actions: Sequence[Action]) -> Answer:
+    def finished_by(self, source: str, actions: Sequence[LearnerAction]) -> Answer:
         """Return a cell's source, with the earlier actions that it needs to solve the task, if there are any."""
-        self._begun += [one for one in actions if one.origin == "outside" and one.entries and one not in self._begun]
+        self._begun += [one for one in actions if one.role == "outside" and one.entries and one not in self._begun]
         is_reference = self._cell._replace(source=self._task.answer).has_code(source)
         if self._begun and not is_reference and not self.passes(source):
             for chosen in self._choices(self._begun, ()):
@@ -148,10 +150,10 @@ class TaskTrials:
                 return Answer(whole, chosen)
         return Answer(source)
 
-    def _possible_commands(self, lab: Lab, actions: list[Action]) -> list[list[Action]]:
+    def _possible_commands(self, lab: Lab, actions: list[LearnerAction]) -> list[list[LearnerAction]]:
         """Return the groups of commands whose requests and output may be what the checks ask for."""
         task, variables = self._task, self._shell.user_ns
-        groups: list[list[Action]] = []
+        groups: list[list[LearnerAction]] = []
         if any(one.needs_attempt for one in task.checks):
             latest = [one for one in actions if one.text][-MAX_COMMANDS:]
             groups = [[one] for one in reversed(latest)] + [latest[-count:] for count in range(2, len(latest) + 1)]
@@ -162,7 +164,7 @@ class TaskTrials:
             groups = [group for group in groups if check.evaluate(lab, _attempt(group), variables)[0]]
         return groups
 
-    def _passing_commands(self, lab: Lab, groups: list[list[Action]]) -> list[Action] | None:
+    def _passing_commands(self, lab: Lab, groups: list[list[LearnerAction]]) -> list[LearnerAction] | None:
         """Return the first group of commands with which the checks pass on this lab, or None."""
         task, variables = self._task, self._shell.user_ns
         settled = task.settled(lab)
@@ -170,7 +172,9 @@ class TaskTrials:
             task.finish_waiting(settled, 0)
         return next((group for group in groups if task.verdict(settled, _attempt(group), variables).passed), None)
 
-    def _choices(self, actions: Sequence[Action], needed: Sequence[Action]) -> Iterator[list[Action]]:
+    def _choices(
+        self, actions: Sequence[LearnerAction], needed: Sequence[LearnerAction]
+    ) -> Iterator[list[LearnerAction]]:
         """Yield growing selections of the actions, so that unrelated changes are left out if possible."""
         related = {one for one in actions if one in needed or self.is_about_task(one)}
         others = [one for one in actions if one.entries and one not in related]
@@ -216,7 +220,7 @@ class TaskTrials:
         return Outcome(False, checks.index(result.failed), attempt.has_error, targets, hint)
 
 
-def _attempt(actions: Sequence[Action]) -> Attempt:
+def _attempt(actions: Sequence[LearnerAction]) -> Attempt:
     requests = [request for one in actions for request in one.requests]
     return Attempt("\n".join(one.text for one in actions), "".join(one.output for one in actions), requests=requests)
 

@@ -8,9 +8,8 @@ from copy import copy
 from typing import TYPE_CHECKING, NamedTuple
 
 from k8slab.base.i18n import _
-from k8slab.course.lessons.checkpoints.actions import Action, ActionLog
-from k8slab.course.lessons.checkpoints.changes import summary
 from k8slab.course.lessons.checkpoints.checkpoint import Checkpoint, CheckpointError, Variables, is_simulated
+from k8slab.course.lessons.checkpoints.learner_actions import LearnerAction, LearnerActions, summary
 from k8slab.course.lessons.checkpoints.own_files import OwnFiles
 from k8slab.course.lessons.task_cells import moment
 
@@ -22,7 +21,7 @@ class Experiment(NamedTuple):
     """An experiment: the descriptions of its changes, its actions, and the checkpoints before and after it."""
 
     changes: list[str]
-    actions: list[Action]
+    actions: list[LearnerAction]
     start: Checkpoint
     end: Checkpoint
 
@@ -76,9 +75,9 @@ class Workspace:
         self._begin(copy(self.base) if is_unchanged else self.snapshot())
         return self.base
 
-    def changes(self, without: Sequence[Action] = ()) -> list[str]:
+    def changes(self, without: Sequence[LearnerAction] = ()) -> list[str]:
         """Describe the running experiment; nothing if there is none."""
-        actions = [one for one in self.log.actions() if one.origin != "attempt" and one not in without]
+        actions = [one for one in self.log.actions() if one.role != "attempt" and one not in without]
         used = {change for one in without for change in one.changes}
         found = [change for change in (self._reopened.changes if self._reopened else ()) if change not in used]
         found += [change for one in actions for change in one.changes]
@@ -88,16 +87,16 @@ class Workspace:
             found.append(_("switched to the namespace {name}").format(name=self.lab.namespace))
         return found
 
-    def actions(self) -> list[Action]:
+    def actions(self) -> list[LearnerAction]:
         """Return the actions since the last step, including those from before the experiment was reopened."""
         return [*(self._reopened.actions if self._reopened else ()), *self.log.actions()]
 
-    def experiment(self, without: Sequence[Action] = ()) -> Experiment:
+    def experiment(self, without: Sequence[LearnerAction] = ()) -> Experiment:
         """Return all that has happened since the last step. Raises CheckpointError."""
         start = self._reopened.start if self._reopened else self.base
         return Experiment(self.changes(without), self.actions(), start, self.snapshot())
 
-    def set_aside(self, without: Sequence[Action] = ()) -> None:
+    def set_aside(self, without: Sequence[LearnerAction] = ()) -> None:
         """Keep the running experiment, if there is one. The actions `without` belong to the lesson instead."""
         try:
             if self.changes(without):
@@ -161,10 +160,10 @@ class Workspace:
 
     def collect_files(self) -> None:
         """Add the files that the learner has written since the base to `files`."""
-        self.files.collect(entry for one in self.log.actions() if one.origin == "outside" for entry in one.entries)
+        self.files.collect(entry for one in self.log.actions() if one.role == "outside" for entry in one.entries)
 
     def _begin(self, base: Checkpoint) -> None:
-        self.base, self.log, self.is_touched = base, ActionLog(self.lab), False
+        self.base, self.log, self.is_touched = base, LearnerActions(self.lab), False
         self._reopened = None
         self._default_namespace = self.lab.namespace if self.lab else ""
         self._state = self._read_state()

@@ -108,7 +108,7 @@ class FileHints:
         """Return the real files that `ls` in the home directory is likely meant to show."""
         names = self._listing(".")
         # The files beside a lesson, or beside an exercise's checks, are not the learner's.
-        if self._lab._actions is not None or "checks.py" in names:
+        if self._lab._lesson is not None or "checks.py" in names:
             return []
         is_empty = all(name.startswith(".") for name in self._node().names(HOME))
         return _manifests(names) or (names if is_empty else [])

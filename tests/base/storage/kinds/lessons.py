@@ -4,8 +4,8 @@ import json
 from functools import cache
 
 from k8slab import Lab
-from k8slab.course.lessons.checkpoints.actions import ActionLog
 from k8slab.course.lessons.checkpoints.answer_source import replay_recording, with_recording
+from k8slab.course.lessons.checkpoints.learner_actions import LearnerActions
 from k8slab.course.lessons.checkpoints.stored_work import MAX_SIZE, METADATA, StoredWork
 from k8slab.course.lessons.checkpoints.workspace import Workspace
 from tests.base.storage.kinds.data_directories import add_config_map
@@ -20,7 +20,7 @@ class StoredSolution(RecordedCells):
     @staticmethod
     @cache
     def cell(text):
-        log = ActionLog(Lab(workers=0))
+        log = LearnerActions(Lab(workers=0))
         add_config_map(log.lab, "work", text)
         return with_recording("# task: make", log.actions())
 
