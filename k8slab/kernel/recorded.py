@@ -19,7 +19,7 @@ FAILED = N_(
 
 
 class RecordedMagics:
-    """The magic of one IPython shell, and the hooks that tell the lab's recorder when a cell runs."""
+    """The magic of one IPython shell, and the hooks that tell the lab's writer of such cells when a cell runs."""
 
     def __init__(self, shell: Any) -> None:
         self.shell = shell
@@ -37,7 +37,7 @@ class RecordedMagics:
         from k8slab.course.project import files
         from k8slab.kernel.magics import existing_lab
         from k8slab.kernel.unrun import ABOVE, after_restart
-        from k8slab.notebook.lab.recorder import recorder_of
+        from k8slab.notebook.lab.cell_writer import cell_writer_of
 
         if line.startswith("exam-"):
             self._restore_exam(line.strip(), cell)
@@ -62,7 +62,7 @@ class RecordedMagics:
         if len(line.split()) != 1:
             raise UsageError(_("the first line must be %%recorded and the ID that k8slab wrote there"))
         try:
-            failures = recorder_of(lab).replay(line.strip(), cell)
+            failures = cell_writer_of(lab).replay(line.strip(), cell)
         except K8sLabError as error:
             raise UsageError(translate_engine(str(error))) from None
         if failures:
@@ -112,21 +112,21 @@ class RecordedMagics:
                     variables["lab"] = one.lab
 
     def _labs(self) -> list[Lab]:
-        return [each for each in list(self.shell.user_ns.values()) if isinstance(each, Lab) and each._recorder]
+        return [each for each in list(self.shell.user_ns.values()) if isinstance(each, Lab) and each._cell_writer]
 
     def _cell_started(self, _: Any) -> None:
         for lab in self._labs():
-            lab._recorder.cell_started()
+            lab._cell_writer.cell_started()
 
     def _cell_finished(self, result: Any) -> None:
         from k8slab.kernel.magics import existing_lab
-        from k8slab.notebook.lab.recorder import recorder_of
+        from k8slab.notebook.lab.cell_writer import cell_writer_of
 
         if getattr(self.shell, "kernel", None) and (lab := existing_lab(self.shell.user_ns)) is not None:
-            recorder_of(lab)
+            cell_writer_of(lab)
         cell_id = getattr(getattr(result, "info", None), "cell_id", None) or ""
         for lab in {id(lab): lab for lab in self._labs()}.values():
-            lab._recorder.cell_finished(cell_id)
+            lab._cell_writer.cell_finished(cell_id)
 
     async def _run_async(self, run: Any, *arguments: Any, **options: Any) -> Any:
         """Run a cell in the browser's kernel, which sends no ``post_run_cell`` for one that contains ``await``."""

@@ -152,7 +152,7 @@ class BrowserView(PageAttributes, KeptWidget):
             self._player.use()
         else:
             shown = f"browser: {kind} {message.get('url') or self._browser.loaded.url}"
-            with self.lab._acting(shown), self.lab._clicked(Origin.BROWSER, "browse", shown):
+            with self.lab._clicked(Origin.BROWSER, "browse", shown):
                 self._navigate(kind, message)
 
     def _explain(self) -> None:

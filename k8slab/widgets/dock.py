@@ -315,8 +315,8 @@ class Dock:
         """Tell whether the current lab, exam or incident includes the ``%%recorded`` cell with this ID."""
         if self.practice is not None and self.practice.has_stored(name):
             return True
-        recorder = getattr(self.lab, "_recorder", None)
-        return recorder is not None and recorder.has(name)
+        writer = getattr(self.lab, "_cell_writer", None)
+        return writer is not None and writer.has(name)
 
     def _announce(self) -> None:
         """Create the widgets that the browser requested, and send it their model IDs."""

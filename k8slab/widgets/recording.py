@@ -22,9 +22,9 @@ class RecordingFeed:
     def refresh(self) -> None:
         """Send the changed `%%recorded` cells to the front end. The lab's update loop calls this."""
         # The lock also keeps two threads from sending two versions of a cell in the wrong order.
-        if self._lab._recorder is not None and self._lab.lock.acquire(timeout=0.05):
+        if self._lab._cell_writer is not None and self._lab.lock.acquire(timeout=0.05):
             try:
-                for cell in self._lab._recorder.changed():
+                for cell in self._lab._cell_writer.changed():
                     self._cells[cell.id] = cell._asdict()
                     self._send({"recorded": [self._cells[cell.id]]})
             finally:

@@ -519,10 +519,7 @@ class ClusterView(KeptWidget):
             self._fork(args["past"])
             self._player.ask(self, self._act, {**intent, "args": {**args, "past": None}})
         elif verb != "fork":
-            with (
-                self._lab._acting(f"board: {verb} {target}"),
-                self._lab._clicked(Origin.BOARD, verb, f"board: {verb} {target}"),
-            ):
+            with self._lab._clicked(Origin.BOARD, verb, f"board: {verb} {target}"):
                 self._say(perform(self._lab, verb, target, args), "info")
 
     def _step_through(self, found: Walkthrough, first: int = 0, stops: bool = False) -> None:

@@ -8,6 +8,7 @@ from typing import Any
 
 from k8slab.base.sim.causes import Trace
 from k8slab.base.sim.clock import Clock
+from k8slab.base.sim.user_actions import ActionLog
 from k8slab.explain.diagnosis.help_policy import HelpPolicy
 from k8slab.kube.etcd.store import Store
 from k8slab.programs.containers.images import ImageRegistry
@@ -17,7 +18,7 @@ class Cluster:
     """What a feed needs of a cluster."""
 
     def __init__(self, *objects: Any) -> None:
-        self.gate = SimpleNamespace(observers=None)
+        self.gate = SimpleNamespace(observers=None, actions=ActionLog())
         self.clock = Clock()
         self.store = Store()
         self.trace = Trace(self.clock)
@@ -79,7 +80,7 @@ class Lab:
         self._has_cells = False
         self.asked: list[tuple[str, str, dict[str, Any]]] = []
 
-    def _acting(self, description: str) -> Any:
+    def _clicked(self, *_action: Any) -> Any:
         return self.lock
 
     def submit(self, verb: str, target: str = "", args: dict[str, Any] | None = None) -> str:

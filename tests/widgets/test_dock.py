@@ -12,7 +12,7 @@ from k8slab import Lab
 from k8slab.course import Exam, Incident
 from k8slab.course.exams.panel import ExamPanel
 from k8slab.course.incidents.panel import IncidentPanel
-from k8slab.notebook.lab.recorder import recorder_of
+from k8slab.notebook.lab.cell_writer import cell_writer_of
 from k8slab.widgets.dock import Dock
 from k8slab.widgets.player import Player, player_of
 
@@ -57,7 +57,7 @@ def show(dock: Dock, kind: str) -> None:
     else:
         (exam := Exam("cka", seed=7)).go(1)
         dock.practise(ExamPanel(exam))
-    recorder_of(dock.lab)
+    cell_writer_of(dock.lab)
 
 
 def work(dock: Dock, name: str) -> None:
@@ -100,7 +100,7 @@ def test_cells_that_a_kernel_has_found_or_replayed_are_no_conflict(dock: Dock) -
     cells = {"first": "%%recorded first\n"}
     assert Page(dock, {}).conflict is Page(dock, cells).conflict is None  # the kernel has no lab yet
     show(dock, "exercise")
-    recorder_of(dock.lab).replay("pasted", "")
+    cell_writer_of(dock.lab).replay("pasted", "")
     assert Page(dock, {**cells, "pasted": "%%recorded pasted\n"}).conflict is None
 
 

@@ -24,7 +24,6 @@ with lazy_imports(globals()):
     from k8slab.notebook.terminal.background import Background
 
 if TYPE_CHECKING:
-    from contextlib import AbstractContextManager
     from pathlib import Path
     from threading import RLock  # noqa: TID251 (only the type)
 
@@ -38,9 +37,9 @@ if TYPE_CHECKING:
     from k8slab.explain.diagnosis.help_policy import HelpPolicy
     from k8slab.kube.apiserver.audit import AuditLog
     from k8slab.kube.client import Client
+    from k8slab.notebook.lab.cell_writer import CellWriter
     from k8slab.notebook.lab.etcd import Etcd
     from k8slab.notebook.lab.lab import Lab
-    from k8slab.notebook.lab.recorder import Recorder
     from k8slab.notebook.terminal.host_network import Repository
     from k8slab.notebook.terminal.shell_state import Terminal
     from k8slab.notebook.terminal.typed_urls import TypedNames
@@ -66,7 +65,7 @@ class Core(LearnersCode):
     """Whether the requests of curl and other clients on a node are journalled. A task would count them as changes."""
     _has_cells = True
     """Whether the user can run Python. In the sandbox they cannot, so messages and views name no Python calls."""
-    _recorder: Recorder | None = None
+    _cell_writer: CellWriter | None = None
     _observers: Observers | None = None
     _lesson: Any = None
     """The reader of a lesson that runs on this lab (`course.lessons.checkpoints.learner_actions.LearnerActions`)."""
@@ -116,7 +115,7 @@ class Core(LearnersCode):
     def __getstate__(self) -> dict[str, Any]:
         # A copy has no running clock, server or logins, because threads and ports belong to this lab.
         own = {"playing": False, "keyboard": None, "_player": None, "_server": None, "background": {}, "_terminals": {}}
-        readers = {"_recorder": None, "_lesson": None, "_observers": None}
+        readers = {"_cell_writer": None, "_lesson": None, "_observers": None}
         return {**self.__dict__, **own, **readers}
 
     def __repr__(self) -> str:
@@ -150,7 +149,11 @@ class Core(LearnersCode):
             self.cluster.gate.require_writable()
             # A thread that is waiting for this lab's lock must hold the new cluster's lock when it continues.
             cluster.gate.lock = self.lock
+            if self._cell_writer is not None:
+                self._cell_writer.collect()
             vars(self).update(attributes, cluster=cluster)
+            if self._cell_writer is not None:
+                self._cell_writer.skip()
             if self._observers is not None:
                 self._observers.move_to(cluster)
 
@@ -163,10 +166,6 @@ class Core(LearnersCode):
             action.lines.append(Line(self.clock.now, len(self.cluster.journal), shown))
             self.cluster.gate.actions.add(action)
             yield
-
-    def _acting(self, description: str = "") -> AbstractContextManager[object]:
-        """Return a context manager for a widget's action that locks the cluster and records the action."""
-        return self.lock if self._recorder is None else self._recorder.acting(description)
 
     def terminal(self, machine: str) -> Terminal:
         """Return the state that a node's shell keeps between scripts: variables, functions and background jobs.

@@ -190,7 +190,7 @@ class ShellSession:
             self._check_line(line)
             if line.strip():
                 self._note_typed(line)
-            self._step(plain(self._prompt) + line if line.strip() else "")
+            self._step()
 
     def _check_line(self, line: str) -> None:
         """Queue a hint if a command is Python or has full-width punctuation. Input for programs is not checked."""
@@ -219,7 +219,7 @@ class ShellSession:
                 if (action := self._running) and action.command is not None:
                     action.command.interrupted_at = self.lab.clock.now
                 self._note_line("^C", "interrupt")
-                with self.lab._acting("^C"), self._performing(action):
+                with self._performing(action):
                     self._login.interrupt()
                 self._step()
 
@@ -254,7 +254,7 @@ class ShellSession:
                 self._saved = text
                 request.saved.append(text)
                 self._note_line(f"(saved {self._edit.name})", "save")
-                self._step(f"(saved {self._edit.name})")
+                self._step()
             return request.screen.refusal
 
     def read_in_editor(self, name: str) -> tuple[str, str]:
@@ -284,7 +284,7 @@ class ShellSession:
                 return f'"{name}" E212: Can\'t open file for writing'
             self._request.saved.append(SavedAs(path, text))
             self._note_line(f"(saved {name})", "save")
-            self._step(f"(saved {name})")
+            self._step()
             return ""
 
     def _unused_name(self, name: str) -> str:
@@ -320,15 +320,12 @@ class ShellSession:
 
     def upload(self, name: str, data: bytes) -> str:
         """Write a file into the working directory, and return a confirmation. Raises CommandError."""
-        with (
-            self.lab._acting(f"(uploaded {plain(name)})"),
-            self.lab._clicked(Origin.TERMINAL, "upload", f"(uploaded {plain(name)})"),
-        ):
+        with self.lab._clicked(Origin.TERMINAL, "upload", f"(uploaded {plain(name)})"):
             return file_transfer.upload(*self._at_prompt(), name, data)
 
     def read_file(self, name: str) -> bytes:
         """Return the content of a file that the user wants to save. Raises CommandError."""
-        with self.lab._acting(), self._performing(None):
+        with self.lab.lock, self._performing(None):
             return file_transfer.read(*self._at_prompt(), name)
 
     def _at_prompt(self) -> tuple[NodeAccess, Shell]:
@@ -351,7 +348,7 @@ class ShellSession:
 
     def close(self) -> None:
         """End the session, its commands and its background jobs."""
-        with self.lab._acting():
+        with self.lab.lock:
             with self._performing(self._running):
                 for process in (self._login, *self._console.jobs):
                     process.kill()
@@ -398,10 +395,10 @@ class ShellSession:
             self._screen.write("\n" + _(REPLACED) + "\n")
         self._log_in(self._console.window, self._login if is_lesson else None)
 
-    def _step(self, action: str = "") -> None:
+    def _step(self) -> None:
         if self._console.cluster is not self.lab.cluster:
             return
-        with self.lab._acting(action), collecting() as results:
+        with self.lab.lock, collecting() as results:
             for job in tuple(self._console.jobs):
                 with self._performing(job.action):
                     job.step()

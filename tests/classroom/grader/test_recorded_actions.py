@@ -11,8 +11,8 @@ from k8slab import Lab
 from k8slab.cli import main
 from k8slab.course import Exercise
 from k8slab.course.lessons.shell import make_shell, plain_answers
+from k8slab.notebook.lab.cell_writer import cell_writer_of
 from k8slab.notebook.lab.recorded_cell import RecordingError
-from k8slab.notebook.lab.recorder import recorder_of
 from k8slab.widgets.actions import perform
 from tests.classroom.grader.submitting import EXERCISES, grade, lost, notebook
 from tests.notebook.terminal.terminal_user import User
@@ -24,7 +24,7 @@ PROGRAM = 'program = "kube-scheduler"'
 def recorded(name, act):
     """Return the set-up cell of an exercise, and the cell that records what `act` does to its lab."""
     lab = Exercise(name).lab()
-    recorder = recorder_of(lab)
+    recorder = cell_writer_of(lab)
     act(lab)
     lab.run("2m")
     (cell,) = recorder.changed()
@@ -126,16 +126,16 @@ def test_a_shortcut_on_the_board_reaches_the_grader_as_it_would_from_a_cell(faul
     live, replayed = Lab(workers=1), Lab(workers=1)
     for lab in (live, replayed):
         perform(lab, fault, target, {})
-    recorder = recorder_of(live)
+    recorder = cell_writer_of(live)
     perform(live, undo, target, {})
     (cell,) = recorder.changed()
-    assert recorder_of(replayed).replay(cell.id, body(cell)) == []
+    assert cell_writer_of(replayed).replay(cell.id, body(cell)) == []
     assert replayed.cluster.dump_journal() == live.cluster.dump_journal()
 
 
 def test_a_replay_gives_the_same_journal_and_frames_add_no_lines():
     lab, other = Lab(workers=1), Lab(workers=1)
-    recorder, user = recorder_of(lab), User(lab, "worker-1")
+    recorder, user = cell_writer_of(lab), User(lab, "worker-1")
     user.type("k create ns shop; k config set-context --current --namespace=shop")
     lab.run(0)
     user.type("k run -it box --image=busybox -- sh")
@@ -143,7 +143,7 @@ def test_a_replay_gives_the_same_journal_and_frames_add_no_lines():
     user.type(r"printf 'a \n\377' > odd; printf '| b\n\n# c\n' > text; sleep 20")
     (cell,) = recorder.changed()
     assert len(cell.source.splitlines()) < 35
-    assert recorder_of(other).replay(cell.id, body(cell)) == []
+    assert cell_writer_of(other).replay(cell.id, body(cell)) == []
     assert (other.cluster.dump_journal(), other.namespace) == (lab.cluster.dump_journal(), "shop")
     assert recorder.replay(cell.id, body(cell)) is None
     assert recorder.changed() == []
@@ -153,7 +153,7 @@ def test_a_lab_that_is_further_on_shifts_times_and_sessions():
     lab = Lab(workers=1)
     lab.kubectl("run box --image=busybox -- sleep infinity", echo=False)
     lab.run("10s")
-    other, recorder, user = lab.fork(), recorder_of(lab), User(lab)
+    other, recorder, user = lab.fork(), cell_writer_of(lab), User(lab)
     user.type("k exec -it box -- sh")
     user.type("sleep 5; echo typed > /tmp/f")
     user.type("exit")
@@ -161,7 +161,7 @@ def test_a_lab_that_is_further_on_shifts_times_and_sessions():
     (cell,) = recorder.changed()
     other.kubectl("exec box -- sleep 60", echo=False)
     other.kubectl("create cm both", echo=False)
-    (failure,) = recorder_of(other).replay(cell.id, body(cell))
+    (failure,) = cell_writer_of(other).replay(cell.id, body(cell))
     assert 'configmaps "both" already exists' in failure
     assert other.kubectl("exec box -- cat /tmp/f", echo=False).stdout == "typed\n"
 
@@ -169,7 +169,7 @@ def test_a_lab_that_is_further_on_shifts_times_and_sessions():
 def test_only_what_no_cell_did_is_recorded():
     shell = make_shell()
     lab = shell.user_ns["lab"] = Lab(workers=1)
-    recorder, user = recorder_of(lab), User(lab)
+    recorder, user = cell_writer_of(lab), User(lab)
 
     def meanwhile():
         thread = threading.Thread(target=user.session.send_line, args=["k create cm meanwhile"])
@@ -204,5 +204,5 @@ def test_only_what_no_cell_did_is_recorded():
 def test_a_damaged_cell_changes_nothing(line):
     lab = Lab(workers=1)
     with pytest.raises(RecordingError, match="line 3 "):
-        recorder_of(lab).replay("id", f'1s fault {{"verb": "fail_node", "targets": ["worker-1"]}}\n{line}')
+        cell_writer_of(lab).replay("id", f'1s fault {{"verb": "fail_node", "targets": ["worker-1"]}}\n{line}')
     assert (lab.now, len(lab.cluster.journal)) == (0, 0)

@@ -5,7 +5,7 @@ import pytest
 from k8slab import Lab, Program
 from k8slab.errors import K8sLabError
 from k8slab.explain.views.browser.sanitizer import document_of
-from k8slab.notebook.lab.recorder import recorder_of
+from k8slab.notebook.lab.cell_writer import cell_writer_of
 from k8slab.programs.plugins.apps.samples.hello_servers import GREETERS
 from k8slab.programs.runtime.exchange import Answer
 
@@ -103,7 +103,7 @@ def test_an_invalid_url_is_refused(shop, url):
 
 
 def test_replays_saved_labs_and_recorded_cells_keep_orders(shop, lab, tmp_path):
-    recorder, repeated = recorder_of(lab), shop.fork()
+    recorder, repeated = cell_writer_of(lab), shop.fork()
     browser = lab.browser("shop.example")
     browser.submit(button="Order tea")
     browser.submit({"item": "<b>茶</b>"})
@@ -111,7 +111,7 @@ def test_replays_saved_labs_and_recorded_cells_keep_orders(shop, lab, tmp_path):
     lab.run("2s")
     lab.save(tmp_path / "lab")
     [cell] = recorder.changed()
-    assert recorder_of(repeated).replay(cell.id, cell.source.partition("\n")[2]) == []
+    assert cell_writer_of(repeated).replay(cell.id, cell.source.partition("\n")[2]) == []
     for other in (lab.fork(at=lab.clock.now / 1e6 - 1), Lab.load(tmp_path / "lab"), repeated):
         assert "Orders: 2\n#2 <b>茶</b>\n#1 Tea" in other.browser("svc/node").text
     assert run(lab, "exec deploy/shop -- curl -s shop shop/orders") == "shop 1.0\nTea\n<b>茶</b>\n"

@@ -5,7 +5,7 @@ import sys
 import pytest
 
 from k8slab import Lab
-from k8slab.notebook.lab.recorder import recorder_of
+from k8slab.notebook.lab.cell_writer import cell_writer_of
 from tests.notebook.terminal.terminal_user import User
 
 
@@ -30,7 +30,7 @@ def test_the_work_of_a_command_does_not_grow_with_the_session(login, commands):
     lab = Lab(workers=1)
     lab.kubectl("run box --image=nginx", echo=False)
     lab.run("20s")
-    recorder, user = recorder_of(lab), User(lab)
+    recorder, user = cell_writer_of(lab), User(lab)
     user.type(login)
 
     def command(number):

@@ -16,7 +16,7 @@ from k8slab.course import Exam, Incident
 from k8slab.course.incidents.record import Record
 from k8slab.errors import K8sLabError
 from k8slab.kernel.launch import SETTINGS
-from k8slab.notebook.lab.recorder import recorder_of
+from k8slab.notebook.lab.cell_writer import cell_writer_of
 from tests.base.storage.kinds.base import StoredWork
 from tests.base.storage.kinds.data_directories import LARGEST_VALUE, add_config_map
 
@@ -78,7 +78,7 @@ class RecordedCells(StoredWork):
     def cell(text):
         """Return the cell that stores the work of a learner who has put a text into a ConfigMap."""
         lab = Lab(workers=0)
-        recorder = recorder_of(lab)
+        recorder = cell_writer_of(lab)
         add_config_map(lab, "work", text)
         return recorder.changed()[0].source
 
@@ -87,7 +87,7 @@ class RecordedCells(StoredWork):
     def text_in(body):
         """Restore the work in a cell, and return its text."""
         lab = Lab(workers=0)
-        assert recorder_of(lab).replay("a", body) == []
+        assert cell_writer_of(lab).replay("a", body) == []
         return lab.get("configmap/work").data["text"]
 
     def create(self, folder):

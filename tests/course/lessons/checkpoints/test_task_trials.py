@@ -2,6 +2,7 @@
 
 import pytest
 
+from k8slab.base.sim.user_actions import Origin
 from k8slab.widgets.actions import perform
 from tests.course.lessons.checkpoints.conftest import CELLS, CREATE, LABEL, USUAL
 
@@ -50,7 +51,7 @@ def test_a_task_is_solved_on_the_board(page, tmp_path):
     check = "{get: node/worker-1 .spec.unschedulable, hint: Not cordoned.}"
     (tmp_path / "support/mine/tasks.yaml").write_text(f"make: {{answer: kubectl cordon worker-1, checks: [{check}]}}")
     page.play("task-make")
-    with page.lab._acting("board: cordon worker-1"):
+    with page.lab._clicked(Origin.BOARD, "cordon", "board: cordon worker-1"):
         perform(page.lab, "cordon", "worker-1", {})
     assert "✓ Correct" in page.run("task-make")
     page.restart()

@@ -1,16 +1,15 @@
-"""Recording of the user's terminal and widget actions as replayable `%%recorded` notebook cells."""
+"""The writer of `%%recorded` notebook cells, which replay the user's actions in terminals and other widgets."""
 
 from __future__ import annotations
 
 import uuid  # noqa: TID251 (a cell's ID must differ between kernels, and is no part of a history)
 from collections import deque
-from collections.abc import Iterator
-from contextlib import contextmanager
 from threading import get_ident  # noqa: TID251 (no thread is started)
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.journal import Entry
+from k8slab.base.sim.user_actions import Line, UserAction
 from k8slab.engine.cluster.gate import SESSIONS
 from k8slab.notebook.lab import recorded_cell
 from k8slab.notebook.lab.recorded_cell import COMMENT, END, JOURNALLED, NAMESPACE, START, WAIT
@@ -65,12 +64,12 @@ class _Recording:
         return RecordedCell(self.id, source, self.after, self.previous)
 
 
-class Recorder:
-    """A recorder of the changes made to a lab outside notebook cells, and of elapsed lab time."""
+class CellWriter:
+    """The writer of the changes that were made to a lab outside notebook cells, and of elapsed lab time."""
 
     def __init__(self, lab: Core) -> None:
-        self._lab, self._cluster, self._namespace = lab, lab.cluster, lab.namespace
-        self._read = len(lab.cluster.journal)
+        self._lab = lab
+        self.skip()
         self._unread: deque[_Recording] = deque(maxlen=MAX_UNREAD)
         self._applied: set[str] = set()
         self._last = ""
@@ -84,7 +83,7 @@ class Recorder:
             current, due = self._current, list(self._unread)
             self._unread.clear()
             if not self._is_in_cell:
-                self._collect()
+                self.collect()
                 count, end = current.reported or (-1, 0)
                 is_stale = current.end - end >= (STALE if self._lab.playing else 1)
                 if not current.is_empty and (len(current.entries) != count or is_stale):
@@ -118,7 +117,7 @@ class Recorder:
         with self._lab.lock:
             if self._is_in_cell:
                 return
-            self._collect()
+            self.collect()
             current, self._is_in_cell, self._cell_thread = self._current, True, get_ident()
             if not current.is_empty and current.reported != (len(current.entries), current.end):
                 self._unread.append(current)
@@ -128,54 +127,62 @@ class Recorder:
         """Begin the recording that follows a cell. It includes what the user did while the cell ran."""
         with self._lab.lock:
             self.cell_started()
-            self._skip()
+            self.collect()
             current, self._is_in_cell = self._current, False
             current.after, current.start, current.end = cell_id, self._lab.clock.now, self._lab.clock.now
             opened = sum(entry.data.get("subresource") in SESSIONS for entry in current.entries)
-            current.sessions = self._cluster.sessions.opened - opened
+            current.sessions = self._lab.cluster.sessions.opened - opened
 
-    @contextmanager
-    def acting(self, description: str) -> Iterator[None]:
-        """Record what happens in the block as the user's action, even while a cell runs on another thread."""
-        with self._lab.lock:
-            if self._is_in_cell and get_ident() == self._cell_thread:
-                yield  # The cell's own code is acting, and will repeat this when the notebook is run.
-                return
-            self._skip() if self._is_in_cell else self._collect()
-            if description:
-                text = "".join(letter if letter.isprintable() else " " for letter in description[:MAX_COMMENT])
-                self._current.entries.append(Entry(self._lab.clock.now, COMMENT, {"text": text.rstrip()}))
-            try:
-                yield
-            finally:
-                self._collect()
+    def skip(self) -> None:
+        """Leave out all that the lab has now, as after it has got another cluster."""
+        log = self._lab.cluster.gate.actions
+        self._namespace, self._read, self._count = self._lab.namespace, len(self._lab.cluster.journal), log.count
+        #: The actions that may go on, each with the number of its lines that are written.
+        self._unfinished = {action: len(action.lines) for action in log.unfinished()}
 
-    def _skip(self) -> None:
-        self._cluster, self._namespace = self._lab.cluster, self._lab.namespace
-        self._read = len(self._cluster.journal)
+    def collect(self) -> None:
+        """Add the lab's new journal entries to the current recording, and what the user typed as comments.
 
-    def _collect(self) -> None:
-        """Add the lab's new journal entries to the current recording.
+        While a cell runs, only the widgets' actions on other threads count, because the cell repeats its own.
+        """
+        lab, current = self._lab, self._current
+        actions = [*self._unfinished, *lab.cluster.gate.actions.since(self._count)]
+        if self._is_in_cell:
+            actions = [one for one in actions if one.origin.is_widget and one.thread != self._cell_thread]
+        lines = (line for action in actions for line in action.lines[self._unfinished.get(action, 0) :])
+        # A line has the position of the entry after it.
+        placed = [*((line.position, _comment(line)) for line in lines), *self._new_entries(actions)]
+        current.entries += [entry for _position, entry in sorted(placed, key=lambda one: one[0])]
+        is_switched = not self._is_in_cell or any(action.namespace == lab.namespace for action in actions)
+        if lab.namespace != self._namespace and is_switched:
+            current.entries.append(Entry(lab.clock.now, NAMESPACE, {"name": lab.namespace}))
+        current.end = lab.clock.now
+        self.skip()
+
+    def _new_entries(self, actions: list[UserAction]) -> list[tuple[int, Entry]]:
+        """Return the new journal entries with their positions. While a cell runs, they are those of these actions.
 
         Clock advances are implied by the entries' times, so only zero-length ones are recorded.
         """
-        lab, current = self._lab, self._current
-        if lab.cluster is not self._cluster:
-            self._skip()
-        for entry in self._cluster.journal.entries[self._read :]:
-            if entry.kind in JOURNALLED:
-                current.entries.append(entry)
-            elif entry.kind == "advance" and entry.data["until"] == entry.time:
-                current.entries.append(Entry(entry.time, WAIT, {}))
-        if lab.namespace != self._namespace:
-            current.entries.append(Entry(lab.clock.now, NAMESPACE, {"name": lab.namespace}))
-        current.end = lab.clock.now
-        self._skip()
+        owned = {position for action in actions for position in action.positions} if self._is_in_cell else None
+        found = []
+        for position, entry in enumerate(self._lab.cluster.journal.entries[self._read :], self._read):
+            is_wait = entry.kind == "advance" and entry.data["until"] == entry.time
+            if entry.kind in JOURNALLED and (owned is None or position in owned):
+                found.append((position, entry))
+            elif is_wait and (owned is None or position + 1 in owned):
+                found.append((position, Entry(entry.time, WAIT, {})))
+        return found
 
 
-def recorder_of(lab: Core) -> Recorder:
-    """Return a lab's recorder of user actions, creating it on first use."""
+def _comment(line: Line) -> Entry:
+    text = "".join(letter if letter.isprintable() else " " for letter in line.text[:MAX_COMMENT])
+    return Entry(line.time, COMMENT, {"text": text.rstrip()})
+
+
+def cell_writer_of(lab: Core) -> CellWriter:
+    """Return a lab's writer of recorded cells, creating it on first use."""
     with lab.lock:
-        if lab._recorder is None:
-            lab._recorder = Recorder(lab)
-        return lab._recorder
+        if lab._cell_writer is None:
+            lab._cell_writer = CellWriter(lab)
+        return lab._cell_writer
