@@ -10,8 +10,12 @@ from collections.abc import Callable, Mapping, Sequence
 from enum import Enum, auto
 from typing import NamedTuple
 
-from k8slab.base.i18n import N_
 from k8slab.programs.runtime.mounts import MARK
+
+
+def N_(message: str) -> str:
+    """Mark a message for extraction. Every lab imports this module, and must start without `k8slab.base.i18n`."""
+    return message
 
 
 class Kind(Enum):
