@@ -28,7 +28,7 @@ def test_the_timeline_is_wide_and_its_marks_rewind(live, labs):
     slider = live.view.get_by_role("slider", name="Timeline")
     box = slider.bounding_box()
     assert box["width"] > 0.8 * 460
-    live.view.get_by_text("fail worker-2").click()
+    live.view.get_by_text("power off worker-2").click()
     live.view.get_by_text("Looking back: 1m40s").wait_for()
     assert slider.bounding_box() == box
     slider.press("PageUp")

@@ -5,7 +5,7 @@ import pytest
 from k8slab import K8sLabError, Lab
 from k8slab.base.i18n import using
 from k8slab.base.sim.clock import SECOND
-from k8slab.engine.cluster.faults.injection import VERBS
+from k8slab.engine.cluster.faults.fault_table import VERBS
 from k8slab.engine.cluster.faults.wording import fault_label
 from k8slab.explain.views.charts.marks import marks_of
 from k8slab.widgets.feed import Feed
@@ -41,16 +41,16 @@ def labels(lab):
 
 def test_marks_name_the_changes_and_the_reactions(labs):
     original, fork = map(labels, labs)
-    shared = ["create web", "fail worker-2", "worker-2 NotReady"]
+    shared = ["create web", "power off worker-2", "worker-2 NotReady"]
     assert list(original) == [*shared, "Pod evicted"]
-    assert list(fork) == [*shared, "recover worker-2", "worker-2 Ready"]
+    assert list(fork) == [*shared, "power on worker-2", "worker-2 Ready"]
     # Pods tolerate an unreachable node for 300 seconds by default.
     assert original["Pod evicted"] - original["worker-2 NotReady"] == pytest.approx(300, abs=6)
 
 
 def test_commands_and_faults_are_labelled_in_chinese(labs):
     with using("zh"):
-        assert list(labels(labs[0]))[:3] == ["创建 web", "节点故障 worker-2", "worker-2 NotReady"]
+        assert list(labels(labs[0]))[:3] == ["创建 web", "切断 worker-2 电源", "worker-2 NotReady"]
         assert marks_of(labs[0].cluster)[0].text == "创建 deployments/web"
         assert [verb for verb in VERBS if fault_label(verb, ["a", "b"]).isascii()] == []
 
@@ -71,8 +71,8 @@ def test_the_still_picture_compares_the_labs_at_the_same_time(labs):
     shown = labs[0].compare(labs[1], names=("<Down>", "Recovers"))
     original, fork = shown.text.split("Recovers")
     assert [board.time for board in shown.graph] == [500 * SECOND] * 2
-    assert "Terminating" in original and "Pod evicted" in original and "fail worker-2" not in original
-    assert "Terminating" not in fork and "3m40s: recover worker-2" in fork
+    assert "Terminating" in original and "Pod evicted" in original and "power off worker-2" not in original
+    assert "Terminating" not in fork and "3m40s: power on worker-2" in fork
     assert "&lt;Down&gt;" in shown._repr_mimebundle_()[0]["text/html"]
 
 
@@ -88,7 +88,7 @@ def test_labels_do_not_reveal_the_cause_if_help_is_counted_or_off(labs, is_enabl
     lab = labs[0].fork()
     lab._help = lab._help.counted().switched(is_enabled)
     assert list(labels(lab)) == ["worker-2 NotReady", "Pod evicted"]
-    assert "fail worker-2" not in lab.compare(lab.fork(at="1s")).text
+    assert "power off worker-2" not in lab.compare(lab.fork(at="1s")).text
 
 
 @pytest.mark.parametrize("wrong", [{"fork": "10s"}, {"names": "ab"}, {"theme": "blue"}, {"namespace": 1}])

@@ -136,6 +136,6 @@ def test_feedback_quotes_a_refused_cell_and_shows_code_but_no_markers(course, wa
     )
     assert main(["grade", "submissions", "--exercises", "exercises", "--out", "out"]) == 0
     page, report = ((course / "out" / name).read_text() for name in ("feedback/first.html", "class.html"))
-    assert "create directory control-plane-1 /root/notes/" in page and "\ufffd" not in page
+    assert "create the directory /root/notes/ on control-plane-1" in page and "\ufffd" not in page
     for text in (page, report):
         assert "The Pod <code>&lt;web&gt;</code> runs" in text and "was refused: not simulated" in text

@@ -37,7 +37,7 @@ def test_a_node_failure_is_one_small_file_and_changes_no_history(outage, tmp_pat
     path = outage.export(tmp_path / "outage.html")
     assert list(tmp_path.iterdir()) == [path]
     assert path.stat().st_size < 500_000
-    assert labels(path.read_text()) == ["create hello", "fail worker-2", "worker-2 NotReady", "Pod evicted"]
+    assert labels(path.read_text()) == ["create hello", "power off worker-2", "worker-2 NotReady", "Pod evicted"]
     assert (outage.history.digest(), len(outage.cluster.journal)) == before
     assert replay_page(outage.fork()) == path.read_text()
 
@@ -52,7 +52,7 @@ def test_idle_time_adds_nothing():
 def test_a_range_holds_nothing_from_after_its_end(outage):
     page = replay_page(outage, start="30s", end=120)
     assert [part["time"] for part in recording_of(page)["parts"]] == [30 * SECOND, 120 * SECOND]
-    assert labels(page) == ["fail worker-2", "worker-2 NotReady"]
+    assert labels(page) == ["power off worker-2", "worker-2 NotReady"]
     earlier = {pod.metadata.name for pod in outage.at(120).list("pods")}
     (replacement,) = {pod.metadata.name for pod in outage.list("pods", "default")} - earlier
     assert replacement in all_text(replay_page(outage))
@@ -135,7 +135,7 @@ def test_the_limit_names_an_end_that_fits(outage):
     with pytest.raises(K8sLabError, match="at most 110 objects and changes") as error:
         replay_page(outage, start="30s", limit=110)
     end = re.search(r'end="(\S+)"', str(error.value))[1]
-    assert "fail worker-2" in labels(replay_page(outage, start="30s", end=end, limit=110))
+    assert "power off worker-2" in labels(replay_page(outage, start="30s", end=end, limit=110))
     with pytest.raises(K8sLabError, match="choose a namespace"):
         replay_page(outage, limit=10)
     assert recording.MAX_CHANGES == 50_000

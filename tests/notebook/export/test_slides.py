@@ -47,7 +47,7 @@ def test_steps_become_slides_without_notes_secrets_or_early_answers(folder, caps
     assert (title["page"]["say"], first["page"]["say"], answer["page"]["say"]) == ("Mine", "A Pod.", "It has stopped.")
     assert (question["page"]["question"]["right"], answer["page"]["question"]["right"]) == (0, 1)
     assert not question["marks"]
-    assert [mark[3] for mark in answer["marks"]] == ["fail worker-1", "worker-1 NotReady"]
+    assert [mark[3] for mark in answer["marks"]] == ["power off worker-1", "worker-1 NotReady"]
     assert [one["mode"] for one in answer["drawings"]] == ["owners"]
     text = all_text(page)
     assert "--from-literal=password=[REDACTED]" in text

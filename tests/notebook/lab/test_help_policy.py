@@ -301,7 +301,7 @@ def test_a_chain_of_causes_starts_with_the_fault_only_on_an_ordinary_lab(without
     lab = without_kubelet.fork()
     lab._help = HelpPolicy(mode)
     text = contents(CHAINS[name](lab))
-    assert "node-lifecycle-controller" in text and ("kubelet crashed" in text) == (mode == "on")
+    assert "node-lifecycle-controller" in text and ("crash kubelet/" in text) == (mode == "on")
 
 
 def test_an_exam_keeps_the_observations(exam_lab):

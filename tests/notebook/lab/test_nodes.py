@@ -158,7 +158,7 @@ spec:
 def test_why_a_node_is_not_ready(lab):
     lab.faults.crash("containerd/worker-1")
     lab.run("40s")
-    assert "containerd crashed" in str(lab.why("node/worker-1"))
+    assert "crash containerd/worker-1" in str(lab.why("node/worker-1"))
 
 
 def test_the_kubelet_behind_the_api_server(lab):

@@ -5,9 +5,11 @@ from string import Formatter
 
 import pytest
 
+from k8slab.base.i18n import using
+from k8slab.base.i18n.catalogues import frontend
 from k8slab.engine.cluster.faults.fault_table import FAULTS, VERBS, Kind, fault_of, inverse_calls
 from k8slab.engine.cluster.faults.injection import Faults
-from k8slab.engine.cluster.faults.wording import fault_label, fault_sentence, fault_title
+from k8slab.engine.cluster.faults.wording import button_title, fault_label, fault_sentence, fault_title, menu_title
 from k8slab.engine.serve.faults import state
 from tests.engine.cluster.faults.examples import SECRET, fault_lab, valid_targets
 
@@ -61,6 +63,14 @@ def test_each_fault_is_journalled_under_its_row_and_worded_without_its_content(s
         assert verb in ("heal", "restore_etcd") or targets[0] in text
 
 
+@pytest.mark.parametrize("verb", FAULTS)
+def test_a_walkthrough_tells_each_fault(shared, verb):
+    lab = shared.fork()
+    targets = valid_targets(lab, verb)
+    lab.faults.apply(verb, *targets)
+    assert fault_sentence(verb, targets) in [entry.text for entry in lab.walkthrough()]
+
+
 def broken_parts(lab):
     """Return what the cluster's own parts say about their faults."""
     cluster, cloud = lab.cluster, lab.cluster.provider
@@ -103,6 +113,13 @@ def test_labels_of_special_and_invalid_faults(verb, targets, label):
 
 def test_a_title_keeps_the_case_of_names():
     assert fault_title("drop_message", ["a", "b", "MsgApp"]) == "Drop MsgApp from a to b"
+
+
+def test_buttons_menus_and_the_front_end_share_one_translation():
+    with using("zh"):
+        assert fault_title("fail_node", ["worker-1"]) == "切断 worker-1 电源"
+        assert (button_title("fail_node"), menu_title("fail_node")) == ("切断电源", "切断节点电源")
+    assert frontend("zh").gettext(FAULTS["fail_node"].label) == "切断 {name} 电源"
 
 
 def test_the_listed_targets_follow_from_the_kind_of_the_first_parameter(shared):
