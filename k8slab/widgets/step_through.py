@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.base.i18n import _, translate_engine
 from k8slab.base.sim.activity import ACTION, WAIT
+from k8slab.base.sim.waits import WAITS
 from k8slab.explain.views.walkthrough import offset, questions_of, without_hashes
 from k8slab.explain.walkthrough import Walkthrough
 from k8slab.explain.walkthrough.folding import first_round
@@ -24,7 +25,10 @@ if TYPE_CHECKING:
 MAX_NODES, MAX_PODS = 24, 200
 _PARTS = {USER: "you", FAULT: "", API_SERVER: "api", "etcd": "etcd", SCHEDULER: "scheduler", KUBELET: "kubelet"}
 #: What changes a container before its status says so.
-_UNREPORTED = ("start", "restart", "exit", "kill", "start-failed", "crash-back-off", "pull-back-off")
+_UNREPORTED = (
+    *("start", "restart", "exit", "kill", "start-failed"),
+    *(key for key, row in WAITS.items() if row.is_unreported),
+)
 #: What a component does on its own, without a request to the API server.
 _LOCAL = (*_UNREPORTED, "pull", "stop", "unhealthy", "metric", "traffic", "exec")
 

@@ -1,1 +1,1 @@
-"""Simulation core: virtual time, seeded randomness, the journal of inputs, and the trace of causes."""
+"""Simulation core: virtual time, seeded randomness, the journal of inputs, the trace of causes, and the waits."""

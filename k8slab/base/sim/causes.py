@@ -13,8 +13,9 @@ from typing import Any, ClassVar
 from msgspec import Struct
 from msgspec.structs import replace
 
-from k8slab.base.sim.activity import END, WAIT, Activity, ActivityLog, Subject, is_running
+from k8slab.base.sim.activity import END, WAIT, Activity, ActivityLog, Subject, WaitKey, is_running
 from k8slab.base.sim.clock import SECOND, Clock
+from k8slab.base.sim.waits import Wait
 
 
 class Write(Struct, frozen=True, gc=False):
@@ -104,27 +105,31 @@ class Trace:
         """Record an action of the current actor that is not a write, or a refusal."""
         self.log.add(self._activity(self.clock.now, kind, what, subject, None, details))
 
-    def wait(self, what: str, subject: Subject, until: int | None, since: int | None = None, **details: Any) -> None:
+    def wait(self, what: Wait, subject: Subject, until: int | None, since: int | None = None, **details: Any) -> None:
         """Record that the current actor waits until a lab time, from now or from an earlier time.
 
         A component may report a running wait again at each sync. One with another end replaces the earlier one.
         """
-        wait = self._activity(self.clock.now if since is None else since, WAIT, what, subject, until, details)
+        start = self.clock.now if since is None else since
+        wait = self._activity(start, WAIT, what.value.key, subject, until, details)
         known = self.log.waits.get(wait.wait_key)
         if known is None or not is_running(known, self.clock.now) or abs((known.until or 0) - (until or 0)) >= SECOND:
             self.log.waits[wait.wait_key] = wait
             self.log.add(wait)
 
-    def end_wait(self, what: str, subject: Subject, container: str = "") -> None:
+    def end_wait(self, what: Wait, subject: Subject, container: str = "") -> None:
         """Record that a wait has ended early, if one is running."""
-        wait = self.log.waits.pop((what, subject, container), None)
-        if wait is not None and is_running(wait, self.clock.now):
-            self.log.add(self._activity(self.clock.now, END, what, subject, None, wait.details))
+        self._end_wait((what.value.key, subject, container))
 
     def end_waits_of(self, actor: str) -> None:
         """Record that a component has stopped, and with it all its timers."""
         for key in [key for key, wait in self.log.waits.items() if wait.actor == actor]:
-            self.end_wait(*key)
+            self._end_wait(key)
+
+    def _end_wait(self, key: WaitKey) -> None:
+        wait = self.log.waits.pop(key, None)
+        if wait is not None and is_running(wait, self.clock.now):
+            self.log.add(self._activity(self.clock.now, END, wait.what, wait.subject, None, wait.details))
 
     def _activity(
         self, time: int, kind: str, what: str, subject: Subject, until: int | None, details: dict[str, Any]

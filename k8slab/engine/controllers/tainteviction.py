@@ -9,6 +9,7 @@ from typing import Any
 
 from k8slab.base.sim.activity import ACTION, subject_of
 from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.waits import Wait
 from k8slab.engine.controllers import pods as podlib
 from k8slab.engine.controllers.controller import Controller
 from k8slab.engine.controllers.podgc import on_node
@@ -65,7 +66,7 @@ class TaintEvictionController(Controller):
         plan = self.plans.pop(Request(pod.metadata.namespace, pod.metadata.name), None)
         if plan is not None:
             self.clock.cancel(plan[1])
-            self.trace.end_wait("toleration", subject_of(pod))
+            self.trace.end_wait(Wait.TOLERATION, subject_of(pod))
 
     def _taints_of(self, pod: Pod) -> list[Taint]:
         node = self.nodes.get("", pod.spec.nodeName)
@@ -100,7 +101,9 @@ class TaintEvictionController(Controller):
         self._plan(request, started, seconds)
         if seconds:
             taint = min(zip(taints, used, strict=True), key=lambda pair: pair[1].tolerationSeconds != seconds)[0]
-            self.trace.wait("toleration", subject_of(pod), started + seconds * SECOND, taint=taint.key, seconds=seconds)
+            self.trace.wait(
+                Wait.TOLERATION, subject_of(pod), started + seconds * SECOND, taint=taint.key, seconds=seconds
+            )
         return None
 
     def _plan(self, request: Request, started: int, seconds: int) -> None:
@@ -111,7 +114,7 @@ class TaintEvictionController(Controller):
         plan = self.plans.pop(request, None)
         if plan is not None:
             self.clock.cancel(plan[1])
-            self.trace.end_wait("toleration", subject_of(pod))
+            self.trace.end_wait(Wait.TOLERATION, subject_of(pod))
             text = f"Cancelling deletion of Pod {request}"
             self.recorder.event(pod, "Normal", "TaintManagerEviction", text)
 

@@ -10,6 +10,7 @@ from collections.abc import Callable
 from typing import Any, Protocol
 
 from k8slab.base.sim.clock import Clock
+from k8slab.base.sim.waits import Wait
 from k8slab.engine.kubelet.node import NodeSpec
 from k8slab.engine.kubelet.pod.container import Container
 from k8slab.kube.api import core_v1 as core
@@ -97,11 +98,11 @@ class Worker(Protocol):
         """Record what the kubelet does with a container, for a walkthrough."""
 
     def wait(
-        self, what: str, container: Container, until: int | None, since: int | None = None, **details: Any
+        self, what: Wait, container: Container, until: int | None, since: int | None = None, **details: Any
     ) -> None:
         """Record that the kubelet waits for a container until a lab time, for a walkthrough."""
 
-    def end_waits(self, container: Container, *whats: str) -> None:
+    def end_waits(self, container: Container, *whats: Wait) -> None:
         """Record that these waits for a container are over."""
 
     def later(self, delay: int, method: Callable[..., Any], *args: Any) -> Any:

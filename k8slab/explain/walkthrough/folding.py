@@ -5,6 +5,7 @@ from __future__ import annotations
 from itertools import pairwise
 
 from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.waits import WAITS
 from k8slab.explain.walkthrough.model import USER, Occurrence
 
 #: One command gets at most this many entries, if leaving out minor steps achieves that.
@@ -12,7 +13,11 @@ MAX_ENTRIES = 12
 #: Nodes that work at the same time finish within this time of each other.
 _PAUSE = 3 * SECOND
 #: The steps that may be left out, the least important first. Some are only one variant of a step.
-_MINOR = (*"remove stop pull ready not-ready kill add-endpoint untaint probe-delay".split(), "exit 0 Completed")
+_MINOR = (
+    *"remove stop pull ready not-ready kill add-endpoint untaint".split(),
+    *(key for key, row in WAITS.items() if row.is_minor),
+    "exit 0 Completed",
+)
 
 
 def fold(occurrences: list[Occurrence]) -> tuple[list[list[Occurrence]], int]:

@@ -16,9 +16,8 @@ from k8slab.explain.views.board.components import Component
 from k8slab.explain.views.board.overview import Overview
 from k8slab.explain.views.board.pod_index import Roster
 from k8slab.explain.views.board.services import ServiceEndpoints, ServiceLoss
-from k8slab.explain.views.board.timers import TEXTS, Timer
+from k8slab.explain.views.board.timers import Timer
 from k8slab.explain.views.board.workloads import Workload
-from k8slab.explain.walkthrough.sentences import SENTENCES
 from k8slab.notebook.export import replay_page
 from k8slab.notebook.lab.scenario.replay import scenario_page
 from k8slab.widgets.feed import Feed
@@ -130,11 +129,6 @@ def test_a_countdown_stops_with_the_kubelet_that_keeps_it():
     assert [one.text for one in facts(lab, Timer)] == ["restart in {time}"]
     lab.faults.crash("kubelet/worker-1")
     assert facts(lab, Timer) == []
-
-
-def test_every_wait_with_a_timer_has_a_countdown():
-    waits = {what for what, (sentence, _reason) in SENTENCES.items() if "{duration}" in sentence}
-    assert waits and waits <= TEXTS.keys()
 
 
 def test_a_service_loses_the_share_of_its_dead_endpoints_until_they_are_removed():

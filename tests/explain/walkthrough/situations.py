@@ -28,6 +28,16 @@ def pod(container=None, **spec):
     return {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "app"}, "spec": {"containers": containers, **spec}}
 
 
+def job(command, **spec):
+    template = {"spec": pod({"image": "busybox:1.37", "command": command}, restartPolicy="Never")["spec"]}
+    return {
+        "apiVersion": "batch/v1",
+        "kind": "Job",
+        "metadata": {"name": "task"},
+        "spec": {"template": template, **spec},
+    }
+
+
 def fail(*nodes):
     return lambda lab: [lab.fail_node(node) for node in nodes]
 

@@ -7,23 +7,13 @@ import pytest
 from k8slab.explain.views.board import board_model
 from k8slab.explain.views.board.timers import Timer
 from k8slab.widgets.step_through import steps_data
-from tests.explain.walkthrough.situations import EXPOSE, WEB, fail, one, played, pod
+from tests.explain.walkthrough.situations import EXPOSE, WEB, fail, job, one, played, pod
 
 RUNNING = (WEB, EXPOSE, "20s")
 INIT = {"initContainers": [{"name": "prepare", "image": "busybox:1.37", "command": ["sleep", "20"]}]}
 PROBED = {"readinessProbe": {"httpGet": {"path": "/", "port": 80}, "failureThreshold": 2}}
 RECREATE = """patch deployment web -p '{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}'"""
 NEW_IMAGE = "set image deployment/web nginx=nginx:1.28"
-
-
-def job(command, **spec):
-    template = {"spec": pod({"image": "busybox:1.37", "command": command}, restartPolicy="Never")["spec"]}
-    return {
-        "apiVersion": "batch/v1",
-        "kind": "Job",
-        "metadata": {"name": "task"},
-        "spec": {"template": template, **spec},
-    }
 
 
 def fail_probe(lab):

@@ -10,6 +10,7 @@ from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.activity import subject_of
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.timestamps import rfc3339
+from k8slab.base.sim.waits import Wait
 from k8slab.engine.controllers.controller import Controller
 from k8slab.engine.controllers.job.job import is_finished
 from k8slab.engine.controllers.ownership import OWNER_INDEX, owner_uid
@@ -75,7 +76,7 @@ class CronJobController(Controller):
         if cron is None:
             return None
         if cron.spec.suspend:
-            self.trace.end_wait("schedule", subject_of(cron))
+            self.trace.end_wait(Wait.SCHEDULE, subject_of(cron))
         return Sync(self, cron, self.jobs.by_index(OWNER_INDEX, cron.metadata.uid)).run()
 
 
@@ -188,7 +189,7 @@ class Sync:
         clock = self.controller.clock
         delay = until_next(self.cron.replace(status=self.status), schedule, clock.unix_us)
         self.controller.trace.wait(
-            "schedule", subject_of(self.cron), clock.now + delay, schedule=self.cron.spec.schedule
+            Wait.SCHEDULE, subject_of(self.cron), clock.now + delay, schedule=self.cron.spec.schedule
         )
         return Result(requeue_after=delay)
 

@@ -9,6 +9,7 @@ from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.activity import subject_of
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.timestamps import parse_rfc3339
+from k8slab.base.sim.waits import Wait
 from k8slab.engine.controllers import conditions
 from k8slab.engine.controllers import pods as podlib
 from k8slab.errors import ApiError
@@ -216,12 +217,12 @@ class Sync:
         """Record the wait for activeDeadlineSeconds, and end the Job's waits when it is no longer active."""
         trace, left = self.controller.trace, self._time_left()
         if self.finish is not None or self.job.spec.suspend:
-            trace.end_wait("job-back-off", subject_of(self.job))
+            trace.end_wait(Wait.JOB_BACK_OFF, subject_of(self.job))
         if left is None or self.finish is not None:
-            trace.end_wait("deadline", subject_of(self.job))
+            trace.end_wait(Wait.DEADLINE, subject_of(self.job))
         else:
             until = self.controller.clock.now + left
-            trace.wait("deadline", subject_of(self.job), until, seconds=self.job.spec.activeDeadlineSeconds)
+            trace.wait(Wait.DEADLINE, subject_of(self.job), until, seconds=self.job.spec.activeDeadlineSeconds)
 
     def _fail(self, reason: str, message: str) -> None:
         self.finish = self._condition("FailureTarget", reason, message)
@@ -259,7 +260,7 @@ class Sync:
         if wait > 0:
             self._requeue_after(wait)
             self.controller.trace.wait(
-                "job-back-off", subject_of(self.job), self.controller.clock.now + max(wait, BATCH_PERIOD)
+                Wait.JOB_BACK_OFF, subject_of(self.job), self.controller.clock.now + max(wait, BATCH_PERIOD)
             )
             return active, None
         return self._create(missing)

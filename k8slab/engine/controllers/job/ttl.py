@@ -6,6 +6,7 @@ from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.activity import subject_of
 from k8slab.base.sim.clock import MILLISECOND, SECOND
 from k8slab.base.sim.timestamps import parse_rfc3339
+from k8slab.base.sim.waits import Wait
 from k8slab.engine.controllers.controller import Controller
 from k8slab.engine.controllers.job.job import is_finished
 from k8slab.errors import ApiError
@@ -35,7 +36,7 @@ class TTLAfterFinishedController(Controller):
 
     def _updated(self, old: Job, new: Job) -> None:
         if new.spec.ttlSecondsAfterFinished is None:
-            self.trace.end_wait("ttl", subject_of(new))
+            self.trace.end_wait(Wait.TTL, subject_of(new))
         self._changed(new)
 
     def reconcile(self, request: Request) -> Result | None:
@@ -48,7 +49,7 @@ class TTLAfterFinishedController(Controller):
         finished = next(c for c in job.status.conditions if c.type in ("Complete", "Failed") and c.status == "True")
         end = parse_rfc3339(finished.lastTransitionTime) + job.spec.ttlSecondsAfterFinished * SECOND
         if end > self.clock.unix_us:
-            self.trace.wait("ttl", subject_of(job), end - self.clock.epoch, seconds=job.spec.ttlSecondsAfterFinished)
+            self.trace.wait(Wait.TTL, subject_of(job), end - self.clock.epoch, seconds=job.spec.ttlSecondsAfterFinished)
             return Result(requeue_after=end - self.clock.unix_us)
         self.say(f"{request.name} finished more than {job.spec.ttlSecondsAfterFinished} s ago")
         try:

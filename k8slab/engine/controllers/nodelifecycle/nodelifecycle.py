@@ -9,6 +9,7 @@ from typing import Any
 
 from k8slab.base.sim.activity import subject_of
 from k8slab.base.sim.clock import MILLISECOND, SECOND
+from k8slab.base.sim.waits import Wait
 from k8slab.engine.controllers import pods as podlib
 from k8slab.engine.controllers.controller import Controller
 from k8slab.engine.controllers.nodelifecycle import health as healthlib
@@ -221,11 +222,11 @@ class NodeLifecycleController(Controller):
         grace, period = self.options.node_monitor_grace_period, self.options.node_monitor_period
         if lease is not None and self.leases.pace(lease) is not None:
             health.has_lapsed = False
-            self.trace.end_wait("heartbeat", subject_of(node))
+            self.trace.end_wait(Wait.HEARTBEAT, subject_of(node))
         elif health.has_lapsed or now - health.probed_at > OVERDUE:
             until = now + ((health.probed_at + grace - now) // period + 1) * period
             settings = {"seconds": grace // SECOND, "period": period // SECOND}
-            self.trace.wait("heartbeat", subject_of(node), until, health.probed_at - period, **settings)
+            self.trace.wait(Wait.HEARTBEAT, subject_of(node), until, health.probed_at - period, **settings)
 
     def _is_tainted(self, node: Node) -> bool:
         """Return whether an unreachable node already has its NoExecute taint and is not queued for another."""

@@ -14,6 +14,7 @@ from msgspec import Struct
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.activity import subject_of
 from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.waits import Wait
 from k8slab.engine.controllers.conditions import find
 from k8slab.engine.controllers.controller import Context, Controller
 from k8slab.engine.controllers.podautoscaler.metrics import Metrics, NoMetrics
@@ -203,7 +204,7 @@ class Look:
         trace, options, subject = self.controller.trace, self.controller.options, subject_of(self.scaler)
         wanted = min(max(wanted, behaviour.minimum(self.scaler)), self.scaler.spec.maxReplicas)
         if not (wanted < current <= stable or stable <= current < wanted):
-            trace.end_wait("stabilization", subject)
+            trace.end_wait(Wait.STABILIZATION, subject)
             return
         default, period = (
             options.horizontal_pod_autoscaler_downscale_stabilization,
@@ -211,7 +212,7 @@ class Look:
         )
         end, window = behaviour.held_until(self.scaler, memory, current, wanted, default)
         until = self.now - (self.now - end) // period * period
-        trace.wait("stabilization", subject, until, current=current, wanted=wanted, seconds=window // SECOND)
+        trace.wait(Wait.STABILIZATION, subject, until, current=current, wanted=wanted, seconds=window // SECOND)
 
     def _measure(self, target: Target) -> tuple[int, str]:
         """Return the highest replica count that any metric proposes, and that metric's name. Raises Stop."""

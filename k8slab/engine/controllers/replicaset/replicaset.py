@@ -6,6 +6,7 @@ from typing import Any, ClassVar
 
 from k8slab.base.sim.activity import subject_of
 from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.waits import Wait
 from k8slab.engine.controllers import pods as podlib
 from k8slab.engine.controllers.controller import Controller
 from k8slab.engine.controllers.expectations import Expectations
@@ -235,7 +236,7 @@ class ReplicaSetController(Controller):
         waits = [podlib.available_in(pod, min_ready, self.clock.unix_us) for pod in pods.active]
         pending = [wait for wait in waits if wait]
         if pending:
-            self.trace.wait("min-ready", subject_of(owner), self.clock.now + min(pending), seconds=min_ready)
+            self.trace.wait(Wait.MIN_READY, subject_of(owner), self.clock.now + min(pending), seconds=min_ready)
         return Result(requeue_after=min(pending)) if pending else None
 
 

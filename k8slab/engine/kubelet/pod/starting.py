@@ -7,6 +7,7 @@ from typing import Any, Protocol
 
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.clock import MILLISECOND, SECOND
+from k8slab.base.sim.waits import Wait
 from k8slab.engine.kubelet.interfaces import Worker
 from k8slab.engine.kubelet.pod.container import APP, EXITED, INIT, RUNNING, SIDECAR, Container
 from k8slab.engine.kubelet.pod.environment import ConfigError
@@ -187,7 +188,7 @@ class Starter:
     def _crash_looping(self, container: Container, delay: int, wait: int) -> bool:
         worker = self.worker
         self._expires(wait)
-        worker.wait("crash-back-off", container, worker.clock.now + wait, container.finished_at)
+        worker.wait(Wait.CRASH_BACK_OFF, container, worker.clock.now + wait, container.finished_at)
         if self._should_report_backoff(container):
             text = f"Back-off restarting failed container {container.name} in pod {worker.full_name}"
             worker.event("Warning", "BackOff", text, container)
@@ -280,7 +281,7 @@ class Starter:
             self.pulls_failed[name] = [*self.pulls_failed.get(name, []), failure][-MOST_TOLD:]
             self.reported.pop(container.name, None)
             self._failed(container, "ErrImagePull", result.message)
-            worker.wait("pull-back-off", container, worker.clock.now + delay)
+            worker.wait(Wait.PULL_BACK_OFF, container, worker.clock.now + delay)
             self.proceed()
             return
         self.pulls_failed.pop(name, None)

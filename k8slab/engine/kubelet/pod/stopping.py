@@ -7,6 +7,7 @@ from typing import Any, Protocol
 
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.waits import Wait
 from k8slab.engine.kubelet.eviction.disk_usage import written_into
 from k8slab.engine.kubelet.interfaces import Worker
 from k8slab.engine.kubelet.pod import steps
@@ -85,7 +86,7 @@ class Stopper:
         worker, now = self.worker, self.worker.clock.now
         steps.record(worker, container, steps.PRE_STOP)
         if command := lasting(lifecycle.preStop, container):
-            worker.wait("pre-stop", container, now + grace)
+            worker.wait(Wait.PRE_STOP, container, now + grace)
             container.stop_timer = worker.later(grace, self._signal, container, container.starts, LEAST_GRACE)
             then = partial(self._hook_ended, container, container.stop_timer, now + grace)
             worker.kubelet.launcher.hook(worker, container, command, then)
@@ -104,7 +105,7 @@ class Stopper:
             worker.event("Warning", "FailedPreStopHook", "PreStopHook failed", container)
         took = min(result.took, grace)
         if took >= SECOND:
-            worker.wait("pre-stop", container, worker.clock.now + took)
+            worker.wait(Wait.PRE_STOP, container, worker.clock.now + took)
         container.stop_timer = worker.later(
             took, self._signal, container, container.starts, max(grace - took, LEAST_GRACE)
         )
@@ -120,10 +121,10 @@ class Stopper:
         for other in (answer, container.ending):
             if other is not None and other.at < ending.at:
                 ending = other
-        self.worker.end_waits(container, "pre-stop")
+        self.worker.end_waits(container, Wait.PRE_STOP)
         self.worker.report("stop", container, is_deleted=self.worker.pod.metadata.deletionTimestamp is not None)
         if ending.at > now + SECOND:
-            self.worker.wait("grace", container, now + grace, seconds=round(grace / SECOND))
+            self.worker.wait(Wait.GRACE, container, now + grace, seconds=round(grace / SECOND))
         self._end(container, ending)
 
     def _terminated(self, container: Container) -> Ending | None:

@@ -13,6 +13,7 @@ from typing import Any, Protocol
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.activity import ACTION, Subject
 from k8slab.base.sim.clock import MILLISECOND, SECOND
+from k8slab.base.sim.waits import Wait
 from k8slab.engine.kubelet.host.containerd import RETRY, Containerd
 from k8slab.engine.kubelet.interfaces import Host
 from k8slab.engine.kubelet.pod import status, steps, termination_message
@@ -293,13 +294,13 @@ class PodWorker:
             self.kubelet.trace.report(ACTION, what, self.subject, container=container.name, **details)
 
     def wait(
-        self, what: str, container: Container, until: int | None, since: int | None = None, **details: Any
+        self, what: Wait, container: Container, until: int | None, since: int | None = None, **details: Any
     ) -> None:
         """Record that the kubelet waits for a container until a lab time, for a walkthrough."""
         with self.kubelet.trace.acting(self.kubelet.actor, self.cause):
             self.kubelet.trace.wait(what, self.subject, until, since, container=container.name, **details)
 
-    def end_waits(self, container: Container, *whats: str) -> None:
+    def end_waits(self, container: Container, *whats: Wait) -> None:
         """Record that these waits for a container are over."""
         for what in whats:
             self.kubelet.trace.end_wait(what, self.subject, container.name)
@@ -429,7 +430,7 @@ class PodWorker:
                 self.report("kill", container)
         else:
             self.report("exit", container, code=ending.code, reason=ending.reason)
-        self.end_waits(container, "pre-stop", "grace", *PROBE_WAITS)
+        self.end_waits(container, Wait.PRE_STOP, Wait.GRACE, *PROBE_WAITS)
         self.kubelet.launcher.ended(container)
         message = termination_message.read(container.spec, container.process, ending.code, now, len(self.containers))
         container.finish(now, ending.code, ending.reason, message)
@@ -575,7 +576,7 @@ class PodWorker:
         self.step = self.sync_timer = None
         self.starter.abandon()
         for container in self.containers:
-            self.end_waits(container, "crash-back-off", "pull-back-off", *PROBE_WAITS)
+            self.end_waits(container, Wait.CRASH_BACK_OFF, Wait.PULL_BACK_OFF, *PROBE_WAITS)
 
     def publish(self) -> str:
         """Write the status if it differs from what was written last; returns the phase."""

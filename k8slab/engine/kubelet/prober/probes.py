@@ -10,14 +10,16 @@ from __future__ import annotations
 from typing import Any
 
 from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.waits import Wait
 from k8slab.engine.kubelet.pod.container import RUNNING, Container
 from k8slab.engine.kubelet.prober.run import Outcome, asked, failed, probe
 from k8slab.engine.kubelet.processes.standin import imported
 from k8slab.kube.api import core_v1 as core
 
 STARTUP, READINESS, LIVENESS = "Startup", "Readiness", "Liveness"
-#: The names under which a walkthrough knows the waits for probes.
-PROBE_WAITS = ("probe-delay", "Startup-failing", "Readiness-failing", "Liveness-failing")
+_FAILING = {STARTUP: Wait.STARTUP_FAILING, READINESS: Wait.READINESS_FAILING, LIVENESS: Wait.LIVENESS_FAILING}
+#: The waits that a container's probes record.
+PROBE_WAITS = (Wait.PROBE_DELAY, *_FAILING.values())
 
 
 class Probe:
@@ -82,19 +84,19 @@ class Probe:
         delay = self.spec.initialDelaySeconds or 0
         earliest = self.container.started_at + delay * SECOND
         if self.kind != LIVENESS and earliest > self.worker.clock.now:
-            self.worker.wait("probe-delay", self.container, self._turn(earliest), probe=self.kind, seconds=delay)
+            self.worker.wait(Wait.PROBE_DELAY, self.container, self._turn(earliest), probe=self.kind, seconds=delay)
 
     def _report_result(self, outcome: Outcome, now: int) -> None:
         """Record that the probe begins to fail, and until when it may, or that it succeeds again."""
         if outcome.success:
-            self.worker.end_waits(self.container, f"{self.kind}-failing")
+            self.worker.end_waits(self.container, _FAILING[self.kind])
             return
         limit = self.spec.failureThreshold or 3
         details = {"probe": self.kind, "output": outcome.output[:300], "period": self.period // SECOND}
         # A container that is not ready yet is probed for as long as it runs.
         until = None if self.result is False else self._turn(now + 1) + (limit - 2) * self.period
         if until is None or until > now:
-            self.worker.wait(f"{self.kind}-failing", self.container, until, failures=limit, **details)
+            self.worker.wait(_FAILING[self.kind], self.container, until, failures=limit, **details)
 
     def trigger(self) -> None:
         """Run the probe now, as the kubelet does for an unready container on each Pod sync."""
@@ -156,7 +158,7 @@ class Probe:
         else:
             self.last, self.runs = outcome.success, 1
             if self.kind != LIVENESS:
-                self.worker.end_waits(self.container, "probe-delay")
+                self.worker.end_waits(self.container, Wait.PROBE_DELAY)
             self._report_result(outcome, now)
         if not outcome.success:
             self.worker.event("Warning", "Unhealthy", f"{self.kind} probe failed: {outcome.output}", self.container)

@@ -4,29 +4,10 @@ from __future__ import annotations
 
 from msgspec import Struct
 
-from k8slab.base.i18n import N_, _
+from k8slab.base.i18n import _
 from k8slab.base.sim.activity import WAIT, Activity, Subject
 from k8slab.base.sim.clock import SECOND
-
-#: What happens when each kind of wait runs out.
-TEXTS = {
-    "heartbeat": N_("NotReady in {time}"),
-    "toleration": N_("evicted in {time}"),
-    "crash-back-off": N_("restart in {time}"),
-    "pull-back-off": N_("next pull in {time}"),
-    "probe-delay": N_("first probe in {time}"),
-    "Readiness-failing": N_("not ready in {time}"),
-    "Liveness-failing": N_("killed in {time}"),
-    "Startup-failing": N_("killed in {time}"),
-    "pre-stop": N_("preStop ends in {time}"),
-    "grace": N_("SIGKILL in {time}"),
-    "stabilization": N_("may scale in {time}"),
-    "job-back-off": N_("next Pod in {time}"),
-    "deadline": N_("deadline in {time}"),
-    "ttl": N_("deleted in {time}"),
-    "schedule": N_("next run in {time}"),
-    "min-ready": N_("available in {time}"),
-}
+from k8slab.base.sim.waits import WAITS
 
 
 class Timer(Struct, frozen=True, tag="timer"):
@@ -58,4 +39,4 @@ def timer_of(activity: Activity, subject: Subject) -> Timer | None:
     """Return the timer that a record starts, to be shown beside ``subject``, or None if it ends one or has none."""
     if activity.kind != WAIT or activity.until is None:
         return None
-    return Timer(*subject, _(TEXTS[activity.what]), activity.until)
+    return Timer(*subject, _(WAITS[activity.what].countdown), activity.until)

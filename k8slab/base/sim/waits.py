@@ -1,0 +1,154 @@
+"""The table of the waits that components record, each with its key and all its wordings.
+
+A component can record only a member of `Wait`, so walkthroughs and the board know every wait that they meet.
+"""
+
+from __future__ import annotations
+
+from enum import Enum
+from typing import NamedTuple
+
+from k8slab.base.i18n import N_
+
+_FAILING = N_("{actor} finds that the {probe} probe of {objects} fails, and goes on probing.")
+_THRESHOLD = N_("{output}; it acts after {failures} failures in a row (failureThreshold), {period}s apart")
+
+
+class WaitRow(NamedTuple):
+    """What the views know about one kind of wait.
+
+    Attributes:
+        key: its name in the record of activities. Do not change it, because pickled labs have it.
+        sentence: a walkthrough's entry. It can use `actor`, `objects`, `duration` and the recorded details.
+        reason: the entry's reason, as a clause without a capital letter. It can use the same placeholders.
+        countdown: the board's text, which says what happens when the wait runs out. Its only placeholder is `time`.
+        is_recurring: whether it repeats for as long as its object is broken or has a schedule. A walkthrough leaves
+            out an object that was already repeating it before the command.
+        is_minor: whether a walkthrough that is too long may leave it out.
+        is_unreported: whether it begins before the Pod's status shows it. The board's step then says so.
+    """
+
+    key: str
+    sentence: str
+    reason: str
+    countdown: str
+    is_recurring: bool = False
+    is_minor: bool = False
+    is_unreported: bool = False
+
+
+class Wait(Enum):
+    """A kind of wait, as `Trace.wait` and `Trace.end_wait` take it."""
+
+    HEARTBEAT = WaitRow(
+        "heartbeat",
+        sentence=N_("{actor} waits {duration} for a heartbeat from {objects}."),
+        reason=N_(
+            "a node may be silent for {seconds}s (node-monitor-grace-period), and nodes are checked every {period}s"
+        ),
+        countdown=N_("NotReady in {time}"),
+    )
+    TOLERATION = WaitRow(
+        "toleration",
+        sentence=N_("{actor} waits {duration} before it deletes {objects}."),
+        reason=N_("the Pod tolerates the taint {taint} for {seconds}s (tolerationSeconds)"),
+        countdown=N_("evicted in {time}"),
+    )
+    CRASH_BACK_OFF = WaitRow(
+        "crash-back-off",
+        sentence=N_("{actor} waits {duration} before it restarts the container {container} of {objects}."),
+        reason=N_("the restart back-off (CrashLoopBackOff) doubles after each exit, up to its limit"),
+        countdown=N_("restart in {time}"),
+        is_recurring=True,
+        is_unreported=True,
+    )
+    PULL_BACK_OFF = WaitRow(
+        "pull-back-off",
+        sentence=N_("{actor} waits {duration} before it pulls the image of {objects} again."),
+        reason=N_("the pull back-off (ImagePullBackOff) doubles after each failure, up to its limit"),
+        countdown=N_("next pull in {time}"),
+        is_recurring=True,
+        is_unreported=True,
+    )
+    PROBE_DELAY = WaitRow(
+        "probe-delay",
+        sentence=N_("{actor} waits up to {duration} for the first {probe} probe of {objects}."),
+        reason=N_("initialDelaySeconds is {seconds}, and the Pod is not ready before the probe succeeds"),
+        countdown=N_("first probe in {time}"),
+        is_minor=True,
+    )
+    READINESS_FAILING = WaitRow(
+        "Readiness-failing",
+        sentence=_FAILING,
+        reason=N_("{output}; it probes every {period}s (periodSeconds)"),
+        countdown=N_("not ready in {time}"),
+        is_recurring=True,
+    )
+    LIVENESS_FAILING = WaitRow(
+        "Liveness-failing",
+        sentence=_FAILING,
+        reason=_THRESHOLD,
+        countdown=N_("killed in {time}"),
+        is_recurring=True,
+    )
+    STARTUP_FAILING = WaitRow(
+        "Startup-failing",
+        sentence=_FAILING,
+        reason=_THRESHOLD,
+        countdown=N_("killed in {time}"),
+        is_recurring=True,
+    )
+    PRE_STOP = WaitRow(
+        "pre-stop",
+        sentence=N_("{actor} waits {duration} for the preStop hook of {objects}."),
+        reason=N_("lifecycle.preStop runs before SIGTERM, within terminationGracePeriodSeconds"),
+        countdown=N_("preStop ends in {time}"),
+    )
+    GRACE = WaitRow(
+        "grace",
+        sentence=N_("{actor} waits {duration} for the container {container} of {objects} to exit."),
+        reason=N_("it has {seconds}s between SIGTERM and SIGKILL (terminationGracePeriodSeconds)"),
+        countdown=N_("SIGKILL in {time}"),
+    )
+    STABILIZATION = WaitRow(
+        "stabilization",
+        sentence=N_("{actor} waits {duration} before {objects} scales from {current} to {wanted} replicas."),
+        reason=N_("the recommendations of the last {seconds}s count (stabilizationWindowSeconds)"),
+        countdown=N_("may scale in {time}"),
+    )
+    JOB_BACK_OFF = WaitRow(
+        "job-back-off",
+        sentence=N_("{actor} waits {duration} before it creates another Pod for {objects}."),
+        reason=N_("the back-off doubles after each failed Pod, until backoffLimit is reached"),
+        countdown=N_("next Pod in {time}"),
+        is_recurring=True,
+    )
+    DEADLINE = WaitRow(
+        "deadline",
+        sentence=N_("{actor} lets {objects} run for {duration}."),
+        reason=N_("a Job fails if it is active for more than {seconds}s (activeDeadlineSeconds)"),
+        countdown=N_("deadline in {time}"),
+    )
+    TTL = WaitRow(
+        "ttl",
+        sentence=N_("{actor} waits {duration} before it deletes {objects}."),
+        reason=N_("ttlSecondsAfterFinished is {seconds}"),
+        countdown=N_("deleted in {time}"),
+    )
+    SCHEDULE = WaitRow(
+        "schedule",
+        sentence=N_("{actor} waits {duration} for the next run of {objects}."),
+        reason=N_("its schedule is {schedule}"),
+        countdown=N_("next run in {time}"),
+        is_recurring=True,
+    )
+    MIN_READY = WaitRow(
+        "min-ready",
+        sentence=N_("{actor} waits {duration} before a ready Pod of {objects} counts as available."),
+        reason=N_("minReadySeconds is {seconds}"),
+        countdown=N_("available in {time}"),
+    )
+
+
+#: The row for the `what` of each recorded wait.
+WAITS: dict[str, WaitRow] = {wait.value.key: wait.value for wait in Wait}
