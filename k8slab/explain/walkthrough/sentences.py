@@ -7,9 +7,7 @@ placeholder lists the values of that detail. A reason is a clause without a capi
 from __future__ import annotations
 
 from k8slab.base.i18n import N_
-
-_FAILING = N_("{actor} finds that the {probe} probe of {objects} fails, and goes on probing.")
-_THRESHOLD = N_("{output}; it acts after {failures} failures in a row (failureThreshold), {period}s apart")
+from k8slab.base.sim.waits import WAITS
 
 SENTENCES: dict[str, tuple[str, str]] = {
     # Inputs
@@ -88,55 +86,7 @@ SENTENCES: dict[str, tuple[str, str]] = {
     "unschedulable": (N_("{actor} finds no node for {objects}."), "{message}"),
     "scheduler-error": (N_("{actor} fails to assign {objects} to a node."), "{message}"),
     # Timers
-    "heartbeat": (
-        N_("{actor} waits {duration} for a heartbeat from {objects}."),
-        N_("a node may be silent for {seconds}s (node-monitor-grace-period), and nodes are checked every {period}s"),
-    ),
-    "toleration": (
-        N_("{actor} waits {duration} before it deletes {objects}."),
-        N_("the Pod tolerates the taint {taint} for {seconds}s (tolerationSeconds)"),
-    ),
-    "crash-back-off": (
-        N_("{actor} waits {duration} before it restarts the container {container} of {objects}."),
-        N_("the restart back-off (CrashLoopBackOff) doubles after each exit, up to its limit"),
-    ),
-    "pull-back-off": (
-        N_("{actor} waits {duration} before it pulls the image of {objects} again."),
-        N_("the pull back-off (ImagePullBackOff) doubles after each failure, up to its limit"),
-    ),
-    "probe-delay": (
-        N_("{actor} waits up to {duration} for the first {probe} probe of {objects}."),
-        N_("initialDelaySeconds is {seconds}, and the Pod is not ready before the probe succeeds"),
-    ),
-    "Readiness-failing": (_FAILING, N_("{output}; it probes every {period}s (periodSeconds)")),
-    "Liveness-failing": (_FAILING, _THRESHOLD),
-    "Startup-failing": (_FAILING, _THRESHOLD),
-    "pre-stop": (
-        N_("{actor} waits {duration} for the preStop hook of {objects}."),
-        N_("lifecycle.preStop runs before SIGTERM, within terminationGracePeriodSeconds"),
-    ),
-    "grace": (
-        N_("{actor} waits {duration} for the container {container} of {objects} to exit."),
-        N_("it has {seconds}s between SIGTERM and SIGKILL (terminationGracePeriodSeconds)"),
-    ),
-    "stabilization": (
-        N_("{actor} waits {duration} before {objects} scales from {current} to {wanted} replicas."),
-        N_("the recommendations of the last {seconds}s count (stabilizationWindowSeconds)"),
-    ),
-    "job-back-off": (
-        N_("{actor} waits {duration} before it creates another Pod for {objects}."),
-        N_("the back-off doubles after each failed Pod, until backoffLimit is reached"),
-    ),
-    "deadline": (
-        N_("{actor} lets {objects} run for {duration}."),
-        N_("a Job fails if it is active for more than {seconds}s (activeDeadlineSeconds)"),
-    ),
-    "ttl": (N_("{actor} waits {duration} before it deletes {objects}."), N_("ttlSecondsAfterFinished is {seconds}")),
-    "schedule": (N_("{actor} waits {duration} for the next run of {objects}."), N_("its schedule is {schedule}")),
-    "min-ready": (
-        N_("{actor} waits {duration} before a ready Pod of {objects} counts as available."),
-        N_("minReadySeconds is {seconds}"),
-    ),
+    **{key: (row.sentence, row.reason) for key, row in WAITS.items()},
     # Components that are not running
     "outage-quorum": (
         N_("etcd has no quorum, so the cluster accepts no writes."),
