@@ -16,6 +16,7 @@ from k8slab.errors import K8sLabError
 
 _MARKS = {codecs.BOM_UTF8: "utf-8", codecs.BOM_UTF16_LE: "utf-16-le", codecs.BOM_UTF16_BE: "utf-16-be"}
 MAX_BYTES = 64 * 2**20
+SEPARATORS = ",;\t"
 
 
 class Cell(NamedTuple):
@@ -30,13 +31,15 @@ class Cell(NamedTuple):
 class Sheet:
     """The cells of a file of comma, semicolon or tab separated values. Raises K8sLabError for any other file.
 
+    Without a ``separator``, the most frequent one is taken.
+
     ``is_doubtful`` means that the file is in an unidentified legacy code page, so only its ASCII text is reliable.
     """
 
     is_doubtful = False
     _code_page: code_pages.CodePage | None = None
 
-    def __init__(self, data: bytes, name: str = "the table") -> None:
+    def __init__(self, data: bytes, name: str = "the table", separator: str = "") -> None:
         if len(data) > MAX_BYTES or data.startswith((b"PK\x03\x04", b"\xd0\xcf\x11\xe0")):
             raise K8sLabError(f"{name} is not a CSV or .xlsx file: export it as CSV")
         self.name, self._data = name, data
@@ -52,7 +55,7 @@ class Sheet:
             self.is_doubtful = self._code_page is None
             self._encoding = self._code_page.codec if self._code_page else "ascii"
             self._text = content.decode(self._encoding, "surrogateescape")
-        self.separator = _separator(self._text)
+        self.separator = separator or _separator(self._text)
         self.rows = _cells(self._text, self.separator, name)
         self._changed: dict[tuple[int, int], str] = {}
 
@@ -116,7 +119,7 @@ class Sheet:
 def _separator(text: str) -> str:
     """Return the most frequent separator outside quotes in the first lines."""
     start = re.sub(r'"(?:[^"]|"")*"', "", text[:20_000])
-    return max(",;\t", key=start.count)
+    return max(SEPARATORS, key=start.count)
 
 
 def _cells(text: str, separator: str, name: str) -> list[list[Cell]]:
