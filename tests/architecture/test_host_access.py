@@ -10,6 +10,7 @@ ABOVE_THE_TERMINAL = ("cli", "kernel", "classroom", "course", "notebook/demo", "
 # `os.path` is `ntpath` on Windows, while nodes and containers always have Linux paths.
 MAY_USE_OS_PATH = {
     "notebook/terminal/host_disk.py",
+    "notebook/terminal/host_paths.py",
     "notebook/terminal/untrusted_access.py",
     "programs/runtime/host_barrier.py",
     "engine/cluster/cache/disk.py",
@@ -21,6 +22,7 @@ MAY_USE_OS_PATH = {
 }
 MAY_OPEN_FILES = {
     "notebook/terminal/host_disk.py",
+    "notebook/terminal/host_paths.py",
     "notebook/terminal/untrusted_access.py",  # a scenario's writes, which the host disk passes on
     "notebook/terminal/editor.py",  # a temporary file for the user's own KUBE_EDITOR
     "notebook/terminal/host_network.py",  # reads only the variable K8SLAB_DOWNLOADS

@@ -22,7 +22,7 @@ from k8slab.notebook.lab.lab import Lab
 from k8slab.notebook.lab.scenario import Performance, Scenario, ScenarioError, lab_for, read
 from k8slab.notebook.sandbox import limits
 from k8slab.notebook.sandbox.saved_file import open_file
-from k8slab.notebook.terminal.host_disk import relative_to
+from k8slab.notebook.terminal.host_paths import relative_to
 from k8slab.notebook.terminal.typed_paths import Composed, in_script
 from k8slab.programs.kubectl.output import Output
 from k8slab.widgets.present import Presentation

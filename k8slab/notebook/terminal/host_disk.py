@@ -19,6 +19,7 @@ from pathlib import Path
 
 from k8slab.base import storage, textfile
 from k8slab.base.lazy import lazy_imports
+from k8slab.notebook.terminal.host_paths import INVALID, absolute_path, home_directory, located, real_path
 from k8slab.notebook.terminal.untrusted_access import current_access
 from k8slab.programs.kubectl.disk import Disk
 from k8slab.programs.runtime.filesystem import OMITTED, Attributes
@@ -32,28 +33,16 @@ NOT_TYPED = "k8slab uses only the paths that you type in the command, and follow
 #: An overlay is usually two levels below its project, as in `overlays/production` with the base `../../base`.
 _PROJECT_LEVELS = 2
 KUSTOMIZATIONS = ("kustomization.yaml", "kustomization.yml", "Kustomization")
-_INVALID = Path()
 #: The sizes up to which a build context keeps the contents of a text file and of a binary file.
 MAX_TEXT, _MAX_BINARY = 2 << 20, 64 << 10
 _GZIP = b"\x1f\x8b"
-_working_directory = ContextVar("working_directory", default="")
 _reads: ContextVar[dict[str, str] | None] = ContextVar("reads", default=None)
-
-
-@contextmanager
-def relative_to(folder: str | Path) -> Iterator[None]:
-    """Resolve the relative paths of a block's commands in a folder. Unlike `chdir`, this affects no other thread."""
-    token = _working_directory.set(os.fspath(folder))
-    try:
-        yield
-    finally:
-        _working_directory.reset(token)
 
 
 def working_directory() -> str:
     """Return the real folder in which relative paths are resolved, or "" if it was deleted."""
     try:
-        return _absolute(".").as_posix()
+        return absolute_path(".").as_posix()
     except OSError:
         return ""
 
@@ -70,7 +59,7 @@ def collecting_reads(files: dict[str, str]) -> Iterator[None]:
 
 def _note_read(path: str, text: str) -> None:
     if (files := _reads.get()) is not None and len(text) <= MAX_TEXT:
-        files[_absolute(path).as_posix()] = text
+        files[absolute_path(path).as_posix()] = text
 
 
 class HostDisk(Disk):
@@ -91,22 +80,22 @@ class HostDisk(Disk):
     def __init__(
         self, readable: Iterable[str] = (), writable: Iterable[str] = (), unrestricted: Iterable[str] = ()
     ) -> None:
-        self._writable = [real for path in writable if path and (real := _real(path)) != _INVALID]
-        self._readable = [_real(path) for path in readable if path] + self._writable
-        self._unrestricted = [_real(path) for path in unrestricted if path]
+        self._writable = [real for path in writable if path and (real := real_path(path)) != INVALID]
+        self._readable = [real_path(path) for path in readable if path] + self._writable
+        self._unrestricted = [real_path(path) for path in unrestricted if path]
         self._project: Path | None = None
         self._home: Path | None = None  # set if the directories directly in it may be bases, too
         self._untrusted = current_access()
 
     def permits(self, path: str) -> bool:
         """Return whether a path may be read."""
-        real = _real(path)
+        real = real_path(path)
         if not self._is_named(path, real):
             return False
-        return self._untrusted is None or real == _INVALID or self._untrusted.may_look_for(real)
+        return self._untrusted is None or real == INVALID or self._untrusted.may_look_for(real)
 
     def _is_named(self, path: str, real: Path) -> bool:
-        return any(map(real.is_relative_to, self._readable)) or self._is_in_base(_absolute(path), real)
+        return any(map(real.is_relative_to, self._readable)) or self._is_in_base(absolute_path(path), real)
 
     def refusal(self, path: str) -> str:
         """Return why a path may not be read, or ""."""
@@ -118,12 +107,12 @@ class HostDisk(Disk):
         Without ``is_confined`` (``--load-restrictor=LoadRestrictionsNone``), it can read all files of the project, but
         only if the user typed that flag.
         """
-        wider, real = copy(self), _real(path)
+        wider, real = copy(self), real_path(path)
         if self.permits(path) and (is_confined or real in self._unrestricted):
             wider._project = _project_of(real)
             # On JupyterHub, notebooks run in the home directory, with `base` and `overlays` beside them.
-            if _home() == _real(".") and _home() in real.parents[:_PROJECT_LEVELS]:
-                wider._home = _home()
+            if home_directory() == real_path(".") and home_directory() in real.parents[:_PROJECT_LEVELS]:
+                wider._home = home_directory()
             if not is_confined:
                 wider._readable = [*self._readable, wider._project]
         return wider
@@ -140,7 +129,7 @@ class HostDisk(Disk):
 
     def resolve(self, path: str) -> str:
         """Return the absolute path with forward slashes. Links are resolved only if they lead to a permitted path."""
-        return (_real(path) if self.permits(path) else _absolute(path)).as_posix()
+        return (real_path(path) if self.permits(path) else absolute_path(path)).as_posix()
 
     def basename(self, path: str) -> str:
         """Return the last part of a path, which on Windows may contain backslashes."""
@@ -148,11 +137,11 @@ class HostDisk(Disk):
 
     def is_directory(self, path: str) -> bool:
         """Return whether a permitted directory exists."""
-        return self.permits(path) and os.path.isdir(_located(path))
+        return self.permits(path) and os.path.isdir(located(path))
 
     def exists(self, path: str) -> bool:
         """Return whether a permitted file or directory exists."""
-        return self.permits(path) and os.path.exists(_located(path))
+        return self.permits(path) and os.path.exists(located(path))
 
     def names(self, path: str) -> list[str]:
         """Return the sorted names in a directory. Raises OSError."""
@@ -160,9 +149,9 @@ class HostDisk(Disk):
 
     def siblings(self, path: str) -> list[str]:
         """Return the file names in the same directory as a typed path, for a "did you mean" hint."""
-        folder = os.path.dirname(_located(path)) or "."
+        folder = os.path.dirname(located(path)) or "."
         try:
-            return self._listing(folder) if _real(path) in self._readable else []
+            return self._listing(folder) if real_path(path) in self._readable else []
         except (OSError, ValueError):
             return []
 
@@ -171,12 +160,12 @@ class HostDisk(Disk):
         names = sorted(os.listdir(folder))
         if self._untrusted is None:
             return names
-        real = _real(folder)
+        real = real_path(folder)
         return [name for name in names if self._untrusted.covers(real / name)]
 
     def mode(self, path: str) -> int:
         """Return a file's mode as 0o755 if executable or else 0o644, so that all hosts agree."""
-        is_executable = os.name == "posix" and self.exists(path) and os.stat(_located(path)).st_mode & 0o100
+        is_executable = os.name == "posix" and self.exists(path) and os.stat(located(path)).st_mode & 0o100
         return 0o755 if is_executable else 0o644
 
     def read(self, path: str) -> str:
@@ -198,8 +187,8 @@ class HostDisk(Disk):
                 return Entry(Attributes(0o755), "", tuple(self.names(path)))
             if HostDisk.reader is not None or not os.path.isfile(self.checked(path)):
                 return None
-            with open(_located(path), "rb") as file:
-                data, size = file.read(MAX_TEXT), os.path.getsize(_located(path))
+            with open(located(path), "rb") as file:
+                data, size = file.read(MAX_TEXT), os.path.getsize(located(path))
         except OSError:
             return None
         # Windows and browsers do not record that a file is executable.
@@ -210,32 +199,32 @@ class HostDisk(Disk):
 
     def write(self, path: str, data: bytes) -> None:
         """Write a file. Raises OSError."""
-        real = _real(path)
+        real = real_path(path)
         if not any(map(real.is_relative_to, self._writable)):
             raise PermissionError(errno.EACCES, NOT_TYPED, path)
         if self._untrusted is None:
-            storage.write(Path(_located(path)), data)
+            storage.write(Path(located(path)), data)
         elif not self._untrusted.write(real, data):
             raise PermissionError(errno.EACCES, NOT_TYPED, path)
 
     def make_folder(self, path: str) -> None:
         """Create a directory below or above a writable path, with its parents. Raises OSError."""
-        real = _real(path)
+        real = real_path(path)
         if not any(real.is_relative_to(root) or root.is_relative_to(real) for root in self._writable):
             raise PermissionError(errno.EACCES, NOT_TYPED, path)
         if self._untrusted is None:
-            os.makedirs(_located(path), exist_ok=True)
+            os.makedirs(located(path), exist_ok=True)
         elif not self._untrusted.make_folder(real):
             raise PermissionError(errno.EACCES, NOT_TYPED, path)
 
     def checked(self, path: str) -> str:
         """Return a path for the operating system, if it may be read. Raises OSError."""
-        real = _real(path)
-        if real == _INVALID:
+        real = real_path(path)
+        if real == INVALID:
             raise FileNotFoundError(errno.ENOENT, os.strerror(errno.ENOENT), path)
         if not self._is_named(path, real) or (self._untrusted is not None and not self._untrusted.may_read(real)):
             raise PermissionError(errno.EACCES, NOT_TYPED, path)
-        return _located(path)
+        return located(path)
 
 
 def file_entry(data: bytes, size: int, mode: int, keeps_archives: bool = False) -> Entry:
@@ -258,33 +247,7 @@ def is_absolute(path: str) -> bool:
 
 def is_beside_notebook(path: str) -> bool:
     """Return whether a path is relative, or in the working directory. In a terminal, other paths mean the node."""
-    return not Path(path).anchor or _real(path).is_relative_to(_real("."))
-
-
-def _located(path: str) -> str:
-    return os.path.join(_working_directory.get(), path)
-
-
-def _absolute(path: str) -> Path:
-    return Path(os.path.abspath(_located(path)))
-
-
-def _real(path: str) -> Path:
-    """Return the absolute path without links, or `_INVALID` if no file can have this name."""
-    path = _located(path)
-    try:
-        # On Windows, resolving a network path connects to its server.
-        return Path(os.path.abspath(path) if _is_remote(path) else os.path.realpath(path))
-    except (OSError, ValueError):
-        return _INVALID
-
-
-def _home() -> Path:
-    return _real(os.path.expanduser("~"))
-
-
-def _is_remote(path: str) -> bool:
-    return os.name == "nt" and os.path.abspath(path).startswith("\\\\")
+    return not Path(path).anchor or real_path(path).is_relative_to(real_path("."))
 
 
 def _project_of(folder: Path) -> Path:
@@ -292,7 +255,7 @@ def _project_of(folder: Path) -> Path:
 
     The result is never the home directory or one above it.
     """
-    home, working = _home(), _real(".")
+    home, working = home_directory(), real_path(".")
     above = [*folder.parents[:_PROJECT_LEVELS], *(each for each in folder.parents if each == working)]
     allowed = [each for each in above if not home.is_relative_to(each) and each != each.parent]
     return min([folder, *allowed], key=lambda each: len(each.parts))

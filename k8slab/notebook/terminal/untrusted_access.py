@@ -16,6 +16,7 @@ from pathlib import Path
 from k8slab.base import storage
 from k8slab.base.i18n import _
 from k8slab.errors import K8sLabError
+from k8slab.notebook.terminal.host_paths import home_directory, is_remote
 
 #: Python imports modules from a notebook's folder, and Windows starts programs from it, without being asked to.
 _PROGRAM_SUFFIXES = (".py", ".pyc", ".pyw", ".pyd", ".pth", ".so", ".dll", ".exe", ".com", ".bat", ".cmd")
@@ -44,8 +45,8 @@ class UntrustedAccess:
 
     def __init__(self, readable: Path, writable: Path) -> None:
         self.readable, self.writable = readable, writable
-        # The hidden files of a home directory are keys and credentials.
-        self._has_home = Path(os.path.realpath(os.path.expanduser("~"))).is_relative_to(readable)
+        # The hidden files of a home directory are keys and credentials. `resolve` also follows a home on a network.
+        self._has_home = home_directory().resolve().is_relative_to(readable)
         self._created: dict[Path, bytes] = {}
         self._refusal = ""
 
@@ -86,12 +87,12 @@ class UntrustedAccess:
 
     def may_look_for(self, path: Path) -> bool:
         """Like `may_read`, but record no refusal for a missing path, because a command may mean the node's."""
-        is_missing = not _is_remote(path) and not os.path.lexists(path)
+        is_missing = not is_remote(path) and not os.path.lexists(path)
         return self.covers(path) if is_missing else self.may_read(path)
 
     def make_folder(self, path: Path) -> bool:
         """Create a directory and its parents, unless they exist. Return False if that is refused. Raises OSError."""
-        if not _is_remote(path) and path.is_dir():
+        if not is_remote(path) and path.is_dir():
             return True
         if not self._may_create(path):
             return False
@@ -133,11 +134,6 @@ def _digest_of(path: Path) -> bytes:
         return b""
     with path.open("rb") as file:
         return hashlib.file_digest(file, "sha256").digest()
-
-
-def _is_remote(path: Path) -> bool:
-    """Return whether a path is on a Windows network, where merely looking for it connects to its server."""
-    return path.drive.startswith("\\\\")
 
 
 def _is_hidden(path: Path, folder: Path) -> bool:

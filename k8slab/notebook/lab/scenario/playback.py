@@ -19,7 +19,7 @@ from k8slab.notebook.lab.scenario.paths import folder_of, on_node
 from k8slab.notebook.lab.scenario.script import Question, Scenario, ScenarioError, ScenarioStep
 from k8slab.notebook.lab.scenario.sentences import install_sentence, wait_sentence
 from k8slab.notebook.terminal.files.record import has_copy
-from k8slab.notebook.terminal.host_disk import relative_to
+from k8slab.notebook.terminal.host_paths import relative_to
 from k8slab.notebook.terminal.typed_paths import in_script
 from k8slab.programs.runtime.filesystem import ADDED_FILES
 from k8slab.widgets.options import WALKTHROUGH, on_board
