@@ -16,7 +16,7 @@ from pathlib import Path
 from k8slab.base import storage
 from k8slab.base.i18n import _
 from k8slab.errors import K8sLabError
-from k8slab.notebook.terminal.host_paths import home_directory, is_remote
+from k8slab.notebook.terminal.host_paths import INVALID, home_directory, is_remote, real_path
 
 #: Python imports modules from a notebook's folder, and Windows starts programs from it, without being asked to.
 _PROGRAM_SUFFIXES = (".py", ".pyc", ".pyw", ".pyd", ".pth", ".so", ".dll", ".exe", ".com", ".bat", ".cmd")
@@ -89,6 +89,11 @@ class UntrustedAccess:
         """Like `may_read`, but record no refusal for a missing path, because a command may mean the node's."""
         is_missing = not is_remote(path) and not os.path.lexists(path)
         return self.covers(path) if is_missing else self.may_read(path)
+
+    def check_folder(self, folder: str) -> None:
+        """Record a refusal if a folder, as a file names it, exists and may not be read."""
+        if folder and (path := real_path(folder)) != INVALID:
+            self.may_look_for(path)
 
     def make_folder(self, path: Path) -> bool:
         """Create a directory and its parents, unless they exist. Return False if that is refused. Raises OSError."""

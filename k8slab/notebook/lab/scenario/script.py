@@ -49,7 +49,6 @@ from k8slab.notebook.lab.scenario.access import ScenarioError as ScenarioError
 from k8slab.notebook.lab.scenario.access import access_for, limited
 from k8slab.notebook.lab.scenario.lines import KUBECTL, TRAFFIC, check_line
 from k8slab.notebook.lab.scenario.paths import on_node
-from k8slab.notebook.terminal.host_disk import HostDisk
 from k8slab.notebook.terminal.untrusted_access import UntrustedAccess
 from k8slab.programs.runtime.program import Program
 from k8slab.widgets.options import MODES, WALKTHROUGH, checked
@@ -197,7 +196,7 @@ def find(name: str | Path, trust: bool = False) -> Scenario:
     access = access_for(folder)
     # A file can set its own `folder`, which must not widen its access.
     with limited(access, found.name):
-        HostDisk([found.folder]).permits(found.folder)
+        access.check_folder(found.folder)
     return msgspec.structs.replace(found, access=access)
 
 
