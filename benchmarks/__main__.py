@@ -15,7 +15,7 @@ from concurrent.futures import ThreadPoolExecutor
 import benchmarks
 from benchmarks.measure import SMALLEST, show
 
-HELPERS = {"__main__", "fresh_clone", "homework", "measure", "httpload", "release"}
+HELPERS = {"__main__", "fresh_clone", "homework", "measure", "httpload", "keys", "release"}
 #: The modules of the table in README.md, in its order. The others help with profiling, and run only by name.
 PUBLISHED = (
     "control_plane startup scale network keeping real_cluster diagnosis stress chaos chaos_release practice serve map "

@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
+from benchmarks.keys import time_key
 from benchmarks.measure import Figure, detail, sized
 from benchmarks.release import beside, notebooks
 
@@ -27,17 +28,6 @@ lab.view()
 """
 #: Each command, with a text that only its output has.
 _COMMANDS = {"kubectl get pods": "Running", "sleep 0.5; hostname -i": r"\d+\.\d+\.\d+"}
-#: Times the next key: from its keydown event until the frame that shows `pattern` has been painted.
-_TIME_NEXT_KEY = """(rows, pattern) => {
-  window.timed = new Promise(resolve => addEventListener("keydown", ({timeStamp}) => {
-    const observer = new MutationObserver(() => {
-      if (!new RegExp(pattern).test(rows.textContent)) return;
-      observer.disconnect();
-      setTimeout(() => resolve(performance.now() - timeStamp));
-    });
-    observer.observe(rows, {childList: true, subtree: true});
-  }, {capture: true, once: true}));
-}"""
 
 
 def figures() -> Iterator[Figure]:
@@ -87,6 +77,4 @@ def _latency(terminal: Any, command: str, pattern: str) -> float:
     terminal.wait_for(r"\A.*\Z")
     terminal.keyboard.insert_text(command)
     terminal.page.wait_for_timeout(PAUSE)
-    terminal.rows.evaluate(_TIME_NEXT_KEY, pattern)
-    terminal.press("Enter")
-    return float(terminal.page.evaluate("window.timed"))
+    return time_key(terminal, "Enter", pattern).milliseconds

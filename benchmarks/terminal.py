@@ -13,32 +13,13 @@ from pathlib import Path
 from statistics import median
 from typing import Any
 
+from benchmarks.keys import time_key
 from benchmarks.measure import Figure, detail, sized
 from benchmarks.site_start import ROOT, SITE
 from lite.serve import server
 
 EXERCISE = "dead-scheduler"
 REPEAT = sized(15, 1)
-
-#: Times the next key: from its keydown event until the frame that shows `pattern` has been painted.
-_TIME_NEXT_KEY = """(rows, pattern) => {
-  const kernel = window.jupyterapp.shell.currentWidget.sessionContext.session.kernel;
-  window.timed = new Promise(resolve => addEventListener("keydown", ({timeStamp}) => {
-    let replies = 0;
-    const count = (_, {direction, msg}) => {
-      replies += direction === "recv" && msg.content.data?.content?.k === "update";
-    };
-    kernel.anyMessage.connect(count);
-    const observer = new MutationObserver(() => {
-      if (!new RegExp(pattern).test(rows.textContent)) return;
-      observer.disconnect();
-      kernel.anyMessage.disconnect(count);
-      // xterm.js changes its rows in an animation frame, and a task that is queued there runs after the paint.
-      setTimeout(() => resolve([performance.now() - timeStamp, replies]));
-    });
-    observer.observe(rows, {childList: true, subtree: true});
-  }, {capture: true, once: true}));
-}"""
 
 
 def figures() -> Iterator[Figure]:
@@ -75,20 +56,13 @@ def _measure(page: Any, where: str) -> Iterator[Figure]:
     from tests.browser.terminal import Workbench
 
     terminal = Workbench(page).terminal
-
-    def timed(key: str, pattern: str) -> list[float]:
-        terminal.rows.evaluate(_TIME_NEXT_KEY, pattern)
-        terminal.press(key)
-        result: list[float] = page.evaluate("window.timed")
-        return result
-
     echoes, answers = [], []
     for _ in range(REPEAT):
         terminal.press("Control+l")
         terminal.keyboard.insert_text("kubectl get pod")
         terminal.wait_for(r"\A.*pod\Z")
-        echoes.append(timed("s", "pods"))
-        answers.append(timed("Enter", "Pending")[0])
+        echoes.append(time_key(terminal, "s", "pods"))
+        answers.append(time_key(terminal, "Enter", "Pending").milliseconds)
         terminal.wait_for_prompt()
     detail(f"from a key to its echo, in {where}", median(time for time, _ in echoes), "ms")
     detail("kernel replies before an echo", sum(replies for _, replies in echoes))
