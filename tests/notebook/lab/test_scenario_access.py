@@ -122,6 +122,12 @@ def test_the_settings_reach_no_other_folder(play, root, fields):
     assert SECRET in play(SHOW + " --from-file=notes.txt", trust=True, **fields)
 
 
+def test_another_folder_is_refused_before_any_command_runs(root):
+    write({"sent/talk.yaml": "title: Talk\nfolder: private\nsteps: [{do: kubectl get pods}]\n"})
+    with refused(root / "private"):
+        find("sent/talk.yaml")
+
+
 def test_a_file_cannot_lift_its_limits(play):
     with pytest.raises(ScenarioError, match="no field `access`"):
         play(access=None)
