@@ -9,6 +9,9 @@ from k8slab.base.sim.user_actions import Input, Origin, UserAction
 from k8slab.engine.cluster.faults.names import is_marked_fault
 from k8slab.programs.runtime.exchange import READ_METHODS
 
+#: The kinds of entries that can be a change. The others set up a lab, or are notes.
+CHANGING_KINDS = ("request", "fault", "stream", "traffic", "metric", "image", "extension")
+
 
 def changes_by_itself(entry: Entry) -> bool:
     """Return whether an entry is a change whatever follows. For requests and exec sessions, the gate observes that."""
@@ -17,7 +20,7 @@ def changes_by_itself(entry: Entry) -> bool:
     if entry.kind == "stream":
         # A request from the browser or through a forwarded port has its method after its port.
         return entry.data["action"] in ("browsed", "forwarded") and entry.data["values"][1] not in READ_METHODS
-    return entry.kind in ("traffic", "metric", "image", "extension")
+    return entry.kind != "request" and entry.kind in CHANGING_KINDS
 
 
 def name_of(one: Input) -> str:

@@ -61,7 +61,7 @@ def _counts(cluster: Cluster, one: Input) -> bool:
         return False
     kind, data = one.entry.kind, one.entry.data
     if kind == "fault":
-        return not (data["verb"].endswith("_file") and data["targets"][1].startswith(_USER_FILES))
+        return not (data["verb"] in ("write_file", "remove_file") and data["targets"][1].startswith(_USER_FILES))
     if kind in ("metric", "traffic"):
         return bool(cluster.server.peek_all("horizontalpodautoscalers", group="autoscaling", version="v2"))
     return kind == "request" or "session" in data

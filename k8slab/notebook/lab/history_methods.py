@@ -23,7 +23,7 @@ with lazy_imports(globals()):
     import pickle
 
     from k8slab.base.sim.deep_copy import twin
-    from k8slab.engine.cluster.persistence.stored_actions import restore_actions
+    from k8slab.engine.cluster.replayed_actions import restore_actions
     from k8slab.notebook.lab.moment import Moment
 
 if TYPE_CHECKING:
@@ -123,7 +123,7 @@ class Travel(Core):
             journal = Journal.loads(self.cluster.dump_journal())
             library = Library(self.cluster.extensions.brought)
             logs = audit_log.dump(self.cluster.kubelets, until)  # read requests are not in the journal
-            actions = [one for one in twin(self.cluster.gate.actions) if one.time <= until]
+            actions = list(twin(self.cluster.gate.actions))
         again = replay(journal, until, library)
         audit_log.resume(again, logs)
         restore_actions(again, actions)
@@ -269,13 +269,14 @@ class Travel(Core):
         """
         from k8slab.base.storage import WorkFile
         from k8slab.engine.cluster.persistence import savedlab
+        from k8slab.notebook.export.public_commands import is_public
 
         try:
             file = WorkFile(Path(path))
             if file.path not in self._saved_files and file.path.is_file():
                 file.read()
             file = self._saved_files.setdefault(file.path, file)
-            if copy := file.overwrite(savedlab.dumps(self.cluster).encode()):
+            if copy := file.overwrite(savedlab.dumps(self.cluster, is_public).encode()):
                 savedlab.LOG.warning("another program has changed %s; its version is kept as %s", path, copy.name)
         except OSError as error:
             raise CommandError(f'the path "{path}" cannot be written: {error.strerror}') from None

@@ -10,6 +10,7 @@ from typing import Any
 from k8slab.base.i18n import _
 from k8slab.engine.cluster.persistence import savedlab
 from k8slab.errors import K8sLabError
+from k8slab.notebook.export.public_commands import is_public
 from k8slab.notebook.export.secret_scan import included_secrets
 from k8slab.notebook.lab.lab import Lab
 from k8slab.notebook.sandbox import added_files, faults, limits, presets, share_link
@@ -174,7 +175,7 @@ class Sandbox:
             version = (lab.cluster, lab.now, len(lab.cluster.journal))
             saved_version, parts = self._cache.get(lab, (None, None))
             if parts is None or saved_version != version:
-                parts = savedlab.parts(lab.cluster, parts)
+                parts = savedlab.parts(lab.cluster, parts, is_public)
                 self._cache[lab] = (version, parts)
         return parts
 

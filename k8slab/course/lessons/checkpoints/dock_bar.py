@@ -15,6 +15,7 @@ from k8slab.course.lessons.task_cells import has_blank
 from k8slab.course.records import results
 from k8slab.engine.cluster.persistence import savedlab
 from k8slab.errors import K8sLabError
+from k8slab.notebook.export.public_commands import is_public
 from k8slab.widgets.dock import Dock
 from k8slab.widgets.player import Player, player_of
 
@@ -160,7 +161,7 @@ class DockBar:
             fork = workspace.lab.fork() if value is None else workspace.experiments[int(value)].end.fork()["lab"]
             workspace.collect_files()
             workspace.files.record(fork)
-            reply({"lesson": {"file": savedlab.dumps(fork.cluster)}})
+            reply({"lesson": {"file": savedlab.dumps(fork.cluster, is_public)}})
         elif verb in ("back", "reset", "reopen", "rewind"):
             self._dock._before_cell()
             if verb == "reopen":

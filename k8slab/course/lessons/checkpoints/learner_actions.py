@@ -130,7 +130,7 @@ class LearnerActions:
     def _node_of(self, record: UserAction) -> str:
         """Return the node on which a cell can repeat an action's command, or ""."""
         command = record.command
-        if command is None or _NOT_PLAIN.search(command.text.strip().replace("\\\n", "")):
+        if command is None or command.is_loaded or _NOT_PLAIN.search(command.text.strip().replace("\\\n", "")):
             return ""
         if record.origin is Origin.CELL:
             return str(next(iter(self.lab.cluster.kubelets), ""))

@@ -1,4 +1,4 @@
-"""Saved labs: JSON Lines files with a header, the journal's inputs, the resulting state, and binary content.
+"""Saved labs: JSON Lines files with a header, the journal, the state with the user's actions, and binary content.
 
 The simulation version that wrote a file replays the inputs, which restores the lab exactly, down to its timers. Any
 other version continues from the saved state.
@@ -17,11 +17,12 @@ from k8slab.base import storage, textfile
 from k8slab.base.kubernetes_version import GIT_VERSION, stored_version
 from k8slab.base.sim.clock import HOUR
 from k8slab.base.sim.journal import Entry, Journal, JournalError
+from k8slab.base.sim.user_actions import UserAction
 from k8slab.engine.cluster.build import version
 from k8slab.engine.cluster.cluster import Cluster, replay
 from k8slab.engine.cluster.controlplane import audit_log
 from k8slab.engine.cluster.extensions.components import Library
-from k8slab.engine.cluster.persistence import incremental, version_skew
+from k8slab.engine.cluster.persistence import incremental, stored_actions, version_skew
 from k8slab.engine.cluster.persistence.binary_content import Contents, Extractor, Packed
 from k8slab.engine.cluster.persistence.dump import surroundings
 from k8slab.engine.cluster.persistence.encoding import encode_record
@@ -30,6 +31,8 @@ from k8slab.engine.cluster.persistence.frozen import format1
 from k8slab.engine.cluster.persistence.load import load, load_packed
 from k8slab.engine.cluster.persistence.machines import files_of, logs_of
 from k8slab.engine.cluster.persistence.packing import attach, pack, unpack
+from k8slab.engine.cluster.persistence.stored_actions import IsPublic
+from k8slab.engine.cluster.replayed_actions import restore_actions
 from k8slab.errors import K8sLabError
 
 LOG = logging.getLogger("k8slab.cluster")
@@ -46,6 +49,8 @@ class Parts(NamedTuple):
     text: str
     extractor: Extractor
     cache: incremental.Cache = incremental.Cache()
+    #: The JSON of each action that no longer changes.
+    actions: dict[UserAction, str] = {}
 
 
 def write(cluster: Cluster, path: Path) -> None:
@@ -53,13 +58,13 @@ def write(cluster: Cluster, path: Path) -> None:
     storage.write(path, dumps(cluster))
 
 
-def dumps(cluster: Cluster) -> str:
-    """Return the text of a saved lab."""
-    saved = parts(cluster)
+def dumps(cluster: Cluster, is_public: IsPublic | None = None) -> str:
+    """Return the text of a saved lab. It has the text of a command only if ``is_public`` allows it."""
+    saved = parts(cluster, is_public=is_public)
     return saved.text + content_lines(saved.extractor.packed)
 
 
-def parts(cluster: Cluster, earlier: Parts | None = None) -> Parts:
+def parts(cluster: Cluster, earlier: Parts | None = None, is_public: IsPublic | None = None) -> Parts:
     """Return the parts of a saved lab. What an ``earlier`` save of the cluster has encoded is reused."""
     extractor = Extractor(earlier.extractor if earlier else None)
     with cluster.gate.lock:
@@ -71,13 +76,18 @@ def parts(cluster: Cluster, earlier: Parts | None = None) -> Parts:
         else:
             lines, records, cache = incremental.encode(cluster, earlier.cache if earlier else None, extractor)
             lines = first + lines
+        log = cluster.gate.actions
+        actions = stored_actions.encode(log, is_public, earlier.actions if earlier else {})
         # The digest and the records need no escaping, for which `json.dumps` would scan the whole history.
-        lines.append(f'{{"kind":"{STATE}","digest":"{digest(cluster, cache.objects)}","records":"{records}"}}')
+        state = f'"digest":"{digest(cluster, cache.objects)}","records":"{records}"'
+        lines.append(f'{{"kind":"{STATE}",{state},"actions":[{",".join(actions.values())}]}}')
+        for action in log.unfinished():
+            actions.pop(action, None)
     body = "\n".join(lines)
     facts = {"version": version(), "lines": len(lines), "sha256": _checksum(body)}
     if extractor.packed:
         facts |= {"format": CONTENT_FORMAT, "contents": list(extractor.packed)}
-    return Parts(f"{json.dumps(header() | facts)}\n{body}\n", extractor, cache)
+    return Parts(f"{json.dumps(header() | facts)}\n{body}\n", extractor, cache, actions)
 
 
 def _with_references(entry: Entry, extractor: Extractor) -> Entry:
@@ -155,6 +165,7 @@ def _current(
     packed = {digest: available[digest] for digest in found.get("contents", ())}
     state = json.loads(lines[-1])
     records = state["records"] and attach(state["records"], packed)
+    actions = stored_actions.decode(state["actions"]) if "actions" in state else None
     if found["simulation"] == SIMULATION and stored_version(found.get("kubernetes")) == GIT_VERSION:
         cluster = _replayed(lines[:-1], packed, library, state["digest"], replayer)
         # Another release may reach the same objects although its programs write other files.
@@ -162,9 +173,14 @@ def _current(
         if cluster is not None and (is_own or _has_same_files(cluster, records)):
             if records and _has_logs(cluster):
                 audit_log.resume(cluster, logs_of(unpack(records)))
+            if actions is not None:
+                restore_actions(cluster, actions)
             return cluster
     LOG.warning("%s was saved by another version of the simulation; its saved state is restored", name)
-    return load_packed(records or attach(json.loads(lines[0])["records"], packed), library)
+    cluster = load_packed(records or attach(json.loads(lines[0])["records"], packed), library)
+    if actions is not None:
+        cluster.gate.actions = stored_actions.before_state(actions)
+    return cluster
 
 
 def _replayed(
