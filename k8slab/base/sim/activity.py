@@ -30,7 +30,8 @@ class Activity(Struct, frozen=True, gc=False):
 
     Attributes:
         revision: the newest write at the time, which orders the record among the writes.
-        what: a fixed word for what happened, such as ``pull``. `explain/walkthrough/sentences.py` has its sentence.
+        what: a fixed word for what happened, such as ``pull``. `explain/walkthrough/sentences.py` has its sentence,
+            and `waits.py` those of the waits.
         until: when a wait's timer runs out, or None if it has no timer.
         details: the numbers and names that the sentence needs.
         recorded: when it was recorded. A wait may have begun earlier, as at a node's last heartbeat.

@@ -222,7 +222,8 @@ class ActionLog:
 
     def __init__(self, actions: Iterable[UserAction] = (), replaced: ActionLog | None = None) -> None:
         """Begin with finished actions. They take over the open exec sessions of the log that this one replaces."""
-        self.count, self.sessions = 0, replaced.sessions if replaced else 0
+        self.count = 0
+        self.sessions: int = replaced.sessions if replaced else 0
         self._actions: dict[int, UserAction] = {}
         self._unfinished: dict[int, UserAction] = {}
         #: The latest input of each open exec session, with its action.

@@ -8,7 +8,7 @@ from typing import NamedTuple
 from k8slab.base.sim.journal import Entry
 from k8slab.base.sim.user_actions import ActionLog, UserAction
 from k8slab.course.incidents.plan import ENTRY_NODE
-from k8slab.notebook.terminal.ssh import PROMPT
+from k8slab.notebook.terminal.ssh import PROMPT, prompt_of
 
 #: The kinds of journal entries that can repair or harm an application.
 _MEASURED = ("request", "fault", "stream", "image")
@@ -68,4 +68,4 @@ def _text(action: UserAction) -> str:
     if action.command is None:
         return ""
     text, node = action.command.text.strip(), action.command.node
-    return text if node in ("", ENTRY_NODE) else f"root@{node}:~# {text}"
+    return text if node in ("", ENTRY_NODE) else prompt_of(node) + text

@@ -12,6 +12,7 @@ from k8slab.base.sim.activity import ACTION, END, REFUSAL, WAIT, Activity, Subje
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.not_simulated import EVENT_REASON
 from k8slab.base.sim.user_actions import Input
+from k8slab.base.sim.waits import WAITS, Wait
 from k8slab.engine.cluster.gate import SESSIONS
 from k8slab.engine.cluster.history import Change
 from k8slab.explain.walkthrough.model import API_SERVER, FAULT, USER, Occurrence
@@ -25,10 +26,8 @@ if TYPE_CHECKING:
 
 #: The activities that repeat for as long as an object is broken or has a schedule.
 _RECURRING = frozenset(
-    """
-    exit restart crash-back-off pull-back-off start-failed unhealthy Liveness-failing Readiness-failing Startup-failing
-    request unschedulable scheduler-error job-back-off schedule
-    """.split()
+    "exit restart start-failed unhealthy request unschedulable scheduler-error".split()
+    + [key for key, row in WAITS.items() if row.is_recurring]
 )
 #: The details of an activity that must be equal for two of them to share an entry.
 _VARIANTS = ("verb", "subresource", "code", "reason", "probe", "seconds", "role")
@@ -145,7 +144,7 @@ class Timeline:
         earlier = self._waits.pop(activity.wait_key, None)
         if earlier is not None and (earlier.until is None or earlier.until > time):
             # A heartbeat that arrives in time is normal operation, so its wait is given no length.
-            earlier.until = earlier.time if earlier.what == "heartbeat" else time
+            earlier.until = earlier.time if earlier.what == Wait.HEARTBEAT.value.key else time
         is_own = self._input is not None and (activity.time, activity.actor) == (self._input.time, self._input.actor)
         lineage = _ORIGIN if is_own else self._inherited(activity.causes, [activity.subject])
         if activity.kind == END or lineage.is_background:

@@ -68,7 +68,7 @@ class CommandLog:
         """Yield the inputs that belong to no command, each with its position in the journal."""
         calls = (action for action in self._lab.cluster.gate.actions if action.command is None)
         for one in in_order(one for action in calls for one in marked_inputs(action)):
-            if start.time <= one.time <= self._end.time and self._mask.scope.includes_input(one.entry):
+            if start.time <= one.time <= self._end.time and one.entry and self._mask.scope.includes_input(one.entry):
                 yield one.position, LogEntry(one.time, sentence=self._mask.text(label_of(one).text))
 
     def _commands(self, start: Moment) -> Iterator[tuple[float, LogEntry]]:

@@ -118,7 +118,7 @@ class Recorder:
     def _marks(self, inputs: list[Input], events: Iterable[tuple[int, Any]]) -> list[Mark]:
         # The inputs of an incident or an exam include the cause, and a file cannot hide a tooltip.
         allowed = self._lab._help.advice(inputs, [])
-        shown = (input_mark(one) for one in allowed if self.mask.scope.includes_input(one.entry))
+        shown = (input_mark(one) for one in allowed if one.entry and self.mask.scope.includes_input(one.entry))
         marks = [mark._replace(text=self.mask.text(mark.text), label=self.mask.text(mark.label)) for mark in shown]
         marks += filter(None, (event_mark(time, event) for time, event in events))
         return sorted(marks, key=lambda mark: mark.time)

@@ -47,6 +47,11 @@ def commands(lines: Iterable[str]) -> Iterator[str]:
         yield "\n".join(held)
 
 
+def prompt_of(node: str) -> str:
+    """Return the prompt of a node's shell in the home directory."""
+    return f"root@{node}:~# "
+
+
 def with_logins(script: str) -> str:
     """Rewrite a script so that each `ssh` without a command gets the following lines as its command.
 

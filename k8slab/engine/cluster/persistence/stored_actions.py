@@ -102,7 +102,7 @@ def _encoded(action: UserAction, is_public: IsPublic | None) -> str:
     inputs = []
     for one in action.inputs:
         name, run = one.command.name if one.command else "", runs.setdefault(one.command, len(runs))
-        target, revisions = one.entry and _target(one.entry), (one.revision, one.last)
+        target, revisions = _target(one.entry) if one.entry else None, (one.revision, one.last)
         inputs.append(
             _Input(one.time, one.position, revisions, target, one.actor, name, run, one.is_changed, one.is_refused)
         )
@@ -140,7 +140,7 @@ def _action(stored: _Action) -> UserAction:
         action.command.ended = stored.time
     runs: dict[int, Command] = {}
     for one in stored.inputs:
-        entry = one.target and _entry(one.time, one.target)
+        entry = _entry(one.time, one.target) if one.target else None
         command = runs.setdefault(one.run, Command(one.command)) if one.command else None
         is_changed = one.is_changed and entry is not None and entry.kind in CHANGING_KINDS
         action.inputs.append(
