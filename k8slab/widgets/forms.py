@@ -247,7 +247,7 @@ class Sliders(Commands):
 class Palette(Commands):
     """A menu for choosing a fault and injecting it into the lab: ``lab.palette``."""
 
-    #: The menu's verbs, by their English titles.
+    # Programs may extend this menu, which maps English titles to verbs.
     WORDS = dict(_PALETTE)
 
     def __init__(self, lab: Any, **traits: Any) -> None:

@@ -167,6 +167,12 @@ def test_an_exercise_opens_in_the_workbench(visit):
     assert "load_ext" in page.locator(".jp-Notebook").inner_text()
 
 
+def test_a_line_with_a_fault_shows_its_label(visit):
+    lines = visit(COURSE.entry("first-cluster").place).locator(".cm-line")
+    labels = ["Power off worker-2", "On the fork: Power on worker-2", "Power on worker-2"]
+    expect(lines.filter(has_text="Power o")).to_have_text(labels)
+
+
 @pytest.mark.thorough
 @pytest.mark.parametrize("name", FIRST_TRACKS)
 def test_the_first_two_tracks_show_no_python(visit, course, name):

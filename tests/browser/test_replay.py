@@ -157,10 +157,10 @@ def test_a_replay_plays_and_explains_by_keyboard_and_keeps_text_as_text(files, o
     expect(inspector.locator(".k8slab-causes")).to_contain_text(re.compile("^The node worker-2 is not ready"))
     assert inspector.get_by_role("button").all_inner_texts() == ["×"]
     inspector.get_by_role("tab", name="Why").press("Enter")
-    expect(inspector).to_contain_text("power off worker-1")
+    expect(inspector).to_contain_text("power off worker-2")
     expect(inspector).to_contain_text("The node worker-2 is not ready")
     seek(page, 5)
-    expect(inspector).not_to_contain_text("power off worker-1")
+    expect(inspector).not_to_contain_text("power off worker-2")
     page.locator(".k8slab-mirror [tabindex='0']").press("f")
     expect(page.get_by_text("the cluster cannot be changed")).to_be_visible()
     page.keyboard.press("2")

@@ -56,7 +56,7 @@ ADVICE = {
     "yaml": r"(?i)did you mean .?containers",
     "repeat": r"already run this command",
     # The journal of an exam or an incident includes its cause, which may be a fault or a command.
-    "fault-mark": r"close.port\W+worker-1\W+4711",
+    "fault-mark": r"close.port\W+(worker-1\W+4711|4711 on worker-1)",
     "command-mark": r"patch configmaps/settings",
 }
 #: The hints about the learner's own typing, which are no advice on a fault.

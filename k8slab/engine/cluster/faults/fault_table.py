@@ -179,7 +179,7 @@ FAULTS = {
     # The network
     "partition": Fault(
         {"machines": Kind.LINK_ENDS},
-        N_("cut off {machines}"),
+        N_("cut {machines} off from the other nodes"),
         N_("A network partition separates {machines} from the other nodes."),
         inverse="mend_link",
         inverse_targets=_links_across,

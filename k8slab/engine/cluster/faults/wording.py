@@ -28,7 +28,7 @@ def fault_title(verb: str, targets: Sequence[str]) -> str:
     """Return the label of a fault with a capital letter, for slides and tooltips.
 
     >>> fault_title("partition", ["worker-1", "worker-2"])
-    'Cut off worker-1, worker-2'
+    'Cut worker-1, worker-2 off from the other nodes'
     """
     wording, values = _look_up(verb, targets)
     return _capitalized(_(wording.label)).format_map(values)
