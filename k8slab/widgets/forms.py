@@ -43,6 +43,13 @@ with using(ENGLISH):
     }
 
 
+class _Titles(dict[str, str]):
+    """The palette's verbs by their English titles. A program may still ask for a title of release 1.3."""
+
+    def __missing__(self, title: str) -> str:
+        return {"Cut a node's power": "fail_node", "Power a node on": "recover_node"}[title]
+
+
 class Styling(anywidget.AnyWidget):
     """An invisible widget that brings the panel's style sheet and gives its sliders accessible names."""
 
@@ -248,7 +255,7 @@ class Palette(Commands):
     """A menu for choosing a fault and injecting it into the lab: ``lab.palette``."""
 
     # Programs may extend this menu, which maps English titles to verbs.
-    WORDS = dict(_PALETTE)
+    WORDS = _Titles(_PALETTE)
 
     def __init__(self, lab: Any, **traits: Any) -> None:
         options = {menu_title(verb) if text in _PALETTE else text: verb for text, verb in self.WORDS.items()}

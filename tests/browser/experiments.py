@@ -29,7 +29,7 @@ def solve_and_break(learner):
     learner.press("Continue")
 
     type_command(page, "kubectl delete deployment hello")
-    expect(bar).to_contain_text("deleted deployment/hello")
+    expect(bar).to_contain_text("delete deployments/hello")
     learner.look("experiment")
     bar.get_by_role("button", name="What happened?").click()
     confirm(page, "Let a minute pass")
@@ -38,7 +38,7 @@ def solve_and_break(learner):
     confirm(page, "Close")
     learner.read()
     learner.press("Run")
-    expect(learner.cell("delete")).to_contain_text("Your experiment (deleted deployment/hello) was set aside.")
+    expect(learner.cell("delete")).to_contain_text("Your experiment (delete deployments/hello) was set aside.")
     assert learner.cell("delete").inner_text().count("Running") == 3
     expect(screen).to_contain_text('"hello" deleted')
     learner.press("Continue")
@@ -49,4 +49,4 @@ def solve_and_break(learner):
     page.get_by_role("button", name="Reopen an experiment…").click()
     learner.look("reopen")
     confirm(page, "Reopen")
-    expect(bar).to_contain_text("deleted deployment/hello")
+    expect(bar).to_contain_text("delete deployments/hello")

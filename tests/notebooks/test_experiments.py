@@ -95,7 +95,7 @@ def test_the_afternoon_needs_no_edited_task(name, shell):
             type_lines(ShellSession(shell.user_ns["lab"]), f"kubectl cordon worker-1\nkubectl get pods\n{typed}")
         result, output, errors = learner.run(cell, text)
         assert not task or learner.verdict.passed, learner.log[-1]
-        assert not task or "Your experiment (cordoned node/worker-1) was set aside." in output, learner.log[-1]
+        assert not task or "Your experiment (cordon nodes/worker-1) was set aside." in output, learner.log[-1]
         assert task or contradicted(facts(name).get(cell["id"], ()), output + errors) == [], learner.log[-1]
     assert result.passed, result
 

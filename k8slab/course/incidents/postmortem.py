@@ -105,9 +105,12 @@ def write_postmortem(task: Task, plan: Plan, lab: Lab) -> PostMortem:
 
     The copy's time advances until a fix has taken effect.
     """
-    log, start = lab.cluster.gate.actions, task.lab()
+    start = task.lab()
     prepared = start.cluster.journal.entries
     notes = [index for index, entry in enumerate(prepared) if entry.kind == "note" and NOTE in entry.data]
+    # The report runs commands of its own on this lab, so it reads the learner's first.
+    log = lab.cluster.gate.actions
+    commands, count = commands_since(log, notes[-1]), count_commands(log, notes[-1])
     tally, alert = _finished(lab, plan), prepared[notes[-1]].time
     lessons = lesson_titles()
     if chosen := chosen_track():
@@ -119,7 +122,7 @@ def write_postmortem(task: Task, plan: Plan, lab: Lab) -> PostMortem:
         since, until = (prepared[index].data["revision"] for index in (first, end))
         found = [_translated(step) for step in chain(start, prepared[first:end], since, until, loss)]
         causes.append(Cause(fault, prepared[first].time, found, lessons.get(fault.kind.lesson, fault.kind.lesson)))
-    measured = with_cautions(task, effects.measure(start, plan, commands_since(log, notes[-1])))
+    measured = with_cautions(task, effects.measure(start, plan, commands))
     measured = with_boot_cautions(lab, plan, measured)
     marks = [Mark(seconds(cause.time), _("fault"), True) for cause in causes] + [Mark(seconds(alert), _("alert"))]
     marks += [Mark(seconds(one.time), _verdict(one)[1]) for one in measured if one.verdict in (HELPED, HARMED)]
@@ -130,9 +133,9 @@ def write_postmortem(task: Task, plan: Plan, lab: Lab) -> PostMortem:
     last = max((loss.last for loss in tally.losses), default=alert)
     recovery = last if tally.seconds[-1].time - last >= max(10, users.period(plan.values) - 2) * SECOND else None
     distractions = [filled(one.explanation, plan.values) for one in plan.distractions]
-    commands = max(count_commands(log, notes[-1]), len(measured))
+    count = max(count, len(measured))
     usual = _usual_error(tally)
-    return PostMortem(causes, diagnoses, distractions, measured, commands, alert, recovery, tally.lost, chart, usual)
+    return PostMortem(causes, diagnoses, distractions, measured, count, alert, recovery, tally.lost, chart, usual)
 
 
 def _usual_error(tally: Tally) -> str:

@@ -317,9 +317,12 @@ class Gate:
 
     def _add_input(self, one: Input) -> None:
         """Add an input to the running action. Without one, the input is a call of its own."""
-        with self.action(Origin.CALL, name_of(one)) as action:
-            action.position = min(action.position, one.position)
-            self.actions.add_input(action, one)
+        running = self.actions.current
+        action = running or self.new_action(Origin.CALL, name_of(one))
+        self.actions.add_input(action, one)
+        if running is None:
+            action.position = one.position
+            self.actions.finish(action)
 
     def account(self) -> None:
         """Journal the time that has passed since the last entry, and apply the renewals that are due.

@@ -9,11 +9,12 @@ from bisect import bisect_left
 from collections import deque
 from collections.abc import Sequence
 from dataclasses import replace
+from operator import attrgetter
 from typing import TYPE_CHECKING
 
 import msgspec
 
-from k8slab.base.sim.user_actions import ActionLog, Input, UserAction, in_order
+from k8slab.base.sim.user_actions import ActionLog, Input, Origin, UserAction, in_order
 
 if TYPE_CHECKING:
     from k8slab.engine.cluster.cluster import Cluster
@@ -22,26 +23,35 @@ if TYPE_CHECKING:
 def restore_actions(cluster: Cluster, actions: Sequence[UserAction]) -> None:
     """Give a replayed cluster the actions of the original. A command that the replay has cut short loses its text."""
     log, now = cluster.gate.actions, cluster.clock.now
+    named = [action for action in actions if action.time <= now and not _is_plain_call(action)]
+    if not named:
+        return
     replay = _Replay(cluster, actions)
     restored = []
-    for action in actions:
-        if action.time <= now:
-            inputs = [found for one in action.inputs if one.time <= now and (found := replay.input_for(one))]
-            command = action.command if all(one.time <= now for one in action.inputs) else None
-            lines = [line._replace(position=replay.position_for(line.position)) for line in action.lines]
-            position = replay.position_for(action.position)
-            restored.append(replace(action, position=position, inputs=inputs, command=command, lines=lines))
-    others = [action for action in log if any(one.position in replay.unmatched for one in action.inputs)]
-    cluster.gate.actions = ActionLog(sorted([*restored, *others], key=lambda action: action.time), log)
+    for action in named:
+        inputs = [found for one in action.inputs if one.time <= now and (found := replay.input_for(one))]
+        command = action.command if all(one.time <= now for one in action.inputs) else None
+        lines = [line._replace(position=replay.position_for(line.position)) for line in action.lines]
+        position = replay.position_for(action.position)
+        restored.append(replace(action, position=position, inputs=inputs, command=command, lines=lines))
+    taken = {position for action in restored for position in action.positions}
+    calls = [action for action in log if action.position >= 0 and action.position not in taken]
+    ordered = sorted([*restored, *calls], key=attrgetter("time", "position"))
+    cluster.gate.actions = ActionLog(ordered, log)
+
+
+def _is_plain_call(action: UserAction) -> bool:
+    """Return whether an action is one journal entry and nothing more, so that the replay's own record is the same."""
+    if action.origin is not Origin.CALL or action.command or len(action.inputs) != 1:
+        return False
+    one = action.inputs[0]
+    return one.entry is not None and one.command is None and one.position >= 0
 
 
 class _Replay:
     """The inputs of a replay, matched with those of the original.
 
     A replay leaves out notes, so the positions may differ. Inputs of the same time and kind match in their order.
-
-    Attributes:
-        unmatched: the positions of the replay's inputs that the original's actions do not have.
     """
 
     def __init__(self, cluster: Cluster, actions: Sequence[UserAction]) -> None:
@@ -53,7 +63,6 @@ class _Replay:
         for one in in_order(one for action in actions for one in action.inputs):
             if one.entry is not None and one.position >= 0 and (alike := waiting.get((one.time, one.entry.kind))):
                 self._matches[one.position] = alike.popleft()
-        self.unmatched = {one.position for alike in waiting.values() for one in alike}
         self._positions, self._end = list(self._matches), len(cluster.journal)
 
     def position_for(self, position: int) -> int:

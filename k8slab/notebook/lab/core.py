@@ -162,10 +162,12 @@ class Core(LearnersCode):
         """Lock the cluster, and record the block as one action in a widget. ``shown`` describes it to the user."""
         from k8slab.notebook.terminal.running_command import collecting_details
 
-        with self.lock, self.cluster.gate.action(origin, name) as action, collecting_details(cast("Lab", self)):
-            action.lines.append(Line(self.clock.now, len(self.cluster.journal), shown))
-            self.cluster.gate.actions.add(action)
-            yield
+        with self.lock:
+            gate = self.cluster.gate
+            with gate.action(origin, name) as action, collecting_details(cast("Lab", self), gate.actions):
+                action.lines.append(Line(self.clock.now, len(gate.journal), shown))
+                gate.actions.add(action)
+                yield
 
     def terminal(self, machine: str) -> Terminal:
         """Return the state that a node's shell keeps between scripts: variables, functions and background jobs.

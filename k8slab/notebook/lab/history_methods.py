@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any, Self, cast
 
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.duration import format_duration, parse_duration
+from k8slab.base.sim.gc_tuning import seldom
 from k8slab.base.sim.journal import Journal
 from k8slab.engine.cluster.cluster import replay
 from k8slab.engine.cluster.controlplane import audit_log
@@ -124,9 +125,10 @@ class Travel(Core):
             library = Library(self.cluster.extensions.brought)
             logs = audit_log.dump(self.cluster.kubelets, until)  # read requests are not in the journal
             actions = list(twin(self.cluster.gate.actions))
-        again = replay(journal, until, library)
+        with seldom():
+            again = replay(journal, until, library)
+            restore_actions(again, actions)
         audit_log.resume(again, logs)
-        restore_actions(again, actions)
         return self._fork_with(again)
 
     def sweep(

@@ -10,7 +10,7 @@ from contextlib import contextmanager, nullcontext
 from typing import TYPE_CHECKING
 
 from k8slab.base.sim import request_log
-from k8slab.base.sim.user_actions import Origin, TypedCommand
+from k8slab.base.sim.user_actions import ActionLog, Origin, TypedCommand
 from k8slab.notebook.terminal.host_disk import collecting_reads, working_directory
 from k8slab.programs.kubectl import seen_secrets
 from k8slab.programs.runtime.packages import commands_of, packages_of
@@ -38,7 +38,8 @@ def running(lab: Lab, origin: Origin, command: TypedCommand) -> Iterator[None]:
     if outer is not None and (outer.command is not None or outer.origin is Origin.TERMINAL):
         yield
         return
-    with gate.action(origin, program_of(command.text)) as action, nullcontext() if outer else collecting_details(lab):
+    details = nullcontext() if outer else collecting_details(lab, gate.actions)
+    with gate.action(origin, program_of(command.text)) as action, details:
         action.command = command
         if command.is_typed:
             with gate.lock:
@@ -53,9 +54,9 @@ def running(lab: Lab, origin: Origin, command: TypedCommand) -> Iterator[None]:
 
 
 @contextmanager
-def collecting_details(lab: Lab) -> Iterator[None]:
-    """Add what a block reads and requests to the action that is running at its end."""
-    actions, namespace = lab.cluster.gate.actions, lab.namespace
+def collecting_details(lab: Lab, actions: ActionLog) -> Iterator[None]:
+    """Add what a block reads and requests to the action of a log that is running at its end."""
+    namespace = lab.namespace
     files: dict[str, str] = {}
     requesting = request_log.recording() if keeps_transcripts(lab) else nullcontext(None)
     with collecting_reads(files), seen_secrets.collecting() as secrets, requesting as requests:

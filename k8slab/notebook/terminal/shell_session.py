@@ -131,7 +131,7 @@ class ShellSession:
         gate = self._console.cluster.gate
         own = gate.new_action(Origin.TERMINAL)
         try:
-            with gate.actions.performing(action or own), collecting_details(self.lab):
+            with gate.actions.performing(action or own), collecting_details(self.lab, gate.actions):
                 yield
         finally:
             gate.actions.finish(own)

@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 
 from k8slab import Lab
+from k8slab.engine.cluster.persistence import savedlab
 from k8slab.errors import K8sLabError
 from k8slab.notebook.lab.scenario import ScenarioError, find, lab_for, read, rehearse
 from k8slab.notebook.terminal.shell_session import ShellSession
@@ -217,7 +218,7 @@ def test_any_mix_of_actions_gives_the_same_history(seed):
     assert_repeats(lab)
 
 
-def test_a_fork_has_its_own_commands_and_a_saved_lab_has_their_equivalents():
+def test_a_fork_has_its_own_commands_and_a_saved_lab_has_them_or_their_equivalents():
     lab = Lab(workers=1)
     lab.kubectl("run web --image=nginx", echo=False)
     lab.run("10s")
@@ -225,6 +226,8 @@ def test_a_fork_has_its_own_commands_and_a_saved_lab_has_their_equivalents():
     lab.kubectl("delete pod web", echo=False)
     lab.save("../saved.k8slab")
     assert lines_of(assert_repeats(lab.fork(at="5s"))[0]) == ["kubectl run web --image=nginx"]
+    assert lines_of(assert_repeats(Lab.load("../saved.k8slab"))[0])[-1] == "kubectl delete pod web"
+    savedlab.write(lab.cluster, Path("../saved.k8slab"))  # This file has no texts of commands.
     assert "delete pods/web" in lines_of(assert_repeats(Lab.load("../saved.k8slab"))[0])[-1]
     lab.become(checkpoint)
     assert lines_of(assert_repeats(lab)[0]) == ["kubectl run web --image=nginx"]

@@ -4,6 +4,7 @@ import json
 from functools import cache
 
 from k8slab import Lab
+from k8slab.base.sim.user_actions import Origin
 from k8slab.course.lessons.checkpoints.answer_source import replay_recording, with_recording
 from k8slab.course.lessons.checkpoints.learner_actions import LearnerActions
 from k8slab.course.lessons.checkpoints.stored_work import MAX_SIZE, METADATA, StoredWork
@@ -45,7 +46,7 @@ class TerminalWork(RecordedCells):
         workspace = Workspace({"lab": (lab := Lab(workers=0))})
         lab.faults.write_file(NODE, PATH, text)
         workspace.commit()
-        with workspace.log.running("board: create", lab.lock):
+        with lab._clicked(Origin.BOARD, "create", "board: create"):
             add_config_map(lab, "work", text)
         return {"source": "", "metadata": {METADATA: StoredWork(workspace, {}).changed(is_challenge=True)}}
 

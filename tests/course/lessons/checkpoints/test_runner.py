@@ -14,7 +14,7 @@ def test_an_experiment_is_named_set_aside_and_reopened(page, has_ids):
     page.play("task-make")
     page.run("own", 'alias, began = lab, 99\nlab.fail_node("worker-1")\nkubectl delete configmap first')
     output = page.run("list")
-    assert output.startswith("Your experiment (failed worker-1, deleted configmap/first) was set aside.\n")
+    assert output.startswith("Your experiment (power off worker-1, delete configmaps/first) was set aside.\n")
     assert output.endswith(USUAL) and page.shell.user_ns["alias"] is page.lab
     page.run("own", "lesson.reopen()")
     assert page.names() == set()
@@ -30,7 +30,7 @@ def test_looking_and_waiting_need_no_message(page):
     page.type("kubectl exec -it web -- sh", "ls / | grep etc", "exit", "sleep 60")
     assert page.run("handles") == "" and page.lab.now < 21
     page.type("kubectl exec web -- rm /etc/nginx/nginx.conf")
-    assert "(ran a command in a container)" in page.run("handles")
+    assert "(exec in pods/web)" in page.run("handles")
 
 
 @pytest.mark.parametrize(

@@ -15,7 +15,7 @@ def test_a_solution_belongs_to_the_lesson_without_the_damage_and_survives_a_rest
     page.play("task-make")
     page.type("kubectl delete configmap first", "kubectl get nonsense", *create, f"{LABEL} by=me")
     output = page.run(then)
-    assert "✓ Correct" in output and "Your experiment (deleted configmap/first) was set aside." in output
+    assert "✓ Correct" in output and "Your experiment (delete configmaps/first) was set aside." in output
     assert page.records == {"task-make": (True, True)}
     page.restart()
     assert page.play("challenge").endswith(USUAL)
