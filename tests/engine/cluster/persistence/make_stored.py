@@ -168,6 +168,20 @@ def scripts() -> Lab:
     return lab
 
 
+def commands() -> Lab:
+    """A drain, a refused command and a fault, whose names a saved lab has since 1.4."""
+    lab = Lab(workers=2, seed=9)
+    lab.kubectl("create deployment web --image=nginx:1.29 --replicas=2", echo=False)
+    lab.run("20s")
+    lab.kubectl("create deployment web --image=nginx:1.29", echo=False)
+    lab.fail_node("worker-2")
+    lab.recover_node("worker-2")
+    lab.run("30s")
+    lab.kubectl("drain worker-1 --ignore-daemonsets", echo=False)
+    lab.run("20s")
+    return lab
+
+
 def save(folder: Path, name: str, lab: Lab) -> None:
     lab.save(folder / f"{name}.k8slab")
     write(folder / f"{name}.json.gz", lab)
@@ -238,7 +252,7 @@ def main() -> None:
     folder = Path(sys.argv[1])
     folder.mkdir(parents=True, exist_ok=True)
     print(k8slab.__file__)
-    for make in (volumes, faults, learners, fork, *LATER, scripts):
+    for make in (volumes, faults, learners, fork, *LATER, scripts, commands):
         save(folder, make.__name__, make())
     killed(folder)
     if folder.name == "8d1c7b5":

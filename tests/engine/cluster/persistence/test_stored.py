@@ -11,6 +11,7 @@ import pytest
 
 from k8slab import Lab
 from k8slab.base.sim.journal import JournalError
+from k8slab.engine.cluster.persistence import savedlab
 from k8slab.engine.serve.cluster_loading import find, keep_lab
 from k8slab.engine.serve.server import Server
 from tests.engine.cluster.persistence.learners import objects, short_names, website
@@ -177,3 +178,19 @@ def test_a_pod_that_no_machine_told_of_yet_runs_on(tmp_path):
     (same,) = again.list("pods", "default")
     assert (same.metadata.uid, same.status.phase) == (pod.metadata.uid, "Running")
     assert same.status.containerStatuses == pod.status.containerStatuses
+
+
+@pytest.mark.parametrize("simulation", [savedlab.SIMULATION, 0], ids=["as it comes", "from the state"])
+def test_the_commands_keep_their_names(simulation, monkeypatch):
+    monkeypatch.setattr(savedlab, "SIMULATION", simulation)
+    lab = Lab.load(STORED / "18e6014" / "commands.k8slab")
+    actions = list(lab.cluster.gate.actions)
+    assert [(one.name, one.is_refused) for one in actions] == [
+        ("kubectl create deployment", False),
+        ("kubectl create deployment", True),
+        ("fail_node", False),
+        ("recover_node", False),
+        ("kubectl drain", False),
+    ]
+    assert actions[-1].command.text == "kubectl drain worker-1 --ignore-daemonsets"
+    assert "Your command (kubectl drain) evicts" in lab.walkthrough().text
