@@ -47,7 +47,7 @@ class _Titles(dict[str, str]):
     """The palette's verbs by their English titles. A program may still ask for a title of release 1.3."""
 
     def __missing__(self, title: str) -> str:
-        return {"Cut a node's power": "fail_node", "Power a node on": "recover_node"}[title]
+        return self[{"Cut a node's power": "Power off a node", "Power a node on": "Power on a node"}[title]]
 
 
 class Styling(anywidget.AnyWidget):

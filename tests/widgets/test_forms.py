@@ -6,6 +6,7 @@ import pytest
 
 from k8slab import Lab
 from k8slab.notebook.lab import CommandError
+from k8slab.widgets import Palette
 
 
 @pytest.fixture
@@ -91,3 +92,7 @@ def test_a_palette_of_faults(lab):
     assert palette.command == "lab.faults.heal()"
     palette.do.click()
     assert not lab.faults.failed_nodes
+
+
+def test_the_palette_still_knows_the_titles_of_release_1_3():
+    assert [Palette.WORDS["Cut a node's power"], Palette.WORDS["Power a node on"]] == ["fail_node", "recover_node"]
