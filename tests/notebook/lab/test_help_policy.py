@@ -57,7 +57,7 @@ ADVICE = {
     "repeat": r"already run this command",
     # The journal of an exam or an incident includes its cause, which may be a fault or a command.
     "fault-mark": r"close.port\W+(worker-1\W+4711|4711 on worker-1)",
-    "command-mark": r"patch configmaps/settings",
+    "command-mark": r"(patch|label) configmaps/settings",
 }
 #: The hints about the learner's own typing, which are no advice on a fault.
 TYPING = {"typo", "yaml", "repeat"}
