@@ -11,17 +11,20 @@ from typing import Any, ClassVar, NamedTuple
 
 from msgspec import Struct
 
+from k8slab.base.sim.decisions import Decision
 from k8slab.base.sim.user_actions import Command, Input  # noqa: F401 (a lab that 1.3.0 pickled names them here)
 
 ACTION, REFUSAL, WAIT = "action", "refusal", "wait"
 #: The kind of the record with which a wait ends before its timer does.
 END = "end"
+#: The `what` of a decision not to act, and of a step whose rule has its sentence.
+HOLD, STEP = "hold", "step"
 #: The number of records that are kept. Older ones are dropped.
 MAX_ACTIVITIES = 20_000
 
 #: An object's kind, namespace and name.
 Subject = tuple[str, str, str]
-#: What identifies a running wait: its cause, its object, and the container if there is one.
+#: What identifies a running wait: its cause, its object, and the container or the component that holds back.
 WaitKey = tuple[str, Subject, str]
 
 
@@ -35,6 +38,7 @@ class Activity(Struct, frozen=True, gc=False):
         until: when a wait's timer runs out, or None if it has no timer.
         details: the numbers and names that the sentence needs.
         recorded: when it was recorded. A wait may have begun earlier, as at a node's last heartbeat.
+        decision: why it happened.
     """
 
     unchanging: ClassVar[bool] = True
@@ -48,10 +52,13 @@ class Activity(Struct, frozen=True, gc=False):
     until: int | None
     details: dict[str, Any]
     recorded: int = 0
+    decision: Decision | None = None
 
     @property
     def wait_key(self) -> WaitKey:
         """What a wait shares with the record that ends it, and with a later wait that replaces it."""
+        if self.what == HOLD:
+            return HOLD, self.subject, self.details["holder"]
         return self.what, self.subject, self.details.get("container", "")
 
 

@@ -13,8 +13,9 @@ from typing import Any, ClassVar
 from msgspec import Struct
 from msgspec.structs import replace
 
-from k8slab.base.sim.activity import END, WAIT, Activity, ActivityLog, Subject, WaitKey, is_running
+from k8slab.base.sim.activity import ACTION, END, HOLD, STEP, WAIT, Activity, ActivityLog, Subject, WaitKey, is_running
 from k8slab.base.sim.clock import SECOND, Clock
+from k8slab.base.sim.decisions import Decision
 from k8slab.base.sim.waits import Wait
 
 
@@ -22,6 +23,7 @@ class Write(Struct, frozen=True, gc=False):
     """One committed write: its revision, time (lab time, microseconds), actor and causes.
 
     ``sender`` names the client that sent the request if ``actor`` does not, as for a process in a Pod.
+    ``decision`` is the actor's latest one. It explains this write only if its rule writes objects of this kind.
     """
 
     unchanging: ClassVar[bool] = True
@@ -33,6 +35,7 @@ class Write(Struct, frozen=True, gc=False):
     key: str
     note: str
     sender: str = ""
+    decision: Decision | None = None
 
 
 class Trace:
@@ -45,7 +48,7 @@ class Trace:
     ('deployment-controller', (4,), '')
     """
 
-    __slots__ = ("actor", "causes", "clock", "log", "note", "renewal_at", "writes")
+    __slots__ = ("actor", "causes", "clock", "decision", "log", "note", "renewal_at", "writes")
 
     def __init__(self, clock: Clock) -> None:
         """Create an empty trace that takes its timestamps from ``clock``.
@@ -56,14 +59,16 @@ class Trace:
         self.actor = ""
         self.causes: tuple[int, ...] = ()
         self.note = ""
+        #: The reason for the current actor's next writes.
+        self.decision: Decision | None = None
         self.writes: dict[int, Write] = {}
         self.log = ActivityLog()
         #: Looks up the renewal that created a revision (``etcd.store.Store.renewal_at``); None without a store.
         self.renewal_at: Callable[[int], Any] | None = None
 
     def __setstate__(self, state: tuple[None, dict[str, Any]]) -> None:
-        # A lab that an earlier release pickled has no log.
-        for name, value in ({"log": ActivityLog()} | state[1]).items():
+        # A lab that an earlier release pickled has no log and no decision.
+        for name, value in ({"log": ActivityLog(), "decision": None} | state[1]).items():
             setattr(self, name, value)
 
     @property
@@ -95,23 +100,53 @@ class Trace:
 
     def record(self, revision: int, key: str, verb: str) -> None:
         """Record the write that made ``revision`` (called by the API server after its commit)."""
-        self.writes[revision] = Write(revision, self.clock.now, self.actor, self.causes, verb, key, self.note)
+        now = self.clock.now
+        self.writes[revision] = Write(revision, now, self.actor, self.causes, verb, key, self.note, "", self.decision)
 
     def credit(self, sender: str) -> None:
         """Name the sender of the newest write."""
         self.writes[self.revision] = replace(self.writes[self.revision], sender=sender)
 
-    def report(self, kind: str, what: str, subject: Subject, **details: Any) -> None:
+    def report(self, kind: str, what: str, subject: Subject, because: Decision | None = None, **details: Any) -> None:
         """Record an action of the current actor that is not a write, or a refusal."""
-        self.log.add(self._activity(self.clock.now, kind, what, subject, None, details))
+        self.log.add(self._activity(self.clock.now, kind, what, subject, None, details, because))
 
-    def wait(self, what: Wait, subject: Subject, until: int | None, since: int | None = None, **details: Any) -> None:
+    def step(self, subject: Subject, because: Decision) -> None:
+        """Record that something takes effect without a write. The decision's rule has the sentence."""
+        self.log.add(self._activity(self.clock.now, ACTION, STEP, subject, None, {}, because))
+
+    def hold(self, subject: Subject, because: Decision, about: str = "") -> None:
+        """Record that the current actor decides not to act on an object, until it calls `release`.
+
+        A component may report this at each sync. It is recorded again only if the rule or ``about`` has changed.
+        """
+        key = HOLD, subject, self.actor
+        known = self.log.waits.get(key)
+        if known is None or known.details["about"] != (because.rule.key, about):
+            details = {"holder": self.actor, "about": (because.rule.key, about)}
+            self.log.waits[key] = self._activity(self.clock.now, WAIT, HOLD, subject, None, details, because)
+            self.log.add(self.log.waits[key])
+
+    def release(self, subject: Subject) -> None:
+        """Record that the current actor no longer holds back on an object, if it did. Call it for a deleted one too."""
+        if (HOLD, subject, self.actor) in self.log.waits:
+            self._end_wait((HOLD, subject, self.actor))
+
+    def wait(
+        self,
+        what: Wait,
+        subject: Subject,
+        until: int | None,
+        since: int | None = None,
+        because: Decision | None = None,
+        **details: Any,
+    ) -> None:
         """Record that the current actor waits until a lab time, from now or from an earlier time.
 
         A component may report a running wait again at each sync. One with another end replaces the earlier one.
         """
         start = self.clock.now if since is None else since
-        wait = self._activity(start, WAIT, what.value.key, subject, until, details)
+        wait = self._activity(start, WAIT, what.value.key, subject, until, details, because)
         known = self.log.waits.get(wait.wait_key)
         if known is None or not is_running(known, self.clock.now) or abs((known.until or 0) - (until or 0)) >= SECOND:
             self.log.waits[wait.wait_key] = wait
@@ -132,10 +167,17 @@ class Trace:
             self.log.add(self._activity(self.clock.now, END, wait.what, wait.subject, None, wait.details))
 
     def _activity(
-        self, time: int, kind: str, what: str, subject: Subject, until: int | None, details: dict[str, Any]
+        self,
+        time: int,
+        kind: str,
+        what: str,
+        subject: Subject,
+        until: int | None,
+        details: dict[str, Any],
+        because: Decision | None = None,
     ) -> Activity:
         return Activity(
-            time, self.revision, self.actor, self.causes, kind, what, subject, until, details, self.clock.now
+            time, self.revision, self.actor, self.causes, kind, what, subject, until, details, self.clock.now, because
         )
 
 
@@ -146,14 +188,14 @@ class Acting:
 
     def __init__(self, trace: Trace, actor: str, causes: tuple[int, ...], note: str) -> None:
         self._trace = trace
-        self._new = (actor, causes, note)
-        self._old: tuple[str, tuple[int, ...], str] = ("", (), "")
+        self._new = (actor, causes, note, None)
+        self._old: tuple[str, tuple[int, ...], str, Decision | None] = ("", (), "", None)
 
     def __enter__(self) -> None:
         trace = self._trace
-        self._old = (trace.actor, trace.causes, trace.note)
-        trace.actor, trace.causes, trace.note = self._new
+        self._old = (trace.actor, trace.causes, trace.note, trace.decision)
+        trace.actor, trace.causes, trace.note, trace.decision = self._new
 
     def __exit__(self, kind: type[BaseException] | None, error: BaseException | None, tb: TracebackType | None) -> None:
         trace = self._trace
-        trace.actor, trace.causes, trace.note = self._old
+        trace.actor, trace.causes, trace.note, trace.decision = self._old

@@ -8,11 +8,7 @@ from __future__ import annotations
 from enum import Enum
 from typing import NamedTuple
 
-
-def N_(message: str) -> str:
-    """Mark a message for translation, like `k8slab.base.i18n.N_`, whose package a new lab must not load."""
-    return message
-
+from k8slab.base.sim.decisions import N_
 
 _FAILING = N_("{actor} finds that the {probe} probe of {objects} fails, and goes on probing.")
 _THRESHOLD = N_("{output}; it acts after {failures} failures in a row (failureThreshold), {period}s apart")

@@ -9,6 +9,7 @@ from msgspec import Struct
 
 from k8slab.base.sim.causes import Trace
 from k8slab.base.sim.clock import MILLISECOND, SECOND, Clock
+from k8slab.base.sim.decisions import Decision
 from k8slab.base.sim.seed import Streams
 from k8slab.kube.api.request import UserInfo
 from k8slab.kube.client import Client, Informer, Informers, Loop, RateLimiter, Recorder, Request, Result, WorkQueue
@@ -171,9 +172,9 @@ class Controller:
         """Call the bound method each `period` microseconds while running, first after `delay` (default: at once)."""
         self._periodic.append(Periodic(self, action, period, delay))
 
-    def say(self, note: str) -> None:
-        """Record the reason for the next writes in the causal trace."""
-        self.trace.note = note
+    def say(self, note: str, because: Decision | None = None) -> None:
+        """Record the reason for the next writes: a note for the history, and the decision for walkthroughs."""
+        self.trace.note, self.trace.decision = note, because
 
     def enqueue(self, obj: Any) -> None:
         """Queue an object for `reconcile`."""

@@ -3,9 +3,13 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, Any, Literal, NamedTuple, Self
 
 from k8slab.base.sim.activity import Subject
+from k8slab.base.sim.decisions import Decision
+
+if TYPE_CHECKING:
+    from k8slab.explain.walkthrough.reasons import DecidingField
 
 #: The actors that are not components: the user's commands, and injected faults.
 USER, FAULT = "kubectl", "fault"
@@ -27,6 +31,7 @@ class Occurrence:
         command: the number of the last command or fault before it.
         round: 1, or the pass through a cycle of causes that it belongs to, as in a rollout.
         repeat: 1, or how often the same thing has happened to this object.
+        decision: the rule and the fields that decided, if the actor recorded them.
     """
 
     time: int
@@ -43,6 +48,7 @@ class Occurrence:
     command: int = 0
     round: int = 1
     repeat: int = 1
+    decision: Decision | None = None
 
     @property
     def component(self) -> str:
@@ -53,10 +59,22 @@ class Occurrence:
     def key(self) -> tuple[str, ...]:
         """What the occurrences of one entry have in common. A command's objects may be of any kinds."""
         kind = "" if self.actor == USER else self.subject[0]
-        return self.kind, self.component, self.what, kind, self.variant
+        return self.kind, self.component, self.what, kind, self.variant, self.decision.rule.key if self.decision else ""
 
 
-class Entry(NamedTuple):
+class _EntryFields(NamedTuple):
+    kind: str
+    actor: str
+    time: float
+    text: str
+    reason: str
+    duration: float | None = None
+    objects: tuple[Subject, ...] = ()
+    rounds: int = 1
+    revision: int = 0
+
+
+class Entry(_EntryFields):
     """One step of a walkthrough.
 
     Attributes:
@@ -72,17 +90,36 @@ class Entry(NamedTuple):
         objects: The kind, namespace and name of each object.
         rounds: How often it happened, one time after another.
         revision: The revision at the end of its first round, for ``lab.at``.
+        decided_by: The fields and flags that decided, each as ``(object, field, value)``.
+        rule: The name of the actor's rule, such as ``"replicaset/too-few"``, or ``""`` if it recorded none.
+        message: What Kubernetes itself reports about the step, or ``""``.
     """
 
-    kind: str
-    actor: str
-    time: float
+    # Programs unpack an entry into nine values, so these attributes are not items of the tuple.
+    decided_by: tuple[DecidingField, ...] = ()
+    rule: str = ""
+    message: str = ""
+
+    def _replace(self, /, **changes: Any) -> Self:  # type: ignore[override]
+        """Return a copy with other values for some attributes."""
+        entry = super()._replace(**{name: changes.pop(name) for name in self._fields if name in changes})
+        vars(entry).update(vars(self), **changes)
+        return entry
+
+
+class Chapter(NamedTuple):
+    """Consecutive entries with a short title. ``start`` and ``end`` are their indexes, as in a slice."""
+
+    title: str
+    start: int
+    end: int
+
+
+class Outcome(NamedTuple):
+    """How a walkthrough ended, with a sentence that says what the cluster waits for, or why it is stuck."""
+
+    state: Literal["finished", "waiting", "stuck"]
     text: str
-    reason: str
-    duration: float | None = None
-    objects: tuple[Subject, ...] = ()
-    rounds: int = 1
-    revision: int = 0
 
 
 class Walkthrough(NamedTuple):
@@ -91,3 +128,5 @@ class Walkthrough(NamedTuple):
     entries: list[Entry]
     groups: list[list[Occurrence]]
     remarks: list[str]
+    chapters: tuple[Chapter, ...] = ()
+    outcome: Outcome | None = None

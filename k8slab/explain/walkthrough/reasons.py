@@ -1,98 +1,139 @@
-"""Reasons that the objects give at the time of a step, where they tell more than the actor's own note."""
+"""The deciding fields of recorded decisions, and their rules' texts in the current language."""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Callable, Mapping, Sequence
+from string import Formatter
+from typing import Any, NamedTuple
+
+import msgspec
 
 from k8slab.base.i18n import _
-from k8slab.engine.controllers.deployment.revisions import same_template
+from k8slab.base.sim.activity import subject_of
+from k8slab.base.sim.decisions import Decision, Field
 from k8slab.explain.analysis.fields import field
-from k8slab.explain.walkthrough.model import KUBELET, Occurrence
-from k8slab.kube.api.conditions import is_true
-from k8slab.kube.api.ownership import controller_of
-from k8slab.kube.api.resources import pod_requests
+from k8slab.explain.analysis.secret_masking import MASK
+from k8slab.explain.walkthrough.names import duration_name, listed, objects_name, plural
 
-if TYPE_CHECKING:
-    from k8slab.engine.cluster.cluster import Cluster
-    from k8slab.engine.cluster.history import Snapshot
+#: A function that masks the values of Secrets in a text.
+Mask = Callable[[str], str]
 
 
-def reason_from_objects(cluster: Cluster, one: Occurrence) -> str:
-    """Return the reason for one of the steps in `_READERS`, or "" if the objects do not tell."""
-    read = _READERS.get((one.component, one.what))
-    if read is None or one.revision < cluster.store.compacted:
-        return ""
-    return read(cluster.snapshot(revision=one.revision), one)
+class DecidingField(NamedTuple):
+    """A field or flag that decided, such as ``("deployment/web", "spec.replicas", 3)``.
+
+    Attributes:
+        object: ``kind/name``, or a component for a flag.
+        field: The field's path, or the flag.
+        value: Its value as plain data, or None if it was not set.
+    """
+
+    object: str
+    field: str
+    value: Any
 
 
-def requests_of(cluster: Cluster, one: Occurrence) -> str:
-    """Return the resources that an unschedulable Pod requests, as ``cpu 20, memory 1Gi``, or ""."""
-    is_kept = one.revision >= cluster.store.compacted
-    pod: Any = cluster.snapshot(revision=one.revision).get("pods", *one.subject[1:]) if is_kept else None
-    return ", ".join(f"{name} {amount}" for name, amount in pod_requests(pod).items()) if pod else ""
+class Reading(NamedTuple):
+    """A field or flag as a component read it. ``source`` is the API object, or None for a flag."""
+
+    source: Any
+    name: str
+    path: str
+    value: Any
 
 
-def _scaling(snapshot: Snapshot, one: Occurrence) -> str:
-    _kind, namespace, name = one.subject
-    replica_set: Any = snapshot.get("replicasets", namespace, name)
-    owner = replica_set and controller_of(replica_set)
-    deployment: Any = owner and snapshot.get("deployments", namespace, owner.name or "")
-    if not deployment:
-        return ""
-    if same_template(replica_set.spec.template, deployment.spec.template):
-        text = _("it has the current Pod template of Deployment {name}, whose desired number of replicas is {n}")
-    elif field(deployment, "spec.strategy.type") == "Recreate":
-        text = _("its Pod template is not the current one, and the strategy Recreate stops all old Pods first")
-    else:
-        text = _("its Pod template is not the current one of Deployment {name}")
-    return text.format(name=deployment.metadata.name, n=deployment.spec.replicas)
+def readings(decision: Decision) -> dict[str, Reading]:
+    """Return a decision's fields and flags by the names that its rule gives them, unmasked."""
+    found = {}
+    for name, one in decision.rule.fields.items():
+        if not isinstance(one, Field):
+            found[name] = Reading(None, one.component, one.name, decision.values[name])
+        elif (source := decision.values[one.of] if one.of else decision.object) is not None:
+            path = one.path.format_map(decision.values)
+            found[name] = Reading(source, f"{source.kind.lower()}/{source.metadata.name}", path, field(source, path))
+    return found
 
 
-def _removal(snapshot: Snapshot, one: Occurrence) -> str:
-    _kind, namespace, name = one.subject
-    service: Any = snapshot.get("services", namespace, one.details["service"])
-    pod: Any = snapshot.get("pods", namespace, name)
-    if service is None:
-        return _("the Service was deleted")
-    if pod is None or pod.metadata.deletionTimestamp is not None:
-        return _("a Service sends no new requests to a Pod that is being deleted")
-    if not (service.spec.selector or {}).items() <= (pod.metadata.labels or {}).items():
-        selector = ",".join(f"{key}={value}" for key, value in service.spec.selector.items())
-        return _("the Pod's labels do not match the Service's selector {selector}").format(selector=selector)
-    is_ready = pod.status is not None and is_true(pod.status.conditions, "Ready")
-    return "" if is_ready else _("a Service sends no requests to a Pod that is not ready")
+def decided_by(decisions: Sequence[Decision], mask: Mask) -> tuple[DecidingField, ...]:
+    """Return the different fields that decided, with masked values."""
+    found: dict[tuple[str, str, str], DecidingField] = {}
+    for decision in decisions:
+        for one in readings(decision).values():
+            value = _public(one, mask)
+            found.setdefault((one.name, one.path, repr(value)), DecidingField(one.name, one.path, value))
+    return tuple(found.values())
 
 
-def _unreadiness(snapshot: Snapshot, one: Occurrence) -> str:
-    pod: Any = snapshot.get("pods", *one.subject[1:])
-    probes = {each.name: each.readinessProbe for each in field(pod, "spec.containers", ())}
-    for status in (each for each in field(pod, "status.containerStatuses", ()) if not each.ready):
-        if field(status, "state.running") is None:
-            return _("its container {name} is not running").format(name=status.name)
-        if status.started and probes.get(status.name) and pod.metadata.deletionTimestamp is None:
-            text = _("the readiness probe of {name} has failed {n} times in a row (failureThreshold)")
-            return text.format(name=status.name, n=field(probes[status.name], "failureThreshold", 3))
-    return ""
+def filled(template: str, decisions: Sequence[Decision], mask: Mask, given: Mapping[str, str] | None = None) -> str:
+    """Translate a rule's text and fill it in. A placeholder lists the different values that the decisions have."""
+    parts = []
+    for text, name, style, _conversion in Formatter().parse(_(template) if template else ""):
+        parts.append(text)
+        if name and given and name in given:
+            parts.append(given[name])
+        elif name:
+            values = [_value(decision, name, mask) for decision in decisions]
+            parts.append(_listed(values, style or "", mask))
+    return "".join(parts)
 
 
-def _tainting(snapshot: Snapshot, one: Occurrence) -> str:
-    """Return the state of a node that a taint stands for, or stood for."""
-    node: Any = snapshot.get("nodes", None, one.subject[2])
-    key, is_added = one.details["taint"].partition(":")[0].removeprefix("node.kubernetes.io/"), one.what == "taint"
-    if key == "unschedulable":
-        return _("the node is cordoned") if is_added else _("the node is no longer cordoned")
-    if key not in ("unreachable", "not-ready"):
-        return ""
-    if is_added:
-        return _("the node is not Ready: NoSchedule keeps new Pods away, and NoExecute evicts those that run there")
-    return _("the node is Ready again") if is_true(field(node, "status.conditions"), "Ready") else ""
+def plain(value: Any) -> Any:
+    """Return a field's value as it is in a manifest."""
+    if isinstance(value, msgspec.Struct):
+        fields = ((one.encode_name, getattr(value, one.name)) for one in msgspec.structs.fields(value))
+        return {name: plain(item) for name, item in fields if item is not None}
+    if isinstance(value, Mapping):
+        return {key: plain(item) for key, item in value.items()}
+    if isinstance(value, list | tuple):
+        return [plain(item) for item in value]
+    return value if value is None or type(value) in (bool, int, float, str) else str(value)
 
 
-#: The function that reads the reason, by the actor and what it did.
-_READERS = {
-    ("deployment-controller", "scale"): _scaling,
-    ("endpointslice-controller", "remove-endpoint"): _removal,
-    (KUBELET, "not-ready"): _unreadiness,
-    ("node-lifecycle-controller", "taint"): _tainting,
-    ("node-lifecycle-controller", "untaint"): _tainting,
-}
+def _public(one: Reading, mask: Mask) -> Any:
+    if one.source is not None and one.source.kind == "Secret" and not one.path.startswith(("metadata.name", "type")):
+        return MASK
+    return _masked(plain(one.value), mask)
+
+
+def _masked(value: Any, mask: Mask) -> Any:
+    if isinstance(value, dict):
+        return {key: _masked(item, mask) for key, item in value.items()}
+    if isinstance(value, list):
+        return [_masked(item, mask) for item in value]
+    return mask(value) if isinstance(value, str) else value
+
+
+def _value(decision: Decision, name: str, mask: Mask) -> Any:
+    if name == "object":
+        return decision.object
+    if name == "name":
+        return decision.object.metadata.name
+    if name not in decision.rule.fields:
+        return decision.values[name]
+    reading, declared = readings(decision).get(name), decision.rule.fields[name]
+    value = None if reading is None else _public(reading, mask)
+    return declared.default if value is None and isinstance(declared, Field) else value
+
+
+def _listed(values: list[Any], style: str, mask: Mask) -> str:
+    if all(map(_is_object, values)):
+        return objects_name(dict.fromkeys(map(subject_of, values)))
+    return listed(_text(value, style, mask) for value in values)
+
+
+def _is_object(value: Any) -> bool:
+    return hasattr(value, "kind") and getattr(value, "metadata", None) is not None
+
+
+def _text(value: Any, style: str, mask: Mask) -> str:
+    if value is None:
+        return _("not set")
+    if style == "duration":
+        return duration_name(value)
+    if style:
+        return _("{n} {kind}").format(n=value, kind=style if value == 1 else plural(style))
+    if isinstance(value, Mapping):
+        return ",".join(f"{key}={_text(item, '', mask)}" for key, item in value.items()) or _("none")
+    if isinstance(value, list | tuple):
+        return _listed(list(value), "", mask) if value else _("none")
+    return str(value).lower() if isinstance(value, bool) else mask(str(value))

@@ -8,8 +8,9 @@ from itertools import islice
 from operator import itemgetter
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from k8slab.base.sim.activity import ACTION, END, REFUSAL, WAIT, Activity, Subject, WaitKey, subject_of
+from k8slab.base.sim.activity import ACTION, END, REFUSAL, STEP, WAIT, Activity, Subject, WaitKey, subject_of
 from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.decisions import Decision
 from k8slab.base.sim.not_simulated import EVENT_REASON
 from k8slab.base.sim.user_actions import Input
 from k8slab.base.sim.waits import WAITS, Wait
@@ -17,7 +18,7 @@ from k8slab.engine.cluster.gate import SESSIONS
 from k8slab.engine.cluster.history import Change
 from k8slab.explain.walkthrough.model import API_SERVER, FAULT, USER, Occurrence
 from k8slab.explain.walkthrough.span import Span
-from k8slab.explain.walkthrough.writes import meanings
+from k8slab.explain.walkthrough.writes import Meaning, meanings
 from k8slab.kube.api.request import ADMIN
 from k8slab.kube.etcd.store import Event
 
@@ -127,8 +128,13 @@ class Timeline:
             keeps_all = (is_own and sent is not None and write.revision == sent.last) or write.actor in self._learners
             is_notice = getattr(change.object, "reason", None) == EVENT_REASON
             actor = "k8slab" if is_notice else _known_as(write.sender or write.actor)
-            for what, subject, details, variant, kind in meanings(change, keeps_all):
+            decision = None if is_own else _decision_of(change)
+            found = meanings(change, keeps_all)
+            if decision and decision.rule.sentence and not found:
+                found = [Meaning(STEP, subject_of(change.object), {})]
+            for what, subject, details, variant, kind in found:
                 one = Occurrence(write.time, kind, actor, what, subject, write.revision, details, variant)
+                one.decision = decision
                 if is_own:
                     self._credit_user(one)
                 elif not write.sender:
@@ -155,6 +161,7 @@ class Timeline:
             time, activity.kind, activity.actor, activity.what, activity.subject, activity.revision, details
         )
         one.variant, one.until = details["message"] if one.what == "unschedulable" else variant, activity.until
+        one.decision = activity.decision
         if (one.kind, one.what) == (REFUSAL, "request"):
             sender = USER if is_own else _known_as(details["sender"] or activity.actor)
             one.actor, one.details = API_SERVER, details | {"sender": sender}
@@ -187,6 +194,12 @@ class Timeline:
         latest = max((number for number, _ in lineage.rounds.values()), default=1)
         one.round = max(latest, own + (one.time - time >= _BURST))
         self.occurrences.append(one)
+
+
+def _decision_of(change: Change) -> Decision | None:
+    """Return the decision that a write carries out. The same sync may also write objects of other kinds."""
+    decision = change.write.decision
+    return decision if decision and decision.rule.writes in ("*", getattr(change.object, "kind", None)) else None
 
 
 def _known_as(name: str) -> str:

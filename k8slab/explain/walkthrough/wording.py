@@ -5,16 +5,17 @@ from __future__ import annotations
 from string import Formatter
 from typing import TYPE_CHECKING
 
-from k8slab.base.i18n import N_, _, translate_engine
+from k8slab.base.i18n import _, translate_engine
 from k8slab.base.sim.activity import WAIT
 from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.decisions import Decision
 from k8slab.engine.cluster.faults.wording import fault_sentence
 from k8slab.explain.analysis.secret_masking import SecretMask, without_output
 from k8slab.explain.analysis.write_reason import reason_text
 from k8slab.explain.walkthrough.folding import first_round
-from k8slab.explain.walkthrough.model import FAULT, KUBELET, SCHEDULER, USER, Entry, Occurrence
+from k8slab.explain.walkthrough.model import FAULT, USER, Entry, Occurrence
 from k8slab.explain.walkthrough.names import actor_name, duration_name, listed, objects_name, plural
-from k8slab.explain.walkthrough.reasons import reason_from_objects, requests_of
+from k8slab.explain.walkthrough.reasons import decided_by, filled
 from k8slab.explain.walkthrough.sentences import SENTENCES
 
 if TYPE_CHECKING:
@@ -40,7 +41,7 @@ class Wording:
         first = group[0]
         objects = tuple(dict.fromkeys(one.subject for one in group if one.subject[0]))
         rounds = max(len({one.round for one in group}), *(one.repeat for one in group))
-        text = _fault_text(first) if first.actor == FAULT else self._filled(_sentence(first), group)
+        text = _fault_text(first) if first.actor == FAULT else self._sentence(group)
         if rounds > 1 and first.what not in _STATES:
             is_gradual = len(objects) > 1 or first.what == "scale"
             more = _("{sentence} This takes {n} rounds.") if is_gradual else _("{sentence} This happens {n} times.")
@@ -51,9 +52,23 @@ class Wording:
         duration = None if first.until is None else (first.until - first.time) / SECOND
         revision = first_round(group)[-1].revision
         text = text[0].upper() + text[1:] if text.startswith(("the ", "your ", "a ")) else text
-        return Entry(
+        entry = Entry(
             first.kind, first.component, first.time / SECOND, text, reason, duration, objects, rounds, revision
         )
+        entry.decided_by = decided_by(_decisions(group), self._mask.log)
+        entry.rule = first.decision.rule.key if first.decision else ""
+        entry.message = self._quoted(first.details.get("message") or "")
+        return entry
+
+    def _sentence(self, group: list[Occurrence]) -> str:
+        first = group[0]
+        if first.decision and first.decision.rule.sentence:
+            return self._from_rule(first.decision.rule.sentence, group)
+        return self._filled(_sentence(first), group)
+
+    def _from_rule(self, template: str, group: list[Occurrence]) -> str:
+        given = {"actor": self._actor(group), "objects": _objects(group)}
+        return filled(template, _decisions(group), self._mask.log, given)
 
     def _filled(self, template: str, group: list[Occurrence]) -> str:
         if not template:
@@ -100,66 +115,21 @@ class Wording:
         if first.actor == FAULT or first.actor == USER:
             is_request = first.what not in ("fault", "metric", "traffic", "exec")
             return _("you asked for it, and the API server stores the change in etcd") if is_request else ""
-        if (first.actor, first.what) == (SCHEDULER, "bind"):
-            return self._decision(first)
-        if (first.actor, first.what) == (SCHEDULER, "delete"):
-            return _("preemption: a Pod with a higher priority needs the room")
-        if special := _special_reason(first) or reason_from_objects(self._cluster, first):
-            return special
-        if first.what == "start" and "message" in first.details:
-            return self._filled(N_("it has tried again, and this error is gone: {message}"), group)
-        if first.what == "unschedulable":
-            # The rest of the message is about the plugins that look for room afterwards.
-            message = self._quoted(first.details["message"].partition(". ")[0])
-            requests = requests_of(self._cluster, first)
-            return (
-                _("{reason}; the Pod requests {amounts}").format(reason=message, amounts=requests)
-                if requests
-                else message
-            )
-        if first.details.get("message") and not first.what.startswith("node-"):
+        if first.decision:
+            rule = first.decision.rule
+            reason, until = self._from_rule(rule.reason, group), self._from_rule(rule.until, group)
+            return _("{reason}; it waits until {event}").format(reason=reason, event=until) if until else reason
+        # What follows is for steps without a decision, such as those of a learner's controller or of an add-on.
+        if first.details.get("message"):
             return self._quoted(first.details["message"])
-        # A note of one word is the client's user agent. The notes on endpoints and Leases only repeat the write.
-        if " " in first.note and first.actor != SCHEDULER and not first.what.endswith(("-endpoint", "lead")):
-            # A note has the numbers of one moment, while the sentence may cover several rounds.
-            is_first = any(one.note != first.note and one.round != first.round for one in group)
-            return (_("at first, {reason}") if is_first else "{reason}").format(reason=reason_text(first.note))
-        usual = self._filled(SENTENCES[first.what][1], group)
-        if usual or first.cause is None:
-            return usual
-        return _("it reacts to a change of {objects}").format(objects=objects_name([first.cause]))
-
-    def _decision(self, binding: Occurrence) -> str:
-        """Return why the scheduler chose a Pod's node, from its record of the attempt."""
-        scheduler = self._cluster.scheduler
-        attempts = scheduler.decisions.attempts.get(binding.details["uid"]) if scheduler else None
-        if not attempts:
-            return ""
-        attempt = attempts[-1]
-        values = {"pod": binding.subject[2], "node": attempt.node, "fit": attempt.feasible, "tied": attempt.tied}
-        if attempt.feasible == 1:
-            return _("{node} is the only node that fits {pod}").format(**values)
-        if attempt.tied > 1:
-            return _("{fit} nodes fit {pod}, and {node} is one of {tied} with the highest score").format(**values)
-        return _("{fit} nodes fit {pod}, and {node} has the highest score").format(**values)
+        # A note of one word is the client's user agent.
+        if " " in first.note:
+            return reason_text(first.note)
+        return self._filled(SENTENCES[first.what][1], group)
 
 
-def _special_reason(one: Occurrence) -> str:
-    """Return the reason for a kubelet's step if its details tell more than the usual one, or else ""."""
-    if one.what == "pull" and one.details["policy"] == "Always":
-        return _("imagePullPolicy is Always")
-    if one.what == "start" and "message" not in one.details and one.details["role"]:
-        is_init = one.details["role"] == "init"
-        return _("init containers run first, one after another") if is_init else _("its init containers are done")
-    if (one.what, one.component) == ("node-ready", KUBELET):
-        return _("the kubelet and its container runtime work, and it reaches the API server")
-    if one.what == "ready" and one.details["is_probed"]:
-        return _("the probes of its containers succeed")
-    if one.what == "exit" and one.details["reason"] == "OOMKilled":
-        return _("the kernel killed it, because it used more memory than its limit or its node allows")
-    if one.what == "stop" and one.details["is_deleted"]:
-        return _("the Pod is being deleted")
-    return ""
+def _decisions(group: list[Occurrence]) -> list[Decision]:
+    return [one.decision for one in group if one.decision]
 
 
 def _sentence(first: Occurrence) -> str:

@@ -334,14 +334,14 @@ class Informer:
     def _notify_handlers(self, handlers: Iterable[Handler | None], revision: int, *args: Any) -> None:
         # This is the hottest path, so it inlines `with trace.acting(...)` around each handler.
         trace, actor, causes = self.trace, self.client.user_agent, (revision,)
-        before = (trace.actor, trace.causes, trace.note)
+        before = (trace.actor, trace.causes, trace.note, trace.decision)
         try:
             for handler in handlers:
                 if handler is not None:
-                    trace.actor, trace.causes, trace.note = actor, causes, ""
+                    trace.actor, trace.causes, trace.note, trace.decision = actor, causes, "", None
                     handler(*args)
         finally:
-            trace.actor, trace.causes, trace.note = before
+            trace.actor, trace.causes, trace.note, trace.decision = before
 
 
 STEADY = ("nodes", "leases.coordination.k8s.io")

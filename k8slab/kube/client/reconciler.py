@@ -190,8 +190,8 @@ class Loop:
     ) -> Result | None:
         # Every reconcile runs through here, so `with trace.acting(...)` is inlined for speed.
         trace = self.trace
-        before = (trace.actor, trace.causes, trace.note)
-        trace.actor, trace.causes, trace.note = self.name, causes, ""
+        before = (trace.actor, trace.causes, trace.note, trace.decision)
+        trace.actor, trace.causes, trace.note, trace.decision = self.name, causes, "", None
         try:
             try:
                 result = method(*args)
@@ -208,7 +208,7 @@ class Loop:
                 self.queue.add_rate_limited(key)
             return None
         finally:
-            trace.actor, trace.causes, trace.note = before
+            trace.actor, trace.causes, trace.note, trace.decision = before
 
     def _failed(self, key: Hashable, error: Exception) -> None:
         self.errors.append(Failure(self.clock.now, key, str(error)))

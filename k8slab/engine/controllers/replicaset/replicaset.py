@@ -6,6 +6,7 @@ from typing import Any, ClassVar
 
 from k8slab.base.sim.activity import subject_of
 from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.decisions import N_, Field, Rule
 from k8slab.base.sim.waits import Wait
 from k8slab.engine.controllers import pods as podlib
 from k8slab.engine.controllers.controller import Controller
@@ -24,6 +25,13 @@ from k8slab.kube.api.ownership import controller_of, controller_reference
 from k8slab.kube.client import Request, Result
 
 BURST_REPLICAS = 500
+
+TOO_FEW = Rule(
+    "replicaset/too-few",
+    N_("{object} should have {replicas:Pod}, and has {exist}"),
+    {"replicas": Field("spec.replicas")},
+    writes="Pod",
+)
 
 
 class ReplicaSetController(Controller):
@@ -135,7 +143,9 @@ class ReplicaSetController(Controller):
         missing = (owner.spec.replicas or 0) - exist
         if missing > 0:
             count = min(missing, BURST_REPLICAS)
-            self.say(f"{exist} of {owner.spec.replicas} replicas exist: creating {count}")
+            self.say(
+                f"{exist} of {owner.spec.replicas} replicas exist: creating {count}", TOO_FEW.on(owner, exist=exist)
+            )
             return self._create(request, owner, count)
         if missing < 0:
             count = min(-missing, BURST_REPLICAS)
