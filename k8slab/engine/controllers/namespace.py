@@ -10,9 +10,10 @@ from typing import Any
 from msgspec import Struct
 
 from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.decisions import N_, Decision, Field, Rule
 from k8slab.base.sim.timestamps import parse_rfc3339
 from k8slab.engine.controllers import conditions
-from k8slab.engine.controllers.controller import Controller
+from k8slab.engine.controllers.holds import HoldingController
 from k8slab.engine.controllers.pods import is_terminal
 from k8slab.errors import ApiError
 from k8slab.kube.api.conditions import is_true
@@ -24,6 +25,67 @@ FINALIZERS_ESTIMATE = 15
 """Seconds to wait for objects with finalizers before checking again."""
 FINALIZER = "kubernetes"
 
+SETTLING = Rule(
+    "namespace/settling",
+    N_("the namespace has only just begun to refuse new objects, and earlier requests may still arrive"),
+    {"phase": Field("status.phase")},
+    sentence=N_("{actor} waits before it empties {objects}."),
+    until=N_("{delay:duration} have passed"),
+)
+PODS_FIRST = Rule(
+    "namespace/pods-first",
+    N_("{object} is being deleted, and its Pods are deleted first"),
+    {"phase": Field("status.phase")},
+    writes="Pod",
+)
+OTHER_CONTENT = Rule(
+    "namespace/other-content",
+    N_("{object} is being deleted and has no Pods, so everything else in it is deleted"),
+    {"phase": Field("status.phase")},
+    writes="*",
+)
+PODS_REMAIN = Rule(
+    "namespace/pods-remain",
+    N_("the other objects are deleted only after the Pods, and its last check still found {pods}"),
+    {"grace": Field("spec.terminationGracePeriodSeconds", of="first")},
+    sentence=N_("{actor} leaves {objects} Terminating."),
+    until=N_("a later check finds no Pod"),
+)
+FINALIZERS_REMAIN = Rule(
+    "namespace/finalizers-remain",
+    N_("a namespace stays until it is empty, and at the last check the finalizer {names} still kept {content}"),
+    {"finalizers": Field("metadata.finalizers", of="first")},
+    sentence=N_("{actor} leaves {objects} Terminating."),
+    until=N_("a later check finds that the finalizer has been removed"),
+)
+DELETION_FAILS = Rule(
+    "namespace/deletion-fails",
+    N_("a namespace stays until it is empty, and the last attempt to delete its content failed"),
+    sentence=N_("{actor} leaves {objects} Terminating."),
+    until=N_("another attempt succeeds"),
+)
+API_UNAVAILABLE = Rule(
+    "namespace/api-unavailable",
+    N_("{services} was not available at the last check, so it cannot tell whether the namespace is empty"),
+    {"service": Field("spec.service.name", of="first")},
+    sentence=N_("{actor} leaves {objects} Terminating."),
+    until=N_("that APIService is available or deleted"),
+)
+EMPTY = Rule(
+    "namespace/empty",
+    N_("the namespace is empty, so the finalizer kubernetes is removed"),
+    {"finalizers": Field("spec.finalizers")},
+    writes="Namespace",
+)
+OWN_FINALIZERS = Rule(
+    "namespace/own-finalizers",
+    N_("the namespace is empty, but its spec.finalizers still has {finalizers}, which Kubernetes does not remove"),
+    {"finalizers": Field("spec.finalizers")},
+    sentence=N_("{actor} leaves {objects} Terminating."),
+    until=N_("that entry is removed through the subresource finalize"),
+    is_stuck=True,
+)
+
 
 class Remains(Struct):
     """The content that one deletion pass could not remove."""
@@ -34,9 +96,11 @@ class Remains(Struct):
     estimate: int = 0
     unknown: str = ""
     """The discovery error, if the list of resources may be incomplete."""
+    content: tuple[Any, ...] = ()
+    """The objects that still exist."""
 
 
-class NamespaceController(Controller):
+class NamespaceController(HoldingController):
     """Empties namespaces that are being deleted."""
 
     name = "namespace-controller"
@@ -45,15 +109,22 @@ class NamespaceController(Controller):
     def setup(self) -> None:
         """Watch Namespaces."""
         self.namespaces = self.informer("namespaces")
-        self.namespaces.add_handler(self._seen, self._changed)
+        self.namespaces.add_handler(self._seen, self._changed, self.release)
         self.services = self.informer("apiservices")
 
     def _seen(self, namespace: Namespace) -> None:
-        if namespace.metadata.deletionTimestamp is not None and FINALIZER in (namespace.spec.finalizers or ()):
+        if namespace.metadata.deletionTimestamp is None:
+            return
+        finalizers = namespace.spec.finalizers or ()
+        if FINALIZER not in finalizers:
+            self.hold(namespace, OWN_FINALIZERS.on(namespace) if finalizers else None, " ".join(finalizers))
+        else:
             # Wait for writes in flight, because the API server has only just started to reject new content.
             self.queue.add_after(Request("", namespace.metadata.name), GRACE_PERIOD)
 
     def _changed(self, old: Namespace, new: Namespace) -> None:
+        if old.metadata.deletionTimestamp is None and new.metadata.deletionTimestamp is not None and not self.paused:
+            self.hold(new, SETTLING.on(new, delay=GRACE_PERIOD))
         self._seen(new)
 
     def reconcile(self, request: Request) -> Result | None:
@@ -64,6 +135,8 @@ class NamespaceController(Controller):
         if FINALIZER not in (namespace.spec.finalizers or ()):
             return None
         remains = self._empty(namespace)
+        names = " ".join(obj.metadata.name for obj in remains.content)
+        self.hold(namespace, self._why_kept(namespace, remains), names)
         if remains.errors or remains.unknown:
             raise ApiError(500, "InternalError", "; ".join((*remains.errors, remains.unknown)).strip("; "))
         if remains.estimate:
@@ -71,35 +144,53 @@ class NamespaceController(Controller):
         self._finalize(request.name)
         return None
 
+    def _why_kept(self, namespace: Namespace, remains: Remains) -> Decision | None:
+        """Return why a namespace cannot be finalized yet, or None if it can."""
+        if kept := tuple(obj for obj in remains.content if obj.metadata.finalizers):
+            names = tuple(dict.fromkeys(name for obj in kept for name in obj.metadata.finalizers))
+            return FINALIZERS_REMAIN.on(namespace, content=kept, first=kept[0], names=names)
+        if pods := tuple(obj for obj in remains.content if obj.kind == "Pod"):
+            return PODS_REMAIN.on(namespace, pods=pods, first=pods[0])
+        if services := self._unavailable():
+            return API_UNAVAILABLE.on(namespace, services=services, first=services[0])
+        return DELETION_FAILS.on(namespace, message="; ".join(remains.errors)) if remains.errors else None
+
     def _finalize(self, name: str) -> None:
-        self.say(f"namespace {name} is empty: removing its finalizer")
         latest = self.client.get("namespaces", name)
+        self.say(f"namespace {name} is empty: removing its finalizer", EMPTY.on(latest))
         kept = tuple(finalizer for finalizer in latest.spec.finalizers or () if finalizer != FINALIZER)
         self.client.finalize(latest.replace(spec=latest.spec.replace(finalizers=kept or None)))
 
     def _empty(self, namespace: Namespace) -> Remains:
         name = namespace.metadata.name
-        self.say(f"namespace {name} is being deleted: deleting its Pods")
+        self.say(f"namespace {name} is being deleted: deleting its Pods", PODS_FIRST.on(namespace))
         pods, others = Remains({}, {}, []), Remains({}, {}, [])
         self._delete_all(self.client.scheme.resource("pods"), namespace, pods)
         if pods.objects:
             # Remaining content is reported only after the Pods are gone and the other resources have been deleted.
-            others.estimate, others.errors = pods.estimate, pods.errors
+            others.estimate, others.errors, others.content = pods.estimate, pods.errors, pods.content
         else:
-            self.say(f"namespace {name} is being deleted and has no Pods: deleting everything else")
+            self.say(
+                f"namespace {name} is being deleted and has no Pods: deleting everything else",
+                OTHER_CONTENT.on(namespace),
+            )
             for resource in self._resources():
                 self._delete_all(resource, namespace, others)
         others.unknown = self._undiscovered()
         self._write_conditions(namespace, others)
         return others
 
-    def _undiscovered(self) -> str:
-        """Return the discovery error for unavailable aggregated APIs, whose objects cannot be listed."""
-        failing = sorted(
-            f"{each.spec.group}/{each.spec.version}"
+    def _unavailable(self) -> tuple[Any, ...]:
+        """Return the APIServices of aggregated APIs that are not available."""
+        return tuple(
+            each
             for each in self.services.items()
             if each.spec.service is not None and not (each.status and is_true(each.status.conditions, "Available"))
         )
+
+    def _undiscovered(self) -> str:
+        """Return the discovery error for unavailable aggregated APIs, whose objects cannot be listed."""
+        failing = sorted(f"{each.spec.group}/{each.spec.version}" for each in self._unavailable())
         if not failing:
             return ""
         told = ", ".join(f"{version}: stale GroupVersion discovery: {version}" for version in failing)
@@ -127,6 +218,7 @@ class NamespaceController(Controller):
             remains.errors.append(str(error))
             return
         if left:
+            remains.content += tuple(left)
             remains.objects[f"{resource.plural}.{resource.group}"] = len(left)
             self._note_finalizers(left, remains, estimate, f"namespace: {name} for gvr: {_gvr(resource)}")
 

@@ -8,17 +8,76 @@ from __future__ import annotations
 from typing import Any
 
 from k8slab.base.sim.clock import SECOND
-from k8slab.engine.controllers.controller import Controller
+from k8slab.base.sim.decisions import N_, Decision, Field, Rule
 from k8slab.engine.controllers.garbagecollector.graph import FOREGROUND, ORPHAN, Graph, Identity, Node, is_deleting_with
+from k8slab.engine.controllers.holds import HoldingController
 from k8slab.errors import ApiError
 from k8slab.kube.api.core_v1 import ObjectReference
-from k8slab.kube.api.scheme import Resource
+from k8slab.kube.api.scheme import NoMatch, Resource
 from k8slab.kube.client import Result
 
 RESYNC = 30 * SECOND
 """Microseconds between checks for new resources, such as custom resources."""
 IGNORED = frozenset({"events"})
 WATCHED = {"delete", "list", "watch"}
+
+OWNER_GONE = Rule(
+    "garbage-collector/owner-gone",
+    N_("the owner ({kind} {owner}) does not exist, and an object is deleted when all its owners are gone"),
+    {"owner": Field("metadata.ownerReferences[{index}].name")},
+    writes="*",
+)
+OWNER_REPLACED = Rule(
+    "garbage-collector/owner-replaced",
+    N_("the owner reference names a UID that the existing {kind} {owner} does not have, so the owner counts as gone"),
+    {"owner": Field("metadata.ownerReferences[{index}].name"), "uid": Field("metadata.ownerReferences[{index}].uid")},
+    writes="*",
+)
+OWNER_ELSEWHERE = Rule(
+    "garbage-collector/owner-elsewhere",
+    N_("the owner ({kind} {owner}) is in the namespace {namespace}, and an owner in another namespace counts as gone"),
+    {"owner": Field("metadata.ownerReferences[{index}].name"), "own_namespace": Field("metadata.namespace")},
+    writes="*",
+)
+OWNER_WAITS = Rule(
+    "garbage-collector/owner-waits",
+    N_("the owner ({owner}) is being deleted in the foreground, so its dependents are deleted first"),
+    {"finalizers": Field("metadata.finalizers", of="owner")},
+    writes="*",
+)
+OTHER_OWNER = Rule(
+    "garbage-collector/other-owner",
+    N_("an object stays as long as one of its owners does, and {kind} {owner} still exists"),
+    {"owner": Field("metadata.ownerReferences[{index}].name")},
+    writes="*",
+    sentence=N_("{actor} keeps {objects}, and only removes the references to deleted owners."),
+)
+HAS_DEPENDENTS = Rule(
+    "garbage-collector/has-dependents",
+    N_("in a foreground deletion, the finalizer foregroundDeletion keeps an owner while it has dependents ({kinds})"),
+    {"finalizers": Field("metadata.finalizers")},
+    sentence=N_("{actor} keeps {objects} for now."),
+    until=N_("those dependents are deleted"),
+)
+NO_DEPENDENTS = Rule(
+    "garbage-collector/no-dependents",
+    N_("no dependent blocks the deletion any more, so the finalizer foregroundDeletion is removed"),
+    {"finalizers": Field("metadata.finalizers")},
+    writes="*",
+)
+ORPHANED = Rule(
+    "garbage-collector/orphaned",
+    N_("{object} is deleted without its dependents (--cascade=orphan)"),
+    {"finalizers": Field("metadata.finalizers")},
+    writes="*",
+    sentence=N_("{actor} releases {objects} by removing the owner reference."),
+)
+ALL_ORPHANED = Rule(
+    "garbage-collector/all-orphaned",
+    N_("no dependent names it as its owner any more, so the finalizer orphan is removed"),
+    {"finalizers": Field("metadata.finalizers")},
+    writes="*",
+)
 
 
 class Owners:
@@ -28,9 +87,11 @@ class Owners:
         self.solid: list[Any] = []
         self.dangling: list[Any] = []
         self.waiting: list[Any] = []
+        #: The object that a reference in `waiting` names.
+        self.waiting_owner: Any = None
 
 
-class GarbageCollector(Controller):
+class GarbageCollector(HoldingController):
     """Controller that keeps a graph of owners and dependents, and deletes objects whose owners are gone."""
 
     name = "garbage-collector-controller"
@@ -95,6 +156,8 @@ class GarbageCollector(Controller):
             return
         if before.ownerReferences != after.ownerReferences:
             self._owners_changed(node, before.ownerReferences or (), after.ownerReferences or ())
+        if node.deleting_dependents and not is_deleting_with(new, FOREGROUND):
+            self.release(new)
         node.being_deleted = node.being_deleted or after.deletionTimestamp is not None
         self._follow(old, new, node)
 
@@ -111,6 +174,8 @@ class GarbageCollector(Controller):
 
     def _deleted(self, obj: Any) -> None:
         node = self.graph.get(obj.metadata.uid)
+        if obj.metadata.finalizers or (node is not None and node.deleting_dependents):
+            self.release(obj)
         if node is not None:
             self._forget(node)
 
@@ -176,16 +241,44 @@ class GarbageCollector(Controller):
     def _judge(self, node: Node, latest: Any) -> None:
         owners = self._classify(node, latest)
         if owners.solid:
+            self.trace.decision = _about_owner(OTHER_OWNER, latest, owners.solid[0])
             self._drop_references(node, latest, [*owners.dangling, *owners.waiting])
         elif owners.waiting and node.dependents:
             if any(dependent.deleting_dependents for dependent in node.dependents.values()):
                 self._unblock(node, latest)
+            because = self._why_deleted(latest, owners)
             # i18n: engine
-            self._delete(node, "Foreground", f"{owners.waiting[0].name} waits for its dependents to be deleted")
+            self._delete(
+                node, "Foreground", f"{owners.waiting[0].name} waits for its dependents to be deleted", because
+            )
         else:
-            gone = [*owners.dangling, *owners.waiting]
+            gone, because = [*owners.dangling, *owners.waiting], self._why_deleted(latest, owners)
             # i18n: engine
-            self._delete(node, _policy(latest), f"its owner {gone[0].kind} {gone[0].name} is gone")
+            self._delete(node, _policy(latest), f"its owner {gone[0].kind} {gone[0].name} is gone", because)
+
+    def _why_deleted(self, latest: Any, owners: Owners) -> Decision:
+        """Return the decision to delete an object that has no owner that keeps it."""
+        if owners.waiting:
+            return OWNER_WAITS.on(latest, owner=owners.waiting_owner)
+        reference, namespace = owners.dangling[0], latest.metadata.namespace or ""
+        known = self.graph.get(reference.uid)
+        if known is not None and not known.virtual and known.identity.namespace not in ("", namespace):
+            return _about_owner(OWNER_ELSEWHERE, latest, reference, namespace=known.identity.namespace)
+        return _about_owner(
+            OWNER_REPLACED if self._is_replaced(reference, namespace) else OWNER_GONE, latest, reference
+        )
+
+    def _is_replaced(self, reference: Any, namespace: str) -> bool:
+        """Return whether the cache has another object with the kind and name of an owner."""
+        try:
+            resource = self.client.scheme.by_kind(reference.apiVersion, reference.kind)
+        except NoMatch:
+            return False
+        watched = self.watched.get((resource.group, resource.plural))
+        found = (
+            self.informer(watched).held(namespace if resource.namespaced else "", reference.name) if watched else None
+        )
+        return found is not None and found.metadata.uid != reference.uid
 
     def _classify(self, node: Node, latest: Any) -> Owners:
         found = Owners()
@@ -196,6 +289,7 @@ class GarbageCollector(Controller):
                 found.dangling.append(reference)
             elif is_deleting_with(owner, FOREGROUND):
                 found.waiting.append(reference)
+                found.waiting_owner = owner
             else:
                 found.solid.append(reference)
         return found
@@ -242,9 +336,15 @@ class GarbageCollector(Controller):
     def _finish_foreground(self, node: Node, latest: Any) -> None:
         blocking = node.blocking
         if not blocking:
-            self.say(f"all dependents of {node.identity.name} are deleted: removing its finalizer")
+            self.release(latest)
+            self.say(
+                f"all dependents of {node.identity.name} are deleted: removing its finalizer", NO_DEPENDENTS.on(latest)
+            )
             self._drop_finalizer(node, latest, FOREGROUND)
             return
+        if is_deleting_with(latest, FOREGROUND):
+            kinds = tuple(sorted({dependent.identity.kind for dependent in blocking}))
+            self.hold(latest, HAS_DEPENDENTS.on(latest, kinds=kinds), " ".join(kinds))
         for dependent in blocking:
             if not dependent.deleting_dependents:
                 self.queue.add(("delete", dependent.identity.uid))
@@ -258,17 +358,22 @@ class GarbageCollector(Controller):
             known = (mine.metadata.ownerReferences or ()) if mine is not None else ()
             references = [reference for reference in known if reference.uid == node.identity.uid]
             if references:
-                self.say(f"{node.identity.name} is deleted without its dependents: releasing {dependent.identity.name}")
+                self.say(
+                    f"{node.identity.name} is deleted without its dependents: releasing {dependent.identity.name}",
+                    ORPHANED.on(latest),
+                )
                 self._drop_references(dependent, mine, references)
-        self.say(f"all dependents of {node.identity.name} are released: removing its finalizer")
+        self.say(
+            f"all dependents of {node.identity.name} are released: removing its finalizer", ALL_ORPHANED.on(latest)
+        )
         self._drop_finalizer(node, latest, ORPHAN)
 
     # --- writes
 
-    def _delete(self, node: Node, policy: str, why: str) -> None:
+    def _delete(self, node: Node, policy: str, why: str, because: Decision) -> None:
         identity = node.identity
         resource = self.client.scheme.by_kind(identity.api_version, identity.kind)
-        self.say(f"{identity.kind} {identity.name}: {why}")
+        self.say(f"{identity.kind} {identity.name}: {why}", because)
         try:
             self.client.delete(
                 resource.group_resource,
@@ -308,6 +413,11 @@ class GarbageCollector(Controller):
         except ApiError as error:
             if error.code != 404:
                 raise
+
+
+def _about_owner(rule: Rule, dependent: Any, reference: Any, **values: Any) -> Decision:
+    index = dependent.metadata.ownerReferences.index(reference)
+    return rule.on(dependent, index=index, kind=reference.kind, **values)
 
 
 def _policy(latest: Any) -> str:
