@@ -43,15 +43,13 @@ class Wait(Enum):
     HEARTBEAT = WaitRow(
         "heartbeat",
         sentence=N_("{actor} waits {duration} for a heartbeat from {objects}."),
-        reason=N_(
-            "a node may be silent for {seconds}s (node-monitor-grace-period), and nodes are checked every {period}s"
-        ),
+        reason="",
         countdown=N_("NotReady in {time}"),
     )
     TOLERATION = WaitRow(
         "toleration",
         sentence=N_("{actor} waits {duration} before it deletes {objects}."),
-        reason=N_("the Pod tolerates the taint {taint} for {seconds}s (tolerationSeconds)"),
+        reason="",
         countdown=N_("evicted in {time}"),
     )
     CRASH_BACK_OFF = WaitRow(

@@ -5,11 +5,28 @@ from __future__ import annotations
 from ipaddress import IPv4Network
 from typing import Any
 
-from k8slab.engine.controllers.controller import Controller
+from k8slab.base.sim.decisions import N_, Flag, Rule
+from k8slab.engine.controllers.holds import MANAGER, HoldingController
 from k8slab.kube.client import Request, Result
 
+ASSIGNED = Rule(
+    "node-ipam/assigned",
+    N_("each node needs addresses for its Pods, and gets the first free /{mask} of {range} (--cluster-cidr)"),
+    {"range": Flag(MANAGER, "--cluster-cidr"), "mask": Flag(MANAGER, "--node-cidr-mask-size")},
+    writes="Node",
+    sentence=N_("{actor} gives {objects} the Pod CIDR {cidr}."),
+)
+EXHAUSTED = Rule(
+    "node-ipam/exhausted",
+    N_("other nodes have every /{mask} of {range} (--cluster-cidr)"),
+    {"range": Flag(MANAGER, "--cluster-cidr"), "mask": Flag(MANAGER, "--node-cidr-mask-size")},
+    sentence=N_("{actor} gives {objects} no Pod CIDR."),
+    until=N_("another node is deleted, or the range is larger"),
+    is_stuck=True,
+)
 
-class NodeIPAMController(Controller):
+
+class NodeIPAMController(HoldingController):
     """Controller that splits the cluster CIDR into ranges, and assigns them to nodes in order of arrival."""
 
     name = "node-ipam-controller"
@@ -42,6 +59,7 @@ class NodeIPAMController(Controller):
             self.enqueue(new)
 
     def _deleted(self, node: Any) -> None:
+        self.release(node)
         if node.spec.podCIDR:
             index = self._index(node.spec.podCIDR)
             self.used.pop(index, None)
@@ -57,16 +75,21 @@ class NodeIPAMController(Controller):
     def reconcile(self, request: Request) -> Result | None:
         """Allocate the first free range to one node."""
         node = self.nodes.get("", request.name)
-        if node is None or node.spec.podCIDR:
+        if node is None:
+            return None
+        if node.spec.podCIDR:
+            self.release(node)
             return None
         index = self._free()
+        flags = {"range": self.options.cluster_cidr, "mask": self.options.node_cidr_mask_size}
+        self.hold(node, EXHAUSTED.on(node, **flags) if index is None else None)
         if index is None:
             text = f"Node {request.name} status is now: CIDRNotAvailable"
             self.recorder.event(node, "Normal", "CIDRNotAvailable", text)
             return Result(requeue=True)
         first = self.network.network_address + index * self.size
         cidr = f"{first}/{self.options.node_cidr_mask_size}"
-        self.say(f"{request.name} has no Pod CIDR: assigning {cidr}")
+        self.say(f"{request.name} has no Pod CIDR: assigning {cidr}", ASSIGNED.on(node, cidr=cidr, **flags))
         self.used[index] = request.name
         self.client.patch("nodes", request.name, {"spec": {"podCIDR": cidr, "podCIDRs": [cidr]}})
         return None

@@ -8,14 +8,52 @@ from __future__ import annotations
 from typing import Any
 
 from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.decisions import N_, Field, Flag, Rule
 from k8slab.engine.controllers import pods as podlib
 from k8slab.engine.controllers.controller import Controller
+from k8slab.engine.controllers.holds import MANAGER
 from k8slab.errors import ApiError
 from k8slab.kube.api.core_v1 import Pod
 
 PERIOD = 20 * SECOND
 QUARANTINE = 40 * SECOND
 OUT_OF_SERVICE = "node.kubernetes.io/out-of-service"
+
+TOO_MANY_FINISHED = Rule(
+    "pod-gc/too-many-finished",
+    N_("the cluster has {count} finished Pods, and keeps at most {threshold} (--terminated-pod-gc-threshold)"),
+    {"threshold": Flag(MANAGER, "--terminated-pod-gc-threshold")},
+    writes="Pod",
+)
+NODE_OUT_OF_SERVICE = Rule(
+    "pod-gc/node-out-of-service",
+    N_(
+        "{node} is not ready and has the taint node.kubernetes.io/out-of-service, so a deletion does not wait for its"
+        " kubelet"
+    ),
+    {"taint": Field("spec.taints[{index}].key", of="node")},
+    writes="Pod",
+)
+NODE_MISSING = Rule(
+    "pod-gc/node-missing",
+    N_("its last check found no such Node, but a Node may register again"),
+    {"node": Field("spec.nodeName")},
+    sentence=N_("{actor} waits before it deletes the Pods that are assigned to {objects}."),
+    until=N_("the Node has been missing for {delay:duration}"),
+)
+NODE_GONE = Rule(
+    "pod-gc/node-gone",
+    N_("the Pod is assigned to the Node {node}, which has been missing for at least {delay:duration}"),
+    {"node": Field("spec.nodeName")},
+    writes="Pod",
+)
+NEVER_SCHEDULED = Rule(
+    "pod-gc/never-scheduled",
+    N_("the Pod is being deleted and has no node, so no kubelet will report its end"),
+    {"node": Field("spec.nodeName")},
+    writes="Pod",
+    sentence=N_("{actor} marks {objects} as Failed."),
+)
 
 
 def on_node(pod: Pod) -> tuple[str, ...]:
@@ -60,7 +98,7 @@ class PodGarbageCollector(Controller):
         self._out_of_service()
         self._orphaned()
         for pod in self.pods.by_index("leftover", "unscheduled"):
-            self.say(f"{pod.metadata.name} is being deleted and was never scheduled")
+            self.say(f"{pod.metadata.name} is being deleted and was never scheduled", NEVER_SCHEDULED.on(pod))
             self._remove(pod, "")
 
     def _finished(self) -> None:
@@ -69,7 +107,10 @@ class PodGarbageCollector(Controller):
         excess = len(finished) - threshold
         if threshold <= 0 or excess <= 0:
             return
-        self.say(f"{len(finished)} finished Pods, {threshold} are kept")
+        self.say(
+            f"{len(finished)} finished Pods, {threshold} are kept",
+            TOO_MANY_FINISHED.on(None, count=len(finished), threshold=threshold),
+        )
         for pod in sorted(finished, key=_oldest)[:excess]:
             self._remove(pod, "")
 
@@ -80,7 +121,9 @@ class PodGarbageCollector(Controller):
                 continue
             ready = podlib.condition(node, "Ready")
             if ready is None or ready.status != "True":
-                self.say(f"{pod.metadata.name} is being deleted on a node that is out of service")
+                index = [taint.key for taint in node.spec.taints].index(OUT_OF_SERVICE)
+                because = NODE_OUT_OF_SERVICE.on(pod, node=node, index=index)
+                self.say(f"{pod.metadata.name} is being deleted on a node that is out of service", because)
                 # i18n: engine
                 self._remove(pod, "PodGC: node out-of-service taint")
 
@@ -89,14 +132,26 @@ class PodGarbageCollector(Controller):
         if known == self.looked:
             return
         suspects = [name for name in self.pods.index_values("node") if self.nodes.held("", str(name)) is None]
+        self._report_missing([str(name) for name in suspects])
         self.gone = {str(name): self.gone.get(str(name), self.clock.now) for name in suspects}
         self.looked = None if self.gone else known
         for name, since in list(self.gone.items()):
             if self.clock.now - since >= QUARANTINE and self._is_gone(name):
+                self.trace.release(("Node", "", name))
                 for pod in self.pods.by_index("node", name):
-                    self.say(f"{pod.metadata.name} is on node {name}, which no longer exists")
+                    because = NODE_GONE.on(pod, delay=QUARANTINE)
+                    self.say(f"{pod.metadata.name} is on node {name}, which no longer exists", because)
                     # i18n: engine
                     self._remove(pod, "PodGC: node no longer exists")
+
+    def _report_missing(self, names: list[str]) -> None:
+        """Record the start of the quarantine of missing nodes, and its end for those that are back or have no Pods."""
+        for name in names:
+            if name not in self.gone:
+                pod = self.pods.by_index("node", name)[0]
+                self.trace.hold(("Node", "", name), NODE_MISSING.on(pod, delay=QUARANTINE))
+        for name in sorted(self.gone.keys() - names):
+            self.trace.release(("Node", "", name))
 
     def _is_gone(self, name: str) -> bool:
         try:

@@ -9,14 +9,15 @@ from typing import Any
 
 from k8slab.base.sim.activity import subject_of
 from k8slab.base.sim.clock import MILLISECOND, SECOND
+from k8slab.base.sim.decisions import N_, Decision, Field, Flag, Rule
 from k8slab.base.sim.waits import Wait
 from k8slab.engine.controllers import pods as podlib
-from k8slab.engine.controllers.controller import Controller
+from k8slab.engine.controllers.holds import MANAGER, HoldingController
 from k8slab.engine.controllers.nodelifecycle import health as healthlib
 from k8slab.engine.controllers.nodelifecycle import taints, zones
 from k8slab.engine.controllers.nodelifecycle.health import Health
 from k8slab.engine.controllers.nodelifecycle.watchlist import LEASES, Watchlist
-from k8slab.engine.controllers.nodelifecycle.zones import FULL, Census, ZoneQueue
+from k8slab.engine.controllers.nodelifecycle.zones import FULL, PARTIAL, Census, ZoneQueue
 from k8slab.engine.controllers.podgc import on_node
 from k8slab.errors import ApiError
 from k8slab.kube.api.core_v1 import Node, NodeStatus, ObjectReference, Pod
@@ -33,8 +34,121 @@ COPIED_LABELS = (
     ("kubernetes.io/arch", "beta.kubernetes.io/arch"),
 )
 
+AWAITING_HEARTBEAT = Rule(
+    "node-lifecycle/awaiting-heartbeat",
+    N_("a node may be silent for {grace} (--node-monitor-grace-period), and nodes are checked every {period}"),
+    {"grace": Flag(MANAGER, "--node-monitor-grace-period"), "period": Flag(MANAGER, "--node-monitor-period")},
+)
+SILENT = Rule(
+    "node-lifecycle/silent",
+    N_("the kubelet has sent no heartbeat for more than {grace} (--node-monitor-grace-period)"),
+    {"grace": Flag(MANAGER, "--node-monitor-grace-period")},
+    writes="Node",
+)
+NEVER_REPORTED = Rule(
+    "node-lifecycle/never-reported",
+    N_("no kubelet has reported the node's status within {grace} (--node-startup-grace-period)"),
+    {"grace": Flag(MANAGER, "--node-startup-grace-period")},
+    writes="Node",
+)
+CORDONED = Rule(
+    "node-lifecycle/cordoned",
+    N_("the node is cordoned (spec.unschedulable), and this taint keeps new Pods away"),
+    {"unschedulable": Field("spec.unschedulable")},
+    writes="Node",
+)
+UNCORDONED = Rule(
+    "node-lifecycle/uncordoned",
+    N_("the node is not cordoned (spec.unschedulable)"),
+    {"unschedulable": Field("spec.unschedulable")},
+    writes="Node",
+)
+CONDITION_BEGAN = Rule(
+    "node-lifecycle/condition-began",
+    N_("the node's condition {condition} is {status}, and this taint keeps new Pods away"),
+    {"status": Field("status.conditions[{index}].status")},
+    writes="Node",
+)
+CONDITION_ENDED = Rule(
+    "node-lifecycle/condition-ended",
+    N_("the node's condition {condition} is {status} now, so this taint no longer applies"),
+    {"status": Field("status.conditions[{index}].status")},
+    writes="Node",
+)
+POD_ON_UNREADY_NODE = Rule(
+    "node-lifecycle/pod-on-unready-node",
+    N_("the condition Ready of {object} is {status}, so no Pod there counts as ready"),
+    {"status": Field("status.conditions[{index}].status")},
+    writes="Pod",
+)
+EVICTING = Rule(
+    "node-lifecycle/evicting",
+    N_(
+        "the node's condition Ready is {status}, which calls for the taint {taint}:NoExecute; it evicts the Pods that"
+        " do not tolerate it"
+    ),
+    {"status": Field("status.conditions[{index}].status")},
+    writes="Node",
+)
+READY_AGAIN = Rule(
+    "node-lifecycle/ready-again",
+    N_("the node's condition Ready is {status} again, so its Pods need not be evicted"),
+    {"status": Field("status.conditions[{index}].status")},
+    writes="Node",
+)
+FIRST_SEEN = Rule(
+    "node-lifecycle/first-seen",
+    N_("the controller sees the node for the first time since it started, and judges its health afresh"),
+    writes="Node",
+)
+STOPPING_EVICTIONS = Rule(
+    "node-lifecycle/stopping-evictions",
+    N_("no node is ready, which suggests a fault of the control plane or its network, so all evictions stop"),
+    writes="Node",
+)
+ALL_ZONES_DOWN = Rule(
+    "node-lifecycle/all-zones-down",
+    N_("no node in any zone is ready, so evicted Pods could run nowhere else"),
+    sentence=N_("{actor} does not give {objects} the NoExecute taint that evicts Pods."),
+    until=N_("a node is ready again"),
+)
+SMALL_ZONE_UNHEALTHY = Rule(
+    "node-lifecycle/small-zone-unhealthy",
+    N_(
+        "{down} of the zone's {size} nodes are not ready, a share of at least {threshold} "
+        "(--unhealthy-zone-threshold), and evictions then stop in a zone of up to {large} nodes"
+    ),
+    {
+        "threshold": Flag(MANAGER, "--unhealthy-zone-threshold"),
+        "large": Flag(MANAGER, "--large-cluster-size-threshold"),
+    },
+    sentence=N_("{actor} does not give {objects} the NoExecute taint that evicts Pods."),
+    until=N_("more of the zone's nodes are ready"),
+)
+LARGE_ZONE_UNHEALTHY = Rule(
+    "node-lifecycle/large-zone-unhealthy",
+    N_(
+        "a share of at least {threshold} of the zone's nodes is not ready, so it taints only {rate} nodes per second "
+        "(--secondary-node-eviction-rate)"
+    ),
+    {
+        "threshold": Flag(MANAGER, "--unhealthy-zone-threshold"),
+        "large": Flag(MANAGER, "--large-cluster-size-threshold"),
+        "rate": Flag(MANAGER, "--secondary-node-eviction-rate"),
+    },
+    sentence=N_("{actor} does not give {objects} the NoExecute taint that evicts Pods."),
+    until=N_("it is the node's turn"),
+)
+RATE_LIMITED = Rule(
+    "node-lifecycle/rate-limited",
+    N_("it taints at most {rate} nodes per second in a zone (--node-eviction-rate)"),
+    {"rate": Flag(MANAGER, "--node-eviction-rate")},
+    sentence=N_("{actor} does not give {objects} the NoExecute taint that evicts Pods."),
+    until=N_("it is the node's turn"),
+)
 
-class NodeLifecycleController(Controller):
+
+class NodeLifecycleController(HoldingController):
     """Checks node heartbeats every 5 seconds, skipping nodes known to be healthy, and reconciles changed nodes."""
 
     name = "node-lifecycle-controller"
@@ -84,6 +198,7 @@ class NodeLifecycleController(Controller):
     def _node_deleted(self, node: Node) -> None:
         self.watchlist.removed(node.metadata.name)
         self.retries.pop(node.metadata.name, None)
+        self.release(node)
 
     def _pod_added(self, pod: Pod) -> None:
         if pod.spec.nodeName:
@@ -127,7 +242,12 @@ class NodeLifecycleController(Controller):
             return node
         # i18n: engine "conditions of {name} require these NoSchedule taints: none"
         self.say(f"conditions of {node.metadata.name} require these NoSchedule taints: {', '.join(wanted) or 'none'}")
-        return taints.swap(self.client, node, "NoSchedule", add, remove, self.clock.rfc3339())
+        self.trace.decision = _why_tainted(node, add, CORDONED, CONDITION_BEGAN)
+        tainted = taints.swap(self.client, node, "NoSchedule", add, [], self.clock.rfc3339())
+        if tainted is None:
+            return None
+        self.trace.decision = _why_tainted(node, remove, UNCORDONED, CONDITION_ENDED)
+        return taints.swap(self.client, tainted, "NoSchedule", [], remove, self.clock.rfc3339())
 
     def _copy_labels(self, node: Node) -> None:
         labels = node.metadata.labels or {}
@@ -155,6 +275,7 @@ class NodeLifecycleController(Controller):
             except ApiError:
                 self.census.drop(node.metadata.name)  # the next round tries again
         self._judge_zones()
+        self._report_queues()
 
     def _notice_joins(self, nodes: list[Node]) -> None:
         joined = self.watchlist.joined
@@ -164,7 +285,7 @@ class NodeLifecycleController(Controller):
                 self.queues[zone] = ZoneQueue(self.clock, self.options.node_eviction_rate)
             if name not in self.known:
                 self._event(node, "RegisteredNode", f"Node {name} event: Registered Node {name} in Controller")
-                self._mark_reachable(node)
+                self._mark_reachable(node, FIRST_SEEN)
             elif name in joined:
                 del self.known[name]  # The node was deleted and re-created, so it now counts as the newest.
             self.known[name] = node
@@ -225,8 +346,10 @@ class NodeLifecycleController(Controller):
             self.trace.end_wait(Wait.HEARTBEAT, subject_of(node))
         elif health.has_lapsed or now - health.probed_at > OVERDUE:
             until = now + ((health.probed_at + grace - now) // period + 1) * period
-            settings = {"seconds": grace // SECOND, "period": period // SECOND}
-            self.trace.wait(Wait.HEARTBEAT, subject_of(node), until, health.probed_at - period, **settings)
+            because = AWAITING_HEARTBEAT.on(node, grace=_flag_value(grace), period=_flag_value(period))
+            self.trace.wait(
+                Wait.HEARTBEAT, subject_of(node), until, health.probed_at - period, because, seconds=grace // SECOND
+            )
 
     def _is_tainted(self, node: Node) -> bool:
         """Return whether an unreachable node already has its NoExecute taint and is not queued for another."""
@@ -241,7 +364,11 @@ class NodeLifecycleController(Controller):
         if changed == (node.status.conditions or () if node.status is not None else ()):
             return node
         silent = (self.clock.now - health.probed_at) // 1_000_000
-        self.say(f"no heartbeat from {node.metadata.name} for {silent} s: its state is unknown")
+        if healthlib.ready_of(node) is None:
+            because = NEVER_REPORTED.on(node, grace=_flag_value(self.options.node_startup_grace_period))
+        else:
+            because = SILENT.on(node, grace=_flag_value(self.options.node_monitor_grace_period))
+        self.say(f"no heartbeat from {node.metadata.name} for {silent} s: its state is unknown", because)
         status = (node.status or NodeStatus()).replace(conditions=changed)
         causes, self.trace.causes = self.trace.causes, self._last_heartbeat_cause(node)
         try:
@@ -272,7 +399,8 @@ class NodeLifecycleController(Controller):
             if not podlib.is_ready(pod):
                 continue
             metadata = pod.metadata
-            self.say(f"{pod.spec.nodeName} is not reporting: marking {metadata.name} as not ready")
+            because = _by_condition(POD_ON_UNREADY_NODE, self.nodes.held("", pod.spec.nodeName), "Ready")
+            self.say(f"{pod.spec.nodeName} is not reporting: marking {metadata.name} as not ready", because)
             stamp = self.clock.rfc3339()
             conditions = tuple(
                 c.replace(status="False", lastTransitionTime=stamp) if c.type == "Ready" else c
@@ -290,7 +418,7 @@ class NodeLifecycleController(Controller):
 
     def _taint_no_execute(self, node: Node, status: str) -> None:
         if status == "True":
-            self._mark_reachable(node)
+            self._mark_reachable(node, READY_AGAIN)
             return
         wanted, other = taints.NOT_READY, taints.UNREACHABLE
         if status == "Unknown":
@@ -305,13 +433,18 @@ class NodeLifecycleController(Controller):
             self._plan_tainting()
 
     def _swap_no_execute(self, node: Node, wanted: str, other: str) -> None:
-        self.say(f"{node.metadata.name} is not ready: adding the taint {wanted}:NoExecute")
+        because = _by_condition(EVICTING, node, "Ready", taint=wanted)
+        self.say(f"{node.metadata.name} is not ready: adding the taint {wanted}:NoExecute", because)
         taints.swap(self.client, node, "NoExecute", [wanted], [other], self.clock.rfc3339())
 
-    def _mark_reachable(self, node: Node) -> None:
+    def _mark_reachable(self, node: Node, rule: Rule) -> None:
+        self.release(node)
         present = [key for key in (taints.UNREACHABLE, taints.NOT_READY) if taints.has(node, key, "NoExecute")]
         if present:
-            self.say(f"{node.metadata.name} is ready again: removing its NoExecute taints")
+            self.say(
+                f"{node.metadata.name} is ready again: removing its NoExecute taints",
+                _by_condition(rule, node, "Ready"),
+            )
             taints.swap(self.client, node, "NoExecute", [], present, self.clock.rfc3339())
         queue = self.queues.get(zones.zone_of(node))
         if queue is not None:
@@ -340,6 +473,7 @@ class NodeLifecycleController(Controller):
 
     def _taint_first(self, queue: ZoneQueue) -> None:
         name = queue.waiting.pop(0)
+        self.trace.release(("Node", "", name))
         node = self.nodes.get("", name)
         ready = healthlib.ready_of(node) if node is not None else None
         if ready is None or ready.status == "True":
@@ -354,6 +488,29 @@ class NodeLifecycleController(Controller):
                 self._swap_no_execute(node, wanted, other)
         except ApiError:
             queue.waiting.append(name)
+
+    def _report_queues(self) -> None:
+        """Record why nodes wait for their NoExecute taint, unless the next round of tainting serves them."""
+        for zone, queue in self.queues.items():
+            if not queue.waiting:
+                continue
+            delay = queue.next_token()
+            for position, name in enumerate(queue.waiting):
+                node = self.nodes.held("", name)
+                if node is not None and (position or delay is None or delay > TAINTING_PERIOD):
+                    because = self._why_queued(node, zone)
+                    self.hold(node, because, str(because.values))
+
+    def _why_queued(self, node: Node, zone: str) -> Decision:
+        options, size = self.options, self.census.sizes.get(zone, 0)
+        if self.states and all(state == FULL for state in self.states.values()):
+            return ALL_ZONES_DOWN.on(node)
+        if self.states.get(zone) != PARTIAL:
+            return RATE_LIMITED.on(node, rate=options.node_eviction_rate)
+        limits = {"threshold": options.unhealthy_zone_threshold, "large": options.large_cluster_size_threshold}
+        if self.queues[zone].rate or size > options.large_cluster_size_threshold:
+            return LARGE_ZONE_UNHEALTHY.on(node, rate=options.secondary_node_eviction_rate, **limits)
+        return SMALL_ZONE_UNHEALTHY.on(node, down=size - self.census.ready[zone], size=size, **limits)
 
     def resume(self) -> None:
         """Resume after a pause, including the nodes that are waiting for a taint."""
@@ -384,7 +541,7 @@ class NodeLifecycleController(Controller):
         """Stop all evictions, because if no node is ready, the fault is more likely in the control plane."""
         for node in self.nodes.items():
             try:
-                self._mark_reachable(node)
+                self._mark_reachable(node, STOPPING_EVICTIONS)
             except ApiError:
                 continue
         for zone in self.states:
@@ -397,3 +554,25 @@ class NodeLifecycleController(Controller):
         for zone, state in new.items():
             self.queues[zone].set_rate(zones.rate_for(state, self.census.sizes[zone], self.options))
             self.states[zone] = state
+
+
+def _flag_value(microseconds: int) -> str:
+    return f"{microseconds / SECOND:g}s"
+
+
+def _by_condition(rule: Rule, node: Node | None, condition: str, **values: Any) -> Decision | None:
+    """Return a decision that one of a node's conditions made, or None if the node lacks that condition."""
+    for index, one in enumerate((node.status.conditions or ()) if node and node.status else ()):
+        if one.type == condition:
+            return rule.on(node, index=index, condition=condition, **values)
+    return None
+
+
+def _why_tainted(node: Node, keys: list[str], by_cordon: Rule, by_condition: Rule) -> Decision | None:
+    """Return why a NoSchedule taint is added or removed. Several taints have several causes, which the note gives."""
+    if len(keys) != 1:
+        return None
+    for (condition, _status), key in taints.BY_CONDITION.items():
+        if key == keys[0]:
+            return _by_condition(by_condition, node, condition)
+    return by_cordon.on(node)
