@@ -7,15 +7,30 @@ from __future__ import annotations
 
 from typing import Any
 
-from k8slab.engine.controllers.controller import Controller
+from k8slab.base.sim.decisions import N_, Field, Rule
+from k8slab.engine.controllers.holds import HoldingController
 from k8slab.errors import ApiError
 from k8slab.kube.api.core_v1 import PersistentVolumeClaim, Pod, Volume
 from k8slab.kube.api.meta_v1 import ObjectMeta
 from k8slab.kube.api.ownership import controller_reference
 from k8slab.kube.client import Request, Result
 
+NEEDED = Rule(
+    "ephemeral-volume/needed",
+    N_("{object} has the ephemeral volume {volume}, which gets a claim of its own"),
+    {"volume": Field("spec.volumes[{index}].name")},
+    writes="PersistentVolumeClaim",
+)
+NAME_TAKEN = Rule(
+    "ephemeral-volume/name-taken",
+    N_("{claim} already has the name that the volume {volume} needs, and does not belong to the Pod"),
+    {"volume": Field("spec.volumes[{index}].name")},
+    sentence=N_("{actor} creates no claim for {objects}."),
+    until=N_("that claim is deleted"),
+)
 
-class EphemeralVolumeController(Controller):
+
+class EphemeralVolumeController(HoldingController):
     """Creates `<pod>-<volume>` for each ephemeral volume of a Pod."""
 
     name = "ephemeral-volume-controller"
@@ -25,7 +40,7 @@ class EphemeralVolumeController(Controller):
     def setup(self) -> None:
         """Watch Pods and claim deletions."""
         self.pods = self.informer("pods")
-        self.pods.add_handler(self._pod_added)
+        self.pods.add_handler(self._pod_added, on_delete=self.release)
         self.claims = self.informer("persistentvolumeclaims")
         self.claims.add_handler(on_delete=self._claim_deleted)
 
@@ -43,20 +58,22 @@ class EphemeralVolumeController(Controller):
         pod = self.pods.get(request.namespace, request.name)
         if pod is None or pod.metadata.deletionTimestamp is not None:
             return None
-        for volume in pod.spec.volumes or ():
+        for index, volume in enumerate(pod.spec.volumes or ()):
             if volume.ephemeral is not None:
-                self._provide(pod, volume)
+                self._provide(pod, volume, index)
+        self.release(pod)
         return None
 
-    def _provide(self, pod: Pod, volume: Volume) -> None:
+    def _provide(self, pod: Pod, volume: Volume, index: int) -> None:
         name = f"{pod.metadata.name}-{volume.name}"
         found = self.claims.get(pod.metadata.namespace, name)
         if found is None:
-            self.say(f"Pod {pod.metadata.name} has the ephemeral volume {volume.name}")
+            self.say(f"Pod {pod.metadata.name} has the ephemeral volume {volume.name}", NEEDED.on(pod, index=index))
             self._create(pod, self._claim(pod, volume, name))
         elif not any(owner.uid == pod.metadata.uid for owner in found.metadata.ownerReferences or ()):
             place = f"{pod.metadata.namespace}/{pod.metadata.name}"
             text = f"PVC {pod.metadata.namespace}/{name} was not created for pod {place} (pod is not owner)"
+            self.hold(pod, NAME_TAKEN.on(pod, index=index, claim=found, message=text), name)
             raise ApiError(500, "InternalError", text)
 
     def _claim(self, pod: Pod, volume: Volume, name: str) -> PersistentVolumeClaim:

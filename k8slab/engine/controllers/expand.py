@@ -5,7 +5,8 @@ Follows pkg/controller/volume/expand/expand_controller.go.
 
 from __future__ import annotations
 
-from k8slab.engine.controllers.controller import Controller
+from k8slab.base.sim.decisions import N_, Field, Rule
+from k8slab.engine.controllers.holds import HoldingController
 from k8slab.kube.api import quantity
 from k8slab.kube.api.core_v1 import PersistentVolume, PersistentVolumeClaim
 from k8slab.kube.client import Request, Result
@@ -14,8 +15,17 @@ WAITING = "waiting for an external controller to expand this PVC"
 PRE_RESIZE = "volume.alpha.kubernetes.io/pre-resize-capacity"
 """Volume annotation with the claim's size before expansion, kept until the node has resized the file system."""
 
+NO_RESIZER = Rule(
+    "volume-expander/no-resizer",
+    N_("the claim requests {size}, but {volume} has no CSI driver that could expand it"),
+    {"size": Field("spec.resources.requests.storage"), "driver": Field("spec.csi.driver", of="volume")},
+    sentence=N_("{actor} leaves {objects} at its old capacity."),
+    until=N_("you replace the claim, or expand the volume by hand"),
+    is_stuck=True,
+)
 
-class ExpandController(Controller):
+
+class ExpandController(HoldingController):
     """Controller that records on each growing claim that it waits for an external resizer."""
 
     name = "persistentvolume-expander-controller"
@@ -25,12 +35,14 @@ class ExpandController(Controller):
     def setup(self) -> None:
         """Watch claims."""
         self.claims = self.informer("persistentvolumeclaims")
-        self.claims.add_handler(on_update=self._claim_updated)
+        self.claims.add_handler(on_update=self._claim_updated, on_delete=self.release)
         self.volumes = self.informer("persistentvolumes")
 
     def _claim_updated(self, old: PersistentVolumeClaim, new: PersistentVolumeClaim) -> None:
         if old.spec is not new.spec and quantity.compare(wanted_size(new), wanted_size(old)) > 0:
             self.enqueue(new)
+        elif self.is_holding(new) and quantity.compare(wanted_size(new), given_size(new)) <= 0:
+            self.release(new)
 
     def reconcile(self, request: Request) -> Result | None:
         """Record the ExternalExpanding Event on a claim that requests more than it has."""
@@ -40,6 +52,8 @@ class ExpandController(Controller):
             return None
         if quantity.compare(wanted_size(claim), given_size(claim)) > 0:
             kind = "Normal" if volume.spec.csi is not None else "Warning"
+            if volume.spec.csi is None:
+                self.hold(claim, NO_RESIZER.on(claim, volume=volume, message=WAITING), wanted_size(claim))
             self.recorder.event(claim, kind, "ExternalExpanding", WAITING)
         return None
 

@@ -12,10 +12,11 @@ from collections.abc import Sequence
 from typing import Any
 
 from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.decisions import N_, Decision, Field, Rule
 from k8slab.engine.controllers.attachdetach import nodes as nodelib
 from k8slab.engine.controllers.attachdetach.reports import AttachedReports
 from k8slab.engine.controllers.attachdetach.volume_usage import allows_many_nodes, multi_attach_text, still_uses
-from k8slab.engine.controllers.controller import Controller
+from k8slab.engine.controllers.holds import HoldingController
 from k8slab.errors import ApiError
 from k8slab.kube.api.core_v1 import Node, PersistentVolume, PersistentVolumeClaim, Pod
 from k8slab.kube.api.meta_v1 import ObjectMeta
@@ -30,8 +31,63 @@ ATTACH_TIMEOUT = 120 * SECOND
 Place = tuple[str, str]
 """A volume name and a node name."""
 
+NEEDED = Rule(
+    "attach-detach/needed",
+    N_("{object} is assigned to {node}, and uses {volume}"),
+    {"node": Field("spec.nodeName")},
+    writes="VolumeAttachment",
+)
+ATTACHED_ELSEWHERE = Rule(
+    "attach-detach/attached-elsewhere",
+    N_("the access mode {modes} allows only one node, and the volume is still attached to {other}"),
+    {"modes": Field("spec.accessModes")},
+    sentence=N_("{actor} does not attach {objects} to {node} for {pod}."),
+    until=N_("the volume is detached from there"),
+)
+NOT_ATTACHED = Rule(
+    "attach-detach/not-attached",
+    N_("the attacher of the driver {driver} has not reported success"),
+    {
+        "volume": Field("spec.source.persistentVolumeName"),
+        "node": Field("spec.nodeName"),
+        "driver": Field("spec.attacher"),
+    },
+    sentence=N_("{actor} cannot get the volume {volume} attached to {node}."),
+    until=N_("that driver attaches the volume"),
+)
+UNNEEDED = Rule(
+    "attach-detach/unneeded",
+    N_("no Pod on {node} needs the volume {volume} any more, and it is not mounted there"),
+    {"volume": Field("spec.source.persistentVolumeName"), "node": Field("spec.nodeName")},
+    writes="VolumeAttachment",
+)
+STILL_MOUNTED = Rule(
+    "attach-detach/still-mounted",
+    N_("the node is not ready, and has not reported that it has unmounted the volume"),
+    {"volume": Field("spec.source.persistentVolumeName"), "node": Field("spec.nodeName")},
+    sentence=N_("{actor} does not detach the volume {volume} from {node} yet."),
+    until=N_(
+        "the node reports that, it gets the taint node.kubernetes.io/out-of-service, or {delay:duration} have passed"
+    ),
+)
+OUT_OF_SERVICE = Rule(
+    "attach-detach/out-of-service",
+    N_("{node} has the taint node.kubernetes.io/out-of-service, so the volume {volume} is detached without an unmount"),
+    {"volume": Field("spec.source.persistentVolumeName"), "node": Field("spec.nodeName")},
+    writes="VolumeAttachment",
+)
+UNMOUNT_OVERDUE = Rule(
+    "attach-detach/unmount-overdue",
+    N_(
+        "{node} is not ready and has not unmounted the volume {volume} within {delay:duration}, so it is detached by "
+        "force"
+    ),
+    {"volume": Field("spec.source.persistentVolumeName"), "node": Field("spec.nodeName")},
+    writes="VolumeAttachment",
+)
 
-class AttachDetachController(Controller):
+
+class AttachDetachController(HoldingController):
     """Controller that reconciles the nodes that need each volume with the nodes that it is attached to."""
 
     name = "persistentvolume-attach-detach-controller"
@@ -46,14 +102,14 @@ class AttachDetachController(Controller):
         self.claims = self.informer("persistentvolumeclaims")
         self.claims.add_handler(self._claim_changed, self._claim_updated)
         self.volumes = self.informer("persistentvolumes")
-        self.volumes.add_handler(self.enqueue, self.enqueue_new)
+        self.volumes.add_handler(self.enqueue, self.enqueue_new, self.release)
         self.drivers = self.informer("csidrivers")
         self.nodes = self.informer("nodes")
         self.nodes.add_handler(self._node_changed, self._node_updated, self._node_gone)
         self.attachments = self.informer("volumeattachments")
         self.attachments.add_index("volume", volume_of)
         self.attachments.add_index("node", node_of)
-        self.attachments.add_handler(self._attachment_changed, self._attachment_updated, self._attachment_changed)
+        self.attachments.add_handler(self._attachment_changed, self._attachment_updated, self._attachment_gone)
         self.reports = AttachedReports(self.client, self.nodes)
         self.pending: dict[Place, int] = {}
         self.unwanted: dict[Place, int] = {}
@@ -108,6 +164,10 @@ class AttachDetachController(Controller):
     def _attachment_updated(self, old: VolumeAttachment, new: VolumeAttachment) -> None:
         self._attachment_changed(new)
 
+    def _attachment_gone(self, attachment: VolumeAttachment) -> None:
+        self.release(attachment)
+        self._attachment_changed(attachment)
+
     # --- one volume
 
     def reconcile(self, request: Request) -> Result | None:
@@ -119,13 +179,16 @@ class AttachDetachController(Controller):
         wanted = self._wanted(volume)
         self._forget_unwanted(request.name, wanted)
         waits = [self._detach(volume, one) for one in there if one.spec.nodeName not in wanted]
+        refusal = None
         for node, pods in wanted.items():
             own = next((one for one in there if one.spec.nodeName == node), None)
             self.unwanted.pop((request.name, node), None)
             if own is None:
-                self._attach(volume, node, pods, [one for one in there if one.spec.nodeName != node], wanted)
+                others = [one for one in there if one.spec.nodeName != node]
+                refusal = self._attach(volume, node, pods, others, wanted) or refusal
             else:
                 waits.append(self._progress(volume, own, pods))
+        self.hold(volume, refusal, refusal.values["pod"].metadata.uid if refusal else "")
         waits = [wait for wait in waits if wait]
         return Result(requeue_after=min(waits)) if waits else None
 
@@ -162,14 +225,15 @@ class AttachDetachController(Controller):
         pods: Sequence[Pod],
         others: Sequence[VolumeAttachment],
         wanted: dict[str, list[Pod]],
-    ) -> None:
+    ) -> Decision | None:
+        """Attach a volume to a node, or return the decision not to."""
         name = volume.metadata.name
         if others and not allows_many_nodes(volume):
-            self._refuse(
-                volume, (name, node), pods, [pod for place in wanted if place != node for pod in wanted[place]]
-            )
-            return
-        self.say(f"{pods[0].metadata.name} needs {name} on {node}")
+            users = [pod for place in wanted if place != node for pod in wanted[place]]
+            self._refuse(volume, (name, node), pods, users)
+            text = multi_attach_text(name, pods[0], users)
+            return ATTACHED_ELSEWHERE.on(volume, node=node, pod=pods[0], other=others[0].spec.nodeName, message=text)
+        self.say(f"{pods[0].metadata.name} needs {name} on {node}", NEEDED.on(pods[0], volume=volume))
         self.pending[(name, node)] = self.clock.now
         spec = VolumeAttachmentSpec(
             attacher=volume.spec.csi.driver, nodeName=node, source=VolumeAttachmentSource(persistentVolumeName=name)
@@ -180,6 +244,7 @@ class AttachDetachController(Controller):
         except ApiError as error:
             if error.reason != "AlreadyExists":
                 raise
+        return None
 
     def _refuse(self, volume: PersistentVolume, place: Place, pods: Sequence[Pod], users: Sequence[Pod]) -> None:
         """Record a Multi-Attach warning, once, because the volume is attached to another node."""
@@ -196,17 +261,20 @@ class AttachDetachController(Controller):
             return 0  # needed again while being deleted, so it is re-created once it is gone
         status = attachment.status
         if status is not None and status.attached:
+            self.release(attachment)
             self._attached(volume, place, pods)
             return 0
         error = status.attachError.message if status is not None and status.attachError is not None else ""
         since = self.pending.setdefault(place, self.clock.now)
         if error and self.told.get(place) != error:
+            self.hold(attachment, NOT_ATTACHED.on(attachment, message=error))
             self._failed(place, error, pods)
         left = since + ATTACH_TIMEOUT - self.clock.now
         if left > 0:
             return left
         csi = volume.spec.csi
         text = f"timed out waiting for external-attacher of {csi.driver} CSI driver to attach volume {csi.volumeHandle}"
+        self.hold(attachment, NOT_ATTACHED.on(attachment, message=text))
         self._failed(place, text, pods)
         self.pending[place] = self.clock.now
         return ATTACH_TIMEOUT
@@ -236,9 +304,12 @@ class AttachDetachController(Controller):
         if attachment.metadata.deletionTimestamp is not None:
             return 0
         left = self.unwanted.setdefault(place, self.clock.now) + MAX_WAIT_FOR_UNMOUNT - self.clock.now
-        if self._mounted(volume, node) and not self._may_force_detach(node, left <= 0):
+        rule = self._detach_rule(volume, node, left <= 0)
+        because = rule.on(attachment, delay=MAX_WAIT_FOR_UNMOUNT) if rule else None
+        self.hold(attachment, because if rule is STILL_MOUNTED else None)
+        if rule is None or rule is STILL_MOUNTED:
             return max(left, 0)
-        self.say(f"no Pod on {node} needs {volume.metadata.name} anymore")
+        self.say(f"no Pod on {node} needs {volume.metadata.name} anymore", because)
         self.reports.remove(node, unique_name(volume))
         self.unwanted.pop(place, None)
         try:
@@ -253,12 +324,16 @@ class AttachDetachController(Controller):
         known = nodelib.in_use(node) if node is not None else self.lost_in_use.get(name, ())
         return unique_name(volume) in known
 
-    def _may_force_detach(self, name: str, waited: bool) -> bool:
-        """Return whether a volume may be force-detached from a node that still has it mounted."""
+    def _detach_rule(self, volume: PersistentVolume, name: str, waited: bool) -> Rule | None:
+        """Return the rule for a volume that a node no longer needs, or None while a healthy node unmounts it."""
+        if not self._mounted(volume, name):
+            return UNNEEDED
         node = self.nodes.get("", name)
         if node is not None and nodelib.is_out_of_service(node):
-            return True
-        return waited and (node is None or not nodelib.is_ready(node))
+            return OUT_OF_SERVICE
+        if node is not None and nodelib.is_ready(node):
+            return None
+        return UNMOUNT_OVERDUE if waited else STILL_MOUNTED
 
 
 def claims_of(pod: Pod) -> tuple[tuple[str, str], ...]:

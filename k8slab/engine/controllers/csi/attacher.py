@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.decisions import N_, Field, Rule
 from k8slab.engine.controllers.controller import Controller
 from k8slab.engine.controllers.csi.drivers import DRIVERS, Driver
 from k8slab.errors import ApiError
@@ -15,6 +16,29 @@ from k8slab.kube.client import Request, Result
 NODE_ID = "csi.alpha.kubernetes.io/node-id"
 VOLUME = "volume"
 """The pseudo-namespace that marks a queue key as a volume; attachments have no namespace."""
+
+ATTACHED = Rule(
+    "attacher/attached",
+    N_("a VolumeAttachment asks for it, and the driver {driver} has done its work"),
+    {
+        "volume": Field("spec.source.persistentVolumeName"),
+        "node": Field("spec.nodeName"),
+        "driver": Field("spec.attacher"),
+    },
+    writes="VolumeAttachment",
+    sentence=N_("{actor} attaches the volume {volume} to {node}."),
+)
+DETACHED = Rule(
+    "attacher/detached",
+    N_("the driver has detached the volume {volume} from {node}"),
+    {"volume": Field("spec.source.persistentVolumeName"), "node": Field("spec.nodeName")},
+    writes="VolumeAttachment",
+)
+UNATTACHED = Rule(
+    "attacher/unattached",
+    N_("the volume is attached to no node, so the finalizer {finalizer} is removed"),
+    writes="PersistentVolume",
+)
 
 
 class VolumeAttacher(Controller):
@@ -70,7 +94,10 @@ class VolumeAttacher(Controller):
         if left:
             return Result(requeue_after=left)
         current = self.client.get("volumeattachments", attachment.metadata.name)
-        self.say(f"{attachment.spec.source.persistentVolumeName} is now attached to {attachment.spec.nodeName}")
+        self.say(
+            f"{attachment.spec.source.persistentVolumeName} is now attached to {attachment.spec.nodeName}",
+            ATTACHED.on(attachment),
+        )
         self.client.update_status(current.replace(status=VolumeAttachmentStatus(attached=True)))
         return None
 
@@ -94,7 +121,10 @@ class VolumeAttacher(Controller):
         left = self._left(attachment, True, driver.attach_time)
         if left:
             return Result(requeue_after=left)
-        self.say(f"{attachment.spec.source.persistentVolumeName} is detached from {attachment.spec.nodeName}")
+        self.say(
+            f"{attachment.spec.source.persistentVolumeName} is detached from {attachment.spec.nodeName}",
+            DETACHED.on(attachment),
+        )
         rest = [one for one in finalizers if one != driver.attacher_finalizer] or None
         self.client.patch("volumeattachments", attachment.metadata.name, {"metadata": {"finalizers": rest}})
         return None
@@ -110,6 +140,7 @@ class VolumeAttacher(Controller):
         if driver is None or attached or driver.attacher_finalizer not in finalizers:
             return
         rest = [one for one in finalizers if one != driver.attacher_finalizer] or None
+        self.trace.decision = UNATTACHED.on(volume, finalizer=driver.attacher_finalizer)
         try:
             self.client.patch("persistentvolumes", name, {"metadata": {"finalizers": rest}})
         except ApiError as error:

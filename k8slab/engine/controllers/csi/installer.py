@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from k8slab.base.sim.decisions import N_, Rule
 from k8slab.engine.controllers.controller import Controller
 from k8slab.engine.controllers.csi.drivers import DISK, DRIVERS, Driver
 from k8slab.engine.controllers.csi.topology import ZONE
@@ -17,6 +18,12 @@ from k8slab.kube.client import Request, Result
 
 DRIVER = "driver"
 """The pseudo-namespace that marks a queue key as a driver; nodes have no namespace."""
+
+NEEDED = Rule(
+    "csi-driver/needed",
+    N_("a StorageClass or a volume names this driver, and the lab installs its drivers on first use"),
+    writes="CSIDriver",
+)
 
 
 class DriverInstaller(Controller):
@@ -70,7 +77,7 @@ class DriverInstaller(Controller):
         spec = CSIDriverSpec(
             attachRequired=bool(driver.attach_time), podInfoOnMount=False, volumeLifecycleModes=("Persistent",)
         )
-        self.say(f"{driver.name} is needed: installing it")
+        self.say(f"{driver.name} is needed: installing it", NEEDED.on(None))
         try:
             self.client.create(CSIDriver(metadata=ObjectMeta(name=driver.name), spec=spec))
         except ApiError as error:

@@ -10,9 +10,10 @@ from typing import Any
 
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.clock import SECOND
-from k8slab.engine.controllers.controller import Controller
+from k8slab.base.sim.decisions import N_, Field, Rule
 from k8slab.engine.controllers.csi.drivers import DRIVERS, Driver, brought
 from k8slab.engine.controllers.csi.topology import reachable_from
+from k8slab.engine.controllers.holds import HoldingController
 from k8slab.engine.controllers.persistentvolume.binder import PROVISIONER, SELECTED_NODE
 from k8slab.errors import ApiError
 from k8slab.kube.api.core_v1 import Node, PersistentVolume, PersistentVolumeClaim, PersistentVolumeSpec, Pod
@@ -27,8 +28,54 @@ with lazy_imports(globals()):
 FINALIZER = "external-provisioner.volume.kubernetes.io/finalizer"
 DELETION_SECRET = "volume.kubernetes.io/provisioner-deletion-secret"
 
+NEEDED = Rule(
+    "provisioner/needed",
+    N_("{object} requests {size} of {storage_class}, whose provisioner is {provisioner}"),
+    {"size": Field("spec.resources.requests.storage"), "provisioner": Field("provisioner", of="storage_class")},
+    writes="PersistentVolume",
+)
+NOT_RUNNING = Rule(
+    "provisioner/not-running",
+    N_("the lab has no driver {driver}, and its last check found no running Pod with that provisioner"),
+    {"provisioner": Field("provisioner", of="storage_class")},
+    sentence=N_("No provisioner creates a volume for {objects}."),
+    until=N_("that provisioner runs, or a matching PersistentVolume exists"),
+    is_stuck=True,
+)
+UNSUPPORTED = Rule(
+    "provisioner/unsupported",
+    N_("the driver {driver} does not support this claim: {problem}"),
+    {
+        "modes": Field("spec.accessModes"),
+        "selector": Field("spec.selector"),
+        "binding": Field("volumeBindingMode", of="storage_class"),
+    },
+    sentence=N_("{actor} cannot create a volume for {objects}."),
+    until=N_("you replace the claim or its StorageClass"),
+    is_stuck=True,
+)
+NODE_GONE = Rule(
+    "provisioner/node-gone",
+    N_("the scheduler chose the Node {node} for the volume, and that Node no longer exists"),
+    writes="PersistentVolumeClaim",
+    sentence=N_("{actor} hands {objects} back to the scheduler."),
+)
+RECLAIMED = Rule(
+    "provisioner/reclaimed",
+    N_("the volume is released, and its reclaim policy is {policy}"),
+    {"policy": Field("spec.persistentVolumeReclaimPolicy")},
+    writes="PersistentVolume",
+)
+STILL_ATTACHED = Rule(
+    "provisioner/still-attached",
+    N_("at the last check, the volume was still attached to {node}"),
+    {"policy": Field("spec.persistentVolumeReclaimPolicy")},
+    sentence=N_("{actor} does not delete {objects} yet."),
+    until=N_("a later check finds it detached"),
+)
 
-class VolumeProvisioner(Controller):
+
+class VolumeProvisioner(HoldingController):
     """The provisioning controller for all storage drivers in a lab."""
 
     name = "csi-provisioner"
@@ -38,9 +85,9 @@ class VolumeProvisioner(Controller):
     def setup(self) -> None:
         """Watch claims, volumes and classes."""
         self.claims = self.informer("persistentvolumeclaims")
-        self.claims.add_handler(self.enqueue, self.enqueue_new)
+        self.claims.add_handler(self.enqueue, self.enqueue_new, self.release)
         self.volumes = self.informer("persistentvolumes")
-        self.volumes.add_handler(self.enqueue, self.enqueue_new)
+        self.volumes.add_handler(self.enqueue, self.enqueue_new, self.release)
         self.classes = self.informer("storageclasses")
         self.attachments = self.informer("volumeattachments")
         self.begun: dict[str, int] = {}
@@ -66,11 +113,15 @@ class VolumeProvisioner(Controller):
         name = notes.get(PROVISIONER, "")
         if not name or claim.spec.volumeName or claim.metadata.deletionTimestamp is not None:
             self.begun.pop(claim.metadata.uid, None)
+            self.release(claim)
             return None
         driver = self._driver(name)
-        if driver is None:
-            return Result(requeue=True)
         chosen = self.classes.get("", matching.class_of(claim))
+        if driver is None:
+            self.hold(claim, NOT_RUNNING.on(claim, driver=name, storage_class=chosen))
+            return Result(requeue=True)
+        if chosen is None or not driver.refusal(claim, notes.get(SELECTED_NODE, "")):
+            self.release(claim)
         if chosen is None or self.volumes.get("", _volume_name(claim)) is not None:
             return None
         if chosen.volumeBindingMode == "WaitForFirstConsumer" and SELECTED_NODE not in notes:
@@ -111,9 +162,13 @@ class VolumeProvisioner(Controller):
         why = driver.refusal(claim, node_name)
         if why:
             text = f'failed to provision volume with StorageClass "{chosen.metadata.name}": {why}'
+            self.hold(claim, UNSUPPORTED.on(claim, driver=driver.name, storage_class=chosen, problem=why, message=text))
             self._recorder(driver).event(claim, "Warning", "ProvisioningFailed", text)
             return Result(requeue=True)
-        self.say(f"{claim.metadata.namespace}/{claim.metadata.name} needs a volume of class {chosen.metadata.name}")
+        self.say(
+            f"{claim.metadata.namespace}/{claim.metadata.name} needs a volume of class {chosen.metadata.name}",
+            NEEDED.on(claim, storage_class=chosen),
+        )
         self._create(self._volume(driver, chosen, claim, node))
         text = f"Successfully provisioned volume {_volume_name(claim)}"
         self._recorder(driver).event(claim, "Normal", "ProvisioningSucceeded", text)
@@ -137,7 +192,9 @@ class VolumeProvisioner(Controller):
 
     def _choose_again(self, claim: PersistentVolumeClaim, node_name: str) -> None:
         """Remove the selected-node annotation of a deleted node, so that the scheduler picks another node."""
-        self.say(f"node {node_name} is gone: the scheduler must choose another one")
+        self.say(
+            f"node {node_name} is gone: the scheduler must choose another one", NODE_GONE.on(claim, node=node_name)
+        )
         patch: dict[str, Any] = {"metadata": {"annotations": {SELECTED_NODE: None}}}
         self.client.patch("persistentvolumeclaims", claim.metadata.name, patch, claim.metadata.namespace)
 
@@ -172,6 +229,7 @@ class VolumeProvisioner(Controller):
     def _sync_volume(self, volume: PersistentVolume) -> Result | None:
         name = (volume.metadata.annotations or {}).get(PROVISIONED_BY, "")
         if not name or volume.status.phase != "Released" or volume.spec.persistentVolumeReclaimPolicy != "Delete":
+            self.release(volume)
             return None
         driver = self._driver(name)
         if driver is None:
@@ -180,9 +238,11 @@ class VolumeProvisioner(Controller):
         node = self._attached_to(name)
         if node and FINALIZER in (volume.metadata.finalizers or ()):
             text = f"persistentvolume {name} is still attached to node {node}"
+            self.hold(volume, STILL_ATTACHED.on(volume, node=node, message=text))
             self._recorder(driver).event(volume, "Warning", "VolumeFailedDelete", text)
             return Result(requeue=True)
-        self.say(f"{name} is released and its policy is Delete")
+        self.release(volume)
+        self.say(f"{name} is released and its policy is Delete", RECLAIMED.on(volume))
         if volume.metadata.deletionTimestamp is None:
             self.client.delete("persistentvolumes", name)
         elif FINALIZER in (volume.metadata.finalizers or ()):

@@ -8,9 +8,10 @@ from __future__ import annotations
 from typing import Any
 
 from k8slab.base.sim.clock import SECOND
-from k8slab.engine.controllers.controller import Controller
+from k8slab.base.sim.decisions import N_, Decision, Field, Rule
 from k8slab.engine.controllers.csi.drivers import DISK, DRIVERS, Driver
 from k8slab.engine.controllers.expand import PRE_RESIZE, belong_together, given_size, wanted_size
+from k8slab.engine.controllers.holds import HoldingController
 from k8slab.kube.api import quantity
 from k8slab.kube.api.core_v1 import PersistentVolume, PersistentVolumeClaim
 from k8slab.kube.client import Recorder, Request, Result
@@ -22,8 +23,38 @@ TAKES = 2 * SECOND
 """The time that a driver takes to expand or modify a volume."""
 ON_NODE = "Waiting for user to (re-)start a pod to finish file system resize of volume on node."
 
+EXPANDED = Rule(
+    "resizer/expanded",
+    N_("{object} requests {size}, and has only {capacity}"),
+    {"size": Field("spec.resources.requests.storage"), "capacity": Field("status.capacity.storage")},
+    writes="PersistentVolume",
+    sentence=N_("{actor} expands {objects} to {new}."),
+)
+FILE_SYSTEM_PENDING = Rule(
+    "resizer/file-system-pending",
+    N_("the disk has grown, but only a kubelet can expand the file system on it"),
+    {"stage": Field("status.allocatedResourceStatuses.storage")},
+    sentence=N_("{actor} leaves {objects} at its old capacity."),
+    until=N_("a kubelet has done so for a Pod that mounts the volume"),
+)
+MODIFIED = Rule(
+    "resizer/modified",
+    N_("{object} names that class (spec.volumeAttributesClassName)"),
+    {"class": Field("spec.volumeAttributesClassName")},
+    writes="PersistentVolume",
+    sentence=N_("{actor} gives {objects} the attributes of the VolumeAttributesClass {class}."),
+)
+CLASS_MISSING = Rule(
+    "resizer/class-missing",
+    N_("the VolumeAttributesClass {class} does not exist"),
+    {"class": Field("spec.volumeAttributesClassName")},
+    sentence=N_("{actor} does not modify the volume of {objects}."),
+    until=N_("that class exists"),
+    is_stuck=True,
+)
 
-class VolumeResizer(Controller):
+
+class VolumeResizer(HoldingController):
     """The resize controller for all storage drivers in a lab."""
 
     name = "csi-resizer"
@@ -35,7 +66,7 @@ class VolumeResizer(Controller):
         self.begun: dict[tuple[str, str], int] = {}
         self.recorders: dict[str, Recorder] = {}
         self.claims = self.informer("persistentvolumeclaims")
-        self.claims.add_handler(self.enqueue, self.enqueue_new)
+        self.claims.add_handler(self.enqueue, self.enqueue_new, self.release)
         self.volumes = self.informer("persistentvolumes")
         self.classes = self.informer("volumeattributesclasses")
         self.classes.add_handler(self._class_added)
@@ -59,12 +90,22 @@ class VolumeResizer(Controller):
         driver = DRIVERS.get(volume.spec.csi.driver)
         if driver is None or claim.status.phase != "Bound":
             return None
+        self.hold(claim, self._why_waiting(claim), claim.spec.volumeAttributesClassName or "")
         if quantity.compare(wanted_size(claim), given_size(claim)) > 0:
             return self._expand(driver, claim, volume)
         if PRE_RESIZE in (volume.metadata.annotations or {}):
             self._clear_pre_resize(claim, volume)
         if (claim.spec.volumeAttributesClassName or "") != (claim.status.currentVolumeAttributesClassName or ""):
             return self._modify(driver, claim, volume)
+        return None
+
+    def _why_waiting(self, claim: PersistentVolumeClaim) -> Decision | None:
+        """Return why the resizer cannot go on with a claim's change, or None if nothing keeps it from that."""
+        if (claim.status.allocatedResourceStatuses or {}).get("storage") == NODE_PENDING:
+            return FILE_SYSTEM_PENDING.on(claim, message=ON_NODE)
+        target = claim.spec.volumeAttributesClassName
+        if target and target != claim.status.currentVolumeAttributesClassName and self.classes.get("", target) is None:
+            return CLASS_MISSING.on(claim)
         return None
 
     # --- size
@@ -97,7 +138,7 @@ class VolumeResizer(Controller):
 
     def _grow(self, driver: Driver, claim: PersistentVolumeClaim, volume: PersistentVolume, size: str) -> None:
         on_node = driver.kind == DISK and claim.spec.volumeMode != "Block"
-        self.say(f"{volume.metadata.name} has been resized to {size}")
+        self.say(f"{volume.metadata.name} has been resized to {size}", EXPANDED.on(claim, new=size))
         change: dict[str, Any] = {"spec": {"capacity": {"storage": size}}}
         if on_node:
             change["metadata"] = {"annotations": {PRE_RESIZE: given_size(claim)}}
@@ -174,6 +215,7 @@ class VolumeResizer(Controller):
         if left > 0:
             return Result(requeue_after=left)
         del self.begun[key]
+        self.trace.decision = MODIFIED.on(claim)
         change = {"spec": {"volumeAttributesClassName": target}}
         self.client.patch("persistentvolumes", volume.metadata.name, change)
         done: dict[str, Any] = {"currentVolumeAttributesClassName": target, "modifyVolumeStatus": None}

@@ -8,7 +8,9 @@ from __future__ import annotations
 from typing import Any
 
 from k8slab.base.lazy import lazy_imports
-from k8slab.engine.controllers.controller import Controller
+from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.decisions import N_, Decision, Field, Flag, Rule
+from k8slab.engine.controllers.holds import MANAGER, HoldingController
 from k8slab.engine.controllers.pods import is_terminal
 from k8slab.errors import ApiError
 from k8slab.kube.api.core_v1 import PersistentVolume, PersistentVolumeClaim
@@ -37,8 +39,172 @@ MIGRATED = {
 """In-tree provisioners and the CSI drivers that replaced them. StorageClasses may still use the old names."""
 WAITING = "waiting for first consumer to be created before binding"
 
+_REQUEST: dict[str, Field | Flag] = {
+    "size": Field("spec.resources.requests.storage"),
+    "modes": Field("spec.accessModes"),
+    "class": Field("spec.storageClassName"),
+    "volume_mode": Field("spec.volumeMode"),
+    "selector": Field("spec.selector"),
+}
+BEST_FIT = Rule(
+    "volume-binder/best-fit",
+    N_("{volume} has {capacity}, and is the smallest available volume that matches the claim ({size}, {modes})"),
+    {**_REQUEST, "capacity": Field("spec.capacity.storage", of="volume")},
+    writes="PersistentVolumeClaim",
+)
+RESERVED = Rule(
+    "volume-binder/reserved",
+    N_("the volume is reserved for the claim {claim} (spec.claimRef)"),
+    {"claim": Field("spec.claimRef.name", of="volume")},
+    writes="PersistentVolumeClaim",
+)
+NAMED = Rule(
+    "volume-binder/named",
+    N_("the claim names this volume (spec.volumeName), and no other claim has it"),
+    {"volume": Field("spec.volumeName")},
+    writes="PersistentVolumeClaim",
+    sentence=N_("{actor} binds {objects} to PersistentVolume {volume}."),
+)
+DEFAULT_CLASS = Rule(
+    "volume-binder/default-class",
+    N_("the claim names no class, and this one is the default class now"),
+    {"class": Field("spec.storageClassName")},
+    writes="PersistentVolumeClaim",
+    sentence=N_("{actor} gives {objects} the {storage_class}."),
+)
+FIRST_CONSUMER = Rule(
+    "volume-binder/first-consumer",
+    N_("{storage_class} has the volumeBindingMode {mode}, so the volume depends on the node of the first Pod"),
+    {"mode": Field("volumeBindingMode", of="storage_class")},
+    sentence=N_("{actor} leaves {objects} pending."),
+    until=N_("the scheduler chooses a node for a Pod that uses the claim"),
+)
+NO_CLASS = Rule(
+    "volume-binder/no-class",
+    N_("no available volume matches the claim ({size}, {modes}), and it has no StorageClass that could create one"),
+    {**_REQUEST},
+    sentence=N_("{actor} leaves {objects} pending."),
+    until=N_("a matching PersistentVolume exists"),
+    is_stuck=True,
+)
+CLASS_MISSING = Rule(
+    "volume-binder/class-missing",
+    N_("no available volume matches the claim ({size}, {modes}), and its StorageClass {class_name} does not exist"),
+    {**_REQUEST},
+    sentence=N_("{actor} leaves {objects} pending."),
+    until=N_("that StorageClass or a matching PersistentVolume exists"),
+    is_stuck=True,
+)
+STATIC_CLASS = Rule(
+    "volume-binder/static-class",
+    N_("no available volume matches the claim ({size}, {modes}), and {storage_class} creates none ({provisioner})"),
+    {**_REQUEST, "provisioner": Field("provisioner", of="storage_class")},
+    sentence=N_("{actor} leaves {objects} pending."),
+    until=N_("a matching PersistentVolume exists"),
+    is_stuck=True,
+)
+PROVISIONING = Rule(
+    "volume-binder/provisioning",
+    N_("the claim ({size}, {modes}) has no volume yet, and {storage_class} names the provisioner {provisioner}"),
+    {**_REQUEST, "provisioner": Field("provisioner", of="storage_class")},
+    sentence=N_("{actor} leaves {objects} pending."),
+    until=N_("the provisioner has created a volume"),
+)
+VOLUME_MISSING = Rule(
+    "volume-binder/volume-missing",
+    N_("the claim names the PersistentVolume {volume} (spec.volumeName), which does not exist"),
+    {"volume": Field("spec.volumeName")},
+    sentence=N_("{actor} leaves {objects} pending."),
+    until=N_("that PersistentVolume exists"),
+    is_stuck=True,
+)
+MISMATCH = Rule(
+    "volume-binder/mismatch",
+    N_("the claim can only have {volume}, which does not match it: {problem}"),
+    {**_REQUEST, "capacity": Field("spec.capacity.storage", of="volume")},
+    sentence=N_("{actor} leaves {objects} pending."),
+    until=N_("the volume and the claim match"),
+    is_stuck=True,
+)
+VOLUME_TAKEN = Rule(
+    "volume-binder/volume-taken",
+    N_("the claim names {volume}, whose spec.claimRef refers to another or an earlier claim, {claim}"),
+    {"claim": Field("spec.claimRef.name", of="volume")},
+    sentence=N_("{actor} leaves {objects} pending."),
+    until=N_("that claimRef is removed"),
+    is_stuck=True,
+)
+NEXT_CHECK = Rule(
+    "volume-binder/next-check",
+    N_("{object} is available now, but pending claims are checked only every {period} (--pvclaimbinder-sync-period)"),
+    {"period": Flag(MANAGER, "--pvclaimbinder-sync-period")},
+    sentence=N_("{actor} leaves {objects} pending."),
+    until=N_("the next check"),
+)
+LOST = Rule(
+    "volume-binder/lost",
+    N_("the claim was bound to the PersistentVolume {volume}, which no longer exists"),
+    {"volume": Field("spec.volumeName")},
+    writes="Event",
+)
+MISBOUND = Rule(
+    "volume-binder/misbound",
+    N_("the spec.claimRef of {volume} now refers to another claim, {claim}"),
+    {"claim": Field("spec.claimRef.name", of="volume")},
+    writes="Event",
+)
+AVAILABLE = Rule(
+    "volume-binder/available",
+    N_("no claim is bound to the volume"),
+    {"claim": Field("spec.claimRef.uid")},
+    writes="PersistentVolume",
+    sentence=N_("{actor} marks {objects} as Available."),
+)
+RELEASED = Rule(
+    "volume-binder/released",
+    N_("the claim to which it was bound ({claim}) has been deleted"),
+    {"claim": Field("spec.claimRef.name")},
+    writes="PersistentVolume",
+    sentence=N_("{actor} marks {objects} as Released."),
+)
+SURPLUS = Rule(
+    "volume-binder/surplus",
+    N_("it was provisioned for {object}, which is bound to another volume, {volume}"),
+    {"volume": Field("spec.volumeName")},
+    writes="PersistentVolume",
+    sentence=N_("{actor} marks {objects} as Released."),
+)
+RETAINED = Rule(
+    "volume-binder/retained",
+    N_("the reclaim policy is {policy}, so a released volume is neither deleted nor given to another claim"),
+    {"policy": Field("spec.persistentVolumeReclaimPolicy")},
+    sentence=N_("{actor} keeps {objects} and its data."),
+    until=N_("you delete the volume or remove its spec.claimRef"),
+    is_stuck=True,
+)
+RECLAIMED = Rule(
+    "volume-binder/reclaimed",
+    N_("the volume is released, and its reclaim policy is {policy}"),
+    {"policy": Field("spec.persistentVolumeReclaimPolicy")},
+    writes="PersistentVolume",
+)
+UNDELETABLE = Rule(
+    "volume-binder/undeletable",
+    N_("the reclaim policy is {policy}, but without a provisioner Kubernetes can delete only a hostPath under /tmp"),
+    {"policy": Field("spec.persistentVolumeReclaimPolicy"), "path": Field("spec.hostPath.path")},
+    sentence=N_("{actor} cannot delete {objects}."),
+    until=N_("you delete the volume"),
+    is_stuck=True,
+)
+RECYCLING = Rule(
+    "volume-binder/recycling",
+    N_("the reclaim policy of {object} is {policy}, so a Pod erases its files and is then deleted"),
+    {"policy": Field("spec.persistentVolumeReclaimPolicy")},
+    writes="Pod",
+)
 
-class PersistentVolumeBinder(Controller):
+
+class PersistentVolumeBinder(HoldingController):
     """Binds PersistentVolumeClaims to PersistentVolumes."""
 
     name = "persistentvolume-binder-controller"
@@ -52,6 +218,7 @@ class PersistentVolumeBinder(Controller):
         self.claims = self.informer("persistentvolumeclaims")
         self.claims.add_handler(self.enqueue, self.enqueue_new, self._claim_deleted)
         self.classes = self.informer("storageclasses")
+        self.classes.add_handler(self._class_added)
         self.pods = self.informer("pods")
         self.every(
             self.options.pv_claim_binder_sync_period, self._look_at_all, self.options.pv_claim_binder_sync_period
@@ -59,12 +226,34 @@ class PersistentVolumeBinder(Controller):
 
     def _volume_updated(self, old: PersistentVolume, new: PersistentVolume) -> None:
         self.enqueue(new)
+        if new.status.phase == "Available" and (old.status.phase != "Available" or old.spec != new.spec):
+            for claim in self.claims.items():
+                if claim.status.phase == "Pending" and self._could_bind(new, claim):
+                    self._await_next_check(claim, new)
+
+    def _could_bind(self, volume: PersistentVolume, claim: PersistentVolumeClaim) -> bool:
+        if claim.spec.volumeName:
+            return claim.spec.volumeName == volume.metadata.name
+        return matching.best([volume], claim, self._is_delayed(claim)) is not None
+
+    def _class_added(self, added: Any) -> None:
+        for claim in self.claims.items():
+            is_its = matching.class_of(claim) == added.metadata.name if has_class(claim) else default_class([added])
+            if is_its and not claim.spec.volumeName:
+                self._await_next_check(claim, added)
+
+    def _await_next_check(self, claim: PersistentVolumeClaim, news: Any) -> None:
+        """Replace the hold on a claim, because a new volume or class may have outdated its reason."""
+        if self.is_holding(claim):
+            self.hold(claim, NEXT_CHECK.on(news, period=f"{self.options.pv_claim_binder_sync_period / SECOND:g}s"))
 
     def _volume_deleted(self, volume: PersistentVolume) -> None:
+        self.release(volume)
         if volume.spec.claimRef is not None:
             self.queue.add(Request(volume.spec.claimRef.namespace, volume.spec.claimRef.name))
 
     def _claim_deleted(self, claim: PersistentVolumeClaim) -> None:
+        self.release(claim)
         if claim.spec.volumeName:
             self.queue.add(Request("", claim.spec.volumeName))
 
@@ -104,7 +293,8 @@ class PersistentVolumeBinder(Controller):
             return Result(requeue=True)
         volume = matching.best(self.volumes.items(), claim, delayed)
         if volume is not None:
-            return self._bind(volume, claim)
+            rule = BEST_FIT if volume.spec.claimRef is None else RESERVED
+            return self._bind(volume, claim, rule.on(claim, volume=volume))
         if not self._gets_default_class(claim):
             self._explain(claim, delayed and SELECTED_NODE not in (claim.metadata.annotations or {}))
         return None
@@ -114,7 +304,11 @@ class PersistentVolumeBinder(Controller):
         found = None if has_class(claim) else default_class(self.classes.items())
         if found is None:
             return False
-        self.say(f"{found.metadata.name} is the default class now, and {claim.metadata.name} specifies no class")
+        self.release(claim)
+        because = DEFAULT_CLASS.on(claim, storage_class=found)
+        self.say(
+            f"{found.metadata.name} is the default class now, and {claim.metadata.name} specifies no class", because
+        )
         self.client.update(claim.replace(spec=claim.spec.replace(storageClassName=found.metadata.name)))
         return True
 
@@ -127,17 +321,22 @@ class PersistentVolumeBinder(Controller):
         name = matching.class_of(claim)
         found = self.classes.get("", name)
         if delayed:
+            self.hold(claim, FIRST_CONSUMER.on(claim, storage_class=found, message=WAITING))
             self._tell_waiting(claim)
         elif not name:
             text = "no persistent volumes available for this claim and no storage class is set"
+            self.hold(claim, NO_CLASS.on(claim, message=text))
             self.recorder.event(claim, "Normal", "FailedBinding", text)
         elif found is None:
             text = f'storageclass.storage.k8s.io "{name}" not found'
+            self.hold(claim, CLASS_MISSING.on(claim, class_name=name, message=text))
             self.recorder.event(claim, "Warning", "ProvisioningFailed", text)
         elif found.provisioner == NO_PROVISIONER:
             text = "no volume plugin matched name: kubernetes.io/no-provisioner"
+            self.hold(claim, STATIC_CLASS.on(claim, storage_class=found, message=text))
             self.recorder.event(claim, "Warning", "ProvisioningFailed", text)
         else:
+            self.hold(claim, PROVISIONING.on(claim, storage_class=found))
             self._ask_provisioner(claim, MIGRATED.get(found.provisioner, found.provisioner))
 
     def _ask_provisioner(self, claim: PersistentVolumeClaim, driver: str) -> None:
@@ -167,18 +366,21 @@ class PersistentVolumeBinder(Controller):
     def _sync_chosen_claim(self, claim: PersistentVolumeClaim) -> Result | None:
         volume = self.volumes.get("", claim.spec.volumeName)
         if volume is None:
+            self.hold(claim, VOLUME_MISSING.on(claim))
             return None
         name = volume.metadata.name
         if volume.spec.claimRef is None:
             why = matching.mismatch(volume, claim)
             if not why:
-                return self._bind(volume, claim)
+                return self._bind(volume, claim, NAMED.on(claim))
             text = f'Cannot bind to requested volume "{name}": {why}'
+            self.hold(claim, MISMATCH.on(claim, volume=volume, problem=why, message=text), why)
             self.recorder.event(claim, "Warning", "VolumeMismatch", text)
         elif matching.is_reserved_for(volume, claim):
-            return self._bind(volume, claim)
+            return self._bind(volume, claim, NAMED.on(claim))
         else:
             text = f'volume "{name}" already bound to a different claim.'
+            self.hold(claim, VOLUME_TAKEN.on(claim, volume=volume, message=text))
             self.recorder.event(claim, "Warning", "FailedBinding", text)
         return None
 
@@ -189,34 +391,42 @@ class PersistentVolumeBinder(Controller):
             self._lose(claim, "ClaimLost", text)
         elif volume is None:
             text = "Bound claim has lost its PersistentVolume. Data on the volume is lost!"
-            self._lose(claim, "ClaimLost", text)
+            self._lose(claim, "ClaimLost", text, LOST.on(claim))
         elif volume.spec.claimRef is None or volume.spec.claimRef.uid == claim.metadata.uid:
             return self._bind(volume, claim)
         else:
             text = "Two claims are bound to the same volume, this one is bound incorrectly"
-            self._lose(claim, "ClaimMisbound", text)
+            self._lose(claim, "ClaimMisbound", text, MISBOUND.on(claim, volume=volume))
         return None
 
-    def _lose(self, claim: PersistentVolumeClaim, reason: str, text: str) -> None:
+    def _lose(self, claim: PersistentVolumeClaim, reason: str, text: str, because: Decision | None = None) -> None:
         if claim.status.phase == "Lost":
             return
-        self.say(text)
+        self.say(text, because)
         status = claim.status.replace(phase="Lost", accessModes=None, capacity=None)
         self.client.update_status(claim.replace(status=status))
         self.recorder.event(claim, "Warning", reason, text)
 
     # --- binding, in four writes that can each be the last one made
 
-    def _bind(self, volume: PersistentVolume, claim: PersistentVolumeClaim) -> Result | None:
+    def _bind(
+        self, volume: PersistentVolume, claim: PersistentVolumeClaim, because: Decision | None = None
+    ) -> Result | None:
+        self.release(claim)
+        self.release(volume)
         self.say(f"{volume.metadata.name} fits {claim.metadata.namespace}/{claim.metadata.name} best: binding them")
-        return Result(then=(self._bind_volume, (self._point_volume(volume, claim), claim)))
+        return Result(then=(self._bind_volume, (self._point_volume(volume, claim), claim, because)))
 
-    def _bind_volume(self, volume: PersistentVolume, claim: PersistentVolumeClaim) -> Result | None:
+    def _bind_volume(
+        self, volume: PersistentVolume, claim: PersistentVolumeClaim, because: Decision | None = None
+    ) -> Result | None:
         self.say(f"{volume.metadata.name} is being bound to {claim.metadata.namespace}/{claim.metadata.name}")
-        return Result(then=(self._bind_claim, (self._phase(volume, "Bound"), claim)))
+        return Result(then=(self._bind_claim, (self._phase(volume, "Bound"), claim, because)))
 
-    def _bind_claim(self, volume: PersistentVolume, claim: PersistentVolumeClaim) -> Result | None:
-        self.say(f"{claim.metadata.namespace}/{claim.metadata.name} has {volume.metadata.name}")
+    def _bind_claim(
+        self, volume: PersistentVolume, claim: PersistentVolumeClaim, because: Decision | None = None
+    ) -> Result | None:
+        self.say(f"{claim.metadata.namespace}/{claim.metadata.name} has {volume.metadata.name}", because)
         return Result(then=(self._complete, (volume, self._point_claim(claim, volume))))
 
     def _complete(self, volume: PersistentVolume, claim: PersistentVolumeClaim) -> Result | None:
@@ -262,12 +472,16 @@ class PersistentVolumeBinder(Controller):
         reference = volume.spec.claimRef
         name = volume.metadata.name
         if reference is None or not reference.uid:
-            self.say(f"{name} is available" if reference is None else f"{name} is reserved for {reference.name}")
+            self.release(volume)
+            self.say(
+                f"{name} is available" if reference is None else f"{name} is reserved for {reference.name}",
+                AVAILABLE.on(volume),
+            )
             self._phase(volume, "Available")
             return
         claim = self.claims.get(reference.namespace, reference.name)
         if claim is None or claim.metadata.uid != reference.uid:
-            self._release(volume)
+            self._release(volume, RELEASED.on(volume))
         elif not claim.spec.volumeName:
             if matching.same_mode(volume, claim):
                 self.enqueue(claim)
@@ -276,7 +490,7 @@ class PersistentVolumeBinder(Controller):
         elif claim.spec.volumeName == name:
             self._phase(volume, "Bound")
         elif PROVISIONED_BY in (volume.metadata.annotations or {}) and _is_deleted_when_free(volume):
-            self._release(volume)
+            self._release(volume, SURPLUS.on(claim))
         else:
             self.say(f"the claim of {name} was bound to another volume meanwhile")
             self._unbind(volume)
@@ -287,6 +501,8 @@ class PersistentVolumeBinder(Controller):
         text = f'Cannot bind PersistentVolume to requested PersistentVolumeClaim "{claim.metadata.name}" {why}'
         self.recorder.event(volume, "Warning", "VolumeMismatch", text)
         text = f'Cannot bind PersistentVolume "{volume.metadata.name}" to requested PersistentVolumeClaim {why}'
+        problem = matching.mismatch(volume, claim)
+        self.hold(volume, MISMATCH.on(claim, volume=volume, problem=problem, message=text), problem)
         self.recorder.event(claim, "Warning", "VolumeMismatch", text)
 
     def _unbind(self, volume: PersistentVolume) -> None:
@@ -296,12 +512,18 @@ class PersistentVolumeBinder(Controller):
         kept = {key: value for key, value in notes.items() if key != BOUND_BY_CONTROLLER}
         metadata = volume.metadata.replace(annotations=kept or None)
         updated = self.client.update(volume.replace(metadata=metadata, spec=volume.spec.replace(claimRef=reference)))
+        self.trace.decision = AVAILABLE.on(updated)
         self._phase(updated, "Available")
 
-    def _release(self, volume: PersistentVolume) -> None:
+    def _release(self, volume: PersistentVolume, because: Decision) -> None:
         if volume.status.phase not in ("Released", "Failed"):
-            self.say(f"the claim of {volume.metadata.name} is gone")
+            self.say(f"the claim of {volume.metadata.name} is gone", because)
             volume = self._phase(volume, "Released")
+            self.trace.decision = None
+        if volume.metadata.deletionTimestamp is None and volume.spec.persistentVolumeReclaimPolicy == "Retain":
+            self.hold(volume, RETAINED.on(volume))
+        elif volume.metadata.deletionTimestamp is not None or volume.status.phase != "Failed":
+            self.release(volume)
         if _is_deleted_when_free(volume) and volume.metadata.deletionTimestamp is None:
             self._delete(volume)
         elif volume.spec.persistentVolumeReclaimPolicy == "Recycle" and volume.status.phase != "Failed":
@@ -315,6 +537,7 @@ class PersistentVolumeBinder(Controller):
         if not _is_recyclable(volume):
             self._fail(volume, "VolumeFailedRecycle", "No recycler plugin found for the volume!")
             return
+        self.trace.decision = RECYCLING.on(volume)
         empty = recycler.recycled(self.client, volume)
         if empty is None:
             self.queue.add_after(Request("", volume.metadata.name), recycler.LOOK)
@@ -328,14 +551,16 @@ class PersistentVolumeBinder(Controller):
     def _delete(self, volume: PersistentVolume) -> None:
         why = self._why_not_deletable(volume)
         if why == "":
-            self.say(f"{volume.metadata.name} is released and its policy is Delete")
+            self.say(f"{volume.metadata.name} is released and its policy is Delete", RECLAIMED.on(volume))
             try:
                 self.client.delete("persistentvolumes", volume.metadata.name)
             except ApiError as error:
                 if error.code != 404:
                     raise
-        elif why is not None and volume.status.phase != "Failed":
-            self._fail(volume, "VolumeFailedDelete", why)
+        elif why is not None:
+            self.hold(volume, UNDELETABLE.on(volume, message=why))
+            if volume.status.phase != "Failed":
+                self._fail(volume, "VolumeFailedDelete", why)
 
     def _why_not_deletable(self, volume: PersistentVolume) -> str | None:
         """Return why a volume cannot be deleted: "" if it can, or None if an external provisioner must do it."""

@@ -7,8 +7,9 @@ from __future__ import annotations
 
 from typing import Any
 
+from k8slab.base.sim.decisions import N_, Field, Rule
 from k8slab.engine.controllers import pods as podlib
-from k8slab.engine.controllers.controller import Controller
+from k8slab.engine.controllers.holds import HoldingController
 from k8slab.engine.controllers.persistentvolume.binder import uses
 from k8slab.errors import ApiError
 from k8slab.kube.client import Request, Result
@@ -17,17 +18,46 @@ CLAIM_FINALIZER = "kubernetes.io/pvc-protection"
 VOLUME_FINALIZER = "kubernetes.io/pv-protection"
 ATTRIBUTES_FINALIZER = "kubernetes.io/vac-protection"
 
+CLAIM_IN_USE = Rule(
+    "volume-protection/claim-in-use",
+    N_("Pod {user} still uses the claim, so the finalizer kubernetes.io/pvc-protection stays"),
+    {"finalizers": Field("metadata.finalizers")},
+    sentence=N_("{actor} leaves {objects} Terminating."),
+    until=N_("no Pod uses the claim"),
+)
+VOLUME_IN_USE = Rule(
+    "volume-protection/volume-in-use",
+    N_("the volume is bound to the claim {user}, so the finalizer kubernetes.io/pv-protection stays"),
+    {"finalizers": Field("metadata.finalizers"), "phase": Field("status.phase")},
+    sentence=N_("{actor} leaves {objects} Terminating."),
+    until=N_("that claim is deleted"),
+)
+ATTRIBUTES_IN_USE = Rule(
+    "volume-protection/attributes-in-use",
+    N_("the claim or volume {user} names the class, so the finalizer kubernetes.io/vac-protection stays"),
+    {"finalizers": Field("metadata.finalizers")},
+    sentence=N_("{actor} leaves {objects} Terminating."),
+    until=N_("no claim or volume names the class"),
+)
+UNUSED = Rule(
+    "volume-protection/unused",
+    N_("nothing uses the object, so the finalizer {finalizer} is removed"),
+    {"finalizers": Field("metadata.finalizers")},
+    writes="*",
+)
 
-class Protection(Controller):
+
+class Protection(HoldingController):
     """A base controller that adds a finalizer to objects, and removes it from deleted ones no longer in use."""
 
     finalizer = ""
     resource = ""
+    in_use_rule: Rule
 
     def setup(self) -> None:
         """Watch the protected resource."""
         self.protected = self.informer(self.resource)
-        self.protected.add_handler(self.enqueue, self.enqueue_new)
+        self.protected.add_handler(self.enqueue, self.enqueue_new, self.release)
 
     def in_use(self, obj: Any) -> str:
         """Return the name of an object that uses `obj`, or ""."""
@@ -42,9 +72,12 @@ class Protection(Controller):
         if obj.metadata.deletionTimestamp is None and self.finalizer not in finalizers:
             self.say(f"{request.name} gets the protection finalizer")
             self._write(obj, (*finalizers, self.finalizer))
-        elif obj.metadata.deletionTimestamp is not None and self.finalizer in finalizers and not self.in_use(obj):
-            self.say(f"{request.name} is being deleted and is not in use")
-            self._write(obj, tuple(name for name in finalizers if name != self.finalizer))
+        elif obj.metadata.deletionTimestamp is not None:
+            user = self.in_use(obj) if self.finalizer in finalizers else ""
+            self.hold(obj, self.in_use_rule.on(obj, user=user) if user else None, user)
+            if self.finalizer in finalizers and not user:
+                self.say(f"{request.name} is being deleted and is not in use", UNUSED.on(obj, finalizer=self.finalizer))
+                self._write(obj, tuple(name for name in finalizers if name != self.finalizer))
         return None
 
     def _write(self, obj: Any, finalizers: tuple[str, ...]) -> None:
@@ -62,6 +95,7 @@ class ClaimProtection(Protection):
     name = "persistentvolumeclaim-protection-controller"
     about = "keeps PersistentVolumeClaims that are being deleted until no Pod uses them"
     finalizer = CLAIM_FINALIZER
+    in_use_rule = CLAIM_IN_USE
     resource = "persistentvolumeclaims"
 
     def setup(self) -> None:
@@ -95,6 +129,7 @@ class VolumeProtection(Protection):
     name = "persistentvolume-protection-controller"
     about = "keeps PersistentVolumes that are being deleted while a claim is bound to them"
     finalizer = VOLUME_FINALIZER
+    in_use_rule = VOLUME_IN_USE
     resource = "persistentvolumes"
 
     def in_use(self, obj: Any) -> str:
@@ -110,6 +145,7 @@ class AttributesProtection(Protection):
     name = "volumeattributesclass-protection-controller"
     about = "keeps VolumeAttributesClasses that are being deleted while a volume or claim names them"
     finalizer = ATTRIBUTES_FINALIZER
+    in_use_rule = ATTRIBUTES_IN_USE
     resource = "volumeattributesclasses"
 
     def setup(self) -> None:
