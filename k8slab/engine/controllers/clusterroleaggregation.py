@@ -4,11 +4,20 @@ from __future__ import annotations
 
 from typing import Any
 
+from k8slab.base.sim.decisions import N_, Field, Rule
 from k8slab.engine.controllers.controller import Controller
 from k8slab.kube.api.selector import from_label_selector
 from k8slab.kube.client import Request, Result
 
 RESOURCE = "clusterroles.rbac.authorization.k8s.io"
+
+AGGREGATED = Rule(
+    "clusterrole-aggregation/aggregated",
+    N_("an aggregated ClusterRole gets the rules of all ClusterRoles whose labels its aggregationRule selects"),
+    {"selectors": Field("aggregationRule.clusterRoleSelectors")},
+    writes="ClusterRole",
+    sentence=N_("{actor} rewrites the rules of {objects}."),
+)
 
 
 class ClusterRoleAggregation(Controller):
@@ -38,7 +47,8 @@ class ClusterRoleAggregation(Controller):
         rules = self._collected(role)
         if rules != (role.rules or ()):
             self.say(
-                f"ClusterRole {request.name} gets the {len(rules)} rules of the ClusterRoles that its selectors match"
+                f"ClusterRole {request.name} gets the {len(rules)} rules of the ClusterRoles that its selectors match",
+                AGGREGATED.on(role),
             )
             self.client.update(role.replace(rules=rules or None))
         return None

@@ -10,6 +10,7 @@ from itertools import product
 from typing import Any
 
 from k8slab.base.lazy import lazy_imports
+from k8slab.base.sim.decisions import N_, Field, Rule
 from k8slab.engine.controllers.controller import Controller
 from k8slab.kube.api.request import APPLY_PATCH
 from k8slab.kube.api.scheme import SCHEME, Resource
@@ -21,6 +22,14 @@ with lazy_imports(globals()):
 
 RESOURCE = "validatingadmissionpolicies.admissionregistration.k8s.io"
 MOST_TYPES = 10
+
+TYPE_ERROR = Rule(
+    "policy-status/type-error",
+    N_("{path} does not fit the fields of a resource that the policy matches; the warning does not disable the policy"),
+    {"expression": Field("{path}")},
+    writes="ValidatingAdmissionPolicy",
+    sentence=N_("{actor} writes a warning into the status of {objects}."),
+)
 
 
 class PolicyStatusController(Controller):
@@ -48,7 +57,10 @@ class PolicyStatusController(Controller):
             return None
         warnings = check(policy)
         if warnings:
-            self.say(f"ValidatingAdmissionPolicy {request.name}: {len(warnings)} expressions fail type checking")
+            because = TYPE_ERROR.on(policy, path=warnings[0]["fieldRef"], message=warnings[0]["warning"])
+            self.say(
+                f"ValidatingAdmissionPolicy {request.name}: {len(warnings)} expressions fail type checking", because
+            )
         else:
             self.say(f"ValidatingAdmissionPolicy {request.name}: all expressions pass type checking")
         status: dict[str, Any] = {"observedGeneration": policy.metadata.generation, "typeChecking": {}}

@@ -8,6 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 from k8slab.base.lazy import lazy_imports
+from k8slab.base.sim.decisions import N_, Field, Rule
 from k8slab.engine.controllers.controller import Controller
 from k8slab.kube.api.core_v1 import ResourceQuota, ResourceQuotaStatus
 from k8slab.kube.api.podphase import is_terminal
@@ -27,6 +28,14 @@ EVALUATED = (
     "resourcequotas",
 )
 """Core resources that a quota can limit by plain name; all others need `count/<resource>.<group>`."""
+
+RECOUNTED = Rule(
+    "resourcequota/recounted",
+    N_("it has counted the namespace's objects, which use {used} of the limits {hard}"),
+    {"hard": Field("spec.hard")},
+    writes="ResourceQuota",
+    sentence=N_("{actor} updates the usage of {objects}."),
+)
 
 
 class ResourceQuotaController(Controller):
@@ -91,7 +100,7 @@ class ResourceQuotaController(Controller):
         known = quota.status or ResourceQuotaStatus()
         if known.hard == hard and known.used is not None and _same(known.used, used):
             return None
-        self.say(f"used: {', '.join(f'{name}={used[name]}' for name in sorted(used))}")
+        self.say(f"used: {', '.join(f'{name}={used[name]}' for name in sorted(used))}", RECOUNTED.on(quota, used=used))
         self.client.update_status(quota.replace(status=known.replace(hard=hard, used=used)))
         return None
 

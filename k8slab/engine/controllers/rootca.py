@@ -6,6 +6,7 @@ from typing import Any
 
 from k8slab.base.pki.x509 import Authority, cluster_authority
 from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.decisions import N_, Field, Rule
 from k8slab.engine.controllers.controller import Controller
 from k8slab.errors import ApiError
 from k8slab.kube.api.core_v1 import ConfigMap
@@ -18,6 +19,19 @@ DESCRIPTION = (
     "Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the "
     "internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes "
     "clusters."
+)
+
+MISSING = Rule(
+    "root-ca/missing",
+    N_("Pods need the cluster's CA certificate to verify the API server, and {object} has no copy"),
+    {"phase": Field("status.phase")},
+    writes="ConfigMap",
+)
+DIFFERENT = Rule(
+    "root-ca/different",
+    N_("its data differed from the cluster's CA bundle, which it must always hold"),
+    writes="ConfigMap",
+    sentence=N_("{actor} overwrites {objects}."),
 )
 
 
@@ -60,10 +74,10 @@ class RootCAPublisher(Controller):
         known = self.maps.get(request.name, NAME)
         data = {KEY: self.bundle}
         if known is None:
-            self.say(f"namespace {request.name} has no {NAME}: creating it")
+            self.say(f"namespace {request.name} has no {NAME}: creating it", MISSING.on(namespace))
             self._create(request.name, data)
         elif known.data != data:
-            self.say(f"{NAME} was changed: restoring the CA")
+            self.say(f"{NAME} was changed: restoring the CA", DIFFERENT.on(known))
             self.client.update(known.replace(data=data))
         return None
 

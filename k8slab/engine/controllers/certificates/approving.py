@@ -8,8 +8,9 @@ from __future__ import annotations
 from typing import Any
 
 from k8slab.base.lazy import lazy_imports
+from k8slab.base.sim.decisions import N_, Field, Rule
 from k8slab.engine.controllers.certificates.kubelet import KUBELET_CLIENT, client_problem, conditions, parsed
-from k8slab.engine.controllers.controller import Controller
+from k8slab.engine.controllers.holds import HoldingController
 from k8slab.kube.client import Request, Result
 
 with lazy_imports(globals()):
@@ -22,8 +23,32 @@ MESSAGES = {
     ANY: "Auto approving kubelet client certificate after SubjectAccessReview.",
 }
 
+APPROVED = Rule(
+    "csr-approving/approved",
+    N_("it is a kubelet's client certificate, and RBAC allows {user} to request one ({kind})"),
+    {"signer": Field("spec.signerName"), "user": Field("spec.username")},
+    writes="CertificateSigningRequest",
+    sentence=N_("{actor} approves {objects}."),
+)
+UNAUTHORIZED = Rule(
+    "csr-approving/unauthorized",
+    N_("RBAC does not allow {user} to request this kubelet certificate (certificatesigningrequests/nodeclient)"),
+    {"user": Field("spec.username")},
+    sentence=N_("{actor} does not approve {objects}."),
+    until=N_("someone approves it (kubectl certificate approve)"),
+    is_stuck=True,
+)
+NOT_A_KUBELET = Rule(
+    "csr-approving/not-a-kubelet",
+    N_("it is no valid request for a kubelet's client certificate: {message}"),
+    {"signer": Field("spec.signerName"), "usages": Field("spec.usages")},
+    sentence=N_("{actor} does not approve {objects}."),
+    until=N_("you replace the request"),
+    is_stuck=True,
+)
 
-class CertificateApprovingController(Controller):
+
+class CertificateApprovingController(HoldingController):
     """Approves requests for client certificates of kubelets."""
 
     name = "certificatesigningrequest-approving-controller"
@@ -33,7 +58,7 @@ class CertificateApprovingController(Controller):
     def setup(self) -> None:
         """Watch CertificateSigningRequests."""
         self.requests = self.informer("certificatesigningrequests")
-        self.requests.add_handler(self.enqueue, self.enqueue_new)
+        self.requests.add_handler(self.enqueue, self.enqueue_new, self.release)
 
     def reconcile(self, request: Request) -> Result | None:
         """Approve one request if it is an authorized kubelet client request."""
@@ -42,16 +67,22 @@ class CertificateApprovingController(Controller):
             return None
         decided = conditions(csr)
         if "Approved" in decided or "Denied" in decided:
+            self.release(csr)
             return None
         wanted = parsed(csr)
-        if client_problem(wanted, tuple(csr.spec.usages or ())):
+        if problem := client_problem(wanted, tuple(csr.spec.usages or ())):
+            self.hold(csr, NOT_A_KUBELET.on(csr, message=problem))
             return None
         kinds = (OWN, ANY) if csr.spec.username == wanted.common_name else (ANY,)
         for kind in kinds:
             if self._may_have(csr, kind):
-                self.say(f"{csr.spec.username} is authorized for this kubelet certificate: approving {request.name}")
+                self.say(
+                    f"{csr.spec.username} is authorized for this kubelet certificate: approving {request.name}",
+                    APPROVED.on(csr, kind=kind),
+                )
                 self._approve(csr, MESSAGES[kind])
                 return None
+        self.hold(csr, UNAUTHORIZED.on(csr))
         return None
 
     def _may_have(self, csr: Any, kind: str) -> bool:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.decisions import N_, Field, Rule
 from k8slab.base.sim.timestamps import parse_rfc3339
 from k8slab.engine.controllers.certificates.kubelet import conditions
 from k8slab.engine.controllers.controller import Controller
@@ -15,6 +16,13 @@ POLLING = HOUR
 DECIDED_FOR = HOUR
 """Microseconds for which issued, denied and failed requests are kept."""
 PENDING_FOR = 24 * HOUR
+
+EXPIRED = Rule(
+    "csr-cleaner/expired",
+    N_("a request is kept for an hour after it is issued, denied or failed, and for a day if nobody decides on it"),
+    {"state": Field("status.conditions[0].type")},
+    writes="CertificateSigningRequest",
+)
 
 
 class CertificateCleaner(Controller):
@@ -31,8 +39,8 @@ class CertificateCleaner(Controller):
 
     def reconcile(self, request: Request) -> Result | None:
         """Delete one request."""
-        if self.requests.get("", request.name) is not None:
-            self.say(f"{request.name} is no longer needed: deleting it")
+        if (csr := self.requests.get("", request.name)) is not None:
+            self.say(f"{request.name} is no longer needed: deleting it", EXPIRED.on(csr))
             self.client.delete("certificatesigningrequests", request.name)
         return None
 

@@ -7,7 +7,9 @@ from typing import Any
 
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.pki.x509 import Template, pem
+from k8slab.base.sim.activity import subject_of
 from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.decisions import N_, Field, Rule
 from k8slab.engine.controllers.certificates.kubelet import (
     API_CLIENT,
     KUBELET_CLIENT,
@@ -18,7 +20,7 @@ from k8slab.engine.controllers.certificates.kubelet import (
     parsed,
     serving_problem,
 )
-from k8slab.engine.controllers.controller import Controller
+from k8slab.engine.controllers.holds import HoldingController
 from k8slab.kube.client import Request, Result
 
 with lazy_imports(globals()):
@@ -33,8 +35,44 @@ SHORT = 8 * 60 * 60
 SHORTEST = 10 * 60
 SERIAL_BITS = 128
 
+SIGNED = Rule(
+    "csr-signing/signed",
+    N_("the request is approved, and the cluster's CA signs for {signer}"),
+    {"signer": Field("spec.signerName")},
+    writes="CertificateSigningRequest",
+    sentence=N_("{actor} issues the certificate for {objects}."),
+)
+INVALID = Rule(
+    "csr-signing/invalid",
+    N_("the request breaks a rule of the signer {signer}: {message}"),
+    {"signer": Field("spec.signerName"), "usages": Field("spec.usages")},
+    writes="CertificateSigningRequest",
+    sentence=N_("{actor} marks {objects} as Failed."),
+)
+UNAPPROVED = Rule(
+    "csr-signing/unapproved",
+    N_("nobody has approved the request, and Kubernetes does not approve requests for {signer} by itself"),
+    {"signer": Field("spec.signerName"), "conditions": Field("status.conditions")},
+    sentence=N_("{actor} issues no certificate for {objects}."),
+    until=N_("someone approves it (kubectl certificate approve)"),
+    is_stuck=True,
+)
+DENIED = Rule(
+    "csr-signing/denied",
+    N_("the request is denied, and that is final"),
+    {"decision": Field("status.conditions[{index}].type")},
+    sentence=N_("{actor} issues no certificate for {objects}."),
+)
+OTHER_SIGNER = Rule(
+    "csr-signing/other-signer",
+    N_("Kubernetes has no built-in signer {signer}"),
+    {"signer": Field("spec.signerName")},
+    sentence=N_("{actor} issues no certificate for {objects}."),
+    until=N_("a controller for that signer issues the certificate"),
+)
 
-class CertificateSigningController(Controller):
+
+class CertificateSigningController(HoldingController):
     """Controller that signs approved requests for the built-in Kubernetes signers."""
 
     name = "certificatesigningrequest-signing-controller"
@@ -44,12 +82,14 @@ class CertificateSigningController(Controller):
     def setup(self) -> None:
         """Watch CertificateSigningRequests."""
         self.requests = self.informer("certificatesigningrequests")
-        self.requests.add_handler(self.enqueue, self.enqueue_new)
+        self.requests.add_handler(self.enqueue, self.enqueue_new, self.release)
         self.rng = self.streams.stream("certificate-serial")
 
     def reconcile(self, request: Request) -> Result | None:
         """Sign one approved request, or mark it as Failed."""
         csr = self.requests.get("", request.name)
+        if csr is not None:
+            self._report_unsigned(csr)
         if csr is None or csr.spec.signerName not in SIGNERS or self.options.cluster_signing is None:
             return None
         decided = conditions(csr)
@@ -58,13 +98,27 @@ class CertificateSigningController(Controller):
         wanted = parsed(csr)
         problem = _problem(csr.spec.signerName, wanted, tuple(csr.spec.usages or ()))
         if problem:
-            self.say(f"{request.name} is not valid for {csr.spec.signerName}: {problem}")
+            self.say(
+                f"{request.name} is not valid for {csr.spec.signerName}: {problem}", INVALID.on(csr, message=problem)
+            )
             self._fail(csr, problem)
         else:
-            self.say(f"{request.name} is approved: signing the certificate")
+            self.say(f"{request.name} is approved: signing the certificate", SIGNED.on(csr))
             certificate = base64.b64encode(self._sign(csr, wanted).encode()).decode()
             self.client.update_status(csr.replace(status=csr.status.replace(certificate=certificate)))
         return None
+
+    def _report_unsigned(self, csr: Any) -> None:
+        """Record why a request gets no certificate. The approving controller explains a kubelet's client request."""
+        decided, because = conditions(csr), None
+        if "Denied" in decided:
+            self.trace.step(subject_of(csr), DENIED.on(csr, index=csr.status.conditions.index(decided["Denied"])))
+        elif "Failed" not in decided and not (csr.status and csr.status.certificate):
+            if csr.spec.signerName not in SIGNERS:
+                because = OTHER_SIGNER.on(csr)
+            elif "Approved" not in decided and csr.spec.signerName != KUBELET_CLIENT:
+                because = UNAPPROVED.on(csr)
+        self.hold(csr, because)
 
     def _fail(self, csr: Any, problem: str) -> None:
         failed = CertificateSigningRequestCondition(

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from k8slab.base.sim.decisions import N_, Field, Rule
 from k8slab.engine.controllers.controller import Controller
 from k8slab.errors import ApiError
 from k8slab.kube.api.core_v1 import Namespace, ServiceAccount
@@ -11,6 +12,13 @@ from k8slab.kube.api.meta_v1 import ObjectMeta
 from k8slab.kube.client import Request, Result
 
 NAMES = ("default",)
+
+MISSING = Rule(
+    "serviceaccount/missing",
+    N_("every active namespace needs the ServiceAccount default for its Pods, and {object} has none"),
+    {"phase": Field("status.phase")},
+    writes="ServiceAccount",
+)
 
 
 class ServiceAccountController(Controller):
@@ -36,7 +44,7 @@ class ServiceAccountController(Controller):
             return None
         for name in NAMES:
             if self.accounts.get(request.name, name) is None:
-                self.say(f"namespace {request.name} has no ServiceAccount {name}: creating it")
+                self.say(f"namespace {request.name} has no ServiceAccount {name}: creating it", MISSING.on(namespace))
                 self._create(name, request.name)
         return None
 

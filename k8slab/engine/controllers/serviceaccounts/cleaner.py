@@ -9,8 +9,10 @@ from __future__ import annotations
 from typing import Any
 
 from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.decisions import N_, Flag, Rule
 from k8slab.base.sim.timestamps import parse_rfc3339
 from k8slab.engine.controllers.controller import Controller
+from k8slab.engine.controllers.holds import MANAGER
 from k8slab.engine.controllers.serviceaccounts.tokens import NAME, TYPE, UID
 from k8slab.errors import ApiError
 from k8slab.kube.client import Request, Result
@@ -20,6 +22,19 @@ LAST_USED = "kubernetes.io/legacy-token-last-used"
 INVALID_SINCE = "kubernetes.io/legacy-token-invalid-since"
 SYNC_INTERVAL = 24 * 3600 * SECOND
 DATE = 10
+
+UNUSED = Rule(
+    "legacy-token/unused",
+    N_("this generated token has not been used for {period}"),
+    {"period": Flag(MANAGER, "--legacy-service-account-token-clean-up-period")},
+    writes="Secret",
+)
+INVALID = Rule(
+    "legacy-token/invalid",
+    N_("this generated token has been marked as invalid for {period}"),
+    {"period": Flag(MANAGER, "--legacy-service-account-token-clean-up-period")},
+    writes="Secret",
+)
 
 
 class LegacyTokenCleaner(Controller):
@@ -41,12 +56,16 @@ class LegacyTokenCleaner(Controller):
         if secret is None:
             return None
         since = (secret.metadata.labels or {}).get(INVALID_SINCE)
+        period = f"{self.options.legacy_service_account_token_clean_up_period / (3600 * SECOND):g}h"
         if since is None:
-            self.say(f"the token in {request.name} has not been used for a year: marking it invalid")
+            self.say(
+                f"the token in {request.name} has not been used for a year: marking it invalid",
+                UNUSED.on(secret, period=period),
+            )
             label = {"metadata": {"labels": {INVALID_SINCE: self.clock.rfc3339()[:DATE]}}}
             self.client.patch("secrets", request.name, label, request.namespace)
         elif self._is_past(since):
-            self.say(f"{request.name} has been invalid for a year: deleting it")
+            self.say(f"{request.name} has been invalid for a year: deleting it", INVALID.on(secret, period=period))
             self.client.delete("secrets", request.name, request.namespace, uid=secret.metadata.uid)
         return None
 

@@ -10,6 +10,7 @@ from typing import Any
 
 from k8slab.base.pki.x509 import cluster_authority
 from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.decisions import N_, Field, Rule
 from k8slab.engine.controllers.controller import Context, Controller
 from k8slab.errors import ApiError
 from k8slab.kube.client import Client, Request, Result
@@ -19,6 +20,20 @@ NAME, UID = "kubernetes.io/service-account.name", "kubernetes.io/service-account
 BY_ACCOUNT = "by-service-account"
 LEGACY = "kubernetes.io/serviceaccount/"
 LEGACY_ISSUER = "kubernetes/serviceaccount"
+
+FILLED = Rule(
+    "serviceaccount-token/filled",
+    N_("the Secret has the type {type}, and its annotation names {account}"),
+    {"type": Field("type")},
+    writes="Secret",
+    sentence=N_("{actor} fills {objects} with a token and the CA certificate."),
+)
+NO_ACCOUNT = Rule(
+    "serviceaccount-token/no-account",
+    N_("the Secret has the type {type}, and the ServiceAccount that its annotations identify does not exist"),
+    {"type": Field("type")},
+    writes="Secret",
+)
 
 
 class TokensController(Controller):
@@ -75,7 +90,10 @@ class TokensController(Controller):
             return None
         account = self._account_of(secret)
         if account is None:
-            self.say(f"{request.name} has a token of a ServiceAccount that does not exist: deleting it")
+            self.say(
+                f"{request.name} has a token of a ServiceAccount that does not exist: deleting it",
+                NO_ACCOUNT.on(secret),
+            )
             self._delete(secret)
         else:
             self._fill(secret, account)
@@ -115,7 +133,10 @@ class TokensController(Controller):
         notes = {**(metadata.annotations or {}), NAME: account.metadata.name, UID: account.metadata.uid}
         if data == (secret.data or {}) and notes == metadata.annotations:
             return
-        self.say(f"filling {metadata.name} with a token of ServiceAccount {account.metadata.name}")
+        self.say(
+            f"filling {metadata.name} with a token of ServiceAccount {account.metadata.name}",
+            FILLED.on(secret, account=account),
+        )
         self.client.update(secret.replace(metadata=metadata.replace(annotations=notes), data=data))
 
 
