@@ -7,12 +7,14 @@ DeviceTaintRules are not simulated.
 from __future__ import annotations
 
 from collections.abc import Iterator
+from typing import Any
 
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.decisions import N_, Field, Rule
 from k8slab.base.sim.timestamps import parse_rfc3339
 from k8slab.engine.controllers import pods as podlib
-from k8slab.engine.controllers.controller import Controller
+from k8slab.engine.controllers.holds import HoldingController
 from k8slab.engine.controllers.resourceclaim import claim_name
 from k8slab.kube.api.core_v1 import Pod
 from k8slab.kube.api.taints import NO_EXECUTE, tolerates
@@ -30,8 +32,22 @@ with lazy_imports(globals()):
 EVICTION = "DeviceTaintManagerEviction"
 """Reason of the events."""
 
+TAINTED = Rule(
+    "device-taint-eviction/tainted",
+    N_("the device {device} has the taint {taint}:NoExecute, which {claim} tolerates for {seconds}s"),
+    {"tolerations": Field("status.allocation.devices.results[{index}].tolerations", of="claim")},
+    writes="Pod",
+)
+TOLERATING = Rule(
+    "device-taint-eviction/tolerating",
+    N_("the device {device} has the taint {taint}:NoExecute, which {claim} tolerates for {seconds}s"),
+    {"tolerations": Field("status.allocation.devices.results[{index}].tolerations", of="claim")},
+    sentence=N_("{actor} does not delete {objects} yet."),
+    until=N_("that time is over"),
+)
 
-class DeviceTaintEvictionController(Controller):
+
+class DeviceTaintEvictionController(HoldingController):
     """Evicts Pods that use tainted devices when their tolerations expire."""
 
     name = "device-taint-eviction-controller"
@@ -61,6 +77,8 @@ class DeviceTaintEvictionController(Controller):
             self._pod_seen(new)
 
     def _pod_gone(self, pod: Pod) -> None:
+        if pod.spec.resourceClaims:
+            self.release(pod)
         self.planned.discard(Request(pod.metadata.namespace, pod.metadata.name))
 
     def _claim_seen(self, claim: ResourceClaim) -> None:
@@ -85,18 +103,25 @@ class DeviceTaintEvictionController(Controller):
         pod = self.pods.get(request.namespace, request.name)
         if pod is None or pod.metadata.deletionTimestamp is not None:
             self.planned.discard(request)
+            self.trace.release(("Pod", *request))
             return None
         times = [time for claim in self._claims_of(pod) for time in self._evictions(claim)]
         if not times:
+            self.release(pod)
             if request in self.planned:
                 self.planned.discard(request)
                 self.recorder.event(pod, "Normal", EVICTION, "Cancelling deletion")
             return None
         self.planned.add(request)
-        left = min(times) - self.clock.unix_us
+        due, facts = min(times, key=lambda pair: pair[0])
+        left = due - self.clock.unix_us
+        self.hold(pod, TOLERATING.on(pod, **facts) if left > 0 else None, str(due))
         if left > 0:
             return Result(requeue_after=left)
-        self.say(f"{pod.metadata.name} uses a device whose taint is not tolerated, or the toleration expired")
+        self.say(
+            f"{pod.metadata.name} uses a device whose taint is not tolerated, or the toleration expired",
+            TAINTED.on(pod, **facts),
+        )
         self.recorder.event(pod, "Normal", EVICTION, "Marking for deletion")
         # i18n: engine
         why = "Device Taint manager: deleting due to NoExecute taint"
@@ -113,14 +138,24 @@ class DeviceTaintEvictionController(Controller):
             if any(user.uid == pod.metadata.uid for user in users or ()):
                 yield claim
 
-    def _evictions(self, claim: ResourceClaim) -> Iterator[int]:
-        """Yield the eviction time for each taint on a claim's devices, in Unix microseconds."""
-        for allocated in _allocated(claim):
+    def _evictions(self, claim: ResourceClaim) -> Iterator[tuple[int, dict[str, Any]]]:
+        """Yield the eviction time in Unix microseconds, with its causes, for each taint on a claim's devices."""
+        for index, allocated in enumerate(_allocated(claim)):
             device = self._device(allocated)
             for taint in (device.taints if device is not None else None) or ():
                 seconds = _toleration_seconds(allocated, taint) if taint.effect == NO_EXECUTE else None
                 if seconds is not None:
-                    yield parse_rfc3339(taint.timeAdded or self.clock.rfc3339()) + seconds * SECOND
+                    due = parse_rfc3339(taint.timeAdded or self.clock.rfc3339()) + seconds * SECOND
+                    yield (
+                        due,
+                        {
+                            "claim": claim,
+                            "index": index,
+                            "device": allocated.device,
+                            "taint": taint.key,
+                            "seconds": seconds,
+                        },
+                    )
 
     def _device(self, allocated: DeviceRequestAllocationResult) -> Device | None:
         """Return an allocated device from the newest generation of its pool, or None."""

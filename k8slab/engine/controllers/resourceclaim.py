@@ -8,6 +8,8 @@ from __future__ import annotations
 from typing import Any
 
 from k8slab.base.lazy import lazy_imports
+from k8slab.base.sim.activity import subject_of
+from k8slab.base.sim.decisions import N_, Field, Rule
 from k8slab.engine.controllers.controller import Controller
 from k8slab.engine.controllers.ownership import OWNER_INDEX, owner_uid
 from k8slab.engine.controllers.pods import is_terminal
@@ -28,6 +30,38 @@ LONGEST = 57
 """Maximum length of a generated name before its random suffix."""
 CLAIM = "claim "
 """Prefix that distinguishes claims from Pods in the queue's keys."""
+
+FROM_TEMPLATE = Rule(
+    "resourceclaim/from-template",
+    N_("{object} names the ResourceClaimTemplate {template}, from which each Pod gets a claim of its own"),
+    {"template": Field("spec.resourceClaims[{index}].resourceClaimTemplateName")},
+    writes="ResourceClaim",
+)
+TEMPLATE_MISSING = Rule(
+    "resourceclaim/template-missing",
+    N_("at the last check, the ResourceClaimTemplate {template} did not exist"),
+    {"template": Field("spec.resourceClaims[{index}].resourceClaimTemplateName")},
+    sentence=N_("{actor} creates no claim for {objects}."),
+    until=N_("a later check finds that template"),
+    is_stuck=True,
+)
+UNRESERVED = Rule(
+    "resourceclaim/unreserved",
+    N_("a Pod that has finished or is deleted needs no devices"),
+    writes="ResourceClaim",
+    sentence=N_("{actor} ends the reservation of {objects} for Pod {pods}."),
+)
+UNUSED = Rule(
+    "resourceclaim/unused",
+    N_("no Pod uses the claim, so the finalizer resource.kubernetes.io/delete-protection is removed"),
+    {"finalizers": Field("metadata.finalizers")},
+    writes="ResourceClaim",
+)
+POD_DONE = Rule(
+    "resourceclaim/pod-done",
+    N_("the claim was created for Pod {pod}, which will not run again"),
+    writes="ResourceClaim",
+)
 
 
 class ResourceClaimController(Controller):
@@ -75,8 +109,10 @@ class ResourceClaimController(Controller):
             return None if claim is None else self._tidy(claim)
         pod = self.pods.get(request.namespace, request.name)
         if pod is None or pod.metadata.deletionTimestamp is not None or is_terminal(pod):
+            self.trace.release(("Pod", *request))
             return None
         made = {wanted.name: self._provide(pod, wanted) for wanted in pod.spec.resourceClaims or ()}
+        self.trace.release(("Pod", *request))
         return Result(then=(self._record_in_pod_status, (pod, {name: claim for name, claim in made.items() if claim})))
 
     # --- making
@@ -96,12 +132,17 @@ class ResourceClaimController(Controller):
     def _create(self, pod: Pod, wanted: PodResourceClaim) -> str:
         name = wanted.resourceClaimTemplateName
         template = self.templates.get(pod.metadata.namespace, name)
+        index = (pod.spec.resourceClaims or ()).index(wanted)
         try:
             if template is None:
+                self.trace.hold(subject_of(pod), TEMPLATE_MISSING.on(pod, index=index), wanted.name)
                 # i18n: engine
                 why = f'resourceclaimtemplate.resource.k8s.io "{name}" not found'
                 raise ApiError(404, "NotFound", f'resource claim template "{name}": {why}')
-            self.say(f"{pod.metadata.name} requests a claim {wanted.name} by the template {name}")
+            self.say(
+                f"{pod.metadata.name} requests a claim {wanted.name} by the template {name}",
+                FROM_TEMPLATE.on(pod, index=index),
+            )
             return self.client.create(_from_template(template, pod, wanted)).metadata.name
         except ApiError as error:
             text = f"PodResourceClaim {wanted.name}: {error}"
@@ -128,7 +169,8 @@ class ResourceClaimController(Controller):
         valid = tuple(each for each in reserved if not self._is_done(claim.metadata.namespace, each.name, each.uid))
         protected = PROTECTION in (claim.metadata.finalizers or ())
         if valid != reserved:
-            self.say(f"{len(reserved) - len(valid)} Pods do not use {claim.metadata.name} any more")
+            because = UNRESERVED.on(claim, pods=tuple(each.name for each in reserved if each not in valid))
+            self.say(f"{len(reserved) - len(valid)} Pods do not use {claim.metadata.name} any more", because)
             status = claim.status.replace(reservedFor=valid or None)
             if not valid and protected:
                 status = status.replace(allocation=None)
@@ -139,13 +181,17 @@ class ResourceClaimController(Controller):
         if valid or owner is None or owner.kind != "Pod" or claim.metadata.deletionTimestamp is not None:
             return None
         if self._is_done(claim.metadata.namespace, owner.name, owner.uid, unless_unknown=True):
-            self.say(f"{owner.name}, for which {claim.metadata.name} was created, has finished")
+            self.say(
+                f"{owner.name}, for which {claim.metadata.name} was created, has finished",
+                POD_DONE.on(claim, pod=owner.name),
+            )
             self.client.delete("resourceclaims", claim.metadata.name, claim.metadata.namespace)
         return None
 
     def _release(self, claim: ResourceClaim) -> None:
         """Deallocate an unused claim, and remove its finalizer."""
-        if claim.status.allocation is not None:
+        self.trace.decision = UNUSED.on(claim)
+        if claim.status is not None and claim.status.allocation is not None:
             claim = self.client.update_status(claim.replace(status=claim.status.replace(allocation=None)))
         kept = tuple(each for each in claim.metadata.finalizers or () if each != PROTECTION)
         self.client.update(claim.replace(metadata=claim.metadata.replace(finalizers=kept or None)))
