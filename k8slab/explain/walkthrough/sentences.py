@@ -47,16 +47,12 @@ SENTENCES: dict[str, tuple[str, str]] = {
     "node-not-ready": (N_("{actor} marks {objects} as NotReady."), "{message}"),
     "taint": (N_("{actor} taints {objects} with {taint}."), ""),
     "untaint": (N_("{actor} removes the taint {taint} from {objects}."), ""),
-    "cancel-eviction": (
-        N_("{actor} cancels the eviction of {objects}."),
-        N_("its node has no NoExecute taint any more"),
-    ),
+    "cancel-eviction": (N_("{actor} cancels the eviction of {objects}."), ""),
     "condition": (N_("{actor} marks {objects} as {condition}."), "{message}"),
     "bind-claim": (N_("{actor} binds {objects} to PersistentVolume {volume}."), ""),
     "address": (N_("{actor} gives {objects} the address {address}."), ""),
     "lead": (N_("{actor} on {host} becomes the leader."), N_("the previous leader no longer holds the Lease")),
     "warning": (N_("{actor} reports {reason} for {objects}."), "{message}"),
-    "waiting": (N_("{actor} leaves {objects} pending."), "{message}"),
     # Steps on a node
     "pull": (N_("{actor} pulls the image {image} for {objects}."), N_("the node does not have this image yet")),
     "start": (N_("{actor} starts the container {container} of {objects}."), N_("the Pod is assigned to its node")),

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
-from k8slab.base.sim.activity import ACTION, REFUSAL, WAIT, Subject, subject_of
+from k8slab.base.sim.activity import ACTION, REFUSAL, Subject, subject_of
 from k8slab.engine.cluster.causes import summarise
 from k8slab.engine.cluster.history import Change
 from k8slab.explain.analysis.fields import field
@@ -23,8 +23,15 @@ _RECORDED = frozenset(
     Rebooted Unhealthy
     """.split()
 )
-#: The reasons of the normal Events with which a controller says that it waits.
-_WAITING = ("WaitForFirstConsumer", "FailedBinding", "ExternalProvisioning")
+#: The reasons of the warning Events about volumes and devices that a controller also records as a hold.
+_HELD = frozenset(
+    """
+    ExternalExpanding FailedAttachVolume FailedBinding FailedResourceClaimCreation ProvisioningFailed VolumeFailedDelete
+    VolumeMismatch VolumeModifyFailed
+    """.split()
+)
+#: These controllers delete or release an EndpointSlice as they do any object, whatever its endpoints are.
+_COLLECTORS = ("garbage-collector-controller", "namespace-controller")
 
 
 class Meaning(NamedTuple):
@@ -61,7 +68,7 @@ def _meanings(change: Change, keeps_all: bool) -> Iterator[Meaning]:
         yield from _event(after) if before is None else ()
     elif kind == "Lease" and not keeps_all:
         yield from _lease(before, after)
-    elif kind == "EndpointSlice" and not keeps_all:
+    elif kind == "EndpointSlice" and not keeps_all and change.write.actor not in _COLLECTORS:
         yield from _endpoints(before, after)
     elif before is None:
         yield Meaning("create", subject, {})
@@ -90,9 +97,7 @@ def _event(event: Any) -> Iterator[Meaning]:
     if about is None or not about.name:
         return
     subject, details = (about.kind, about.namespace or "", about.name), {"message": event.message or ""}
-    if event.reason in _WAITING:
-        yield Meaning("waiting", subject, details, event.reason, WAIT)
-    elif event.type == "Warning" and event.reason not in _RECORDED:
+    if event.type == "Warning" and event.reason not in _RECORDED and event.reason not in _HELD:
         kind = REFUSAL if "Failed" in (event.reason or "") else ACTION
         yield Meaning("warning", subject, details | {"reason": event.reason}, event.reason, kind)
 
