@@ -11,7 +11,6 @@ from typing import NamedTuple
 from k8slab.base.sim.decisions import N_
 
 _FAILING = N_("{actor} finds that the {probe} probe of {objects} fails, and goes on probing.")
-_THRESHOLD = N_("{output}; it acts after {failures} failures in a row (failureThreshold), {period}s apart")
 
 
 class WaitRow(NamedTuple):
@@ -55,7 +54,7 @@ class Wait(Enum):
     CRASH_BACK_OFF = WaitRow(
         "crash-back-off",
         sentence=N_("{actor} waits {duration} before it restarts the container {container} of {objects}."),
-        reason=N_("the restart back-off (CrashLoopBackOff) doubles after each exit, up to its limit"),
+        reason="",
         countdown=N_("restart in {time}"),
         is_recurring=True,
         is_unreported=True,
@@ -63,7 +62,7 @@ class Wait(Enum):
     PULL_BACK_OFF = WaitRow(
         "pull-back-off",
         sentence=N_("{actor} waits {duration} before it pulls the image of {objects} again."),
-        reason=N_("the pull back-off (ImagePullBackOff) doubles after each failure, up to its limit"),
+        reason="",
         countdown=N_("next pull in {time}"),
         is_recurring=True,
         is_unreported=True,
@@ -71,42 +70,48 @@ class Wait(Enum):
     PROBE_DELAY = WaitRow(
         "probe-delay",
         sentence=N_("{actor} waits up to {duration} for the first {probe} probe of {objects}."),
-        reason=N_("initialDelaySeconds is {seconds}, and the Pod is not ready before the probe succeeds"),
+        reason="",
         countdown=N_("first probe in {time}"),
         is_minor=True,
     )
     READINESS_FAILING = WaitRow(
         "Readiness-failing",
         sentence=_FAILING,
-        reason=N_("{output}; it probes every {period}s (periodSeconds)"),
+        reason="",
         countdown=N_("not ready in {time}"),
         is_recurring=True,
     )
     LIVENESS_FAILING = WaitRow(
         "Liveness-failing",
         sentence=_FAILING,
-        reason=_THRESHOLD,
+        reason="",
         countdown=N_("killed in {time}"),
         is_recurring=True,
     )
     STARTUP_FAILING = WaitRow(
         "Startup-failing",
         sentence=_FAILING,
-        reason=_THRESHOLD,
+        reason="",
         countdown=N_("killed in {time}"),
         is_recurring=True,
     )
     PRE_STOP = WaitRow(
         "pre-stop",
         sentence=N_("{actor} waits {duration} for the preStop hook of {objects}."),
-        reason=N_("lifecycle.preStop runs before SIGTERM, within terminationGracePeriodSeconds"),
+        reason="",
         countdown=N_("preStop ends in {time}"),
     )
     GRACE = WaitRow(
         "grace",
         sentence=N_("{actor} waits {duration} for the container {container} of {objects} to exit."),
-        reason=N_("it has {seconds}s between SIGTERM and SIGKILL (terminationGracePeriodSeconds)"),
+        reason="",
         countdown=N_("SIGKILL in {time}"),
+    )
+    VOLUME_REFRESH = WaitRow(
+        "volume-refresh",
+        sentence=N_("{actor} waits {duration} before it updates the volumes of {objects}."),
+        reason="",
+        countdown=N_("volumes synced in {time}"),
     )
     STABILIZATION = WaitRow(
         "stabilization",

@@ -13,6 +13,8 @@ from collections.abc import Mapping
 from typing import Any, Protocol
 
 from k8slab.base.sim.clock import MILLISECOND, SECOND
+from k8slab.base.sim.decisions import Decision
+from k8slab.engine.kubelet import rules
 from k8slab.engine.kubelet.interfaces import Host
 from k8slab.engine.kubelet.node import NodeSpec, administrators_labels, node_object, node_status, well_known_labels
 from k8slab.engine.kubelet.volumes import csinode
@@ -47,6 +49,8 @@ class Reporting(Host, Protocol):
     spec_with_address: NodeSpec
     attachments: Any
     world: Any
+    runtime: Any
+    shutdown: Any
     boots: int
     rebooted: bool
     complete: bool
@@ -383,11 +387,13 @@ class Heartbeat:
         kubelet = self.kubelet
         client, name = kubelet.client, kubelet.node.name
         self._rest_reports()
+        before = kubelet.trace.decision
         try:
             node = client.get("nodes", name)
             status, old = self._status(), node.status or core.NodeStatus()
             extended = _extended(old.capacity)
             others = tuple(c for c in old.conditions or () if c.type not in self._types())
+            kubelet.trace.decision = self._decision(old, status)
             node = client.update_status(
                 node.replace(
                     status=status.replace(
@@ -406,12 +412,35 @@ class Heartbeat:
                 error, "api/v1/nodes", "kubelet_node_status.go:548", "Error updating node status, will retry"
             )
             return
+        finally:
+            kubelet.trace.decision = before
         kubelet.node_seen(node)
         self.dirty = False
         self.reported = node.status
         self.reported_at = kubelet.clock.now
         if kubelet.clock.now != self.beat_at:  # A heartbeat sets the next timer itself.
             self.wake()
+
+    def _decision(self, old: core.NodeStatus, new: core.NodeStatus) -> Decision | None:
+        """Return why a report changes a condition. If it changes several, their own messages must explain them."""
+        kubelet = self.kubelet
+        known = {each.type: each.status for each in old.conditions or ()}
+        changed = [
+            each.type
+            for each in new.conditions
+            if each.status != known.get(each.type)
+            and (each.type == "Ready" or "True" in (each.status, known.get(each.type)))
+        ]
+        if len(changed) != 1:
+            return None
+        if changed != ["Ready"]:
+            pressure: Decision | None = kubelet.eviction.decision(changed[0])
+            return pressure
+        if kubelet.runtime.noticed:
+            return rules.RUNTIME_DOWN.on(None)
+        if kubelet.shutdown.active:
+            return rules.NODE_SHUTTING_DOWN.on(None)
+        return (rules.NODE_READY if self.ready else rules.NETWORK_NOT_READY).on(None)
 
     @staticmethod
     def _types() -> tuple[str, ...]:

@@ -9,7 +9,9 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any, Protocol
 
+from k8slab.base.sim.activity import Subject
 from k8slab.base.sim.clock import Clock
+from k8slab.base.sim.decisions import Decision, Rule
 from k8slab.base.sim.waits import Wait
 from k8slab.engine.kubelet.node import NodeSpec
 from k8slab.engine.kubelet.pod.container import Container
@@ -94,8 +96,31 @@ class Worker(Protocol):
     def event(self, type_: str, reason: str, message: str, container: Container | None = None) -> None:
         """Record an event about the Pod, or about one of its containers."""
 
-    def report(self, what: str, container: Container, **details: Any) -> None:
+    @property
+    def subject(self) -> Subject:
+        """The Pod, as the record of activities names it."""
+
+    @property
+    def stored(self) -> core.Pod | None:
+        """The API object: the Pod, or a static Pod's mirror (None until that is made)."""
+
+    def index(self, container: Container) -> int:
+        """Return a container's position in its list in the Pod's spec."""
+
+    def decide(self, rule: Rule, container: Container, **values: Any) -> Decision:
+        """Apply a rule to one of the Pod's containers."""
+
+    def report(self, what: str, container: Container, because: Decision | None, **details: Any) -> None:
         """Record what the kubelet does with a container, for a walkthrough."""
+
+    def explain(self, because: Decision, message: str = "") -> None:
+        """Record a step whose rule has its sentence, with Kubernetes' own message."""
+
+    def hold(self, about: str, because: Decision, message: str = "") -> bool:
+        """Record that the kubelet holds back on a part of the Pod, and return whether this is the Pod's open hold."""
+
+    def release(self, about: str | None = None) -> Decision | None:
+        """End the Pod's hold if it is about this part, or any hold, and return its decision."""
 
     def wait(
         self, what: Wait, container: Container, until: int | None, since: int | None = None, **details: Any
@@ -120,13 +145,13 @@ class Worker(Protocol):
     def publish(self) -> str:
         """Write the Pod's status if it has changed, and return the phase."""
 
-    def terminate(self, grace: int) -> None:
+    def terminate(self, grace: int, because: Decision | None = None) -> None:
         """Stop all containers, write the final status, and remove the Pod if it was deleted."""
 
     def disrupt(self, reason: str, message: str) -> None:
         """Add a DisruptionTarget condition to the next status."""
 
-    def fail(self, reason: str, message: str, grace: int) -> None:
+    def fail(self, reason: str, message: str, grace: int, because: Decision) -> None:
         """Terminate the Pod with phase Failed."""
 
     def answer(self, port: int, path: str) -> tuple[int, str]:

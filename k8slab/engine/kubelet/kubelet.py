@@ -11,6 +11,7 @@ from k8slab.base.kubernetes_version import GIT_VERSION, images_of, retagged
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.clock import SECOND, Clock
 from k8slab.base.sim.timestamps import rfc3339
+from k8slab.engine.kubelet import rules
 from k8slab.engine.kubelet.config.configuration import ConfigurationError, configured, names
 from k8slab.engine.kubelet.config.startup import KUBECONFIG, NotThereError, begin, boot, misdirected
 from k8slab.engine.kubelet.eviction.disk_usage import Disk
@@ -389,7 +390,7 @@ class Kubelet:
     def admit(self, pod: core.Pod) -> Refusal | None:
         """Allocate a Pod's resources, or return the reason and message with which this node rejects it."""
         if self.shutdown.active:
-            return REFUSAL
+            return Refusal(*REFUSAL, rules.SHUTTING_DOWN.on(None))
         node = self.api_node
         if node is not None:
             with contextlib.suppress(ApiError):
@@ -436,7 +437,7 @@ class Kubelet:
         else:
             worker.orphaned = True
             self.room.release(worker.uid)  # The scheduler may already have given its resources to another Pod.
-            worker.terminate(1 * SECOND)
+            worker.terminate(1 * SECOND, rules.STOP_GONE.on(None))
             worker.stopper.shorten(1 * SECOND)
 
     def forget_missing(self) -> None:

@@ -24,15 +24,9 @@ SENTENCES: dict[str, tuple[str, str]] = {
     "adopt": (N_("{actor} adopts {objects}."), ""),
     "release": (N_("{actor} releases {objects} by removing the owner reference."), ""),
     "bind": (N_("{actor} assigns {objects} to {node}."), ""),
-    "ready": (
-        N_("{actor} reports {objects} as Running and ready."),
-        N_("the containers run, and have no readiness probe"),
-    ),
-    "not-ready": (N_("{actor} reports {objects} as not ready."), N_("a container has stopped or fails its probe")),
-    "finish": (
-        N_("{actor} reports {objects} as {phase}."),
-        N_("the containers have ended, and restartPolicy is {policy}"),
-    ),
+    "ready": (N_("{actor} reports {objects} as Running and ready."), ""),
+    "not-ready": (N_("{actor} reports {objects} as not ready."), ""),
+    "finish": (N_("{actor} reports {objects} as {phase}."), ""),
     "add-endpoint": (
         N_("{actor} adds {objects} to the endpoints of Service {service}."),
         N_("a Service sends requests to the ready Pods that match its selector"),
@@ -54,24 +48,15 @@ SENTENCES: dict[str, tuple[str, str]] = {
     "lead": (N_("{actor} on {host} becomes the leader."), N_("the previous leader no longer holds the Lease")),
     "warning": (N_("{actor} reports {reason} for {objects}."), "{message}"),
     # Steps on a node
-    "pull": (N_("{actor} pulls the image {image} for {objects}."), N_("the node does not have this image yet")),
-    "start": (N_("{actor} starts the container {container} of {objects}."), N_("the Pod is assigned to its node")),
+    "pull": (N_("{actor} pulls the image {image} for {objects}."), ""),
+    "start": (N_("{actor} starts the container {container} of {objects}."), ""),
     "start-init": (N_("{actor} starts the init container {container} of {objects}."), ""),
-    "restart": (N_("{actor} restarts the container {container} of {objects}."), N_("restartPolicy is {policy}")),
-    "exit": (
-        N_("{actor} sees the container {container} of {objects} exit with code {code} ({reason})."),
-        N_("its process has ended"),
-    ),
-    "start-failed": (N_("{actor} cannot start the container {container} of {objects}: {reason}."), "{message}"),
-    "unhealthy": (
-        N_("{actor} decides to stop the container {container} of {objects}."),
-        N_("its {probe} probe has failed {failures} times in a row (failureThreshold)"),
-    ),
-    "stop": (
-        N_("{actor} sends SIGTERM to the container {container} of {objects}."),
-        N_("a container first gets the chance to shut down cleanly"),
-    ),
-    "kill": (N_("{actor} kills the container {container} of {objects}."), N_("it did not exit in its grace period")),
+    "restart": (N_("{actor} restarts the container {container} of {objects}."), ""),
+    "exit": (N_("{actor} sees the container {container} of {objects} exit with code {code} ({reason})."), ""),
+    "start-failed": (N_("{actor} cannot start the container {container} of {objects}: {reason}."), ""),
+    "unhealthy": (N_("{actor} decides to stop the container {container} of {objects}."), ""),
+    "stop": (N_("{actor} sends SIGTERM to the container {container} of {objects}."), ""),
+    "kill": (N_("{actor} kills the container {container} of {objects}."), ""),
     # Refusals
     "request": (N_("{actor} refuses a request from {sender} to {verb} {objects}."), "{message}"),
     "subresource": (

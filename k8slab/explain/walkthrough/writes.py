@@ -21,6 +21,9 @@ _RECORDED = frozenset(
     BackOff BackoffLimitExceeded DeadlineExceeded ErrImageNeverPull Evicted Failed FailedComputeMetricsReplicas
     FailedCreate FailedDelete FailedScheduling FailedToUpdateEndpoint InspectFailed InvalidDiskCapacity NodeNotReady
     Rebooted Unhealthy
+    EvictionThresholdMet FailedCreatePodSandBox FailedMount FailedPostStartHook NetworkNotReady NodeAffinity NodePorts
+    NodeShutdown OutOfcpu OutOfmemory OutOfpods PodOSNotSupported Preempting ResizeDeferred ResizeError
+    ResizeInfeasible SysctlForbidden TaintToleration
     """.split()
 )
 #: The reasons of the warning Events about volumes and devices that a controller also records as a hold.

@@ -175,7 +175,7 @@ def test_what_was_already_repeating_is_left_out_unless_the_command_ends_it():
     assert "Pod bad" in lab.walkthrough(since="1m").text
     lab.kubectl("create configmap settings", echo=False)
     lab.run("30s")
-    assert 'gone: configmap "settings" not found' in one(lab.walkthrough(), "starts the container").reason
+    assert "ConfigMap settings no longer holds" in one(lab.walkthrough(), "starts the container").reason
 
 
 def test_a_learners_controller_gets_a_sentence_and_a_reason():

@@ -29,7 +29,7 @@ SITUATIONS = {
     "recreate": ([*RUNNING, RECREATE, NEW_IMAGE, "30s"], "from 2 to 0", "Recreate"),
     "selector": ([*RUNNING, "set selector service web app=other", "5s"], "endpoints", "selector app=other"),
     "deleted Pod": ([*RUNNING, "scale deployment web --replicas=1", "5s"], "endpoints", "being deleted"),
-    "readiness": ([pod(PROBED), "20s", fail_probe, "30s"], "as not ready", "2 times in a row (failureThreshold)"),
+    "readiness": ([pod(PROBED), "20s", fail_probe, "30s"], "as not ready", "in a row, which is 2 (failureThreshold)"),
     "request": ([pod({"resources": {"requests": {"cpu": "20"}}}), "1s"], "finds no node", "requests cpu 20"),
     "orphans": ([*RUNNING, "delete deployment web --cascade=orphan", "5s"], "releases ReplicaSet", "without its"),
     "deadline": ([job(["sleep", "99"], activeDeadlineSeconds=20), "5s"], "lets Job task run", "20s (activeDeadline"),

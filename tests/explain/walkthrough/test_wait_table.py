@@ -28,6 +28,13 @@ SITUATIONS = {
     Wait.STARTUP_FAILING: [pod({"startupProbe": CLOSED_PORT}), "20s"],
     Wait.PRE_STOP: [pod({"lifecycle": {"preStop": {"sleep": {"seconds": 9}}}}), "9s", DELETE, "1s"],
     Wait.GRACE: ["run app --image=busybox:1.37 -- sleep 99", "9s", DELETE, "1s"],
+    Wait.VOLUME_REFRESH: [
+        "create configmap settings --from-literal=mode=old",
+        pod(volumes=[{"name": "files", "configMap": {"name": "settings"}}]),
+        "9s",
+        """patch configmap settings -p '{"data":{"mode":"new"}}'""",
+        "0.1s",
+    ],
     Wait.STABILIZATION: [
         WEB,
         "set resources deployment web --requests=cpu=100m",

@@ -73,7 +73,7 @@ def test_the_failures_of_a_liveness_probe(seed):
     def is_killed(lab):
         return any(event.reason == "Killing" for event in lab.list("events"))
 
-    assert_ends_in_time(lab, "liveness probe", f"after {probe['failureThreshold']} failures", is_killed)
+    assert_ends_in_time(lab, "liveness probe", f"number {probe['failureThreshold']} in a row", is_killed)
 
 
 @pytest.mark.parametrize("seed", SEEDS)

@@ -5,12 +5,14 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.decisions import Decision
+from k8slab.engine.kubelet import rules
 from k8slab.engine.kubelet.eviction.thresholds import Observation, Threshold, amount
 from k8slab.engine.kubelet.pod.admission import is_critical
 from k8slab.engine.kubelet.pod.container import APP, EPHEMERAL, RUNNING, Container
 from k8slab.engine.kubelet.pod.stages import ACTIVE
 from k8slab.kube.api import quantity
-from k8slab.kube.api.resources import pod_limits
+from k8slab.kube.api.resources import pod_limits, pod_requests
 
 if TYPE_CHECKING:
     from k8slab.engine.kubelet.interfaces import Host, Worker
@@ -18,7 +20,7 @@ if TYPE_CHECKING:
 GRACE = 1 * SECOND
 
 
-def evict(worker: Worker, text: str, grace: int, note: str, disrupted: bool = True) -> bool:
+def evict(worker: Worker, text: str, grace: int, note: str, because: Decision, disrupted: bool = True) -> bool:
     """Terminate a Pod as Evicted. Returns False for a critical Pod, which is never evicted.
 
     Args:
@@ -26,6 +28,7 @@ def evict(worker: Worker, text: str, grace: int, note: str, disrupted: bool = Tr
         text: the eviction message.
         grace: the containers' grace period, in microseconds.
         note: the note for the record of causes.
+        because: the decision to evict it.
         disrupted: whether to set the DisruptionTarget condition, as for node-pressure eviction.
     """
     if is_critical(worker.pod):
@@ -35,7 +38,7 @@ def evict(worker: Worker, text: str, grace: int, note: str, disrupted: bool = Tr
         worker.event("Warning", "Evicted", text)
         if disrupted:
             worker.disrupt("TerminationByKubelet", text)
-        worker.fail("Evicted", text, grace)
+        worker.fail("Evicted", text, grace, because)
     return True
 
 
@@ -47,6 +50,15 @@ def message(worker: Worker, threshold: Threshold, seen: dict[str, Observation]) 
     left = quantity.from_value(max(there.available, 0) // _unit(resource) * _unit(resource), form)
     text = f"The node was low on resource: {resource}. Threshold quantity: {wanted}, available: {left}. "
     return text + "".join(_container_excess_message(worker, each, resource) for each in worker.containers)
+
+
+def of_ranking(worker: Worker, threshold: Threshold, used: int) -> Decision:
+    """Return the decision to evict the Pod that ranks first, with the amount that it uses."""
+    resource = threshold.resource
+    amount_used = str(used) if resource == "pids" else f"{round(used / 2**20)}Mi"
+    requested = str(pod_requests(worker.pod).get(resource) or 0)
+    settings = worker.kubelet.eviction.settings(threshold)
+    return rules.EVICT.on(worker.stored, used=amount_used, requested=requested, **settings)
 
 
 def _unit(resource: str) -> int:
@@ -75,9 +87,9 @@ def over_its_limits(kubelet: Host) -> bool:
     """Evict Pods that exceed an emptyDir, Pod or container storage limit. Returns whether any was evicted."""
     found = False
     for worker in list(kubelet.workers.values()):
-        if worker.stage == ACTIVE and _may_exceed(worker):
-            text = excess(worker)
-            found = (bool(text) and evict(worker, text, GRACE, "exceeded its local storage limit", False)) or found
+        if worker.stage == ACTIVE and _may_exceed(worker) and (exceeded := excess(worker)):
+            text, because = exceeded
+            found = evict(worker, text, GRACE, "exceeded its local storage limit", because, False) or found
     return found
 
 
@@ -86,20 +98,24 @@ def _may_exceed(worker: Worker) -> bool:
     return any(container.id in fillers for container in worker.containers)
 
 
-def excess(worker: Worker) -> str:
-    """Return the kubelet's message for a local storage limit that a Pod exceeds, or ""."""
+def excess(worker: Worker) -> tuple[str, Decision] | None:
+    """Return the kubelet's message and decision for a local storage limit that a Pod exceeds, or None."""
     disk, now, spec = worker.kubelet.disk, worker.clock.now, worker.pod.spec
     volumes = disk.of_volumes(worker, now)
-    for volume in spec.volumes or ():
+    for index, volume in enumerate(spec.volumes or ()):
         limit = volume.emptyDir.sizeLimit if volume.emptyDir is not None else None
         if limit is not None and 0 < quantity.value(limit) < volumes.get(volume.name, 0):
-            return f'Usage of EmptyDir volume "{volume.name}" exceeds the limit "{limit}". '
+            because = rules.EVICT_EMPTY_DIR.on(worker.stored, volume=volume.name, index=index)
+            return f'Usage of EmptyDir volume "{volume.name}" exceeds the limit "{limit}". ', because
     whole = pod_limits(worker.pod).get("ephemeral-storage")
     if whole is not None and disk.of_pod(worker, now) > quantity.value(whole):
-        return f"Pod ephemeral local storage usage exceeds the total limit of containers {whole}. "
+        limited = max(worker.containers, key=lambda each: each.limit("ephemeral-storage") is not None)
+        because = worker.decide(rules.EVICT_STORAGE, limited, limit=str(whole))
+        return f"Pod ephemeral local storage usage exceeds the total limit of containers {whole}. ", because
     for container in worker.containers:
         limits = (container.spec.resources.limits if container.spec.resources else None) or {}
         limit = limits.get("ephemeral-storage") if container.kind == APP else None
         if limit is not None and disk.of_container(worker, container, now) > quantity.value(limit):
-            return f'Container {container.name} exceeded its local ephemeral storage limit "{limit}". '
-    return ""
+            because = worker.decide(rules.EVICT_STORAGE, container, limit=str(limit))
+            return f'Container {container.name} exceeded its local ephemeral storage limit "{limit}". ', because
+    return None

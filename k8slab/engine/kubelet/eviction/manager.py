@@ -10,8 +10,10 @@ from typing import Any, Protocol
 
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.decisions import Decision
+from k8slab.engine.kubelet import rules
 from k8slab.engine.kubelet.eviction.disk_usage import may_fill
-from k8slab.engine.kubelet.eviction.thresholds import Observation, Threshold, amount, thresholds
+from k8slab.engine.kubelet.eviction.thresholds import HARD, Observation, Threshold, amount, thresholds
 from k8slab.engine.kubelet.interfaces import Host, Worker
 from k8slab.engine.kubelet.pod.admission import is_critical
 from k8slab.engine.kubelet.pod.container import RUNNING, Container
@@ -22,10 +24,11 @@ from k8slab.kube.api import quantity
 from k8slab.kube.api.resources import pod_requests
 
 with lazy_imports(globals()):
-    from k8slab.engine.kubelet.eviction.evictor import evict, message, over_its_limits
+    from k8slab.engine.kubelet.eviction.evictor import evict, message, of_ranking, over_its_limits
 
 TRANSITION = 300 * SECOND
 """How long a condition persists after the pressure ends (evictionPressureTransitionPeriod)."""
+TRANSITION_SETTING = f"{TRANSITION // (60 * SECOND)}m"
 SYSTEM_PIDS = 200
 EVENTS = {
     "MemoryPressure": ("NodeHasSufficientMemory", "NodeHasInsufficientMemory"),
@@ -133,12 +136,40 @@ class Eviction:
         met = [each for each in self.thresholds if each.met(seen[each.signal], each in self.since)]
         self.since = {each: self.since.get(each, now) for each in met}
         self._conditions({each.condition for each in met}, now)
+        self._hold(met, now)
         if over_its_limits(kubelet):
             return
         due = [each for each in met if now - self.since[each] >= each.grace]
         if due:
             due.sort(key=_first)
             self._reclaim(due, seen)
+
+    def settings(self, threshold: Threshold) -> dict[str, Any]:
+        """Return a threshold, and the kubelet's settings for its signal, as the values of a decision."""
+        signal, node = threshold.signal, self.kubelet.node
+        hard, soft = (HARD | node.eviction_hard).get(signal), node.eviction_soft.get(signal)
+        settings = {"hard": hard and {signal: hard}, "soft": soft and {signal: soft}}
+        return {"signal": signal, "threshold": threshold.value, **settings}
+
+    def _hold(self, met: list[Threshold], now: int) -> None:
+        """Record that a soft threshold evicts nothing yet, or that a condition outlasts its shortage."""
+        trace, node = self.kubelet.trace, self.kubelet.node
+        subject = "Node", "", node.name
+        if met and all(now - self.since[each] < each.grace for each in met):
+            periods = {met[0].signal: node.eviction_soft_grace.get(met[0].signal)}
+            trace.hold(subject, rules.SOFT_GRACE.on(None, grace=met[0].grace, periods=periods, **self.settings(met[0])))
+        elif self.observed and not met:
+            kept = tuple(self.observed)
+            trace.hold(subject, rules.PRESSURE_KEPT.on(None, condition=kept, period=TRANSITION_SETTING), " ".join(kept))
+        else:
+            trace.release(subject)
+
+    def decision(self, condition: str) -> Decision | None:
+        """Return why a pressure condition is set or cleared, or None if it only outlasts its shortage."""
+        if condition not in self.observed:
+            return rules.PRESSURE_OVER.on(None, condition=condition, period=TRANSITION_SETTING)
+        met = next((each for each in self.since if each.condition == condition), None)
+        return None if met is None else rules.PRESSURE.on(None, **self.settings(met))
 
     def _conditions(self, found: set[str], now: int) -> None:
         kubelet, pressure = self.kubelet, self.kubelet.heartbeat.pressure
@@ -166,7 +197,7 @@ class Eviction:
             grace = kubelet.node.eviction_max_grace if first.grace else 1
             # i18n: engine
             note = f"uses {used} of {first.resource}, and the node has none left"
-            if evict(worker, message(worker, first, seen), grace * SECOND, note):
+            if evict(worker, message(worker, first, seen), grace * SECOND, note, of_ranking(worker, first, used)):
                 return
 
     def ranked(self, resource: str = "memory") -> list[tuple[Worker, int]]:

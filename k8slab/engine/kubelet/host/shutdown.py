@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any, Protocol
 
 from k8slab.base.sim.clock import MILLISECOND, SECOND
+from k8slab.engine.kubelet import rules
 from k8slab.engine.kubelet.interfaces import Host, Worker
 from k8slab.engine.kubelet.pod.admission import CRITICAL_PRIORITY
 from k8slab.engine.kubelet.pod.stages import TERMINATED
@@ -106,7 +107,10 @@ class Shutdown:
         kubelet = self.kubelet
         with kubelet.trace.acting(kubelet.actor, worker.cause, "the node is shutting down"):
             worker.disrupt("TerminationByKubelet", MESSAGE)
-            worker.fail(REASON, MESSAGE, max(least, 1 * SECOND))
+            grace = max(least, 1 * SECOND)
+            whole, critical = kubelet.node.shutdown_grace_period, kubelet.node.shutdown_grace_period_critical_pods
+            because = rules.NODE_SHUTDOWN.on(worker.stored, grace=grace, whole=whole, critical=critical)
+            worker.fail(REASON, MESSAGE, grace, because)
 
     def _wait(self) -> None:
         workers, _ = self.groups[0]

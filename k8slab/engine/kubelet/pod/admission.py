@@ -6,6 +6,8 @@ from collections.abc import Callable
 from typing import NamedTuple
 
 from k8slab.base.lazy import lazy_imports
+from k8slab.base.sim.decisions import Decision
+from k8slab.engine.kubelet import rules
 from k8slab.engine.kubelet.node import Amounts
 from k8slab.kube.api import core_v1 as core
 from k8slab.kube.api import quantity
@@ -17,11 +19,17 @@ from k8slab.kube.api.taints import NO_EXECUTE, untolerated
 with lazy_imports(globals()):
     from k8slab.engine.kubelet.pod import sysctls
 
-Refusal = tuple[str, str]
-"""The reason and message with which a node rejects a Pod."""
 CRITICAL_PRIORITY = 2_000_000_000
 RESOURCES = (("cpu", quantity.milli), ("memory", quantity.value), ("ephemeral-storage", quantity.value))
 OS_LABEL = "kubernetes.io/os"
+
+
+class Refusal(NamedTuple):
+    """The reason and message with which a node rejects a Pod, and the decision behind them."""
+
+    reason: str
+    message: str
+    because: Decision
 
 
 class Shortage(NamedTuple):
@@ -32,11 +40,20 @@ class Shortage(NamedTuple):
     used: int
     capacity: int
 
-    @property
-    def refusal(self) -> Refusal:
-        """The rejection of the Pod."""
+    def refusal(self, pod: core.Pod) -> Refusal:
+        """Return the rejection of the Pod."""
+        requested, free = self._quantity(self.requested), self._quantity(max(self.capacity - self.used, 0))
+        because = rules.NO_ROOM.on(stored(pod), resource=self.resource, requested=requested, free=free)
         figures = f"requested: {self.requested}, used: {self.used}, capacity: {self.capacity}"
-        return f"OutOf{self.resource}", f"Node didn't have enough resource: {self.resource}, {figures}"
+        return Refusal(
+            f"OutOf{self.resource}", f"Node didn't have enough resource: {self.resource}, {figures}", because
+        )
+
+    def _quantity(self, number: int) -> str:
+        if self.resource == "cpu":
+            return f"{number}m"
+        is_bytes = self.resource in ("memory", "ephemeral-storage")
+        return str(quantity.from_value(number, quantity.BINARY) if is_bytes else number)
 
 
 class Room:
@@ -63,7 +80,7 @@ class Room:
         """Allocate a Pod's requests, or return the rejection if they do not fit."""
         wanted = amounts(pod_requests(pod))
         if shortages := self.shortages(wanted):
-            return shortages[0].refusal
+            return shortages[0].refusal(pod)
         self.hold(pod, wanted)
         return None
 
@@ -129,14 +146,17 @@ def admit(
     critical = is_critical(pod)
     if pressure and not critical and not _tolerates_pressure(pod, pressure):
         kinds = ", ".join(sorted(pressure))
-        return ("Evicted", f"The node had condition: [{kinds}]. ")
-    if forbidden := sysctls.refusal(pod, configuration) or _wrong_os(pod, node):
-        return forbidden
+        because = rules.UNDER_PRESSURE.on(pod, conditions=tuple(sorted(pressure)))
+        return Refusal("Evicted", f"The node had condition: [{kinds}]. ", because)
+    if forbidden := sysctls.refusal(pod, configuration):
+        return Refusal(*forbidden, rules.UNSAFE_SYSCTL.on(stored(pod)))
+    if refusal := _wrong_os(pod, node):
+        return refusal
     wanted = amounts(pod_requests(pod))
     refusal = _failed_predicate(pod, node, room)
     if shortages := room.shortages(wanted, node):
         if not critical or preempt is None:
-            return shortages[0].refusal
+            return shortages[0].refusal(pod)
         refusal = refusal or preempt(pod, shortages)
     if refusal is None:
         room.hold(pod, wanted)
@@ -148,9 +168,12 @@ def _wrong_os(pod: core.Pod, node: core.Node | None) -> Refusal | None:
     own = ((node.metadata.labels if node else None) or {}).get(OS_LABEL, "linux")
     if (pod.metadata.labels or {}).get(OS_LABEL, own) != own:
         message = f"Failed to admit pod as the `{OS_LABEL}` label doesn't match node label"
-        return "PodOSSelectorNodeLabelDoesNotMatch", message
+        wanted = pod.metadata.labels[OS_LABEL]
+        because = rules.WRONG_OS.on(stored(pod), wanted=wanted, own=own, setting="metadata.labels")
+        return Refusal("PodOSSelectorNodeLabelDoesNotMatch", message, because)
     if pod.spec.os is not None and pod.spec.os.name != own:
-        return "PodOSNotSupported", "Failed to admit pod as the OS field doesn't match node OS"
+        because = rules.WRONG_OS.on(stored(pod), wanted=pod.spec.os.name, own=own, setting="spec.os.name")
+        return Refusal("PodOSNotSupported", "Failed to admit pod as the OS field doesn't match node OS", because)
     return None
 
 
@@ -158,13 +181,21 @@ def _failed_predicate(pod: core.Pod, node: core.Node | None, room: Room) -> Refu
     """Repeat the scheduler's checks of node affinity, host ports and NoExecute taints."""
     if node is not None and not node_matches(pod.spec, node):
         name, why = "NodeAffinity", "didn't match Pod's node affinity/selector"
+        because = rules.WRONG_NODE.on(stored(pod), node=node)
     elif any(has_conflict(host_ports(pod.spec), used) for used in room.ports.values()):
         name, why = "NodePorts", "didn't have free ports for the requested pod ports"
+        because = rules.PORT_IN_USE.on(stored(pod))
     elif node is not None and node.spec and untolerated(node.spec.taints, pod.spec.tolerations, (NO_EXECUTE,)):
         name, why = "TaintToleration", "had taints that the pod didn't tolerate"
+        because = rules.UNTOLERATED.on(stored(pod), tainted=node)
     else:
         return None
-    return name, f"Predicate {name} failed: node(s) {why}"
+    return Refusal(name, f"Predicate {name} failed: node(s) {why}", because)
+
+
+def stored(pod: core.Pod) -> core.Pod | None:
+    """Return a Pod if it comes from the API server. A static Pod has no fields there that could have decided."""
+    return pod if pod.metadata.resourceVersion else None
 
 
 def is_critical(pod: core.Pod) -> bool:

@@ -5,8 +5,9 @@ from __future__ import annotations
 import base64
 import binascii
 import re
+from collections.abc import Iterator
 from contextlib import suppress
-from typing import Any
+from typing import Any, NamedTuple
 
 from k8slab.engine.kubelet.pod.etc_files import host_name
 from k8slab.errors import ApiError
@@ -17,8 +18,34 @@ from k8slab.programs.runtime.numbers_text import quoted
 _REFERENCE = re.compile(r"\$(\$)?\(([^)]*)\)")
 
 
+KINDS = {"configmaps": "ConfigMap", "secrets": "Secret"}
+
+
+class Missing(NamedTuple):
+    """A ConfigMap or Secret that does not exist, or lacks `key`. `volume` is the volume that needs it, if one does."""
+
+    kind: str
+    name: str
+    key: str = ""
+    volume: str = ""
+
+
+class Reference(NamedTuple):
+    """A container's use of a ConfigMap or Secret for its environment. `key` is empty if it takes all keys."""
+
+    setting: str
+    kind: str
+    name: str
+    key: str
+    is_optional: bool
+
+
 class ConfigError(Exception):
     """Raised when a container cannot be configured, with the kubelet's message (CreateContainerConfigError)."""
+
+    def __init__(self, message: str, missing: Missing | None = None) -> None:
+        super().__init__(message)
+        self.missing = missing
 
 
 class Lookup:
@@ -99,6 +126,19 @@ def from_manifest(container: core.Container, env: dict[str, str], lookup: Lookup
     return {name: env[name] for name in (*names, *(each.name for each in container.env or ())) if name in env}
 
 
+def references(container: core.Container) -> Iterator[Reference]:
+    """Yield each ConfigMap and Secret that a container's environment reads, with the field that names it."""
+    for kind, prefix in (("ConfigMap", "configMap"), ("Secret", "secret")):
+        for index, source in enumerate(container.envFrom or ()):
+            if found := getattr(source, f"{prefix}Ref"):
+                yield Reference(f"envFrom[{index}].{prefix}Ref.name", kind, found.name, "", bool(found.optional))
+        for index, variable in enumerate(container.env or ()):
+            if found := getattr(variable.valueFrom, f"{prefix}KeyRef", None):
+                yield Reference(
+                    f"env[{index}].valueFrom.{prefix}KeyRef", kind, found.name, found.key, bool(found.optional)
+                )
+
+
 def expand(text: str, env: dict[str, str]) -> str:
     """Replace `$(NAME)`; unknown names stay, `$$(NAME)` is an escape.
 
@@ -125,7 +165,7 @@ def _from_env_from(source: core.EnvFromSource, lookup: Lookup) -> dict[str, str]
     if data is None:
         if reference.optional:
             return {}
-        raise ConfigError(f'{kind} "{reference.name}" not found')
+        raise ConfigError(f'{kind} "{reference.name}" not found', Missing(KINDS[resource], reference.name))
     prefix = source.prefix or ""
     return {prefix + key: value for key, value in data.items()}
 
@@ -169,11 +209,12 @@ def _keyed(resource: str, kind: str, title: str, reference: Any, lookup: Lookup)
     if data is None:
         if reference.optional:
             return None
-        raise ConfigError(f'{kind} "{reference.name}" not found')
+        raise ConfigError(f'{kind} "{reference.name}" not found', Missing(title, reference.name))
     if reference.key not in data:
         if reference.optional:
             return None
-        raise ConfigError(f"couldn't find key {reference.key} in {title} {lookup.namespace}/{reference.name}")
+        missing = Missing(title, reference.name, reference.key)
+        raise ConfigError(f"couldn't find key {reference.key} in {title} {lookup.namespace}/{reference.name}", missing)
     return data[reference.key]
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any, NamedTuple
 
+from k8slab.engine.kubelet import rules
 from k8slab.engine.kubelet.pod.admission import Refusal, Room, Shortage, is_critical
 from k8slab.kube.api import core_v1 as core
 from k8slab.kube.api.resources import BEST_EFFORT, BURSTABLE, GUARANTEED, Amounts, qos_class
@@ -33,12 +34,14 @@ def preempt(pod: core.Pod, shortages: list[Shortage], room: Room, workers: dict[
     ]
     if missing := _still_needed(needed, candidates):
         listed = "".join(f"(res: {name}, q: {amount}), " for name, amount in missing.items())
-        return "UnexpectedAdmissionError", NO_VICTIMS.format(listed)
+        because = next(each for each in shortages if each.resource in missing).refusal(pod).because
+        return Refusal("UnexpectedAdmissionError", NO_VICTIMS.format(listed), because)
     for victim in _victims(needed, candidates):
         worker = workers[victim.uid]
         worker.event("Warning", "Preempting", MESSAGE)
         worker.disrupt("TerminationByKubelet", "Pod was preempted by Kubelet to accommodate a critical pod.")
-        worker.fail("Preempting", MESSAGE, worker.grace())
+        because = rules.PREEMPTED.on(worker.stored, critical=pod.metadata.name, resources=tuple(needed))
+        worker.fail("Preempting", MESSAGE, worker.grace(), because)
         room.release(victim.uid)
     return None
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any, Protocol
 
+from k8slab.engine.kubelet import rules
 from k8slab.engine.kubelet.interfaces import Worker
 from k8slab.engine.kubelet.pod import status
 from k8slab.engine.kubelet.pod.container import EXITED, INIT, RUNNING, WAITING
@@ -100,7 +101,7 @@ def reboot(worker: Recovering) -> None:
     worker.stage = ACTIVE
     worker.publish()
     if begun and status.phase(worker.containers, worker.policy, False) in (status.SUCCEEDED, status.FAILED):
-        worker.terminate(worker.grace())
+        worker.terminate(worker.grace(), rules.STOP_FINISHED.on(worker.stored))
         return
     worker.stage = STARTING
     if begun:

@@ -10,8 +10,11 @@ import json
 from typing import TYPE_CHECKING, Any
 
 from k8slab.base.sim.clock import MILLISECOND, SECOND
+from k8slab.base.sim.decisions import Rule
+from k8slab.engine.kubelet import rules
 from k8slab.engine.kubelet.pod.container import APP, RUNNING, SIDECAR, Container
 from k8slab.engine.kubelet.pod.security_context import allotted
+from k8slab.engine.kubelet.pod.stages import ACTIVE, STARTING
 from k8slab.kube.api import core_v1 as core
 from k8slab.kube.api import quantity
 from k8slab.kube.api.codec import to_dict
@@ -25,6 +28,8 @@ RESIZABLE = ("cpu", "memory")
 RETRY = 180 * SECOND
 ACTUATION = 50 * MILLISECOND
 """Microseconds that it takes to write new limits to the cgroups."""
+RESIZE = "the resize"
+"""What the hold of a Pod whose resize cannot go on is about."""
 STATIC = "In-place resize of static-pods is not supported"
 
 Condition = tuple[str, bool, str, str]
@@ -94,10 +99,21 @@ class Resizer:
                 self.pending = refusal
                 reason, message = refusal
                 self._record_event("Warning", f"Resize{reason}", f"Pod resize {reason}", message)
+        if self.pending:
+            rule = rules.RESIZE_DEFERRED if self.pending[0] == DEFERRED else rules.RESIZE_INFEASIBLE
+            self._hold(rule, *self.pending)
+        else:
+            worker.release(RESIZE)
         if self.pending and self.pending[0] == DEFERRED:
             self.timer = worker.later(RETRY, self.look)
         if self.pending != before:
             worker.request_sync(0)
+
+    def _hold(self, rule: Rule, status: str, message: str) -> None:
+        worker, every = self.worker, self.containers()
+        changed = next((each for each in every if each.actual != each.spec.resources), every[0])
+        if worker.stage in (STARTING, ACTIVE):
+            worker.hold(RESIZE, worker.decide(rule, changed, status=status), message)
 
     def _refusal(self) -> tuple[str, str] | None:
         """Allocate the desired resources on the node, or return why that is not possible."""
@@ -129,12 +145,14 @@ class Resizer:
             return
         problem = self._below_usage()
         if problem:
+            self._hold(rules.RESIZE_BELOW_USAGE, "ResizeError", problem)
             if self.running != ("Error", problem):
                 self.running = ("Error", problem)
                 self._record_event("Warning", "ResizeError", "Pod resize error", problem)
                 worker.request_sync(0)
             self.timer = worker.later(RETRY, self.actuate)
             return
+        worker.release(RESIZE)
         has_pod_changed = self.actual != self.allocated
         self.actual = self.allocated
         for container in worker.containers:
@@ -146,8 +164,9 @@ class Resizer:
                 text = f"Container {container.name} resize requires restart"
                 worker.event("Normal", "Killing", text, container)
                 container.resized = True
-                worker.stopper.stop(container, worker.grace())
+                worker.stopper.stop(container, worker.grace(), worker.decide(rules.STOP_RESIZED, container))
             else:
+                worker.explain(worker.decide(rules.RESIZE, container))
                 container.actual = container.allocated
                 who = container.process.identity
                 container.process.identity = allotted(who, container.actual, worker.pod.spec.resources)

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from typing import Any, Protocol
 
+from k8slab.engine.kubelet import rules
 from k8slab.engine.kubelet.interfaces import Worker
 from k8slab.engine.kubelet.pod.container import APP, EPHEMERAL, EXITED, RUNNING, WAITING, Container
 
@@ -48,10 +49,11 @@ class WholeRestart:
         self.why = MESSAGE.format(container.name, container.exit_code)
         self.stopping = True
         worker.starter.abandon()
+        because = worker.decide(rules.STOP_ALL, container, code=container.exit_code)
         for other in worker.containers:
             if other.state == RUNNING and other.kind != EPHEMERAL:
                 worker.event("Normal", "Killing", f"Stopping container {other.name}", other)
-                worker.stopper.stop(other, worker.grace())
+                worker.stopper.stop(other, worker.grace(), because)
 
     def advance(self) -> None:
         """Advance the restart during a sync: start again once all containers have stopped, and finish once all run."""

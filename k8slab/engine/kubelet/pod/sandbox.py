@@ -4,7 +4,10 @@ from __future__ import annotations
 
 from typing import Any, Protocol
 
+from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.clock import MILLISECOND, SECOND
+from k8slab.base.sim.decisions import Decision, Rule
+from k8slab.engine.kubelet import rules
 from k8slab.engine.kubelet.heartbeat import NETWORK_NOT_READY
 from k8slab.engine.kubelet.host.containerd import REFUSED
 from k8slab.engine.kubelet.host.installed_files import lost_plugin
@@ -16,6 +19,11 @@ from k8slab.engine.kubelet.volumes.mounts import Mounts
 from k8slab.engine.kubelet.volumes.setup import Files, MountError, set_up
 from k8slab.errors import K8sLabError
 
+with lazy_imports(globals()):
+    from k8slab.engine.kubelet.pod import reasons
+
+SANDBOX = "the sandbox"
+"""What the hold of a Pod without volumes or a sandbox is about."""
 SETUP_TIME = 400 * MILLISECOND
 """Microseconds that it takes to mount volumes, create the sandbox and attach the network."""
 SETUP_SPREAD = 200 * MILLISECOND
@@ -68,20 +76,22 @@ class Sandbox:
         if worker.stage != STARTING or worker.deaf:
             return
         if not worker.kubelet.runtime.up:
-            self._again("FailedCreatePodSandBox", f"Failed to create pod sandbox: {REFUSED}", NETWORK_RETRY)
+            self._refused(rules.NO_SANDBOX, f"Failed to create pod sandbox: {REFUSED}")
             return
         plugin = worker.kubelet.world.configurations.active
         if not plugin and not worker.pod.spec.hostNetwork:
-            self._again("NetworkNotReady", f"network is not ready: {NETWORK_NOT_READY}", NETWORK_RETRY)
+            self._refused(rules.NO_NETWORK, f"network is not ready: {NETWORK_NOT_READY}", "NetworkNotReady")
             return
         if not worker.pod.spec.hostNetwork and (lost := lost_plugin(plugin, worker.kubelet.files)):
             why = f'failed (add): failed to find plugin "{lost}" in path [/opt/cni/bin]'
-            self._again("FailedCreatePodSandBox", f'{NO_NETWORK}plugin type="{lost}" {why}', NETWORK_RETRY)
+            self._refused(rules.NO_NETWORK, f'{NO_NETWORK}plugin type="{lost}" {why}')
             return
         lookup = Lookup(worker.kubelet.client, worker.pod.metadata.namespace)
         try:
             missing = worker.kubelet.attachments.missing(worker, lookup)
             if missing:
+                because = rules.NOT_ATTACHED.on(worker.stored, status="ContainerCreating", volumes=tuple(missing))
+                worker.hold(SANDBOX, because)
                 worker.step = worker.later(worker.kubelet.attachments.wait(worker, missing), self.set_up)
                 return
             self.volumes = set_up(worker.pod, lookup, self.facts()) | self._on_disk()
@@ -93,20 +103,21 @@ class Sandbox:
             wait = min(MOUNT_RETRY_FIRST << self.failures, MOUNT_RETRY_LAST)
             self.failures += 1
             worker.kubelet.supply(worker.pod)
-            self._again("FailedMount", str(error), wait)
+            self._again("FailedMount", str(error), wait, reasons.of_mount_error(worker, error))
             return
         try:
             self.handler = handler(worker.pod, worker.kubelet.client, worker.kubelet.files, worker.kubelet.allocatable)
             self.attach()
         except ConfinementError as error:
-            self._again("FailedCreatePodSandBox", f"Failed to create pod sandbox: {error}", NETWORK_RETRY)
+            self._refused(rules.NO_SANDBOX, f"Failed to create pod sandbox: {error}")
             return
         except K8sLabError as error:
             text = f'{NO_NETWORK}plugin type="bridge" failed (add): {error}'
-            self._again("FailedCreatePodSandBox", text, NETWORK_RETRY)
+            self._refused(rules.NO_NETWORK, text)
             return
         self.failures = 0
         self.ready = True
+        worker.release(SANDBOX)
         worker.stage = ACTIVE
         worker.act()
 
@@ -115,7 +126,11 @@ class Sandbox:
         volumes = (each for each in self.worker.pod.spec.volumes or () if each.name in self.volumes)
         return {each.name: self.volumes[each.name] for each in volumes if each.emptyDir and not each.emptyDir.medium}
 
-    def _again(self, reason: str, message: str, wait: int) -> None:
+    def _refused(self, rule: Rule, message: str, reason: str = "FailedCreatePodSandBox") -> None:
+        self._again(reason, message, NETWORK_RETRY, rule.on(self.worker.stored, status=reason))
+
+    def _again(self, reason: str, message: str, wait: int, because: Decision) -> None:
+        self.worker.hold(SANDBOX, because, message)
         self.worker.event("Warning", reason, message)
         self.worker.step = self.worker.later(wait, self.set_up)
 

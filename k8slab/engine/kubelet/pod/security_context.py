@@ -18,6 +18,10 @@ from k8slab.programs.runtime.plugin import User
 from k8slab.programs.runtime.users import PEOPLE, listed
 
 
+class RootError(ConfigError):
+    """Raised if a container with runAsNonRoot would or might run as root."""
+
+
 class UnknownUser(ConfigError):
     """Raised if a built image lacks the user that its USER names."""
 
@@ -138,13 +142,13 @@ def _check(pod: core.Pod, name: str, uid: int | None, user: str) -> None:
     where = f'(pod: "{metadata.name}_{metadata.namespace}({metadata.uid})", container: {name})'
     if uid is not None:
         if uid == 0:
-            raise ConfigError(f"container's runAsUser breaks non-root policy {where}")
+            raise RootError(f"container's runAsUser breaks non-root policy {where}")
         return
     named = user.partition(":")[0]
     if named in ("", "0"):
-        raise ConfigError(f"container has runAsNonRoot and image will run as root {where}")
+        raise RootError(f"container has runAsNonRoot and image will run as root {where}")
     if not named.isdigit():
-        raise ConfigError(
+        raise RootError(
             f"container has runAsNonRoot and image has non-numeric user ({named}), "
             f"cannot verify user is non-root {where}"
         )

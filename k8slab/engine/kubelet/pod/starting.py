@@ -7,9 +7,11 @@ from typing import Any, Protocol
 
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.clock import MILLISECOND, SECOND
+from k8slab.base.sim.decisions import Decision, Rule
 from k8slab.base.sim.waits import Wait
+from k8slab.engine.kubelet import rules
 from k8slab.engine.kubelet.interfaces import Worker
-from k8slab.engine.kubelet.pod.container import APP, EXITED, INIT, RUNNING, SIDECAR, Container
+from k8slab.engine.kubelet.pod.container import APP, EPHEMERAL, EXITED, INIT, RUNNING, SIDECAR, Container
 from k8slab.engine.kubelet.pod.environment import ConfigError
 from k8slab.engine.kubelet.pod.security_context import UnknownUser, home_of, identity, machine_of, oom_score
 from k8slab.engine.kubelet.pod.status import restarts
@@ -28,6 +30,7 @@ from k8slab.programs.runtime.registry import plugins
 from k8slab.programs.runtime.servers import first_request
 
 with lazy_imports(globals()):
+    from k8slab.engine.kubelet.pod import reasons
     from k8slab.engine.kubelet.pod.lifecycle import HookResult, lasting, run_hook
     from k8slab.engine.kubelet.volumes import subpaths
     from k8slab.programs.containers.pull_secrets import Credential, read
@@ -39,10 +42,18 @@ START_TIME = 100 * MILLISECOND
 RETRY_FIRST, RETRY_SPREAD = 10 * SECOND, 5 * SECOND
 """After an error the kubelet syncs a Pod again in 10 to 15 s (backOffPeriod with jitter)."""
 
+LONG_INIT = 5 * SECOND
+"""An init container that runs for longer than this is recorded as holding back its Pod."""
+
 UNPUBLISHED = (
     " Elsewhere this pull fails, since no registry has the image: give it a tag other than latest, or set "
     "imagePullPolicy: IfNotPresent."
 )
+_PULL_RULES = {
+    "missing": rules.IMAGE_NOT_FOUND,
+    "denied": rules.IMAGE_DENIED,
+    "unreachable": rules.REGISTRY_UNREACHABLE,
+}
 
 
 class Starting(Worker, Protocol):
@@ -188,7 +199,8 @@ class Starter:
     def _crash_looping(self, container: Container, delay: int, wait: int) -> bool:
         worker = self.worker
         self._expires(wait)
-        worker.wait(Wait.CRASH_BACK_OFF, container, worker.clock.now + wait, container.finished_at)
+        because = reasons.with_policy(worker, rules.CRASH_BACK_OFF, container)
+        worker.wait(Wait.CRASH_BACK_OFF, container, worker.clock.now + wait, container.finished_at, because=because)
         if self._should_report_backoff(container):
             text = f"Back-off restarting failed container {container.name} in pod {worker.full_name}"
             worker.event("Warning", "BackOff", text, container)
@@ -204,7 +216,7 @@ class Starter:
                 f"Failed to apply default image tag {quoted(name)}: couldn't parse image name {quoted(name)}: {error}"
             )
             worker.event("Warning", "InspectFailed", message, container)
-            return self._failed(container, "InvalidImageName", message)
+            return self._failed(container, "InvalidImageName", message, rules.INVALID_IMAGE)
         if image is not None:
             image = chosen(image, worker.pod, container.spec, worker.kubelet.images.registry)
         policy = container.spec.imagePullPolicy or "IfNotPresent"
@@ -215,7 +227,7 @@ class Starter:
         if policy == "Never":
             message = f"Container image {quoted(name)} is not present with pull policy of Never"
             worker.event("Warning", "ErrImageNeverPull", message, container)
-            return self._failed(container, "ErrImageNeverPull", message)
+            return self._failed(container, "ErrImageNeverPull", message, rules.NEVER_PULL)
         return self._pull(container, name)
 
     def _present(self, name: str) -> Image | None:
@@ -226,8 +238,13 @@ class Starter:
             kubelet.image_arrived(name, image)
         return image
 
-    def _failed(self, container: Container, reason: str, message: str) -> bool:
-        self.worker.report("start-failed", container, reason=reason, message=message, image=container.spec.image)
+    def _failed(self, container: Container, reason: str, message: str, rule: Rule = rules.CREATE_FAILED) -> bool:
+        because = self.worker.decide(rule, container, status=reason, image=container.spec.image)
+        return self._held_back(container, reason, message, because)
+
+    def _held_back(self, container: Container, reason: str, message: str, because: Decision) -> bool:
+        if not self.worker.hold(container.name, because, message):
+            self.worker.report("start-failed", container, because, reason=reason, message=message)
         said = message if reason.startswith("CreateContainer") else reason
         self.worker.event("Warning", "Failed", f"Error: {said}", container)
         return self._trouble(container, reason, message)
@@ -247,9 +264,9 @@ class Starter:
             why = f": ErrImagePull: {failed[-1][1]}" if failed else ""
             return self._trouble(container, "ImagePullBackOff", text + why)
         worker.event("Normal", "Pulling", f"Pulling image {quoted(name)}", container)
-        worker.report(
-            "pull", container, image=name, policy=container.spec.imagePullPolicy, role=_role(worker, container)
-        )
+        policy = container.spec.imagePullPolicy
+        because = worker.decide(rules.PULL_ALWAYS if policy == "Always" else rules.PULL_MISSING, container)
+        worker.report("pull", container, because, image=name, policy=policy, role=_role(worker, container))
         pull = kubelet.images.pull(name, now, self._credentials())
         return self._wait(pull.ends - now, self._pulled, container, name, pull)
 
@@ -280,8 +297,9 @@ class Starter:
             failure = worker.clock.now, result.message
             self.pulls_failed[name] = [*self.pulls_failed.get(name, []), failure][-MOST_TOLD:]
             self.reported.pop(container.name, None)
-            self._failed(container, "ErrImagePull", result.message)
-            worker.wait(Wait.PULL_BACK_OFF, container, worker.clock.now + delay)
+            self._failed(container, "ErrImagePull", result.message, _PULL_RULES[result.cause])
+            because = worker.decide(rules.PULL_BACK_OFF, container)
+            worker.wait(Wait.PULL_BACK_OFF, container, worker.clock.now + delay, because=because)
             self.proceed()
             return
         self.pulls_failed.pop(name, None)
@@ -309,7 +327,10 @@ class Starter:
             return self._failed(container, "CreateContainerError", str(error))
         except ConfigError as error:
             worker.kubelet.supply(worker.pod)
-            return self._failed(container, "CreateContainerConfigError", str(error))
+            reason = "CreateContainerConfigError"
+            return self._held_back(
+                container, reason, str(error), reasons.of_config_error(worker, container, error, reason)
+            )
         try:
             limits = confinement(worker.pod, container.spec, worker.kubelet.files, worker.sandbox.handler)
         except ConfinementError as error:
@@ -330,25 +351,30 @@ class Starter:
             container.previous = container.terminated(worker.kubelet.time_text)
         worker.event("Normal", "Created", "Container created", container)
         identity = worker.kubelet.container_id()
+        obstacle = worker.release(container.name) if container.trouble else None
         try:
             process = worker.kubelet.launcher.process(worker, container, image, env)
         except StartError as error:
             container.begin(None, identity, canonical, digest_reference(canonical, image), now)
             container.finish(now, 128, "StartError", str(error))
             worker.event("Warning", "Failed", f"Error: {error}", container)
-            worker.report("start-failed", container, reason="StartError", message=str(error))
+            because = worker.decide(rules.RUN_FAILED, container)
+            worker.report("start-failed", container, because, reason="StartError", message=str(error))
             # A container that will not be restarted stays terminated with this error.
             if restarts(container, worker.policy):
                 self._trouble(container, "RunContainerError", str(error))
             self.proceed()
             return
-        obstacle = {"message": container.trouble[1]} if container.trouble and not container.starts else {}
+        because = reasons.of_restart(worker, container) if container.starts else _of_start(worker, container, obstacle)
+        message = container.trouble[1] if container.trouble and not container.starts else ""
         container.begin(process, identity, canonical, digest_reference(canonical, image), now)
         worker.kubelet.launcher.lock(container)
         worker.event("Normal", "Started", "Container started", container)
         what = "restart" if container.starts > 1 else "start"
-        worker.report(what, container, policy=worker.policy, role=_role(worker, container), **obstacle)
+        worker.report(what, container, because, role=_role(worker, container), message=message)
         worker.watch_end(container)
+        if container.kind == INIT and (container.ending is None or container.ending.at > now + LONG_INIT):
+            worker.hold(container.name, worker.decide(rules.INIT_RUNNING, container))
         worker.sharing.joined(container)
         for variable, start_hook in plugins().start_hooks.items():
             if variable in env and (folders := tuple(f"{each.path}/" for each in process.mounts if each.whole)):
@@ -388,7 +414,7 @@ class Starter:
         if error and container.starts == run:
             worker.event("Warning", "FailedPostStartHook", "PostStartHook failed", container)
             worker.event("Normal", "Killing", "FailedPostStartHook", container)
-            worker.stopper.stop(container, worker.grace())
+            worker.stopper.stop(container, worker.grace(), worker.decide(rules.STOP_POST_START, container))
             self._trouble(container, "PostStartHookError", error)
         self.proceed()
 
@@ -401,6 +427,24 @@ def runs_as(worker: Worker, spec: Any, image: Image) -> Identity:
     who = identity(worker.pod, spec, user(image, worker.pod, spec), image)
     score = oom_score(worker.pod, spec, worker.kubelet.memory_capacity)
     return who._replace(oom_score=score, machine=machine_of(worker.kubelet))
+
+
+def _of_start(worker: Worker, container: Container, obstacle: Decision | None) -> Decision:
+    """Return why a container starts for the first time now. `obstacle` is what has held it back."""
+    if container.kind == SIDECAR:
+        return worker.decide(rules.START_SIDECAR, container)
+    if obstacle is not None and "source" in obstacle.values:
+        return rules.START_WITH_SOURCE.on(worker.stored, kind=obstacle.values["kind"], source=obstacle.values["source"])
+    if container.trouble:
+        return rules.START_AGAIN.on(worker.stored, status=container.trouble[0])
+    if container.kind != APP:
+        return worker.decide(rules.START_EPHEMERAL if container.kind == EPHEMERAL else rules.START_INIT, container)
+    if not worker.pod.spec.initContainers:
+        return rules.START.on(worker.stored)
+    if sidecars := [each for each in worker.containers if each.kind == SIDECAR]:
+        names = tuple(each.name for each in sidecars)
+        return rules.START_AFTER_SIDECAR.on(worker.stored, sidecars=names, sidecar=worker.index(sidecars[0]))
+    return rules.START_AFTER_INIT.on(worker.stored)
 
 
 def _role(worker: Worker, container: Container) -> str:

@@ -5,8 +5,12 @@ from __future__ import annotations
 import hashlib
 from typing import Any, Protocol
 
+from k8slab.base.sim.activity import ACTION, STEP, Subject, subject_of
 from k8slab.base.sim.clock import MILLISECOND, SECOND
+from k8slab.base.sim.decisions import Decision
+from k8slab.engine.kubelet import rules
 from k8slab.engine.kubelet.config.configuration import STATIC_PODS
+from k8slab.engine.kubelet.pod.admission import Refusal
 from k8slab.engine.kubelet.pod.worker import PodWorker, Runner
 from k8slab.errors import ApiError, K8sLabError, quote
 from k8slab.kube.api import codec
@@ -34,7 +38,7 @@ class Keeper(Runner, Protocol):
     def manifests(self) -> dict[str, str]:
         """The static Pod manifests, as a mapping from file name to YAML."""
 
-    def admit(self, pod: core.Pod) -> tuple[str, str] | None:
+    def admit(self, pod: core.Pod) -> Refusal | None:
         """Allocate a Pod's resources, or return the reason and message of its rejection."""
 
     def manifests_changed(self) -> None:
@@ -140,7 +144,7 @@ class StaticPods:
         for key, worker in list(self.workers.items()):
             if key not in wanted or wanted[key].metadata.uid != worker.uid:
                 with kubelet.acting("the manifest is gone or changed"):
-                    worker.terminate(worker.grace())
+                    worker.terminate(worker.grace(), rules.STOP_STATIC.on(worker.stored))
                 kubelet.room.release(worker.uid)
         for key, pod in wanted.items():
             if key not in self.workers:
@@ -155,8 +159,13 @@ class StaticPods:
 
     def _report_bad_manifest(self, file: str, error: str, why: str = "") -> None:
         self.problems[file] = error
+        self._explain(("Node", "", self.kubelet.node.name), rules.BAD_MANIFEST.on(None, file=file, folder=self.folder))
         details = f'err={quote(why or error)} path="{self.folder}/{file}"'
         self.kubelet.log("Could not process manifest file", details, True, "file.go:187")
+
+    def _explain(self, subject: Subject, because: Decision, message: str = "") -> None:
+        with self.kubelet.acting():
+            self.kubelet.trace.report(ACTION, STEP, subject, because, message=message)
 
     def read(self, file: str, text: str) -> core.Pod:
         """Parse a manifest into the static Pod for this node. Raises K8sLabError if it is not a Pod."""
@@ -186,7 +195,8 @@ class StaticPods:
         with self.kubelet.acting("static Pod"):
             if refusal := self.kubelet.admit(pod):
                 # A rejected static Pod gets no mirror Pod, so only the log and an Event show the reason.
-                reason, message = refusal
+                reason, message, because = refusal
+                self._explain(subject_of(pod), because, message)
                 self.kubelet.log("Pod admission denied", f'pod="{key}" reason="{reason}" message={quote(message)}')
                 self.kubelet.event(pod, "Warning", reason, message)
                 return
@@ -225,6 +235,8 @@ class StaticPods:
             ),
             status=None,
         )
+        trace = self.kubelet.trace
+        trace.decision = because = rules.MIRROR.on(None, folder=self.folder)
         try:
             return client.create(mirror)
         except ApiError as error:
@@ -233,7 +245,9 @@ class StaticPods:
         there = client.get("pods", metadata.name, metadata.namespace)
         if (there.metadata.annotations or {}).get(MIRROR) == digest:
             return there
+        trace.decision = rules.MIRROR_STALE.on(there) if is_mirror(there) else because
         client.delete("pods", metadata.name, metadata.namespace, 0, uid=there.metadata.uid)
+        trace.decision = because
         return client.create(mirror)
 
     def mirror_seen(self, pod: core.Pod) -> None:
@@ -251,7 +265,9 @@ class StaticPods:
             self._remove_mirror(pod)
 
     def _remove_mirror(self, pod: core.Pod) -> None:
-        metadata = pod.metadata
+        metadata, trace = pod.metadata, self.kubelet.trace
+        rule = rules.MIRROR_DELETED if metadata.deletionTimestamp else rules.MIRROR_STALE
+        before, trace.decision = trace.decision, rule.on(pod)
         try:
             self.kubelet.client.delete("pods", metadata.name, metadata.namespace, 0, uid=metadata.uid)
         except ApiError as error:
@@ -259,6 +275,8 @@ class StaticPods:
                 key = f"{key_of(pod)} {metadata.uid}"
                 self.timers[key] = self.kubelet.clock.call_after(10 * SECOND, self._remove_mirror, pod)
             return
+        finally:
+            trace.decision = before
         # A retry may delete a mirror Pod that a successor has adopted, before the watch reports the deletion.
         successor = self.workers.get(key_of(pod))
         if successor is not None and successor.mirror is not None and successor.mirror.metadata.uid == metadata.uid:

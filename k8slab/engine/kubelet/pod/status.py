@@ -28,16 +28,23 @@ def restarts(container: Container, policy: str) -> bool:
     if container.resized:
         return True
     spec = container.spec
-    for rule in spec.restartPolicyRules or ():
+    if spec.restartPolicyRules and has_restart_rule(container):
+        return True
+    own = spec.restartPolicy or policy
+    if own == "Always":
+        return container.kind != INIT or container.exit_code != 0
+    return own == "OnFailure" and container.exit_code != 0
+
+
+def has_restart_rule(container: Container) -> bool:
+    """Return whether a rule with the action Restart matches a container's exit code."""
+    for rule in container.spec.restartPolicyRules or ():
         codes = rule.exitCodes
         if rule.action == "Restart" and codes is not None:
             listed = container.exit_code in (codes.values or ())
             if listed == (codes.operator == "In"):
                 return True
-    own = spec.restartPolicy or policy
-    if own == "Always":
-        return container.kind != INIT or container.exit_code != 0
-    return own == "OnFailure" and container.exit_code != 0
+    return False
 
 
 def initialized(containers: Iterable[Container]) -> bool:
@@ -133,6 +140,12 @@ def _initialized(containers: Sequence[Container], phase_: str) -> Condition:
         return ("Initialized", True, "", "")
     text = f"containers with incomplete status: {bracketed(missing)}"
     return ("Initialized", False, "ContainersNotInitialized", text)
+
+
+def closed_gates(pod: core.Pod) -> tuple[str, ...]:
+    """Return the condition types of the readiness gates that keep a Pod from being ready."""
+    passed = {c.type for c in (pod.status.conditions if pod.status else None) or () if c.status == "True"}
+    return tuple(gate.conditionType for gate in pod.spec.readinessGates or () if gate.conditionType not in passed)
 
 
 def _gates(pod: core.Pod) -> tuple[str, ...]:

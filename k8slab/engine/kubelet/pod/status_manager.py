@@ -4,7 +4,10 @@ from __future__ import annotations
 
 from typing import Any, Protocol
 
+from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.decisions import Decision
+from k8slab.engine.kubelet import rules
 from k8slab.engine.kubelet.interfaces import Worker
 from k8slab.engine.kubelet.pod import status
 from k8slab.engine.kubelet.pod.container import APP, EPHEMERAL, RUNNING, Container
@@ -12,8 +15,14 @@ from k8slab.engine.kubelet.pod.stages import ACTIVE, TERMINATED, TERMINATING
 from k8slab.engine.kubelet.prober.probes import READINESS
 from k8slab.errors import ApiError
 from k8slab.kube.api import core_v1 as core
+from k8slab.kube.api.conditions import find
+
+with lazy_imports(globals()):
+    from k8slab.engine.kubelet.pod import reasons
 
 SYNC_RETRY = 10 * SECOND
+GATES = "spec.readinessGates"
+"""What the hold of a Pod with a closed readiness gate is about."""
 
 
 class Reported(Worker, Protocol):
@@ -42,11 +51,6 @@ class Reporter:
         self.worker = worker
         self.sent: core.PodStatus | None = None
 
-    @property
-    def target(self) -> core.Pod | None:
-        """The API object: the Pod, or a static Pod's mirror (None until that is made)."""
-        return self.worker.mirror if self.worker.static else self.worker.pod
-
     def contradicted(self, pod: core.Pod) -> bool:
         """Return whether another writer, such as the node controller, has changed the phase or the kubelet's
         conditions.
@@ -63,13 +67,44 @@ class Reporter:
         for container in worker.containers:
             if container.state == RUNNING and container.started and not container.ready:
                 self._try_readiness(container)
-        target = self.target
+        target = worker.stored
         if target is None:
             return self._phase(core.PodStatus())
         new = self.status(target)
         if new != self.sent:
             self._write(target, new)
+        if worker.pod.spec.readinessGates:
+            self._hold_for_gates(new.phase)
         return new.phase
+
+    def _hold_for_gates(self, phase: str) -> None:
+        worker, closed = self.worker, status.closed_gates(self.worker.pod)
+        if closed and worker.stage == ACTIVE and status.containers_ready(worker.containers, phase)[1]:
+            ready = find(self.sent and self.sent.conditions, "Ready")
+            worker.hold(GATES, rules.GATE_WAITING.on(worker.stored, closed=closed), (ready and ready.message) or "")
+        else:
+            worker.release(GATES)
+
+    def _decision(self, old: core.PodStatus | None, new: core.PodStatus) -> Decision | None:
+        """Return why a new status has a final phase or another readiness, or None if it has neither."""
+        worker = self.worker
+        if worker.pod.metadata.deletionTimestamp:
+            return None
+        if worker.fate is not None:
+            return rules.FAILED_BY_KUBELET.on(worker.stored, status=worker.fate[1])
+        if new.phase in (status.SUCCEEDED, status.FAILED):
+            return reasons.of_end(worker, new.phase)
+        is_ready = _is_ready(new)
+        if is_ready == _is_ready(old):
+            return None
+        if not is_ready:
+            return reasons.of_not_ready(worker)
+        if worker.pod.spec.readinessGates:
+            return rules.READY_GATED.on(worker.stored)
+        for container in worker.containers:
+            if container.spec.readinessProbe:
+                return worker.decide(rules.READY_PROBED, container)
+        return rules.READY.on(worker.stored)
 
     def _try_readiness(self, container: Container) -> None:
         probe = self.worker.probe(container, READINESS)
@@ -137,12 +172,16 @@ class Reporter:
         worker = self.worker
         if worker.deaf:
             return
+        trace = worker.kubelet.trace
+        before = trace.decision
         try:
             stored, new = self._stored(target, new)
         except ApiError as error:
             if error.code != 404:
                 worker.request_sync(SYNC_RETRY)
             return
+        finally:
+            trace.decision = before
         if stored is None:
             return
         self.sent = new
@@ -153,7 +192,8 @@ class Reporter:
 
     def _stored(self, target: core.Pod, new: core.PodStatus) -> tuple[core.Pod | None, core.PodStatus]:
         """Write the status, retrying once on a conflict. The returned Pod is None if another Pod now has its name."""
-        client = self.worker.kubelet.client
+        client, trace = self.worker.kubelet.client, self.worker.kubelet.trace
+        trace.decision = self._decision(target.status, new)
         try:
             return client.update_status(target.replace(status=new)), new
         except ApiError as error:
@@ -163,6 +203,7 @@ class Reporter:
         if fresh.metadata.uid != target.metadata.uid:
             return None, new
         new = self.status(fresh)
+        trace.decision = self._decision(fresh.status, new)
         return client.update_status(fresh.replace(status=new)), new
 
     def _keep(self, stored: core.Pod) -> None:
@@ -171,3 +212,10 @@ class Reporter:
         same = stored.spec is worker.pod.spec or stored.spec == worker.pod.spec
         if same and stored.metadata.deletionTimestamp == worker.pod.metadata.deletionTimestamp:
             worker.pod = stored
+
+
+def _is_ready(pod_status: core.PodStatus | None) -> bool:
+    for condition in (pod_status.conditions if pod_status else None) or ():
+        if condition.type == "Ready":
+            return condition.status == "True"
+    return False

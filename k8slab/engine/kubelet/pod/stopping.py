@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import Any, Protocol
+from typing import Any, NamedTuple, Protocol
 
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.decisions import Decision
 from k8slab.base.sim.waits import Wait
+from k8slab.engine.kubelet import rules
 from k8slab.engine.kubelet.eviction.disk_usage import written_into
 from k8slab.engine.kubelet.interfaces import Worker
 from k8slab.engine.kubelet.pod import steps
@@ -17,6 +19,7 @@ from k8slab.engine.kubelet.volumes.mounts import take
 from k8slab.programs.containers.process import Ending
 
 with lazy_imports(globals()):
+    from k8slab.engine.kubelet.pod import reasons
     from k8slab.engine.kubelet.pod.lifecycle import HookResult, lasting, run_hook
 
 LEAST_GRACE = 2 * SECOND
@@ -34,6 +37,17 @@ class Stopping(Worker, Protocol):
         """Finish termination after all containers have stopped."""
 
 
+class Stop(NamedTuple):
+    """Why a container is stopped, and its whole grace period. SIGTERM may come later, after a preStop hook."""
+
+    because: Decision | None = None
+    grace: int = 0
+
+
+_UNEXPLAINED = Stop()
+"""The default for the timers in a lab that an earlier release has pickled."""
+
+
 class Stopper:
     """Stops a Pod's containers within the grace period: app containers together, then sidecars in reverse order."""
 
@@ -43,14 +57,14 @@ class Stopper:
         self.worker = worker
         self.deadline = 0
 
-    def begin(self, grace: int) -> None:
+    def begin(self, grace: int, because: Decision) -> None:
         """Stop everything within `grace` microseconds."""
         worker = self.worker
         self.deadline = worker.clock.now + grace
         running = [c for c in worker.containers if c.state == RUNNING and c.kind != SIDECAR]
         for container in running:
             self._announce(container)
-            self.stop(container, grace)
+            self.stop(container, grace, because)
         if not running:
             self.stopped()
 
@@ -65,13 +79,14 @@ class Stopper:
                 worker.finish()
         elif not sidecars[-1].stopping:
             self._announce(sidecars[-1])
-            self.stop(sidecars[-1], max(self.deadline - worker.clock.now, LEAST_GRACE))
+            because = worker.decide(rules.STOP_SIDECAR, sidecars[-1])
+            self.stop(sidecars[-1], max(self.deadline - worker.clock.now, LEAST_GRACE), because)
 
     def _announce(self, container: Container) -> None:
         if not container.stopping:
             self.worker.event("Normal", "Killing", f"Stopping container {container.name}", container)
 
-    def stop(self, container: Container, grace: int) -> None:
+    def stop(self, container: Container, grace: int, because: Decision) -> None:
         """Stop one container within `grace` (its preStop hook included)."""
         if container.stopping or container.state != RUNNING:
             return
@@ -79,38 +94,40 @@ class Stopper:
         for probe in container.probes:
             if probe.kind != "Readiness":
                 probe.stop()
-        lifecycle = container.spec.lifecycle
+        lifecycle, stop = container.spec.lifecycle, Stop(because, grace)
         if lifecycle is None or lifecycle.preStop is None:
-            self._signal(container, container.starts, grace)
+            self._signal(container, container.starts, grace, stop)
             return
         worker, now = self.worker, self.worker.clock.now
         steps.record(worker, container, steps.PRE_STOP)
         if command := lasting(lifecycle.preStop, container):
-            worker.wait(Wait.PRE_STOP, container, now + grace)
-            container.stop_timer = worker.later(grace, self._signal, container, container.starts, LEAST_GRACE)
-            then = partial(self._hook_ended, container, container.stop_timer, now + grace)
+            worker.wait(Wait.PRE_STOP, container, now + grace, because=rules.PRE_STOP.on(worker.stored))
+            container.stop_timer = worker.later(grace, self._signal, container, container.starts, LEAST_GRACE, stop)
+            then = partial(self._hook_ended, container, container.stop_timer, now + grace, stop=stop)
             worker.kubelet.launcher.hook(worker, container, command, then)
         else:
-            self._hooked(container, grace, run_hook(lifecycle.preStop, container, worker, now))
+            self._hooked(container, grace, run_hook(lifecycle.preStop, container, worker, now), stop)
 
-    def _hook_ended(self, container: Container, timer: Any, deadline: int, result: HookResult) -> None:
+    def _hook_ended(
+        self, container: Container, timer: Any, deadline: int, result: HookResult, stop: Stop = _UNEXPLAINED
+    ) -> None:
         left = deadline - self.worker.clock.now
         if container.stop_timer is timer and left > 0:
             self.worker.clock.cancel(timer)
-            self._hooked(container, left, result._replace(took=max(result.took, 0)))
+            self._hooked(container, left, result._replace(took=max(result.took, 0)), stop)
 
-    def _hooked(self, container: Container, grace: int, result: HookResult) -> None:
+    def _hooked(self, container: Container, grace: int, result: HookResult, stop: Stop) -> None:
         worker = self.worker
         if result.error:
             worker.event("Warning", "FailedPreStopHook", "PreStopHook failed", container)
         took = min(result.took, grace)
         if took >= SECOND:
-            worker.wait(Wait.PRE_STOP, container, worker.clock.now + took)
+            worker.wait(Wait.PRE_STOP, container, worker.clock.now + took, because=rules.PRE_STOP.on(worker.stored))
         container.stop_timer = worker.later(
-            took, self._signal, container, container.starts, max(grace - took, LEAST_GRACE)
+            took, self._signal, container, container.starts, max(grace - took, LEAST_GRACE), stop
         )
 
-    def _signal(self, container: Container, run: int, grace: int) -> None:
+    def _signal(self, container: Container, run: int, grace: int, stop: Stop = _UNEXPLAINED) -> None:
         """Send SIGTERM, and SIGKILL after `grace`."""
         now = self.worker.clock.now
         if container.starts != run or container.state != RUNNING:
@@ -122,9 +139,10 @@ class Stopper:
             if other is not None and other.at < ending.at:
                 ending = other
         self.worker.end_waits(container, Wait.PRE_STOP)
-        self.worker.report("stop", container, is_deleted=self.worker.pod.metadata.deletionTimestamp is not None)
+        self.worker.report("stop", container, stop.because)
         if ending.at > now + SECOND:
-            self.worker.wait(Wait.GRACE, container, now + grace, seconds=round(grace / SECOND))
+            because = reasons.of_grace(self.worker, container, stop.grace, grace)
+            self.worker.wait(Wait.GRACE, container, now + grace, because=because, seconds=round(grace / SECOND))
         self._end(container, ending)
 
     def _terminated(self, container: Container) -> Ending | None:

@@ -11,9 +11,11 @@ from collections.abc import Callable
 from typing import Any, Protocol
 
 from k8slab.base.lazy import lazy_imports
-from k8slab.base.sim.activity import ACTION, Subject
+from k8slab.base.sim.activity import ACTION, HOLD, STEP, Activity, Subject
 from k8slab.base.sim.clock import MILLISECOND, SECOND
+from k8slab.base.sim.decisions import Decision, Rule
 from k8slab.base.sim.waits import Wait
+from k8slab.engine.kubelet import rules
 from k8slab.engine.kubelet.host.containerd import RETRY, Containerd
 from k8slab.engine.kubelet.interfaces import Host
 from k8slab.engine.kubelet.pod import status, steps, termination_message
@@ -34,7 +36,7 @@ from k8slab.engine.kubelet.pod.restart_rules import WholeRestart
 from k8slab.engine.kubelet.pod.sandbox import SETUP_SPREAD, SETUP_TIME, Sandbox
 from k8slab.engine.kubelet.pod.stages import ACTIVE, STARTING, TERMINATED, TERMINATING
 from k8slab.engine.kubelet.pod.starting import Starter
-from k8slab.engine.kubelet.pod.status_manager import SYNC_RETRY, Reporter
+from k8slab.engine.kubelet.pod.status_manager import GATES, SYNC_RETRY, Reporter
 from k8slab.engine.kubelet.pod.stopping import KILLED, Stopper
 from k8slab.engine.kubelet.prober.probes import LIVENESS, PROBE_WAITS, READINESS, STARTUP, Probe, probes_of
 from k8slab.engine.kubelet.processes.incoming_requests import Callers
@@ -49,6 +51,7 @@ from k8slab.programs.runtime.queries import Query
 from k8slab.programs.runtime.resolver import HOSTS
 
 with lazy_imports(globals()):
+    from k8slab.engine.kubelet.pod import reasons
     from k8slab.engine.kubelet.processes.pod_queries import ask, is_own
 
 CLEANUP_TIME = 1300 * MILLISECOND
@@ -191,9 +194,10 @@ class PodWorker:
         else:
             self.step = self.later(SETUP_TIME + int(self.kubelet.rng.random() * SETUP_SPREAD), self.sandbox.set_up)
 
-    def reject(self, reason: str, message: str) -> None:
+    def reject(self, reason: str, message: str, because: Decision) -> None:
         """Reject the Pod, which fails without having started."""
         self.remember(self.pod)
+        self.explain(because, message)
         self.stage = TERMINATED
         self.fate = ("Failed", reason, f"Pod was rejected: {message}")
         self.event("Warning", reason, message)
@@ -234,7 +238,8 @@ class PodWorker:
                     "Normal", "Killing", f"Container {container.name} definition changed, will be restarted", container
                 )
                 container.resized = True
-                self.stopper.stop(container, self.grace())
+                because = self.decide(rules.STOP_NEW_IMAGE, container, image=container.spec.image)
+                self.stopper.stop(container, self.grace(), because)
         known = {container.name for container in self.containers}
         added = [each for each in pod.spec.ephemeralContainers or () if each.name not in known]
         self.containers.extend(Container(spec, EPHEMERAL, self.resizer.actual) for spec in added)
@@ -288,10 +293,59 @@ class PodWorker:
         """The Pod, as the record of activities names it."""
         return "Pod", self.pod.metadata.namespace or "", self.pod.metadata.name
 
-    def report(self, what: str, container: Container, **details: Any) -> None:
+    @property
+    def stored(self) -> core.Pod | None:
+        """The API object: the Pod, or a static Pod's mirror (None until that is made)."""
+        return self.mirror if self.static else self.pod
+
+    def index(self, container: Container) -> int:
+        """Return a container's position in its list in the Pod's spec."""
+        index, spec = self.containers.index(container), self.pod.spec
+        if spec.initContainers and container.kind in (APP, EPHEMERAL):
+            index -= len(spec.initContainers)
+        return index - len(spec.containers) if container.kind == EPHEMERAL else index
+
+    def decide(self, rule: Rule, container: Container, **values: Any) -> Decision:
+        """Apply a rule to one of the Pod's containers."""
+        place = {"container": container.name, "list": LISTS[container.kind], "index": self.index(container)}
+        return Decision(rule, self.stored, values | place)
+
+    def report(self, what: str, container: Container, because: Decision | None, **details: Any) -> None:
         """Record what the kubelet does with a container, for a walkthrough."""
         with self.kubelet.trace.acting(self.kubelet.actor, self.cause):
-            self.kubelet.trace.report(ACTION, what, self.subject, container=container.name, **details)
+            self.kubelet.trace.report(ACTION, what, self.subject, because, container=container.name, **details)
+
+    def explain(self, because: Decision, message: str = "") -> None:
+        """Record a step whose rule has its sentence, with Kubernetes' own message."""
+        container = because.values.get("container", "")
+        with self.kubelet.trace.acting(self.kubelet.actor, self.cause):
+            self.kubelet.trace.report(ACTION, STEP, self.subject, because, container=container, message=message)
+
+    def hold(self, about: str, because: Decision, message: str = "") -> bool:
+        """Record that the kubelet holds back on a part of the Pod, and return whether this is the Pod's open hold.
+
+        A Pod has one hold at a time, and the first one stays until it is released.
+        """
+        trace, key = self.kubelet.trace, (HOLD, self.subject, self.kubelet.actor)
+        known = trace.log.waits.get(key)
+        if known is not None and known.details["about"][1] != about:
+            return False
+        if known is not None and known.details["message"] != message:
+            self.release()
+        with trace.acting(self.kubelet.actor, self.cause):
+            trace.hold(self.subject, because, about)
+        trace.log.waits[key].details["message"] = message
+        return True
+
+    def release(self, about: str | None = None) -> Decision | None:
+        """End the Pod's hold if it is about this part, or any hold, and return its decision."""
+        trace = self.kubelet.trace
+        known: Activity | None = trace.log.waits.get((HOLD, self.subject, self.kubelet.actor))
+        if known is None or about not in (None, known.details["about"][1]):
+            return None
+        with trace.acting(self.kubelet.actor, self.cause):
+            trace.release(self.subject)
+        return known.decision
 
     def wait(
         self, what: Wait, container: Container, until: int | None, since: int | None = None, **details: Any
@@ -359,7 +413,7 @@ class PodWorker:
         phase = self.publish()
         if self.stage == ACTIVE and not self.whole_restart.stopping:
             if phase in (status.SUCCEEDED, status.FAILED) or self._done():
-                self.terminate(self.grace())
+                self.terminate(self.grace(), rules.STOP_FINISHED.on(self.stored))
             else:
                 self.act()
 
@@ -426,10 +480,12 @@ class PodWorker:
         container.timer = None
         if container.stopping:
             steps.record(self, container, steps.EXITED, ending.reason, ending.code)
-            if ending.code == KILLED:
-                self.report("kill", container)
-        else:
-            self.report("exit", container, code=ending.code, reason=ending.reason)
+        if ending.reason == "OOMKilled":
+            self.report("exit", container, reasons.of_oom_kill(self, container), code=ending.code, reason=ending.reason)
+        elif not container.stopping:
+            self.report("exit", container, rules.EXITED.on(self.stored), code=ending.code, reason=ending.reason)
+        elif ending.code == KILLED:
+            self.report("kill", container, rules.KILL.on(self.stored))
         self.end_waits(container, Wait.PRE_STOP, Wait.GRACE, *PROBE_WAITS)
         self.kubelet.launcher.ended(container)
         message = termination_message.read(container.spec, container.process, ending.code, now, len(self.containers))
@@ -445,7 +501,16 @@ class PodWorker:
         else:
             if container.spec.restartPolicyRules:
                 self.whole_restart.exited(container)
+            self._explain_exit(container)
             self.request_sync()
+
+    def _explain_exit(self, container: Container) -> None:
+        """End the holds that needed the container to run, and record if it is not restarted while its Pod goes on."""
+        self.release(container.name)
+        self.release(GATES)
+        is_final = container.kind == APP and not self.whole_restart.why and not status.restarts(container, self.policy)
+        if is_final and not self._done():
+            self.explain(reasons.with_policy(self, rules.NO_RESTART, container))
 
     def quit(self, container: Container, code: int) -> None:
         """Make a container's process exit now with this code."""
@@ -483,8 +548,10 @@ class PodWorker:
         if self.pod.spec.restartPolicy != "Never":
             text += ", will be restarted"
         self.event("Normal", "Killing", text, container)
-        self.report("unhealthy", container, probe=kind, failures=spec.failureThreshold or 3)
-        self.stopper.stop(container, grace)
+        name, failures = kind.lower(), spec.failureThreshold or 3
+        because = self.decide(rules.UNHEALTHY, container, probe=name, failures=failures)
+        self.report("unhealthy", container, because, probe=kind, failures=failures)
+        self.stopper.stop(container, grace, self.decide(rules.STOP_UNHEALTHY, container, probe=name))
 
     def probe(self, container: Container, kind: str) -> Probe | None:
         """Return the container's probe of this kind, or None."""
@@ -492,22 +559,25 @@ class PodWorker:
 
     # -- ending -----------------------------------------------------------------------------------------------------
 
-    def terminate(self, grace: int) -> None:
-        """Stop all containers, then write the final status and remove the Pod if it was deleted."""
+    def terminate(self, grace: int, because: Decision | None = None) -> None:
+        """Stop all containers, then write the final status and remove the Pod if it was deleted.
+
+        `because` is the reason for stopping them, unless that is the Pod's deletion.
+        """
         if self.stage in (TERMINATING, TERMINATED):
             return
         if not self.kubelet.runtime.up:
-            self.step = self.later(RETRY, self._terminate_later, grace)
+            self.step = self.later(RETRY, self._terminate_later, grace, because)
             return
         self.stage = TERMINATING
         self.pause()
         self.clock.cancel(self.deadline)
         self.clock.cancel(self.resizer.timer)
-        self.stopper.begin(grace)
+        self.stopper.begin(grace, because or rules.STOP_DELETED.on(self.stored))
 
-    def _terminate_later(self, grace: int) -> None:
+    def _terminate_later(self, grace: int, because: Decision | None = None) -> None:
         self.step = None
-        self.terminate(grace)
+        self.terminate(grace, because)
 
     def finish(self) -> None:
         """Finish termination after all containers have stopped."""
@@ -535,20 +605,23 @@ class PodWorker:
         if self.static:
             self.kubelet.static_gone(self)
             return
-        metadata = self.pod.metadata
+        metadata, trace = self.pod.metadata, self.kubelet.trace
+        before, trace.decision = trace.decision, rules.REMOVE.on(self.pod)
         try:
             self.kubelet.client.delete("pods", metadata.name, metadata.namespace, 0, uid=self.uid)
         except ApiError as error:
             if error.code not in (404, 409):
                 self.step = self.later(SYNC_RETRY, self.remove)
+        trace.decision = before
 
-    def fail(self, reason: str, message: str, grace: int) -> None:
+    def fail(self, reason: str, message: str, grace: int, because: Decision) -> None:
         """End the Pod as Failed (eviction, deadline)."""
         if self.stage in (TERMINATING, TERMINATED):
             return
         self.fate = ("Failed", reason, message)
         self.note = message.strip()
-        self.terminate(grace)
+        self.explain(because, message)
+        self.terminate(grace, rules.STOP_GIVEN_UP.on(self.stored, status=reason))
 
     def disrupt(self, reason: str, message: str) -> None:
         """Set the DisruptionTarget condition in the next status."""
@@ -567,7 +640,8 @@ class PodWorker:
         if self.stage in (STARTING, ACTIVE):
             message = "Pod was active on the node longer than the specified deadline"
             self.event("Normal", "DeadlineExceeded", message)
-            self.fail("DeadlineExceeded", message, self.grace())
+            because = rules.DEADLINE.on(self.stored, seconds=(self.clock.now - self.started_at) // SECOND)
+            self.fail("DeadlineExceeded", message, self.grace(), because)
 
     def pause(self) -> None:
         """Cancel all of the kubelet's pending steps for this Pod. Its containers keep running."""
@@ -575,6 +649,7 @@ class PodWorker:
             self.clock.cancel(timer)
         self.step = self.sync_timer = None
         self.starter.abandon()
+        self.release()
         for container in self.containers:
             self.end_waits(container, Wait.CRASH_BACK_OFF, Wait.PULL_BACK_OFF, *PROBE_WAITS)
 

@@ -10,9 +10,11 @@ from __future__ import annotations
 from typing import Any
 
 from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.decisions import Decision, Rule
 from k8slab.base.sim.waits import Wait
+from k8slab.engine.kubelet import rules
 from k8slab.engine.kubelet.pod.container import RUNNING, Container
-from k8slab.engine.kubelet.prober.run import Outcome, asked, failed, probe
+from k8slab.engine.kubelet.prober.run import Outcome, asked, failed, port_number, probe
 from k8slab.engine.kubelet.processes.standin import imported
 from k8slab.kube.api import core_v1 as core
 
@@ -20,6 +22,14 @@ STARTUP, READINESS, LIVENESS = "Startup", "Readiness", "Liveness"
 _FAILING = {STARTUP: Wait.STARTUP_FAILING, READINESS: Wait.READINESS_FAILING, LIVENESS: Wait.LIVENESS_FAILING}
 #: The waits that a container's probes record.
 PROBE_WAITS = (Wait.PROBE_DELAY, *_FAILING.values())
+#: For each kind of failure, the rule while failures are counted, and the rule while the container is not ready.
+_RULES = {
+    "status": (rules.FAILING_STATUS, rules.UNREADY_STATUS),
+    "refused": (rules.FAILING_REFUSED, rules.UNREADY_REFUSED),
+    "timeout": (rules.FAILING_TIMEOUT, rules.UNREADY_TIMEOUT),
+    "command": (rules.FAILING_COMMAND, rules.UNREADY_COMMAND),
+    "other": (rules.FAILING_OTHER, rules.UNREADY_OTHER),
+}
 
 
 class Probe:
@@ -84,19 +94,49 @@ class Probe:
         delay = self.spec.initialDelaySeconds or 0
         earliest = self.container.started_at + delay * SECOND
         if self.kind != LIVENESS and earliest > self.worker.clock.now:
-            self.worker.wait(Wait.PROBE_DELAY, self.container, self._turn(earliest), probe=self.kind, seconds=delay)
+            because = self.worker.decide(rules.PROBE_DELAY, self.container, probe=self.kind.lower(), seconds=delay)
+            until = self._turn(earliest)
+            self.worker.wait(Wait.PROBE_DELAY, self.container, until, because=because, probe=self.kind, seconds=delay)
 
-    def _report_result(self, outcome: Outcome, now: int) -> None:
-        """Record that the probe begins to fail, and until when it may, or that it succeeds again."""
-        if outcome.success:
-            self.worker.end_waits(self.container, _FAILING[self.kind])
+    def _report_failure(self, outcome: Outcome, now: int, message: str) -> None:
+        """Record that the probe fails, and until when it may, unless the open wait already has this reason."""
+        worker, what, limit = self.worker, _FAILING[self.kind], self.spec.failureThreshold or 3
+        # A container that is not ready is probed for as long as it runs.
+        is_endless = outcome.unknown or (self.kind == READINESS and not self.result)
+        rule = rules.PROBE_CANNOT_RUN if outcome.unknown else _RULES[outcome.failure][is_endless]
+        first_period = self.container.started_at + (self.spec.initialDelaySeconds or 0) * SECOND + self.period
+        if rule is rules.UNREADY_REFUSED and now < first_period:
+            rule = rules.PROBE_TOO_EARLY
+        known = worker.kubelet.trace.log.waits.get((what.value.key, worker.subject, self.container.name))
+        told = known and known.decision
+        if told and (told.rule.key, told.values["code"]) == (rule.key, outcome.code):
             return
-        limit = self.spec.failureThreshold or 3
-        details = {"probe": self.kind, "output": outcome.output[:300], "period": self.period // SECOND}
-        # A container that is not ready yet is probed for as long as it runs.
-        until = None if self.result is False else self._turn(now + 1) + (limit - 2) * self.period
-        if until is None or until > now:
-            self.worker.wait(_FAILING[self.kind], self.container, until, failures=limit, **details)
+        worker.end_waits(self.container, what)
+        because = self._decision(rule, outcome)
+        if is_endless or self.runs < limit:
+            until = None if is_endless else self._turn(now + 1) + (limit - self.runs - 1) * self.period
+            worker.wait(what, self.container, until, because=because, probe=self.kind, message=message)
+        else:
+            worker.explain(because, message)
+
+    def _decision(self, rule: Rule, outcome: Outcome) -> Decision:
+        spec, container = self.spec, self.container
+        handler = "httpGet" if spec.httpGet else "tcpSocket" if spec.tcpSocket else "grpc"
+        target = getattr(spec, handler)
+        decision: Decision = self.worker.decide(
+            rule,
+            container,
+            probe=self.kind.lower(),
+            handler=handler,
+            port=target and port_number(container.spec, target.port),
+            # A query string may hold a token.
+            path=((spec.httpGet and spec.httpGet.path) or "/").partition("?")[0],
+            code=outcome.code,
+            timeout=spec.timeoutSeconds or 1,
+            period=self.period // SECOND,
+            failures=spec.failureThreshold or 3,
+        )
+        return decision
 
     def trigger(self) -> None:
         """Run the probe now, as the kubelet does for an unready container on each Pod sync."""
@@ -151,6 +191,7 @@ class Probe:
         if outcome.unknown:
             text = f"{self.kind} probe errored and resulted in unknown state: {outcome.output}"
             self.worker.event("Warning", "Unhealthy", text, self.container)
+            self._report_failure(outcome, now, text)
             self._next(now)
             return
         if outcome.success == self.last:
@@ -159,9 +200,11 @@ class Probe:
             self.last, self.runs = outcome.success, 1
             if self.kind != LIVENESS:
                 self.worker.end_waits(self.container, Wait.PROBE_DELAY)
-            self._report_result(outcome, now)
-        if not outcome.success:
-            self.worker.event("Warning", "Unhealthy", f"{self.kind} probe failed: {outcome.output}", self.container)
+        if outcome.success:
+            self.worker.end_waits(self.container, _FAILING[self.kind])
+        else:
+            text = f"{self.kind} probe failed: {outcome.output}"
+            self.worker.event("Warning", "Unhealthy", text, self.container)
         wanted = (self.spec.successThreshold or 1) if outcome.success else (self.spec.failureThreshold or 3)
         changed = self.runs >= wanted and self.result != outcome.success
         if changed:
@@ -169,6 +212,8 @@ class Probe:
             if self.kind == STARTUP or (self.kind == LIVENESS and not outcome.success):
                 self.held = True
                 self.stop()
+        if not outcome.success:
+            self._report_failure(outcome, now, text)
         if not self.held:
             # A command that writes files must run every period, and other containers can change unnoticed.
             if asks is not self.container or self.container.process.inputs() != known:

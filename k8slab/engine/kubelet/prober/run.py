@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import hashlib
-from typing import Any, NamedTuple
+from typing import Any, Literal, NamedTuple
 
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.clock import SECOND
@@ -39,12 +39,15 @@ class Outcome(NamedTuple):
     output: str
     unknown: bool = False
     """Whether the probe could not be run, so that its result is ignored."""
+    failure: Literal["status", "refused", "timeout", "command", "other"] = "other"
+    code: int = 0
+    """The HTTP status, or the command's exit code."""
 
 
 def failed(spec: core.Probe) -> Outcome:
     """Return the outcome of probing a program that reports itself as unhealthy."""
     if spec.httpGet is not None:
-        return Outcome(False, "HTTP probe failed with statuscode: 503")
+        return Outcome(False, "HTTP probe failed with statuscode: 503", failure="status", code=503)
     if spec.grpc is not None:
         return Outcome(False, 'service unhealthy (responded with "NOT_SERVING")')
     return Outcome(False, "")
@@ -80,8 +83,9 @@ def probe(spec: core.Probe, own: Container, worker: Any, now: int, asks: Contain
             status, _ = worker.kubelet.world.ask(None, queries.Connect(host, port, "/"))
         if status > 0:
             return Outcome(True, "")
-        late = f"dial tcp {host}:{port}: i/o timeout"
-        return Outcome(False, late if status == NO_ANSWER else _trouble(status, host, port))
+        if status == NO_ANSWER:
+            return Outcome(False, f"dial tcp {host}:{port}: i/o timeout", failure="timeout")
+        return Outcome(False, _trouble(status, host, port), failure="refused" if status == REFUSED else "other")
     if spec.grpc is not None:
         return _grpc(spec, asks or own, worker.ip, now)
     return _exec(spec, own, now)
@@ -92,10 +96,13 @@ def _http(spec: core.Probe, own: Container, worker: Any, now: int, asks: Contain
     if asks is not None and status > 0 and max(asks.process.program.latency, _under_load(asks)) > _timeout(spec):
         trouble = TIMED_OUT
     if trouble:
-        return Outcome(False, f"Get {quoted(url(spec.httpGet, own, worker.ip))}: {trouble}")
+        output = f"Get {quoted(url(spec.httpGet, own, worker.ip))}: {trouble}"
+        if trouble == TIMED_OUT:
+            return Outcome(False, output, failure="timeout")
+        return Outcome(False, output, failure="refused" if status == REFUSED and trouble != PLAIN else "other")
     if 200 <= status < 400:
         return Outcome(True, "")
-    return Outcome(False, f"HTTP probe failed with statuscode: {status}")
+    return Outcome(False, f"HTTP probe failed with statuscode: {status}", failure="status", code=status)
 
 
 def _timeout(spec: core.Probe) -> int:
@@ -159,12 +166,14 @@ def _grpc(spec: core.Probe, container: Container, ip: str, now: int) -> Outcome:
         refused = (
             f'connection error: desc = "transport: Error while dialing: dial tcp {where}: connect: connection refused"'
         )
-        return Outcome(False, f'timeout: failed to connect service "{where}" within {timeout}: {refused}')
+        return Outcome(
+            False, f'timeout: failed to connect service "{where}" within {timeout}: {refused}', failure="refused"
+        )
     program = container.process.program
     if not program.grpc and program.ports is not None:
         return Outcome(False, "error: this server does not implement the grpc health protocol (grpc.health.v1.Health)")
     if _under_load(container) > _timeout(spec):
-        return Outcome(False, f"timeout: health rpc did not complete within {timeout}")
+        return Outcome(False, f"timeout: health rpc did not complete within {timeout}", failure="timeout")
     if not container.process.ready(now):
         return Outcome(False, 'service unhealthy (responded with "NOT_SERVING")')
     return Outcome(True, "")
@@ -183,8 +192,8 @@ def _exec(spec: core.Probe, container: Container, now: int) -> Outcome:
     limit = spec.timeoutSeconds or 1
     if took > limit * SECOND:
         command = " ".join(spec.exec.command or ())
-        return Outcome(False, f"command timed out: {quoted(command)} timed out after {limit}s")
-    return Outcome(code == 0, output.rstrip("\n"))
+        return Outcome(False, f"command timed out: {quoted(command)} timed out after {limit}s", failure="timeout")
+    return Outcome(code == 0, output.rstrip("\n"), failure="command", code=code)
 
 
 def _awaits(process: Any, argv: list[str], now: int) -> bool:

@@ -8,11 +8,16 @@ updated.
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
 from k8slab.base.lazy import lazy_imports
+from k8slab.base.sim.activity import ACTION, STEP, Activity
 from k8slab.base.sim.clock import MILLISECOND, SECOND
-from k8slab.engine.kubelet.pod.environment import ConfigError, Lookup
+from k8slab.base.sim.waits import Wait
+from k8slab.engine.kubelet import rules
+from k8slab.engine.kubelet.pod.container import RUNNING
+from k8slab.engine.kubelet.pod.environment import ConfigError, Lookup, references
 from k8slab.engine.kubelet.pod.stages import ACTIVE
 from k8slab.engine.kubelet.volumes.paths import mount_path, visible
 from k8slab.engine.kubelet.volumes.setup import MountError, is_followed, set_up, sources
@@ -57,7 +62,7 @@ class Refresher:
 
     def released(self, worker: Worker) -> None:
         """Stop watching on behalf of a Pod whose volumes were unmounted."""
-        self.kubelet.clock.cancel(self._due.pop(worker.uid, None))
+        self._cancel(worker)
         for source in self._sources(worker):
             users = self._users.get(source)
             if users is None or worker.uid not in users:
@@ -126,7 +131,15 @@ class Refresher:
         for uid in users or ():
             worker = self.kubelet.workers.get(uid)
             if worker is not None and worker.stage == ACTIVE and uid not in self._due:
-                self._schedule(worker, self._until_sync())
+                delay = self._until_sync()
+                self._schedule(worker, delay)
+                self._report_delay(worker, found, delay)
+
+    def _report_delay(self, worker: Worker, source: Any, delay: int) -> None:
+        kubelet, period = self.kubelet, f"{SYNC_PERIOD // (60 * SECOND)}m"
+        because = rules.REFRESH_DELAY.on(worker.stored, kind=source.kind, source=source.metadata.name, period=period)
+        with kubelet.acting("", (int(source.metadata.resourceVersion),)):
+            kubelet.trace.wait(Wait.VOLUME_REFRESH, worker.subject, kubelet.clock.now + delay, because=because)
 
     def _until_sync(self) -> int:
         """Return a random delay until a Pod's next sync, which may be at any point in its period."""
@@ -134,9 +147,13 @@ class Refresher:
         return int(rng.random() * SYNC_PERIOD * (1 + SYNC_SPREAD * rng.random()))
 
     def _schedule(self, worker: Worker, delay: int) -> None:
-        clock = self.kubelet.clock
-        clock.cancel(self._due.pop(worker.uid, None))
+        self._cancel(worker)
         self._due[worker.uid] = worker.later(delay, self._refresh, worker)
+
+    def _cancel(self, worker: Worker) -> None:
+        if worker.uid in self._due:
+            self.kubelet.clock.cancel(self._due.pop(worker.uid))
+            self.kubelet.trace.end_wait(Wait.VOLUME_REFRESH, worker.subject)
 
     # -- writing ----------------------------------------------------------------------------------------------------
 
@@ -153,6 +170,7 @@ class Refresher:
             found = set_up(followed, lookup, sandbox.facts(), sandbox.volumes)
         except (MountError, ConfigError) as error:
             worker.event("Warning", "FailedMount", str(error))
+            worker.explain(rules.REFRESH_FAILED.on(worker.stored), str(error))
             return
         for name, files in found.items():
             if files != sandbox.volumes.get(name):
@@ -167,10 +185,54 @@ class Refresher:
         changed: dict[str, Any] = {path: new.get(path) for path in (*old, *new) if old.get(path) != new.get(path)}
         wall = self.kubelet.clock.unix_us
         for container in worker.containers:
-            for mount in container.spec.volumeMounts or ():
+            for index, mount in enumerate(container.spec.volumeMounts or ()):
+                if mount.name == volume and container.state == RUNNING and visible(container.spec, mount, changed):
+                    rule = rules.SUB_PATH_KEPT if mount.subPath or mount.subPathExpr else rules.REFRESH
+                    worker.explain(worker.decide(rule, container, mount=index, folder=mount.mountPath))
                 if mount.name == volume and not mount.subPath and not mount.subPathExpr:
                     root = mount_path(mount)
                     if container.process is not None:
                         container.process.mounts = written_anew(container.process.mounts, root, wall)
                     for name, path in visible(container.spec, mount, changed).items():
                         deliver(worker, container, path, changed[name])
+
+
+class KeptEnvironments:
+    """The record of the running containers whose environment variables miss a change of a ConfigMap or Secret.
+
+    No kubelet watches such a source, so this follows the store itself. It changes nothing in the simulation.
+    """
+
+    def __init__(self, store: Any, kubelets: Mapping[str, Host]) -> None:
+        self.kubelets = kubelets
+        for resource in ("configmaps", "secrets"):
+            store.watch(f"/registry/{resource}/", self._changed)
+
+    def _changed(self, event: Any) -> None:
+        # `etcdctl put` may write any bytes, and a deletion has no new value.
+        if event.prev is None or event.type != "PUT":
+            return
+        old, new = event.prev.value, event.kv.value
+        if not all(isinstance(each, core.ConfigMap | core.Secret) for each in (old, new)) or old.data == new.data:
+            return
+        before, after = old.data or {}, new.data or {}
+        keys = {key for key in (*before, *after) if before.get(key) != after.get(key)}
+        for kubelet in self.kubelets.values():
+            for worker in kubelet.workers.values():
+                if worker.stage == ACTIVE and worker.pod.metadata.namespace == new.metadata.namespace:
+                    _report_kept(worker, new, keys, event.kv.mod_revision)
+
+
+def _report_kept(worker: Worker, source: core.ConfigMap | core.Secret, keys: set[str], revision: int) -> None:
+    kind, name, now = source.kind, source.metadata.name, worker.clock.now
+    for container in worker.containers:
+        for used in references(container.spec) if container.state == RUNNING else ():
+            if (used.kind, used.name) == (kind, name) and (not used.key or used.key in keys):
+                because = worker.decide(rules.ENV_KEPT, container, setting=used.setting, kind=kind, source=name)
+                # The trace learns of the write only after the store's watchers, so `Trace.step` would precede it.
+                actor, details = worker.kubelet.actor, {"container": container.name}
+                step = Activity(
+                    now, revision, actor, (revision,), ACTION, STEP, worker.subject, None, details, now, because
+                )
+                worker.kubelet.trace.log.add(step)
+                break

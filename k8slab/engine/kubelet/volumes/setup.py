@@ -6,7 +6,15 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
-from k8slab.engine.kubelet.pod.environment import ConfigError, Lookup, expand, field_value, resource_value
+from k8slab.engine.kubelet.pod.environment import (
+    KINDS,
+    ConfigError,
+    Lookup,
+    Missing,
+    expand,
+    field_value,
+    resource_value,
+)
 from k8slab.engine.kubelet.volumes.paths import ITSELF as ITSELF
 from k8slab.engine.kubelet.volumes.paths import innermost, mount_path, name_in_volume, sub_path, visible
 from k8slab.errors import ApiError
@@ -25,6 +33,10 @@ IN_MEMORY = ("secret", "projected", "downwardAPI")
 
 class MountError(Exception):
     """A volume cannot be set up yet; the text is that of a FailedMount event."""
+
+    def __init__(self, message: str, missing: Missing | None = None) -> None:
+        super().__init__(message)
+        self.missing = missing
 
 
 Files = dict[str, str]
@@ -123,7 +135,8 @@ def _keys(volume: str, resource: str, kind: str, name: str, items: Any, optional
     if data is None:
         if optional:
             return {}
-        raise MountError(f'MountVolume.SetUp failed for volume "{volume}" : {kind} "{name}" not found')
+        missing = Missing(KINDS[resource], name, "", volume)
+        raise MountError(f'MountVolume.SetUp failed for volume "{volume}" : {kind} "{name}" not found', missing)
     if not items:
         return data
     files: Files = {}
@@ -135,7 +148,8 @@ def _keys(volume: str, resource: str, kind: str, name: str, items: Any, optional
                 f'MountVolume.SetUp failed for volume "{volume}" : '
                 f"configmap references non-existent config key: {item.key}"
                 if kind == "configmap"
-                else f'MountVolume.SetUp failed for volume "{volume}" : references non-existent secret key: {item.key}'
+                else f'MountVolume.SetUp failed for volume "{volume}" : references non-existent secret key: {item.key}',
+                Missing(KINDS[resource], name, item.key, volume),
             )
     return files
 

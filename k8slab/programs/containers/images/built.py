@@ -33,7 +33,7 @@ def base_image(name: str, registry: ImageRegistry) -> BuiltImage | str:
     if found.built is not None:
         return found.built
     if found.about == OWN.about:  # A Pod may assume that such an image was loaded, but no registry has it.
-        return with_notice(pull_error(parse_reference(name), False), name, registry)
+        return with_notice(pull_error(parse_reference(name), False).message, name, registry)
     ports = tuple(f"{port}/tcp" for port in found.program.ports or ())
     env = variables(found, name)
     return BuiltImage(name, Config(found.entrypoint, found.cmd, env, found.workdir, found.user, ports))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import fields, replace
-from typing import Any, NamedTuple
+from typing import Any, Literal, NamedTuple
 
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.clock import MILLISECOND, SECOND
@@ -43,10 +43,11 @@ OWN = Image(
 
 
 class PullError(NamedTuple):
-    """A failed pull: the runtime's message, and the microseconds until it failed."""
+    """A failed pull: the runtime's message, the microseconds until it failed, and the kind of failure."""
 
     message: str
     time: int
+    cause: Literal["missing", "denied", "unreachable"] = "denied"
 
 
 class ImageRegistry:
@@ -209,7 +210,7 @@ class ImageRegistry:
                 image = None if self.strict or known else self._stand_in(reference)
             if image:
                 return image
-        return PullError(pull_error(reference, known), RESOLVE_TIME if known else DENIED_TIME)
+        return pull_error(reference, known)
 
     def _stand_in(self, reference: Reference) -> Image | None:
         """Return the stand-in for a plausible image that is not in the catalogue, or None."""
@@ -288,24 +289,26 @@ class ImageRegistry:
         return RESOLVE_TIME + image.size * SECOND // self.bandwidth + image.size * SECOND // UNPACK_SPEED
 
 
-def pull_error(reference: Reference, known: bool) -> str:
+def pull_error(reference: Reference, known: bool) -> PullError:
     """Return containerd's error for a missing tag (if the repository is `known`) or a missing repository."""
     name = quoted(reference.canonical)
     stem = f"failed to pull and unpack image {name}: failed to resolve reference {name}: "
+    time = RESOLVE_TIME if known else DENIED_TIME
     if known or reference.domain in ("registry.k8s.io", "gcr.io", "k8s.gcr.io", "mcr.microsoft.com"):
-        return f"rpc error: code = NotFound desc = {stem}{reference.canonical}: not found"
+        return PullError(f"rpc error: code = NotFound desc = {stem}{reference.canonical}: not found", time, "missing")
     if reference.domain == DEFAULT_DOMAIN:
-        return (
+        return PullError(
             f"{stem}pull access denied, repository does not exist or may require authorization: "
-            "server message: insufficient_scope: authorization failed"
+            "server message: insufficient_scope: authorization failed",
+            time,
         )
     head = f"https://{reference.domain}/v2/{reference.path}/manifests/{reference.digest or reference.tag}"
     if reference.domain in ("quay.io", "public.ecr.aws"):
-        return f"{stem}unexpected status from HEAD request to {head}: 401 UNAUTHORIZED"
+        return PullError(f"{stem}unexpected status from HEAD request to {head}: 401 UNAUTHORIZED", time)
     if reference.domain == "ghcr.io" or reference.domain.endswith(".pkg.dev"):
-        return f"{stem}unexpected status from HEAD request to {head}: 403 Forbidden"
+        return PullError(f"{stem}unexpected status from HEAD request to {head}: 403 Forbidden", time)
     host = reference.domain.partition(":")[0]
-    return f"{stem}failed to do request: Head {quoted(head)}: {_dial_error(host)}"
+    return PullError(f"{stem}failed to do request: Head {quoted(head)}: {_dial_error(host)}", time, "unreachable")
 
 
 def _dial_error(host: str) -> str:

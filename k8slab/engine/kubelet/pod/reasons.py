@@ -1,0 +1,120 @@
+"""The choice among the kubelet's rules where a step has several possible causes, from the state that decided it.
+
+A Pod that starts, runs and is deleted without trouble needs nothing from here.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.decisions import Decision, Rule
+from k8slab.engine.kubelet import rules
+from k8slab.engine.kubelet.pod.container import APP, EXITED, INIT, LISTS, RUNNING, SIDECAR, WAITING, Container
+from k8slab.engine.kubelet.pod.environment import ConfigError, references
+from k8slab.engine.kubelet.pod.security_context import RootError
+from k8slab.engine.kubelet.pod.shared_memory_limit import shared_memory_limit
+from k8slab.engine.kubelet.pod.status import SUCCEEDED, closed_gates, has_restart_rule, restarts
+from k8slab.kube.api import quantity
+
+if TYPE_CHECKING:
+    from k8slab.engine.kubelet.interfaces import Worker
+    from k8slab.engine.kubelet.volumes.setup import MountError
+
+
+def with_policy(worker: Worker, rule: Rule, container: Container) -> Decision:
+    """Apply a rule about an exited container, with its exit code and the restartPolicy that holds for it."""
+    own = container.spec.restartPolicy
+    owner = f"spec.{LISTS[container.kind]}[{worker.index(container)}]" if own else "spec"
+    policy, path = own or worker.policy, f"{owner}.restartPolicy"
+    return worker.decide(rule, container, policy=policy, policy_path=path, code=container.exit_code)
+
+
+def of_restart(worker: Worker, container: Container) -> Decision:
+    """Return why a container that has run before starts again, in the order of `status.restarts`."""
+    if container.state == WAITING:
+        return worker.decide(rules.RESTART_POD, container)
+    if container.resized:
+        return worker.decide(rules.RESTART_CHANGED, container)
+    if has_restart_rule(container):
+        return worker.decide(rules.RESTART_BY_RULE, container, code=container.exit_code)
+    return with_policy(worker, rules.RESTART_FAILED if container.exit_code else rules.RESTART_ALWAYS, container)
+
+
+def of_oom_kill(worker: Worker, container: Container) -> Decision:
+    """Return which memory limit a container has reached."""
+    own, shared = (
+        (each.limits or {}).get("memory") if each else None for each in (container.actual, container.pod_resources)
+    )
+    is_shared = shared_memory_limit(worker) is not None
+    if own is not None and not (is_shared and container.process.memory(worker.clock.now) < quantity.value(own)):
+        return worker.decide(rules.OVER_MEMORY_LIMIT, container, limit=str(own))
+    if shared is not None:
+        return worker.decide(rules.OVER_POD_MEMORY_LIMIT, container, limit=str(shared))
+    return worker.decide(rules.OUT_OF_MEMORY, container)
+
+
+def of_config_error(worker: Worker, container: Container, error: ConfigError, status: str) -> Decision:
+    """Return why a container cannot be configured."""
+    missing = error.missing
+    for setting, kind, name, key, is_optional in references(container.spec) if missing else ():
+        if missing and not is_optional and (kind, name) == missing[:2] and missing.key in ("", key):
+            rule = rules.ENV_KEY_MISSING if missing.key else rules.ENV_SOURCE_MISSING
+            return worker.decide(rule, container, status=status, setting=setting, kind=kind, source=name, key=key)
+    rule = rules.RUNS_AS_ROOT if isinstance(error, RootError) else rules.CREATE_FAILED
+    return worker.decide(rule, container, status=status)
+
+
+def of_mount_error(worker: Worker, error: MountError | ConfigError) -> Decision:
+    """Return why a Pod's volumes cannot be mounted."""
+    if error.missing is None:
+        return rules.MOUNT_FAILED.on(worker.stored, status="FailedMount")
+    kind, name, key, volume = error.missing
+    index = [each.name for each in worker.pod.spec.volumes].index(volume)
+    rule = rules.VOLUME_KEY_MISSING if key else rules.VOLUME_SOURCE_MISSING
+    return rule.on(worker.stored, status="FailedMount", volume=index, kind=kind, source=name, key=key)
+
+
+def of_end(worker: Worker, phase: str) -> Decision:
+    """Return why a Pod that the kubelet has not given up is Succeeded or Failed."""
+    ended = [each for each in worker.containers if each.kind in (INIT, APP) and each.state == EXITED]
+    if not any(restarts(each, worker.policy) for each in ended):
+        for container in ended:
+            if container.exit_code:
+                return with_policy(worker, rules.FAILED, container)
+            if phase == SUCCEEDED and container.kind == APP:
+                return with_policy(worker, rules.SUCCEEDED, container)
+    return rules.STOPPED.on(worker.stored)
+
+
+def of_not_ready(worker: Worker) -> Decision:
+    """Return why a Pod that was ready is not ready any more."""
+    for container in worker.containers:
+        if container.kind not in (APP, SIDECAR) or container.ready_for_api:
+            continue
+        if container.state != RUNNING:
+            return worker.decide(rules.NOT_RUNNING, container)
+        for probe in container.probes:
+            limit = probe.spec.failureThreshold or 3
+            if probe.kind == "Readiness" and probe.last is False and probe.runs >= limit:
+                return worker.decide(rules.READINESS_FAILED, container, probe="readiness", failures=limit)
+        return worker.decide(rules.NOT_READY, container)
+    return rules.GATE_CLOSED.on(worker.stored, closed=closed_gates(worker.pod))
+
+
+def of_grace(worker: Worker, container: Container, whole: int, left: int) -> Decision:
+    """Return the setting from which a container's grace period comes, of which `left` remains after its hook."""
+    pod, seconds = worker.pod, round(left / SECOND)
+    setting = "terminationGracePeriodSeconds"
+    settings = {
+        f"spec.{setting}": pod.spec.terminationGracePeriodSeconds,
+        "metadata.deletionGracePeriodSeconds": pod.metadata.deletionGracePeriodSeconds,
+    }
+    for name in ("livenessProbe", "startupProbe"):
+        if probe := getattr(container.spec, name):
+            path = f"spec.{LISTS[container.kind]}[{worker.index(container)}].{name}.{setting}"
+            settings[path] = probe.terminationGracePeriodSeconds
+    for path, value in settings.items():
+        if value is not None and value * SECOND == whole:
+            return rules.GRACE.on(worker.stored, seconds=seconds, whole=value, path=path, setting=path.split(".")[-1])
+    return rules.GRACE_LEFT.on(worker.stored, seconds=seconds)

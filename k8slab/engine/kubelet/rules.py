@@ -1,0 +1,750 @@
+"""The kubelet's rules: why it acts on a Pod or its node, or does not, and the fields that decide.
+
+A rule about one container is applied with `PodWorker.decide`, which records `container`, `list` and `index`. A static
+Pod has no API object before its mirror Pod exists, so the texts use recorded values rather than the Pod's fields.
+"""
+
+from __future__ import annotations
+
+from k8slab.base.sim.decisions import N_, Field, Flag, Rule
+
+_CONTAINER = "spec.{list}[{index}]"
+
+# -- admission --------------------------------------------------------------------------------------------------------
+
+_REJECTS = N_("{actor} rejects {objects}.")
+NO_ROOM = Rule(
+    "kubelet/no-room",
+    N_("the Pod requests {requested} of the resource {resource}, and the node has only {free} left"),
+    {"node": Field("spec.nodeName")},
+    sentence=_REJECTS,
+)
+UNDER_PRESSURE = Rule(
+    "kubelet/under-pressure",
+    N_("the node has the condition {conditions}, and this Pod is not exempt from it"),
+    {"node": Field("spec.nodeName")},
+    sentence=_REJECTS,
+)
+UNSAFE_SYSCTL = Rule(
+    "kubelet/unsafe-sysctl",
+    N_("the Pod sets an unsafe sysctl that the kubelet's allowedUnsafeSysctls does not list"),
+    {"sysctls": Field("spec.securityContext.sysctls")},
+    sentence=_REJECTS,
+)
+WRONG_OS = Rule(
+    "kubelet/wrong-os",
+    N_("the Pod asks for the operating system {wanted}, and the node runs {own}"),
+    {"system": Field("{setting}")},
+    sentence=_REJECTS,
+)
+WRONG_NODE = Rule(
+    "kubelet/wrong-node",
+    N_("the node's labels do not match the Pod's nodeSelector or required node affinity"),
+    {
+        "selector": Field("spec.nodeSelector"),
+        "affinity": Field("spec.affinity.nodeAffinity"),
+        "labels": Field("metadata.labels", of="node"),
+    },
+    sentence=_REJECTS,
+)
+PORT_IN_USE = Rule(
+    "kubelet/port-in-use",
+    N_("another Pod on the node already uses a hostPort that this Pod asks for"),
+    {"node": Field("spec.nodeName")},
+    sentence=_REJECTS,
+)
+UNTOLERATED = Rule(
+    "kubelet/untolerated",
+    N_("the node has a NoExecute taint that the Pod does not tolerate"),
+    {
+        "node": Field("spec.nodeName"),
+        "tolerations": Field("spec.tolerations"),
+        "taints": Field("spec.taints", of="tainted"),
+    },
+    sentence=_REJECTS,
+)
+SHUTTING_DOWN = Rule("kubelet/shutting-down", N_("the node is shutting down"), sentence=_REJECTS)
+
+# -- volumes and the sandbox ------------------------------------------------------------------------------------------
+
+_NO_CONTAINERS = N_("{actor} does not start the containers of {objects} yet ({status}).")
+_EXISTS = N_("{kind} {source} exists")
+_HAS_KEY = N_("{kind} {source} has that key")
+VOLUME_SOURCE_MISSING = Rule(
+    "kubelet/volume-source-missing",
+    N_("a volume needs {kind} {source}, which does not exist in the Pod's namespace"),
+    {"volumes": Field("spec.volumes[{volume}]")},
+    sentence=_NO_CONTAINERS,
+    until=_EXISTS,
+    is_stuck=True,
+)
+VOLUME_KEY_MISSING = Rule(
+    "kubelet/volume-key-missing",
+    N_("a volume needs the key {key}, which {kind} {source} does not have"),
+    {"volumes": Field("spec.volumes[{volume}]")},
+    sentence=_NO_CONTAINERS,
+    until=_HAS_KEY,
+    is_stuck=True,
+)
+MOUNT_FAILED = Rule(
+    "kubelet/mount-failed",
+    N_("one of the Pod's volumes cannot be mounted"),
+    sentence=_NO_CONTAINERS,
+    until=N_("all its volumes can be mounted"),
+)
+NOT_ATTACHED = Rule(
+    "kubelet/not-attached",
+    N_("the volume {volumes} is not yet attached to the node and reported as in use"),
+    sentence=_NO_CONTAINERS,
+    until=N_("the volume is attached"),
+)
+NO_NETWORK = Rule(
+    "kubelet/no-network",
+    N_("the node's network plugin (CNI) cannot give the Pod a network"),
+    sentence=_NO_CONTAINERS,
+    until=N_("the plugin works and has a free IP address"),
+)
+NO_SANDBOX = Rule(
+    "kubelet/no-sandbox",
+    N_("the container runtime cannot create the Pod's sandbox"),
+    sentence=_NO_CONTAINERS,
+    until=N_("the runtime runs and supports the Pod's settings"),
+    is_stuck=True,
+)
+
+# -- images -----------------------------------------------------------------------------------------------------------
+
+_CANNOT_START = N_("{actor} cannot start the container {container} of {objects}: {status}.")
+PULL_MISSING = Rule(
+    "kubelet/pull-missing",
+    N_("the node does not have this image yet"),
+    {"wanted": Field(_CONTAINER + ".image"), "policy": Field(_CONTAINER + ".imagePullPolicy")},
+)
+PULL_ALWAYS = Rule(
+    "kubelet/pull-always",
+    N_("imagePullPolicy is Always, so the kubelet asks the registry at every start"),
+    {"wanted": Field(_CONTAINER + ".image"), "policy": Field(_CONTAINER + ".imagePullPolicy")},
+)
+IMAGE_NOT_FOUND = Rule(
+    "kubelet/image-not-found",
+    N_("the registry has no image {image}"),
+    {"wanted": Field(_CONTAINER + ".image")},
+    sentence=_CANNOT_START,
+    until=N_("the Pod names an image that exists"),
+    is_stuck=True,
+)
+IMAGE_DENIED = Rule(
+    "kubelet/image-denied",
+    N_("the registry denies access to {image}, so the repository does not exist or needs credentials"),
+    {"wanted": Field(_CONTAINER + ".image"), "secrets": Field("spec.imagePullSecrets")},
+    sentence=_CANNOT_START,
+    until=N_("the image's name and the imagePullSecrets are right"),
+    is_stuck=True,
+)
+REGISTRY_UNREACHABLE = Rule(
+    "kubelet/registry-unreachable",
+    N_("the node cannot reach the registry of {image}"),
+    {"wanted": Field(_CONTAINER + ".image")},
+    sentence=_CANNOT_START,
+    until=N_("the Pod names an image that the node can pull"),
+    is_stuck=True,
+)
+INVALID_IMAGE = Rule(
+    "kubelet/invalid-image",
+    N_("{image} is not a valid image name"),
+    {"wanted": Field(_CONTAINER + ".image")},
+    sentence=_CANNOT_START,
+    until=N_("the Pod names a valid image"),
+    is_stuck=True,
+)
+NEVER_PULL = Rule(
+    "kubelet/never-pull",
+    N_("the node does not have the image {image}, and imagePullPolicy is Never"),
+    {"wanted": Field(_CONTAINER + ".image"), "policy": Field(_CONTAINER + ".imagePullPolicy")},
+    sentence=_CANNOT_START,
+    until=N_("the image is on the node"),
+    is_stuck=True,
+)
+PULL_BACK_OFF = Rule(
+    "kubelet/pull-back-off",
+    N_("the pull has failed, and the back-off (ImagePullBackOff) doubles after each failure, from 10s up to 5m"),
+    {"wanted": Field(_CONTAINER + ".image")},
+)
+
+# -- starts -----------------------------------------------------------------------------------------------------------
+
+ENV_SOURCE_MISSING = Rule(
+    "kubelet/env-source-missing",
+    N_("its environment needs {kind} {source}, which does not exist in the Pod's namespace"),
+    {"reference": Field(_CONTAINER + ".{setting}")},
+    sentence=_CANNOT_START,
+    until=_EXISTS,
+    is_stuck=True,
+)
+ENV_KEY_MISSING = Rule(
+    "kubelet/env-key-missing",
+    N_("its environment needs the key {key}, which {kind} {source} does not have"),
+    {"reference": Field(_CONTAINER + ".{setting}")},
+    sentence=_CANNOT_START,
+    until=_HAS_KEY,
+    is_stuck=True,
+)
+RUNS_AS_ROOT = Rule(
+    "kubelet/runs-as-root",
+    N_("runAsNonRoot is true, and the container's user is root or is not given as a number"),
+    {
+        "own": Field(_CONTAINER + ".securityContext.runAsNonRoot"),
+        "shared": Field("spec.securityContext.runAsNonRoot"),
+        "wanted": Field(_CONTAINER + ".image"),
+    },
+    sentence=_CANNOT_START,
+    until=N_("a new Pod sets runAsUser to a number other than 0"),
+    is_stuck=True,
+)
+CREATE_FAILED = Rule(
+    "kubelet/create-failed",
+    N_("the container cannot be created with the settings that the Pod gives it"),
+    sentence=_CANNOT_START,
+    until=N_("those settings can be applied"),
+)
+RUN_FAILED = Rule(
+    "kubelet/run-failed",
+    N_("the container runtime has created the container, but cannot run its command"),
+    {"wanted": Field(_CONTAINER + ".image")},
+)
+START = Rule(
+    "kubelet/start",
+    N_("the Pod is assigned to this node, and its volumes, network and image are ready"),
+    {"node": Field("spec.nodeName")},
+)
+START_INIT = Rule(
+    "kubelet/start-init",
+    N_("init containers run first, one after another, and each must succeed"),
+    {"init": Field(_CONTAINER + ".name")},
+)
+START_SIDECAR = Rule(
+    "kubelet/start-sidecar",
+    N_(
+        "an init container with restartPolicy Always is a sidecar, which starts before the app containers and keeps "
+        "running beside them"
+    ),
+    {"policy": Field(_CONTAINER + ".restartPolicy")},
+    sentence=N_("{actor} starts the sidecar container {container} of {objects}."),
+)
+START_AFTER_INIT = Rule(
+    "kubelet/start-after-init", N_("its init containers are done"), {"init": Field("spec.initContainers[0].name")}
+)
+START_AFTER_SIDECAR = Rule(
+    "kubelet/start-after-sidecar",
+    N_("the sidecar {sidecars} has started and keeps running, and no init container is left to wait for"),
+    {"policy": Field("spec.initContainers[{sidecar}].restartPolicy")},
+)
+START_EPHEMERAL = Rule(
+    "kubelet/start-ephemeral",
+    N_("it was added to the Pod as an ephemeral container"),
+    {"added": Field(_CONTAINER + ".name")},
+)
+START_WITH_SOURCE = Rule(
+    "kubelet/start-with-source", N_("it has tried again, and {kind} {source} no longer holds the container back")
+)
+START_AGAIN = Rule("kubelet/start-again", N_("it has tried again, and the error {status} is gone"))
+INIT_RUNNING = Rule(
+    "kubelet/init-running",
+    N_("the init container {container} is still running"),
+    {"init": Field(_CONTAINER + ".name")},
+    sentence=N_("{actor} does not start the next container of {objects} yet."),
+    until=N_("that container exits with code 0"),
+)
+
+# -- exits and restarts -----------------------------------------------------------------------------------------------
+
+EXITED = Rule("kubelet/exited", N_("a container runs only as long as its main process, which has ended"))
+OVER_MEMORY_LIMIT = Rule(
+    "kubelet/over-memory-limit",
+    N_("the kernel killed it, because it needed more memory than its limit of {limit}"),
+    {"setting": Field(_CONTAINER + ".resources.limits.memory")},
+)
+OVER_POD_MEMORY_LIMIT = Rule(
+    "kubelet/over-pod-memory-limit",
+    N_("the kernel killed it, because the Pod needed more memory than its limit of {limit}"),
+    {"setting": Field("spec.resources.limits.memory")},
+)
+OUT_OF_MEMORY = Rule(
+    "kubelet/out-of-memory",
+    N_("it has no memory limit, and the kernel killed it because it needed more memory than the node has"),
+    {"setting": Field(_CONTAINER + ".resources.limits.memory")},
+)
+RESTART_ALWAYS = Rule(
+    "kubelet/restart-always",
+    N_("restartPolicy is Always, which restarts a container even after exit code 0"),
+    {"setting": Field("{policy_path}")},
+)
+RESTART_FAILED = Rule(
+    "kubelet/restart-failed",
+    N_("it exited with code {code}, and restartPolicy is {policy}"),
+    {"setting": Field("{policy_path}")},
+)
+RESTART_BY_RULE = Rule(
+    "kubelet/restart-by-rule",
+    N_("it exited with code {code}, which matches one of its restartPolicyRules"),
+    {"rules": Field(_CONTAINER + ".restartPolicyRules")},
+)
+RESTART_CHANGED = Rule(
+    "kubelet/restart-changed",
+    N_("its image or resources have changed, which applies whatever the restartPolicy is"),
+    {"wanted": Field(_CONTAINER + ".image"), "resources": Field(_CONTAINER + ".resources")},
+)
+RESTART_POD = Rule(
+    "kubelet/restart-pod", N_("the whole Pod starts again, after a reboot of its node or a RestartAllContainers rule")
+)
+NO_RESTART = Rule(
+    "kubelet/no-restart",
+    N_("it exited with code {code}, and restartPolicy is {policy}"),
+    {"setting": Field("{policy_path}")},
+    sentence=N_("{actor} does not restart the container {container} of {objects}."),
+)
+CRASH_BACK_OFF = Rule(
+    "kubelet/crash-back-off",
+    N_(
+        "it has ended again, with code {code}, and the back-off (CrashLoopBackOff) doubles after each exit, from 10s "
+        "up to 5m"
+    ),
+    {"setting": Field("{policy_path}")},
+)
+
+# -- probes -----------------------------------------------------------------------------------------------------------
+
+_PROBE = _CONTAINER + ".{probe}Probe"
+_TIMING: dict[str, Field | Flag] = {
+    "interval": Field(_PROBE + ".periodSeconds"),
+    "threshold": Field(_PROBE + ".failureThreshold"),
+}
+_FAILS = N_("{actor} finds that the {probe} probe of {objects} fails.")
+_STAYS_UNREADY = N_(
+    "{actor} finds that the readiness probe of {objects} fails, so the container {container} is not ready."
+)
+_SUCCEEDS = N_("the probe succeeds")
+PROBE_DELAY = Rule(
+    "kubelet/probe-delay",
+    N_("initialDelaySeconds is {seconds}, and the Pod is not ready before the probe succeeds"),
+    {"delay": Field(_PROBE + ".initialDelaySeconds")},
+)
+PROBE_TOO_EARLY = Rule(
+    "kubelet/probe-too-early",
+    N_(
+        "the container has only just started, and nothing listens on port {port} so far; it probes every {period}s "
+        "(periodSeconds)"
+    ),
+    _TIMING | {"target": Field(_PROBE + ".{handler}.port")},
+    sentence=N_("{actor} waits for the readiness probe of {objects} to succeed."),
+)
+PROBE_CANNOT_RUN = Rule(
+    "kubelet/probe-cannot-run",
+    N_("the container does not have the program that the probe runs, so the probe has no result"),
+    {"wanted": Field(_CONTAINER + ".image")},
+    sentence=N_("{actor} cannot run the {probe} probe of {objects}."),
+    until=N_("the probe can run"),
+    is_stuck=True,
+)
+FAILING_STATUS = Rule(
+    "kubelet/failing-status",
+    N_(
+        "GET {path} gets the HTTP status {code}, and only 200 to 399 count as success; it probes every {period}s "
+        "(periodSeconds), and acts at failure number {failures} in a row (failureThreshold)"
+    ),
+    _TIMING | {"target": Field(_PROBE + ".httpGet.path")},
+    sentence=_FAILS,
+)
+UNREADY_STATUS = Rule(
+    "kubelet/unready-status",
+    N_(
+        "GET {path} gets the HTTP status {code}, and only 200 to 399 count as success; it probes every {period}s "
+        "(periodSeconds)"
+    ),
+    _TIMING | {"target": Field(_PROBE + ".httpGet.path")},
+    sentence=_STAYS_UNREADY,
+    until=_SUCCEEDS,
+)
+FAILING_REFUSED = Rule(
+    "kubelet/failing-refused",
+    N_(
+        "the connection to port {port} is refused, because nothing listens there on the probed address; it probes "
+        "every {period}s (periodSeconds), and acts at failure number {failures} in a row (failureThreshold)"
+    ),
+    _TIMING | {"target": Field(_PROBE + ".{handler}.port")},
+    sentence=_FAILS,
+)
+UNREADY_REFUSED = Rule(
+    "kubelet/unready-refused",
+    N_(
+        "the connection to port {port} is refused, because nothing listens there on the probed address; it probes "
+        "every {period}s (periodSeconds)"
+    ),
+    _TIMING | {"target": Field(_PROBE + ".{handler}.port")},
+    sentence=_STAYS_UNREADY,
+    until=_SUCCEEDS,
+)
+FAILING_TIMEOUT = Rule(
+    "kubelet/failing-timeout",
+    N_(
+        "it gets no answer within {timeout}s (timeoutSeconds); it probes every {period}s (periodSeconds), and acts at"
+        " failure number {failures} in a row (failureThreshold)"
+    ),
+    _TIMING | {"limit": Field(_PROBE + ".timeoutSeconds")},
+    sentence=_FAILS,
+)
+UNREADY_TIMEOUT = Rule(
+    "kubelet/unready-timeout",
+    N_("it gets no answer within {timeout}s (timeoutSeconds); it probes every {period}s (periodSeconds)"),
+    _TIMING | {"limit": Field(_PROBE + ".timeoutSeconds")},
+    sentence=_STAYS_UNREADY,
+    until=_SUCCEEDS,
+)
+FAILING_COMMAND = Rule(
+    "kubelet/failing-command",
+    N_(
+        "its command exits with code {code}, and only 0 counts as success; it probes every {period}s (periodSeconds),"
+        " and acts at failure number {failures} in a row (failureThreshold)"
+    ),
+    _TIMING,
+    sentence=_FAILS,
+)
+UNREADY_COMMAND = Rule(
+    "kubelet/unready-command",
+    N_("its command exits with code {code}, and only 0 counts as success; it probes every {period}s (periodSeconds)"),
+    _TIMING,
+    sentence=_STAYS_UNREADY,
+    until=_SUCCEEDS,
+)
+FAILING_OTHER = Rule(
+    "kubelet/failing-other",
+    N_(
+        "it gets no healthy answer; it probes every {period}s (periodSeconds), and acts at failure number {failures} "
+        "in a row (failureThreshold)"
+    ),
+    _TIMING,
+    sentence=_FAILS,
+)
+UNREADY_OTHER = Rule(
+    "kubelet/unready-other",
+    N_("it gets no healthy answer; it probes every {period}s (periodSeconds)"),
+    _TIMING,
+    sentence=_STAYS_UNREADY,
+    until=_SUCCEEDS,
+)
+UNHEALTHY = Rule(
+    "kubelet/unhealthy",
+    N_("its {probe} probe has reached the limit of failures in a row, which is {failures} (failureThreshold)"),
+    {"threshold": Field(_PROBE + ".failureThreshold")},
+)
+
+# -- the Pod's status -------------------------------------------------------------------------------------------------
+
+READY = Rule(
+    "kubelet/ready",
+    N_("its containers run, and have no readiness probe"),
+    {"probe": Field("spec.containers[0].readinessProbe")},
+    writes="Pod",
+)
+READY_PROBED = Rule(
+    "kubelet/ready-probed",
+    N_("its containers run, and their readiness probes succeed"),
+    {"threshold": Field(_CONTAINER + ".readinessProbe.successThreshold")},
+    writes="Pod",
+)
+READY_GATED = Rule(
+    "kubelet/ready-gated",
+    N_("its containers are ready, and the condition of each readiness gate is True"),
+    {"gates": Field("spec.readinessGates")},
+    writes="Pod",
+)
+NOT_RUNNING = Rule("kubelet/not-running", N_("the container {container} is not running"), writes="Pod")
+NOT_READY = Rule("kubelet/not-ready", N_("the container {container} runs, but does not pass its probes"), writes="Pod")
+READINESS_FAILED = Rule(
+    "kubelet/readiness-failed",
+    N_(
+        "the readiness probe of the container {container} has reached the limit of failures in a row, which is "
+        "{failures} (failureThreshold); this probe never restarts a container"
+    ),
+    {"threshold": Field(_PROBE + ".failureThreshold")},
+    writes="Pod",
+)
+_GATE = N_("its containers are ready, but the condition {closed} of its readinessGates is not True")
+GATE_CLOSED = Rule("kubelet/gate-closed", _GATE, {"gates": Field("spec.readinessGates")}, writes="Pod")
+GATE_WAITING = Rule(
+    "kubelet/gate-waiting",
+    _GATE,
+    {"gates": Field("spec.readinessGates")},
+    sentence=N_("{actor} does not report {objects} as ready."),
+    until=N_("a controller or a user sets that condition to True"),
+)
+SUCCEEDED = Rule(
+    "kubelet/succeeded",
+    N_("its app containers have exited with code 0, and restartPolicy is {policy}"),
+    {"setting": Field("{policy_path}")},
+    writes="Pod",
+)
+FAILED = Rule(
+    "kubelet/failed",
+    N_("the container {container} has exited with code {code}, and restartPolicy is {policy}"),
+    {"setting": Field("{policy_path}")},
+    writes="Pod",
+)
+FAILED_BY_KUBELET = Rule(
+    "kubelet/failed-by-kubelet",
+    N_("the kubelet has given up this Pod ({status}), and does not start it again whatever its restartPolicy is"),
+    writes="Pod",
+)
+STOPPED = Rule("kubelet/stopped", N_("the kubelet has stopped its containers for good"), writes="Pod")
+
+# -- stops ------------------------------------------------------------------------------------------------------------
+
+STOP_DELETED = Rule(
+    "kubelet/stop-deleted",
+    N_("the Pod is being deleted, and SIGTERM asks the container to shut down"),
+    {"deleted": Field("metadata.deletionTimestamp"), "grace": Field("metadata.deletionGracePeriodSeconds")},
+)
+STOP_GONE = Rule(
+    "kubelet/stop-gone", N_("the Pod no longer exists in the API server, so its containers must stop at once")
+)
+STOP_GIVEN_UP = Rule("kubelet/stop-given-up", N_("the kubelet is ending the Pod ({status})"))
+STOP_FINISHED = Rule("kubelet/stop-finished", N_("the Pod has finished, so its remaining containers stop too"))
+STOP_SIDECAR = Rule(
+    "kubelet/stop-sidecar",
+    N_("the Pod is ending and its app containers do not run; sidecars stop last, in reverse order"),
+    {"policy": Field(_CONTAINER + ".restartPolicy")},
+)
+STOP_UNHEALTHY = Rule(
+    "kubelet/stop-unhealthy", N_("it has failed its {probe} probe"), {"threshold": Field(_PROBE + ".failureThreshold")}
+)
+STOP_NEW_IMAGE = Rule(
+    "kubelet/stop-new-image",
+    N_("its image has changed to {image}, and only a new container can run that"),
+    {"wanted": Field(_CONTAINER + ".image")},
+)
+STOP_RESIZED = Rule(
+    "kubelet/stop-resized",
+    N_("its resources have changed, and its resizePolicy for them is RestartContainer"),
+    {"policy": Field(_CONTAINER + ".resizePolicy"), "resources": Field(_CONTAINER + ".resources")},
+)
+STOP_POST_START = Rule("kubelet/stop-post-start", N_("its postStart hook has failed"))
+STOP_ALL = Rule(
+    "kubelet/stop-all",
+    N_("the container {container} exited with code {code}, for which its rule is RestartAllContainers"),
+    {"rules": Field(_CONTAINER + ".restartPolicyRules")},
+)
+STOP_STATIC = Rule("kubelet/stop-static", N_("the manifest file of this static Pod has been changed or removed"))
+PRE_STOP = Rule(
+    "kubelet/pre-stop",
+    N_("lifecycle.preStop runs before SIGTERM, and its time counts towards the grace period"),
+    {"grace": Field("spec.terminationGracePeriodSeconds")},
+)
+GRACE = Rule(
+    "kubelet/grace",
+    N_("it has {seconds}s between SIGTERM and SIGKILL, because the grace period is {whole}s ({setting})"),
+    {"grace": Field("{path}")},
+)
+GRACE_LEFT = Rule(
+    "kubelet/grace-left",
+    N_(
+        "it has {seconds}s between SIGTERM and SIGKILL, which is what remains of the time that the kubelet gives this"
+        " Pod"
+    ),
+)
+KILL = Rule("kubelet/kill", N_("it was still running at the end of its grace period, so it gets SIGKILL"))
+REMOVE = Rule(
+    "kubelet/remove",
+    N_("none of its containers runs any more, and its volumes are unmounted"),
+    {"deleted": Field("metadata.deletionTimestamp"), "grace": Field("metadata.deletionGracePeriodSeconds")},
+    writes="Pod",
+)
+
+# -- Pods that the kubelet ends ---------------------------------------------------------------------------------------
+
+_ENDS = N_("{actor} decides to end {objects}.")
+_EVICTS = N_("{actor} evicts {objects}.")
+_THRESHOLDS: dict[str, Field | Flag] = {
+    "hard": Flag("kubelet", "evictionHard"),
+    "soft": Flag("kubelet", "evictionSoft"),
+}
+DEADLINE = Rule(
+    "kubelet/deadline",
+    N_("the Pod has been on the node for {seconds}s, which is its limit (activeDeadlineSeconds)"),
+    {"limit": Field("spec.activeDeadlineSeconds")},
+    sentence=_ENDS,
+)
+NODE_SHUTDOWN = Rule(
+    "kubelet/node-shutdown",
+    N_(
+        "the node is shutting down, and gives this Pod {grace:duration} to stop; regular Pods stop before critical ones"
+    ),
+    {"whole": Flag("kubelet", "shutdownGracePeriod"), "critical": Flag("kubelet", "shutdownGracePeriodCriticalPods")},
+    sentence=_ENDS,
+)
+PREEMPTED = Rule(
+    "kubelet/preempted",
+    N_("the critical Pod {critical} needs more of the resource {resources} than the node has left"),
+    sentence=_ENDS,
+)
+EVICT = Rule(
+    "kubelet/evict",
+    N_(
+        "the node's {signal} has fallen below {threshold}, and this Pod ranks first: it uses {used}, requests "
+        "{requested} and has the priority {priority}; Pods that use more than they request go first, then those with "
+        "a lower priority"
+    ),
+    _THRESHOLDS | {"priority": Field("spec.priority", default=0)},
+    sentence=_EVICTS,
+)
+EVICT_EMPTY_DIR = Rule(
+    "kubelet/evict-empty-dir",
+    N_("its emptyDir volume {volume} holds more than its sizeLimit of {limit}"),
+    {"limit": Field("spec.volumes[{index}].emptyDir.sizeLimit")},
+    sentence=_EVICTS,
+)
+EVICT_STORAGE = Rule(
+    "kubelet/evict-storage",
+    N_("it has written more to the node's disk than its ephemeral-storage limit of {limit}"),
+    {"setting": Field(_CONTAINER + ".resources.limits.ephemeral-storage")},
+    sentence=_EVICTS,
+)
+
+# -- static Pods ------------------------------------------------------------------------------------------------------
+
+MIRROR = Rule(
+    "kubelet/mirror",
+    N_("a manifest file on the node defines this static Pod, and a mirror Pod shows it in the API"),
+    {"folder": Flag("kubelet", "staticPodPath")},
+    writes="Pod",
+)
+MIRROR_DELETED = Rule(
+    "kubelet/mirror-deleted",
+    N_("it is only the mirror of a static Pod, so its deletion stops no container"),
+    writes="Pod",
+)
+MIRROR_STALE = Rule("kubelet/mirror-stale", N_("the static Pod that it mirrored has ended"), writes="Pod")
+BAD_MANIFEST = Rule(
+    "kubelet/bad-manifest",
+    N_("the file is not a valid manifest of a static Pod"),
+    {"folder": Flag("kubelet", "staticPodPath")},
+    sentence=N_("{actor} ignores the file {file} in {folder}."),
+)
+
+# -- in-place resize --------------------------------------------------------------------------------------------------
+
+_NO_RESIZE = N_("{actor} does not resize {objects} ({status}).")
+RESIZE = Rule(
+    "kubelet/resize",
+    N_("the node has room for the new resources, and this change needs no restart (resizePolicy)"),
+    {"resources": Field(_CONTAINER + ".resources"), "shared": Field("spec.resources")},
+    sentence=N_("{actor} resizes the running container {container} of {objects}."),
+)
+RESIZE_DEFERRED = Rule(
+    "kubelet/resize-deferred",
+    N_("the new requests do not fit beside those of the node's other Pods"),
+    {"resources": Field(_CONTAINER + ".resources"), "shared": Field("spec.resources")},
+    sentence=_NO_RESIZE,
+    until=N_("other Pods free enough room"),
+)
+RESIZE_INFEASIBLE = Rule(
+    "kubelet/resize-infeasible",
+    N_("the new requests are more than the whole node can allocate"),
+    {"resources": Field(_CONTAINER + ".resources"), "shared": Field("spec.resources")},
+    sentence=_NO_RESIZE,
+    until=N_("the Pod requests less"),
+    is_stuck=True,
+)
+RESIZE_BELOW_USAGE = Rule(
+    "kubelet/resize-below-usage",
+    N_("the new memory limit is below the memory that is in use"),
+    {"resources": Field(_CONTAINER + ".resources"), "shared": Field("spec.resources")},
+    sentence=_NO_RESIZE,
+    until=N_("the usage falls or the limit is raised"),
+)
+
+# -- ConfigMaps and Secrets that change -------------------------------------------------------------------------------
+
+REFRESH_DELAY = Rule(
+    "kubelet/refresh-delay",
+    N_(
+        "{kind} {source} has changed, and the kubelet updates a Pod's volumes only at its periodic sync, about once a"
+        " minute (syncFrequency)"
+    ),
+    {"period": Flag("kubelet", "syncFrequency")},
+)
+REFRESH = Rule(
+    "kubelet/refresh",
+    N_(
+        "the source of the volume has changed; the container is not restarted, so its program must read the files again"
+    ),
+    {
+        "path": Field(_CONTAINER + ".volumeMounts[{mount}].mountPath"),
+        "part": Field(_CONTAINER + ".volumeMounts[{mount}].subPath"),
+    },
+    sentence=N_("{actor} updates the files under {folder} in the container {container} of {objects}."),
+)
+SUB_PATH_KEPT = Rule(
+    "kubelet/sub-path-kept",
+    N_("the source of the volume has changed, but a mount with subPath gets no updates while its container runs"),
+    {"part": Field(_CONTAINER + ".volumeMounts[{mount}].subPath")},
+    sentence=N_("{actor} does not update {folder} in the container {container} of {objects}."),
+)
+REFRESH_FAILED = Rule(
+    "kubelet/refresh-failed",
+    N_("the source of one of its volumes cannot be read, so the old files stay"),
+    sentence=N_("{actor} cannot update the volumes of {objects} (FailedMount)."),
+)
+ENV_KEPT = Rule(
+    "kubelet/env-kept",
+    N_("{kind} {source} has changed, but a container gets its environment variables only when it starts"),
+    {"reference": Field(_CONTAINER + ".{setting}")},
+    sentence=N_(
+        "{actor} does not restart the container {container} of {objects}, which keeps its old environment variables."
+    ),
+)
+
+# -- the node's status ------------------------------------------------------------------------------------------------
+
+NODE_READY = Rule(
+    "kubelet/node-ready",
+    N_("the kubelet reaches the API server, and finds no fault in its container runtime or its network plugin"),
+    writes="Node",
+)
+RUNTIME_DOWN = Rule("kubelet/runtime-down", N_("the container runtime has not answered for 30s"), writes="Node")
+NODE_SHUTTING_DOWN = Rule("kubelet/node-shutting-down", N_("the node is shutting down"), writes="Node")
+NETWORK_NOT_READY = Rule(
+    "kubelet/network-not-ready", N_("the node has no configuration of a network plugin (CNI)"), writes="Node"
+)
+PRESSURE = Rule(
+    "kubelet/pressure",
+    N_("the node's {signal} has fallen below the eviction threshold of {threshold}"),
+    _THRESHOLDS,
+    writes="Node",
+)
+PRESSURE_KEPT = Rule(
+    "kubelet/pressure-kept",
+    N_(
+        "the shortage is over, but the condition stays for {period} so that it does not flap "
+        "(evictionPressureTransitionPeriod)"
+    ),
+    {"period": Flag("kubelet", "evictionPressureTransitionPeriod")},
+    sentence=N_("{actor} keeps the condition {condition} of {objects}."),
+    until=N_("that time has passed"),
+)
+PRESSURE_OVER = Rule(
+    "kubelet/pressure-over",
+    N_("no eviction threshold for it has been met for {period} (evictionPressureTransitionPeriod)"),
+    {"period": Flag("kubelet", "evictionPressureTransitionPeriod")},
+    writes="Node",
+    sentence=N_("{actor} clears the condition {condition} of {objects}."),
+)
+SOFT_GRACE = Rule(
+    "kubelet/soft-grace",
+    N_(
+        "the node's {signal} has fallen below {threshold}, but that is a soft threshold with a grace period of "
+        "{grace:duration} (evictionSoftGracePeriod)"
+    ),
+    _THRESHOLDS | {"periods": Flag("kubelet", "evictionSoftGracePeriod")},
+    sentence=N_("{actor} evicts no Pod from {objects} yet."),
+    until=N_("the grace period or the shortage ends"),
+)
