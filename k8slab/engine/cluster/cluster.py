@@ -72,7 +72,7 @@ from k8slab.engine.kubelet.host.addon_manifests import ADDRESS
 from k8slab.engine.kubelet.host.kubeadm_manifests import control_plane_manifests
 from k8slab.engine.kubelet.node import KUBELET_PORT
 from k8slab.engine.kubelet.volumes.backing_store import Storage
-from k8slab.engine.kubelet.volumes.refresh import KeptEnvironments
+from k8slab.engine.kubelet.volumes.refresh import UnwatchedSources
 from k8slab.engine.network.network import Network
 from k8slab.engine.network.plugins import BUILTIN
 from k8slab.engine.network.plugins import checked as checked_network
@@ -252,7 +252,7 @@ class Cluster:
             for program in (ETCD, API_SERVER):
                 Alone(self, program, *hosts)
         self.kubelets: dict[str, Kubelet] = {}
-        KeptEnvironments(self.store, self.kubelets)
+        UnwatchedSources(self.store, self.trace, self.kubelets)
         self.followed: dict[str, dict[str, None]] = {}
         self.metrics = MetricsServer(self.clock, self.kubelets, self.server, self.uplinks.refuses)
         self.schedulers: list[Scheduler] = []

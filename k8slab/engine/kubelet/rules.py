@@ -88,25 +88,25 @@ VOLUME_KEY_MISSING = Rule(
 )
 MOUNT_FAILED = Rule(
     "kubelet/mount-failed",
-    N_("one of the Pod's volumes cannot be mounted"),
+    N_("at the last attempt, one of the Pod's volumes could not be mounted"),
     sentence=_NO_CONTAINERS,
     until=N_("all its volumes can be mounted"),
 )
 NOT_ATTACHED = Rule(
     "kubelet/not-attached",
-    N_("the volume {volumes} is not yet attached to the node and reported as in use"),
+    N_("at the last check, the volume {volumes} was not yet attached to the node and reported as in use"),
     sentence=_NO_CONTAINERS,
     until=N_("the volume is attached"),
 )
 NO_NETWORK = Rule(
     "kubelet/no-network",
-    N_("the node's network plugin (CNI) cannot give the Pod a network"),
+    N_("at the last attempt, the node's network plugin (CNI) could not give the Pod a network"),
     sentence=_NO_CONTAINERS,
     until=N_("the plugin works and has a free IP address"),
 )
 NO_SANDBOX = Rule(
     "kubelet/no-sandbox",
-    N_("the container runtime cannot create the Pod's sandbox"),
+    N_("at the last attempt, the container runtime could not create the Pod's sandbox"),
     sentence=_NO_CONTAINERS,
     until=N_("the runtime runs and supports the Pod's settings"),
     is_stuck=True,
@@ -271,7 +271,7 @@ OVER_POD_MEMORY_LIMIT = Rule(
 )
 OUT_OF_MEMORY = Rule(
     "kubelet/out-of-memory",
-    N_("it has no memory limit, and the kernel killed it because it needed more memory than the node has"),
+    N_("it has no memory limit, but it needed more memory than the lab gives a simulated program"),
     {"setting": Field(_CONTAINER + ".resources.limits.memory")},
 )
 RESTART_ALWAYS = Rule(
@@ -331,10 +331,7 @@ PROBE_DELAY = Rule(
 )
 PROBE_TOO_EARLY = Rule(
     "kubelet/probe-too-early",
-    N_(
-        "the container has only just started, and nothing listens on port {port} so far; it probes every {period}s "
-        "(periodSeconds)"
-    ),
+    N_("the first probe finds that nothing listens on port {port} so far; it probes every {period}s (periodSeconds)"),
     _TIMING | {"target": Field(_PROBE + ".{handler}.port")},
     sentence=N_("{actor} waits for the readiness probe of {objects} to succeed."),
 )
@@ -492,7 +489,7 @@ FAILED = Rule(
 )
 FAILED_BY_KUBELET = Rule(
     "kubelet/failed-by-kubelet",
-    N_("the kubelet has given up this Pod ({status}), and does not start it again whatever its restartPolicy is"),
+    N_("the kubelet itself has ended or rejected the Pod ({status}), and restartPolicy does not apply to that"),
     writes="Pod",
 )
 STOPPED = Rule("kubelet/stopped", N_("the kubelet has stopped its containers for good"), writes="Pod")
@@ -693,6 +690,15 @@ REFRESH_FAILED = Rule(
     "kubelet/refresh-failed",
     N_("the source of one of its volumes cannot be read, so the old files stay"),
     sentence=N_("{actor} cannot update the volumes of {objects} (FailedMount)."),
+)
+SOURCE_ARRIVED = Rule(
+    "kubelet/source-arrived",
+    N_(
+        "{kind} {source} has been created or changed since the last attempt, and the kubelet does not notice that at "
+        "once"
+    ),
+    sentence=N_("{actor} has not tried to start {objects} again yet."),
+    until=N_("its next attempt"),
 )
 ENV_KEPT = Rule(
     "kubelet/env-kept",

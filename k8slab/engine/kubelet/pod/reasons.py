@@ -46,8 +46,9 @@ def of_oom_kill(worker: Worker, container: Container) -> Decision:
     own, shared = (
         (each.limits or {}).get("memory") if each else None for each in (container.actual, container.pod_resources)
     )
-    is_shared = shared_memory_limit(worker) is not None
-    if own is not None and not (is_shared and container.process.memory(worker.clock.now) < quantity.value(own)):
+    # If containers share a limit, one can be killed below its own.
+    process = container.process if shared_memory_limit(worker) is not None else None
+    if own is not None and (process is None or process.memory(worker.clock.now) >= quantity.value(own)):
         return worker.decide(rules.OVER_MEMORY_LIMIT, container, limit=str(own))
     if shared is not None:
         return worker.decide(rules.OVER_POD_MEMORY_LIMIT, container, limit=str(shared))
@@ -69,8 +70,8 @@ def of_mount_error(worker: Worker, error: MountError | ConfigError) -> Decision:
     """Return why a Pod's volumes cannot be mounted."""
     if error.missing is None:
         return rules.MOUNT_FAILED.on(worker.stored, status="FailedMount")
-    kind, name, key, volume = error.missing
-    index = [each.name for each in worker.pod.spec.volumes].index(volume)
+    (kind, name, key, volume), spec = error.missing, worker.pod.spec
+    index = [each.name for each in (spec.volumes if spec else None) or ()].index(volume)
     rule = rules.VOLUME_KEY_MISSING if key else rules.VOLUME_SOURCE_MISSING
     return rule.on(worker.stored, status="FailedMount", volume=index, kind=kind, source=name, key=key)
 
@@ -107,7 +108,7 @@ def of_grace(worker: Worker, container: Container, whole: int, left: int) -> Dec
     pod, seconds = worker.pod, round(left / SECOND)
     setting = "terminationGracePeriodSeconds"
     settings = {
-        f"spec.{setting}": pod.spec.terminationGracePeriodSeconds,
+        f"spec.{setting}": pod.spec.terminationGracePeriodSeconds if pod.spec else None,
         "metadata.deletionGracePeriodSeconds": pod.metadata.deletionGracePeriodSeconds,
     }
     for name in ("livenessProbe", "startupProbe"):

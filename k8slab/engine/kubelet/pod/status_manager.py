@@ -80,7 +80,7 @@ class Reporter:
     def _hold_for_gates(self, phase: str) -> None:
         worker, closed = self.worker, status.closed_gates(self.worker.pod)
         if closed and worker.stage == ACTIVE and status.containers_ready(worker.containers, phase)[1]:
-            ready = find(self.sent and self.sent.conditions, "Ready")
+            ready = find(self.sent.conditions if self.sent else None, "Ready")
             worker.hold(GATES, rules.GATE_WAITING.on(worker.stored, closed=closed), (ready and ready.message) or "")
         else:
             worker.release(GATES)

@@ -233,6 +233,8 @@ class PodWorker:
             before, container.spec = container.spec, specs.get(container.name, container.spec)
             if before.volumeMounts != container.spec.volumeMounts:  # Keep the mounts as resolved at startup.
                 container.spec = container.spec.replace(volumeMounts=before.volumeMounts)
+            if before.image != container.spec.image and container.trouble:
+                self.release(container.name)
             if before.image != container.spec.image and container.state == RUNNING and self.stage == ACTIVE:
                 self.event(
                     "Normal", "Killing", f"Container {container.name} definition changed, will be restarted", container

@@ -109,7 +109,7 @@ class Probe:
             rule = rules.PROBE_TOO_EARLY
         known = worker.kubelet.trace.log.waits.get((what.value.key, worker.subject, self.container.name))
         told = known and known.decision
-        if told and (told.rule.key, told.values["code"]) == (rule.key, outcome.code):
+        if self.container.stopping or (told and (told.rule.key, told.values["code"]) == (rule.key, outcome.code)):
             return
         worker.end_waits(self.container, what)
         because = self._decision(rule, outcome)
@@ -129,8 +129,7 @@ class Probe:
             probe=self.kind.lower(),
             handler=handler,
             port=target and port_number(container.spec, target.port),
-            # A query string may hold a token.
-            path=((spec.httpGet and spec.httpGet.path) or "/").partition("?")[0],
+            path=(spec.httpGet and spec.httpGet.path) or "/",
             code=outcome.code,
             timeout=spec.timeoutSeconds or 1,
             period=self.period // SECOND,

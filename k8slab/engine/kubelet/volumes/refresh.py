@@ -12,7 +12,8 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
 from k8slab.base.lazy import lazy_imports
-from k8slab.base.sim.activity import ACTION, STEP, Activity
+from k8slab.base.sim.activity import ACTION, HOLD, STEP, WAIT, Activity
+from k8slab.base.sim.causes import Trace
 from k8slab.base.sim.clock import MILLISECOND, SECOND
 from k8slab.base.sim.waits import Wait
 from k8slab.engine.kubelet import rules
@@ -40,6 +41,13 @@ CHANGES = (ADDED, MODIFIED, DELETED)
 AT_ONCE = 300 * MILLISECOND
 Source = tuple[str, str, str]
 """A ConfigMap or Secret: resource, namespace, name."""
+#: The rules of the holds for a ConfigMap or Secret, and whether only one of its keys is missing.
+_LACKS_KEY = {
+    rules.ENV_SOURCE_MISSING.key: False,
+    rules.VOLUME_SOURCE_MISSING.key: False,
+    rules.ENV_KEY_MISSING.key: True,
+    rules.VOLUME_KEY_MISSING.key: True,
+}
 
 
 class Refresher:
@@ -197,30 +205,51 @@ class Refresher:
                         deliver(worker, container, path, changed[name])
 
 
-class KeptEnvironments:
-    """The record of the running containers whose environment variables miss a change of a ConfigMap or Secret.
+class UnwatchedSources:
+    """The record of what a write to a ConfigMap or Secret means for the Pods whose kubelets do not watch it.
 
-    No kubelet watches such a source, so this follows the store itself. It changes nothing in the simulation.
+    These are Pods with environment variables from it, and Pods that cannot start without it. This follows the store
+    itself, and changes nothing in the simulation. The trace learns of a write only after the store's watchers, so each
+    activity gets the write's revision here.
     """
 
-    def __init__(self, store: Any, kubelets: Mapping[str, Host]) -> None:
+    def __init__(self, store: Any, trace: Trace, kubelets: Mapping[str, Host]) -> None:
+        self.trace = trace
         self.kubelets = kubelets
         for resource in ("configmaps", "secrets"):
             store.watch(f"/registry/{resource}/", self._changed)
 
     def _changed(self, event: Any) -> None:
-        # `etcdctl put` may write any bytes, and a deletion has no new value.
-        if event.prev is None or event.type != "PUT":
+        old, new, revision = event.prev and event.prev.value, event.kv.value, event.kv.mod_revision
+        # `etcdctl put` may write any bytes.
+        if event.type != "PUT" or not isinstance(new, core.ConfigMap | core.Secret):
             return
-        old, new = event.prev.value, event.kv.value
-        if not all(isinstance(each, core.ConfigMap | core.Secret) for each in (old, new)) or old.data == new.data:
+        self._end_holds(new, revision)
+        if not isinstance(old, type(new)) or old.data == new.data:
             return
         before, after = old.data or {}, new.data or {}
         keys = {key for key in (*before, *after) if before.get(key) != after.get(key)}
         for kubelet in self.kubelets.values():
             for worker in kubelet.workers.values():
                 if worker.stage == ACTIVE and worker.pod.metadata.namespace == new.metadata.namespace:
-                    _report_kept(worker, new, keys, event.kv.mod_revision)
+                    _report_kept(worker, new, keys, revision)
+
+    def _end_holds(self, source: core.ConfigMap | core.Secret, revision: int) -> None:
+        """Replace the holds that say that this source or its key is missing, because that is no longer true."""
+        log, now, kind, name = self.trace.log, self.trace.clock.now, source.kind, source.metadata.name
+        for key, hold in list(log.waits.items()):
+            old = hold.decision
+            if old is None or old.rule.key not in _LACKS_KEY or hold.subject[1] != source.metadata.namespace:
+                continue
+            is_still_missing = _LACKS_KEY[old.rule.key] and old.values["key"] not in (source.data or ())
+            if (old.values["kind"], old.values["source"]) != (kind, name) or is_still_missing:
+                continue
+            because = rules.SOURCE_ARRIVED.on(old.object, kind=kind, source=name)
+            details = hold.details | {"about": (because.rule.key, hold.details["about"][1]), "message": ""}
+            log.waits[key] = Activity(
+                now, revision, hold.actor, (revision,), WAIT, HOLD, hold.subject, None, details, now, because
+            )
+            log.add(log.waits[key])
 
 
 def _report_kept(worker: Worker, source: core.ConfigMap | core.Secret, keys: set[str], revision: int) -> None:
@@ -229,7 +258,6 @@ def _report_kept(worker: Worker, source: core.ConfigMap | core.Secret, keys: set
         for used in references(container.spec) if container.state == RUNNING else ():
             if (used.kind, used.name) == (kind, name) and (not used.key or used.key in keys):
                 because = worker.decide(rules.ENV_KEPT, container, setting=used.setting, kind=kind, source=name)
-                # The trace learns of the write only after the store's watchers, so `Trace.step` would precede it.
                 actor, details = worker.kubelet.actor, {"container": container.name}
                 step = Activity(
                     now, revision, actor, (revision,), ACTION, STEP, worker.subject, None, details, now, because

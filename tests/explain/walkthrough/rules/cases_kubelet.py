@@ -229,7 +229,7 @@ STARTS = [
     ),
     Case(rules.VOLUME_KEY_MISSING, with_volume, "spec.volumes[0]", volume(key="size"), volume(), "the key size"),
     Case(rules.MOUNT_FAILED, HOST_PATH, "", "Directory", "DirectoryOrCreate", "FailedMount"),
-    Case(rules.NOT_ATTACHED, disk, "", True, False, "volume data is not yet attached"),
+    Case(rules.NOT_ATTACHED, disk, "", True, False, "volume data was not yet attached"),
     Case(rules.NO_NETWORK, broken_node, "", CNI, "true", "network plugin"),
     Case(rules.NO_SANDBOX, broken_node, "", "systemctl stop containerd", "true", "sandbox"),
     Case(rules.PULL_MISSING, IMAGE, f"{APP}.image", "nginx:1.29", "busybox:1.37", "does not have this image"),
@@ -280,6 +280,9 @@ STARTS = [
     Case(rules.START_SIDECAR, one_pod(sidecar), f"{INIT}.restartPolicy", "Always", None, "sidecar.*keeps running"),
     Case(rules.START_AFTER_SIDECAR, one_pod(sidecar), f"{INIT}.restartPolicy", "Always", None, "first has started"),
     Case(rules.START_EPHEMERAL, debugged, "spec.ephemeralContainers[0].name", "probe", None, "ephemeral"),
+    Case(
+        rules.SOURCE_ARRIVED, after(env_from("settings"), "1s"), "", SETTINGS, "create configmap other", "next attempt"
+    ),
     Case(rules.START_WITH_SOURCE, after(env_from("settings"), "16s"), "", SETTINGS, "1s", "ConfigMap settings"),
     Case(
         rules.START_AGAIN,
@@ -307,7 +310,7 @@ def hungry(make):
 
 
 def unlimited(limit):
-    return play(bound(shell("tail /dev/zero", **(limits(memory=limit) if limit else {}))), "60s", memory="1Gi")
+    return play(bound(shell("printf %999999999s a", **(limits(memory=limit) if limit else {}))), "5s")
 
 
 def beside_another(policy):
