@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from typing import Any
 
+from k8slab.base.sim.decisions import N_, Field, Rule
 from k8slab.engine.controllers.podmatcher import PodMatcher
 from k8slab.errors import ApiError
 from k8slab.kube.api.ownership import controller_of
@@ -16,6 +17,19 @@ from k8slab.kube.client.client import STRATEGIC_PATCH
 
 OWNER_INDEX = "controller-uid"
 ORPHAN_INDEX = "orphans-by-namespace"
+
+ADOPT = Rule(
+    "ownership/adopt",
+    N_("the labels {labels} match the selector of {owner}, and there is no other controlling owner"),
+    {"labels": Field("metadata.labels"), "selector": Field("spec.selector", of="owner")},
+    writes="*",
+)
+RELEASE = Rule(
+    "ownership/release",
+    N_("the labels ({labels}) no longer match the selector of {owner}"),
+    {"labels": Field("metadata.labels"), "selector": Field("spec.selector", of="owner")},
+    writes="*",
+)
 
 
 def owner_uid(obj: Any) -> tuple[str, ...]:
@@ -128,7 +142,7 @@ class Claims:
             patch["metadata"]["finalizers"] = [self.finalizer]
         # i18n: engine
         self.client.trace.note = f"{metadata.name} matches the selector and has no controller: adopting it"
-        return self._patch(obj, patch)
+        return self._patch(obj, patch, ADOPT)
 
     def _release(self, obj: Any) -> None:
         drop = {"$patch": "delete", "uid": self.owner.metadata.uid}
@@ -138,12 +152,13 @@ class Claims:
         # i18n: engine
         self.client.trace.note = f"{obj.metadata.name} no longer matches the selector: releasing it"
         try:
-            self._patch(obj, patch)
+            self._patch(obj, patch, RELEASE)
         except ApiError as error:
             if error.reason != "Invalid":  # Invalid means that the UID changed, so another object now has this name.
                 raise
 
-    def _patch(self, obj: Any, patch: dict[str, Any]) -> bool:
+    def _patch(self, obj: Any, patch: dict[str, Any], rule: Rule) -> bool:
+        self.client.trace.decision = rule.on(obj, owner=self.owner)
         try:
             self.client.patch(
                 self.resource, obj.metadata.name, patch, obj.metadata.namespace, patch_type=STRATEGIC_PATCH
@@ -152,6 +167,8 @@ class Claims:
             if error.code == 404:
                 return False
             raise
+        finally:
+            self.client.trace.decision = None
         return True
 
     def _check_owner(self) -> None:

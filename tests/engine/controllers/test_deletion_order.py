@@ -39,7 +39,7 @@ def pod(
 
 
 def first(*pods) -> str:
-    chosen = {pods_to_delete(list(order), order, 1, NOW)[0].metadata.name for order in permutations(pods)}
+    chosen = {pods_to_delete(list(order), order, 1, NOW)[0][0].metadata.name for order in permutations(pods)}
     assert len(chosen) == 1, "the choice depends on the order of the list"
     return chosen.pop()
 

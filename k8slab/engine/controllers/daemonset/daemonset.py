@@ -2,11 +2,16 @@
 
 from __future__ import annotations
 
+from functools import cached_property
+
+from k8slab.base.sim.activity import subject_of
 from k8slab.base.sim.clock import MINUTE, SECOND
+from k8slab.base.sim.decisions import N_, Decision, Field, Rule
 from k8slab.engine.controllers import history
 from k8slab.engine.controllers import pods as podlib
 from k8slab.engine.controllers.controller import Controller
 from k8slab.engine.controllers.daemonset import placement, updating
+from k8slab.engine.controllers.daemonset.updating import Doomed
 from k8slab.engine.controllers.expectations import Expectations
 from k8slab.engine.controllers.ownership import (
     OWNER_INDEX,
@@ -30,6 +35,26 @@ HASH_LABEL = "controller-revision-hash"
 GENERATION_LABEL = "pod-template-generation"
 GENERATION_ANNOTATION = "deprecated.daemonset.template.generation"
 FIRST_BACKOFF, LAST_BACKOFF = SECOND, 15 * MINUTE
+
+MISSING = Rule(
+    "daemonset/missing",
+    N_("{object} runs one Pod on each eligible node, and has none on {nodes}"),
+    {"selector": Field("spec.template.spec.nodeSelector")},
+    writes="Pod",
+)
+ENDED = Rule(
+    "daemonset/ended",
+    N_("a Pod in the phase {phase} never runs again, and {object} needs a running one"),
+    {"phase": Field("status.phase", of="pod")},
+    writes="Pod",
+)
+NO_NODE = Rule(
+    "daemonset/no-node",
+    N_("no node is eligible"),
+    {"selector": Field("spec.template.spec.nodeSelector")},
+    sentence=N_("{actor} starts no Pod of {objects}."),
+    until=N_("a node matches its Pod template and has no taint that it does not tolerate"),
+)
 
 
 class DaemonSetController(Controller):
@@ -58,6 +83,11 @@ class DaemonSetController(Controller):
         """Clear the expectations and backoffs, as a restarted process would."""
         self.expectations.clear()
         self.backoff.clear()
+
+    @cached_property
+    def _skipped(self) -> dict[Request, set[str]]:
+        """For each DaemonSet, the nodes whose exclusion is recorded already. Only walkthroughs need it."""
+        return {}
 
     # --- what happened
 
@@ -124,12 +154,15 @@ class DaemonSetController(Controller):
         owner = self.owners.get(request.namespace, request.name)
         if owner is None:
             self.expectations.forget(request)
+            self._skipped.pop(request, None)
+            self.trace.release(("DaemonSet", request.namespace, request.name))
             return None
         if not (owner.spec.selector.matchLabels or owner.spec.selector.matchExpressions):
             text = "This daemon set is selecting all pods. A non-empty selector is required."
             self.recorder.event(owner, "Warning", "SelectingAll", text)
             return None
         if owner.metadata.deletionTimestamp is not None:
+            self.trace.release(subject_of(owner))
             return None
         if owner.status is None:
             owner = owner.replace(status=DaemonSetStatus())
@@ -137,10 +170,14 @@ class DaemonSetController(Controller):
         digest = current.metadata.labels[HASH_LABEL]
         if self.expectations.satisfied(request):
             places = self._places(owner)
-            self._manage(request, owner, places, digest)
+            by_node = self._by_node(owner)
+            self._report_skipped(request, owner, places, by_node)
+            self._manage(request, owner, places, by_node, digest)
             if self.expectations.satisfied(request) and owner.spec.updateStrategy.type == "RollingUpdate":
                 doomed, missing = updating.changes(self, owner, places, self._by_node(owner), digest)
-                self._sync(request, owner, doomed, missing, digest)
+                self._sync(request, owner, doomed, missing, digest, updating.SURGE)
+            if self.expectations.satisfied(request):
+                self._report_hold(owner, places, by_node, digest)
         self._clean_up(owner, old)
         if not self.expectations.satisfied(request):
             return None  # The status is updated once the pending creations and deletions are observed.
@@ -148,6 +185,44 @@ class DaemonSetController(Controller):
 
     def _report(self, owner: DaemonSet, digest: str) -> Result | None:
         return self._next_check(self._write_status(owner, digest))
+
+    def _report_skipped(
+        self, request: Request, owner: DaemonSet, places: dict[str, tuple[bool, bool]], by_node: dict[str, list[Pod]]
+    ) -> None:
+        """Record once why nodes get no Pod. This is no hold, because the DaemonSet is as desired without them."""
+        known = self._skipped.get(request, ())
+        skipped = [name for name, (run, _) in places.items() if not run and name not in by_node]
+        self._skipped[request] = set(skipped)
+        alike: dict[tuple[str, ...], list[Node]] = {}
+        for node in [self.nodes.held("", name) for name in skipped if name not in known]:
+            rule, index = placement.exclusion(owner, node, has_pod=False)
+            taint = node.spec.taints[index] if rule is placement.SKIP_TAINT else None
+            alike.setdefault((rule.key, taint.key, taint.effect) if taint else (rule.key,), []).append(node)
+        for nodes in alike.values():
+            rule, index = placement.exclusion(owner, nodes[0], has_pod=False)
+            self.trace.step(subject_of(owner), rule.on(owner, node=nodes[0], nodes=tuple(nodes), index=index))
+
+    def _report_hold(
+        self, owner: DaemonSet, places: dict[str, tuple[bool, bool]], by_node: dict[str, list[Pod]], digest: str
+    ) -> None:
+        """Record why a sync that has written nothing leaves the DaemonSet without Pods, or with outdated ones."""
+        pods = [pod for name, (run, _) in places.items() if run for pod in by_node.get(name, ())]
+        if not by_node and not any(run for run, _ in places.values()):
+            rule = NO_NODE
+        elif any(podlib.is_active(pod) for pod in pods if not updating.is_updated(owner, pod, digest)):
+            rule = updating.ON_DELETE if owner.spec.updateStrategy.type == "OnDelete" else updating.UPDATE_WAITS
+        else:
+            self.trace.release(subject_of(owner))
+            return
+        self.trace.hold(subject_of(owner), rule.on(owner), str(owner.metadata.generation))
+
+    def excluded(self, owner: DaemonSet, name: str) -> Decision | None:
+        """Return why a Pod may not stay on a node, or None if the node is gone."""
+        node = self.nodes.get("", name)
+        if node is None:
+            return None
+        rule, index = placement.exclusion(owner, node, has_pod=not placement.should_run(owner, node)[1])
+        return (placement.LEAVE_TAINT if rule is placement.SKIP_TAINT else rule).on(owner, node=node, index=index)
 
     def _places(self, owner: DaemonSet) -> dict[str, tuple[bool, bool]]:
         """Return the `should_run` result for each node name: (should start a Pod, may keep a Pod)."""
@@ -164,10 +239,16 @@ class DaemonSetController(Controller):
             by_node.setdefault(placement.target_of(pod), []).append(pod)
         return by_node
 
-    def _manage(self, request: Request, owner: DaemonSet, places: dict[str, tuple[bool, bool]], digest: str) -> None:
-        by_node = self._by_node(owner)
+    def _manage(
+        self,
+        request: Request,
+        owner: DaemonSet,
+        places: dict[str, tuple[bool, bool]],
+        by_node: dict[str, list[Pod]],
+        digest: str,
+    ) -> None:
         missing: list[str] = []
-        doomed: list[Pod] = []
+        doomed: Doomed = []
         for name, (run, stay) in places.items():
             pods = by_node.get(name, [])
             if run and not pods:
@@ -178,26 +259,29 @@ class DaemonSetController(Controller):
                 if run and gone:
                     missing.append(name)
             else:
-                doomed += [pod for pod in pods if pod.metadata.deletionTimestamp is None]
+                doomed += [(pod, self.excluded(owner, name)) for pod in pods if pod.metadata.deletionTimestamp is None]
         for name, pods in by_node.items():
             if name not in places:
                 # The Pod was never scheduled and its node is gone, so PodGC would not find it.
-                doomed += [pod for pod in pods if not pod.spec.nodeName and pod.metadata.deletionTimestamp is None]
-        self._sync(request, owner, doomed, missing, digest)
+                doomed += [
+                    (pod, None) for pod in pods if not pod.spec.nodeName and pod.metadata.deletionTimestamp is None
+                ]
+        self._sync(request, owner, doomed, missing, digest, MISSING)
 
-    def _superfluous(self, owner: DaemonSet, node: str, pods: list[Pod], digest: str) -> tuple[list[Pod], bool]:
+    def _superfluous(self, owner: DaemonSet, node: str, pods: list[Pod], digest: str) -> tuple[Doomed, bool]:
         """Return a node's Pods to delete, and whether a surge replacement may start before they have terminated."""
-        doomed, running = [], []
+        doomed: Doomed = []
+        running = []
         for pod in pods:
             if pod.metadata.deletionTimestamp is not None:
                 continue
             if not podlib.is_terminal(pod):
                 running.append(pod)
             elif self._may_replace(owner, node, pod):
-                doomed.append(pod)
+                doomed.append((pod, ENDED.on(owner, pod=pod)))
         running.sort(key=_age)
         if not updating.allows_surge(owner):
-            return doomed + running[1:], False
+            return doomed + [(pod, updating.DUPLICATE.on(owner)) for pod in running[1:]], False
         return doomed + updating.excess(self, owner, running, digest), not running
 
     def _may_replace(self, owner: DaemonSet, node: str, pod: Pod) -> bool:
@@ -218,15 +302,20 @@ class DaemonSetController(Controller):
         self.recorder.event(owner, "Warning", "FailedDaemonPod", text)
         return True
 
-    def _sync(self, request: Request, owner: DaemonSet, doomed: list[Pod], missing: list[str], digest: str) -> None:
+    def _sync(
+        self, request: Request, owner: DaemonSet, doomed: Doomed, missing: list[str], digest: str, rule: Rule
+    ) -> None:
+        """Delete Pods, and create one on each node of `missing`, for which `rule` is the reason."""
         missing, doomed = missing[:BURST], doomed[:BURST]
         if not missing and not doomed:
             return
-        self.expectations.expect(request, len(missing), tuple(pod.metadata.uid for pod in doomed))
-        failure = self._create(request, owner, missing, digest)
+        self.trace.release(subject_of(owner))
+        self.expectations.expect(request, len(missing), tuple(pod.metadata.uid for pod, _ in doomed))
+        failure = self._create(request, owner, missing, digest, rule)
         if doomed:
             self.say(f"{len(doomed)} Pods are on the wrong node or out of date: deleting them")
-        for pod in doomed:
+        for pod, because in doomed:
+            self.trace.decision = because
             try:
                 self.pod_control.delete(owner, pod)
             except ApiError as error:
@@ -236,9 +325,13 @@ class DaemonSetController(Controller):
         if failure is not None:
             raise failure
 
-    def _create(self, request: Request, owner: DaemonSet, missing: list[str], digest: str) -> ApiError | None:
+    def _create(
+        self, request: Request, owner: DaemonSet, missing: list[str], digest: str, rule: Rule
+    ) -> ApiError | None:
         if missing:
-            self.say(f"{len(missing)} nodes have no Pod yet: {', '.join(missing[:5])}")
+            self.say(
+                f"{len(missing)} nodes have no Pod yet: {', '.join(missing[:5])}", rule.on(owner, nodes=tuple(missing))
+            )
         reference = controller_reference(owner)
         labels = {**(owner.spec.template.metadata.labels or {}), HASH_LABEL: digest}
         generation = (owner.metadata.annotations or {}).get(GENERATION_ANNOTATION)

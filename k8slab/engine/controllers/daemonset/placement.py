@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from functools import lru_cache
 
+from k8slab.base.sim.decisions import N_, Field, Rule
 from k8slab.kube.api.apps_v1 import DaemonSet
 from k8slab.kube.api.core_v1 import (
     Affinity,
@@ -31,6 +32,59 @@ AUTOMATIC = (
     Toleration(key="node.kubernetes.io/unschedulable", operator="Exists", effect="NoSchedule"),
 )
 FOR_HOST_NETWORK = Toleration(key="node.kubernetes.io/network-unavailable", operator="Exists", effect="NoSchedule")
+
+SKIP_SELECTOR = Rule(
+    "daemonset/skip-selector",
+    N_("{object} runs only on nodes with the labels {selector} (nodeSelector)"),
+    {"selector": Field("spec.template.spec.nodeSelector"), "labels": Field("metadata.labels", of="node")},
+    sentence=N_("{actor} creates no Pod of {objects} on {nodes}."),
+)
+SKIP_AFFINITY = Rule(
+    "daemonset/skip-affinity",
+    N_("{object} runs only on nodes that match its node affinity and nodeName"),
+    {
+        "affinity": Field("spec.template.spec.affinity.nodeAffinity"),
+        "node_name": Field("spec.template.spec.nodeName"),
+        "labels": Field("metadata.labels", of="node"),
+    },
+    sentence=N_("{actor} creates no Pod of {objects} on {nodes}."),
+)
+SKIP_TAINT = Rule(
+    "daemonset/skip-taint",
+    N_("{object} does not tolerate the taint {key}:{effect}"),
+    {
+        "key": Field("spec.taints[{index}].key", of="node"),
+        "effect": Field("spec.taints[{index}].effect", of="node"),
+        "tolerations": Field("spec.template.spec.tolerations"),
+    },
+    sentence=N_("{actor} creates no Pod of {objects} on {nodes}."),
+)
+LEAVE_SELECTOR = Rule(
+    "daemonset/leave-selector",
+    N_("{object} runs only on nodes with the labels {selector} (nodeSelector)"),
+    {"selector": Field("spec.template.spec.nodeSelector"), "labels": Field("metadata.labels", of="node")},
+    writes="Pod",
+)
+LEAVE_AFFINITY = Rule(
+    "daemonset/leave-affinity",
+    N_("{object} runs only on nodes that match its node affinity and nodeName"),
+    {
+        "affinity": Field("spec.template.spec.affinity.nodeAffinity"),
+        "node_name": Field("spec.template.spec.nodeName"),
+        "labels": Field("metadata.labels", of="node"),
+    },
+    writes="Pod",
+)
+LEAVE_TAINT = Rule(
+    "daemonset/leave-taint",
+    N_("{object} does not tolerate the taint {key}:{effect}"),
+    {
+        "key": Field("spec.taints[{index}].key", of="node"),
+        "effect": Field("spec.taints[{index}].effect", of="node"),
+        "tolerations": Field("spec.template.spec.tolerations"),
+    },
+    writes="Pod",
+)
 
 
 def tolerations(spec: PodSpec) -> tuple[Toleration, ...]:
@@ -73,6 +127,18 @@ def should_run(owner: DaemonSet, node: Node) -> tuple[bool, bool]:
         if taint.effect in ("NoSchedule", "NoExecute") and not any(tolerates(t, taint) for t in tolerated)
     ]
     return not untolerated, all(taint.effect == "NoSchedule" for taint in untolerated)
+
+
+def exclusion(owner: DaemonSet, node: Node, has_pod: bool) -> tuple[Rule, int]:
+    """Return the rule by which `should_run` skips a node or removes its Pod, and the index of a deciding taint."""
+    spec, labels = owner.spec.template.spec, node.metadata.labels or {}
+    if any(labels.get(key) != value for key, value in (spec.nodeSelector or {}).items()):
+        return LEAVE_SELECTOR if has_pod else SKIP_SELECTOR, 0
+    effects = ("NoExecute",) if has_pod else ("NoSchedule", "NoExecute")
+    for index, taint in enumerate(node.spec.taints or ()):
+        if taint.effect in effects and not any(tolerates(one, taint) for one in tolerations(spec)):
+            return LEAVE_TAINT if has_pod else SKIP_TAINT, index
+    return LEAVE_AFFINITY if has_pod else SKIP_AFFINITY, 0
 
 
 def spec_for(owner: DaemonSet, node_name: str) -> PodSpec:

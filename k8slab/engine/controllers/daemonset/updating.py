@@ -4,12 +4,71 @@ from __future__ import annotations
 
 from typing import Any
 
+from k8slab.base.sim.decisions import N_, Decision, Field, Rule
 from k8slab.engine.controllers import pods as podlib
 from k8slab.engine.controllers.deployment.arithmetic import scaled_value
 from k8slab.kube.api.apps_v1 import DaemonSet
 from k8slab.kube.api.core_v1 import Pod
 
 HASH_LABEL = "controller-revision-hash"
+Doomed = list[tuple[Pod, Decision | None]]
+"""Pods to delete, each with the reason."""
+
+DUPLICATE = Rule(
+    "daemonset/duplicate",
+    N_("{object} runs only one Pod on a node, and keeps the oldest"),
+    writes="Pod",
+)
+OUTDATED = Rule(
+    "daemonset/outdated",
+    N_(
+        "{object} has another Pod template now, and its rolling update may leave {most:node} without an available Pod "
+        "at a time (maxUnavailable {unavailable})"
+    ),
+    {"unavailable": Field("spec.updateStrategy.rollingUpdate.maxUnavailable")},
+    writes="Pod",
+)
+UNAVAILABLE = Rule(
+    "daemonset/outdated-unavailable",
+    N_("{object} has another Pod template now, and an old Pod that is not available is replaced without waiting"),
+    writes="Pod",
+)
+SURGE = Rule(
+    "daemonset/surge",
+    N_(
+        "{object} has another Pod template now, and with maxSurge {surge} a node's new Pod starts before its old one "
+        "stops"
+    ),
+    {"surge": Field("spec.updateStrategy.rollingUpdate.maxSurge")},
+    writes="Pod",
+)
+REPLACED = Rule(
+    "daemonset/replaced",
+    N_("with maxSurge {surge}, an old Pod of {object} goes once its replacement is available"),
+    {"surge": Field("spec.updateStrategy.rollingUpdate.maxSurge")},
+    writes="Pod",
+)
+UPDATE_WAITS = Rule(
+    "daemonset/update-waits",
+    N_(
+        "a rolling update changes only a limited number of nodes at a time (maxUnavailable {unavailable}, maxSurge "
+        "{surge}), and not all Pods are available"
+    ),
+    {
+        "unavailable": Field("spec.updateStrategy.rollingUpdate.maxUnavailable"),
+        "surge": Field("spec.updateStrategy.rollingUpdate.maxSurge"),
+    },
+    sentence=N_("{actor} keeps the remaining old Pods of {objects}."),
+    until=N_("more new Pods are ready and count as available"),
+)
+ON_DELETE = Rule(
+    "daemonset/on-delete",
+    N_("the update strategy {strategy} replaces no Pod by itself"),
+    {"strategy": Field("spec.updateStrategy.type")},
+    sentence=N_("{actor} keeps Pods of {objects} on their earlier template."),
+    until=N_("you delete the old Pods"),
+    is_stuck=True,
+)
 
 
 def is_updated(owner: DaemonSet, pod: Pod, digest: str) -> bool:
@@ -53,7 +112,7 @@ def _split(owner: DaemonSet, pods: list[Pod], digest: str) -> tuple[Pod | None, 
 
 def changes(
     controller: Any, owner: DaemonSet, places: dict[str, tuple[bool, bool]], by_node: dict[str, list[Pod]], digest: str
-) -> tuple[list[Pod], list[str]]:
+) -> tuple[Doomed, list[str]]:
     """Return the outdated Pods to delete now, and the nodes on which to start a surge Pod.
 
     `places` holds the `should_run` result for each node, and `by_node` the existing Pods.
@@ -67,7 +126,7 @@ def changes(
     return _replacing(controller, owner, by_node, digest, most), []
 
 
-def _replacing(controller: Any, owner: DaemonSet, by_node: dict[str, list[Pod]], digest: str, most: int) -> list[Pod]:
+def _replacing(controller: Any, owner: DaemonSet, by_node: dict[str, list[Pod]], digest: str, most: int) -> Doomed:
     """Return the old Pods to delete: all unavailable ones, and others within maxUnavailable."""
     unavailable, broken, candidates = 0, [], []
     for pods in by_node.values():
@@ -80,15 +139,18 @@ def _replacing(controller: Any, owner: DaemonSet, by_node: dict[str, list[Pod]],
             broken.append(old)
         else:
             candidates.append(old)
-    return broken + candidates[: max(0, most - unavailable - len(broken))]
+    doomed: Doomed = [(pod, UNAVAILABLE.on(owner)) for pod in broken]
+    return doomed + [
+        (pod, OUTDATED.on(owner, most=most)) for pod in candidates[: max(0, most - unavailable - len(broken))]
+    ]
 
 
 def _surging(
     controller: Any, owner: DaemonSet, wanted: dict[str, None], by_node: dict[str, list[Pod]], digest: str, surge: int
-) -> tuple[list[Pod], list[str]]:
+) -> tuple[Doomed, list[str]]:
     """Return the old Pods with an available replacement, and the nodes on which to surge within maxSurge."""
-    doomed: list[Pod] = []
-    leaving: list[Pod] = []
+    doomed: Doomed = []
+    leaving: Doomed = []
     allowed: list[str] = []
     candidates: list[str] = []
     surging = available = 0
@@ -106,9 +168,9 @@ def _surging(
             if name in wanted:
                 (candidates if works else allowed).append(name)
             else:
-                (leaving if works else doomed).append(old)
+                (leaving if works else doomed).append((old, controller.excluded(owner, name)))
         elif _available(controller, owner, new):
-            doomed.append(old)
+            doomed.append((old, REPLACED.on(owner)))
         else:
             surging += 1
     # If Pods move to other nodes, available ones stay until their replacements are available.
@@ -116,7 +178,7 @@ def _surging(
     return doomed, allowed + candidates[: max(0, surge - surging)]
 
 
-def excess(controller: Any, owner: DaemonSet, running: list[Pod], digest: str) -> list[Pod]:
+def excess(controller: Any, owner: DaemonSet, running: list[Pod], digest: str) -> Doomed:
     """Return a node's surplus Pods during a surge update.
 
     `running` holds the node's Pods, oldest first. One new Pod is kept, and also one old Pod while it is ready and the
@@ -124,7 +186,7 @@ def excess(controller: Any, owner: DaemonSet, running: list[Pod], digest: str) -
     """
     new = next((pod for pod in running if is_updated(owner, pod, digest)), None)
     old = next((pod for pod in running if not is_updated(owner, pod, digest)), None)
-    doomed = [pod for pod in running if pod is not new and pod is not old]
+    doomed: Doomed = [(pod, DUPLICATE.on(owner)) for pod in running if pod is not new and pod is not old]
     if new is not None and old is not None and (not podlib.is_ready(old) or _available(controller, owner, new)):
-        doomed.append(old)
+        doomed.append((old, (REPLACED if podlib.is_ready(old) else UNAVAILABLE).on(owner)))
     return doomed

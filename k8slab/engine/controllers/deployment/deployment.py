@@ -7,10 +7,12 @@ from __future__ import annotations
 
 from typing import Any
 
+from k8slab.base.sim.activity import subject_of
 from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.decisions import Decision
 from k8slab.engine.controllers import conditions, pods
 from k8slab.engine.controllers.controller import Controller
-from k8slab.engine.controllers.deployment import arithmetic, progress, revisions
+from k8slab.engine.controllers.deployment import arithmetic, progress, revisions, rules
 from k8slab.engine.controllers.deployment.scaling import Scaler, Sizes
 from k8slab.engine.controllers.ownership import OWNER_INDEX, Claims, add_owner_indexes, candidates, resolve
 from k8slab.engine.controllers.podmatcher import PodMatcher
@@ -77,6 +79,7 @@ class DeploymentController(Controller):
         """Perform one rollout step, scale the Deployment, or only update its status."""
         deployment = self.deployments.get(request.namespace, request.name)
         if deployment is None:
+            self.trace.release(("Deployment", request.namespace, request.name))
             return None
         if deployment.status is None:
             deployment = deployment.replace(status=DeploymentStatus())
@@ -112,6 +115,7 @@ class Sync:
     def run(self) -> Result | None:
         """Sync a Deployment that is being deleted, paused, scaled or rolled out, like syncDeployment."""
         if self.deployment.metadata.deletionTimestamp is not None:
+            self._hold(None)
             new, old = self._find(create=False)
             return self._report(new, old)
         self._note_pause()
@@ -125,6 +129,16 @@ class Sync:
     def scaler(self) -> Scaler:
         """A `Scaler` for this Deployment's ReplicaSets."""
         return Scaler(self.client, self.controller.recorder, self.deployment)
+
+    def _hold(self, because: Decision | None) -> None:
+        """Record why the rollout does not go on, or with None that nothing holds it back."""
+        trace, subject = self.controller.trace, subject_of(self.deployment)
+        if because is None:
+            trace.release(subject)
+        else:
+            trace.hold(
+                subject, because, "" if because.rule is rules.PAUSED else str(self.deployment.metadata.generation)
+            )
 
     def _note_pause(self) -> None:
         deployment = self.deployment
@@ -144,12 +158,12 @@ class Sync:
         changed = conditions.put(self.deployment.status.conditions, condition)
         self._write(self.deployment.replace(status=self.deployment.status.replace(conditions=changed)), message)
 
-    def _write(self, deployment: Deployment, note: str) -> None:
+    def _write(self, deployment: Deployment, note: str, because: Decision | None = None) -> None:
         """Write the status, but keep the old resourceVersion.
 
         As in the real controller, a second write in this sync then conflicts and is retried with fresh ReplicaSets.
         """
-        self.controller.say(note)
+        self.controller.say(note, because)
         written = self.client.update_status(deployment)
         version = deployment.metadata.resourceVersion
         self.deployment = written.replace(metadata=written.metadata.replace(resourceVersion=version))
@@ -161,6 +175,8 @@ class Sync:
 
     def _resize(self) -> Result | None:
         new, old = self._find(create=False)
+        is_held = self.deployment.spec.paused and (new is None or arithmetic.active(old))
+        self._hold(rules.PAUSED.on(self.deployment) if is_held else None)
         return self._scale(self.scaler.resized(new, old), (self._resized, (new, old)))
 
     def _resized(self, new: ReplicaSet | None, old: list[ReplicaSet]) -> Result | None:
@@ -175,15 +191,16 @@ class Sync:
         """
         if not sizes:
             return Result(then=after)
-        (replica_set, size), *rest = sizes
+        # A lab that an earlier release pickled between two writes has sizes without a decision.
+        (replica_set, size, *because), *rest = sizes
         try:
-            written = self.scaler.scale(replica_set, size)
+            written = self.scaler.scale(replica_set, size, *because)
         except ApiError:
             if not lenient:
                 raise
             return Result(then=after)
-        rest = [(written if one is replica_set else one, size) for one, size in rest]
-        return Result(then=(self._scale, (rest, after, lenient)))
+        later = [(written if one is replica_set else one, *others) for one, *others in rest]
+        return Result(then=(self._scale, (later, after, lenient)))
 
     def _roll(self) -> Result | None:
         new, old = self._find(create=True)
@@ -191,25 +208,39 @@ class Sync:
             return None
         growth = self.scaler.rolled_up(new, [*old, new])
         if growth:
+            self._hold(None)
             return self._scale(growth, (self._report_rollout, (new, old)))
-        shrinkage = self.scaler.rolled_down(new, arithmetic.active(old))
+        full = arithmetic.active(old)
+        shrinkage = self.scaler.rolled_down(new, full)
         if shrinkage:
+            self._hold(None)
             return self._scale(shrinkage, (self._report_rollout, (new, old)), lenient=True)
+        is_held = full and (new.status.availableReplicas or 0) < new.spec.replicas
+        self._hold(self._keeping_old() if is_held else None)
         if progress.is_complete(self.deployment, self.deployment.status):
             self._clean_up(old)
         return Result(then=(self._report_rollout, (new, old)))
+
+    def _keeping_old(self) -> Decision:
+        deployment = self.deployment
+        most = deployment.spec.replicas + arithmetic.max_surge(deployment)
+        return rules.KEEPS_OLD.on(deployment, least=arithmetic.min_available(deployment), most=most)
 
     def _recreate(self) -> Result | None:
         new, old = self._find(create=False)
         full = arithmetic.active(old)
         if full or self._old_pods_run(new, old):
-            return self._scale([(replica_set, 0) for replica_set in full], (self._report_rollout, (new, old)))
+            is_held = not full and (0 if new is None else new.spec.replicas) < self.deployment.spec.replicas
+            self._hold(rules.OLD_PODS_RUN.on(self.deployment) if is_held else None)
+            sizes: Sizes = [(replica_set, 0, rules.RECREATE.on(self.deployment)) for replica_set in full]
+            return self._scale(sizes, (self._report_rollout, (new, old)))
+        self._hold(None)
         if new is None:
             new, old = self._find(create=True)
             if new is None:
                 return None
         if new.spec.replicas != self.deployment.spec.replicas:
-            self.scaler.scale(new, self.deployment.spec.replicas)
+            self.scaler.scale(new, self.deployment.spec.replicas, rules.RESIZE.on(self.deployment))
         if progress.is_complete(self.deployment, self.deployment.status):
             self._clean_up(old)
         return Result(then=(self._report_rollout, (new, old)))
@@ -243,7 +274,10 @@ class Sync:
         annotations = revisions.wanted_annotations(self.deployment, new.metadata.annotations, revision, exists=True)
         min_ready = self.deployment.spec.minReadySeconds
         if annotations != (new.metadata.annotations or {}) or (new.spec.minReadySeconds or 0) != (min_ready or 0):
-            self.controller.say(f"{new.metadata.name} has the desired template: it is revision {revision}")
+            because = rules.MIN_READY.on(self.deployment)
+            if revisions.revision_of(new) < revision:
+                because = rules.REUSE.on(self.deployment, revision=revision)
+            self.controller.say(f"{new.metadata.name} has the desired template: it is revision {revision}", because)
             metadata = new.metadata.replace(annotations=annotations)
             return self._replaced(
                 self.client.update(
@@ -278,7 +312,7 @@ class Sync:
     def _create(self, old: list[ReplicaSet], revision: int) -> ReplicaSet | None:
         wanted = revisions.make(self.deployment, old, revision)
         name = wanted.metadata.name
-        self.controller.say(f"no ReplicaSet has the desired template: creating {name}")
+        self.controller.say(f"no ReplicaSet has the desired template: creating {name}", self._creating(wanted, old))
         try:
             created = self.client.create(wanted)
         except ApiError as error:
@@ -295,6 +329,15 @@ class Sync:
         self._write_revision(str(revision), "NewReplicaSetCreated", text)
         self.replica_sets = [*self.replica_sets, created]
         return created
+
+    def _creating(self, wanted: ReplicaSet, old: list[ReplicaSet]) -> Decision:
+        deployment = self.deployment
+        if not old:
+            return rules.FIRST.on(deployment)
+        change = revisions.changed_path(revisions.by_revision(old)[-1].spec.template, deployment.spec.template)
+        rule = rules.NEW_TEMPLATE if arithmetic.is_rolling(deployment) else rules.RECREATED
+        with_image = deployment if change.endswith(".image") else None
+        return rule.on(deployment, change=change, with_image=with_image, size=wanted.spec.replicas or 0)
 
     def _existing(self, wanted: ReplicaSet, error: ApiError) -> ReplicaSet | None:
         """Handle a failed ReplicaSet creation: it already exists, its hash collides, or it was rejected."""
@@ -329,7 +372,8 @@ class Sync:
             unseen = (metadata.generation or 0) > (status.observedGeneration or 0)
             if status.replicas or replica_set.spec.replicas or unseen:
                 continue
-            self.controller.say(f"{len(alive)} old revisions, {limit} are kept: deleting {metadata.name}")
+            because = rules.HISTORY.on(self.deployment, count=len(alive))
+            self.controller.say(f"{len(alive)} old revisions, {limit} are kept: deleting {metadata.name}", because)
             try:
                 self.client.delete("replicasets", metadata.name, metadata.namespace)
             except ApiError as error:
@@ -353,10 +397,13 @@ class Sync:
         if status == self.deployment.status:
             return False
         ready = status.readyReplicas or 0
+        current = conditions.find(status.conditions, progress.PROGRESSING)
+        is_late = current is not None and current.reason == progress.TIMED_OUT
         # i18n: engine
         self._write(
             self.deployment.replace(status=status),
             f"{status.updatedReplicas or 0} of {self.deployment.spec.replicas} replicas are updated, {ready} are ready",
+            rules.TIMED_OUT.on(self.deployment) if is_late else None,
         )
         return True
 

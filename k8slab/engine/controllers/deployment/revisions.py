@@ -36,6 +36,25 @@ def same_template(one: PodTemplateSpec, other: PodTemplateSpec) -> bool:
     return one.spec == other.spec and _without_hash(one.metadata) == _without_hash(other.metadata)
 
 
+def changed_path(old: PodTemplateSpec, new: PodTemplateSpec) -> str:
+    """Return the path of a field in which two Pod templates differ. A changed image comes before other fields."""
+    before, after = old.spec.containers, new.spec.containers
+    if len(before) == len(after):
+        for index, container in enumerate(after):
+            if container.image != before[index].image:
+                return f"spec.containers[{index}].image"
+        for index, container in enumerate(after):
+            if container != before[index]:
+                return f"spec.containers[{index}].{_changed_field(before[index], container)}"
+    if old.spec != new.spec:
+        return f"spec.{_changed_field(old.spec, new.spec)}"
+    return f"metadata.{_changed_field(_without_hash(old.metadata), _without_hash(new.metadata))}"
+
+
+def _changed_field(old: Any, new: Any) -> str:
+    return next((name for name in new.__struct_fields__ if getattr(old, name) != getattr(new, name)), "")
+
+
 def _without_hash(metadata: ObjectMeta | None) -> ObjectMeta:
     metadata = metadata or ObjectMeta()
     labels = {key: value for key, value in (metadata.labels or {}).items() if key != HASH_LABEL}

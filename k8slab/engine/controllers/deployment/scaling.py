@@ -8,7 +8,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from k8slab.engine.controllers.deployment import arithmetic, revisions
+from k8slab.base.sim.decisions import Decision
+from k8slab.engine.controllers.deployment import arithmetic, revisions, rules
 from k8slab.kube.api.apps_v1 import Deployment, ReplicaSet
 from k8slab.kube.client import Client, Recorder
 
@@ -17,8 +18,8 @@ class Outdated(Exception):
     """A ReplicaSet's status is stale: it reports more Pods than the spec now requests."""
 
 
-Sizes = list[tuple[ReplicaSet, int]]
-"""An ordered list of ReplicaSets with their new replica counts. A ReplicaSet may appear twice."""
+Sizes = list[tuple[ReplicaSet, int, Decision | None]]
+"""An ordered list of ReplicaSets with their new replica counts and the reasons. A ReplicaSet may appear twice."""
 
 
 class Scaler:
@@ -32,7 +33,7 @@ class Scaler:
         self.recorder = recorder
         self.deployment = deployment
 
-    def scale(self, replica_set: ReplicaSet, replicas: int) -> ReplicaSet:
+    def scale(self, replica_set: ReplicaSet, replicas: int, because: Decision | None = None) -> ReplicaSet:
         """Scale a ReplicaSet and record the Deployment's size in its annotations. Raises ApiError."""
         before = replica_set.spec.replicas or 0
         known = replica_set.metadata.annotations or {}
@@ -48,6 +49,7 @@ class Scaler:
             if before < replicas
             else f"scaling {name} down from {before} to {replicas} ({desired} desired)"
         )
+        self.client.trace.decision = because
         metadata = replica_set.metadata.replace(annotations={**known, **sizes})
         spec = replica_set.spec.replace(replicas=replicas)
         updated = self.client.update(replica_set.replace(metadata=metadata, spec=spec))
@@ -61,9 +63,10 @@ class Scaler:
         replicas = self.deployment.spec.replicas
         only = _active_or_latest(new, old)
         if only is not None:
-            return [(only, replicas)] if only.spec.replicas != replicas else []
+            return [(only, replicas, rules.RESIZE.on(self.deployment))] if only.spec.replicas != replicas else []
         if arithmetic.is_saturated(self.deployment, new):
-            return [(replica_set, 0) for replica_set in arithmetic.active(arithmetic.by_creation(old))]
+            because = self._spare(arithmetic.available([*old, new]))
+            return [(replica_set, 0, because) for replica_set in arithmetic.active(arithmetic.by_creation(old))]
         return self._shared(arithmetic.active([*old, new])) if arithmetic.is_rolling(self.deployment) else []
 
     def _shared(self, replica_sets: list[ReplicaSet]) -> Sizes:
@@ -79,7 +82,15 @@ class Scaler:
             added += share
         if ordered and to_add:
             sizes[0] = max(0, sizes[0] + to_add - added)
-        return list(zip(ordered, sizes, strict=True))
+        rule = rules.PROPORTIONAL if replicas else rules.RESIZE
+        because = rule.on(self.deployment, allowed=allowed)
+        return [(replica_set, size, because) for replica_set, size in zip(ordered, sizes, strict=True)]
+
+    def _spare(self, available: int) -> Decision:
+        """Return the reason for which available old Pods can go."""
+        if not arithmetic.is_rolling(self.deployment):
+            return rules.RECREATE.on(self.deployment)
+        return rules.SPARE.on(self.deployment, available=available, least=arithmetic.min_available(self.deployment))
 
     def rolled_up(self, new: ReplicaSet, replica_sets: Sequence[ReplicaSet]) -> Sizes:
         """Return the new ReplicaSet's next size: up as far as maxSurge allows, or down to the desired count."""
@@ -87,7 +98,11 @@ class Scaler:
         size = replicas
         if new.spec.replicas < replicas:
             size = arithmetic.new_replicas(self.deployment, replica_sets, new)
-        return [(new, size)] if new.spec.replicas != size else []
+        if new.spec.replicas == size:
+            return []
+        if new.spec.replicas < size and arithmetic.wanted(replica_sets) > new.spec.replicas:
+            return [(new, size, rules.SURGE.on(self.deployment, most=replicas + arithmetic.max_surge(self.deployment)))]
+        return [(new, size, rules.RESIZE.on(self.deployment))]
 
     def rolled_down(self, new: ReplicaSet, old: Sequence[ReplicaSet]) -> Sizes:
         """Return the old ReplicaSets' next sizes: down as far as maxUnavailable allows, unhealthy Pods first.
@@ -106,7 +121,7 @@ class Scaler:
             self._remove_unhealthy(ordered, most, sizes)
         except Outdated:
             return sizes
-        left = {replica_set.metadata.uid: size for replica_set, size in sizes}
+        left = {replica_set.metadata.uid: size for replica_set, size, _ in sizes}
         self._remove_available(ordered, new, left, sizes)
         return sizes
 
@@ -120,18 +135,20 @@ class Scaler:
             if size < available:
                 raise Outdated
             count = min(most, size - available)
-            sizes.append((replica_set, size - count))
+            because = rules.UNAVAILABLE.on(self.deployment, least=arithmetic.min_available(self.deployment))
+            sizes.append((replica_set, size - count, because))
             most -= count
 
     def _remove_available(self, old: Sequence[ReplicaSet], new: ReplicaSet, left: dict[str, int], sizes: Sizes) -> None:
-        spare = arithmetic.available([*old, new]) - arithmetic.min_available(self.deployment)
+        available = arithmetic.available([*old, new])
+        spare = available - arithmetic.min_available(self.deployment)
         for replica_set in old:
             if spare <= 0:
                 break
             size = left.get(replica_set.metadata.uid, replica_set.spec.replicas or 0)
             if size:
                 count = min(size, spare)
-                sizes.append((replica_set, size - count))
+                sizes.append((replica_set, size - count, self._spare(available)))
                 spare -= count
 
 

@@ -15,10 +15,15 @@ from k8slab.kube.api.core_v1 import Pod
 
 DELETION_COST = "controller.kubernetes.io/pod-deletion-cost"
 Level = tuple[bool, int, bool, int, int]
+Choice = tuple[Pod, int | None]
+"""A Pod to delete, and the index of the part of its `Level` that puts it before the last Pod in the order.
+
+The index is the length of a level if the tie-breakers decide, and None if no Pod stays.
+"""
 PHASES = {"Pending": 0, "Unknown": 1, "Running": 2}
 
 
-def pods_to_delete(pods: list[Pod], related: Iterable[Pod], count: int, now: int) -> list[Pod]:
+def pods_to_delete(pods: list[Pod], related: Iterable[Pod], count: int, now: int) -> list[Choice]:
     """Return the `count` Pods to delete first.
 
     Args:
@@ -28,22 +33,31 @@ def pods_to_delete(pods: list[Pod], related: Iterable[Pod], count: int, now: int
         now: Unix time in microseconds; ages are compared in powers of two.
     """
     if count >= len(pods):
-        return pods
+        return [(pod, None) for pod in pods]
     return ranked(pods, Counter(pod.spec.nodeName for pod in related if is_active(pod)), count, now)
 
 
-def ranked(pods: list[Pod], crowd: dict[str, int], count: int, now: int) -> list[Pod]:
-    """Return the first `count` Pods in deletion order. `crowd` has the number of related Pods on each node."""
+def ranked(pods: list[Pod], crowd: dict[str, int], count: int, now: int) -> list[Choice]:
+    """Return the first `count` of more Pods in deletion order. `crowd` has the number of related Pods on each node."""
     levels: dict[Level, list[Pod]] = {}
     for pod in pods:
         levels.setdefault(level_of(pod, crowd), []).append(pod)
-    chosen: list[Pod] = []
-    for level in sorted(levels):
+    chosen: list[Choice] = []
+    ordered = sorted(levels)
+    for level in ordered:
         if len(chosen) == count:
             break
         facts = [Facts(pod, now) for pod in levels[level]]
-        chosen += [fact.pod for fact in nsmallest(count - len(chosen), facts, key=cmp_to_key(compare))]
+        index = _first_difference(level, ordered[-1])  # A Pod of the last level always stays.
+        chosen += [(fact.pod, index) for fact in nsmallest(count - len(chosen), facts, key=cmp_to_key(compare))]
     return chosen
+
+
+def _first_difference(one: Level, other: Level) -> int:
+    for index, part in enumerate(one):
+        if part != other[index]:
+            return index
+    return len(one)
 
 
 def level_of(pod: Pod, crowd: dict[str, int]) -> Level:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import cached_property
 from typing import Any, ClassVar
 
 from k8slab.base.sim.activity import subject_of
@@ -32,6 +33,72 @@ TOO_FEW = Rule(
     {"replicas": Field("spec.replicas")},
     writes="Pod",
 )
+REPLACE = Rule(
+    "replicaset/replace",
+    N_("{object} should have {replicas:Pod}, and has {exist} without those that have ended or are being deleted"),
+    {"replicas": Field("spec.replicas")},
+    writes="Pod",
+)
+TOO_MANY = Rule(
+    "replicaset/too-many",
+    N_("{object} should have {replicas:Pod}, and has {exist}"),
+    {"replicas": Field("spec.replicas")},
+    writes="Pod",
+)
+UNSCHEDULED_FIRST = Rule(
+    "replicaset/unscheduled-first",
+    N_("{object} should have {replicas:Pod}, and has {exist}; Pods without a node go first"),
+    {"replicas": Field("spec.replicas"), "node": Field("spec.nodeName", of="pod")},
+    writes="Pod",
+)
+PENDING_FIRST = Rule(
+    "replicaset/pending-first",
+    N_("{object} should have {replicas:Pod}, and has {exist}; Pods that are not Running yet go first"),
+    {"replicas": Field("spec.replicas"), "phase": Field("status.phase", of="pod")},
+    writes="Pod",
+)
+UNREADY_FIRST = Rule(
+    "replicaset/unready-first",
+    N_("{object} should have {replicas:Pod}, and has {exist}; Pods that are not ready go first"),
+    {"replicas": Field("spec.replicas")},
+    writes="Pod",
+)
+CHEAPEST_FIRST = Rule(
+    "replicaset/cheapest-first",
+    N_("{object} should have {replicas:Pod}, and has {exist}; Pods with a lower pod-deletion-cost annotation go first"),
+    {"replicas": Field("spec.replicas"), "annotations": Field("metadata.annotations", of="pod")},
+    writes="Pod",
+)
+CROWDED_FIRST = Rule(
+    "replicaset/crowded-first",
+    N_("{object} should have {replicas:Pod}, and has {exist}; Pods on the nodes with the most replicas go first"),
+    {"replicas": Field("spec.replicas")},
+    writes="Pod",
+)
+NEWEST_FIRST = Rule(
+    "replicaset/newest-first",
+    N_(
+        "{object} should have {replicas:Pod}, and has {exist}; of Pods that are otherwise alike, newer or more often "
+        "restarted ones go first, and the choice among equals is arbitrary"
+    ),
+    {"replicas": Field("spec.replicas")},
+    writes="Pod",
+)
+#: The rule for each index of a `ranking.Choice`.
+BY_RANK = (UNSCHEDULED_FIRST, PENDING_FIRST, UNREADY_FIRST, CHEAPEST_FIRST, CROWDED_FIRST, NEWEST_FIRST)
+MIN_READY = Rule(
+    "replicaset/min-ready",
+    N_("a Pod must be ready for {seconds}s (minReadySeconds)"),
+    {"seconds": Field("spec.minReadySeconds")},
+)
+KEEPS_PODS = Rule(
+    "replicaset/keeps-pods",
+    N_("{object} only keeps the number of its Pods at {replicas}, and uses a changed template for new Pods alone"),
+    {"replicas": Field("spec.replicas")},
+    sentence=N_("{actor} does not replace the existing Pods of {objects}."),
+    until=N_("you delete the old Pods"),
+    is_stuck=True,
+)
 
 
 class ReplicaSetController(Controller):
@@ -52,7 +119,7 @@ class ReplicaSetController(Controller):
         self.pod_control = podlib.PodControl(self.client, self.recorder)
         self.owners = self.informer(self.resource)
         self.owners.add_index(OWNER_INDEX, owner_uid)
-        self.owners.add_handler(self.enqueue, self.enqueue_new, self._owner_deleted)
+        self.owners.add_handler(self.enqueue, self._owner_updated, self._owner_deleted)
         self.pods = self.informer("pods")
         add_owner_indexes(self.pods)
         self.tally = add_tally(self.pods)
@@ -62,7 +129,19 @@ class ReplicaSetController(Controller):
         """Clear the expectations, which exist only in memory."""
         self.expectations.clear()
 
+    @cached_property
+    def _templates(self) -> dict[Request, dict[str, Any]]:
+        """For each owner whose template has changed, the earlier templates by Pod UID. Only walkthroughs need it."""
+        return {}
+
     # --- what happened
+
+    def _owner_updated(self, old: Any, new: Any) -> None:
+        if not new.metadata.ownerReferences and old.spec.template != new.spec.template:
+            templates = self._templates.setdefault(_key(new), {})
+            for pod in self.pods.by_index(OWNER_INDEX, new.metadata.uid):
+                templates.setdefault(pod.metadata.uid, old.spec.template)
+        self.enqueue(new)
 
     def _owner_deleted(self, owner: Any) -> None:
         self.expectations.forget(Request(owner.metadata.namespace, owner.metadata.name))
@@ -123,6 +202,8 @@ class ReplicaSetController(Controller):
         owner = self.owners.get(request.namespace, request.name)
         if owner is None:
             self.expectations.forget(request)
+            self._templates.pop(request, None)
+            self.trace.release((self.kind, request.namespace, request.name))
             return None
         settled = self.expectations.satisfied(request)  # all earlier creations and deletions have been observed
         pods = self._claim(owner)
@@ -130,7 +211,19 @@ class ReplicaSetController(Controller):
         failure: ApiError | None = None
         if settled and owner.metadata.deletionTimestamp is None:
             failure = self._manage(request, owner, pods, count.replicas)
+        if request in self._templates:
+            self._report_outdated(request, owner, pods)
         return Result(then=(self._report, (owner, pods, count, failure)))
+
+    def _report_outdated(self, request: Request, owner: Any, pods: OwnedPods) -> None:
+        """Record whether the owner keeps Pods from an earlier template."""
+        templates, template = self._templates[request], owner.spec.template
+        if any(templates.get(pod.metadata.uid, template) != template for pod in pods.active):
+            self.trace.hold(subject_of(owner), KEEPS_PODS.on(owner), str(owner.spec.replicas))
+        else:
+            self.trace.release(subject_of(owner))
+            if not any(pod.metadata.uid in templates for pod in pods.active):
+                del self._templates[request]
 
     def _claim(self, owner: Any) -> OwnedPods:
         """Return the owner's Pods, after adopting matching orphans and releasing Pods that no longer match."""
@@ -143,9 +236,8 @@ class ReplicaSetController(Controller):
         missing = (owner.spec.replicas or 0) - exist
         if missing > 0:
             count = min(missing, BURST_REPLICAS)
-            self.say(
-                f"{exist} of {owner.spec.replicas} replicas exist: creating {count}", TOO_FEW.on(owner, exist=exist)
-            )
+            rule = REPLACE if len(self.pods.by_index(OWNER_INDEX, owner.metadata.uid)) > exist else TOO_FEW
+            self.say(f"{exist} of {owner.spec.replicas} replicas exist: creating {count}", rule.on(owner, exist=exist))
             return self._create(request, owner, count)
         if missing < 0:
             count = min(-missing, BURST_REPLICAS)
@@ -183,9 +275,11 @@ class ReplicaSetController(Controller):
 
     def _delete(self, request: Request, owner: Any, active: list[Pod], count: int) -> ApiError | None:
         chosen = pods_to_delete(active, self._related(owner), count, self.clock.unix_us)
-        self.expectations.expect(request, deletions=tuple(pod.metadata.uid for pod in chosen))
+        self.expectations.expect(request, deletions=tuple(pod.metadata.uid for pod, _ in chosen))
         failure: ApiError | None = None
-        for pod in chosen:
+        exist = len(active)
+        for pod, rank in chosen:
+            self.trace.decision = (TOO_MANY if rank is None else BY_RANK[rank]).on(owner, exist=exist, pod=pod)
             try:
                 self.pod_control.delete(owner, pod)
             except ApiError as error:
@@ -246,7 +340,8 @@ class ReplicaSetController(Controller):
         waits = [podlib.available_in(pod, min_ready, self.clock.unix_us) for pod in pods.active]
         pending = [wait for wait in waits if wait]
         if pending:
-            self.trace.wait(Wait.MIN_READY, subject_of(owner), self.clock.now + min(pending), seconds=min_ready)
+            until = self.clock.now + min(pending)
+            self.trace.wait(Wait.MIN_READY, subject_of(owner), until, because=MIN_READY.on(owner), seconds=min_ready)
         return Result(requeue_after=min(pending)) if pending else None
 
 

@@ -5,8 +5,10 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
+from k8slab.base.sim.activity import subject_of
+from k8slab.base.sim.decisions import Rule
 from k8slab.engine.controllers import pods as podlib
-from k8slab.engine.controllers.statefulset import identity
+from k8slab.engine.controllers.statefulset import identity, rules
 from k8slab.errors import ApiError
 from k8slab.kube.api.apps_v1 import ControllerRevision, StatefulSet, StatefulSetStatus
 from k8slab.kube.api.core_v1 import Pod, PodTemplateSpec
@@ -34,6 +36,9 @@ class Rollout:
         self.ordered = (owner.spec.podManagementPolicy or "OrderedReady") == "OrderedReady"
         self.replicas, self.condemned = self._sort()
         self.status = self._count(pods)
+        self.awaited: Pod | None = None
+        """The Pod at which the pass stopped to wait."""
+        self.has_acted = False
 
     def run(self) -> None:
         """Create missing Pods, then delete surplus ones, then replace outdated ones."""
@@ -44,6 +49,54 @@ class Rollout:
                 self.controller.claims.apply_retention(self.owner, pod)
             if not self._for_all(self.condemned, self._retire) and self.owner.spec.updateStrategy.type != "OnDelete":
                 self._replace_outdated()
+
+    def report_hold(self) -> None:
+        """Record what the pass has left undone and why, or that nothing is held back."""
+        trace, subject, pod = self.controller.trace, subject_of(self.owner), self.awaited
+        rule = None
+        if not self.has_acted and self.owner.metadata.deletionTimestamp is None:
+            rule = self._kept_by() if pod is None else self._waiting_for(pod) or self._kept_by()
+        if rule is None:
+            trace.release(subject)
+        else:
+            name = "" if pod is None or rule.is_stuck else pod.metadata.name
+            trace.hold(
+                subject, rule.on(self.owner, pod=pod), f"{name} {self._partition()} {self.owner.spec.minReadySeconds}"
+            )
+
+    def _waiting_for(self, pod: Pod) -> Rule | None:
+        """Return the rule by which work waits for a Pod, or None if no work is left."""
+        is_terminating = pod.metadata.deletionTimestamp is not None
+        if is_terminating and identity.in_range(self.owner, pod):
+            return rules.NAME_IN_USE
+        is_rolling = self.owner.spec.updateStrategy.type != "OnDelete"
+        outdated = self._outdated(self.replicas[self._partition() :]) if is_rolling else []
+        if is_terminating:
+            return rules.ONE_AT_A_TIME if outdated or len(self.condemned) > 1 else None
+        if not all(podlib.phase(one) for one in self.replicas):
+            rule = rules.CREATE_WAITS
+        elif self.ordered and self.condemned:
+            rule = rules.DELETE_WAITS
+        elif outdated:
+            rule = rules.UPDATE_WAITS
+        else:
+            return None
+        if _runs_ready(pod):
+            return rules.MIN_READY
+        return rules.BROKEN if any(one is pod for one in outdated) else rule
+
+    def _kept_by(self) -> Rule | None:
+        """Return the rule of the update strategy by which outdated Pods stay, or None if none does."""
+        if self.owner.spec.updateStrategy.type == "OnDelete":
+            return rules.ON_DELETE if self._outdated(self.replicas) else None
+        return rules.PARTITION if self._outdated(self.replicas[: self._partition()]) else None
+
+    def _outdated(self, pods: list[Pod]) -> list[Pod]:
+        return [pod for pod in pods if identity.revision_of(pod) != self.update and podlib.phase(pod)]
+
+    def _partition(self) -> int:
+        rolling = self.owner.spec.updateStrategy.rollingUpdate
+        return (rolling.partition or 0) if rolling is not None else 0
 
     def _sort(self) -> tuple[list[Pod], list[Pod]]:
         by_number = {identity.ordinal(pod): pod for pod in self.pods if identity.in_range(self.owner, pod)}
@@ -107,7 +160,10 @@ class Rollout:
             return True
         if podlib.phase(pod) == "Pending":
             self.controller.claims.create_missing(self.owner, pod)
+        if pod.metadata.deletionTimestamp is not None:
+            self.awaited = pod
         if not self._is_healthy(pod) and self.ordered:
+            self.awaited = pod
             return True
         if self._restore_identity(pod) | self.controller.claims.apply_retention(self.owner, pod):
             text = f"Update Pod {pod.metadata.name} in StatefulSet {self.owner.metadata.name} successful"
@@ -120,21 +176,30 @@ class Rollout:
         if labels.get(identity.NAME_LABEL) == pod.metadata.name:
             return False
         labels = {**labels, **identity.own_labels(pod.metadata.name, identity.ordinal(pod))}
+        self.controller.trace.decision = rules.IDENTITY.on(self.owner)
         self.client.update(pod.replace(metadata=pod.metadata.replace(labels=labels)))
         return True
 
     def _remove_finished(self, pod: Pod) -> bool:
         if pod.metadata.deletionTimestamp is None:
-            self.controller.say(f"{pod.metadata.name} has terminated: replacing it")
+            self.controller.say(
+                f"{pod.metadata.name} has terminated: replacing it", rules.ENDED.on(self.owner, pod=pod)
+            )
             self._delete(pod)
+        self.awaited = pod
         return True
 
     def _retire(self, pod: Pod) -> bool:
         if pod.metadata.deletionTimestamp is not None:
+            self.awaited = pod if self.ordered else self.awaited
             return True
-        if self.ordered and not self._is_healthy(pod) and pod is not self._first_unhealthy():
+        if self.ordered and not self._is_healthy(pod) and pod is not (first := self._first_unhealthy()):
+            self.awaited = first
             return True
-        self.controller.say(f"{self.owner.spec.replicas} replicas are desired: deleting {pod.metadata.name}")
+        self.controller.say(
+            f"{self.owner.spec.replicas} replicas are desired: deleting {pod.metadata.name}",
+            rules.SURPLUS.on(self.owner),
+        )
         self._delete(pod)
         return True
 
@@ -142,17 +207,18 @@ class Rollout:
         return next((pod for pod in (*self.replicas, *reversed(self.condemned)) if not self._is_healthy(pod)), None)
 
     def _replace_outdated(self) -> None:
-        rolling = self.owner.spec.updateStrategy.rollingUpdate
-        lowest = (rolling.partition or 0) if rolling is not None else 0
-        for pod in reversed(self.replicas[lowest:]):
+        for pod in reversed(self.replicas[self._partition() :]):
             outdated = identity.revision_of(pod) != self.update
             if outdated and pod.metadata.deletionTimestamp is None:
-                self.controller.say(f"{pod.metadata.name} has an old template: replacing it")
+                self.controller.say(
+                    f"{pod.metadata.name} has an old template: replacing it", rules.OUTDATED.on(self.owner)
+                )
                 self._delete(pod)
                 left = (self.status.currentReplicas or 0) - 1  # as upstream, even if the Pod had another revision
                 self.status = self.status.replace(currentReplicas=max(0, left) or None)
                 return
             if not self._is_healthy(pod):
+                self.awaited = self.awaited or pod
                 return
 
     # --- writes
@@ -160,7 +226,9 @@ class Rollout:
     def _create(self, pod: Pod) -> None:
         names = f"Pod {pod.metadata.name} in StatefulSet {self.owner.metadata.name}"
         self.controller.say(f"{pod.metadata.name} does not exist: creating it")
+        self.has_acted = True
         self.controller.claims.create_missing(self.owner, pod)
+        self.controller.trace.decision = (rules.IN_ORDER if self.ordered else rules.IN_PARALLEL).on(self.owner)
         try:
             self.client.create(pod)
         except ApiError as error:
@@ -173,6 +241,7 @@ class Rollout:
 
     def _delete(self, pod: Pod) -> None:
         names = f"Pod {pod.metadata.name} in StatefulSet {self.owner.metadata.name}"
+        self.has_acted = True
         try:
             self.client.delete("pods", pod.metadata.name, pod.metadata.namespace)
         except ApiError as error:

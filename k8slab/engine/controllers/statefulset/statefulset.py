@@ -69,6 +69,7 @@ class StatefulSetController(Controller):
         """Run one step of the rollout, then write the status."""
         owner = self.owners.get(request.namespace, request.name)
         if owner is None:
+            self.trace.release(("StatefulSet", request.namespace, request.name))
             return None
         if owner.status is None:
             owner = owner.replace(status=StatefulSetStatus(replicas=0, availableReplicas=0))
@@ -93,6 +94,7 @@ class StatefulSetController(Controller):
             rollout.run()
         except ApiError as error:
             failure = error
+        rollout.report_hold()
         live = {current.metadata.name, update.metadata.name}
         return Result(then=(self._report, (owner, rollout.status, revisions, pods, live, failure)))
 

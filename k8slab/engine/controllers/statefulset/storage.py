@@ -14,7 +14,7 @@ from k8slab.kube.api.ownership import controller_reference
 from k8slab.kube.client import Client, Informer, Recorder
 
 with lazy_imports(globals()):
-    from k8slab.engine.controllers.statefulset import identity
+    from k8slab.engine.controllers.statefulset import identity, rules
 
 
 class ClaimControl:
@@ -27,11 +27,12 @@ class ClaimControl:
 
     def create_missing(self, owner: StatefulSet, pod: Pod) -> None:
         """Create a Pod's missing claims. Raise ApiError on failure."""
-        for claim in identity.claims(owner, identity.ordinal(pod)):
+        for index, claim in enumerate(identity.claims(owner, identity.ordinal(pod))):
             found = self.informer.get(claim.metadata.namespace, claim.metadata.name)
             if found is not None and (found.metadata.deletionTimestamp is not None or _is_stale(found, pod)):
                 raise ApiError(409, "Conflict", f"pvc {claim.metadata.name} is being deleted")
             if found is None:
+                self.client.trace.decision = rules.CLAIM.on(owner, index=index)
                 self._create(owner, pod, claim)
 
     def _create(self, owner: StatefulSet, pod: Pod, claim: PersistentVolumeClaim) -> None:
@@ -70,6 +71,7 @@ class ClaimControl:
         self.client.trace.note = (
             f"{claim.metadata.name} is owned by {wanted.name if wanted is not None else 'no object'}"
         )
+        self.client.trace.decision = rules.RETENTION.on(owner)
         self.client.update(claim.replace(metadata=claim.metadata.replace(ownerReferences=tuple(references) or None)))
         return True
 
