@@ -116,39 +116,39 @@ class Wait(Enum):
     STABILIZATION = WaitRow(
         "stabilization",
         sentence=N_("{actor} waits {duration} before {objects} scales from {current} to {wanted} replicas."),
-        reason=N_("the recommendations of the last {seconds}s count (stabilizationWindowSeconds)"),
+        reason="",
         countdown=N_("may scale in {time}"),
     )
     JOB_BACK_OFF = WaitRow(
         "job-back-off",
         sentence=N_("{actor} waits {duration} before it creates another Pod for {objects}."),
-        reason=N_("the back-off doubles after each failed Pod, until backoffLimit is reached"),
+        reason="",
         countdown=N_("next Pod in {time}"),
         is_recurring=True,
     )
     DEADLINE = WaitRow(
         "deadline",
         sentence=N_("{actor} lets {objects} run for {duration}."),
-        reason=N_("a Job fails if it is active for more than {seconds}s (activeDeadlineSeconds)"),
+        reason="",
         countdown=N_("deadline in {time}"),
     )
     TTL = WaitRow(
         "ttl",
         sentence=N_("{actor} waits {duration} before it deletes {objects}."),
-        reason=N_("ttlSecondsAfterFinished is {seconds}"),
+        reason="",
         countdown=N_("deleted in {time}"),
     )
     SCHEDULE = WaitRow(
         "schedule",
         sentence=N_("{actor} waits {duration} for the next run of {objects}."),
-        reason=N_("its schedule is {schedule}"),
+        reason="",
         countdown=N_("next run in {time}"),
         is_recurring=True,
     )
     MIN_READY = WaitRow(
         "min-ready",
         sentence=N_("{actor} waits {duration} before a ready Pod of {objects} counts as available."),
-        reason=N_("minReadySeconds is {seconds}"),
+        reason="",
         countdown=N_("available in {time}"),
     )
 

@@ -9,6 +9,7 @@ from typing import Any
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.activity import subject_of
 from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.decisions import Rule
 from k8slab.base.sim.timestamps import rfc3339
 from k8slab.base.sim.waits import Wait
 from k8slab.engine.controllers.controller import Controller
@@ -24,6 +25,7 @@ from k8slab.kube.client import Request, Result
 with lazy_imports(globals()):
     import zoneinfo
 
+    from k8slab.engine.controllers.cronjob import rules
     from k8slab.engine.controllers.cronjob.due import missed_times, until_next
     from k8slab.kube.api.batch_v1 import CronJob, CronJobStatus, Job
     from k8slab.kube.api.cron import Schedule
@@ -59,6 +61,19 @@ class CronJobController(Controller):
             self.recorder.event(new, "Warning", "UnParseableCronJobSchedule", text)
             return
         self.queue.add_after(Request(new.metadata.namespace, new.metadata.name), delay)
+        # No sync follows before that time, so the waits of the earlier schedule are replaced here.
+        with self.trace.acting(self.name, self.trace.causes):
+            if new.spec.suspend:
+                self.trace.end_wait(Wait.SCHEDULE, subject_of(new))
+                self.trace.hold(subject_of(new), rules.SUSPENDED.on(new))
+            else:
+                self.trace.release(subject_of(new))
+                self.report_next_run(new, delay)
+
+    def report_next_run(self, cron: CronJob, delay: int) -> None:
+        """Record the wait for a CronJob's next scheduled time, which is `delay` microseconds away."""
+        because, until = rules.NOT_DUE.on(cron), self.clock.now + delay
+        self.trace.wait(Wait.SCHEDULE, subject_of(cron), until, because=because, schedule=cron.spec.schedule)
 
     def _job_updated(self, old: Job, new: Job) -> None:
         self._job_changed(new)
@@ -74,6 +89,9 @@ class CronJobController(Controller):
         """Track a CronJob's running and finished Jobs, then start a new one if it is due."""
         cron = self.crons.get(request.namespace, request.name)
         if cron is None:
+            subject = "CronJob", request.namespace, request.name
+            self.trace.release(subject)
+            self.trace.end_wait(Wait.SCHEDULE, subject)
             return None
         if cron.spec.suspend:
             self.trace.end_wait(Wait.SCHEDULE, subject_of(cron))
@@ -169,18 +187,32 @@ class Sync:
 
     def _start_if_due(self) -> Result | None:
         if self.cron.metadata.deletionTimestamp is not None:
+            self._hold(None)
             return None
         schedule = self._schedule()
         if schedule is None or self.cron.spec.suspend:
+            self._hold(rules.SUSPENDED if self.cron.spec.suspend else None)
             return None
         found = missed_times(self.cron, schedule, self.now)
         if found.missed > TOO_MANY:
             self.recorder.event(self.cron, "Warning", "TooManyMissedTimes", MANY_MISSED)
+        if found.latest is None:
+            # `missed_times` leaves out the times that are past the starting deadline.
+            late = missed_times(self.cron, schedule, self.now, with_deadline=False).latest
+            self._hold(None if late is None else rules.TOO_LATE, late)
         if found.latest is None or not self._may_start(found.latest):
             return self._wait(schedule)
+        self._hold(None)
         if self.cron.spec.concurrencyPolicy == "Replace":
             self._replace()
         return Result(then=(self._start, (found.latest, schedule)))
+
+    def _hold(self, rule: Rule | None, due: int | None = None) -> None:
+        """Record why no Job starts, once for each scheduled time, or with None that nothing holds one back."""
+        if rule is None:
+            self.controller.trace.release(subject_of(self.cron))
+        else:
+            self.controller.trace.hold(subject_of(self.cron), rule.on(self.cron), str(due or ""))
 
     def _start(self, due: int, schedule: Schedule) -> Result | None:
         return self._wait(schedule) if self._create(due) else None
@@ -188,9 +220,7 @@ class Sync:
     def _wait(self, schedule: Schedule) -> Result:
         clock = self.controller.clock
         delay = until_next(self.cron.replace(status=self.status), schedule, clock.unix_us)
-        self.controller.trace.wait(
-            Wait.SCHEDULE, subject_of(self.cron), clock.now + delay, schedule=self.cron.spec.schedule
-        )
+        self.controller.report_next_run(self.cron, delay)
         return Result(requeue_after=delay)
 
     def _schedule(self) -> Schedule | None:
@@ -214,13 +244,16 @@ class Sync:
         if spec.startingDeadlineSeconds is not None and (due + spec.startingDeadlineSeconds) * SECOND < self.now:
             moment = datetime.fromtimestamp(due, UTC).strftime("%a, %d %b %Y %H:%M:%S +0000")
             self.recorder.event(self.cron, "Warning", "MissSchedule", f"Missed scheduled time to start a job: {moment}")
+            self._hold(rules.TOO_LATE, due)
             return False
         served = self.status.lastScheduleTime == rfc3339(due * SECOND)
         if served or any(reference.name == self._name(due) for reference in self.active):
+            self._hold(None)
             return False
         if spec.concurrencyPolicy == "Forbid" and self.active:
             text = "Not starting job because prior execution is running and concurrency policy is Forbid"
             self.recorder.event(self.cron, "Normal", "JobAlreadyActive", text)
+            self._hold(rules.FORBID, due)
             return False
         return True
 
@@ -231,7 +264,8 @@ class Sync:
             except ApiError as error:
                 self.recorder.event(self.cron, "Warning", "FailedGet", f"Get job: {error}")
                 raise
-            self.controller.say(f"the next run is due and {reference.name} is still active: replacing it")
+            because = rules.REPLACE.on(self.cron)
+            self.controller.say(f"the next run is due and {reference.name} is still active: replacing it", because)
             failure = self._delete(job)
             if failure is not None:
                 raise failure
@@ -250,7 +284,7 @@ class Sync:
             annotations={**(described.annotations or {}), SCHEDULED_ANNOTATION: self._local(due)},
             ownerReferences=(controller_reference(self.cron),),
         )
-        self.controller.say(f"it is {stamp}: starting {metadata.name}")
+        self.controller.say(f"it is {stamp}: starting {metadata.name}", rules.DUE.on(self.cron))
         try:
             job = self.client.create(Job(metadata=metadata, spec=template.spec))
             self.recorder.event(self.cron, "Normal", "SuccessfulCreate", f"Created job {metadata.name}")
@@ -302,14 +336,15 @@ class Sync:
             self.cron = self.client.update_status(self.cron.replace(status=status))
 
     def _clean_up(self) -> None:
-        spec = self.cron.spec
-        for type_, limit in (("Complete", spec.successfulJobsHistoryLimit), ("Failed", spec.failedJobsHistoryLimit)):
+        for type_, setting in (("Complete", "successfulJobsHistoryLimit"), ("Failed", "failedJobsHistoryLimit")):
+            limit = getattr(self.cron.spec, setting)
             if limit is None:
                 continue
             ended = [job for job in self.jobs if is_finished(job) and _has(job, type_)]
             ended.sort(key=_started)
             for job in ended[: max(0, len(ended) - limit)]:
-                self.controller.say(f"{len(ended)} Jobs have finished as {type_}, {limit} are kept")
+                because = rules.HISTORY.on(self.cron, count=len(ended), condition=type_, setting=setting)
+                self.controller.say(f"{len(ended)} Jobs have finished as {type_}, {limit} are kept", because)
                 self._delete(job)
 
 

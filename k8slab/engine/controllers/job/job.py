@@ -3,6 +3,9 @@
 from __future__ import annotations
 
 from k8slab.base.lazy import lazy_imports
+from k8slab.base.sim.activity import subject_of
+from k8slab.base.sim.decisions import Decision
+from k8slab.base.sim.waits import Wait
 from k8slab.engine.controllers import pods as podlib
 from k8slab.engine.controllers.controller import Controller
 from k8slab.engine.controllers.expectations import Expectations
@@ -28,7 +31,7 @@ from k8slab.kube.api.ownership import controller_of, controller_reference
 from k8slab.kube.client import Request, Result
 
 with lazy_imports(globals()):
-    from k8slab.engine.controllers.job import indexes, sync
+    from k8slab.engine.controllers.job import indexes, rules, sync
     from k8slab.engine.controllers.job.failures import Backoff, judge
     from k8slab.kube.api.batch_v1 import Job
 
@@ -126,6 +129,10 @@ class JobController(Controller):
             self._forget(request)
             return None
         if (job.spec.managedBy or MANAGED_BY) != MANAGED_BY or is_finished(job):
+            if is_finished(job):
+                self.trace.release(subject_of(job))
+            else:
+                self.trace.hold(subject_of(job), rules.MANAGED_ELSEWHERE.on(job))
             self.backoffs.pop(request, None)
             self.written.pop(request, None)
             return None
@@ -145,6 +152,10 @@ class JobController(Controller):
         self.written.setdefault(request, {})[obj.kind] = int(obj.metadata.resourceVersion)
 
     def _forget(self, request: Request) -> None:
+        subject = "Job", request.namespace, request.name
+        self.trace.release(subject)
+        self.trace.end_wait(Wait.JOB_BACK_OFF, subject)
+        self.trace.end_wait(Wait.DEADLINE, subject)
         self.written.pop(request, None)
         self.expectations.forget(request)
         self.backoffs.pop(request, None)
@@ -234,11 +245,13 @@ class JobController(Controller):
         self.loop.discount += max(0, len(pods) - 1) * 2
         return removed, failure
 
-    def stop_pods(self, job: Job, pods: list[Pod], why: str) -> tuple[list[Pod], ApiError | None]:
+    def stop_pods(
+        self, job: Job, pods: list[Pod], why: str, because: Decision | None
+    ) -> tuple[list[Pod], ApiError | None]:
         """Delete a finishing Job's Pods, keeping their finalizers. Return the deleted Pods and the error, if any."""
         removed, failure = [], None
         if pods:
-            self.say(f"{why}: deleting {len(pods)} Pods")
+            self.say(f"{why}: deleting {len(pods)} Pods", because)
         for pod in pods:
             try:
                 self.pod_control.delete(job, pod)
@@ -257,12 +270,15 @@ class JobController(Controller):
         if len(kept) == len(pod.metadata.finalizers or ()):
             return
         patch = {"metadata": {"uid": pod.metadata.uid, "finalizers": kept or None}}
+        outer, self.trace.decision = self.trace.decision, rules.UNTRACK.on(pod)
         try:
             released = self.client.patch("pods", pod.metadata.name, patch, pod.metadata.namespace)
         except ApiError as error:
             if error.code != 404:
                 raise
             return
+        finally:
+            self.trace.decision = outer
         if job := self._resolve(pod):
             self.wrote(Request(job.metadata.namespace, job.metadata.name), released)
 

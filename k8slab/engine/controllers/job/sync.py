@@ -8,6 +8,7 @@ from typing import Any
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.activity import subject_of
 from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.decisions import Decision, Rule
 from k8slab.base.sim.timestamps import parse_rfc3339
 from k8slab.base.sim.waits import Wait
 from k8slab.engine.controllers import conditions
@@ -17,7 +18,7 @@ from k8slab.kube.api.core_v1 import Pod
 from k8slab.kube.client import Request, Result
 
 with lazy_imports(globals()):
-    from k8slab.engine.controllers.job import indexes
+    from k8slab.engine.controllers.job import indexes, rules
     from k8slab.engine.controllers.job.failures import Backoff, finished_at, judge, remaining
     from k8slab.kube.api.batch_v1 import Job, JobCondition, JobStatus, UncountedTerminatedPods
 
@@ -125,6 +126,7 @@ class Sync:
             self.status = self.status.replace(startTime=self.stamp)
         self._check_end()
         if self.finish is not None:
+            self._hold(None)
             active, failure = self._stop_all()
         else:
             active, failure = self._manage_running_job(backoff)
@@ -142,6 +144,8 @@ class Sync:
         managed = self.satisfied and self.job.metadata.deletionTimestamp is None
         if managed:
             active, failure = self._manage(backoff)
+        elif self.satisfied:
+            self._hold(None)
         if self._is_complete(active):
             self.finish = self._condition("SuccessCriteriaMet", *REACHED)
         elif managed:
@@ -221,8 +225,22 @@ class Sync:
         if left is None or self.finish is not None:
             trace.end_wait(Wait.DEADLINE, subject_of(self.job))
         else:
-            until = self.controller.clock.now + left
-            trace.wait(Wait.DEADLINE, subject_of(self.job), until, seconds=self.job.spec.activeDeadlineSeconds)
+            until, seconds = self.controller.clock.now + left, self.job.spec.activeDeadlineSeconds
+            trace.wait(Wait.DEADLINE, subject_of(self.job), until, because=rules.DEADLINE.on(self.job), seconds=seconds)
+
+    def _hold(self, rule: Rule | None) -> None:
+        """Record why the Job gets no further Pod, or with None that nothing holds one back."""
+        if rule is None:
+            self.controller.trace.release(subject_of(self.job))
+        else:
+            self.controller.trace.hold(subject_of(self.job), rule.on(self.job), str(self.job.metadata.generation))
+
+    def _ending(self) -> Decision | None:
+        """Return why the Job ends, if it does. An earlier sync may have decided it, and left it in a condition."""
+        rule = rules.ENDINGS.get(self.finish.reason) if self.finish is not None else None
+        if rule is rules.BACKOFF_LIMIT and self.job.spec.template.spec.restartPolicy == "OnFailure":
+            rule = rules.RESTART_LIMIT
+        return None if rule is None else rule.on(self.job, succeeded=self.succeeded, failed=self.failed)
 
     def _fail(self, reason: str, message: str) -> None:
         self.finish = self._condition("FailureTarget", reason, message)
@@ -240,30 +258,50 @@ class Sync:
     def _requeue_after(self, delay: int) -> None:
         self.controller.queue.add_after(self.request, max(delay, BATCH_PERIOD))
 
+    def _back_off(self, delay: int, rule: Rule) -> None:
+        self._requeue_after(delay)
+        until = self.controller.clock.now + max(delay, BATCH_PERIOD)
+        self.controller.trace.wait(Wait.JOB_BACK_OFF, subject_of(self.job), until, because=rule.on(self.job))
+
     # --- Pods
 
     def _manage(self, backoff: Backoff) -> tuple[int, ApiError | None]:
         """Create or delete Pods as needed. Return the resulting active count and the error, if any."""
         active = len(self.active)
         if self.job.spec.suspend:
+            self._hold(None if self.active else rules.SUSPENDED)
+            because = rules.SUSPEND.on(self.job)
             # i18n: engine
-            return self._remove(self.active, "the Job is suspended")
+            return self._remove(self.active, "the Job is suspended", because)
         wanted = self._wanted_active()
         superfluous = self._superfluous(wanted)
         if superfluous:
+            self._hold(None)
+            surplus = rules.SURPLUS.on(self.job, wanted=wanted, active=active) if active > wanted else None
             # i18n: engine
-            return self._remove(superfluous, f"{wanted} parallel Pods are desired, {active} run")
+            return self._remove(superfluous, f"{wanted} parallel Pods are desired, {active} run", surplus)
         missing = wanted - active - (self.terminating if self._replaces_only_failed() else 0)
+        self._hold(self._limit(wanted) if missing <= 0 else None)
         if missing <= 0:
             return active, None
         wait = 0 if self.per_index else backoff.remaining(self.now)
         if wait > 0:
-            self._requeue_after(wait)
-            self.controller.trace.wait(
-                Wait.JOB_BACK_OFF, subject_of(self.job), self.controller.clock.now + max(wait, BATCH_PERIOD)
-            )
+            self._back_off(wait, rules.BACK_OFF)
             return active, None
-        return self._create(missing)
+        if backoff.failures and self.failed and not self.per_index:
+            return self._create(missing, rules.RETRY)
+        return self._create(missing, rules.WORK_QUEUE if self.job.spec.completions is None else rules.START)
+
+    def _limit(self, wanted: int) -> Rule | None:
+        """Return the rule by which a Job that lacks no Pod now holds back those that it still needs."""
+        if self._is_complete(0):
+            return None
+        if len(self.active) < wanted:
+            return rules.TERMINATING
+        if not wanted:
+            return rules.NO_PARALLELISM
+        left = (self.job.spec.completions or 0) - self.succeeded - len(self.failed_indexes)
+        return rules.AT_PARALLELISM if left > wanted else None
 
     def _wanted_active(self) -> int:
         spec = self.job.spec
@@ -296,21 +334,22 @@ class Sync:
             rest.append(last)
         return doomed, rest
 
-    def _create(self, missing: int) -> tuple[int, ApiError | None]:
+    def _create(self, missing: int, rule: Rule) -> tuple[int, ApiError | None]:
         active, chosen = len(self.active), None
         if self.indexed:
             chosen = self._free_indexes(missing)
             if self.per_index and chosen:
                 chosen, wait = self._without_waiting(chosen)
                 if wait > 0:
-                    self._requeue_after(wait)
+                    self._back_off(wait, rules.INDEX_BACK_OFF)
                     return 0, None
             missing = len(chosen)
         if not missing:
             return active, None
         wanted = self.job.spec.completions
         self.controller.say(
-            f"{self.succeeded} of {wanted if wanted is not None else '?'} done: starting {missing} Pods"
+            f"{self.succeeded} of {wanted if wanted is not None else '?'} done: starting {missing} Pods",
+            rule.on(self.job, succeeded=self.succeeded, failed=self.failed),
         )
         made, failure = self.controller.create_pods(self.request, self.job, missing, chosen, self.delayed)
         return active + made, failure
@@ -337,15 +376,15 @@ class Sync:
 
     def _stop_all(self) -> tuple[int, ApiError | None]:
         """Delete all active Pods. Their finalizers stay until the Pods are counted."""
-        removed, failure = self.controller.stop_pods(self.job, self.active, self.finish.message)
+        removed, failure = self.controller.stop_pods(self.job, self.active, self.finish.message, self._ending())
         self._note_removed(removed)
         if self.active or not self.satisfied:
             self.finish = None  # the Job finishes only after all its Pods are seen to be terminating
         return len(self.active), failure
 
-    def _remove(self, pods: list[Pod], why: str) -> tuple[int, ApiError | None]:
+    def _remove(self, pods: list[Pod], why: str, because: Decision | None) -> tuple[int, ApiError | None]:
         if pods:
-            self.controller.say(f"{why}: deleting {len(pods)} Pods")
+            self.controller.say(f"{why}: deleting {len(pods)} Pods", because)
         removed, failure = self.controller.delete_pods(self.request, self.job, pods)
         self._note_removed(removed)
         return len(self.active), failure
@@ -480,7 +519,9 @@ class Sync:
         if self.status != self.job.status:
             active, done = self.status.active or 0, self.status.succeeded or 0
             ready, failed = self.status.ready or 0, self.status.failed or 0
-            self.controller.say(f"{active} Pods active ({ready} ready), {done} succeeded, {failed} failed")
+            self.controller.say(
+                f"{active} Pods active ({ready} ready), {done} succeeded, {failed} failed", self._ending()
+            )
             self.job = self.client.update_status(self.job.replace(status=self.status))
             self.controller.wrote(self.request, self.job)
             self.status = self.job.status

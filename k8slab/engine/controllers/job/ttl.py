@@ -13,6 +13,7 @@ from k8slab.errors import ApiError
 from k8slab.kube.client import Request, Result
 
 with lazy_imports(globals()):
+    from k8slab.engine.controllers.job import rules
     from k8slab.kube.api.batch_v1 import Job
 
 PAUSE = 500 * MILLISECOND
@@ -49,9 +50,12 @@ class TTLAfterFinishedController(Controller):
         finished = next(c for c in job.status.conditions if c.type in ("Complete", "Failed") and c.status == "True")
         end = parse_rfc3339(finished.lastTransitionTime) + job.spec.ttlSecondsAfterFinished * SECOND
         if end > self.clock.unix_us:
-            self.trace.wait(Wait.TTL, subject_of(job), end - self.clock.epoch, seconds=job.spec.ttlSecondsAfterFinished)
+            because, seconds = rules.TTL_RUNS.on(job), job.spec.ttlSecondsAfterFinished
+            self.trace.wait(Wait.TTL, subject_of(job), end - self.clock.epoch, because=because, seconds=seconds)
             return Result(requeue_after=end - self.clock.unix_us)
-        self.say(f"{request.name} finished more than {job.spec.ttlSecondsAfterFinished} s ago")
+        self.say(
+            f"{request.name} finished more than {job.spec.ttlSecondsAfterFinished} s ago", rules.TTL_EXPIRED.on(job)
+        )
         try:
             self.client.delete(
                 "jobs", request.name, request.namespace, propagation_policy="Foreground", uid=job.metadata.uid

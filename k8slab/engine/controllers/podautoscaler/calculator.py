@@ -99,7 +99,9 @@ def requests(pods: Sequence[Pod], container: str, resource: str) -> dict[str, in
         for one in chosen:
             asked = ((one.resources and one.resources.requests) or {}).get(resource)
             if asked is None:
-                raise MetricsError(f"missing request for {resource} in container {one.name} of Pod {pod.metadata.name}")
+                raise MetricsError(
+                    f"missing request for {resource} in container {one.name} of Pod {pod.metadata.name}", one.name
+                )
             result[pod.metadata.name] += milli(asked)
     return result
 

@@ -14,6 +14,7 @@ from msgspec import Struct
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.activity import subject_of
 from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.decisions import Decision, Rule
 from k8slab.base.sim.waits import Wait
 from k8slab.engine.controllers.conditions import find
 from k8slab.engine.controllers.controller import Context, Controller
@@ -27,7 +28,7 @@ from k8slab.kube.api.selector import Selector, parse_labels
 from k8slab.kube.client import Request, Result
 
 with lazy_imports(globals()):
-    from k8slab.engine.controllers.podautoscaler import behaviour, measuring
+    from k8slab.engine.controllers.podautoscaler import behaviour, measuring, rules
     from k8slab.engine.controllers.podautoscaler.behaviour import Memory
     from k8slab.engine.controllers.podautoscaler.calculator import Patience, Tolerance
 
@@ -58,6 +59,7 @@ class Choice(Struct):
     replicas: int
     why: str = ""
     rescale: bool = True
+    because: Decision | None = None
 
 
 class HorizontalPodAutoscalerController(Controller):
@@ -100,6 +102,9 @@ class HorizontalPodAutoscalerController(Controller):
         """Reconcile one autoscaler, and requeue it after the sync period."""
         scaler = self.scalers.get(request.namespace, request.name)
         if scaler is None:
+            subject = "HorizontalPodAutoscaler", request.namespace, request.name
+            self.trace.release(subject)
+            self.trace.end_wait(Wait.STABILIZATION, subject)
             return None
         look = Look(self, request, scaler)
         with suppress(Stop):
@@ -140,10 +145,26 @@ class Look:
         if not memory.recommendations:
             memory.recommendations.append((self.now, target.replicas))
         choice = self._choose(target, memory)
+        self._hold(None if choice.rescale else choice.because)
         if choice.rescale:
             self._rescale(target, choice, memory)
         desired = choice.replicas if choice.rescale else target.replicas
         self._report(target.replicas, desired, choice.rescale)
+
+    def _hold(self, because: Decision | None) -> None:
+        """Record why the replicas stay as they are, or with None that only a timer or nothing holds them."""
+        trace, subject = self.controller.trace, subject_of(self.scaler)
+        if because is None:
+            trace.release(subject)
+            return
+        trace.end_wait(Wait.STABILIZATION, subject)
+        # The hold is recorded again only if a value in its text has changed.
+        values = [because.values.get(name) for name in ("current", "metric", "container", "percent")]
+        trace.hold(subject, because, repr((self.scaler.spec, values)))
+
+    def _decide(self, rule: Rule, current: int, **values: Any) -> Decision:
+        reference = self.scaler.spec.scaleTargetRef
+        return rule.on(self.scaler, workload=f"{reference.kind} {reference.name}", current=current, **values)
 
     # --- the target
 
@@ -158,6 +179,7 @@ class Look:
             )
         except ApiError as error:
             text = str(error)
+        self._hold(rules.NO_TARGET.on(self.scaler))
         self._event("Warning", "FailedGetScale", text)
         self._set("AbleToScale", "False", "FailedGetScale", NO_SCALE + text)
         self._write(self.scaler.status.replace(conditions=self.conditions))
@@ -170,17 +192,21 @@ class Look:
         if current == 0 and least != 0:
             text = "scaling is disabled since the replica count of the target is zero"
             self._set("ScalingActive", "False", "ScalingDisabled", text)
-            return Choice(0, rescale=False)
+            return Choice(0, rescale=False, because=self._decide(rules.DISABLED, 0))
         if current > most:
-            return Choice(most, "Current number of replicas above Spec.MaxReplicas")
+            return Choice(
+                most, "Current number of replicas above Spec.MaxReplicas", because=rules.OUT_OF_RANGE.on(self.scaler)
+            )
         if current < least:
-            return Choice(least, "Current number of replicas below Spec.MinReplicas")
+            return Choice(
+                least, "Current number of replicas below Spec.MinReplicas", because=rules.OUT_OF_RANGE.on(self.scaler)
+            )
         return self._by_metrics(target, memory)
 
     def _by_metrics(self, target: Target, memory: Memory) -> Choice:
         current = target.replicas
         try:
-            wanted, metric = self._measure(target)
+            wanted, metric, values = self._measure(target)
         except Stop as error:
             self._report(current, self.scaler.status.desiredReplicas or 0, False)
             self._event("Warning", "FailedComputeMetricsReplicas", str(error))
@@ -197,7 +223,38 @@ class Look:
         limited = behaviour.limit(self.scaler, memory, current, stable.replicas, self.now)
         status = "False" if limited.replicas == stable.replicas else "True"
         self._set("ScalingLimited", status, limited.reason, limited.message)
-        return Choice(limited.replicas, why, limited.replicas != current)
+        values |= {"wanted": wanted, "stable": stable.replicas, "direction": _direction(wanted > current)}
+        if limited.replicas == current:
+            return Choice(current, why, False, self._keeping(current, values))
+        rule = rules.BY_METRIC
+        if limited.replicas != wanted:
+            rule = rules.STABILIZED_STEP if limited.replicas == stable.replicas else rules.LIMITED_STEP
+            if wanted > limited.replicas == self.scaler.spec.maxReplicas:
+                rule = rules.UP_TO_MAXIMUM
+            elif wanted < limited.replicas == behaviour.minimum(self.scaler):
+                rule = rules.DOWN_TO_MINIMUM
+            values["direction"] = _direction(limited.replicas > current)
+        return Choice(limited.replicas, why, True, self._decide(rule, current, **values))
+
+    def _keeping(self, current: int, values: dict[str, Any]) -> Decision | None:
+        """Return why the metrics lead to no change, or None if a stabilization window is the reason."""
+        wanted, stable, ratio = values["wanted"], values["stable"], values["ratio"]
+        if wanted > current == self.scaler.spec.maxReplicas:
+            return self._decide(rules.AT_MAXIMUM, current, **values)
+        if wanted < current == behaviour.minimum(self.scaler):
+            return self._decide(rules.AT_MINIMUM, current, **values)
+        if wanted != current:
+            is_stabilized = wanted < current <= stable or stable <= current < wanted
+            return None if is_stabilized else self._decide(rules.RATE_LIMIT, current, **values)
+        tolerance = self._tolerance()
+        if not tolerance.covers(ratio):
+            return self._decide(rules.FITS, current, **values)
+        values = values | {
+            "direction": _direction(ratio > 1),
+            "percent": f"{100 * (tolerance.up if ratio > 1 else tolerance.down):g}",
+            "tolerance": self.controller.options.horizontal_pod_autoscaler_tolerance,
+        }
+        return self._decide(rules.WITHIN_TOLERANCE, current, **values)
 
     def _report_window(self, memory: Memory, current: int, wanted: int, stable: int) -> None:
         """Record until which sync a stabilization window holds back a change of the replicas."""
@@ -212,15 +269,20 @@ class Look:
         )
         end, window = behaviour.held_until(self.scaler, memory, current, wanted, default)
         until = self.now - (self.now - end) // period * period
-        trace.wait(Wait.STABILIZATION, subject, until, current=current, wanted=wanted, seconds=window // SECOND)
+        seconds, behavior = window // SECOND, self.scaler.spec.behavior
+        if wanted < current and (behavior is None or behavior.scaleDown.stabilizationWindowSeconds is None):
+            because = rules.DEFAULT_WINDOW.on(self.scaler, seconds=seconds, default=f"{seconds}s")
+        else:
+            because = rules.WINDOW.on(self.scaler, direction=_direction(wanted > current))
+        trace.wait(Wait.STABILIZATION, subject, until, because=because, current=current, wanted=wanted, seconds=seconds)
 
-    def _measure(self, target: Target) -> tuple[int, str]:
-        """Return the highest replica count that any metric proposes, and that metric's name. Raises Stop."""
+    def _measure(self, target: Target) -> tuple[int, str, dict[str, Any]]:
+        """Return the highest replica count that any metric proposes, and that metric's name and values. Raises Stop."""
         scaled = self._scaled(target)
         specs = self.scaler.spec.metrics or ()
         statuses, failures = [], []
-        replicas, name = 0, ""
-        for spec in specs:
+        replicas, name, highest = 0, "", 0
+        for index, spec in enumerate(specs):
             try:
                 found = measuring.measure(spec, scaled, self.controller.metrics)
             except measuring.Failed as failure:
@@ -230,17 +292,20 @@ class Look:
                 continue
             statuses.append(found.status)
             if replicas == 0 or found.replicas > replicas:
-                replicas, name = found.replicas, found.name
+                replicas, name, highest = found.replicas, found.name, index
         self.statuses = tuple(statuses)
         if failures and (len(failures) == len(specs) or replicas < target.replicas):
             first = failures[0]
+            rule = rules.NO_REQUEST if first.container else rules.NO_METRICS
+            values = measuring.compared(specs, statuses.index(UNKNOWN))
+            self._hold(rule.on(self.scaler, container=first.container, **values))
             text = f"the HPA was unable to compute the replica count: {first.text}"
             self._set("ScalingActive", "False", first.reason, text)
             count = f"{len(failures)} invalid out of {len(specs)}"
             raise Stop(f"invalid metrics ({count}), first error is: {first.summary}")
         text = f"the HPA was able to successfully calculate a replica count from {name}"
         self._set("ScalingActive", "True", "ValidMetricFound", text)
-        return replicas, name
+        return replicas, name, measuring.compared(specs, highest, statuses[highest])
 
     def _scaled(self, target: Target) -> measuring.Scaled:
         options = self.controller.options
@@ -261,6 +326,7 @@ class Look:
     def _pods(self, target: Target) -> list[Pod]:
         text = target.scale.status.selector if target.scale.status is not None else None
         if not text:
+            self._hold(None)
             self._event("Warning", "SelectorRequired", "selector is required")
             missing = "the HPA target's scale is missing a selector"
             self._set("ScalingActive", "False", "InvalidSelector", missing)
@@ -272,6 +338,7 @@ class Look:
         rivals = self.controller.rivals(self.key.namespace, pods)
         if len(rivals) > 1:
             error = f"pods by selector {text} are controlled by multiple HPAs: [{' '.join(rivals)}]"
+            self._hold(rules.AMBIGUOUS.on(self.scaler))
             self._event("Warning", "AmbiguousSelector", error)
             self._set("ScalingActive", "False", "AmbiguousSelector", error)
             raise Stop(error)
@@ -279,10 +346,10 @@ class Look:
 
     def _tolerance(self) -> Tolerance:
         default = self.controller.options.horizontal_pod_autoscaler_tolerance
-        rules = self.scaler.spec.behavior
-        if rules is None:
+        behavior = self.scaler.spec.behavior
+        if behavior is None:
             return Tolerance(default, default)
-        down, up = rules.scaleDown.tolerance, rules.scaleUp.tolerance
+        down, up = behavior.scaleDown.tolerance, behavior.scaleUp.tolerance
         return Tolerance(_fraction(down, default), _fraction(up, default))
 
     # --- doing
@@ -290,7 +357,9 @@ class Look:
     def _rescale(self, target: Target, choice: Choice, memory: Memory) -> None:
         current, replicas = target.replicas, choice.replicas
         reference = self.scaler.spec.scaleTargetRef
-        self.controller.say(f"{reference.kind} {reference.name}: {current} -> {replicas} replicas, {choice.why}")
+        self.controller.say(
+            f"{reference.kind} {reference.name}: {current} -> {replicas} replicas, {choice.why}", choice.because
+        )
         try:
             spec = target.scale.spec.replace(replicas=replicas)
             self.client.update_scale(target.resource, target.scale.replace(spec=spec))
@@ -344,6 +413,10 @@ class Look:
         except ApiError as error:
             self._event("Warning", "FailedUpdateStatus", str(error))
             raise Stop(str(error)) from None
+
+
+def _direction(is_up: bool) -> str:
+    return "scaleUp" if is_up else "scaleDown"
 
 
 def _fraction(quantity: str | None, default: float) -> float:

@@ -28,13 +28,14 @@ class Measurement(Struct, frozen=True):
 
 
 class Failed(Exception):
-    """A metric could not be fetched. Carries the condition's reason and message, and a summary."""
+    """A failed metric, with the condition's reason and message, a summary, and a `MetricsError`'s container."""
 
-    def __init__(self, reason: str, text: str, summary: str) -> None:
+    def __init__(self, reason: str, text: str, summary: str, container: str = "") -> None:
         super().__init__(text)
         self.reason = reason
         self.text = text
         self.summary = summary
+        self.container = container
 
 
 class Scaled(Struct, frozen=True):
@@ -62,7 +63,27 @@ def measure(spec: v2.MetricSpec, scaled: Scaled, metrics: Metrics) -> Measuremen
         return way(spec, scaled, metrics)
     except MetricsError as error:
         text = str(error)
-        raise Failed(reason, text, f"failed to get {_described(spec)}: {text}") from None
+        raise Failed(reason, text, f"failed to get {_described(spec)}: {text}", error.container) from None
+
+
+def compared(specs: Sequence[v2.MetricSpec], index: int, status: v2.MetricStatus | None = None) -> dict[str, Any]:
+    """Return the values with which a rule describes a metric: its name, its target's path, and what was measured."""
+    source = specs[index].type[0].lower() + specs[index].type[1:]
+    spec = getattr(specs[index], source)
+    is_resource = source in ("resource", "containerResource")
+    kind = "averageValue" if spec.target.averageValue is not None else "averageUtilization" if is_resource else "value"
+    is_share = kind == "averageUtilization"
+    values = {
+        "index": index,
+        "metric": spec.name if is_resource else spec.metric.name,
+        "kind": kind,
+        "path": f"{source}.target.{kind}",
+        "unit": "%" if is_share else "",
+    }
+    if status is not None:
+        measured, target = getattr(getattr(status, source).current, kind), getattr(spec.target, kind)
+        values |= {"measured": measured, "ratio": measured / target if is_share else milli(measured) / milli(target)}
+    return values
 
 
 def _described(spec: v2.MetricSpec) -> str:
@@ -110,7 +131,9 @@ def _use(
             else _use_by_share(resource, container, target, scaled, metrics)
         )
     except MetricsError as error:
-        raise MetricsError(f"failed to get {resource} {'usage' if by_value else 'utilization'}: {error}") from None
+        raise MetricsError(
+            f"failed to get {resource} {'usage' if by_value else 'utilization'}: {error}", error.container
+        ) from None
     return proposal, f"{resource} resource" + ("" if by_value else " utilization (percentage of request)")
 
 

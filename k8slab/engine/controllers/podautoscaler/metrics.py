@@ -18,7 +18,14 @@ NOT_FOUND = "the server could not find the requested resource"
 
 
 class MetricsError(Exception):
-    """A metric is unavailable. The message is that of the real metrics client."""
+    """A metric is unavailable. The message is that of the real metrics client.
+
+    `container` is the container that has no request for the resource, if that is the cause.
+    """
+
+    def __init__(self, message: str, container: str = "") -> None:
+        super().__init__(message)
+        self.container = container
 
 
 class Sample(Struct, frozen=True):

@@ -1,0 +1,51 @@
+"""The rules of the CronJob controller, with which walkthroughs explain its decisions."""
+
+from __future__ import annotations
+
+from k8slab.base.sim.decisions import N_, Field, Rule
+
+DUE = Rule(
+    "cronjob/due",
+    N_("a run of {object} is due by its schedule {schedule}"),
+    {"schedule": Field("spec.schedule"), "zone": Field("spec.timeZone")},
+    writes="Job",
+)
+REPLACE = Rule(
+    "cronjob/replace",
+    N_("the next run of {object} is due while an earlier Job is still active, and concurrencyPolicy is {policy}"),
+    {"policy": Field("spec.concurrencyPolicy")},
+    writes="Job",
+)
+HISTORY = Rule(
+    "cronjob/history-limit",
+    N_("{object} has {count:Job} with the condition {condition}, and keeps the newest {limit} ({setting})"),
+    {"limit": Field("spec.{setting}")},
+    writes="Job",
+)
+NOT_DUE = Rule(
+    "cronjob/not-due",
+    N_("its schedule is {schedule}"),
+    {"schedule": Field("spec.schedule"), "zone": Field("spec.timeZone")},
+)
+SUSPENDED = Rule(
+    "cronjob/suspended",
+    N_("{object} is suspended (spec.suspend)"),
+    {"suspend": Field("spec.suspend")},
+    sentence=N_("{actor} starts no Job for {objects}."),
+    until=N_("you set spec.suspend to false"),
+    is_stuck=True,
+)
+FORBID = Rule(
+    "cronjob/forbid",
+    N_("an earlier Job is still active, and concurrencyPolicy is {policy}"),
+    {"policy": Field("spec.concurrencyPolicy")},
+    sentence=N_("{actor} does not start the run of {objects} that is due."),
+    until=N_("the active Job has finished"),
+)
+TOO_LATE = Rule(
+    "cronjob/too-late",
+    N_("it could not start within {seconds}s of its scheduled time (startingDeadlineSeconds)"),
+    {"seconds": Field("spec.startingDeadlineSeconds")},
+    sentence=N_("{actor} skips a run of {objects}."),
+    until=N_("the next run is due"),
+)
