@@ -18,6 +18,7 @@ _COPIES = ("Endpoints", "IPAddress", "ControllerRevision", "CSINode")
 #: The reasons of the warning Events whose cause the component records itself, or which follow from another entry.
 _RECORDED = frozenset(
     """
+    FailedDaemonPod FailedIndexes MaxFailedIndexesExceeded MissSchedule PodFailurePolicy
     BackOff BackoffLimitExceeded DeadlineExceeded ErrImageNeverPull Evicted Failed FailedComputeMetricsReplicas
     FailedCreate FailedDelete FailedScheduling FailedToUpdateEndpoint InspectFailed InvalidDiskCapacity NodeNotReady
     Rebooted Unhealthy
