@@ -215,7 +215,9 @@ class Sync:
         if shrinkage:
             self._hold(None)
             return self._scale(shrinkage, (self._report_rollout, (new, old)), lenient=True)
-        is_held = full and (new.status.availableReplicas or 0) < new.spec.replicas
+        # The wait begins once the ReplicaSet controller has acted on the new size.
+        is_seen = new.status.observedGeneration == new.metadata.generation
+        is_held = full and is_seen and (new.status.availableReplicas or 0) < new.spec.replicas
         self._hold(self._keeping_old() if is_held else None)
         if progress.is_complete(self.deployment, self.deployment.status):
             self._clean_up(old)
