@@ -11,7 +11,7 @@ from k8slab.base.sim.activity import WAIT
 from k8slab.course.lessons.errors import ExerciseError
 from k8slab.course.lessons.predict import Prediction
 from k8slab.explain.views.result_box import collapsed
-from k8slab.explain.views.walkthrough import questions_of, walkthrough_html, walkthrough_text
+from k8slab.explain.views.walkthrough import full_html, questions_of, walkthrough_html, walkthrough_text
 from k8slab.explain.walkthrough import Walkthrough
 from k8slab.explain.walkthrough.questions import Question, Subject
 from k8slab.widgets.dock import dock_of
@@ -72,7 +72,7 @@ class WhatNext(Prediction):
     @property
     def after(self) -> str:
         """The entry that was asked about and the later ones, as HTML."""
-        return walkthrough_html(self._found.entries, remarks=self._found.remarks, first=self._index)
+        return full_html(self._found, self._index)
 
     def reveal(self, actual: str | int | None = None) -> Any:
         """Show the answer and the rest of the walkthrough, and return the verdict on the choice."""
@@ -96,7 +96,8 @@ class WhatNext(Prediction):
     def _ipython_display_(self) -> None:
         from IPython.display import display
 
-        entries, output = self._found._replace(entries=self._found.entries[: self._index], remarks=[]), uuid4().hex
+        # A chapter's title or the outcome could give the answer away.
+        entries, output = Walkthrough(self._found.entries[: self._index], [], []), uuid4().hex
         display({"text/plain": walkthrough_text(entries), "text/html": self.before}, raw=True)
         super()._ipython_display_()
 

@@ -2,26 +2,40 @@
 
 from __future__ import annotations
 
+import json
 import re
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Sequence
+from itertools import pairwise
 from typing import Any, overload
 
 from k8slab.base.i18n import _
 from k8slab.base.sim.activity import REFUSAL, WAIT
 from k8slab.base.sim.duration import format_seconds
 from k8slab.explain.views.display import Display
-from k8slab.explain.views.panel import div, heading, line, panel
+from k8slab.explain.views.frame import details
+from k8slab.explain.views.panel import div, heading, line, panel, span
 from k8slab.explain.walkthrough import Entry, Walkthrough
 from k8slab.explain.walkthrough.questions import Question, Subject, question_before
 
 #: The template's hash in the name of a Deployment's Pod. Kubernetes generates it without vowels.
 _HASH = re.compile(r"-[b-df-hj-np-tv-xz2-9]{7,10}(?=-\w{5}$)")
+#: An entry's details list at most this many fields.
+MAX_FIELDS = 50
 _CSS = """
 .k8s-entry{display:grid;grid-template-columns:1.6em minmax(0,1fr) auto;column-gap:6px;margin-top:4px;padding:4px 10px;
  border:1px solid var(--k8s-line);border-left:3px solid var(--k8s-accent);border-radius:6px;background:var(--k8s-card)}
 .k8s-entry.k8s-refusal{border-left-color:var(--k8s-vermillion-line)}
 .k8s-entry.k8s-wait{border-left-color:var(--k8s-orange-line)}
 .k8s-entry .k8s-reason{grid-column:2/4;font-size:12px}
+.k8s-entry details{grid-column:2/4;margin:0;font-size:12px;overflow-wrap:anywhere}
+.k8s-entry summary{cursor:pointer;font-weight:400;color:var(--k8s-muted)}
+.k8s-entry .k8s-names{max-height:6em;overflow-y:auto}
+.k8s-copy{user-select:all;-webkit-user-select:all;font-family:monospace}
+.k8s-chapter{margin-top:10px;font-weight:600}
+.k8s-outcome{margin-top:10px;padding:6px 10px;border:1px solid var(--k8s-line);border-radius:6px;
+ background:var(--k8s-card)}
+.k8s-outcome.k8s-waiting{border-color:var(--k8s-orange-line)}
+.k8s-outcome.k8s-stuck{border-color:var(--k8s-vermillion-line)}
 """
 
 
@@ -32,11 +46,14 @@ class WalkthroughDisplay(Display, Sequence[Entry]):
 
     Attributes:
         remarks (list): Sentences on what the entries leave out.
+        chapters (tuple): The chapters, each with a ``title`` and with the ``start`` and ``end`` of its slice.
+        outcome: How it ended, or None if there are no entries. Its ``state`` is ``"finished"``, ``"waiting"`` or
+            ``"stuck"``, and its ``text`` says for what or why.
     """
 
     def __init__(self, found: Walkthrough, show: Callable[[WalkthroughDisplay], bool]) -> None:
-        super().__init__(walkthrough_text(found), walkthrough_html(found.entries, remarks=found.remarks), found.entries)
-        self.remarks = found.remarks
+        super().__init__(walkthrough_text(found), full_html(found), found.entries)
+        self.remarks, self.chapters, self.outcome = found.remarks, found.chapters, found.outcome
         self._found, self._show = found, show
 
     @overload
@@ -59,29 +76,67 @@ class WalkthroughDisplay(Display, Sequence[Entry]):
 
 
 def walkthrough_text(found: Walkthrough, first: int = 0) -> str:
-    """Return the entries from the index `first` on as a numbered list, each with its time and its reason."""
-    lines = []
-    for number, entry in enumerate(found.entries[first:], first + 1):
-        lines.append(f"{number:2}. [{offset(entry, found.entries[0])}] {entry.text}")
+    """Return the entries from the index `first` on as a numbered list in chapters, and then the outcome."""
+    lines, titles = [], _titles(found)
+    for index, entry in enumerate(found.entries[first:], first):
+        if index in titles:
+            lines += ["", titles[index]] if lines else [titles[index]]
+        lines.append(f"{index + 1:2}. [{offset(entry, found.entries[0])}] {entry.text}")
         lines += [f"    {why(entry)}"] if entry.reason else []
+    lines += ["", found.outcome.text] if found.outcome else []
     return "\n".join([*lines, *found.remarks])
 
 
-def walkthrough_html(entries: Sequence[Entry], title: str = "", remarks: Iterable[str] = (), first: int = 0) -> str:
-    """Return the entries from the index `first` on as a list in a panel."""
-    rows = (
-        div(
-            f"entry {entry.kind}" if entry.kind in (REFUSAL, WAIT) else "entry",
-            line("muted", number),
-            line("text", entry.text),
-            line("muted", offset(entry, entries[0])),
-            line("reason muted", why(entry)),
-            role="listitem",
-        )
-        for number, entry in enumerate(without_hashes(entries)[first:], first + 1)
+def walkthrough_html(entries: Sequence[Entry], title: str = "", first: int = 0) -> str:
+    """Return the sentences and reasons of the entries from the index `first` on, as a list in a panel."""
+    shown = without_hashes(entries)
+    rows = [_row(shown, index) for index in range(first, len(shown))]
+    return panel(heading(title) if title else "", div("entries", *rows, role="list") if rows else "", css=_CSS)
+
+
+def full_html(found: Walkthrough, first: int = 0) -> str:
+    """Return the entries from the index `first` on in chapters and with their details, and then the outcome."""
+    shown, titles, parts = without_hashes(found.entries), _titles(found), []
+    starts = sorted({first, *(start for start in titles if start > first)})
+    for start, end in pairwise([*starts, len(shown)]):
+        rows = [_row(shown, index, _details(found.entries[index])) for index in range(start, end)]
+        parts += [line("chapter", titles.get(start, "")), div("entries", *rows, role="list") if rows else ""]
+    if found.outcome:
+        parts.append(line(f"outcome {found.outcome.state}", found.outcome.text))
+    return panel(*parts, *(line("muted", one) for one in found.remarks), css=_CSS)
+
+
+def _titles(found: Walkthrough) -> dict[int, str]:
+    """Return the titles by the index of their first entry. A single chapter needs none."""
+    return {one.start: one.title for one in found.chapters} if len(found.chapters) > 1 else {}
+
+
+def _row(entries: Sequence[Entry], index: int, more: str = "") -> str:
+    entry = entries[index]
+    return div(
+        f"entry {entry.kind}" if entry.kind in (REFUSAL, WAIT) else "entry",
+        line("muted", index + 1),
+        line("text", entry.text),
+        line("muted", offset(entry, entries[0])),
+        line("reason muted", why(entry)),
+        more,
+        role="listitem",
     )
-    listed = div("entries", *rows, role="list") if entries else ""
-    return panel(heading(title) if title else "", listed, *(line("muted", one) for one in remarks), css=_CSS)
+
+
+def _details(entry: Entry) -> str:
+    """Return Kubernetes' own message, the deciding fields and the full names, which a click expands."""
+    parts = [line("message", _("Kubernetes reports: {message}").format(message=entry.message))] if entry.message else []
+    for name, path, value in entry.decided_by[:MAX_FIELDS]:
+        text = _("not set") if value is None else json.dumps(value, ensure_ascii=False)
+        parts.append(div("field", span("copy", name), " ", span("copy", path), ": ", span("copy", text)))
+    if more := len(entry.decided_by[MAX_FIELDS:]):
+        parts.append(line("muted", _("The entry's decided_by has {n} more.").format(n=more)))
+    names = [f"{kind.lower()}/{name}" for kind, _namespace, name in entry.objects if name]
+    sentence = without_hashes([entry])[0].text
+    if parts or any(name not in sentence for _kind, _namespace, name in entry.objects):
+        parts.append(div("names", *(span("copy", name) + " " for name in names)))
+    return details(_("Details"), *parts) if parts else ""
 
 
 def questions_of(found: Walkthrough, subject: Subject | None = None) -> dict[int, Question]:

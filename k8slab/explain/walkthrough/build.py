@@ -4,9 +4,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from k8slab.base.i18n import _, ngettext
+from k8slab.base.i18n import _
+from k8slab.explain.walkthrough.chapters import chapters_of
 from k8slab.explain.walkthrough.folding import fold
 from k8slab.explain.walkthrough.model import Walkthrough
+from k8slab.explain.walkthrough.outcome import outcome_of
 from k8slab.explain.walkthrough.span import span_of
 from k8slab.explain.walkthrough.stopped import outages, unattended
 from k8slab.explain.walkthrough.timeline import Timeline, without_system
@@ -38,17 +40,18 @@ def walkthrough(
     log, store = cluster.trace.log, cluster.store
     if span.after < store.compacted or span.number < log.count - len(log.activities):
         remarks.append(_("Some of the first steps are missing, because the lab no longer keeps them."))
+    is_whole = span.after >= store.compacted
     if most_writes is not None and span.last > span.after + most_writes:
+        is_whole = False
         write = cluster.trace.write(span.after + most_writes)
         span = span._replace(last=span.after + most_writes, end=write.time if write else span.end)
-    occurrences = without_system(Timeline(cluster, span).occurrences)
+    timeline, wording = Timeline(cluster, span), Wording(cluster, span.end)
+    occurrences = without_system(timeline.occurrences)
     if span.end == cluster.clock.now:
         occurrences += list(unattended(cluster, occurrences))
     occurrences += outages(cluster, span)
-    groups, omitted = fold(occurrences)
-    if omitted:
-        text = ngettext("{n} minor step is left out.", "{n} minor steps are left out.", omitted)
-        remarks.append(text.format(n=omitted))
+    groups = fold(occurrences, timeline, wording)
     if not groups:
-        remarks.append(_("Nothing has happened in this time."))
-    return Walkthrough(list(map(Wording(cluster, span.end).entry, groups)), groups, remarks)
+        return Walkthrough([], [], [*remarks, _("Nothing has happened in this time.")])
+    outcome = outcome_of(cluster, span, timeline, occurrences, wording, is_whole)
+    return Walkthrough(list(map(wording.entry, groups)), groups, remarks, chapters_of(groups), outcome)

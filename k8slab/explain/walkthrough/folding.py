@@ -1,61 +1,108 @@
-"""The grouping of occurrences that are alike, so that a walkthrough fits on a screen."""
+"""The folding of a long history: the first round is told in full, and one entry stands for the rounds after it."""
 
 from __future__ import annotations
 
-from itertools import pairwise
+from collections import Counter
+from collections.abc import Hashable
+from itertools import groupby, pairwise
+from typing import TYPE_CHECKING
 
+from k8slab.base.sim.activity import ACTION
 from k8slab.base.sim.clock import SECOND
-from k8slab.base.sim.waits import WAITS
-from k8slab.explain.walkthrough.model import USER, Occurrence
+from k8slab.explain.walkthrough.grouping import grouped
+from k8slab.explain.walkthrough.model import FAULT, REPEAT, USER, Occurrence
+from k8slab.explain.walkthrough.steps import STARTING, is_failure, is_open
 
-#: One command gets at most this many entries, if leaving out minor steps achieves that.
-MAX_ENTRIES = 12
+if TYPE_CHECKING:
+    from k8slab.explain.walkthrough.timeline import Timeline
+    from k8slab.explain.walkthrough.wording import Wording
+
 #: Nodes that work at the same time finish within this time of each other.
 _PAUSE = 3 * SECOND
-#: The steps that may be left out, the least important first. Some are only one variant of a step.
-_MINOR = (
-    *"remove stop pull ready not-ready kill add-endpoint untaint".split(),
-    *(key for key, row in WAITS.items() if row.is_minor),
-    "exit 0 Completed",
-)
+#: Up to this many repeated steps in a row are easier to read than a sentence that stands for them.
+_MAX_REPEATED = 3
+#: A step with up to this many different reasons gets an entry for each. With more, its entry gives an example.
+_MAX_REASONS = 3
 
 
-def fold(occurrences: list[Occurrence]) -> tuple[list[list[Occurrence]], int]:
-    """Return the groups in the order of their first occurrences, and the number of minor ones that are left out."""
-    commands: dict[int, dict[tuple[str, ...], list[Occurrence]]] = {}
-    deleted = {(one.actor, one.subject, one.time) for one in occurrences if one.what == "delete"}
-    for one in sorted(occurrences, key=lambda one: one.time):
-        # A wait that another one replaced at once took no time, and one request may delete and remove an object.
-        if one.until == one.time or (one.what == "remove" and (one.actor, one.subject, one.time) in deleted):
-            continue
-        commands.setdefault(one.command, {}).setdefault(one.key, []).append(one)
-    shortened = [_shortened(list(groups.values())) for groups in commands.values()]
-    kept = [group for groups, _ in shortened for group in groups]
-    return sorted(kept, key=lambda group: group[0].time), sum(omitted for _, omitted in shortened)
+def fold(occurrences: list[Occurrence], timeline: Timeline, wording: Wording) -> list[list[Occurrence]]:
+    """Return the occurrences of each entry. The group of repeated rounds begins with a `REPEAT` occurrence."""
+    folding = _Folding(sorted(occurrences, key=lambda one: one.time), timeline, wording)
+    groups = folding.groups()
+    return folding.groups() if folding.separate_reasons(groups) else groups
 
 
 def first_round(group: list[Occurrence]) -> list[Occurrence]:
-    """Return the occurrences of a group before its second round begins, or before a pause."""
-    for number, (previous, one) in enumerate(pairwise(group), 1):
-        if one.round > group[0].round or one.repeat > 1 or one.time - previous.time > _PAUSE:
-            return group[:number]
+    """Return the occurrences of a group that its picture shows: those before a pause, or all of repeated rounds."""
+    if group[0].what != REPEAT:
+        for number, (previous, one) in enumerate(pairwise(group), 1):
+            if one.time - previous.time > _PAUSE:
+                return group[:number]
     return group
 
 
-def _is_step(one: Occurrence, name: str) -> bool:
-    return one.actor != USER and name in (one.what, f"{one.what} {one.variant}")
+class _Folding:
+    def __init__(self, occurrences: list[Occurrence], timeline: Timeline, wording: Wording) -> None:
+        self._occurrences, self._timeline, self._wording = occurrences, timeline, wording
+        self._keys = {id(one): (one.key, wording.numbers(one)) for one in occurrences}
+        #: The reasons that keep occurrences of the same step apart, by the occurrence's identity.
+        self._reasons: dict[int, str] = {}
+
+    def groups(self) -> list[list[Occurrence]]:
+        """Return the groups, with each long run of repeated steps as one."""
+        groups = grouped(
+            self._occurrences, self._timeline.links, lambda one: (self._keys[id(one)], self._reasons.get(id(one)))
+        )
+        steps = [self._step(group[0]) for group in groups]
+        told = self._told(groups, steps)
+        folded = []
+        for is_told, indexes in groupby(range(len(groups)), told.__contains__):
+            run = list(indexes)
+            if is_told or len(run) <= _MAX_REPEATED:
+                folded += [groups[index] for index in run]
+            else:
+                rounds = max(Counter(steps[index] for index in run).values())
+                folded.append(_repetition([one for index in run for one in groups[index]], rounds))
+        return folded
+
+    def separate_reasons(self, groups: list[list[Occurrence]]) -> bool:
+        """Keep apart the occurrences of a group that have a few different reasons. Return whether there are any."""
+        for group in groups:
+            # Each Pod has its own node and scores, which are not worth an entry each.
+            if len(group) > 1 and group[0].what != REPEAT and group[0].what not in STARTING:
+                reasons = {id(one): self._wording.pattern(one) for one in group}
+                if 1 < len(set(reasons.values())) <= _MAX_REASONS:
+                    self._reasons |= reasons
+        return bool(self._reasons)
+
+    def _step(self, one: Occurrence) -> Hashable:
+        """Return what a step shares with its repetitions. The failure of another workload is no repetition."""
+        workload = self._timeline.workload(one.subject) if is_failure(one) and one.subject[0] == "Pod" else None
+        return one.command, one.key, workload if one.what != "request" else None
+
+    def _told(self, groups: list[list[Occurrence]], steps: list[Hashable]) -> set[int]:
+        """Return the indexes of the groups that get an entry: each step's first, and the end of the story."""
+        first: dict[Hashable, int] = {}
+        last: dict[Hashable, int] = {}
+        for index, (group, step) in enumerate(zip(groups, steps, strict=True)):
+            one = group[0]
+            first.setdefault((step, self._reasons.get(id(one))) if id(one) in self._reasons else step, index)
+            first.setdefault(step, index)
+            if one.actor in (USER, FAULT):
+                first.setdefault((step, self._keys[id(one)]), index)
+            last[one.command] = index
+            if one.what == "ready":
+                last[one.command, one.what] = index
+            if any(is_open(each, self._wording.end) for each in group):
+                last[step] = index
+        return {*first.values(), *last.values()}
 
 
-def _shortened(groups: list[list[Occurrence]]) -> tuple[list[list[Occurrence]], int]:
-    before = len(groups)
-    for minor in _MINOR:
-        if len(groups) > MAX_ENTRIES:
-            groups = [group for group in groups if not _is_step(group[0], minor)]
-    if len(groups) <= MAX_ENTRIES:
-        return groups, before - len(groups)
-    # The deletion of a namespace, for example, is the same step for many kinds.
-    joined: dict[tuple[str, ...], list[Occurrence]] = {}
-    for group in groups:
-        first = group[0]
-        joined.setdefault((first.kind, first.component, first.what, first.variant), []).extend(group)
-    return list(joined.values()), before - len(groups)
+def _repetition(occurrences: list[Occurrence], rounds: int) -> list[Occurrence]:
+    """Return the group for repeated rounds."""
+    occurrences.sort(key=lambda one: one.time)
+    first = occurrences[0]
+    kind = ACTION if any(one.kind == ACTION for one in occurrences) else first.kind
+    head = Occurrence(first.time, kind, first.actor, REPEAT, first.subject, first.revision, {"rounds": rounds})
+    head.command = first.command
+    return [head, *occurrences]

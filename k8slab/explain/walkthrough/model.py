@@ -14,6 +14,16 @@ if TYPE_CHECKING:
 #: The actors that are not components: the user's commands, and injected faults.
 USER, FAULT = "kubectl", "fault"
 API_SERVER, SCHEDULER, KUBELET = "kube-apiserver", "kube-scheduler", "kubelet"
+#: The `what` of the first occurrence in a group that stands for repeated rounds. The real occurrences follow it.
+REPEAT = "repeat"
+
+
+class Link(NamedTuple):
+    """A write's place in the graph of causes: its revision, those that it reacted to, and its object."""
+
+    revision: int
+    causes: tuple[int, ...]
+    subject: Subject | None
 
 
 @dataclass(slots=True)
@@ -29,8 +39,9 @@ class Occurrence:
         cause: the object whose change the actor reacted to, if that is within the walkthrough.
         until: when a wait ended or will end, or None if that is unknown.
         command: the number of the last command or fault before it.
-        round: 1, or the pass through a cycle of causes that it belongs to, as in a rollout.
-        repeat: 1, or how often the same thing has happened to this object.
+        causes: the revisions that the actor reacted to.
+        is_write: whether it is the write of `revision`.
+        is_deleted: whether its object was being deleted.
         decision: the rule and the fields that decided, if the actor recorded them.
     """
 
@@ -46,8 +57,9 @@ class Occurrence:
     cause: Subject | None = None
     until: int | None = None
     command: int = 0
-    round: int = 1
-    repeat: int = 1
+    causes: tuple[int, ...] = ()
+    is_write: bool = False
+    is_deleted: bool = False
     decision: Decision | None = None
 
     @property
@@ -88,8 +100,9 @@ class Entry(_EntryFields):
         duration: The seconds from ``time`` to the end of a wait, which may be in the future. It is None if the wait has
             no timer and has not ended, and for other kinds.
         objects: The kind, namespace and name of each object.
-        rounds: How often it happened, one time after another.
-        revision: The revision at the end of its first round, for ``lab.at``.
+        rounds: How often it happened, one time after another. For an entry that stands for repeated steps, it is
+            the number of their rounds.
+        revision: The revision just after it, for ``lab.at``.
         decided_by: The fields and flags that decided, each as ``(object, field, value)``.
         rule: The name of the actor's rule, such as ``"replicaset/too-few"``, or ``""`` if it recorded none.
         message: What Kubernetes itself reports about the step, or ``""``.
@@ -116,10 +129,20 @@ class Chapter(NamedTuple):
 
 
 class Outcome(NamedTuple):
-    """How a walkthrough ended, with a sentence that says what the cluster waits for, or why it is stuck."""
+    """How a walkthrough ended.
+
+    Attributes:
+        state: ``"finished"``, ``"waiting"`` if the cluster may still go on by itself, or ``"stuck"``.
+        text: Sentences that say what the cluster waits for, or why it is stuck.
+        objects: The kind, namespace and name of each object that the text is about.
+    """
 
     state: Literal["finished", "waiting", "stuck"]
     text: str
+    objects: tuple[Subject, ...] = ()
+
+    def __str__(self) -> str:
+        return self.text
 
 
 class Walkthrough(NamedTuple):

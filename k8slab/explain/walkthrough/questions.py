@@ -13,7 +13,16 @@ from k8slab.base.i18n import _
 from k8slab.base.sim.activity import WAIT
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.seed import Streams
-from k8slab.explain.walkthrough.model import API_SERVER, FAULT, KUBELET, SCHEDULER, USER, Occurrence, Walkthrough
+from k8slab.explain.walkthrough.model import (
+    API_SERVER,
+    FAULT,
+    KUBELET,
+    REPEAT,
+    SCHEDULER,
+    USER,
+    Occurrence,
+    Walkthrough,
+)
 from k8slab.explain.walkthrough.names import actor_name, duration_name
 
 Subject = Literal["who", "what", "wait"]
@@ -45,7 +54,7 @@ def question_before(found: Walkthrough, index: int, subject: Subject | None = No
     Without a `subject`, it asks about a timer, or else about an actor that takes over, or else about the action.
     """
     entry, first = found.entries[index], found.groups[index][0]
-    if not index or entry.actor in (USER, FAULT) or first.what.startswith(("stopped-", "outage-")):
+    if not index or entry.actor in (USER, FAULT) or first.what.startswith(("stopped-", "outage-", REPEAT)):
         return None
     if subject is not None:
         return {"who": _who, "what": _what, "wait": _wait}[subject](found, index)
@@ -69,8 +78,14 @@ def _who(found: Walkthrough, index: int) -> Question | None:
 def _what(found: Walkthrough, index: int) -> Question | None:
     rivals = {id(one) for one in _rivals(found, index)}
     later = zip(found.entries[index + 1 :], found.groups[index + 1 :], strict=True)
-    wrong = [one.text for one, group in later if id(group[0]) not in rivals and one.actor not in (USER, FAULT)]
-    text = found.entries[index].text
+    # A later round reads like the first one, so it is no fair choice.
+    told = {group[0].key for group in found.groups[: index + 1]}
+    text, wrong = found.entries[index].text, []
+    for one, (first, *_others) in later:
+        is_step = one.actor not in (USER, FAULT) and first.what != REPEAT
+        if is_step and id(first) not in rivals and first.key not in told:
+            told.add(first.key)
+            wrong.append(one.text)
     return _shuffled(_("Which of these happens first?"), [text, *wrong[: _WRONG - 1]], text)
 
 
@@ -80,7 +95,8 @@ def _wait(found: Walkthrough, index: int) -> Question | None:
         return None
     exact = duration_name(round(entry.duration * SECOND))
     sentence, count = re.subn(rf"(?<![\w-]){exact}(?![\w,-])", "___", entry.text, flags=re.ASCII)
-    if count != 1:
+    ends = (one.until - one.time for one in found.groups[index] if one.until is not None)
+    if count != 1 or any(duration_name(length) != exact for length in ends):
         return None
     # An exact value such as 48s would stand out from the other choices.
     right = max(round(entry.duration, -1 if entry.duration > 20 else 0), 1)

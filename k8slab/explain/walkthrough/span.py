@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, NamedTuple
 
+from k8slab.base.sim.clock import MILLISECOND
 from k8slab.base.sim.user_actions import Input
 
 if TYPE_CHECKING:
@@ -11,6 +12,8 @@ if TYPE_CHECKING:
 
 #: No component reads the files in these directories of a node.
 _USER_FILES = ("/root/", "/home/", "/tmp/")
+#: A kubectl command in a cell lets this time pass by itself, so the next command follows it with no time between.
+NO_TIME = 100 * MILLISECOND
 
 
 class Span(NamedTuple):
@@ -18,7 +21,7 @@ class Span(NamedTuple):
 
     Attributes:
         number: the number of activities that were recorded before it.
-        commands: its inputs. Each inner list has those of one command, or those of one instant.
+        commands: its inputs. Each inner list has those of commands with no time between them.
     """
 
     start: int
@@ -71,7 +74,8 @@ def _commands(inputs: list[Input]) -> list[list[Input]]:
     commands: list[list[Input]] = []
     for one in inputs:
         previous = commands[-1][-1] if commands else None
-        if previous is None or not (previous.time == one.time or (one.command and one.command is previous.command)):
+        is_same = previous is not None and one.command is not None and one.command is previous.command
+        if previous is None or not (is_same or one.time - previous.time <= NO_TIME):
             commands.append([])
         commands[-1].append(one)
     return commands

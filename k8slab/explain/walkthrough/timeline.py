@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from heapq import merge
-from itertools import islice
+from itertools import chain, islice
 from operator import itemgetter
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, Any
 
-from k8slab.base.sim.activity import ACTION, END, REFUSAL, STEP, WAIT, Activity, Subject, WaitKey, subject_of
+from k8slab.base.sim.activity import ACTION, END, HOLD, REFUSAL, STEP, WAIT, Activity, Subject, WaitKey, subject_of
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.decisions import Decision
 from k8slab.base.sim.not_simulated import EVENT_REASON
@@ -16,9 +16,10 @@ from k8slab.base.sim.user_actions import Input
 from k8slab.base.sim.waits import WAITS, Wait
 from k8slab.engine.cluster.gate import SESSIONS
 from k8slab.engine.cluster.history import Change
-from k8slab.explain.walkthrough.model import API_SERVER, FAULT, USER, Occurrence
+from k8slab.explain.walkthrough.model import API_SERVER, FAULT, USER, Link, Occurrence
 from k8slab.explain.walkthrough.span import Span
 from k8slab.explain.walkthrough.writes import Meaning, meanings
+from k8slab.kube.api.ownership import controller_of
 from k8slab.kube.api.request import ADMIN
 from k8slab.kube.etcd.store import Event
 
@@ -33,18 +34,8 @@ _RECURRING = frozenset(
 #: The details of an activity that must be equal for two of them to share an entry.
 _VARIANTS = ("verb", "subresource", "code", "reason", "probe", "seconds", "role")
 SYSTEM = "kube-system"
-#: The same thing within this time is part of the same round, even if one write caused the next.
-_BURST = SECOND // 2
-
-
-class _Lineage(NamedTuple):
-    """What a write passes on to its effects: whether it is left out, and the last round and time of each key."""
-
-    is_background: bool
-    rounds: dict[tuple[str, ...], tuple[int, int]]
-
-
-_ORIGIN, _BACKGROUND = _Lineage(False, {}), _Lineage(True, {})
+#: A component that holds back for less than this time only waits for its own writes to take effect.
+_ROUTINE_HOLD = SECOND
 
 
 class Timeline:
@@ -52,6 +43,11 @@ class Timeline:
 
     Attributes:
         occurrences: everything else that happened, in the order in which it was recorded.
+        links: the causes of all writes.
+        objects: the last version of each object that was written, or None if it was removed.
+        pods: the last version of each Pod that was written, even if it was removed.
+        removed: the UIDs of the removed objects.
+        last_write: the lab time of the last write to one of `objects`.
     """
 
     def __init__(self, cluster: Cluster, span: Span) -> None:
@@ -64,15 +60,40 @@ class Timeline:
         ]
         self._repeating = self._repeated(islice(log.activities, first)) if span.commands else set()
         self._learners = {name.partition("/")[2] for name in cluster.components if name.startswith("controller/")}
-        self._lineages: dict[int, _Lineage] = {}
+        #: Whether each write is left out, as are then its effects.
+        self._is_background: dict[int, bool] = {}
+        self._owners: dict[Subject, Subject] = {}
         self._subjects: dict[int, Subject | None] = {}
-        self._repeats: dict[tuple[int, tuple[str, ...], Subject, str], int] = {}
-        self._waits: dict[WaitKey, Occurrence] = {}
+        self._waits: dict[Subject, dict[WaitKey, Occurrence]] = {}
+        self._earlier_holds = self._open_holds(islice(log.activities, first))
         self._input: Input | None = None
         self._command = 0
         self.occurrences: list[Occurrence] = []
+        self.links: list[Link] = []
+        self.objects: dict[Subject, Any] = {}
+        self.pods: dict[Subject, Any] = {}
+        self.removed: set[str] = set()
+        self.last_write = span.start
         for _, take, item in merge(self._inputs(), self._records(), self._changes(), key=itemgetter(0)):
             take(item)
+        self.occurrences = _without_routine(self.occurrences)
+
+    def workload(self, subject: Subject) -> Subject:
+        """Return the topmost known owner of an object, or else the object."""
+        seen = {subject}
+        while (owner := self._owners.get(subject)) is not None and owner not in seen:
+            seen.add(subject := owner)
+        return subject
+
+    def _open_holds(self, earlier: Iterable[Activity]) -> dict[Subject, dict[WaitKey, Activity]]:
+        """Return the holds that were open at the span's start. An open one outlives its record in the log."""
+        oldest = (one for one in self._cluster.trace.log.waits.values() if one.time < self._span.start)
+        last = {one.wait_key: one for one in chain(earlier, oldest) if one.what == HOLD}
+        holds: dict[Subject, dict[WaitKey, Activity]] = {}
+        for key, one in last.items():
+            if one.kind != END:
+                holds.setdefault(one.subject, {})[key] = one
+        return holds
 
     def _repeated(self, earlier: Iterable[Activity]) -> set[Subject]:
         """Return the objects that go on doing what they did before the span, for no reason within it."""
@@ -122,8 +143,11 @@ class Timeline:
     def _take_change(self, change: Change) -> None:
         write, sent = change.write, self._input
         is_own = sent is not None and write.revision <= sent.last and write.actor == sent.actor
-        lineage = _ORIGIN if is_own else self._inherited(write.causes, _family(change.object))
-        if not lineage.is_background:
+        is_background = not is_own and self._follows_background(write.causes, _family(change.object))
+        written = next(_family(change.object), None)
+        if written is not None:
+            self._note_object(written, change, is_background)
+        if not is_background:
             # Admission may update another object before the request's own write, which is the last one.
             keeps_all = (is_own and sent is not None and write.revision == sent.last) or write.actor in self._learners
             is_notice = getattr(change.object, "reason", None) == EVENT_REASON
@@ -134,26 +158,40 @@ class Timeline:
                 found = [Meaning(STEP, subject_of(change.object), {})]
             for what, subject, details, variant, kind in found:
                 one = Occurrence(write.time, kind, actor, what, subject, write.revision, details, variant)
-                one.decision = decision
+                one.decision, one.causes, one.is_write = decision, write.causes, True
                 if is_own:
                     self._credit_user(one)
                 elif not write.sender:
                     one.note, one.cause = write.note, self._subjects.get(max(write.causes, default=0))
-                self._add(one, lineage)
-                lineage = _Lineage(False, lineage.rounds | {one.key: (one.round, one.time)})
-        self._lineages[write.revision] = lineage
-        self._subjects[write.revision] = next(_family(change.object), None)
+                self._add(one)
+        self._is_background[write.revision] = is_background
+        self._subjects[write.revision] = written
+        self.links.append(Link(write.revision, write.causes, written))
+
+    def _note_object(self, subject: Subject, change: Change, is_background: bool) -> None:
+        if subject[0] == "Pod":
+            self.pods[subject] = change.object
+        if change.after is None:
+            self.removed.add(change.before.metadata.uid)
+            self._earlier_holds.pop(subject, None)
+            for wait in self._waits.pop(subject, {}).values():
+                _end(wait, change.write.time)
+        elif owner := controller_of(change.after):
+            self._owners[subject] = owner.kind or "", subject[1], owner.name or ""
+        if not is_background or subject in self.objects:
+            self.objects[subject] = change.after
+            if subject[0] not in ("Lease", "Event") and subject[1] != SYSTEM:
+                self.last_write = change.write.time
 
     def _take_activity(self, activity: Activity) -> None:
         # A timer may have begun before the input that makes it matter, as at a node's last heartbeat.
         time = max(activity.time, self._input.time if self._input else self._span.start)
-        earlier = self._waits.pop(activity.wait_key, None)
-        if earlier is not None and (earlier.until is None or earlier.until > time):
-            # A heartbeat that arrives in time is normal operation, so its wait is given no length.
-            earlier.until = earlier.time if earlier.what == Wait.HEARTBEAT.value.key else time
+        if earlier := self._waits.get(activity.subject, {}).pop(activity.wait_key, None):
+            _end(earlier, time)
+        if activity.what == HOLD and self._continues_earlier_hold(activity):
+            return
         is_own = self._input is not None and (activity.time, activity.actor) == (self._input.time, self._input.actor)
-        lineage = _ORIGIN if is_own else self._inherited(activity.causes, [activity.subject])
-        if activity.kind == END or lineage.is_background:
+        if activity.kind == END or (not is_own and self._follows_background(activity.causes, [activity.subject])):
             return
         details = activity.details
         variant = " ".join(str(details[name]) for name in _VARIANTS if name in details)
@@ -161,39 +199,70 @@ class Timeline:
             time, activity.kind, activity.actor, activity.what, activity.subject, activity.revision, details
         )
         one.variant, one.until = details["message"] if one.what == "unschedulable" else variant, activity.until
-        one.decision = activity.decision
+        one.decision, one.causes = activity.decision, activity.causes
         if (one.kind, one.what) == (REFUSAL, "request"):
             sender = USER if is_own else _known_as(details["sender"] or activity.actor)
             one.actor, one.details = API_SERVER, details | {"sender": sender}
         if one.kind == WAIT:
-            self._waits[activity.wait_key] = one
-        self._add(one, lineage)
+            self._waits.setdefault(one.subject, {})[activity.wait_key] = one
+        self._add(one)
+
+    def _continues_earlier_hold(self, activity: Activity) -> bool:
+        """Return whether a hold only renews one from before the span. Any other record ends that one."""
+        holds = self._earlier_holds.get(activity.subject, {})
+        earlier = holds.pop(activity.wait_key, None)
+        if earlier is None or activity.kind == END or earlier.details["about"][0] != activity.details["about"][0]:
+            return False
+        holds[activity.wait_key] = activity
+        return True
 
     def _credit_user(self, one: Occurrence) -> None:
         command = self._input and self._input.command
         name = command.name if command else ""
         one.actor, one.details, one.variant = USER, one.details | {"command": name}, f"{one.variant} {name}"
 
-    def _inherited(self, causes: tuple[int, ...], subjects: Iterable[Subject]) -> _Lineage:
-        """Return the lineage of something with these causes, which concerns these objects."""
-        parents = [self._lineages[cause] for cause in causes if cause in self._lineages]
-        if not parents:
-            return _ORIGIN if self._repeating.isdisjoint(subjects) else _BACKGROUND
-        shown = [one for one in parents if not one.is_background]
-        if len(shown) < 2:
-            return shown[0] if shown else _BACKGROUND
-        rounds = dict(sorted((pair for one in shown for pair in one.rounds.items()), key=itemgetter(1)))
-        return _Lineage(False, rounds)
+    def _follows_background(self, causes: tuple[int, ...], subjects: Iterable[Subject]) -> bool:
+        """Return whether something with these causes, which concerns these objects, is left out."""
+        parents = [self._is_background[cause] for cause in causes if cause in self._is_background]
+        return all(parents) if parents else not self._repeating.isdisjoint(subjects)
 
-    def _add(self, one: Occurrence, lineage: _Lineage = _ORIGIN) -> None:
+    def _add(self, one: Occurrence) -> None:
         one.command = self._command
-        part = one.details.get("container") or one.details.get("taint") or one.details.get("service") or ""
-        place = one.command, one.key, one.subject, part
-        one.repeat = self._repeats[place] = self._repeats.get(place, 0) + 1
-        own, time = lineage.rounds.get(one.key, (0, one.time))
-        latest = max((number for number, _ in lineage.rounds.values()), default=1)
-        one.round = max(latest, own + (one.time - time >= _BURST))
+        if one.subject in self.objects:
+            obj = self.objects[one.subject]
+            one.is_deleted = obj is None or obj.metadata.deletionTimestamp is not None
         self.occurrences.append(one)
+        # An Event says that a claim is pending, but none says that this has ended.
+        pending = "waiting", one.subject, ""
+        if one.what in ("waiting", "bind-claim"):
+            if earlier := self._waits.setdefault(one.subject, {}).pop(pending, None):
+                _end(earlier, one.time)
+            if one.what == "waiting":
+                self._waits[one.subject][pending] = one
+        # A hold from before the span matters as soon as something happens to its object.
+        for key, hold in self._earlier_holds.pop(one.subject, {}).items():
+            wait = Occurrence(one.time, WAIT, hold.actor, HOLD, one.subject, one.revision, hold.details)
+            wait.decision, wait.command = hold.decision, one.command
+            self._waits.setdefault(one.subject, {})[key] = wait
+            self.occurrences.append(wait)
+
+
+def _end(wait: Occurrence, time: int) -> None:
+    if wait.until is None or wait.until > time:
+        # A heartbeat that arrives in time is normal operation, so its wait is given no length.
+        wait.until = wait.time if wait.what == Wait.HEARTBEAT.value.key else time
+
+
+def _without_routine(occurrences: list[Occurrence]) -> list[Occurrence]:
+    """Leave out the waits that took no time, and the removal of an object by the request that deletes it."""
+    deleted = {(one.actor, one.subject, one.time) for one in occurrences if one.what == "delete"}
+    kept = []
+    for one in occurrences:
+        if one.until is not None and one.until - one.time < (_ROUTINE_HOLD if one.what == HOLD else 1):
+            continue
+        if one.what != "remove" or (one.actor, one.subject, one.time) not in deleted:
+            kept.append(one)
+    return kept
 
 
 def _decision_of(change: Change) -> Decision | None:

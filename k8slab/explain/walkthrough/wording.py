@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+import re
+from collections import Counter
+from functools import cache
 from string import Formatter
 from typing import TYPE_CHECKING
 
@@ -13,7 +16,7 @@ from k8slab.engine.cluster.faults.wording import fault_sentence
 from k8slab.explain.analysis.secret_masking import SecretMask, without_output
 from k8slab.explain.analysis.write_reason import reason_text
 from k8slab.explain.walkthrough.folding import first_round
-from k8slab.explain.walkthrough.model import FAULT, USER, Entry, Occurrence
+from k8slab.explain.walkthrough.model import FAULT, REPEAT, USER, Entry, Occurrence
 from k8slab.explain.walkthrough.names import actor_name, duration_name, listed, objects_name, plural
 from k8slab.explain.walkthrough.reasons import decided_by, filled
 from k8slab.explain.walkthrough.sentences import SENTENCES
@@ -25,13 +28,19 @@ if TYPE_CHECKING:
 MAX_MESSAGE = 400
 #: These describe a state, however often a component notices it.
 _STATES = ("waiting", "unschedulable", "scheduler-error")
+#: The details that a sentence gives as one number for all its objects.
+_NUMBERS = ("old", "new", "current", "wanted")
+_NUMBER = re.compile(r"(?<![\w.:/=-])\d[\w%]*")
+#: A quoted name with a generated suffix, which differs at each attempt to create a Pod.
+_GENERATED = re.compile(r'-[b-df-hj-np-tv-xz2-9]{5}"')
 
 
 class Wording:
     """The writer of one walkthrough's entries. ``end`` is the lab time up to which it explains."""
 
     def __init__(self, cluster: Cluster, end: int) -> None:
-        self._cluster, self._end = cluster, end
+        self._cluster, self.end = cluster, end
+        self._patterns: dict[int, str] = {}
         self._mask = SecretMask(cluster)
         own = (name.partition("/") for name in cluster.components)
         self._learners = {name for kind, _slash, name in own if kind in ("controller", "scheduler")}
@@ -40,25 +49,43 @@ class Wording:
         """Return the entry for occurrences that are alike."""
         first = group[0]
         objects = tuple(dict.fromkeys(one.subject for one in group if one.subject[0]))
-        rounds = max(len({one.round for one in group}), *(one.repeat for one in group))
-        text = _fault_text(first) if first.actor == FAULT else self._sentence(group)
-        if rounds > 1 and first.what not in _STATES:
-            is_gradual = len(objects) > 1 or first.what == "scale"
-            more = _("{sentence} This takes {n} rounds.") if is_gradual else _("{sentence} This happens {n} times.")
-            text = more.format(sentence=text, n=rounds)
+        if first.what == REPEAT:
+            rounds, text = first.details["rounds"], _repetition_text(group)
+        else:
+            rounds = max(Counter((one.subject, _part(one)) for one in group).values())
+            text = _fault_text(first) if first.actor == FAULT else self._sentence(group)
+            if rounds > 1 and first.what not in _STATES and first.kind != WAIT:
+                text = _("{sentence} This happens {n} times.").format(sentence=text, n=rounds)
         reason = self.reason(group)
-        if first.kind == WAIT and (left := max(one.until or 0 for one in group) - self._end) > 0:
-            reason = _("{reason}; {duration} to go").format(reason=reason, duration=duration_name(left))
+        if first.kind == WAIT and (left := max(one.until or 0 for one in group) - self.end) > 0:
+            reason = _("{reason}; {duration} to go").format(reason=reason, duration=duration_name(left)).lstrip("; ")
         duration = None if first.until is None else (first.until - first.time) / SECOND
         revision = first_round(group)[-1].revision
         text = text[0].upper() + text[1:] if text.startswith(("the ", "your ", "a ")) else text
         entry = Entry(
             first.kind, first.component, first.time / SECOND, text, reason, duration, objects, rounds, revision
         )
-        entry.decided_by = decided_by(_decisions(group), self._mask.log)
+        # The fields of repeated rounds had many values, and the first round's entries list them.
+        entry.decided_by = () if first.what == REPEAT else decided_by(_decisions(group), self._mask.log)
         entry.rule = first.decision.rule.key if first.decision else ""
         entry.message = self._quoted(first.details.get("message") or "")
         return entry
+
+    def numbers(self, one: Occurrence) -> tuple[object, ...]:
+        """Return the numbers in an occurrence's sentence, which must be equal for all objects of an entry."""
+        sentence = one.decision.rule.sentence if one.decision else ""
+        if sentence and not _placeholders(sentence) <= {"actor", "objects"}:
+            return tuple(_NUMBER.findall(self._from_rule(sentence, [one])))
+        return tuple(one.details.get(name) for name in _NUMBERS)
+
+    def pattern(self, one: Occurrence) -> str:
+        """Return an occurrence's reason and change without the names of its own object and node."""
+        if id(one) not in self._patterns:
+            text = f"{self._own_reason([one])} {one.details.get('change', '')}"
+            for name in (one.subject[2], one.actor.partition("/")[2]):
+                text = text.replace(name, "") if name else text
+            self._patterns[id(one)] = _GENERATED.sub("", text)
+        return self._patterns[id(one)]
 
     def _sentence(self, group: list[Occurrence]) -> str:
         first = group[0]
@@ -73,26 +100,20 @@ class Wording:
     def _filled(self, template: str, group: list[Occurrence]) -> str:
         if not template:
             return ""
-        template = _(template)
-        names = {name for _text, name, _spec, _conversion in Formatter().parse(template) if name}
-        return template.format(**{name: self._value(name, group) for name in names})
+        return _(template).format(**{name: self._value(name, group) for name in _placeholders(template)})
 
     def _value(self, name: str, group: list[Occurrence]) -> str:
-        first, last = group[0], group[-1]
+        first = group[0]
         if name == "actor":
             return self._actor(group)
         if name == "objects":
             return _objects(group)
         if name == "duration":
-            lengths = (one.until - one.time for one in group if one.until is not None and one.subject == first.subject)
-            return listed(map(duration_name, lengths))
+            return _duration(group)
         if name in ("message", "output"):
             return self._quoted(first.details[name] if name == "message" else _probe_output(first))
         if name == "sender":
             return actor_name(first.details[name], first.details[name] in self._learners)
-        if name in ("old", "new", "current", "wanted"):
-            own = [one for one in group if one.subject == first.subject]
-            return str((own[-1] if name == "new" else first if name in ("old", "current") else last).details[name])
         translate = {"verb": _, "change": translate_engine, "probe": str.lower}.get(name, str)
         return listed(translate(str(one.details[name])) for one in group)
 
@@ -112,6 +133,25 @@ class Wording:
     def reason(self, group: list[Occurrence]) -> str:
         """Return why occurrences happened, without the time that is left of a wait."""
         first = group[0]
+        if first.what == REPEAT:
+            text = _("the same rules apply as in the steps above; this takes {duration}")
+            return text.format(duration=duration_name(group[-1].time - first.time))
+        reason = self._own_reason([first])
+        if first.actor == USER or all(self._own_reason([one]) == reason for one in group[1:]):
+            return reason
+        # A list of everyone's values would not say which value belongs to which object, so the first is the example.
+        is_alike = all(self.pattern(one) == self.pattern(first) for one in group)
+        if all(one.subject == first.subject for one in group):
+            return reason if is_alike or not reason else _("the first time, {reason}").format(reason=reason)
+        if not reason:
+            return ""
+        if is_alike:
+            return _("{reason}; likewise for the others").format(reason=reason)
+        text = _("for {object}, {reason}; the same rule applies to the others, with their own values")
+        return text.format(object=objects_name([first.subject]), reason=reason)
+
+    def _own_reason(self, group: list[Occurrence]) -> str:
+        first = group[0]
         if first.actor == FAULT or first.actor == USER:
             is_request = first.what not in ("fault", "metric", "traffic", "exec")
             return _("you asked for it, and the API server stores the change in etcd") if is_request else ""
@@ -126,6 +166,40 @@ class Wording:
         if " " in first.note:
             return reason_text(first.note)
         return self._filled(SENTENCES[first.what][1], group)
+
+
+@cache
+def _placeholders(template: str) -> frozenset[str]:
+    return frozenset(name for _text, name, _spec, _conversion in Formatter().parse(template) if name)
+
+
+def _part(one: Occurrence) -> object:
+    """Return the part of its object that an occurrence is about."""
+    return one.details.get("container") or one.details.get("taint") or one.details.get("service")
+
+
+def _duration(group: list[Occurrence]) -> str:
+    """Return how long the waits of a group last, as a range if they differ."""
+    lengths = [one.until - one.time for one in group if one.until is not None] or [0]
+    shortest, longest = duration_name(min(lengths)), duration_name(max(lengths))
+    return shortest if shortest == longest else _("{shortest} to {longest}").format(shortest=shortest, longest=longest)
+
+
+def _repetition_text(group: list[Occurrence]) -> str:
+    """Return the sentence that stands for repeated rounds. It names their Pods, or else their other objects."""
+    rounds, steps = group[0].details["rounds"], [one for one in group[1:] if one.subject[0]]
+    steps = [one for one in steps if one.subject[0] == "Pod"] or steps
+    objects = dict.fromkeys(one.subject for one in steps)
+    old = dict.fromkeys(one.subject for one in steps if one.is_deleted)
+    started = dict.fromkeys(one.subject for one in steps if one.what in ("create", "start", "ready"))
+    if rounds > 1 and old and started and old.keys().isdisjoint(started):
+        text = _("The same steps repeat in turn, to start {new} and to stop {old}.")
+        text = text.format(new=objects_name(started), old=objects_name(old))
+    elif objects:
+        text = _("The same steps repeat for {objects}.").format(objects=objects_name(objects))
+    else:
+        text = _("The same steps repeat.")
+    return _("{sentence} This takes {n} rounds.").format(sentence=text, n=rounds) if rounds > 1 else text
 
 
 def _decisions(group: list[Occurrence]) -> list[Decision]:

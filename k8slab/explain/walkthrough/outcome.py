@@ -1,0 +1,223 @@
+"""The outcome of a walkthrough, from what is open at its end. It is "finished" only if every check finds nothing."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from k8slab.base.i18n import _, pgettext
+from k8slab.base.sim.activity import ACTION, HOLD, Subject, subject_of
+from k8slab.base.sim.clock import MILLISECOND, MINUTE, SECOND
+from k8slab.base.sim.waits import Wait
+from k8slab.explain.analysis.fields import field
+from k8slab.explain.walkthrough.model import FAULT, USER, Occurrence, Outcome
+from k8slab.explain.walkthrough.names import listed, objects_name
+from k8slab.explain.walkthrough.placeholders import placeholder_images
+from k8slab.explain.walkthrough.steps import BACK_OFFS, FAILING_PROBES, is_failure, is_open
+from k8slab.explain.walkthrough.timeline import SYSTEM
+from k8slab.explain.walkthrough.unfinished import DELETING, ORDER, bad_end, work_left
+
+if TYPE_CHECKING:
+    from k8slab.engine.cluster.cluster import Cluster
+    from k8slab.explain.walkthrough.span import Span
+    from k8slab.explain.walkthrough.timeline import Timeline
+    from k8slab.explain.walkthrough.wording import Wording
+
+#: A component that reacts to a write does so within this time.
+_REACTION = 50 * MILLISECOND
+#: Components that check at intervals, such as the prober and the autoscaler, notice a change within this time.
+_NOTICE = 30 * SECOND
+#: A first failure is often temporary, such as that of a Pod whose volume is being provisioned.
+_TEMPORARY = 3 * SECOND
+#: An application or a component that is starting, or a leader election, needs less than this time.
+_STARTUP = MINUTE
+#: The inputs that are no request, so that only a later check notices them.
+_UNWRITTEN = ("fault", "metric", "traffic", "exec")
+
+
+class _Finding(NamedTuple):
+    is_stuck: bool
+    text: str
+    objects: tuple[Subject, ...] = ()
+
+
+def outcome_of(
+    cluster: Cluster, span: Span, timeline: Timeline, occurrences: list[Occurrence], wording: Wording, is_whole: bool
+) -> Outcome:
+    """Return how a span ended. ``is_whole`` says whether the timeline has all of the span's writes."""
+    end = _End(cluster, span, timeline, occurrences, wording)
+    found = sorted([*end.failures(), *end.refusals(), *end.waits()], key=lambda one: not one.is_stuck)[:2]
+    found = found or list(_by_sentence(end.left))[:1] or list(end.doubts())[:1]
+    if not found and not is_whole:
+        found = [_Finding(False, _("Some steps are missing, so it is not known whether all work is done."))]
+    if not found:
+        found = list(_by_sentence({subject: bad_end(obj) for subject, obj in end.objects.items()}))
+        outcome = Outcome("finished", _("Finished: no work is left."))
+    elif found[0].is_stuck:
+        outcome = Outcome("stuck", _("Stuck."))
+    else:
+        outcome = Outcome("waiting", _("Still waiting."))
+    sentences = [outcome.text, *(one.text for one in found)]
+    objects = [subject for one in found for subject in one.objects]
+    if images := placeholder_images(cluster, occurrences, timeline.pods):
+        text = _("A placeholder ran in place of the program in {images}, so a real cluster may behave differently.")
+        sentences.append(text.format(images=listed(images.values())))
+        objects += images
+    return Outcome(outcome.state, pgettext("sentences", " ").join(sentences), tuple(dict.fromkeys(objects)))
+
+
+class _End:
+    """The state at the end of a span.
+
+    Attributes:
+        objects: the objects that were written and still exist.
+        left: the sentence for each of them that has not reached its desired state.
+    """
+
+    def __init__(
+        self, cluster: Cluster, span: Span, timeline: Timeline, occurrences: list[Occurrence], wording: Wording
+    ) -> None:
+        self._cluster, self._span, self._timeline, self._wording = cluster, span, timeline, wording
+        self._occurrences = sorted(occurrences, key=lambda one: one.time)
+        is_system = any(one.actor == USER and one.subject[1] == SYSTEM for one in occurrences)
+        self.objects = {
+            subject: obj
+            for subject, obj in timeline.objects.items()
+            if obj is not None and (is_system or subject[1] != SYSTEM)
+        }
+        self.left = {subject: text for subject, obj in self.objects.items() if (text := work_left(obj))}
+        self.left |= dict.fromkeys(map(subject_of, self._orphans()), DELETING)
+        self._open = [one for one in self._occurrences if is_open(one, span.end)]
+        self._timers = [one for one in self._open if _is_timer(one)]
+
+    def failures(self) -> Iterator[_Finding]:
+        """Yield the failures of Pods and other objects that have not recovered, or that may fail again."""
+        history: dict[Subject, list[Occurrence]] = {}
+        for one in self._occurrences:
+            history.setdefault(one.subject, []).append(one)
+        lasting, stuck = [], set()
+        for subject, steps in history.items():
+            failures = [one for one in steps if is_failure(one) and one.what != "request"]
+            if failures and self._is_failing(subject, steps, failures[-1]):
+                # A kill for a failed probe explains the exit that follows it.
+                cause = failures[-2] if failures[-1].what == "exit" and failures[1:] else failures[-1]
+                lasting.append(cause if cause.what == "unhealthy" else failures[-1])
+                stuck |= {subject} if self._is_hopeless(subject, failures) else set()
+        yield from self._findings(lasting, lambda one: one.subject in stuck)
+
+    def refusals(self) -> Iterator[_Finding]:
+        """Yield the refused requests that no later request has made up for."""
+        refused: dict[tuple[str, Subject], Occurrence] = {}
+        for one in self._occurrences:
+            kind, namespace, _name = one.subject
+            if one.what == "request":
+                sender = one.details["sender"]
+                # A controller gives each attempt to create a Pod another name.
+                is_generated = sender != USER and one.details["verb"] == "create"
+                refused[sender, (kind, namespace, "") if is_generated else one.subject] = one
+            elif one.kind == ACTION and one.is_write:
+                refused.pop((one.actor, one.subject), None)
+                if one.what == "create":
+                    refused.pop((one.actor, (kind, namespace, "")), None)
+        last = len(self._span.commands)
+        own = [one for (sender, _subject), one in refused.items() if sender == USER and one.command == last]
+        others = [one for (sender, _subject), one in refused.items() if sender != USER and self.left]
+        yield from self._findings(own, lambda one: not self._is_moving())
+        yield from self._findings(others, lambda one: not self._is_moving())
+
+    def waits(self) -> Iterator[_Finding]:
+        """Yield the open waits: first the components that are not running, then holds, then timers."""
+        stopped = [one for one in self._open if one.what.startswith(("stopped-", "outage-"))]
+        yield from self._findings(stopped, lambda one: self._span.end - one.time >= _STARTUP and not self._timers)
+        holds = [one for one in self._open if one.what == HOLD]
+        yield from self._findings(holds, lambda one: one.decision is not None and one.decision.rule.is_stuck)
+        others = [one for one in self._open if one.what in BACK_OFFS or one.what == "waiting"]
+        yield from self._findings([*self._timers, *others], lambda one: False)
+
+    def doubts(self) -> Iterator[_Finding]:
+        """Yield the reasons why something may still happen, although nothing is open."""
+        end, last = self._span.end, self._occurrences[-1]
+        if end - max(self._timeline.last_write, last.time) < _REACTION:
+            yield _Finding(False, _("The components have not had time to react to the last step."))
+        if last.what in _UNWRITTEN:
+            yield _Finding(False, _("No component has reacted so far."))
+        if any(one.actor == FAULT and end - one.time < _NOTICE for one in self._occurrences):
+            yield _Finding(False, _("Some components may not have noticed the change yet."))
+        scalers = tuple(subject for subject in self.objects if subject[0] == "HorizontalPodAutoscaler")
+        if scalers and end - last.time < 2 * _NOTICE:
+            text = _("The autoscaler may still act on new metrics for {objects}.")
+            yield _Finding(False, text.format(objects=objects_name(scalers)), scalers)
+
+    def _findings(self, found: list[Occurrence], is_stuck: Callable[[Occurrence], bool]) -> Iterator[_Finding]:
+        """Yield a finding for each of the first two steps among occurrences, those that are stuck first."""
+        groups: dict[tuple[Any, ...], list[Occurrence]] = {}
+        for one in found:
+            groups.setdefault((not is_stuck(one), one.key, self._wording.numbers(one)), []).append(one)
+        for key in sorted(groups, key=lambda key: key[0])[:2]:
+            entry = self._wording.entry(groups[key])
+            text = _("{sentence} Why: {reason}.").format(sentence=entry.text, reason=entry.reason.rstrip("."))
+            yield _Finding(not key[0], text if entry.reason else entry.text, entry.objects)
+
+    def _is_failing(self, subject: Subject, steps: list[Occurrence], last: Occurrence) -> bool:
+        if last.what in FAILING_PROBES and is_open(last, self._span.end):
+            return True
+        if subject in self._timeline.objects and subject not in self.objects:
+            return False
+        if self.left.get(subject) == DELETING and not last.is_deleted:
+            return False
+        later = [one for one in steps if one.time >= last.time and one.kind == ACTION and one is not last]
+        if last.what in ("exit", "unhealthy"):
+            # A container that ran for some time before it failed may need as long to fail again.
+            starts = [one.time for one in steps if one.what in ("start", "restart")]
+            before, after = [time for time in starts if time < last.time], [time for time in starts if time > last.time]
+            if before and after and field(self.objects.get(subject), "status.phase") == "Running":
+                return self._span.end - after[0] <= 2 * (last.time - before[-1]) + _TEMPORARY
+            return subject in self.left and not after
+        is_over = any(one.what in ("bind", "bind-claim", "start", "restart", "ready") for one in later)
+        return subject in self.left and not is_over
+
+    def _is_hopeless(self, subject: Subject, failures: list[Occurrence]) -> bool:
+        """Return whether a failure has lasted or repeated, and nothing is under way that could end it."""
+        last, age = failures[-1], self._span.end - failures[0].time
+        if self._timeline.workload(subject)[0] in ("Job", "CronJob") and last.what in ("exit", "unhealthy"):
+            return False
+        if last.what in ("exit", "unhealthy") or any(one.what == "exit" for one in failures):
+            return sum(one.what == "exit" for one in failures) > 1
+        if last.what in FAILING_PROBES:
+            return last.until is None and age >= _STARTUP
+        return age >= _TEMPORARY and (last.what != "unschedulable" or not self._is_moving())
+
+    def _is_moving(self) -> bool:
+        """Return whether room may become free: a timer runs, a Pod is stopping, or a node is being added."""
+        if self._timers or any(subject[0] == "Pod" and text == DELETING for subject, text in self.left.items()):
+            return True
+        events = (obj for subject, obj in self.objects.items() if subject[0] == "Event")
+        return any(getattr(one, "reason", None) == "TriggeredScaleUp" for one in events)
+
+    def _orphans(self) -> Iterator[Any]:
+        """Yield the objects that a garbage collector has yet to delete, because their owner or their node is gone."""
+        removed = self._timeline.removed
+        if not removed or self._span.last < self._cluster.store.compacted:
+            return
+        nodes = {subject[2] for subject, obj in self._timeline.objects.items() if subject[0] == "Node" and obj is None}
+        snapshot = self._cluster.snapshot(revision=self._span.last)
+        for resource in ("pods", "replicasets", "jobs"):
+            for obj in snapshot.list(resource):
+                if not hasattr(obj, "metadata"):  # `etcdctl put` may write any bytes
+                    continue
+                owners = {one.uid for one in obj.metadata.ownerReferences or ()}
+                if (owners and owners <= removed) or (resource == "pods" and obj.spec.nodeName in nodes):
+                    yield obj
+
+
+def _is_timer(one: Occurrence) -> bool:
+    """Return whether something new happens when a wait runs out. A CronJob's next run is no unfinished work."""
+    if one.what in BACK_OFFS or one.what in FAILING_PROBES or one.what == Wait.SCHEDULE.value.key:
+        return False
+    return one.until is not None and one.what != HOLD
+
+
+def _by_sentence(sentences: dict[Subject, str]) -> Iterable[_Finding]:
+    for sentence in ORDER:
+        if objects := tuple(subject for subject, text in sentences.items() if text == sentence):
+            yield _Finding(False, _(sentence).format(objects=objects_name(objects)), objects)

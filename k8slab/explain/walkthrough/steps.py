@@ -1,0 +1,31 @@
+"""The classes of steps that folding, chapters and the outcome tell apart: a Pod's start, its stop, and failures."""
+
+from __future__ import annotations
+
+from k8slab.base.sim.activity import REFUSAL, WAIT
+from k8slab.base.sim.waits import Wait
+from k8slab.explain.walkthrough.model import Occurrence
+
+#: The steps of a Pod between its creation and its first request.
+STARTING = frozenset({"bind", "pull", "start", Wait.PROBE_DELAY.value.key, "ready", "add-endpoint"})
+#: The steps of a Pod from its deletion on.
+STOPPING = frozenset(
+    {"delete", "evict", "remove-endpoint", Wait.PRE_STOP.value.key, "stop", Wait.GRACE.value.key, "kill", "remove"}
+)
+BACK_OFFS = frozenset(wait.value.key for wait in (Wait.CRASH_BACK_OFF, Wait.PULL_BACK_OFF, Wait.JOB_BACK_OFF))
+FAILING_PROBES = frozenset(
+    wait.value.key for wait in (Wait.READINESS_FAILING, Wait.LIVENESS_FAILING, Wait.STARTUP_FAILING)
+)
+_FAILURES = FAILING_PROBES | {"start-failed", "unhealthy"}
+
+
+def is_failure(one: Occurrence) -> bool:
+    """Return whether something was refused or went wrong. The exit of a deleted Pod's container is no failure."""
+    if one.what == "exit":
+        return one.details["code"] != 0 and not one.is_deleted
+    return one.kind == REFUSAL or one.what in _FAILURES or (one.what == "finish" and one.variant == "Failed")
+
+
+def is_open(one: Occurrence, end: int) -> bool:
+    """Return whether an occurrence is a wait that has not ended at a lab time."""
+    return one.kind == WAIT and (one.until is None or one.until > end)
