@@ -11,7 +11,7 @@ from k8slab.explain.walkthrough.model import FAULT, KUBELET, REPEAT, SCHEDULER, 
 from k8slab.explain.walkthrough.steps import BACK_OFFS, STARTING, STOPPING, is_failure
 
 #: Short chapters are joined until there are no more than this.
-MAX_CHAPTERS = 7
+MAX_CHAPTERS = 8
 #: The title of each phase. A chapter with several phases gets the title of the first one here.
 _TITLES = {
     "commands": N_("Several commands and their effects"),
@@ -63,8 +63,13 @@ def chapters_of(groups: _Groups) -> tuple[Chapter, ...]:
 
 def _phases(groups: _Groups) -> list[str]:
     phases: list[str] = []
-    for group in groups:
-        phases.append(_phase(group[0], phases[-1] if phases else ""))
+    seen = set()
+    for first, *_others in groups:
+        previous = phases[-1] if phases else ""
+        # The steps that end the last round belong to the chapter of the repetition.
+        is_again = previous == "repeat" and (first.command, first.key) in seen
+        phases.append("repeat" if is_again else _phase(first, previous))
+        seen.add((first.command, first.key))
     return phases
 
 
@@ -110,7 +115,7 @@ def _inside_starts(groups: _Groups, phases: list[str]) -> set[int]:
                 begun[one.subject] = index
             elif is_failure(one):
                 begun.pop(one.subject, None)
-            elif one.what in ("ready", "add-endpoint") and one.subject in begun:
+            elif one.what in STARTING and one.subject in begun:
                 ends[begun[one.subject]] = index
     return set(_covered(ends, len(groups)))
 

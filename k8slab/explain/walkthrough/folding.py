@@ -21,6 +21,8 @@ if TYPE_CHECKING:
 _PAUSE = 3 * SECOND
 #: Up to this many repeated steps in a row are easier to read than a sentence that stands for them.
 _MAX_REPEATED = 3
+#: After the last Pod is ready, this many steps are told in full. They are the end of a rollout.
+_MAX_ENDING = 8
 #: A step with up to this many different reasons gets an entry for each. With more, its entry gives an example.
 _MAX_REASONS = 3
 
@@ -95,7 +97,9 @@ class _Folding:
                 last[one.command, one.what] = index
             if any(is_open(each, self._wording.end) for each in group):
                 last[step] = index
-        return {*first.values(), *last.values()}
+        ready = max((index for index, group in enumerate(groups) if group[0].what == "ready"), default=len(groups))
+        ending = range(ready, len(groups)) if len(groups) - ready <= _MAX_ENDING else ()
+        return {*first.values(), *last.values(), *ending}
 
 
 def _repetition(occurrences: list[Occurrence], rounds: int) -> list[Occurrence]:

@@ -8,7 +8,7 @@ from functools import cache
 from string import Formatter
 from typing import TYPE_CHECKING
 
-from k8slab.base.i18n import _, translate_engine
+from k8slab.base.i18n import _, pgettext, translate_engine
 from k8slab.base.sim.activity import WAIT
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.decisions import Decision
@@ -20,12 +20,15 @@ from k8slab.explain.walkthrough.model import FAULT, REPEAT, USER, Entry, Occurre
 from k8slab.explain.walkthrough.names import actor_name, duration_name, listed, objects_name, plural
 from k8slab.explain.walkthrough.reasons import decided_by, filled
 from k8slab.explain.walkthrough.sentences import SENTENCES
+from k8slab.explain.walkthrough.steps import BACK_OFFS
 
 if TYPE_CHECKING:
     from k8slab.engine.cluster.cluster import Cluster
 
 #: The longest message of a component that a reason quotes.
 MAX_MESSAGE = 400
+#: A back-off that doubles from 10s to 5m has this many lengths.
+_MAX_BACK_OFFS = 6
 #: These describe a state, however often a component notices it.
 _STATES = ("waiting", "unschedulable", "scheduler-error")
 #: The details that a sentence gives as one number for all its objects.
@@ -134,8 +137,7 @@ class Wording:
         """Return why occurrences happened, without the time that is left of a wait."""
         first = group[0]
         if first.what == REPEAT:
-            text = _("the same rules apply as in the steps above; this takes {duration}")
-            return text.format(duration=duration_name(group[-1].time - first.time))
+            return _repetition_reason(group)
         reason = self._own_reason([first])
         if first.actor == USER or all(self._own_reason([one]) == reason for one in group[1:]):
             return reason
@@ -200,6 +202,18 @@ def _repetition_text(group: list[Occurrence]) -> str:
     else:
         text = _("The same steps repeat.")
     return _("{sentence} This takes {n} rounds.").format(sentence=text, n=rounds) if rounds > 1 else text
+
+
+def _repetition_reason(group: list[Occurrence]) -> str:
+    """Return the reason for repeated rounds, with the back-offs among them, whose growth is their point."""
+    text = _("the same rules apply as in the steps above; this takes {duration}")
+    text = text.format(duration=duration_name(group[-1].time - group[0].time))
+    lengths = sorted({one.until - one.time for one in group if one.what in BACK_OFFS and one.until is not None})
+    if not lengths:
+        return text
+    names = list(dict.fromkeys(map(duration_name, lengths)))
+    names = names if len(names) <= _MAX_BACK_OFFS else [*names[: _MAX_BACK_OFFS - 2], "…", names[-1]]
+    return _("{reason}, with back-offs of {durations}").format(reason=text, durations=pgettext("list", ", ").join(names))
 
 
 def _decisions(group: list[Occurrence]) -> list[Decision]:
