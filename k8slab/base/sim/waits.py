@@ -23,7 +23,6 @@ class WaitRow(NamedTuple):
         countdown: the board's text, which says what happens when the wait runs out. Its only placeholder is `time`.
         is_recurring: whether it repeats for as long as its object is broken or has a schedule. A walkthrough leaves
             out an object that was already repeating it before the command.
-        is_minor: whether a walkthrough that is too long may leave it out.
         is_unreported: whether it begins before the Pod's status shows it. The board's step then says so.
     """
 
@@ -32,7 +31,6 @@ class WaitRow(NamedTuple):
     reason: str
     countdown: str
     is_recurring: bool = False
-    is_minor: bool = False
     is_unreported: bool = False
 
 
@@ -72,7 +70,6 @@ class Wait(Enum):
         sentence=N_("{actor} waits up to {duration} for the first {probe} probe of {objects}."),
         reason="",
         countdown=N_("first probe in {time}"),
-        is_minor=True,
     )
     READINESS_FAILING = WaitRow(
         "Readiness-failing",

@@ -6,9 +6,9 @@ from collections.abc import Iterator, Sequence
 from itertools import pairwise
 
 from k8slab.base.i18n import N_, _
-from k8slab.base.sim.activity import REFUSAL, WAIT, Subject
+from k8slab.base.sim.activity import HOLD, REFUSAL, WAIT, Subject
 from k8slab.explain.walkthrough.model import FAULT, KUBELET, REPEAT, SCHEDULER, USER, Chapter, Occurrence
-from k8slab.explain.walkthrough.steps import BACK_OFFS, STARTING, STOPPING, is_failure
+from k8slab.explain.walkthrough.steps import BACK_OFFS, FAILING_PROBES, STARTING, STOPPING, is_failure
 
 #: Short chapters are joined until there are no more than this.
 MAX_CHAPTERS = 8
@@ -16,11 +16,14 @@ MAX_CHAPTERS = 8
 _TITLES = {
     "commands": N_("Several commands and their effects"),
     "command": N_("Your command"),
-    "fault": N_("The fault"),
+    "fault": N_("The trigger"),
+    "stopped": N_("A component is not running"),
+    "slow-start": N_("Pods start and need several probes"),
     "recovery": N_("Pods fail and recover"),
     "failure": N_("Something fails"),
     "unschedulable": N_("No node fits"),
     "refusal": N_("A request is refused"),
+    "blocked": N_("The work is blocked"),
     "repeat": N_("The same again"),
     "replacement": N_("Pods are replaced"),
     "start": N_("Pods start"),
@@ -33,6 +36,7 @@ _TITLES = {
 }
 #: The titles for a chapter about one Pod.
 _SINGULAR = {
+    "slow-start": N_("A Pod starts and needs several probes"),
     "recovery": N_("A Pod fails and recovers"),
     "replacement": N_("A Pod is replaced"),
     "start": N_("A Pod starts"),
@@ -78,6 +82,10 @@ def _phase(one: Occurrence, previous: str) -> str:
         return "repeat"
     if one.actor in (USER, FAULT):
         return "command" if one.actor == USER else "fault"
+    if one.what.startswith(("stopped-", "outage-")):
+        return "stopped"
+    if one.what == HOLD and one.decision is not None and one.decision.rule.is_stuck:
+        return "blocked"
     if one.kind == REFUSAL and one.what in ("request", "unschedulable"):
         return "refusal" if one.what == "request" else "unschedulable"
     if is_failure(one) or one.what in BACK_OFFS:
@@ -95,7 +103,7 @@ def _phase_of_pod(one: Occurrence, previous: str) -> str:
         return "stop"
     if one.what == "finish" or (one.what == "exit" and previous != "start"):
         return "finish"
-    if one.what in STARTING or one.component == SCHEDULER:
+    if one.what in STARTING or one.component == SCHEDULER or (one.what == "create" and previous != "control"):
         return "start"
     if one.what in STOPPING or one.what in ("restart", "not-ready", "exit"):
         return previous if previous not in ("", *_DISTINCT) else ""
@@ -151,11 +159,12 @@ def _title(groups: _Groups, phases: list[str]) -> str:
         if sum(one in ("command", "fault") and one != before for before, one in pairwise(["", *phases])) > 1:
             found.add("commands")
     if "failure" in found and _recovers(groups):
-        found.add("recovery")
+        is_slow = "start" in found and all(one[0].what in FAILING_PROBES for one in groups if is_failure(one[0]))
+        found.add("slow-start" if is_slow else "recovery")
     if {"start", "stop"} <= found:
         found.add("replacement")
     phase = next(one for one in _TITLES if one in found)
-    own = "start" if phase == "replacement" else "failure" if phase == "recovery" else phase
+    own = "start" if phase in ("replacement", "slow-start") else "failure" if phase == "recovery" else phase
     pods = {one.subject for group, each in zip(groups, phases, strict=True) if each == own for one in group}
     is_one = sum(subject[0] == "Pod" for subject in pods) == 1
     return _(_SINGULAR[phase] if is_one and phase in _SINGULAR else _TITLES[phase])

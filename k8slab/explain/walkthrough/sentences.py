@@ -97,3 +97,14 @@ SENTENCES: dict[str, tuple[str, str]] = {
 }
 #: The verbs of requests, as they follow "a request to".
 VERBS = (N_("create"), N_("update"), N_("patch"), N_("delete"), N_("evict"), N_("get"), N_("list"), N_("watch"))
+#: For objects that differ in a detail: its name, and a sentence without it, because a list would be false for each.
+FOR_SEVERAL: dict[str, tuple[str, str]] = {
+    "update": ("change", N_("{actor} changes {objects}.")),
+    "pull": ("image", N_("{actor} pulls the images for {objects}.")),
+    "start": ("container", N_("{actor} starts the containers of {objects}.")),
+    "stop": ("container", N_("{actor} sends SIGTERM to the containers of {objects}.")),
+    "add-endpoint": ("service", N_("{actor} adds {objects} to the endpoints of their Services.")),
+    "remove-endpoint": ("service", N_("{actor} removes {objects} from the ready endpoints of their Services.")),
+    "bind-claim": ("volume", N_("{actor} binds {objects} to a PersistentVolume each.")),
+    "address": ("address", N_("{actor} gives {objects} an address each.")),
+}

@@ -19,7 +19,7 @@ from k8slab.explain.walkthrough.folding import first_round
 from k8slab.explain.walkthrough.model import FAULT, REPEAT, USER, Entry, Occurrence
 from k8slab.explain.walkthrough.names import actor_name, duration_name, listed, objects_name, plural
 from k8slab.explain.walkthrough.reasons import decided_by, filled
-from k8slab.explain.walkthrough.sentences import SENTENCES
+from k8slab.explain.walkthrough.sentences import FOR_SEVERAL, SENTENCES
 from k8slab.explain.walkthrough.steps import BACK_OFFS
 
 if TYPE_CHECKING:
@@ -94,6 +94,10 @@ class Wording:
         first = group[0]
         if first.decision and first.decision.rule.sentence:
             return self._from_rule(first.decision.rule.sentence, group)
+        detail, several = FOR_SEVERAL.get(first.what, ("", ""))
+        is_mixed = any(one.details.get(detail) != first.details.get(detail) for one in group)
+        if is_mixed and first.details.get("role") != "init" and any(one.subject != first.subject for one in group):
+            return self._filled(several, group)
         return self._filled(_sentence(first), group)
 
     def _from_rule(self, template: str, group: list[Occurrence]) -> str:
@@ -126,7 +130,7 @@ class Wording:
             command = first.details.get("command")
             return _("your command ({command})").format(command=command) if command else _("your request")
         if len({one.actor for one in group}) > 1:
-            return _("the kubelet of each node")
+            return _("the kubelet on each Pod's node") if first.subject[0] == "Pod" else _("the kubelet of each node")
         return actor_name(first.actor, first.actor in self._learners)
 
     def _quoted(self, message: str) -> str:
@@ -167,6 +171,8 @@ class Wording:
         # A note of one word is the client's user agent.
         if " " in first.note:
             return reason_text(first.note)
+        if first.cause and first.actor in self._learners:
+            return _("it reacts to a change of {objects}").format(objects=objects_name([first.cause]))
         return self._filled(SENTENCES[first.what][1], group)
 
 
@@ -196,12 +202,14 @@ def _repetition_text(group: list[Occurrence]) -> str:
     started = dict.fromkeys(one.subject for one in steps if one.what in ("create", "start", "ready"))
     if rounds > 1 and old and started and old.keys().isdisjoint(started):
         text = _("The same steps repeat in turn, to start {new} and to stop {old}.")
-        text = text.format(new=objects_name(started), old=objects_name(old))
-    elif objects:
-        text = _("The same steps repeat for {objects}.").format(objects=objects_name(objects))
-    else:
-        text = _("The same steps repeat.")
-    return _("{sentence} This takes {n} rounds.").format(sentence=text, n=rounds) if rounds > 1 else text
+        return text.format(new=objects_name(started), old=objects_name(old))
+    if not objects:
+        return _("The same steps repeat.")
+    if rounds > 1 and len(objects) == 1:
+        return _("The same steps repeat for {objects}, in {n} more rounds.").format(
+            objects=objects_name(objects), n=rounds
+        )
+    return _("The same steps repeat for {objects}.").format(objects=objects_name(objects))
 
 
 def _repetition_reason(group: list[Occurrence]) -> str:
@@ -213,7 +221,9 @@ def _repetition_reason(group: list[Occurrence]) -> str:
         return text
     names = list(dict.fromkeys(map(duration_name, lengths)))
     names = names if len(names) <= _MAX_BACK_OFFS else [*names[: _MAX_BACK_OFFS - 2], "…", names[-1]]
-    return _("{reason}, with back-offs of {durations}").format(reason=text, durations=pgettext("list", ", ").join(names))
+    return _("{reason}, with back-offs of {durations}").format(
+        reason=text, durations=pgettext("list", ", ").join(names)
+    )
 
 
 def _decisions(group: list[Occurrence]) -> list[Decision]:

@@ -46,3 +46,18 @@ def one(entries, words):
     """Return the only entry whose text has these words."""
     (found,) = [entry for entry in entries if words in entry.text]
     return found
+
+
+def hold(rule, about=""):
+    """Return a function with which a controller holds back on the ConfigMap `a`."""
+
+    def act(lab):
+        with lab.cluster.trace.acting("test-controller"):
+            lab.cluster.trace.hold(("ConfigMap", "default", "a"), rule.on(None), about)
+
+    return act
+
+
+def release(lab):
+    with lab.cluster.trace.acting("test-controller"):
+        lab.cluster.trace.release(("ConfigMap", "default", "a"))

@@ -56,11 +56,11 @@ def test_a_pod_that_was_deleted_before_its_binding_is_not_called_unschedulable()
     assert "adopts Pod extra" in text and "fails to assign" in text and "finds no node" not in text
 
 
-def test_a_failed_node_with_init_containers_fits_in_twelve_entries():
+def test_a_failed_node_with_init_containers_keeps_their_steps():
     patch = json.dumps({"spec": {"template": {"spec": INIT}}})
     lab = played(WEB, EXPOSE, f"patch deployment web -p '{patch}'", "2m", fail("worker-1"), "7m")
     entries = lab.walkthrough()
-    assert len(entries) <= 12 and one(entries, "starts the init container")
+    assert one(entries, "starts the init container") and one(entries, "Running and ready")
 
 
 def test_systemctl_is_one_fault():
