@@ -13,6 +13,7 @@ from k8slab.course.lessons.predict import Prediction
 from k8slab.explain.views.result_box import collapsed
 from k8slab.explain.views.walkthrough import full_html, questions_of, walkthrough_html, walkthrough_text
 from k8slab.explain.walkthrough import Walkthrough
+from k8slab.explain.walkthrough.model import FAULT, USER
 from k8slab.explain.walkthrough.questions import Question, Subject
 from k8slab.widgets.dock import dock_of
 
@@ -37,6 +38,10 @@ def question_about(shell: Any, actor: str, subject: Subject | None, since: float
         # A learner's own solution to the task above may leave no fair question about this step.
         questions = questions_of(found)
         indices = list(questions)
+    if since is None:
+        # Of several commands with no time between them, the last one is directly above the question.
+        last = max((index for index, entry in enumerate(found.entries) if entry.actor in (USER, FAULT)), default=0)
+        indices = [index for index in indices if index > last] or indices
     if indices:
         return WhatNext(shell, lab, found, indices[0], questions[indices[0]])
     actors = ", ".join(dict.fromkeys(found.entries[index].actor for index in questions)) or _("(none)")

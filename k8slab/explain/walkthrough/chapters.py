@@ -155,9 +155,9 @@ def _joined(bounds: list[int], phases: list[str]) -> list[int]:
 
 def _title(groups: _Groups, phases: list[str]) -> str:
     found = set(phases)
-    if len(found) > 1 and not found.isdisjoint(("command", "fault")):
-        if sum(one in ("command", "fault") and one != before for before, one in pairwise(["", *phases])) > 1:
-            found.add("commands")
+    inputs = sum(one in ("command", "fault") and one != before for before, one in pairwise(["", *phases]))
+    if inputs > 1:
+        found.add("commands")
     if "failure" in found and _recovers(groups):
         is_slow = "start" in found and all(one[0].what in FAILING_PROBES for one in groups if is_failure(one[0]))
         found.add("slow-start" if is_slow else "recovery")

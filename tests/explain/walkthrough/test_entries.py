@@ -61,7 +61,8 @@ SITUATIONS = {
     ),
     "crash loop": (
         ["create deployment bad --image=busybox:1.37 -- false", "2m"],
-        "action kubelet: exit with code 1 | action kubelet: restarts | wait kubelet: waits 10s | wait kubelet: waits 1m20s",
+        """action kubelet: exit with code 1 | action kubelet: restarts
+        | wait kubelet: waits 10s | wait kubelet: waits 1m20s""",
     ),
     "failed node": (
         [*RUNNING, fail("worker-1"), "7m"],
