@@ -19,8 +19,8 @@ from k8slab.explain.walkthrough.questions import Question, Subject, question_bef
 
 #: The template's hash in the name of a Deployment's Pod. Kubernetes generates it without vowels.
 _HASH = re.compile(r"-[b-df-hj-np-tv-xz2-9]{7,10}(?=-\w{5}$)")
-#: An entry's details list at most this many fields.
-MAX_FIELDS = 50
+#: An entry's details list at most this many fields, and as many names.
+MAX_DETAILS = 50
 _CSS = """
 .k8s-entry{display:grid;grid-template-columns:1.6em minmax(0,1fr) auto;column-gap:6px;margin-top:4px;padding:4px 10px;
  border:1px solid var(--k8s-line);border-left:3px solid var(--k8s-accent);border-radius:6px;background:var(--k8s-card)}
@@ -127,15 +127,15 @@ def _row(entries: Sequence[Entry], index: int, more: str = "") -> str:
 def _details(entry: Entry) -> str:
     """Return Kubernetes' own message, the deciding fields and the full names, which a click expands."""
     parts = [line("message", _("Kubernetes reports: {message}").format(message=entry.message))] if entry.message else []
-    for name, path, value in entry.decided_by[:MAX_FIELDS]:
+    for name, path, value in entry.decided_by[:MAX_DETAILS]:
         text = _("not set") if value is None else json.dumps(value, ensure_ascii=False)
         parts.append(div("field", span("copy", name), " ", span("copy", path), ": ", span("copy", text)))
-    if more := len(entry.decided_by[MAX_FIELDS:]):
-        parts.append(line("muted", _("The entry's decided_by has {n} more.").format(n=more)))
-    names = [f"{kind.lower()}/{name}" for kind, _namespace, name in entry.objects if name]
+    names = [f"{kind.lower()}/{name}" for kind, _namespace, name in entry.objects[:MAX_DETAILS] if name]
     sentence = without_hashes([entry])[0].text
     if parts or any(name not in sentence for _kind, _namespace, name in entry.objects):
         parts.append(div("names", *(span("copy", name) + " " for name in names)))
+    if max(len(entry.decided_by), len(entry.objects)) > MAX_DETAILS:
+        parts.append(line("muted", _("In Python, the entry's attributes objects and decided_by list the others too.")))
     return details(_("Details"), *parts) if parts else ""
 
 
