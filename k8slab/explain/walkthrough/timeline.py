@@ -159,11 +159,12 @@ class Timeline:
                 found = [Meaning(STEP, subject_of(change.object), {})]
             for what, subject, details, variant, kind in found:
                 one = Occurrence(write.time, kind, actor, what, subject, write.revision, details, variant)
-                one.decision, one.causes, one.is_write = decision, write.causes, True
+                one.decision = decision
                 if is_own:
                     self._credit_user(one)
                 elif not write.sender:
                     one.note, one.cause = write.note, self._subjects.get(max(write.causes, default=0))
+                one.causes, one.is_write = write.causes, True
                 self._add(one)
         self._is_background[write.revision] = is_background
         self._subjects[write.revision] = written
