@@ -92,6 +92,8 @@ def _phase(one: Occurrence, previous: str) -> str:
         return "failure"
     if one.subject[0] == "Pod" and (phase := _phase_of_pod(one, previous)):
         return phase
+    if one.component == "kube-proxy" and previous in ("start", "stop"):
+        return previous
     if one.kind == WAIT:
         # A wait belongs to the work that it interrupts.
         return "wait" if previous in ("", *_DISTINCT) else previous

@@ -6,11 +6,11 @@ from collections.abc import Callable, Iterable, Iterator
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.base.i18n import _, pgettext
-from k8slab.base.sim.activity import ACTION, HOLD, STEP, Subject, subject_of
+from k8slab.base.sim.activity import ACTION, HOLD, Subject, subject_of
 from k8slab.base.sim.clock import MILLISECOND, MINUTE, SECOND
 from k8slab.base.sim.waits import Wait
 from k8slab.explain.analysis.fields import field
-from k8slab.explain.walkthrough.model import FAULT, KUBELET, USER, Occurrence, Outcome
+from k8slab.explain.walkthrough.model import FAULT, USER, Occurrence, Outcome
 from k8slab.explain.walkthrough.names import listed, objects_name
 from k8slab.explain.walkthrough.placeholders import placeholder_images
 from k8slab.explain.walkthrough.steps import BACK_OFFS, FAILING_PROBES, is_failure, is_open
@@ -31,10 +31,6 @@ _NOTICE = 30 * SECOND
 _TEMPORARY = 3 * SECOND
 #: An application or a component that is starting, or a leader election, needs less than this time.
 _STARTUP = MINUTE
-#: The kubelet updates a Pod's volumes within this time.
-_SYNC = 90 * SECOND
-#: The fields in which a volume, or a source of a projected volume, names an object.
-_MOUNTS = {"ConfigMap": ("configMap.name",), "Secret": ("secret.secretName", "secret.name")}
 #: The inputs that are no request, so that only a later check notices them.
 _UNWRITTEN = ("fault", "metric", "traffic", "exec")
 
@@ -149,9 +145,6 @@ class _End:
             yield _Finding(False, _("No component has reacted so far."))
         if any(one.actor == FAULT and end - one.time < _NOTICE for one in self._occurrences):
             yield _Finding(False, _("Some components may not have noticed the change yet."))
-        if mounted := tuple(self._mounted_changes()):
-            text = _("The kubelet may not have updated the mounted files of {objects} yet.")
-            yield _Finding(False, text.format(objects=objects_name(mounted)), mounted)
         scalers = tuple(subject for subject in self.objects if subject[0] == "HorizontalPodAutoscaler")
         if scalers and end - last.time < 2 * _NOTICE:
             text = _("The autoscaler may still act on new metrics for {objects}.")
@@ -204,37 +197,17 @@ class _End:
         events = (obj for subject, obj in self.objects.items() if subject[0] == "Event")
         return any(getattr(one, "reason", None) == "TriggeredScaleUp" for one in events)
 
-    def _mounted_changes(self) -> Iterator[Subject]:
-        """Yield the ConfigMaps and Secrets that have just changed, and that a Pod mounts."""
-        recent = (one for one in self._occurrences if one.what == "update" and self._span.end - one.time < _SYNC)
-        changed = {one.subject: one.time for one in recent if one.subject[0] in _MOUNTS}
-        if not changed:
-            return
-        updated = {one.subject: one.time for one in self._occurrences if one.what == STEP and one.component == KUBELET}
-        for pod in self._listed("pods"):
-            for volume in pod.spec.volumes or ():
-                for source in (volume, *(field(volume, "projected.sources") or ())):
-                    for kind, paths in _MOUNTS.items():
-                        subject = kind, pod.metadata.namespace, field(source, paths[0]) or field(source, paths[-1])
-                        if subject in changed and updated.get(subject_of(pod), -1) < changed[subject]:
-                            del changed[subject]
-                            yield subject
-
-    def _listed(self, resource: str) -> list[Any]:
-        """Return the objects of a resource at the span's end. `etcdctl put` may have written bytes among them."""
-        if self._span.last < self._cluster.store.compacted:
-            return []
-        found = self._cluster.snapshot(revision=self._span.last).list(resource)
-        return [obj for obj in found if hasattr(obj, "metadata")]
-
     def _orphans(self) -> Iterator[Any]:
         """Yield the objects that a garbage collector has yet to delete, because their owner or their node is gone."""
         removed = self._timeline.removed
-        if not removed:
+        if not removed or self._span.last < self._cluster.store.compacted:
             return
         nodes = {subject[2] for subject, obj in self._timeline.objects.items() if subject[0] == "Node" and obj is None}
+        snapshot = self._cluster.snapshot(revision=self._span.last)
         for resource in ("pods", "replicasets", "jobs"):
-            for obj in self._listed(resource):
+            for obj in snapshot.list(resource):
+                if not hasattr(obj, "metadata"):  # `etcdctl put` may write any bytes
+                    continue
                 owners = {one.uid for one in obj.metadata.ownerReferences or ()}
                 if (owners and owners <= removed) or (resource == "pods" and obj.spec.nodeName in nodes):
                     yield obj

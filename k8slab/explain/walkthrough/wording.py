@@ -13,6 +13,7 @@ from k8slab.base.sim.activity import WAIT
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.decisions import Decision
 from k8slab.engine.cluster.faults.wording import fault_sentence
+from k8slab.explain.analysis.fields import field
 from k8slab.explain.analysis.secret_masking import SecretMask, without_output
 from k8slab.explain.analysis.write_reason import reason_text
 from k8slab.explain.walkthrough.folding import first_round
@@ -34,6 +35,7 @@ _STATES = ("waiting", "unschedulable", "scheduler-error")
 #: The details that a sentence gives as one number for all its objects.
 _NUMBERS = ("old", "new", "current", "wanted")
 _NUMBER = re.compile(r"(?<![\w.:/=-])\d[\w%]*")
+_NAME = re.compile(r"(?<![=\w.-])[a-z0-9][a-z0-9.-]*(?<![.-])", re.ASCII)
 #: A quoted name with a generated suffix, which differs at each attempt to create a Pod.
 _GENERATED = re.compile(r'-[b-df-hj-np-tv-xz2-9]{5}"')
 
@@ -82,12 +84,14 @@ class Wording:
         return tuple(one.details.get(name) for name in _NUMBERS)
 
     def pattern(self, one: Occurrence) -> str:
-        """Return an occurrence's reason and change without the names of its own object and node."""
+        """Return an occurrence's reason and change without the names of its object, its node and the deciding object."""
         if id(one) not in self._patterns:
             text = f"{self._own_reason([one])} {one.details.get('change', '')}"
-            for name in (one.subject[2], one.actor.partition("/")[2]):
-                text = text.replace(name, "") if name else text
-            self._patterns[id(one)] = _GENERATED.sub("", text)
+            source = field(one.decision.object, "metadata.name") if one.decision else None
+            names = {one.subject[2], one.actor.partition("/")[2], source}
+            self._patterns[id(one)] = _NAME.sub(
+                lambda word: "" if word[0] in names else word[0], _GENERATED.sub("", text)
+            )
         return self._patterns[id(one)]
 
     def _sentence(self, group: list[Occurrence]) -> str:
