@@ -7,6 +7,7 @@ from itertools import pairwise
 
 from k8slab.base.i18n import N_, _
 from k8slab.base.sim.activity import HOLD, REFUSAL, WAIT, Subject
+from k8slab.base.sim.waits import Wait
 from k8slab.explain.walkthrough.model import FAULT, KUBELET, REPEAT, SCHEDULER, USER, Chapter, Occurrence
 from k8slab.explain.walkthrough.steps import BACK_OFFS, FAILING_PROBES, STARTING, STOPPING, is_failure
 
@@ -45,6 +46,8 @@ _SINGULAR = {
 }
 #: These phases keep a chapter of their own for as long as others can be joined.
 _DISTINCT = ("command", "fault", "repeat")
+#: It is routine that these probes fail while an application starts.
+_FIRST_PROBES = (Wait.READINESS_FAILING.value.key, Wait.STARTUP_FAILING.value.key)
 _Groups = Sequence[list[Occurrence]]
 
 
@@ -88,6 +91,8 @@ def _phase(one: Occurrence, previous: str) -> str:
         return "blocked"
     if one.kind == REFUSAL and one.what in ("request", "unschedulable"):
         return "refusal" if one.what == "request" else "unschedulable"
+    if one.what in _FIRST_PROBES and previous == "start" and one.until is not None:
+        return "start"
     if is_failure(one) or one.what in BACK_OFFS:
         return "failure"
     if one.subject[0] == "Pod" and (phase := _phase_of_pod(one, previous)):
@@ -123,7 +128,7 @@ def _inside_starts(groups: _Groups, phases: list[str]) -> set[int]:
         for one in group:
             if one.what == "bind":
                 begun[one.subject] = index
-            elif is_failure(one):
+            elif phase == "failure":
                 begun.pop(one.subject, None)
             elif one.what in STARTING and one.subject in begun:
                 ends[begun[one.subject]] = index

@@ -97,7 +97,10 @@ class _End:
             history.setdefault(one.subject, []).append(one)
         lasting, stuck = [], set()
         for subject, steps in history.items():
-            failures = [one for one in steps if is_failure(one) and one.what != "request"]
+            # A container that is restarted after the exit code 0 is in a crash loop too.
+            loops = any(one.what in ("restart", *BACK_OFFS) for one in steps)
+            failures = [one for one in steps if is_failure(one) or (loops and one.what == "exit")]
+            failures = [one for one in failures if one.what != "request"]
             if failures and self._is_failing(subject, steps, failures[-1]):
                 # A kill for a failed probe explains the exit that follows it.
                 cause = failures[-2] if failures[-1].what == "exit" and failures[1:] else failures[-1]
@@ -145,6 +148,9 @@ class _End:
             yield _Finding(False, _("No component has reacted so far."))
         if any(one.actor == FAULT and end - one.time < _NOTICE for one in self._occurrences):
             yield _Finding(False, _("Some components may not have noticed the change yet."))
+        if restarting := tuple(self._restarting()):
+            text = _("The restart of a container of {objects} is not complete.")
+            yield _Finding(False, text.format(objects=objects_name(restarting)), restarting)
         scalers = tuple(subject for subject in self.objects if subject[0] == "HorizontalPodAutoscaler")
         if scalers and end - last.time < 2 * _NOTICE:
             text = _("The autoscaler may still act on new metrics for {objects}.")
@@ -196,6 +202,18 @@ class _End:
             return True
         events = (obj for subject, obj in self.objects.items() if subject[0] == "Event")
         return any(getattr(one, "reason", None) == "TriggeredScaleUp" for one in events)
+
+    def _restarting(self) -> list[Subject]:
+        """Return the Pods whose status does not show yet that a container has stopped or started again."""
+        steps = (one for one in self._occurrences if one.what in ("stop", "start", "restart"))
+        found = {}
+        for one in {(one.subject, one.details["container"]): one for one in steps}.values():
+            is_recent = one.what == "restart" and self._span.end - one.time < _TEMPORARY
+            is_kept = not one.is_deleted and self._timeline.objects.get(one.subject, True) is not None
+            is_ended = field(self.objects.get(one.subject), "status.phase") in ("Succeeded", "Failed")
+            if (is_recent or one.what == "stop") and is_kept and not is_ended:
+                found[one.subject] = None
+        return list(found)
 
     def _orphans(self) -> Iterator[Any]:
         """Yield the objects that a garbage collector has yet to delete, because their owner or their node is gone."""

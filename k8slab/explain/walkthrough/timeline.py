@@ -214,10 +214,14 @@ class Timeline:
         self._add(one)
 
     def _continues_earlier_hold(self, activity: Activity) -> bool:
-        """Return whether a hold only renews one from before the span. Any other record ends that one."""
+        """Return whether a hold only renews one from before the span, about objects that the span has not changed."""
         holds = self._earlier_holds.get(activity.subject, {})
         earlier = holds.pop(activity.wait_key, None)
         if earlier is None or activity.kind == END or earlier.details["about"][0] != activity.details["about"][0]:
+            return False
+        decision = activity.decision
+        read = (decision.object, *decision.values.values()) if decision else ()
+        if any(subject in self.objects for obj in read for subject in islice(_family(obj), 1)):
             return False
         holds[activity.wait_key] = activity
         return True

@@ -26,6 +26,8 @@ OUTCOMES = {
     "toleration": ([WEB, "20s", fail("worker-1"), "2m"], "waiting", "waits 5m"),
     "crash loop": (["run bad --image=busybox:1.37 -- false", "1m"], "stuck", "code 1"),
     "between two crashes": ([SLOW_CRASH, "90s"], "waiting", "code 1"),
+    "exits with 0": (["run done --image=busybox:1.37 -- true", "1m"], "stuck", "code 0"),
+    "new image": ([pod(), "20s", "set image pod/app app=nginx:1.28", "1s"], "waiting", "Pod app"),
     "liveness loop": ([pod({"livenessProbe": {"tcpSocket": {"port": 81}}}), "3m"], "stuck", "liveness"),
     "bad image": ([pod({"image": "nginx:9.99"}), "30s"], "stuck", "Pod app"),
     "no node": ([pod(nodeSelector={"disk": "ssd"}), "5s"], "stuck", "no node"),
