@@ -5,7 +5,7 @@ from __future__ import annotations
 from bisect import bisect_left
 from collections.abc import Callable, Hashable, Sequence
 
-from k8slab.base.sim.activity import Subject
+from k8slab.base.sim.activity import REFUSAL, Subject
 from k8slab.base.sim.clock import SECOND
 from k8slab.explain.walkthrough.model import Link, Occurrence
 
@@ -65,6 +65,7 @@ def _joined(
         is_near = one.time - groups[index][-1].time <= (_SPREAD if is_continued else _BURST)
         # An action or a refusal may repeat in its entry, but each wait has a duration of its own.
         is_retry = index == previous and groups[index][-1].until is None
-        if index >= earliest and (is_near or is_retry):
+        # Any change may prompt another attempt, but the cause of a repeated refusal is that of the first one.
+        if (index >= earliest and (is_near or is_retry)) or (is_retry and one.kind == REFUSAL and not one.is_write):
             return index
     return None

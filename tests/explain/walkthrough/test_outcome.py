@@ -31,7 +31,7 @@ OUTCOMES = {
     "liveness loop": ([pod({"livenessProbe": {"tcpSocket": {"port": 81}}}), "3m"], "stuck", "liveness"),
     "bad image": ([pod({"image": "nginx:9.99"}), "30s"], "stuck", "Pod app"),
     "no node": ([pod(nodeSelector={"disk": "ssd"}), "5s"], "stuck", "no node"),
-    "quota": (["create quota one --hard=pods=1", "5s", WEB, "20s"], "stuck", "quota"),
+    "quota": (["create quota one --hard=pods=1", "5s", WEB, "20s"], "stuck", "refuses"),
     "refused command": (["get pods --as=nobody", "1s"], "stuck", "nobody"),
     "stopped scheduler": ([lambda lab: lab.faults.stop("kube-scheduler"), "5s", WEB, "2m"], "stuck", "not running"),
     "paused collector": (
