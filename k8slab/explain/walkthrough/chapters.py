@@ -9,7 +9,7 @@ from k8slab.base.i18n import N_, _
 from k8slab.base.sim.activity import HOLD, REFUSAL, STEP, WAIT, Subject
 from k8slab.base.sim.waits import Wait
 from k8slab.explain.walkthrough.model import FAULT, KUBELET, REPEAT, SCHEDULER, USER, Chapter, Occurrence
-from k8slab.explain.walkthrough.steps import BACK_OFFS, FAILING_PROBES, STARTING, STOPPING, is_failure
+from k8slab.explain.walkthrough.steps import BACK_OFFS, FAILING_PROBES, STARTING, STOPPING, is_failure, step_of
 
 #: Short chapters are joined until there are no more than this.
 MAX_CHAPTERS = 8
@@ -74,9 +74,9 @@ def _phases(groups: _Groups) -> list[str]:
     for first, *_others in groups:
         previous = phases[-1] if phases else ""
         # The steps that end the last round belong to the chapter of the repetition.
-        is_again = previous == "repeat" and (first.command, first.key) in seen
+        is_again = previous == "repeat" and step_of(first) in seen
         phases.append("repeat" if is_again else _phase(first, previous))
-        seen.add((first.command, first.key))
+        seen.add(step_of(first))
         if phases[-1] == "unschedulable" and previous == "start" and groups[len(phases) - 2][0].what == STEP:
             # The scheduler's filters have led to this refusal, and not to a start.
             phases[-2] = "unschedulable"

@@ -11,7 +11,7 @@ from k8slab.base.sim.activity import ACTION
 from k8slab.base.sim.clock import SECOND
 from k8slab.explain.walkthrough.grouping import grouped
 from k8slab.explain.walkthrough.model import FAULT, REPEAT, USER, Occurrence
-from k8slab.explain.walkthrough.steps import STARTING, is_failure, is_open
+from k8slab.explain.walkthrough.steps import STARTING, is_failure, is_open, step_of
 
 if TYPE_CHECKING:
     from k8slab.explain.walkthrough.timeline import Timeline
@@ -80,7 +80,7 @@ class _Folding:
     def _step(self, one: Occurrence) -> Hashable:
         """Return what a step shares with its repetitions. The failure of another workload is no repetition."""
         workload = self._timeline.workload(one.subject) if is_failure(one) and one.subject[0] == "Pod" else None
-        return one.command, one.key, workload if one.what != "request" else None
+        return step_of(one), workload if one.what != "request" else None
 
     def _told(self, groups: list[list[Occurrence]], steps: list[Hashable]) -> set[int]:
         """Return the indexes of the groups that get an entry: each step's first, and the end of the story."""

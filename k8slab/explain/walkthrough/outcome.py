@@ -136,7 +136,7 @@ class _End:
         yield from self._findings(stopped, lambda one: self._span.end - one.time >= _STARTUP and not self._timers)
         holds = [one for one in self._open if one.what == HOLD]
         yield from self._findings(holds, lambda one: one.decision is not None and one.decision.rule.is_stuck)
-        others = [one for one in self._open if one.what in BACK_OFFS or one.what == "waiting"]
+        others = [one for one in self._open if one.what in BACK_OFFS]
         yield from self._findings([*self._timers, *others], lambda one: False)
 
     def doubts(self) -> Iterator[_Finding]:

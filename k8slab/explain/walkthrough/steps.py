@@ -29,3 +29,10 @@ def is_failure(one: Occurrence) -> bool:
 def is_open(one: Occurrence, end: int) -> bool:
     """Return whether an occurrence is a wait that has not ended at a lab time."""
     return one.kind == WAIT and (one.until is None or one.until > end)
+
+
+def step_of(one: Occurrence) -> tuple[object, ...]:
+    """Return what an occurrence shares with its repetitions in later rounds."""
+    # The rules that choose a Pod's node, or the Pod that a ReplicaSet gives up, change from round to round by chance.
+    is_choice = one.what == "bind" or (one.what, one.component) == ("delete", "replicaset-controller")
+    return one.command, (one.component, one.what) if is_choice else one.key

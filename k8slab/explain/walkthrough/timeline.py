@@ -242,13 +242,6 @@ class Timeline:
             obj = self.objects[one.subject]
             one.is_deleted = obj is None or obj.metadata.deletionTimestamp is not None
         self.occurrences.append(one)
-        # An Event says that a claim is pending, but none says that this has ended.
-        pending = "waiting", one.subject, ""
-        if one.what in ("waiting", "bind-claim"):
-            if earlier := self._waits.setdefault(one.subject, {}).pop(pending, None):
-                _end(earlier, one.time)
-            if one.what == "waiting":
-                self._waits[one.subject][pending] = one
         # A hold from before the span matters as soon as something happens to its object.
         for key, hold in self._earlier_holds.pop(one.subject, {}).items():
             wait = Occurrence(one.time, WAIT, hold.actor, HOLD, one.subject, one.revision, hold.details)

@@ -31,7 +31,7 @@ MAX_MESSAGE = 400
 #: A back-off that doubles from 10s to 5m has this many lengths.
 _MAX_BACK_OFFS = 6
 #: These describe a state, however often a component notices it.
-_STATES = ("waiting", "unschedulable", "scheduler-error")
+_STATES = ("unschedulable", "scheduler-error")
 #: The details that a sentence gives as one number for all its objects.
 _NUMBERS = ("old", "new", "current", "wanted")
 _NUMBER = re.compile(r"(?<![\w.:/=-])\d[\w%]*")
@@ -218,7 +218,7 @@ def _repetition_text(group: list[Occurrence]) -> str:
 
 def _repetition_reason(group: list[Occurrence]) -> str:
     """Return the reason for repeated rounds, with the back-offs among them, whose growth is their point."""
-    text = _("the same rules apply as in the steps above; this takes {duration}")
+    text = _("each step happens as it did above; this takes {duration}")
     text = text.format(duration=duration_name(group[-1].time - group[0].time))
     lengths = sorted({one.until - one.time for one in group if one.what in BACK_OFFS and one.until is not None})
     if not lengths:
