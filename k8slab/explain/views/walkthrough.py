@@ -77,7 +77,8 @@ class WalkthroughDisplay(Display, Sequence[Entry]):
 
 def walkthrough_text(found: Walkthrough, first: int = 0) -> str:
     """Return the entries from the index `first` on as a numbered list in chapters, and then the outcome."""
-    lines, titles = [], _titles(found)
+    lines: list[str] = []
+    titles = _titles(found)
     for index, entry in enumerate(found.entries[first:], first):
         if index in titles:
             lines += ["", titles[index]] if lines else [titles[index]]

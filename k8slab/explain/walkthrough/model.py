@@ -113,7 +113,7 @@ class Entry(_EntryFields):
     rule: str = ""
     message: str = ""
 
-    def _replace(self, /, **changes: Any) -> Self:  # type: ignore[override]
+    def _replace(self, /, **changes: Any) -> Self:
         """Return a copy with other values for some attributes."""
         entry = super()._replace(**{name: changes.pop(name) for name in self._fields if name in changes})
         vars(entry).update(vars(self), **changes)

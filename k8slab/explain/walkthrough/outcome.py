@@ -206,7 +206,7 @@ class _End:
     def _restarting(self) -> list[Subject]:
         """Return the Pods whose status does not show yet that a container has stopped or started again."""
         steps = (one for one in self._occurrences if one.what in ("stop", "start", "restart"))
-        found = {}
+        found: dict[Subject, None] = {}
         for one in {(one.subject, one.details["container"]): one for one in steps}.values():
             is_recent = one.what == "restart" and self._span.end - one.time < _TEMPORARY
             is_kept = not one.is_deleted and self._timeline.objects.get(one.subject, True) is not None

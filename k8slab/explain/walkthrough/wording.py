@@ -84,7 +84,7 @@ class Wording:
         return tuple(one.details.get(name) for name in _NUMBERS)
 
     def pattern(self, one: Occurrence) -> str:
-        """Return an occurrence's reason and change without the names of its object, its node and the deciding object."""
+        """Return an occurrence's reason and change without the names of its object, node and deciding object."""
         if id(one) not in self._patterns:
             text = f"{self._own_reason([one])} {one.details.get('change', '')}"
             source = field(one.decision.object, "metadata.name") if one.decision else None
