@@ -5,12 +5,15 @@ The caller holds the lab's lock.
 
 from __future__ import annotations
 
+from bisect import bisect_right
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any
 
 from k8slab.base.i18n import _, translate_engine
 from k8slab.base.sim.activity import ACTION, WAIT
 from k8slab.base.sim.waits import WAITS
+from k8slab.engine.scheduler.explanation import Explanation, explain
+from k8slab.engine.scheduler.snapshot import Snapshot
 from k8slab.explain.views.walkthrough import offset, questions_of, without_hashes
 from k8slab.explain.walkthrough import Walkthrough
 from k8slab.explain.walkthrough.folding import first_round
@@ -43,7 +46,7 @@ def steps_data(cluster: Cluster, found: Walkthrough) -> dict[str, Any]:
     entries = without_hashes(
         [one._replace(reason=wording.reason(group)) if one.kind == WAIT else one for one, group in pairs]
     )
-    questions = questions_of(found)
+    questions, explanations = questions_of(found), _explanations(cluster, rounds)
     for index, (entry, whole, group) in enumerate(zip(entries, found.groups, rounds, strict=True)):
         first, time = group[0], max(time, group[-1].time)
         sender = first.details.get("sender", first.component)
@@ -68,7 +71,7 @@ def steps_data(cluster: Cluster, found: Walkthrough) -> dict[str, Any]:
                 "services": sorted({one.details["service"] for one in group if "service" in one.details}),
                 "kubelets": sorted(set(nodes))[:MAX_NODES],
                 "pods": [f"{one.subject[1]}/{one.subject[2]}" for one in group if one.subject[0] == "Pod"][:MAX_PODS],
-                "nodes": list(_verdicts(cluster, first)),
+                "nodes": list(_verdicts(explanations[index])) if index in explanations else [],
                 "question": questions[index]._asdict() if index in questions else None,
             }
         )
@@ -91,14 +94,24 @@ def _part(cluster: Cluster, actor: str) -> str:
     return "client" if is_client else _PARTS.get(actor.partition("/")[0], "controllers")
 
 
-def _verdicts(cluster: Cluster, first: Occurrence) -> Iterator[dict[str, Any]]:
-    """Yield each node's score for the step's first Pod, or why the scheduler filtered the node out."""
+def _explanations(cluster: Cluster, groups: list[list[Occurrence]]) -> dict[int, Explanation]:
+    """Return the scheduler's decision on the first Pod of each of its steps, by the step's index."""
     scheduler = cluster.scheduler
-    attempts = scheduler.decisions.attempts.get(first.details.get("uid", ""), []) if scheduler else []
-    number = sum(one.time <= first.time for one in attempts)
-    if scheduler is None or not number:
-        return
-    found = scheduler.explain(*first.subject[1:], number, first.details["uid"])
+    if scheduler is None:
+        return {}
+    wanted = []
+    for index, group in enumerate(groups):
+        attempts = scheduler.decisions.attempts.get(group[0].details.get("uid", ""), [])
+        if number := bisect_right(attempts, group[0].time, key=lambda one: one.time):
+            wanted.append((index, attempts[number - 1], len(attempts)))
+    # In this order, the scheduler's journal is replayed once for all steps.
+    wanted.sort(key=lambda one: (one[1].time, one[1].position))
+    snapshot = Snapshot()
+    return {index: explain(scheduler, attempt, count, snapshot) for index, attempt, count in wanted}
+
+
+def _verdicts(found: Explanation) -> Iterator[dict[str, Any]]:
+    """Yield each node's score, or why the scheduler filtered the node out."""
     nodes = sorted(
         (one for one in found.nodes if one.examined), key=lambda one: (one.name != found.node, -(one.total or 0))
     )

@@ -19,7 +19,7 @@ from k8slab.engine.scheduler.nominator import Nominator
 from k8slab.engine.scheduler.plugin_replay import recalled
 from k8slab.engine.scheduler.rejections import advice
 from k8slab.engine.scheduler.runtime import Framework
-from k8slab.engine.scheduler.snapshot import rebuild
+from k8slab.engine.scheduler.snapshot import Snapshot
 
 if TYPE_CHECKING:
     from k8slab.engine.scheduler.scheduler import Scheduler
@@ -102,9 +102,9 @@ class Workshop:
         self.queue = None
 
 
-def explain(scheduler: Scheduler, attempt: Attempt, attempts: int) -> Explanation:
-    """Replay a scheduling attempt and return its explanation."""
-    cycle, error = again(scheduler, attempt)
+def explain(scheduler: Scheduler, attempt: Attempt, attempts: int, snapshot: Snapshot | None = None) -> Explanation:
+    """Replay a scheduling attempt and return its explanation. Attempts in their order can share a `snapshot`."""
+    cycle, error = again(scheduler, attempt, snapshot)
     framework = cycle.framework
     found = Explanation(
         namespace=attempt.pod.metadata.namespace,
@@ -133,9 +133,9 @@ def explain(scheduler: Scheduler, attempt: Attempt, attempts: int) -> Explanatio
     return found
 
 
-def again(scheduler: Scheduler, attempt: Attempt) -> tuple[Cycle, str]:
+def again(scheduler: Scheduler, attempt: Attempt, snapshot: Snapshot | None = None) -> tuple[Cycle, str]:
     """Replay an attempt's node search. Return the cycle, and the message of the error that ended it, if any."""
-    cache, nominator = rebuild(attempt.journal[: attempt.position])
+    cache, nominator = (snapshot or Snapshot()).at(attempt.journal, attempt.position)
     configuration, registry = attempt.setting
     profile = next(one for one in configuration.profiles if one.scheduler_name == attempt.profile)
     broke = attempt.outcome == FAILED

@@ -2,25 +2,35 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
-
 from k8slab.engine.scheduler.cache import Cache, Entry
 from k8slab.engine.scheduler.nominator import Nominator
 
 
-def rebuild(journal: Iterable[Entry]) -> tuple[Cache, Nominator]:
-    """Rebuild the cache and nominator by replaying journal entries."""
-    cache = Cache(journalled=False)
-    nominator = Nominator(cache)
-    for entry in journal:
-        if entry[0] == "nominated":
-            nominator.add(cache.interner.info(entry[1]), entry[2])
-        elif entry[0] == "released":
-            nominator.delete(entry[1])
-        else:
-            _apply(cache, entry)
-    cache.refresh()
-    return cache, nominator
+class Snapshot:
+    """A cache and a nominator that follow a journal. Moving forward replays only the entries in between."""
+
+    def __init__(self) -> None:
+        self._reset([])
+
+    def _reset(self, journal: list[Entry]) -> None:
+        self._journal, self._position = journal, 0
+        self._cache = Cache(journalled=False)
+        self._nominator = Nominator(self._cache)
+
+    def at(self, journal: list[Entry], position: int) -> tuple[Cache, Nominator]:
+        """Return the state after a journal's first entries. It is valid until the next call."""
+        if journal is not self._journal or position < self._position:
+            self._reset(journal)
+        for entry in journal[self._position : position]:
+            if entry[0] == "nominated":
+                self._nominator.add(self._cache.interner.info(entry[1]), entry[2])
+            elif entry[0] == "released":
+                self._nominator.delete(entry[1])
+            else:
+                _apply(self._cache, entry)
+        self._position = position
+        self._cache.refresh()
+        return self._cache, self._nominator
 
 
 def _apply(cache: Cache, entry: Entry) -> None:

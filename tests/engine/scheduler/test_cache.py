@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from k8slab.engine.scheduler.cache import Cache
-from k8slab.engine.scheduler.snapshot import rebuild
+from k8slab.engine.scheduler.snapshot import Snapshot
 from tests.engine.scheduler.objects import node, node_info, pod
 
 
@@ -95,7 +95,7 @@ def test_an_earlier_state_is_rebuilt_from_the_journal():
     position = len(cache.journal)
     cache.remove_pod(("default", "p"))
     cache.remove_node("b")
-    then, _ = rebuild(cache.journal[:position])
+    then, _ = Snapshot().at(cache.journal, position)
     assert [(info.name, info.requested_cpu) for info in then.nodes] == [("a", 1000), ("b", 0)]
 
 

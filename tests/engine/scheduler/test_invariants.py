@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 
 from k8slab.engine.scheduler.framework import Code, CycleState, PreFilterResult, Status
 from k8slab.engine.scheduler.runtime import Framework, run_filter
-from k8slab.engine.scheduler.snapshot import rebuild
+from k8slab.engine.scheduler.snapshot import Snapshot
 from k8slab.engine.scheduler.table import Table
 from tests.engine.scheduler.objects import Lab
 from tests.engine.scheduler.test_properties import Churn
@@ -27,7 +27,7 @@ class Bare:
 
 def rejections(scheduler: Any, attempt: Any) -> list[Status]:
     """What each filter, asked by itself, has against the node that the attempt chose."""
-    cache, nominator = rebuild(attempt.journal[: attempt.position])
+    cache, nominator = Snapshot().at(attempt.journal, attempt.position)
     profile = scheduler.configuration.profiles[0]
     framework = Framework(profile, scheduler.registry, Bare(scheduler, cache, nominator))
     state = CycleState(cache.interner.info(attempt.pod), cache, framework)

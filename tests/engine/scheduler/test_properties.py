@@ -13,7 +13,7 @@ from k8slab.engine.scheduler.cache import Cache
 from k8slab.engine.scheduler.cycle import Cycle
 from k8slab.engine.scheduler.explanation import PASSED, SKIPPED
 from k8slab.engine.scheduler.framework import CycleState
-from k8slab.engine.scheduler.snapshot import rebuild
+from k8slab.engine.scheduler.snapshot import Snapshot
 from tests.engine.scheduler.objects import Lab, node_dict, pod_dict
 
 ZONES = ("a", "b", "")
@@ -124,7 +124,7 @@ def compare_with_fresh(lab: Lab, pod: dict) -> None:
     kept = Cycle(framework, CycleState(scheduler.cache.interner.info(made), scheduler.cache, framework), 1)
     result = outcome(kept)
     handle = copy.copy(scheduler)
-    fresh, handle.nominator = rebuild(scheduler.cache.journal)
+    fresh, handle.nominator = Snapshot().at(scheduler.cache.journal, len(scheduler.cache.journal))
     handle.cache = fresh
     assert [(info.name, list(info.pods)) for info in fresh.nodes] == [
         (info.name, list(info.pods)) for info in scheduler.cache.nodes
