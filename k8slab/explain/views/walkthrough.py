@@ -15,7 +15,7 @@ from k8slab.explain.views.display import Display
 from k8slab.explain.views.frame import details
 from k8slab.explain.views.panel import div, heading, line, panel, span
 from k8slab.explain.walkthrough import Entry, Walkthrough
-from k8slab.explain.walkthrough.questions import Question, Subject, question_before
+from k8slab.explain.walkthrough.questions import Order, Question, Subject, question_before
 
 #: The template's hash in the name of a Deployment's Pod. Kubernetes generates it without vowels.
 _HASH = re.compile(r"-[b-df-hj-np-tv-xz2-9]{7,10}(?=-\w{5}$)")
@@ -143,7 +143,8 @@ def _details(entry: Entry) -> str:
 def questions_of(found: Walkthrough, subject: Subject | None = None) -> dict[int, Question]:
     """Return the fair questions about a walkthrough, by the index of their entry."""
     named = found._replace(entries=without_hashes(found.entries))
-    asked = {index: question_before(named, index, subject) for index in range(len(found.entries))}
+    order = Order(named)
+    asked = {index: question_before(named, index, subject, order) for index in range(len(found.entries))}
     return {index: question for index, question in asked.items() if question is not None}
 
 
