@@ -5,17 +5,19 @@ The caller holds the lab's lock.
 
 from __future__ import annotations
 
+import json
+import re
 from bisect import bisect_right
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any
 
 from k8slab.base.i18n import _, translate_engine
-from k8slab.base.sim.activity import ACTION, WAIT
+from k8slab.base.sim.activity import ACTION, HOLD, STEP, WAIT
 from k8slab.base.sim.waits import WAITS
 from k8slab.engine.scheduler.explanation import Explanation, explain
 from k8slab.engine.scheduler.snapshot import Snapshot
 from k8slab.explain.views.walkthrough import offset, questions_of, without_hashes
-from k8slab.explain.walkthrough import Walkthrough
+from k8slab.explain.walkthrough import Entry, Walkthrough
 from k8slab.explain.walkthrough.folding import first_round
 from k8slab.explain.walkthrough.model import API_SERVER, FAULT, KUBELET, SCHEDULER, USER, Occurrence
 from k8slab.explain.walkthrough.names import listed, short_name
@@ -26,7 +28,19 @@ if TYPE_CHECKING:
 
 #: The most nodes and Pods that one step marks.
 MAX_NODES, MAX_PODS = 24, 200
-_PARTS = {USER: "you", FAULT: "", API_SERVER: "api", "etcd": "etcd", SCHEDULER: "scheduler", KUBELET: "kubelet"}
+#: The most deciding fields that one step lists.
+MAX_FIELDS = 20
+_NAME = re.compile(r"[a-z0-9-]+")
+#: The components that run on each node beside the kubelet.
+_AGENTS = ("kube-proxy", "network-plugin")
+_PARTS = dict.fromkeys(_AGENTS, "agent") | {
+    USER: "you",
+    FAULT: "",
+    API_SERVER: "api",
+    "etcd": "etcd",
+    SCHEDULER: "scheduler",
+    KUBELET: "kubelet",
+}
 #: What changes a container before its status says so.
 _UNREPORTED = (
     *("start", "restart", "exit", "kill", "start-failed"),
@@ -38,44 +52,96 @@ _LOCAL = (*_UNREPORTED, "pull", "stop", "unhealthy", "metric", "traffic", "exec"
 
 def steps_data(cluster: Cluster, found: Walkthrough) -> dict[str, Any]:
     """Return the value of the live view's trait ``walkthrough``."""
-    rounds = [first_round(group) for group in found.groups]
-    steps = []
-    wording, time = Wording(cluster, cluster.clock.now), 0
-    # The board counts a wait down from the step's moment, so its reason must not count from the present.
+    return drawn_steps(cluster, without_countdowns(cluster, found))
+
+
+def without_countdowns(cluster: Cluster, found: Walkthrough) -> Walkthrough:
+    """Return a walkthrough whose waits do not say how much time is left, for a view that shows their start."""
+    wording = Wording(cluster, cluster.clock.now)
     pairs = zip(found.entries, found.groups, strict=True)
-    entries = without_hashes(
-        [one._replace(reason=wording.reason(group)) if one.kind == WAIT else one for one, group in pairs]
-    )
+    entries = [one._replace(reason=wording.reason(group)) if one.kind == WAIT else one for one, group in pairs]
+    return found._replace(entries=entries)
+
+
+def drawn_steps(cluster: Cluster, found: Walkthrough) -> dict[str, Any]:
+    """Return the steps with the texts that the entries have, which an export masks beforehand."""
+    rounds = [first_round(group) for group in found.groups]
     questions, explanations = questions_of(found), _explanations(cluster, rounds)
-    for index, (entry, whole, group) in enumerate(zip(entries, found.groups, rounds, strict=True)):
-        first, time = group[0], max(time, group[-1].time)
-        sender = first.details.get("sender", first.component)
-        part = _part(cluster, sender)
-        name = short_name(sender) if part in ("controllers", "client") else ""
-        nodes = [one.actor.partition("/")[2] for one in group if one.component == KUBELET]
+    titles = {index: one.title for one in found.chapters for index in range(one.start, one.end)}
+    steps, time = [], 0
+    for index, (shown, group) in enumerate(zip(without_hashes(found.entries), rounds, strict=True)):
+        entry, time = found.entries[index], max(time, group[-1].time)
         steps.append(
             {
                 "kind": entry.kind,
                 "time": time,
-                "start": first.time,
+                "start": group[0].time,
                 "offset": offset(entry, found.entries[0]),
-                "text": entry.text,
-                "reason": entry.reason,
-                "notes": list(_notes(group, whole)),
-                "part": part,
-                "name": listed(sorted(nodes)) or name,
-                "isRequest": entry.kind != WAIT and part not in ("", "api") and first.what not in _LOCAL,
-                "isDenied": first.what == "request",
-                "hasTimer": first.until is not None,
-                "isStopped": first.what.startswith("stopped-"),
-                "services": sorted({one.details["service"] for one in group if "service" in one.details}),
-                "kubelets": sorted(set(nodes))[:MAX_NODES],
-                "pods": [f"{one.subject[1]}/{one.subject[2]}" for one in group if one.subject[0] == "Pod"][:MAX_PODS],
+                "chapter": titles.get(index, ""),
+                "text": shown.text,
+                "reason": shown.reason,
+                "fullNames": _full_names(entry, shown),
+                "notes": list(_notes(group, found.groups[index])),
+                "details": _details(entry),
+                **_scene(cluster, group),
                 "nodes": list(_verdicts(explanations[index])) if index in explanations else [],
                 "question": questions[index]._asdict() if index in questions else None,
             }
         )
-    return {"steps": steps, "remarks": found.remarks}
+    return {"steps": steps, "remarks": found.remarks, "outcome": found.outcome._asdict() if found.outcome else None}
+
+
+def _scene(cluster: Cluster, group: list[Occurrence]) -> dict[str, Any]:
+    """Return the component that lights up in a step, and what the board marks."""
+    first = group[0]
+    sender = first.details.get("sender", first.component)
+    part = _part(cluster, sender)
+    name = short_name(sender).partition("/")[0] if part in ("controllers", "client", "agent") else ""
+    nodes = [one.actor.partition("/")[2] for one in group if one.component == KUBELET]
+    return {
+        "part": part,
+        "name": listed(sorted(nodes)) or name,
+        "isRequest": part not in ("", "api") and _is_request(cluster, first),
+        "isDenied": first.what == "request",
+        "hasTimer": first.until is not None and first.what != HOLD,
+        "isStopped": first.what.startswith("stopped-"),
+        "services": sorted({one.details["service"] for one in group if "service" in one.details}),
+        "kubelets": sorted(set(nodes))[:MAX_NODES],
+        "pods": [f"{one.subject[1]}/{one.subject[2]}" for one in group if one.subject[0] == "Pod"][:MAX_PODS],
+    }
+
+
+def _is_request(cluster: Cluster, one: Occurrence) -> bool:
+    if one.what == STEP:
+        # A write whose only sentence is its rule's is a step too, and that one is a request.
+        write = cluster.trace.writes.get(one.revision)
+        return write is not None and write.decision is one.decision
+    return one.kind != WAIT and one.what not in _LOCAL
+
+
+def _full_names(entry: Entry, shown: Entry) -> list[tuple[str, str]]:
+    """Return each name that a step's sentences shorten, with its full form."""
+    words, full = (_NAME.findall(f"{one.text} {one.reason}") for one in (shown, entry))
+    return [*dict.fromkeys(pair for pair in zip(words, full, strict=False) if pair[0] != pair[1])]
+
+
+def _details(entry: Entry) -> dict[str, Any]:
+    """Return Kubernetes' message, the deciding fields and the objects' full names. Long lists are cut."""
+    fields = [(one.object, one.field, _value(one.value)) for one in entry.decided_by[:MAX_FIELDS]]
+    names = [f"{kind.lower()}/{name}" for kind, _namespace, name in entry.objects if name]
+    return {
+        "message": entry.message,
+        "fields": fields,
+        "moreFields": len(entry.decided_by) - len(fields),
+        "names": names[:MAX_PODS],
+        "moreNames": len(names[MAX_PODS:]),
+    }
+
+
+def _value(value: Any) -> str:
+    if value is None:
+        return _("not set")
+    return value if value and isinstance(value, str) else json.dumps(value, ensure_ascii=False)
 
 
 def _notes(shown: list[Occurrence], whole: list[Occurrence]) -> Iterator[str]:

@@ -3,6 +3,9 @@
 import pytest
 from playwright.sync_api import expect
 
+from k8slab.explain.walkthrough import walkthrough
+from k8slab.explain.walkthrough.model import Chapter, Outcome
+from k8slab.widgets.step_through import steps_data
 from tests.browser.live import LivePage
 from tests.explain.walkthrough.situations import WEB, fail, played
 
@@ -113,3 +116,59 @@ def test_a_learner_can_be_asked_before_each_step(live):
     live.page.keyboard.press("Enter")
     steps.get_by_role("button", name="Show the answer").click()
     expect(steps).to_contain_text("4 of 7")
+
+
+def shown(live, lab, change=lambda data: None):
+    """Open the steps of a lab's whole history, after a function has changed their data."""
+    live.show(DOCK, board=(view := lab.view(system=False)))
+    with lab.lock:
+        found = walkthrough(lab.cluster, 0)
+        chapters = (Chapter("The request", 0, 1), Chapter("The reaction", 1, len(found.entries)))
+        data = steps_data(lab.cluster, found._replace(chapters=chapters, outcome=Outcome("stuck", "It is stuck.")))
+    change(data)
+    view.walkthrough = data
+    live.sync()
+    return live.view.locator(".k8slab-steps")
+
+
+def test_a_step_shows_its_chapter_and_details_and_the_last_one_the_outcome(live):
+    lab = played(WEB, "20s")
+    steps, keyboard = shown(live, lab), live.page.keyboard
+    details = steps.get_by_role("group", name="Details")
+    expect(steps).to_contain_text("The request")
+    expect(details).to_be_hidden()
+    steps.get_by_role("button", name="Details").press("Enter")
+    for _ in range(2):
+        keyboard.press("ArrowRight")
+    expect(steps).to_contain_text("The reaction")
+    expect(details).to_contain_text("spec.replicas: 2")
+    expect(steps).not_to_contain_text("It is stuck.")
+    live.page.evaluate(
+        "addEventListener('copy', e => window.copied = e.clipboardData.getData('text') || `${getSelection()}`)"
+    )
+    names = [one.metadata.name for one in lab.list("pods", "default")]
+    steps.locator(".k8slab-sentence").select_text()
+    keyboard.press("Control+c")
+    assert all(
+        name in live.page.evaluate("copied") and name not in steps.locator(".k8slab-sentence").inner_text()
+        for name in names
+    )
+    details.get_by_role("button", name="Copy").press("Enter")
+    assert sorted(live.page.evaluate("copied").split()) == sorted(f"pod/{name}" for name in names)
+    for _ in lab.walkthrough():
+        keyboard.press("ArrowRight")
+    expect(steps).to_contain_text("It is stuck.")
+    steps.get_by_label("Ask me what happens next").check()
+    expect(steps).not_to_contain_text("The reaction")
+
+
+def test_steps_that_an_earlier_release_recorded_still_open(live):
+    def as_before(data):
+        del data["outcome"]
+        for step in data["steps"]:
+            del step["chapter"], step["details"], step["fullNames"]
+
+    steps = shown(live, played(WEB, "20s"), as_before)
+    steps.get_by_role("button", name="Details").click()
+    live.page.keyboard.press("ArrowRight")
+    expect(steps).to_contain_text("The Deployment controller creates")

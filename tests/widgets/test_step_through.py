@@ -3,11 +3,63 @@
 import cProfile
 import pstats
 
+import pytest
+
+from k8slab.base.sim.decisions import Field, Rule
 from k8slab.engine.scheduler.explanation import explain
 from k8slab.engine.scheduler.snapshot import Snapshot
 from k8slab.explain.walkthrough import walkthrough
+from k8slab.explain.walkthrough.model import Chapter, Outcome
 from k8slab.widgets.step_through import steps_data
-from tests.explain.walkthrough.situations import WEB, played
+from tests.explain.walkthrough.situations import WEB, played, record
+
+RULE = Rule("test/looks", "it has {n} replicas", {"n": Field("spec.replicas")}, "*", "{actor} looks at {objects}.")
+
+
+def data_of(lab, **changes):
+    with lab.lock:
+        return steps_data(lab.cluster, walkthrough(lab.cluster, 0)._replace(**changes))
+
+
+def step_with(data, words):
+    return next(step for step in data["steps"] if words in step["text"])
+
+
+def test_each_step_has_its_chapter_and_the_outcome_is_no_step():
+    lab = played(WEB, "20s")
+    count = len(lab.walkthrough())
+    data = data_of(lab, chapters=(Chapter("One", 0, 2), Chapter("Two", 2, count)), outcome=Outcome("stuck", "No."))
+    assert [step["chapter"] for step in data["steps"]] == ["One", "One", *["Two"] * (count - 2)]
+    assert data["outcome"] == {"state": "stuck", "text": "No."}
+
+
+def test_a_step_has_its_deciding_fields_and_the_full_names_of_its_objects():
+    lab = played(WEB, "20s")
+    step, pods = (
+        step_with(data_of(lab), "creates 2 Pods"),
+        sorted(one.metadata.name for one in lab.list("pods", "default")),
+    )
+    assert any(path == "spec.replicas" and value == "2" for _name, path, value in step["details"]["fields"])
+    assert sorted(step["details"]["names"]) == [f"pod/{name}" for name in pods]
+    assert sorted(step["fullNames"]) == [(f"web-{name[-5:]}", name) for name in pods]
+
+
+@pytest.mark.parametrize(
+    ("actor", "part", "name"),
+    [("kube-proxy", "agent", "kube-proxy"), ("kube-apiserver", "api", ""), ("job-controller", "controllers", "Job")],
+)
+def test_a_step_without_a_write_sends_no_request(actor, part, name):
+    lab = played(WEB, "20s")
+    record(lab, actor, RULE.on(lab.get("deployment", "web")))
+    step = step_with(data_of(lab), "looks at")
+    assert (step["part"], step["name"], step["isRequest"]) == (part, name, False)
+
+
+def test_a_hold_has_no_timer_even_after_it_has_ended():
+    lab = played(WEB, "20s")
+    record(lab, "job-controller", RULE.on(lab.get("deployment", "web")), held_for="5s")
+    step = step_with(data_of(lab), "looks at")
+    assert (step["kind"], step["hasTimer"], step["isRequest"]) == ("wait", False, False)
 
 
 def scaled(commands):

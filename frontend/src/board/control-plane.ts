@@ -5,14 +5,14 @@ import { el } from "../../../k8slab/widgets/static/elements.js";
 import { _ } from "../i18n";
 import type { Overview } from "./overview";
 
-type Client = "you" | "client" | "controllers" | "scheduler" | "kubelet";
+type Client = "you" | "client" | "controllers" | "scheduler" | "kubelet" | "agent";
 type Part = Client | "api" | "etcd";
 
 export interface Scene {
   kind: "action" | "refusal" | "wait";
   /** The component that acts, waits or sends the refused request. A fault has none. */
   part: Part | "";
-  /** Which controller or client, or the nodes of the kubelets. */
+  /** Which controller, client or agent on the nodes, such as kube-proxy, or the nodes of the kubelets. */
   name: string;
   /** Whether it sends a request to the API server, and whether that is denied. */
   isRequest: boolean;
@@ -50,13 +50,13 @@ export class ControlPlane {
       part === "client" ? [part, _("A client"), ""] : ["you", _("You"), "kubectl"],
       ["controllers", _("Controllers"), ""],
       ["scheduler", _("Scheduler"), ""],
-      ["kubelet", "kubelet", _("on each node")],
+      part === "agent" ? [part, name, _("on each node")] : ["kubelet", "kubelet", _("on each node")],
     ];
     const active = kind === "wait" ? "is-waiting" : "is-acting";
     const server = isDenied ? "is-refusing" : part === "api" ? active : isRequest ? "is-reached" : "";
     this.element.replaceChildren(
       ...clients.map(([own, title, note]) =>
-        own === part ? box(own, title, name || note, active) : box(own, title, note, ""),
+        own === part ? box(own, title, (own !== "agent" && name) || note, active) : box(own, title, note, ""),
       ),
       ...clients.map(([own]) => el("div", { class: `k8slab-wire ${own === part && isRequest ? server : ""}` })),
       box("api", _("API server"), isDenied ? _("refuses") : "", server),

@@ -3,6 +3,7 @@
 import { button, el } from "../../../k8slab/widgets/static/elements.js";
 import { _ } from "../i18n";
 import type { Scene } from "./control-plane";
+import { type Details, detailRows } from "./step-details";
 import css from "./step-through.css";
 import { TURN_EVENT } from "./step-turn";
 
@@ -21,8 +22,13 @@ export interface Step extends Scene {
   start: number;
   /** The time since the first step, as text. */
   offset: string;
+  /** The title of its chapter. */
+  chapter?: string;
   text: string;
   reason: string;
+  /** Each name that the sentences shorten, with its full form. */
+  fullNames?: [string, string][];
+  details?: Details;
   /** Why the board may differ from the sentence. */
   notes: string[];
   hasTimer: boolean;
@@ -48,6 +54,8 @@ interface Question {
 export interface Walkthrough {
   steps?: Step[];
   remarks?: string[];
+  /** How it ended, which is shown with the last step. */
+  outcome?: { state: "finished" | "waiting" | "stuck"; text: string } | null;
   /** The index of the step at which it opens. */
   first?: number;
   /** Whether the later steps are left out, because a lesson asks about them. */
@@ -59,6 +67,8 @@ export interface Walkthrough {
 interface StepActions {
   seekTime(time: number): void;
   close(): void;
+  /** Lay out the board again, because the steps have another height. */
+  refresh(): void;
 }
 
 /** Playing gives a step this many milliseconds, and more for each character, at about 200 words a minute. */
@@ -67,10 +77,11 @@ const PER_CHARACTER = 50;
 /** The milliseconds in which a request reaches the API server, as in `overview.css`. */
 const FLIGHT = 600;
 
-/** Return a sentence in parts, so that no line breaks at a hyphen within a name. */
-function unbroken(text: string): (HTMLElement | string)[] {
+/** Return a sentence in parts, so that no line breaks at a hyphen within a name. A short name has a tooltip. */
+function unbroken(text: string, fullNames: Map<string, string>): (HTMLElement | string)[] {
   const parts = text.split(/(\(?\w+(?:-\w+)+[.,)]*)/);
-  return parts.map((part, index) => (index % 2 ? el("span", { class: "k8slab-unbroken" }, part) : part));
+  const title = (part: string) => fullNames.get(part.replace(/[(.,)]/g, ""));
+  return parts.map((part, at) => (at % 2 ? el("span", { class: "k8slab-unbroken", title: title(part) }, part) : part));
 }
 
 export class StepThrough {
@@ -78,13 +89,28 @@ export class StepThrough {
   private readonly text: HTMLElement = el("p", { class: "k8slab-sentence" });
   private readonly reason: HTMLElement = el("p", { class: "k8slab-reason" });
   private readonly notes: HTMLElement = el("i", { class: "k8slab-reason" });
-  private readonly position: HTMLElement = el("span", { class: "k8slab-position" });
+  private readonly outcome: HTMLElement = el("p", { class: "k8slab-outcome" });
+  private readonly chapter: HTMLElement = el("b", { class: "k8slab-chapter" });
+  private readonly position: HTMLElement = el("span");
   private readonly back = button(_("Back"), _("Previous step (Left arrow)"), () => this.turn(-1), undefined);
   private readonly next = button(_("Next"), _("Next step (Right arrow)"), () => this.turn(1), undefined);
   private readonly player = button(_("Play"), _("Show the steps by themselves"), () => this.toggle(), undefined);
   private readonly asks: HTMLInputElement = el("input", { type: "checkbox" });
   private readonly verdict: HTMLElement = el("p", { class: "k8slab-verdict" });
   private readonly quiz: HTMLElement = el("div", { class: "k8slab-quiz", role: "group" });
+  private readonly opener: HTMLButtonElement = el(
+    "button",
+    { type: "button", class: "k8slab-open-details" },
+    _("Details"),
+  );
+  private readonly details: HTMLElement = el("div", {
+    class: "k8slab-step-details",
+    role: "group",
+    "aria-label": _("Details"),
+    tabindex: 0,
+    hidden: true,
+  });
+  private fullNames = new Map<string, string>();
   private walkthrough: Walkthrough | undefined;
   private index = 0;
   private timer = 0;
@@ -94,22 +120,34 @@ export class StepThrough {
     const close = button(_("Close"), _("Close (Esc)"), actions.close, undefined);
     this.next.classList.add("k8slab-next");
     close.classList.add("k8slab-close-steps");
+    const position = el("span", { class: "k8slab-position" }, this.chapter, this.position);
+    const asks = el("label", { class: "k8slab-asks" }, this.asks, _("Ask me what happens next"));
     this.element = el(
       "section",
       { class: "k8slab-steps", "aria-label": _("Step through"), hidden: true },
       el("style", {}, css),
-      el("div", { class: "k8slab-step-bar" }, this.back, this.next, this.player, this.position, close),
+      el("div", { class: "k8slab-step-bar" }, this.back, this.next, this.player, position, close),
       el(
         "div",
         { class: "k8slab-narration", "aria-live": "polite" },
         this.verdict,
         this.text,
         this.reason,
+        this.outcome,
         this.notes,
         this.quiz,
       ),
-      el("label", { class: "k8slab-asks" }, this.asks, _("Ask me what happens next")),
+      el("div", { class: "k8slab-step-options" }, asks, this.opener),
+      this.details,
     );
+    this.opener.ariaExpanded = "false";
+    this.opener.addEventListener("click", () => {
+      this.details.hidden = !this.details.hidden;
+      this.opener.ariaExpanded = String(!this.details.hidden);
+      actions.refresh();
+    });
+    this.asks.addEventListener("change", () => this.showChapter());
+    this.element.addEventListener("copy", (event) => this.copyFullNames(event));
     this.element.addEventListener("keydown", (event) => {
       const direction = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
       if (direction && this.steps[this.index + direction]) this.turn(direction);
@@ -203,6 +241,21 @@ export class StepThrough {
     this.player.textContent = _("Pause");
   }
 
+  /** Put the full names in place of the short ones in a copied text, because kubectl needs them. */
+  private copyFullNames(event: ClipboardEvent): void {
+    const selected = String(getSelection());
+    const full = selected.replace(/[a-z0-9-]+/g, (word) => this.fullNames.get(word) ?? word);
+    if (full === selected) return;
+    event.clipboardData?.setData("text/plain", full);
+    event.preventDefault();
+  }
+
+  /** Show the step's chapter, unless its title could give away the answer to a question. */
+  private showChapter(): void {
+    const title = this.asks.checked || this.walkthrough?.stops ? "" : (this.step?.chapter ?? "");
+    this.chapter.textContent = this.chapter.title = title;
+  }
+
   private show(index: number): void {
     const isForward = index !== this.index - 1;
     this.index = index;
@@ -211,12 +264,17 @@ export class StepThrough {
     this.element.dataset.kind = step.kind;
     this.quiz.replaceChildren();
     this.verdict.textContent = "";
-    this.text.replaceChildren(...unbroken(step.text));
+    this.fullNames = new Map(step.fullNames);
+    this.text.replaceChildren(...unbroken(step.text, this.fullNames));
     this.reason.textContent = step.reason && _("Why: {reason}", { reason: step.reason });
-    this.notes.textContent = [
-      ...step.notes,
-      ...((isLast && !this.walkthrough?.stops && this.walkthrough?.remarks) || []),
-    ].join(" ");
+    const { remarks = [], outcome } = (isLast && !this.walkthrough?.stops && this.walkthrough) || {};
+    this.notes.textContent = [...step.notes, ...remarks].join(" ");
+    this.outcome.textContent = outcome?.text ?? "";
+    this.outcome.dataset.state = outcome?.state ?? "";
+    this.showChapter();
+    // The button that copies names is replaced, which would drop the keyboard focus.
+    if (this.details.matches(":focus-within")) this.details.focus({ preventScroll: true });
+    this.details.replaceChildren(...detailRows(step.details));
     const position = _("{number} of {total}", { number: index + 1, total: this.steps.length });
     this.position.textContent = `${position} · ${step.offset}`;
     // A disabled button would drop the keyboard focus.

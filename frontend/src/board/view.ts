@@ -185,7 +185,11 @@ export class View {
       this.save("mode", "board");
       this.board.choose({ kind: "node", slot: node.slot });
     });
-    this.steps = new StepThrough({ seekTime: actions.seekTime, close: () => this.closeSteps() });
+    this.steps = new StepThrough({
+      seekTime: actions.seekTime,
+      close: () => this.closeSteps(),
+      refresh: actions.refresh,
+    });
     this.stepper.addEventListener("click", () => session.intend("walkthrough"));
     this.model.on("change:walkthrough", actions.refresh);
     this.model.on("change:unfolds_system", actions.refresh);

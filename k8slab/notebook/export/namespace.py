@@ -40,6 +40,10 @@ class Scope:
         """Return whether a namespace's objects are exported."""
         return is_within(namespace or "", self.namespace)
 
+    def includes_object(self, obj: Any) -> bool:
+        """Return whether an API object is exported."""
+        return self.includes(_home_of(obj))
+
     def includes_key(self, key: str) -> bool:
         """Return whether the object under a key of the store is exported."""
         return not self.namespace or key not in self._other_keys

@@ -102,6 +102,7 @@ def _steps(lab: Lab, first: Moment, last: Moment, mask: ReplayMask) -> dict[str,
     found = walkthrough(lab.cluster, first.time, max(first.time, later[0][0] - 1) if later else last.time)
     if later:
         found.remarks.append(_("The later steps are left out, because the history is long."))
+        found = found._replace(outcome=None)
     steps = masked_steps(lab.cluster, found, mask)
     return steps if steps["steps"] else None
 

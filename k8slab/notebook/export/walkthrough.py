@@ -1,34 +1,115 @@
-"""A walkthrough as an export may show it."""
+"""A walkthrough as an export may show it. The caller has checked that the help policy shows causes."""
 
 from __future__ import annotations
 
+import re
+from bisect import bisect_left
 from typing import TYPE_CHECKING, Any
 
-from k8slab.widgets.step_through import steps_data
+from k8slab.explain.analysis.secret_masking import MASK
+from k8slab.explain.walkthrough.reasons import DecidingField, readings
+from k8slab.explain.walkthrough.wording import MAX_MESSAGE, Wording
+from k8slab.widgets.step_through import drawn_steps, without_countdowns
 
 if TYPE_CHECKING:
     from k8slab.engine.cluster.cluster import Cluster
-    from k8slab.explain.walkthrough import Walkthrough
+    from k8slab.explain.walkthrough import Entry, Walkthrough
+    from k8slab.explain.walkthrough.model import Occurrence
     from k8slab.notebook.export.masking import ReplayMask
     from k8slab.notebook.export.namespace import Scope
 
-
-def entries_within(scope: Scope, found: Walkthrough) -> Walkthrough:
-    """Return a walkthrough without the entries about namespaces that are not exported."""
-    kept = [
-        (entry, group)
-        for entry, group in zip(found.entries, found.groups, strict=True)
-        if any(scope.includes(one.subject[1]) and not scope.mentions_other(one.subject[2]) for one in group)
-    ]
-    return found._replace(entries=[entry for entry, _group in kept], groups=[group for _entry, group in kept])
+#: The fields whose values no export has, whether or not they look secret.
+_PRIVATE = frozenset("annotations args binaryData command data env httpHeaders stringData".split())
 
 
 def masked_steps(cluster: Cluster, found: Walkthrough, mask: ReplayMask) -> dict[str, Any]:
     """Return the data of **Step through** for a replay."""
-    data = steps_data(cluster, entries_within(mask.scope, found))
+    data = drawn_steps(cluster, masked_walkthrough(cluster, found, mask))
     for step in data["steps"]:
         # The other fields have names, by which the board finds what it marks.
-        step.update({name: mask.data(step[name]) for name in ("text", "reason", "name", "question", "nodes")})
-        step["pods"] = [pod for pod in step["pods"] if mask.scope.includes(pod.partition("/")[0])]
+        step.update({name: mask.data(step[name]) for name in ("name", "question", "nodes")})
+        step["details"]["names"] = mask.data(step["details"]["names"])
         step["services"] = [name for name in step["services"] if not mask.scope.mentions_other(name)]
     return data
+
+
+def masked_walkthrough(cluster: Cluster, found: Walkthrough, mask: ReplayMask) -> Walkthrough:
+    """Return what is within the exported namespace, with masked texts and values."""
+    found = _within(cluster, without_countdowns(cluster, found), mask.scope)
+    return found._replace(
+        entries=[_masked_entry(entry, mask) for entry in found.entries],
+        remarks=mask.data(found.remarks),
+        chapters=tuple(one._replace(title=mask.text(one.title)) for one in found.chapters),
+        outcome=found.outcome and found.outcome._replace(text=_masked_text(found.outcome.text, mask)),
+    )
+
+
+def _within(cluster: Cluster, found: Walkthrough, scope: Scope) -> Walkthrough:
+    """Return a walkthrough without what happened in the namespaces that are not exported."""
+    if not scope.namespace:
+        return found
+    wording, is_whole = Wording(cluster, cluster.clock.now), True
+    indexes, entries, groups = [], [], []
+    for index, (entry, whole) in enumerate(zip(found.entries, found.groups, strict=True)):
+        group = [one for one in whole if scope.includes(one.subject[1]) and not scope.mentions_other(one.subject[2])]
+        is_whole = is_whole and len(group) == len(whole) and not _other_fields(group, scope)
+        if group:
+            indexes.append(index)
+            entries.append(_entry_within(entry, whole, group, wording, scope))
+            groups.append(group)
+    moved = (
+        one._replace(start=bisect_left(indexes, one.start), end=bisect_left(indexes, one.end)) for one in found.chapters
+    )
+    chapters = tuple(one for one in moved if one.start < one.end)
+    # The outcome is about the whole cluster, so it could say what another namespace waits for.
+    outcome = found.outcome if found.outcome and is_whole and not scope.mentions_other(found.outcome.text) else None
+    return found._replace(entries=entries, groups=groups, chapters=chapters, outcome=outcome)
+
+
+def _entry_within(
+    entry: Entry, whole: list[Occurrence], group: list[Occurrence], wording: Wording, scope: Scope
+) -> Entry:
+    """Return an entry with only the reason, message and fields that come from the exported occurrences."""
+    if len(group) < len(whole):
+        own = wording.entry(group)
+        entry = entry._replace(
+            reason=wording.reason(group), message=own.message, decided_by=own.decided_by, objects=own.objects
+        )
+    if other := _other_fields(group, scope):
+        # The reason and the message quote the values of those fields.
+        fields = tuple(one for one in entry.decided_by if (one.object, one.field) not in other)
+        entry = entry._replace(reason="", message="", decided_by=fields)
+    return entry
+
+
+def _other_fields(group: list[Occurrence], scope: Scope) -> set[tuple[str, str]]:
+    """Return the deciding fields of objects that are not exported, each as its object's name and its path."""
+    read = (reading for one in group if one.decision for reading in readings(one.decision).values())
+    return {(one.name, one.path) for one in read if one.source is not None and not scope.includes_object(one.source)}
+
+
+def _masked_entry(entry: Entry, mask: ReplayMask) -> Entry:
+    texts = {name: _masked_text(getattr(entry, name), mask) for name in ("text", "reason", "message")}
+    return entry._replace(**texts, decided_by=tuple(_masked_field(one, mask) for one in entry.decided_by))
+
+
+def _masked_text(text: str, mask: ReplayMask) -> str:
+    # A long message is already cut, and the mask may not recognize the first part of a value.
+    return mask.text(re.sub(r"(?<!\S)[!-~]+…", "…", text) if len(text) > MAX_MESSAGE else text)
+
+
+def _masked_field(one: DecidingField, mask: ReplayMask) -> DecidingField:
+    is_private = one.value is not None and not _PRIVATE.isdisjoint(re.findall(r"\w+", one.field))
+    value = MASK if is_private else _masked_value(one.value, mask)
+    return DecidingField(mask.text(one.object), mask.text(one.field), value)
+
+
+def _masked_value(value: Any, mask: ReplayMask) -> Any:
+    """Mask each part of a value before it is written as JSON, which would change a secret's spelling."""
+    if isinstance(value, dict):
+        return {mask.text(key): MASK if key in _PRIVATE else _masked_value(item, mask) for key, item in value.items()}
+    if isinstance(value, list):
+        return [_masked_value(item, mask) for item in value]
+    if isinstance(value, str):
+        return mask.text(value)
+    return value if mask.text(str(value)) == str(value) else MASK

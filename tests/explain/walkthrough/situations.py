@@ -3,6 +3,7 @@
 import json
 
 from k8slab import Lab
+from k8slab.base.sim.activity import subject_of
 
 WEB = "create deployment web --image=nginx:1.29 --replicas=2 --port=80"
 EXPOSE = "expose deployment web --port=80"
@@ -36,6 +37,22 @@ def job(command, **spec):
         "metadata": {"name": "task"},
         "spec": {"template": template, **spec},
     }
+
+
+def record(lab, actor, decision, held_for=""):
+    """Record a component's step on the decision's object, or a hold that ends after a duration."""
+    trace, subject = lab.cluster.trace, subject_of(decision.object)
+
+    def as_actor(call, *arguments):
+        with lab.lock:
+            earlier, trace.actor = trace.actor, actor
+            call(subject, *arguments)
+            trace.actor = earlier
+
+    as_actor(trace.hold if held_for else trace.step, decision)
+    if held_for:
+        lab.run(held_for)
+        as_actor(trace.release)
 
 
 def fail(*nodes):

@@ -5,11 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
-from k8slab.base.sim.activity import WAIT
 from k8slab.explain.views.walkthrough import why, without_hashes
 from k8slab.explain.walkthrough.folding import first_round
-from k8slab.explain.walkthrough.wording import Wording
-from k8slab.notebook.export.walkthrough import entries_within
+from k8slab.notebook.export.walkthrough import masked_walkthrough
 
 if TYPE_CHECKING:
     from k8slab.engine.cluster.cluster import Cluster
@@ -29,12 +27,10 @@ class ShownEntry(NamedTuple):
 
 def shown_entries(cluster: Cluster, found: Walkthrough, mask: ReplayMask) -> Iterator[ShownEntry]:
     """Yield the entries that an export may show, masked. Their moments never go back, although entries overlap."""
-    found, wording = entries_within(mask.scope, found), Wording(cluster, cluster.clock.now)
+    found = masked_walkthrough(cluster, found, mask)
     time = revision = 0
     for entry, group in zip(found.entries, found.groups, strict=True):
-        # A frame shows the start of a wait, so its reason must not say how much is left at the end.
-        reason = wording.reason(group) if entry.kind == WAIT else entry.reason
-        (shown,) = without_hashes([entry._replace(text=mask.text(entry.text), reason=mask.text(reason))])
+        (shown,) = without_hashes([entry])
         time = max(time, first_round(group)[-1].time)
         revision = max(revision, entry.revision, cluster.history.revision_at(max(time - 1, 0)))
         yield ShownEntry(entry.actor, [*filter(None, (shown.text, why(shown)))], group[0].time, time, revision)
