@@ -19,7 +19,7 @@ from k8slab.engine.scheduler.snapshot import Snapshot
 from k8slab.explain.views.walkthrough import offset, questions_of, without_hashes
 from k8slab.explain.walkthrough import Entry, Walkthrough
 from k8slab.explain.walkthrough.folding import first_round
-from k8slab.explain.walkthrough.model import API_SERVER, FAULT, KUBELET, SCHEDULER, USER, Occurrence
+from k8slab.explain.walkthrough.model import API_SERVER, FAULT, KUBELET, REPEAT, SCHEDULER, USER, Occurrence
 from k8slab.explain.walkthrough.names import listed, short_name
 from k8slab.explain.walkthrough.wording import Wording
 
@@ -88,35 +88,43 @@ def drawn_steps(cluster: Cluster, found: Walkthrough) -> dict[str, Any]:
                 "question": questions[index]._asdict() if index in questions else None,
             }
         )
-    return {"steps": steps, "remarks": found.remarks, "outcome": found.outcome._asdict() if found.outcome else None}
+    return {"steps": steps, "remarks": found.remarks, "outcome": _outcome(found)}
+
+
+def _outcome(found: Walkthrough) -> dict[str, str] | None:
+    """Return the outcome without the sentences of the last step, which the board shows just above it."""
+    if found.outcome is None or not found.entries:
+        return None
+    last = found.entries[-1]
+    told = _("{sentence} Why: {reason}.").format(sentence=last.text, reason=last.reason.rstrip("."))
+    return {"state": found.outcome.state, "text": " ".join(found.outcome.text.replace(told, "").split())}
 
 
 def _scene(cluster: Cluster, group: list[Occurrence]) -> dict[str, Any]:
     """Return the component that lights up in a step, and what the board marks."""
     first = group[0]
     sender = first.details.get("sender", first.component)
-    part = _part(cluster, sender)
+    part = "several" if first.what == REPEAT else _part(cluster, sender)
     name = short_name(sender).partition("/")[0] if part in ("controllers", "client", "agent") else ""
     nodes = [one.actor.partition("/")[2] for one in group if one.component == KUBELET]
     return {
         "part": part,
         "name": listed(sorted(nodes)) or name,
-        "isRequest": part not in ("", "api") and _is_request(cluster, first),
+        "isRequest": part not in ("", "api") and _is_request(first),
         "isDenied": first.what == "request",
         "hasTimer": first.until is not None and first.what != HOLD,
         "isStopped": first.what.startswith("stopped-"),
         "services": sorted({one.details["service"] for one in group if "service" in one.details}),
         "kubelets": sorted(set(nodes))[:MAX_NODES],
-        "pods": [f"{one.subject[1]}/{one.subject[2]}" for one in group if one.subject[0] == "Pod"][:MAX_PODS],
+        "pods": [*dict.fromkeys("/".join(one.subject[1:]) for one in group if one.subject[0] == "Pod")][:MAX_PODS],
     }
 
 
-def _is_request(cluster: Cluster, one: Occurrence) -> bool:
+def _is_request(one: Occurrence) -> bool:
     if one.what == STEP:
         # A write whose only sentence is its rule's is a step too, and that one is a request.
-        write = cluster.trace.writes.get(one.revision)
-        return write is not None and write.decision is one.decision
-    return one.kind != WAIT and one.what not in _LOCAL
+        return one.is_write
+    return one.kind != WAIT and one.what not in (*_LOCAL, REPEAT)
 
 
 def _full_names(entry: Entry, shown: Entry) -> list[tuple[str, str]]:

@@ -9,9 +9,9 @@ from k8slab.base.sim.decisions import Field, Rule
 from k8slab.engine.scheduler.explanation import explain
 from k8slab.engine.scheduler.snapshot import Snapshot
 from k8slab.explain.walkthrough import walkthrough
-from k8slab.explain.walkthrough.model import Chapter, Outcome
+from k8slab.explain.walkthrough.model import REPEAT, Chapter, Outcome
 from k8slab.widgets.step_through import steps_data
-from tests.explain.walkthrough.situations import WEB, played, record
+from tests.explain.walkthrough.situations import WEB, played, pod, record
 
 RULE = Rule("test/looks", "it has {n} replicas", {"n": Field("spec.replicas")}, "*", "{actor} looks at {objects}.")
 
@@ -31,6 +31,13 @@ def test_each_step_has_its_chapter_and_the_outcome_is_no_step():
     data = data_of(lab, chapters=(Chapter("One", 0, 2), Chapter("Two", 2, count)), outcome=Outcome("stuck", "No."))
     assert [step["chapter"] for step in data["steps"]] == ["One", "One", *["Two"] * (count - 2)]
     assert data["outcome"] == {"state": "stuck", "text": "No."}
+
+
+def test_the_outcome_does_not_repeat_the_last_step():
+    lab = played(pod({"resources": {"requests": {"cpu": "99"}}}), "20s")
+    assert "finds no node" in lab.walkthrough().outcome.text
+    data = data_of(lab)
+    assert "finds no node" in data["steps"][-1]["text"] and "finds no node" not in data["outcome"]["text"]
 
 
 def test_a_step_has_its_deciding_fields_and_the_full_names_of_its_objects():
@@ -60,6 +67,13 @@ def test_a_hold_has_no_timer_even_after_it_has_ended():
     record(lab, "job-controller", RULE.on(lab.get("deployment", "web")), held_for="5s")
     step = step_with(data_of(lab), "looks at")
     assert (step["kind"], step["hasTimer"], step["isRequest"]) == ("wait", False, False)
+
+
+def test_repeated_rounds_light_up_no_single_component():
+    lab = played("create deployment web --image=nginx:1.29 --replicas=3", "20s", "rollout restart deployment web", "1m")
+    repeated = [group[0].what == REPEAT for group in lab.walkthrough(since=0)._found.groups]
+    step = data_of(lab)["steps"][repeated.index(True)]
+    assert (step["part"], step["isRequest"]) == ("several", False)
 
 
 def scaled(commands):

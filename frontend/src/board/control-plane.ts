@@ -10,8 +10,8 @@ type Part = Client | "api" | "etcd";
 
 export interface Scene {
   kind: "action" | "refusal" | "wait";
-  /** The component that acts, waits or sends the refused request. A fault has none. */
-  part: Part | "";
+  /** The component that acts, waits or sends the refused request. A fault has none, and repeated rounds have several. */
+  part: Part | "several" | "";
   /** Which controller, client or agent on the nodes, such as kube-proxy, or the nodes of the kubelets. */
   name: string;
   /** Whether it sends a request to the API server, and whether that is denied. */

@@ -5,10 +5,16 @@ from __future__ import annotations
 from bisect import bisect_left
 from collections.abc import Sequence
 
-from k8slab.explain.walkthrough.model import Walkthrough
+from k8slab.base.i18n import ngettext
+from k8slab.base.sim.activity import WAIT, Subject
+from k8slab.base.sim.waits import Wait
+from k8slab.explain.walkthrough.model import FAULT, KUBELET, USER, Occurrence, Walkthrough
+from k8slab.explain.walkthrough.steps import is_failure
 
 #: What a kubelet does for every Pod that starts or stops without a problem.
-_ROUTINE = ("pull", "start", "stop")
+_ROUTINE = ("pull", "start", Wait.PROBE_DELAY.value.key, "stop", Wait.GRACE.value.key, "kill")
+#: The steps that decide which Pods get requests.
+_TELLING = ("delete", "evict", "add-endpoint", "remove-endpoint")
 
 
 def selected(found: Walkthrough, indexes: Sequence[int]) -> Walkthrough:
@@ -23,6 +29,32 @@ def selected(found: Walkthrough, indexes: Sequence[int]) -> Walkthrough:
     )
 
 
-def main_steps(found: Walkthrough) -> Walkthrough:
-    """Return a walkthrough without the routine steps of a Pod's start and stop."""
-    return selected(found, [index for index, group in enumerate(found.groups) if group[0].what not in _ROUTINE])
+def main_steps(found: Walkthrough, most: int) -> Walkthrough:
+    """Return at most this many entries besides the commands and faults, without a kubelet's routine work.
+
+    Failures, waits and `_TELLING` steps are kept before others, and a step's first entry before its later ones.
+    """
+    inputs: list[int] = []
+    ranked: list[tuple[bool, bool, int]] = []
+    told: set[tuple[str, ...]] = set()
+    deleted: set[Subject] = set()
+    for index, group in enumerate(found.groups):
+        first = group[0]
+        deleted.update(one.subject for one in group if one.what in ("delete", "evict"))
+        if first.actor in (USER, FAULT):
+            inputs.append(index)
+        elif not _is_routine(first, deleted):
+            is_telling = is_failure(first) or first.kind == WAIT or first.what in _TELLING
+            ranked.append((first.key in told, not is_telling, index))
+            told.add(first.key)
+    kept = sorted([*inputs, *(index for _is_later, _is_minor, index in sorted(ranked)[:most])])
+    if omitted := len(found.entries) - len(kept):
+        remark = ngettext("{n} minor step is left out.", "{n} minor steps are left out.", omitted)
+        found = found._replace(remarks=[*found.remarks, remark.format(n=omitted)])
+    return selected(found, kept)
+
+
+def _is_routine(one: Occurrence, deleted: set[Subject]) -> bool:
+    if one.component != KUBELET:
+        return False
+    return one.what in _ROUTINE or (one.what in ("exit", "remove") and one.subject in deleted)

@@ -3,18 +3,21 @@
 from __future__ import annotations
 
 import re
-from bisect import bisect_left
+from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
 from k8slab.explain.analysis.secret_masking import MASK
+from k8slab.explain.walkthrough.model import REPEAT
 from k8slab.explain.walkthrough.reasons import DecidingField, readings
+from k8slab.explain.walkthrough.selection import selected
 from k8slab.explain.walkthrough.wording import MAX_MESSAGE, Wording
 from k8slab.widgets.step_through import drawn_steps, without_countdowns
 
 if TYPE_CHECKING:
+    from k8slab.base.sim.activity import Subject
     from k8slab.engine.cluster.cluster import Cluster
     from k8slab.explain.walkthrough import Entry, Walkthrough
-    from k8slab.explain.walkthrough.model import Occurrence
+    from k8slab.explain.walkthrough.model import Occurrence, Outcome
     from k8slab.notebook.export.masking import ReplayMask
     from k8slab.notebook.export.namespace import Scope
 
@@ -48,22 +51,30 @@ def _within(cluster: Cluster, found: Walkthrough, scope: Scope) -> Walkthrough:
     """Return a walkthrough without what happened in the namespaces that are not exported."""
     if not scope.namespace:
         return found
-    wording, is_whole = Wording(cluster, cluster.clock.now), True
-    indexes, entries, groups = [], [], []
-    for index, (entry, whole) in enumerate(zip(found.entries, found.groups, strict=True)):
-        group = [one for one in whole if scope.includes(one.subject[1]) and not scope.mentions_other(one.subject[2])]
-        is_whole = is_whole and len(group) == len(whole) and not _other_fields(group, scope)
-        if group:
-            indexes.append(index)
-            entries.append(_entry_within(entry, whole, group, wording, scope))
-            groups.append(group)
-    moved = (
-        one._replace(start=bisect_left(indexes, one.start), end=bisect_left(indexes, one.end)) for one in found.chapters
-    )
-    chapters = tuple(one for one in moved if one.start < one.end)
-    # The outcome is about the whole cluster, so it could say what another namespace waits for.
-    outcome = found.outcome if found.outcome and is_whole and not scope.mentions_other(found.outcome.text) else None
-    return found._replace(entries=entries, groups=groups, chapters=chapters, outcome=outcome)
+    wording = Wording(cluster, cluster.clock.now)
+    groups = [_group_within(group, scope) for group in found.groups]
+    rows = zip(found.entries, found.groups, groups, strict=True)
+    entries = [_entry_within(entry, whole, group, wording, scope) if group else entry for entry, whole, group in rows]
+    narrowed = found._replace(entries=entries, groups=groups, outcome=_outcome_within(found, scope))
+    return selected(narrowed, [index for index, group in enumerate(groups) if group])
+
+
+def _is_within(subject: Subject, scope: Scope) -> bool:
+    return scope.includes(subject[1]) and not scope.mentions_other(subject[2])
+
+
+def _group_within(group: list[Occurrence], scope: Scope) -> list[Occurrence]:
+    kept = [one for one in group if one.what != REPEAT and _is_within(one.subject, scope)]
+    return [replace(group[0], subject=kept[0].subject), *kept] if kept and group[0].what == REPEAT else kept
+
+
+def _outcome_within(found: Walkthrough, scope: Scope) -> Outcome | None:
+    """Return the outcome, unless it says what another namespace waits for, or quotes a field from there."""
+    if found.outcome is None or not all(_is_within(subject, scope) for subject in found.outcome.objects):
+        return None
+    objects = set(found.outcome.objects)
+    about = [one for group in found.groups for one in group if one.subject in objects]
+    return None if _other_fields(about, scope) else found.outcome
 
 
 def _entry_within(

@@ -91,9 +91,11 @@ def test_another_namespace_leaves_no_name_chapter_or_outcome():
     lab = two_namespaces()
     count = len(lab.walkthrough(since=0))
     chapters = (Chapter("A namespace", 0, 1), Chapter("The rest", 1, count))
-    data, text = exported(lab, "default", chapters=chapters, outcome=Outcome("stuck", "A volume is missing."))
+    outcome = Outcome("stuck", "A volume is missing.", (("Deployment", "bank", "vault"),))
+    data, text = exported(lab, "default", chapters=chapters, outcome=outcome)
     assert {step["chapter"] for step in data["steps"]} == {"The rest"} and data["outcome"] is None
     assert "vault" not in text and "bank" not in text and "pod/app" in text
+    assert exported(lab, "default")[0]["outcome"]["state"] == "finished"
 
 
 def test_a_field_of_another_namespace_is_left_out_with_its_reason():
