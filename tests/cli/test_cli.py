@@ -39,10 +39,8 @@ def test_the_demo_tells_what_happens_when(capsys, tmp_path):
     text = capsys.readouterr().out
     story = [line.split("  ") for line in text.splitlines()]
     assert "NotReady" in text and "Terminating" in text
-    order = ("== Everything starts", "loses power", "node becomes NotReady", "Pod evicted", "Pod created")
-    places = [
-        text.index(words) for words in (*order, "comes back", "node becomes Ready", "Desired equals actual again")
-    ]
+    order = ("== Everything starts", "loses power", "as NotReady", "eviction controller deletes", "controller creates")
+    places = [text.index(words) for words in (*order, "comes back", "as Ready", "Desired equals actual again")]
     assert places == sorted(places)
     assert story
     html = page.read_text(encoding="utf-8")
@@ -52,7 +50,7 @@ def test_the_demo_tells_what_happens_when(capsys, tmp_path):
     assert html.count("<svg") >= 5
     assert "NotReady" in html and "TIME TO DESIRED STATE" in html and "What led to Pod" in html
     assert "Desired and ready replicas" in html and "Time that Pods spent Pending" in html
-    assert re.search(r"<span> {3,}\S+  node becomes NotReady", html), "lines keep their columns, and wrap one by one"
+    assert re.search(r"<span> {4}Why: ", html), "lines keep their columns, and wrap one by one"
 
 
 def test_a_scenario_is_told_with_its_question_and_its_answer(capsys, tmp_path):

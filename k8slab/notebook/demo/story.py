@@ -4,13 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from contextlib import suppress
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from k8slab.base import package_data
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.duration import format_duration
-from k8slab.engine.cluster.history import Change
 from k8slab.engine.cluster.standins.operators import NOT_SIMULATED
+from k8slab.explain.views.walkthrough import walkthrough_text
+from k8slab.explain.walkthrough import Walkthrough, walkthrough
+from k8slab.explain.walkthrough.selection import main_steps
 from k8slab.notebook.demo import storage
 from k8slab.notebook.demo.application import Application
 from k8slab.notebook.demo.missing_objects import PROMISED, missing
@@ -33,6 +35,8 @@ DEFINED = 5
 SETTLED = 5
 #: Seconds until a new provisioner has bound the pending claims.
 BOUND = 30
+#: The most steps that are told after a worker fails or comes back.
+MAX_STEPS = 20
 
 
 class StuckError(CommandError):
@@ -282,8 +286,8 @@ def _fail(story: Story, victim: str) -> None:
     story.kubectl("get nodes")
     story.show(lab.picture())
     lab.run(OUTAGE - 70)
-    story.line("What happened after the power failure:")
-    _tell_changes(story, revision, start)
+    story.line("What happened after the power failure:\n")
+    story.line(walkthrough_text(_walkthrough(lab, start)))
     _show_pods(story)
     story.show(lab.picture())
     _explain(story, revision)
@@ -310,11 +314,12 @@ def _explain(story: Story, since: int) -> None:
 def _recover(story: Story, victim: str, timeout: float) -> None:
     lab = story.lab
     story.chapter(f"{victim} comes back")
-    start, revision = lab.clock.now, lab.history.revision
+    start = lab.clock.now
     lab.recover_node(victim)
     lab.settle(timeout=timeout)
     _ready(lab, timeout)
-    _tell_changes(story, revision, start)
+    # The demo has just waited until everything runs, and says so itself below.
+    story.line(walkthrough_text(_walkthrough(lab, start)._replace(outcome=None)))
     story.kubectl("get nodes")
     _show_pods(story)
     story.show(lab.picture())
@@ -331,58 +336,7 @@ def _busiest(lab: Lab) -> str:
     return max(counts, key=lambda name: (counts[name], name)) if counts else ""
 
 
-def _tell_changes(story: Story, since: int, start: int) -> None:
-    told: dict[str, tuple[int, str, list[str]]] = {}
-    for change in story.lab.history.changes(since):
-        what, who = _describe_change(change)
-        if what:
-            told.setdefault(f"{change.write.time // SECOND} {what}", (change.write.time - start, what, []))[2].append(
-                who
-            )
-    for time, what, names in told.values():
-        shown = ", ".join(dict.fromkeys(names[:4])) + (f" and {len(names) - 4} more" if len(names) > 4 else "")
-        story.line(f"  {format_duration(round(time, -5)):>8}  {what}: {shown}")
-
-
-def _describe_change(change: Change) -> tuple[str, str]:
-    """Return a change's description and the object's name. The description is empty for an irrelevant change."""
-    obj = change.object
-    kind, name = type(obj).__name__, obj.metadata.name
-    if kind == "Node" and change.before is not None and change.after is not None:
-        return _node_news(change), name
-    if kind == "Pod" and obj.metadata.namespace != "kube-system":
-        return _pod_news(change), name
-    return "", ""
-
-
-def _node_news(change: Change) -> str:
-    before, after = _condition(change.before, "Ready"), _condition(change.after, "Ready")
-    if before != after:
-        words = {"True": "Ready", "False": "NotReady", "Unknown": "NotReady (Unknown: no heartbeats)"}
-        return f"node becomes {words.get(after, after)}"
-    old = {f"{taint.key}:{taint.effect}" for taint in change.before.spec.taints or ()}
-    new = {f"{taint.key}:{taint.effect}" for taint in change.after.spec.taints or ()}
-    added, removed = sorted(new - old), sorted(old - new)
-    return "; ".join([*(f"taint {taint} added" for taint in added), *(f"taint {taint} removed" for taint in removed)])
-
-
-def _pod_news(change: Change) -> str:
-    if change.before is None:
-        return "Pod created"
-    if change.after is None:
-        return "Pod removed"
-    if change.before.metadata.deletionTimestamp is None and change.after.metadata.deletionTimestamp is not None:
-        return "Pod evicted (marked for deletion)"
-    before, after = _condition(change.before, "Ready"), _condition(change.after, "Ready")
-    return (
-        {"True": "Pod Ready", "False": "Pod no longer Ready"}.get(after, "")
-        if before != after and before
-        else ("Pod Ready" if after == "True" and before != "True" else "")
-    )
-
-
-def _condition(obj: Any, kind: str) -> str:
-    for condition in (obj.status.conditions if obj.status else None) or ():
-        if condition.type == kind:
-            return condition.status
-    return ""
+def _walkthrough(lab: Lab, start: int) -> Walkthrough:
+    """Return the main steps from a lab time to the present."""
+    with lab.lock:
+        return main_steps(walkthrough(lab.cluster, start), MAX_STEPS)
