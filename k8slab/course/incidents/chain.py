@@ -1,143 +1,112 @@
-"""An incident's causal chain: the API writes that lead from a fault to the first failed request."""
+"""An incident's causal chain: a fault's changes, the walkthrough of what followed, and the first failed request."""
 
 from __future__ import annotations
 
-import textwrap
 from collections.abc import Iterator, Sequence
-from typing import TYPE_CHECKING, Any
+from itertools import count
+from typing import TYPE_CHECKING
 
+from k8slab.base.i18n import _, translate, translate_engine
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.journal import Entry
 from k8slab.course.incidents.effects import described, is_change, written
 from k8slab.engine.cluster.causes import summarise
-from k8slab.engine.cluster.history import Change
 from k8slab.engine.network.tally import Loss
 from k8slab.explain.views.steps import TimelineRow
-from k8slab.kube.api.endpoint_slices import ready_endpoints
+from k8slab.explain.views.walkthrough import why
+from k8slab.explain.walkthrough import Walkthrough, walkthrough
+from k8slab.explain.walkthrough.model import FAULT, USER
+from k8slab.explain.walkthrough.selection import main_steps
+from k8slab.widgets.step_through import without_countdowns
 
 if TYPE_CHECKING:
+    from k8slab.base.sim.causes import Trace
     from k8slab.notebook.lab import Lab
 
-#: The actor of the steps that caused the incident. It has its own colour in `views.steps`.
-FAULT = "fault"
-#: The actor of the first failed request.
-USERS = "users"
-#: The maximum number of endpoint changes, and of warnings, that the chain follows.
-_MAX_ENDS = 2
-_MAX_MESSAGE, _TENTH = 200, SECOND // 10
+#: The actors of the first failed request, and of the outcome.
+USERS, CLUSTER = "users", "cluster"
+#: The most steps of components that follow one fault.
+_MAX_REACTIONS = 10
+_TENTH = SECOND // 10
 
 
-def chain(lab: Lab, entries: Sequence[Entry], since: int, until: int, first_loss: Loss | None) -> list[TimelineRow]:
-    """Return the events that led from one fault to the first failed request, in time order.
-
-    They are the fault's own changes, the writes that led from there to the loss of a Service's endpoints and to the
-    first warnings, and the first failed request.
+def chain(lab: Lab, entries: Sequence[Entry], first_loss: Loss | None) -> list[TimelineRow]:
+    """Return the steps from one fault to its symptoms in time order, in the current language.
 
     Args:
         lab: The lab.
-        entries: The journal entries of the fault's commands.
-        since: The revision before the fault.
-        until: The last revision to consider.
+        entries: The journal from the note that marks the fault to the next such note, inclusive.
         first_loss: The first failed request after the fault, or None if requests were already failing.
     """
-    changes = {
-        change.write.revision: change
-        for change in lab.history.changes(since, until)
-        if hasattr(change.object, "kind") and change.object.kind != "Lease"
-    }
-    roots = [number for number, change in changes.items() if change.write.actor.startswith("kubernetes-admin")]
-    is_on_node = any(entry.kind == "fault" for entry in entries)
-    parents = _parents(changes, roots)
-    effects = [change for number, change in changes.items() if is_on_node or number in parents]
-    ends = [*list(filter(_loses_endpoints, effects))[:_MAX_ENDS], *filter(_is_node_lost, effects)]
-    ends += _warnings(lab, effects, since)
-    chosen = set(roots)
-    for end in ends:
-        number: int | None = end.write.revision
-        while number is not None and number not in chosen:
-            chosen.add(number)
-            number = parents.get(number) or next((one for one in changes[number].write.causes if one in changes), None)
-    steps = [
-        TimelineRow(-place, one.time, FAULT, described(one), "")
-        for place, one in enumerate(entries, 2)
-        if is_change(one)
+    first, last = entries[0], entries[-1]
+    # A row that is no write is identified by a negative number, and -1 is the failed request.
+    numbers = count(-2, -1)
+    rows = [
+        TimelineRow(next(numbers), one.time, FAULT, translate(described(one)), "") for one in entries if is_change(one)
     ]
-    steps += _merged(_step(lab, changes[number], number in roots, chosen) for number in sorted(chosen))
+    owners: dict[int, int] = {}
+    with lab.lock:
+        rows += _requests(lab, first.data["revision"], last.data["revision"], owners)
+        # The next fault's commands begin at the time of its note.
+        is_alert = last.time == lab.clock.now
+        found = main_steps(walkthrough(lab.cluster, first.time, None if is_alert else last.time - 1), _MAX_REACTIONS)
+        rows += _reactions(lab.cluster.trace, without_countdowns(lab.cluster, found), owners, numbers)
+    if is_alert and found.outcome and found.outcome.state == "stuck":
+        rows.append(TimelineRow(next(numbers), last.time, CLUSTER, _("At the alert"), found.outcome.text))
     if first_loss is not None:
-        steps.append(TimelineRow(-1, first_loss.first, USERS, "First failed request", first_loss.why, own=True))
+        error = translate_engine(first_loss.why)
+        rows.append(TimelineRow(-1, first_loss.first, USERS, translate("First failed request"), error, own=True))
     # A request that fails at the instant of a change comes after it.
-    steps.sort(key=lambda step: (step.time, step.own))
-    return [step._replace(time=step.time - step.time % _TENTH) for step in steps]
+    rows.sort(key=lambda row: (row.time, row.own))
+    return [row._replace(time=row.time - row.time % _TENTH) for row in rows]
 
 
-def _parents(changes: dict[int, Change], roots: list[int]) -> dict[int, int | None]:
-    """Map each API write caused by a fault to the write that triggered it, by revision.
+def _requests(lab: Lab, since: int, until: int, owners: dict[int, int]) -> list[TimelineRow]:
+    """Return the fault's own writes with every field that they changed, which the walkthrough only summarizes.
 
-    The fault's own writes (`roots`) map to None, and the shortest path from one of them is used.
+    `owners` gets the row of each revision.
     """
-    parents: dict[int, int | None] = dict.fromkeys(roots)
-    depths = dict.fromkeys(roots, 0)
-    for number, change in changes.items():
-        causes = [cause for cause in change.write.causes if cause in depths]
-        if causes and number not in depths:
-            parents[number] = parent = min(causes, key=depths.__getitem__)
-            depths[number] = depths[parent] + 1
-    return parents
-
-
-def _ready(piece: Any) -> int:
-    return len(ready_endpoints(piece)) if piece else 0
-
-
-def _loses_endpoints(change: Change) -> bool:
-    if change.object.kind != "EndpointSlice" or change.before is None:
-        return False
-    return _ready(change.before) > 0 == _ready(change.after) or bool(
-        _ready(change.after) and change.after.ports != change.before.ports
-    )
-
-
-def _is_node_lost(change: Change) -> bool:
-    return change.object.kind == "Node" and change.before is not None and "Ready True ->" in summarise(change)
-
-
-def _warnings(lab: Lab, changes: list[Change], since: int) -> list[Change]:
-    """Return the first new warning of each reason, except those about objects that had warnings before the fault."""
-    known = {one.involvedObject.name for one in lab.at(revision=since).list("events") if one.type == "Warning"}
-    first: dict[str, Change] = {}
-    for change in changes:
-        event = change.after
-        if getattr(event, "kind", "") == "Event" and event.type == "Warning" and event.involvedObject.name not in known:
-            first.setdefault(event.reason, change)
-    return list(first.values())[:_MAX_ENDS]
-
-
-def _step(lab: Lab, change: Change, is_root: bool, chosen: set[int]) -> TimelineRow:
-    write, one = change.write, change.object
-    title, detail = f"{one.kind} {one.metadata.name}", summarise(change)
-    if is_root and change.before is not None and change.after is not None and not one.metadata.deletionTimestamp:
-        detail = "; ".join(line.removeprefix(f"{title}: ") for line in written(lab, write.revision - 1, write.revision))
-    elif one.kind == "Event":
-        title = f"Warning for {one.involvedObject.kind} {one.involvedObject.name}"
-        detail = textwrap.shorten(one.message or "", _MAX_MESSAGE, placeholder=" …")
-    elif one.kind == "EndpointSlice" and _ready(change.before) != _ready(change.after):
-        detail = f"ready endpoints {_ready(change.before)} -> {_ready(change.after)}"
-    elif one.kind == "EndpointSlice":
-        detail = ", ".join(f"port {port.port}/{port.protocol}" for port in one.ports or ())
-    causes = tuple(cause for cause in write.causes if cause in chosen)
-    return TimelineRow(write.revision, write.time, FAULT if is_root else write.actor, title, detail, causes=causes)
-
-
-def _merged(steps: Iterator[TimelineRow]) -> list[TimelineRow]:
-    """Merge consecutive steps in which one actor does the same to several objects of a kind."""
-    found: list[TimelineRow] = []
-    into: dict[int, int] = {}
-    for step in steps:
-        last, kind = found[-1] if found else None, step.title.split()[0]
-        is_alike = last and (last.actor, last.detail, last.title.split()[0]) == (step.actor, step.detail, kind)
-        # The names of the objects that a fault changed are part of the answer.
-        if is_alike and (step.actor != FAULT or kind == "Pod"):
-            found[-1], into[step.revision] = last._replace(title=kind, times=last.times + 1), last.revision
+    rows: list[TimelineRow] = []
+    for change in lab.history.changes(since, until):
+        write, one = change.write, change.object
+        if not write.actor.startswith("kubernetes-admin") or getattr(one, "kind", "Lease") == "Lease":
+            continue
+        title, detail = f"{one.kind} {one.metadata.name}", summarise(change)
+        if change.before is not None and change.after is not None and not one.metadata.deletionTimestamp:
+            lines = written(lab, write.revision - 1, write.revision)
+            detail = "; ".join(line.removeprefix(f"{title}: ") for line in lines)
+        detail = translate_engine(detail)
+        # The names of other objects are part of the answer, so only Pods share a row.
+        if rows and (one.kind, rows[-1].title.split()[0], rows[-1].detail) == ("Pod", "Pod", detail):
+            rows[-1] = rows[-1]._replace(title="Pod", times=rows[-1].times + 1)
         else:
-            found.append(step._replace(causes=tuple(into.get(cause, cause) for cause in step.causes)))
-    return found
+            rows.append(TimelineRow(write.revision, write.time, FAULT, title, detail))
+        owners[write.revision] = rows[-1].revision
+    return rows
+
+
+def _reactions(
+    trace: Trace, found: Walkthrough, owners: dict[int, int], numbers: Iterator[int]
+) -> Iterator[TimelineRow]:
+    """Yield a row for each entry of a component, linked to the nearest row that led to it."""
+    for entry, group in zip(found.entries, found.groups, strict=True):
+        first = group[0]
+        if first.actor in (USER, FAULT):
+            continue
+        number = first.revision if first.is_write and first.revision not in owners else next(numbers)
+        causes = _nearest(trace, first.causes, owners)
+        owners.update({one.revision: number for one in group if one.is_write and one.revision not in owners})
+        actor = first.actor if all(one.actor == first.actor for one in group) else entry.actor
+        yield TimelineRow(number, first.time, actor, entry.text, why(entry), causes=causes)
+
+
+def _nearest(trace: Trace, causes: Sequence[int], owners: dict[int, int]) -> tuple[int, ...]:
+    """Return the row of the newest write that led to some revisions, through the writes that have no row."""
+    pending, oldest = set(causes), min(owners, default=0)
+    while pending and (revision := max(pending)) >= oldest:
+        if revision in owners:
+            return (owners[revision],)
+        pending.remove(revision)
+        if write := trace.writes.get(revision):
+            pending.update(cause for cause in write.causes if cause < revision)
+    return ()

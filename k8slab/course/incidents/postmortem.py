@@ -31,6 +31,7 @@ from k8slab.explain.views.charts.requests import load_chart
 from k8slab.explain.views.frame import esc
 from k8slab.explain.views.panel import bold, div, line, panel, span
 from k8slab.explain.views.theme import MONO
+from k8slab.explain.walkthrough.model import FAULT
 
 if TYPE_CHECKING:
     from k8slab.notebook.lab import Lab
@@ -119,8 +120,7 @@ def write_postmortem(task: Task, plan: Plan, lab: Lab) -> PostMortem:
     causes = []
     for fault, first, end in zip(plan.faults, notes, notes[1:], strict=False):
         loss = next((one for one in tally.losses[:1] if prepared[first].time <= one.first < prepared[end].time), None)
-        since, until = (prepared[index].data["revision"] for index in (first, end))
-        found = [_translated(step) for step in chain(start, prepared[first:end], since, until, loss)]
+        found = chain(start, prepared[first : end + 1], loss)
         causes.append(Cause(fault, prepared[first].time, found, lessons.get(fault.kind.lesson, fault.kind.lesson)))
     measured = with_cautions(task, effects.measure(start, plan, commands))
     measured = with_boot_cautions(lab, plan, measured)
@@ -143,14 +143,6 @@ def _usual_error(tally: Tally) -> str:
     for loss in tally.losses:
         counts[loss.why] += loss.requests
     return next((why for why, _count in counts.most_common(1) if why != tally.losses[0].why), "")
-
-
-def _translated(step: steps.TimelineRow) -> steps.TimelineRow:
-    """Translate k8slab's own text in a timeline step. Messages of Kubernetes stay English."""
-    if step.title.startswith("Warning for"):
-        return step._replace(title=translate(step.title))
-    detail = translate(step.detail) if step.detail.startswith("ready endpoints") else translate_engine(step.detail)
-    return step._replace(title=translate(step.title), detail=detail)
 
 
 def _finished(lab: Lab, plan: Plan) -> Tally:
@@ -271,7 +263,9 @@ def _summary_html(report: PostMortem) -> Iterator[str]:
     yield line("section", _("User requests per second"))
     yield plot.plot_html(report.chart) + plot.marks_html(report.chart)
     yield line("section", _("From the cause to the symptom"))
-    yield line("muted", _("From the cluster's history. Lines connect each write to the writes that it triggered."))
+    yield line(
+        "muted", _("The main steps from the cluster's history. Lines connect each step to the steps that it triggered.")
+    )
     yield steps.steps_html([step for cause in sorted(report.causes, key=lambda one: one.time) for step in cause.steps])
     yield from (line("prose muted", note) for note in _request_notes(report))
 
@@ -323,8 +317,7 @@ def _text(report: PostMortem) -> Iterator[str]:
         yield "\n" + _("Cause: {title}").format(title=_content(cause, cause.fault.kind.title))
         yield _wrapped(_explanation(cause))
         for step in cause.steps:
-            title = f"{step.title} ×{step.times}" if step.times > 1 else step.title
-            yield f"  {_time(step.time):>6}  {steps.actor_label(step.actor)}: {title}  {step.detail}".rstrip()
+            yield _step_text(step)
     yield from map(_wrapped, _request_notes(report))
     if report.distractions:
         yield "\n" + _("Not the cause")
@@ -347,6 +340,14 @@ def _text(report: PostMortem) -> Iterator[str]:
             + textwrap.indent(one.fault.fill(one.fault.kind.repair), "    ")
         )
     yield from ("\n" + text for text in _lessons(report))
+
+
+def _step_text(step: steps.TimelineRow) -> str:
+    title = f"{step.title} ×{step.times}" if step.times > 1 else step.title
+    if step.actor in (FAULT, USERS):
+        return f"  {_time(step.time):>6}  {steps.actor_label(step.actor)}: {title}  {step.detail}".rstrip()
+    # The sentences of a walkthrough name their actor.
+    return f"  {_time(step.time):>6}  {title}\n          {step.detail}".rstrip()
 
 
 def _wrapped(text: str) -> str:

@@ -63,7 +63,7 @@ CSS = """
 
 def actor_label(actor: str) -> str:
     """Translate the actors that k8slab names itself. Components and user names stay as they are."""
-    return {"fault": _("fault"), "users": _("users")}.get(actor, actor)
+    return {"fault": _("fault"), "users": _("users"), "cluster": _("cluster")}.get(actor, actor)
 
 
 def lane_of(actor: str) -> str:

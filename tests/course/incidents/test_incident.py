@@ -163,6 +163,10 @@ def test_the_postmortem_follows_the_history_and_escapes_commands(messy):
     steps = report.causes[0].steps
     assert "DB_HOST" in steps[0].detail
     assert {"deployment-controller", "users"} <= {step.actor for step in steps}
+    scaled = next(step for step in steps if step.actor == "deployment-controller")
+    assert scaled.title in [entry.text for entry in messy[0].task.lab().walkthrough(since=report.causes[0].time / 1e6)]
+    assert [step.title.split()[0] for step in steps if step.revision in scaled.causes] == ["Deployment"]
+    assert len(steps) <= 14 and not any("your command" in step.title.lower() for step in steps)
     assert "ERROR database" in repr(report)
     assert report.lost > 0
     assert report.recovery > report.alert
