@@ -80,12 +80,9 @@ def _outcome_within(found: Walkthrough, scope: Scope) -> Outcome | None:
 def _entry_within(
     entry: Entry, whole: list[Occurrence], group: list[Occurrence], wording: Wording, scope: Scope
 ) -> Entry:
-    """Return an entry with only the reason, message and fields that come from the exported occurrences."""
+    """Return an entry with only the texts and fields that come from the exported occurrences."""
     if len(group) < len(whole):
-        own = wording.entry(group)
-        entry = entry._replace(
-            reason=wording.reason(group), message=own.message, decided_by=own.decided_by, objects=own.objects
-        )
+        entry = wording.entry(group)._replace(reason=wording.reason(group))
     if other := _other_fields(group, scope):
         # The reason and the message quote the values of those fields.
         fields = tuple(one for one in entry.decided_by if (one.object, one.field) not in other)
