@@ -30,7 +30,7 @@ def selected(found: Walkthrough, indexes: Sequence[int]) -> Walkthrough:
 
 
 def main_steps(found: Walkthrough, most: int) -> Walkthrough:
-    """Return at most this many entries besides the commands and faults, without a kubelet's routine work.
+    """Return at most this many entries besides the commands and faults, without routine work and retries.
 
     Failures, waits and `_TELLING` steps are kept before others, and a step's first entry before its later ones.
     """
@@ -43,7 +43,7 @@ def main_steps(found: Walkthrough, most: int) -> Walkthrough:
         deleted.update(one.subject for one in group if one.what in ("delete", "evict"))
         if first.actor in (USER, FAULT):
             inputs.append(index)
-        elif not _is_routine(first, deleted):
+        elif not _is_routine(first, deleted) and not (first.what == "request" and first.key in told):
             is_telling = is_failure(first) or first.kind == WAIT or first.what in _TELLING
             ranked.append((first.key in told, not is_telling, index))
             told.add(first.key)
