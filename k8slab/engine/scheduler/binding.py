@@ -4,11 +4,13 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from k8slab.base.sim.activity import subject_of
 from k8slab.base.sim.clock import SECOND
 from k8slab.engine.scheduler.decisions import Attempt
 from k8slab.engine.scheduler.eventhandlers import POD_DELETED
 from k8slab.engine.scheduler.framework import Code, CycleState, PluginError, Status, failed, unschedulable
 from k8slab.engine.scheduler.queuedpod import QueuedPod
+from k8slab.engine.scheduler.rules import AWAITS_VOLUMES
 from k8slab.engine.scheduler.runtime import Framework
 
 if TYPE_CHECKING:
@@ -99,14 +101,19 @@ class Binder:
     # --- PreBind, Bind
 
     def _bind(self, binding: Binding) -> None:
-        framework, state = binding.framework, binding.state
+        framework, state, trace = binding.framework, binding.state, self.scheduler.trace
         try:
             status = framework.pre_bind(state, binding.node_name)
             if status is not None and status.code is Code.WAIT:
+                if state.read("VolumeBinding/started") is not None and not framework.custom:
+                    trace.hold(subject_of(state.pod), AWAITS_VOLUMES.on(state.pod, node=binding.node_name))
                 clock = self.scheduler.clock
                 clock.call_after(POLL, self._bind_again, self.scheduler.incarnation, binding)
                 return
             if status is None:
+                # An attempt in a lab that an earlier release pickled has no decision.
+                trace.decision = getattr(binding.attempt, "decision", None)
+                trace.release(("Pod", *binding.info.key))
                 status = framework.bind(state, binding.node_name)
         except PluginError as error:
             status = failed(str(error))

@@ -71,7 +71,8 @@ class Cycle:
 
     `filter()` sets `feasible` (node slots), `examined` (the number of nodes checked), `advance` (the offset of the next
     search) and `rejection` (a PreFilter rejection of the Pod). `statuses()` is then available. `score()` sets `totals`,
-    in the order of `feasible`, and with `detailed` also `scores`.
+    in the order of `feasible`, `parts` (the plugins' scores that are not in the table and vary), and with `detailed`
+    also `scores`.
     """
 
     def __init__(
@@ -91,6 +92,7 @@ class Cycle:
         self.narrowed: list[int] | None = None
         self.totals: list[int] = []
         self.scores: list[Scores] = []
+        self.parts: list[tuple[str, int, list[int]]] = []
         self.rejected: dict[int, Status] = {}
         self._checked: set[int] = set()
         self._looked: list[tuple[int, int]] = []
@@ -246,6 +248,14 @@ class Cycle:
             found.pop(slot, None)
         return found
 
+    def rejections(self) -> list[tuple[int, Status]]:
+        """Return the rejected slots, each with a status. Unlike `statuses`, it runs no plugin to find the first one."""
+        verdicts = self.table.verdicts
+        found = {slot: verdicts[slot] for low, stop in self._looked for slot in range(low, stop)}
+        # The table's verdict does not count for a node that was checked again with its nominated Pods.
+        found |= dict.fromkeys(self._checked) | self.rejected
+        return [(slot, found[slot]) for slot in found if found[slot] is not None]
+
     def _saw(self, slot: int) -> bool:
         return any(low <= slot < stop for low, stop in self._looked)
 
@@ -271,7 +281,6 @@ class Cycle:
         skipped = self._pre_score(nodes)
         table = self.table
         constant = 0
-        parts: list[tuple[int, list[int]]] = []
         for plugin, weight, normal in self.framework.scorers:
             if plugin.name in skipped:
                 continue
@@ -297,8 +306,8 @@ class Cycle:
             if flat:
                 constant += weight * scores[0]
             else:
-                parts.append((weight, scores))
-        self._sum(constant, parts)
+                self.parts.append((plugin.name, weight, scores))
+        self._sum(constant)
 
     def _pre_score(self, nodes: Candidates) -> set[str]:
         state = self.state
@@ -332,10 +341,10 @@ class Cycle:
         scores = [plugin.score(self.state, self.state.pod, node) for node in nodes]
         self.scores.append(Scores(plugin.name, weight, scores, scores))
 
-    def _sum(self, constant: int, parts: list[tuple[int, list[int]]]) -> None:
+    def _sum(self, constant: int) -> None:
         base = self.table.totals
         totals = [base[slot] + constant for slot in self.feasible]
-        for weight, scores in parts:
+        for _, weight, scores in self.parts:
             totals = [total + weight * score for total, score in zip(totals, scores, strict=True)]
         self.totals = totals
 

@@ -9,6 +9,7 @@ from __future__ import annotations
 from typing import Any
 
 from k8slab.base.lazy import lazy_imports
+from k8slab.base.sim.decisions import Decision
 from k8slab.engine.scheduler.cache import Entry
 from k8slab.kube.api.core_v1 import Pod
 
@@ -32,12 +33,14 @@ class Attempt:
         nominated: the node nominated by preemption, with its `victims` as (namespace, name).
         evaluated, feasible, tied: the numbers of nodes that were checked, that fit, and that shared the best score.
         answers: the recorded results of custom plugins.
+        decision: why the node was chosen, for walkthroughs.
         woken_by: the event that made the scheduler try again.
         setting: the configuration and plugin classes used for the attempt.
     """
 
     __slots__ = (
         "answers",
+        "decision",
         "evaluated",
         "feasible",
         "journal",
@@ -74,6 +77,7 @@ class Attempt:
         self.journal: list[Entry] = []
         self.position = 0
         self.setting: Any = None
+        self.decision: Decision | None = None
 
     def at(self, journal: list[Entry]) -> None:
         """Record the journal position at which the attempt is made."""

@@ -24,6 +24,8 @@ class NodeInfo:
     `slot` is its index in the node order; `node` is None if only its Pods are known.
     """
 
+    is_control_plane = False
+
     def __init__(self, name: str, newest: Callable[[Any], Any] | None = None) -> None:
         """Create an empty record. ``newest`` updates a Node object with the heartbeats since its delivery."""
         self.name = name
@@ -47,6 +49,7 @@ class NodeInfo:
         spec = node.spec if node is not None else None
         status = node.status if node is not None else None
         self.labels: dict[str, str] = (node.metadata.labels if node is not None else None) or NO_LABELS
+        self.is_control_plane = "node-role.kubernetes.io/control-plane" in self.labels
         self.taints = tuple(spec.taints or ()) if spec is not None else ()
         self.unschedulable = bool(spec.unschedulable) if spec is not None else False
         allocatable = amounts(status.allocatable) if status is not None else {}

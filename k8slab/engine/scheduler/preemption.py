@@ -22,6 +22,7 @@ from k8slab.engine.scheduler.framework import (
 )
 from k8slab.engine.scheduler.nodeinfo import NodeInfo
 from k8slab.engine.scheduler.podinfo import PodInfo
+from k8slab.engine.scheduler.rules import VICTIM
 from k8slab.engine.scheduler.table import Table
 from k8slab.errors import ApiError
 from k8slab.kube.api.core_v1 import Pod
@@ -217,6 +218,7 @@ class Evaluator:
             return
         try:
             handle.patch_condition(latest, _disruption(preemptor, latest))
+            handle.trace.decision = VICTIM.on(latest, preemptor=preemptor, node=node_name)
             handle.client.delete("pods", metadata.name, metadata.namespace)
         except ApiError as error:
             if error.code != 404:

@@ -12,13 +12,15 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from k8slab.base.lazy import lazy_imports
-from k8slab.base.sim.activity import REFUSAL, subject_of
+from k8slab.base.sim.activity import ACTION, REFUSAL, subject_of
 from k8slab.base.sim.clock import MILLISECOND
+from k8slab.base.sim.decisions import Decision
 from k8slab.engine.scheduler import decisions as outcomes
+from k8slab.engine.scheduler import rules
 from k8slab.engine.scheduler.binding import Binder
 from k8slab.engine.scheduler.cache import LISTED, Cache
 from k8slab.engine.scheduler.configuration import Configuration, load_configuration
-from k8slab.engine.scheduler.cycle import Cycle
+from k8slab.engine.scheduler.cycle import MIN_FEASIBLE_NODES, Cycle
 from k8slab.engine.scheduler.decisions import Attempt, Decisions
 from k8slab.engine.scheduler.diagnosis import NO_NODES, Diagnosis
 from k8slab.engine.scheduler.eventhandlers import EventHandlers
@@ -38,6 +40,7 @@ from k8slab.kube.client.leaderelection import LeaderElector
 from k8slab.kube.client.recorder import SeriesRecorder
 
 with lazy_imports(globals()):
+    from k8slab.engine.scheduler import filter_rules
     from k8slab.engine.scheduler.explanation import Explanation, explain
     from k8slab.engine.scheduler.plugin_replay import answers_of
 
@@ -138,11 +141,14 @@ class Scheduler(Candidate):
 
     def _work(self) -> None:
         self.handlers.attach(self.informers, LISTED)
+        self.informers.of("pods").add_handler(self._note_ignored, self._pod_updated, self._release)
         self.informers.start()
         self._wake()
 
     def _rest(self) -> None:
         self.incarnation += 1
+        if self.cache.nodes or self.queue.pods:  # A standby has neither, and the leader's waits go on.
+            self.trace.end_waits_of(self.client.user_agent)
         self.informers.stop()
         self.queue.clear()
         self.clock.cancel(self._next)
@@ -223,6 +229,33 @@ class Scheduler(Candidate):
     def _hints_of(self, scheduler_name: str) -> Sequence[tuple[str, EventHint]]:
         return self._hints.get(scheduler_name, ())
 
+    # --- Pods that it does not try to schedule
+
+    def _note_ignored(self, pod: Pod) -> None:
+        """Record a wait for a Pod that has scheduling gates or names another scheduler."""
+        spec = pod.spec
+        if spec.nodeName:
+            return
+        if (spec.schedulerName or "default-scheduler") not in self.frameworks:
+            # A second scheduler ignores most Pods, which is no news.
+            if "default-scheduler" in self.frameworks:
+                self.trace.hold(subject_of(pod), rules.OTHER_SCHEDULER.on(pod, served=tuple(self.frameworks)))
+        elif spec.schedulingGates:
+            names = tuple(gate.name for gate in spec.schedulingGates)
+            self.trace.hold(subject_of(pod), rules.GATED.on(pod, names=names), " ".join(names))
+
+    def _pod_updated(self, old: Pod, new: Pod) -> None:
+        if old.spec.nodeName:
+            return
+        if new.spec.nodeName or new.metadata.deletionTimestamp:
+            self._release(new)
+        elif old.spec.schedulingGates != new.spec.schedulingGates:
+            self._release(new)
+            self._note_ignored(new)
+
+    def _release(self, pod: Pod) -> None:
+        self.trace.release(("Pod", pod.metadata.namespace, pod.metadata.name))
+
     # --- the loop
 
     def _wake(self) -> None:
@@ -263,6 +296,7 @@ class Scheduler(Candidate):
         if not self.cache.nodes:
             attempt.outcome = outcomes.UNSCHEDULABLE
             self._failed(queued, attempt, NO_NODES, "Unschedulable", set(), "")
+            self.trace.hold(subject_of(queued.pod), filter_rules.pending(queued.pod, [], NO_NODES), NO_NODES)
             return
         cycle = Cycle(state.framework, state, self.next_start, self.nominator)
         cycle.filter()
@@ -273,7 +307,9 @@ class Scheduler(Candidate):
         if not cycle.feasible:
             self._no_node(queued, cycle, attempt)
             return
-        attempt.node = self.cache.nodes[self._choose(cycle, attempt)].name
+        slot = self._choose(cycle, attempt)
+        attempt.node = self.cache.nodes[slot].name
+        self._note_choice(cycle, attempt, slot)
         attempt.outcome = outcomes.SCHEDULED
         self.cache.assume(queued.info, attempt.node)
         self.nominator.delete(queued.info.key)
@@ -290,6 +326,21 @@ class Scheduler(Candidate):
         attempt.tied = len(best)
         return self.pick(best)
 
+    def _note_choice(self, cycle: Cycle, attempt: Attempt, slot: int) -> None:
+        """Record why a node was chosen, and in a small cluster what ruled out workers."""
+        nodes = self.cache.nodes
+        rejections = cycle.rejections() if attempt.feasible < cycle.examined <= MIN_FEASIBLE_NODES else []
+        news = [
+            one for one in rejections if not (nodes[one[0]].is_control_plane and one[1].plugin == "TaintToleration")
+        ]
+        if news:
+            self._note_ruled_out(attempt.pod, filter_rules.ruled_out(cycle, news))
+        attempt.decision = rules.choice(cycle, attempt, slot, rejections, len(rejections) - len(news))
+
+    def _note_ruled_out(self, pod: Pod, causes: list[Decision]) -> None:
+        for cause in causes:
+            self.trace.report(ACTION, "ruled-out", subject_of(pod), cause)
+
     def pick(self, slots: list[int]) -> int:
         """Break a tie between equally good nodes."""
         if len(slots) == 1 or self.ties == FIRST:
@@ -301,6 +352,7 @@ class Scheduler(Candidate):
     def _no_node(self, queued: QueuedPod, cycle: Cycle, attempt: Attempt) -> None:
         diagnosis = Diagnosis(cycle)
         framework = cycle.framework
+        causes = filter_rules.unschedulable(diagnosis)
         result: PostFilterResult | None = None
         if framework.points["PostFilter"]:
             result, status = framework.post_filter(cycle.state, diagnosis)
@@ -313,7 +365,16 @@ class Scheduler(Candidate):
                 attempt.outcome = outcomes.PREEMPTING
                 attempt.nominated = nominated
                 attempt.victims = tuple(info.key for info in result.victims)
-        self._failed(queued, attempt, diagnosis.text(), "Unschedulable", diagnosis.rejectors(), nominated)
+        pod, message = attempt.pod, diagnosis.text()
+        if attempt.number == 1 or self.decisions[pod.metadata.uid][-2].message != message:
+            self._note_ruled_out(pod, causes[:-1])
+        because = causes[-1] if causes else None
+        self._failed(queued, attempt, message, "Unschedulable", diagnosis.rejectors(), nominated, because)
+        if node := self.nominator.node_of(queued.info.key):
+            self.trace.hold(subject_of(pod), filter_rules.AWAITS_VICTIMS.on(pod, node=node), node)
+        else:
+            summary = message.partition(". ")[0].removesuffix(".")
+            self.trace.hold(subject_of(pod), filter_rules.pending(pod, causes, summary), summary)
 
     def _broken(self, queued: QueuedPod, attempt: Attempt, message: str) -> None:
         attempt.outcome = outcomes.FAILED
@@ -336,12 +397,15 @@ class Scheduler(Candidate):
         reason: str,
         rejectors: set[str],
         nominated: str | None,
+        because: Decision | None = None,
     ) -> None:
         """Requeue the Pod, and report the failure in an event and in its condition."""
         attempt.message = message
         pod = queued.pod
         what = "unschedulable" if reason == "Unschedulable" else "scheduler-error"
-        self.trace.report(REFUSAL, what, subject_of(pod), message=message, uid=pod.metadata.uid)
+        if reason != "Unschedulable":
+            self._release(pod)
+        self.trace.report(REFUSAL, what, subject_of(pod), because, message=message, uid=pod.metadata.uid)
         queued.rejected_by = rejectors
         if nominated:
             self.nominator.add(queued.info, nominated)

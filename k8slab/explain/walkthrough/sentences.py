@@ -45,7 +45,7 @@ SENTENCES: dict[str, tuple[str, str]] = {
     "condition": (N_("{actor} marks {objects} as {condition}."), "{message}"),
     "bind-claim": (N_("{actor} binds {objects} to PersistentVolume {volume}."), ""),
     "address": (N_("{actor} gives {objects} the address {address}."), ""),
-    "lead": (N_("{actor} on {host} becomes the leader."), N_("the previous leader no longer holds the Lease")),
+    "lead": (N_("{actor} on {host} becomes the leader."), ""),
     "warning": (N_("{actor} reports {reason} for {objects}."), "{message}"),
     # Steps on a node
     "pull": (N_("{actor} pulls the image {image} for {objects}."), ""),
@@ -64,6 +64,7 @@ SENTENCES: dict[str, tuple[str, str]] = {
         "{message}",
     ),
     "no-answer": (N_("{actor} does not answer {sender}."), "{message}"),
+    "ruled-out": (N_("{actor} filters the nodes for {objects}."), ""),
     "unschedulable": (N_("{actor} finds no node for {objects}."), "{message}"),
     "scheduler-error": (N_("{actor} fails to assign {objects} to a node."), "{message}"),
     # Timers

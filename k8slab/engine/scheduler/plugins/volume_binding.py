@@ -54,7 +54,7 @@ class VolumeBinding(Plugin):
             return unresolvable(problem)
         claims = volume_matching.sort_claims(state.cache, pod)
         if claims.unbound_immediate:
-            return unresolvable("pod has unbound immediate PersistentVolumeClaims")
+            return unresolvable(volume_matching.UNBOUND)
         state.write(NAME, (claims, {}))
         return None
 

@@ -1,0 +1,319 @@
+"""The scheduler's rules for the nodes that its filter plugins ruled out, and for a Pod that fits no node.
+
+Each decision stands for all nodes with the same verdict, and has the fields of one of them.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from itertools import compress, repeat
+from operator import eq, is_
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from k8slab.base.sim.decisions import N_, Decision, Field, Rule
+from k8slab.engine.scheduler.framework import Status
+from k8slab.engine.scheduler.nodeinfo import NodeInfo
+from k8slab.engine.scheduler.plugins import inter_pod_affinity, node_affinity, pod_topology_spread, volume_matching
+from k8slab.engine.scheduler.rejections import format_amount
+from k8slab.engine.scheduler.rules import REQUIRED_NODES
+from k8slab.kube.api.resources import amounts
+from k8slab.kube.api.taints import untolerated
+from k8slab.kube.api.volumes import claim_names
+
+if TYPE_CHECKING:
+    from k8slab.engine.scheduler.cycle import Cycle
+    from k8slab.engine.scheduler.diagnosis import Diagnosis
+
+_REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
+_LABELS = Field("metadata.labels", of="node")
+_AMOUNTS: dict[str, Any] = {"request": Field("{path}"), "allocatable": Field("status.allocatable{key}", of="node")}
+_SPREAD: dict[str, Any] = {"constraints": Field("spec.topologySpreadConstraints"), "labels": _LABELS}
+
+TOO_SMALL = Rule(
+    "scheduler/too-small",
+    N_("the Pod requests {resource} {wanted}, which rules out {count:Node}: {node} has only {size} allocatable in all"),
+    _AMOUNTS,
+)
+FULL = Rule(
+    "scheduler/full",
+    N_(
+        "the Pod requests {resource} {wanted}, which rules out {count:Node}: on {node}, other Pods already request "
+        "{used} of the allocatable {size}"
+    ),
+    _AMOUNTS,
+)
+TOO_MANY_PODS = Rule(
+    "scheduler/too-many-pods",
+    N_("the limit on Pods per node rules out {count:Node}: {node} allows {limit}, and has no place left"),
+    {"limit": Field("status.allocatable.pods", of="node", default=0)},
+)
+TAINT = Rule(
+    "scheduler/taint",
+    N_("taints rule out {count:Node}: {node} has the taint {taint}, which the Pod does not tolerate"),
+    {"taints": Field("spec.taints", of="node"), "tolerations": Field("spec.tolerations")},
+)
+CORDON = Rule(
+    "scheduler/cordon",
+    N_("a cordon rules out {count:Node}: {node} is marked as unschedulable"),
+    {"cordon": Field("spec.unschedulable", of="node")},
+)
+NODE_SELECTOR = Rule(
+    "scheduler/node-selector",
+    N_("the Pod's choice of nodes rules out {count:Node}: its nodeSelector is {selector}, and {node} lacks {missing}"),
+    {"selector": Field("spec.nodeSelector"), "labels": _LABELS},
+)
+NODE_AFFINITY = Rule(
+    "scheduler/node-affinity",
+    N_(
+        "the Pod's choice of nodes rules out {count:Node}: its required node affinity is {terms}, which {node} does "
+        "not match"
+    ),
+    {"affinity": Field(REQUIRED_NODES), "labels": _LABELS},
+)
+HOST_PORT = Rule(
+    "scheduler/host-port",
+    N_("the Pod's hostPort rules out {count:Node}: on {node}, another Pod already has the port {port}"),
+    {"ports": Field("spec.containers[{index}].ports")},
+)
+POD_AFFINITY = Rule(
+    "scheduler/pod-affinity",
+    N_("the Pod's affinity rules out {count:Node}: it must run near Pods with {terms}, which fails on {node}"),
+    {"affinity": Field(f"spec.affinity.podAffinity.{_REQUIRED}")},
+)
+ANTI_AFFINITY = Rule(
+    "scheduler/anti-affinity",
+    N_("the Pod's anti-affinity rules out {count:Node}: it must avoid Pods with {terms}, and one is on or near {node}"),
+    {"affinity": Field(f"spec.affinity.podAntiAffinity.{_REQUIRED}")},
+)
+OTHERS_ANTI_AFFINITY = Rule(
+    "scheduler/others-anti-affinity",
+    N_("the anti-affinity of other Pods rules out {count:Node}: one on or near {node} must avoid this Pod ({labels})"),
+    {"labels": Field("metadata.labels", default={})},
+)
+SKEW = Rule(
+    "scheduler/skew",
+    N_("topology spread ({terms}) rules out {count:Node}: with this Pod on {node}, the spread would be too uneven"),
+    _SPREAD,
+)
+NO_TOPOLOGY = Rule(
+    "scheduler/no-topology-label",
+    N_("topology spread rules out {count:Node}: {node} lacks the label {key} (topologyKey)"),
+    _SPREAD,
+)
+NO_CLAIM = Rule(
+    "scheduler/no-claim",
+    N_("the Pod needs the PersistentVolumeClaim {claim}, which does not exist"),
+    {"volumes": Field("spec.volumes")},
+)
+UNBOUND_CLAIM = Rule(
+    "scheduler/unbound-claim",
+    N_("the Pod needs {claim}, which is not bound to a volume (storageClassName: {class})"),
+    {"class": Field("spec.storageClassName", of="claim"), "volume": Field("spec.volumeName", of="claim")},
+)
+VOLUME_ELSEWHERE = Rule(
+    "scheduler/volume-elsewhere",
+    N_("the Pod's volumes rule out {count:Node}: the node affinity of {volume} does not match {node}"),
+    {"affinity": Field("spec.nodeAffinity", of="volume"), "labels": _LABELS},
+)
+OTHER_PLUGIN = Rule("scheduler/other-plugin", N_("the plugin {plugin} rules out {count:Node}: {why}"))
+
+_PENDING = N_("{actor} leaves {objects} pending.")
+NO_ROOM = Rule(
+    "scheduler/no-room",
+    N_("no node fits at present ({summary})"),
+    sentence=_PENDING,
+    until=N_("a change to the nodes, their Pods or the volumes lets it fit"),
+)
+NO_SUCH_NODE = Rule(
+    "scheduler/no-such-node",
+    N_("no node would fit even if it were empty ({summary})"),
+    sentence=_PENDING,
+    until=N_("the Pod or a node is changed, or a node that fits is added"),
+    is_stuck=True,
+)
+NEVER_PREEMPTS = Rule(
+    "scheduler/never-preempts",
+    N_("no node fits, and preemptionPolicy is {policy}, so it evicts no other Pod ({summary})"),
+    {"policy": Field("spec.preemptionPolicy")},
+    sentence=_PENDING,
+    until=N_("a change to the nodes, their Pods or the volumes lets it fit"),
+)
+AWAITS_VICTIMS = Rule(
+    "scheduler/awaits-victims",
+    N_("with its priority {priority}, the Pod preempts Pods of lower priority there"),
+    {"priority": Field("spec.priority", default=0), "class": Field("spec.priorityClassName")},
+    sentence=N_("{actor} nominates {node} for {objects}."),
+    until=N_("the preempted Pods have terminated"),
+)
+#: The rules that still apply when other Pods end.
+_LASTING = (TOO_SMALL, TAINT, CORDON, NODE_SELECTOR, NODE_AFFINITY, NO_TOPOLOGY, VOLUME_ELSEWHERE)
+#: The prefixes of the taints that components remove when a node has recovered.
+_PASSING_TAINTS = ("node.kubernetes.io/", "node.cloudprovider.kubernetes.io/")
+
+
+class _Verdict(NamedTuple):
+    """A plugin's verdict on a number of nodes, with one of them."""
+
+    status: Status
+    size: int
+    node: NodeInfo
+
+
+def ruled_out(cycle: Cycle, statuses: Iterable[tuple[int, Status]]) -> list[Decision]:
+    """Return a decision for each verdict among the statuses of some slots. The one about most workers is last."""
+    slots: dict[Status, list[int]] = {}
+    for slot, status in statuses:
+        slots.setdefault(status, []).append(slot)
+    return _decisions(cycle, [_Verdict(status, len(own), _sample(cycle, own)) for status, own in slots.items()])
+
+
+def unschedulable(diagnosis: Diagnosis) -> list[Decision]:
+    """Return a decision for each cause for which a Pod fits no node. The main one is last."""
+    cycle, table = diagnosis.cycle, diagnosis.table
+    if cycle.rejection is not None:
+        why = {"plugin": cycle.rejection.plugin or "PreFilter", "why": cycle.rejection.message}
+        return [_claim(cycle, cycle.rejection) or OTHER_PLUGIN.on(cycle.state.pod, count=diagnosis.size, **why)]
+    if table is None:
+        return ruled_out(cycle, diagnosis.statuses.items())
+    # The table has counted the verdicts, so a large cluster's nodes are not visited for each pending Pod.
+    found = [_Verdict(one, size, _sample(cycle, _slots(table.verdicts, one))) for one, size in diagnosis.reasons]
+    return _decisions(cycle, found)
+
+
+def pending(pod: Any, causes: list[Decision], summary: str) -> Decision:
+    """Return the decision to leave a Pod pending that has no nominated node."""
+    if causes and all(map(_is_lasting, causes)):
+        return NO_SUCH_NODE.on(pod, summary=summary)
+    is_polite = pod.spec.preemptionPolicy == "Never" and any(one.rule in (FULL, TOO_MANY_PODS) for one in causes)
+    return (NEVER_PREEMPTS if is_polite else NO_ROOM).on(pod, summary=summary)
+
+
+def _is_lasting(cause: Decision) -> bool:
+    return cause.rule in _LASTING and not cause.values.get("taint", "").startswith(_PASSING_TAINTS)
+
+
+def _slots(verdicts: list[Any], status: Status) -> Iterator[int]:
+    """Yield slots with a status. Plugins reuse their status objects, and comparing identities is much faster."""
+    compare = is_ if any(map(is_, verdicts, repeat(status))) else eq
+    return compress(range(len(verdicts)), map(compare, verdicts, repeat(status)))
+
+
+def _sample(cycle: Cycle, slots: Iterable[int]) -> NodeInfo:
+    """Return the first worker in some slots, or else the last node."""
+    for slot in slots:
+        node = cycle.state.cache.nodes[slot]
+        if not node.is_control_plane:
+            break
+    return node
+
+
+def _decisions(cycle: Cycle, verdicts: list[_Verdict]) -> list[Decision]:
+    found: list[Decision] = []
+    for status, count, node in sorted(verdicts, key=lambda one: (not one.node.is_control_plane, one.size)):
+        causes = list(_causes(cycle, status, node.with_pods(cycle.nominated(node.name))))
+        for rule, values in causes or [(OTHER_PLUGIN, {"plugin": status.plugin, "why": status.message})]:
+            found.append(rule.on(cycle.state.pod, count=count, node=node.node, **values))
+    return found
+
+
+def _causes(cycle: Cycle, status: Status, node: NodeInfo) -> Iterator[tuple[Rule, dict[str, Any]]]:
+    """Yield the rules behind a built-in plugin's verdict on a node, each with its own values."""
+    spec: Any = cycle.state.pod.spec
+    demand = cycle.state.pod_info.demand
+    if status.plugin == "NodeResourcesFit":
+        if "Too many pods" in status.reasons:
+            yield TOO_MANY_PODS, {}
+        for name, number in demand.requests.items():
+            if f"Insufficient {name}" in status.reasons:
+                yield _shortage(spec, node, name, number)
+    elif status.plugin == "TaintToleration" and (taint := untolerated(node.taints, demand.tolerations)):
+        yield TAINT, {"taint": f"{taint.key}{'=' + taint.value if taint.value else ''}:{taint.effect}"}
+    elif status.plugin == "NodeUnschedulable":
+        yield CORDON, {}
+    elif status == node_affinity.REJECTED:
+        missing = {key: value for key, value in (spec.nodeSelector or {}).items() if node.labels.get(key) != value}
+        yield (NODE_SELECTOR, {"missing": missing}) if missing else (NODE_AFFINITY, {"terms": _node_terms(spec)})
+    elif status.plugin == "NodePorts":
+        taken = next(port[2] for port in demand.ports if node.port_conflict((port,)))
+        having = (i for i, one in enumerate(spec.containers) for port in one.ports or () if port.hostPort == taken)
+        yield HOST_PORT, {"port": taken, "index": next(having, 0)}
+    elif status == inter_pod_affinity.NOT_NEAR:
+        yield POD_AFFINITY, {"terms": _pod_terms(spec.affinity.podAffinity)}
+    elif status == inter_pod_affinity.NOT_FAR:
+        yield ANTI_AFFINITY, {"terms": _pod_terms(spec.affinity.podAntiAffinity)}
+    elif status == inter_pod_affinity.UNWELCOME:
+        yield OTHERS_ANTI_AFFINITY, {}
+    elif hard := _hard_constraints(spec, status):
+        if status == pod_topology_spread.REJECTED:
+            yield SKEW, {"terms": tuple(f"{one.topologyKey}: maxSkew {one.maxSkew}" for one in hard)}
+        else:
+            yield NO_TOPOLOGY, {"key": tuple(one.topologyKey for one in hard if one.topologyKey not in node.labels)}
+    elif volume_matching.NODE_CONFLICT in status.reasons:
+        yield from ((VOLUME_ELSEWHERE, {"volume": one}) for one in _volumes_elsewhere(cycle, node))
+
+
+def _shortage(spec: Any, node: NodeInfo, name: str, wanted: int) -> tuple[Rule, dict[str, Any]]:
+    size = node.allocatable.get(name, 0)
+    used = {"cpu": node.requested_cpu, "memory": node.requested_memory, "ephemeral-storage": node.requested_ephemeral}
+    numbers = {"wanted": wanted, "size": size, "used": used.get(name, node.requested_scalars.get(name, 0))}
+    # A path cannot have a name with a dot, such as nvidia.com/gpu.
+    key = "" if "." in name else f".{name}"
+    values = {label: format_amount(name, number) for label, number in numbers.items()}
+    path = f"{_requester(spec, name)}.resources.requests{key}"
+    return TOO_SMALL if wanted > size else FULL, values | {"resource": name, "key": key, "path": path}
+
+
+def _requester(spec: Any, resource: str) -> str:
+    """Return the path of the part of a Pod that requests most of a resource."""
+    parts = {"spec": spec} | {f"spec.containers[{i}]": one for i, one in enumerate(spec.containers)}
+    parts |= {f"spec.initContainers[{i}]": one for i, one in enumerate(spec.initContainers or ())}
+    asked = {path: amounts(one.resources and one.resources.requests).get(resource, 0) for path, one in parts.items()}
+    return max(asked, key=asked.__getitem__)
+
+
+def _hard_constraints(spec: Any, status: Status) -> list[Any]:
+    constraints = spec.topologySpreadConstraints if status.plugin == pod_topology_spread.NAME else None
+    return [one for one in constraints or () if one.whenUnsatisfiable == "DoNotSchedule"]
+
+
+def _expressions(expressions: Any) -> list[str]:
+    return [f"{one.key} {one.operator} {'|'.join(one.values or ())}".rstrip() for one in expressions or ()]
+
+
+def _node_terms(spec: Any) -> tuple[str, ...]:
+    terms = getattr(spec.affinity.nodeAffinity, _REQUIRED).nodeSelectorTerms or ()
+    return tuple(" & ".join(_expressions(one.matchExpressions) + _expressions(one.matchFields)) for one in terms)
+
+
+def _pod_terms(affinity: Any) -> tuple[str, ...]:
+    found = []
+    for term in getattr(affinity, _REQUIRED):
+        labels = getattr(term.labelSelector, "matchLabels", None) or {}
+        parts = [f"{key}={value}" for key, value in labels.items()]
+        parts += _expressions(getattr(term.labelSelector, "matchExpressions", None))
+        found.append(f"{' & '.join(parts) or '{}'} (topologyKey {term.topologyKey})")
+    return tuple(found)
+
+
+def _claims(cycle: Cycle) -> dict[str, Any]:
+    pod, cache = cycle.state.pod, cycle.state.cache
+    return {name: cache.get("persistentvolumeclaims", pod.metadata.namespace, name) for name in claim_names(pod)}
+
+
+def _claim(cycle: Cycle, status: Status) -> Decision | None:
+    """Return the decision for a claim that is missing or unbound, if a volume plugin rejected the Pod for that."""
+    pod = cycle.state.pod
+    if status.plugin not in ("VolumeBinding", "VolumeRestrictions"):
+        return None
+    if missing := tuple(name for name, claim in _claims(cycle).items() if claim is None):
+        return NO_CLAIM.on(pod, claim=missing[0])
+    if status.message == volume_matching.UNBOUND:
+        return UNBOUND_CLAIM.on(pod, claim=volume_matching.sort_claims(cycle.state.cache, pod).unbound_immediate[0])
+    return None
+
+
+def _volumes_elsewhere(cycle: Cycle, node: NodeInfo) -> Iterator[Any]:
+    for claim in filter(None, _claims(cycle).values()):
+        volume = cycle.state.cache.get("persistentvolumes", None, claim.spec.volumeName or "")
+        if volume is not None and not volume_matching.reaches(volume, node):
+            yield volume
