@@ -11,7 +11,11 @@ from collections.abc import Callable
 from typing import Any
 from zlib import crc32
 
+from msgspec.structs import replace
+
+from k8slab.base.sim.activity import Subject
 from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.decisions import N_, Decision, Field, Flag, Rule
 from k8slab.errors import ApiError
 from k8slab.kube.api.coordination_v1 import Lease, LeaseSpec
 from k8slab.kube.api.meta_v1 import ObjectMeta
@@ -24,6 +28,28 @@ RETRY_PERIOD = 2 * SECOND
 JITTER_FACTOR = 1.2
 LAG = 317
 """Minimum offset of a leader's renewals from the start of its work, in microseconds."""
+
+_DURATION = "--leader-elect-lease-duration"
+_FIELDS: dict[str, Any] = {"holder": Field("spec.holderIdentity"), "duration": Flag("leader election", _DURATION)}
+EXPIRED = Rule(
+    "leader-election/expired",
+    N_("it has seen no renewal of the Lease by the previous leader, on {host}, for {duration}"),
+    _FIELDS,
+    writes="Lease",
+)
+RELEASED = Rule(
+    "leader-election/released",
+    N_("the Lease has no holder, as after a leader that stopped cleanly, so it need not wait for the Lease to expire"),
+    {"holder": Field("spec.holderIdentity")},
+    writes="Lease",
+)
+STANDBY = Rule(
+    "leader-election/standby",
+    N_("the last leader, on {host}, has stopped renewing the Lease, but may still be at work"),
+    _FIELDS,
+    sentence=N_("{actor} stays on standby, and does not take {objects} yet."),
+    until=N_("it has seen no renewal for {duration} (--leader-elect-lease-duration)"),
+)
 
 
 class LeaderElector:
@@ -46,6 +72,8 @@ class LeaderElector:
         retry_period: pause between attempts.
         streams: the lab's random streams, if each start should generate a new identity.
     """
+
+    _is_waiting = False
 
     def __init__(
         self,
@@ -111,6 +139,8 @@ class LeaderElector:
         self.clock.cancel(self._timer)
         self.client.rest(self._renewal)
         self._forget()
+        with self.trace.acting(self.client.user_agent):
+            self.trace.release(self._subject)
         self._timer = self._renewal = None
         self.leading = False
         self.observed = None
@@ -210,8 +240,27 @@ class LeaderElector:
         holder = lease.spec.holderIdentity
         expired = self.clock.now - self._observed_at >= self.lease_duration
         if holder and holder != self.identity and not expired:
+            was_waiting, self._is_waiting = self._is_waiting, self.clock.now - self._observed_at > self.retry_period
+            if self._is_waiting:
+                self.trace.hold(self._subject, self._decision(STANDBY, lease), holder)
+            elif was_waiting:  # The candidates share one wait, which a late one must not end.
+                self.trace.release(self._subject)
             return False
+        self.trace.release(self._subject)
+        if holder != self.identity:
+            self.trace.decision = self._decision(EXPIRED, lease) if holder else RELEASED.on(lease)
         return self._take(lease)
+
+    @property
+    def _subject(self) -> Subject:
+        # Without its namespace, because a walkthrough leaves out what happens in kube-system.
+        return "Lease", "", self.name
+
+    def _decision(self, rule: Rule, lease: Lease) -> Decision:
+        """Return a decision about another candidate's Lease, with the flag as one of this component."""
+        own = replace(rule, fields=rule.fields | {"duration": Flag(self.name, _DURATION)})
+        host = (lease.spec.holderIdentity or "").partition("_")[0]
+        return own.on(lease, host=host, duration=f"{self.lease_duration // SECOND}s")
 
     def _observe(self, lease: Lease) -> None:
         if self.observed is None or self.observed.spec != lease.spec:
