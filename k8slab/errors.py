@@ -73,6 +73,9 @@ class ApiError(K8sLabError):
     continue_ = ""
     """The continue token with which an expired list can proceed, at the cost of consistency."""
 
+    decision: Any = None
+    """The rule by which the API server refused, for walkthroughs. It is no part of the Status."""
+
     def __new__(cls, code: int = 500, reason: str = "", *_: Any, **__: Any) -> ApiError:
         """Create an instance of the subclass for the reason."""
         return super().__new__(_BY_REASON.get(reason, cls) if cls is ApiError else cls)

@@ -61,8 +61,11 @@ def _is_proxied_to_pod(request: Request) -> bool:
 
 def _is_refused(request: Request, response: Response) -> bool:
     """Return whether the cluster denied a request. A missing object, or a Pod's own error, is no denial."""
-    if response.code < 400 or response.code == 404 or request.options.dry_run or request.subresource == "proxy":
+    if response.code < 400 or request.options.dry_run or request.subresource == "proxy":
         return False
+    if response.code == 404:
+        # Admission gives this code for a new object in a namespace that does not exist.
+        return request.verb == "create" and not request.subresource
     is_outage = response.code >= 500 and not request.subresource
     return request.verb not in READ_VERBS or response.code in (401, 403) or is_outage
 

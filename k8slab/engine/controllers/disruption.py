@@ -6,6 +6,7 @@ from typing import Any, NamedTuple
 
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.clock import MINUTE
+from k8slab.base.sim.decisions import N_, Field, Rule
 from k8slab.base.sim.timestamps import parse_rfc3339
 from k8slab.engine.controllers import pods as podlib
 from k8slab.engine.controllers.controller import Controller
@@ -28,6 +29,20 @@ SCALES = {
     "StatefulSet": "statefulsets",
     "Deployment": "deployments",
 }
+ALLOWS = Rule(
+    "disruption/allows",
+    N_("{setting} is {limit}, so {desired:Pod} must stay healthy, and it counts {healthy} healthy"),
+    {"limit": Field("spec.{setting}"), "selector": Field("spec.selector")},
+    writes="PodDisruptionBudget",
+    sentence=N_("{actor} lets {objects} allow the eviction of {allowed:Pod}."),
+)
+COVERS_NOTHING = Rule(
+    "disruption/covers-nothing",
+    N_("its selector matches no Pod, or none that a controller is expected to keep running"),
+    {"selector": Field("spec.selector")},
+    writes="PodDisruptionBudget",
+    sentence=N_("{actor} expects no Pods for {objects}, and allows no eviction."),
+)
 
 
 class StalePod(NamedTuple):
@@ -231,7 +246,14 @@ class DisruptionController(Controller):
         reason = "SufficientPods" if allowed > 0 else "InsufficientPods"
         status = self._with_condition(budget, status, allowed > 0, reason, "")
         if status != budget.status:
-            self.say(f"{healthy} of {expected} Pods are healthy and {desired} are required: {allowed} may be evicted")
+            is_news = (
+                allowed != budget.status.disruptionsAllowed
+                or budget.status.observedGeneration != status.observedGeneration
+            )
+            setting = "minAvailable" if budget.spec.maxUnavailable is None else "maxUnavailable"
+            numbers = {"allowed": allowed, "healthy": healthy, "desired": desired, "setting": setting}
+            note = f"{healthy} of {expected} Pods are healthy and {desired} are required: {allowed} may be evicted"
+            self.say(note, (ALLOWS if expected else COVERS_NOTHING).on(budget, **numbers) if is_news else None)
             self.client.update_status(budget.replace(status=status))
 
     def _fail(self, budget: PodDisruptionBudget, why: str) -> None:

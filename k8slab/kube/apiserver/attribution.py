@@ -72,7 +72,9 @@ def _versions(server: Surroundings, key: str, revision: int) -> list[KeyValue]:
 def _account(server: Surroundings, managers: Managers, previous: Any, version: KeyValue, write: Write) -> None:
     obj = version.value
     _, _, subresource = write.verb.partition(" ")
-    who = Manager(component(write.actor.partition("/")[0]), UPDATE, obj.apiVersion, subresource)
+    # A quota's charge stays with the client that caused it: an apply stores these managers, and saved labs must replay.
+    writer = (write.actor == "kube-apiserver" and write.sender) or write.actor
+    who = Manager(component(writer.partition("/")[0]), UPDATE, obj.apiVersion, subresource)
     time = rfc3339(server.clock.unix_at(write.time))
     if previous is None:
         paths = {path for path in created(obj) - SERVERS_OWN if not _is_servers(obj, path)}

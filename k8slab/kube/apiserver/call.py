@@ -8,6 +8,7 @@ from k8slab.kube.api.request import Options, Request, UserInfo
 
 if TYPE_CHECKING:
     from k8slab.base.sim.clock import Clock
+    from k8slab.base.sim.decisions import Decision
     from k8slab.base.sim.seed import Streams
     from k8slab.kube.api.scheme import Scheme
     from k8slab.kube.apiserver.interfaces import Surroundings
@@ -32,6 +33,7 @@ class Call:
         "reinvocation",
         "request",
         "server",
+        "steps",
         "strategy",
         "subresource",
         "user",
@@ -57,6 +59,8 @@ class Call:
         """Tracks which mutating webhooks and policies must be reinvoked (`admission.dynamic.changes.Reinvocation`)."""
         self.annotations: dict[str, str] = {}
         """The audit annotations that admission adds."""
+        self.steps: tuple[Decision, ...] = ()
+        """What admission has changed by a rule that the user wrote. It is recorded if the object is stored."""
 
     @property
     def now(self) -> str:

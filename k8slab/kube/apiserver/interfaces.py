@@ -106,6 +106,7 @@ class Context(Protocol):
     subresource: str
     operation: str
     reinvocation: Any
+    steps: tuple[Any, ...]
 
     @property
     def clock(self) -> Clock:

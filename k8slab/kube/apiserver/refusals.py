@@ -4,15 +4,29 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.activity import REFUSAL
 from k8slab.kube.api.request import KNOCK
 
+with lazy_imports(globals()):
+    from k8slab.kube.apiserver import rules
+
 if TYPE_CHECKING:
+    from k8slab.base.sim.decisions import Decision
+    from k8slab.errors import ApiError
     from k8slab.kube.api.request import Request
     from k8slab.kube.apiserver.server import APIServer
 
 #: The causes of `ActivityLog.outages`: etcd has lost its quorum or elects a leader, or no API server works.
 NO_QUORUM, NO_LEADER, NO_SERVER = "quorum", "leader", "server"
+#: The kinds that the API server itself applies to later requests.
+POLICY_KINDS = frozenset(
+    """
+    ClusterRole ClusterRoleBinding LimitRange MutatingAdmissionPolicy MutatingAdmissionPolicyBinding
+    MutatingWebhookConfiguration Namespace ResourceQuota Role RoleBinding ValidatingAdmissionPolicy
+    ValidatingAdmissionPolicyBinding ValidatingWebhookConfiguration
+    """.split()
+)
 _READS = ("get", "list", "watch")
 
 
@@ -31,7 +45,13 @@ def is_routine(request: Request, code: int) -> bool:
     return is_background or code in (404, 409) or (request.verb in _READS and code != 403)
 
 
-def note_refusal(server: APIServer, request: Request, code: int, status: Any) -> None:
+def because(error: ApiError, decision: Decision) -> ApiError:
+    """Return an error, with the decision that a walkthrough gives as its reason."""
+    error.decision = decision
+    return error
+
+
+def note_refusal(server: APIServer, request: Request, code: int, status: Any, decision: Decision | None = None) -> None:
     """Record that a request got an error, with the message of its Status and of the causes in it."""
     if request.options.dry_run:
         return
@@ -46,7 +66,8 @@ def note_refusal(server: APIServer, request: Request, code: int, status: Any) ->
     if status.get("reason") == "ConnectionRefused":
         verb = KNOCK
     details = {"verb": verb, "subresource": subresource, "sender": other_sender(server.trace.actor, request)}
-    server.trace.report(REFUSAL, "request", subject, code=code, message=message[:1000], **details)
+    decision = decision or rules.from_status(request, status)
+    server.trace.report(REFUSAL, "request", subject, decision, code=code, message=message[:1000], **details)
 
 
 def _name(body: Any) -> str:

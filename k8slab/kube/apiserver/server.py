@@ -28,7 +28,7 @@ from k8slab.kube.apiserver.crd.registration import CustomResources
 from k8slab.kube.apiserver.impersonation import acting_as
 from k8slab.kube.apiserver.localservices import LocalServices
 from k8slab.kube.apiserver.rbac import RBAC
-from k8slab.kube.apiserver.refusals import NO_QUORUM, NO_SERVER, is_routine, note_refusal, other_sender
+from k8slab.kube.apiserver.refusals import NO_QUORUM, NO_SERVER, because, is_routine, note_refusal, other_sender
 from k8slab.kube.apiserver.registry.allocator import ServiceAllocators
 from k8slab.kube.apiserver.registry.endpoint import Endpoint
 from k8slab.kube.apiserver.registry.registry import endpoint_for
@@ -48,6 +48,7 @@ from k8slab.kube.apiserver.watchcache import Broadcaster
 
 with lazy_imports(globals()):
     from k8slab.kube.apiserver.outage import hang_up, interrupt, refused
+    from k8slab.kube.apiserver.rbac.reasons import unauthorized_by
     from k8slab.kube.apiserver.verbs.deletecollection import delete_collection
 
 if TYPE_CHECKING:
@@ -270,7 +271,7 @@ class APIServer:
                 self.trace.credit(sender)
         except ApiError as error:
             if self.running and not is_routine(request, error.code):
-                note_refusal(self, request, error.code, error.status())
+                note_refusal(self, request, error.code, error.status(), error.decision)
             # Warnings issued before the failure are still returned.
             return Response(error.code, error.status(), warnings=tuple(call.warnings) if call is not None else ())
         if numbering is not None:
@@ -287,7 +288,7 @@ class APIServer:
         attributes = attributes_of(request)
         decision = authorizer.authorize(attributes)
         if not decision.allowed:
-            raise refusal(attributes, decision.reason)
+            raise because(refusal(attributes, decision.reason), unauthorized_by(self, attributes, decision.reason))
 
     def _verb(self, request: Request, endpoint: Endpoint) -> Verb:
         if endpoint.resource.group in self.aggregator.groups:

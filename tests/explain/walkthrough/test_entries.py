@@ -29,7 +29,7 @@ SITUATIONS = {
     "create": (
         [WEB, "20s"],
         """action kubectl: creates Deployment web | action deployment-controller: creates ReplicaSet web-
-        | action replicaset-controller: creates 2 Pods | action kube-scheduler: assigns 2 Pods
+        | action replicaset-controller: creates 2 Pods | action kube-scheduler: assigns Pod web-
         | action kubelet: pulls the image nginx:1.29 | action kubelet: starts | action kubelet: ready""",
     ),
     "scale": (
@@ -133,10 +133,10 @@ def test_a_lost_quorum_is_a_wait_and_refuses_the_next_command():
 
 def test_a_refusal_quotes_its_cause():
     lab = played(*SITUATIONS["blocked drain"][0])
-    assert "The disruption budget web needs 2 healthy pods" in one(lab.walkthrough(), "to evict").reason
+    assert "The disruption budget web needs 2 healthy pods" in one(lab.walkthrough(), "to evict").message
     lab.kubectl("get pods --as=nobody", echo=False)
     (entry,) = lab.walkthrough()
-    assert entry.kind == "refusal" and 'User "nobody" cannot list resource "pods"' in entry.reason
+    assert entry.kind == "refusal" and 'User "nobody" cannot list resource "pods"' in entry.message
 
 
 def test_commands_that_change_nothing_are_not_the_last_command():

@@ -18,7 +18,7 @@ FORMAT = 2
 CONTENT_FORMAT = 3
 #: Increases whenever a seed's history changes. `tools/raise_simulation.py` detects that with a digest of sample labs.
 SIMULATION = 19
-HISTORY = "4cd6173f861f9add"
+HISTORY = "cd207f257d994c0d"
 #: The kind of a saved lab's first line.
 KIND = "lab"
 

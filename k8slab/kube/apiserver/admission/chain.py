@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any
 
 from k8slab.base.lazy import lazy_imports
-from k8slab.errors import K8sLabError
+from k8slab.errors import ApiError, K8sLabError
 from k8slab.kube.apiserver.admission.defaulttolerationseconds import DefaultTolerationSeconds
 from k8slab.kube.apiserver.admission.dynamic.hooks import REVIEW_GROUPS
 from k8slab.kube.apiserver.admission.limitranger import LimitRanger
@@ -24,6 +24,7 @@ from k8slab.kube.apiserver.admission.serviceaccount import ServiceAccount
 from k8slab.kube.apiserver.admission.taintnodes import TaintNodesByCondition
 
 with lazy_imports(globals()):
+    from k8slab.kube.apiserver import rules
     from k8slab.kube.apiserver.admission.alwayspullimages import AlwaysPullImages
     from k8slab.kube.apiserver.admission.certificateapproval import CertificateApproval
     from k8slab.kube.apiserver.admission.certificatesigning import CertificateSigning
@@ -132,13 +133,17 @@ class Chain:
         if plugins is None:
             plugins = self._admitting[key] = self._interested(key, "admit")
         rounds = call.reinvocation = None if idle else Reinvocation()
-        for plugin in plugins:
-            obj = plugin.admit(call, obj, old)
-        if rounds is not None and rounds.wanted:
-            # Reinvoke all plugins, because one plugin's change may be relevant to another.
-            rounds.repeating = True
+        try:
             for plugin in plugins:
                 obj = plugin.admit(call, obj, old)
+            if rounds is not None and rounds.wanted:
+                # Reinvoke all plugins, because one plugin's change may be relevant to another.
+                rounds.repeating = True
+                for plugin in plugins:
+                    obj = plugin.admit(call, obj, old)
+        except ApiError as error:
+            rules.blame(error, plugin.name)
+            raise
         return obj
 
     def validate(self, call: Context, obj: Any, old: Any) -> None:
@@ -148,8 +153,12 @@ class Chain:
         plugins = self._validating.get(key)
         if plugins is None:
             plugins = self._validating[key] = self._interested(key, "validate")
-        for plugin in plugins:
-            plugin.validate(call, obj, old)
+        try:
+            for plugin in plugins:
+                plugin.validate(call, obj, old)
+        except ApiError as error:
+            rules.blame(error, plugin.name)
+            raise
 
     def run(self, call: Context, operation: str, obj: Any, old: Any = None) -> Any:
         """Run both phases, and return the resulting object. Raises ApiError if a plugin rejects it."""
@@ -163,9 +172,13 @@ class Chain:
         call.operation = "DELETE"
         call.reinvocation = Reinvocation()
         idle = call.hooks.idle
-        for plugin in self._guards:
-            if not (idle and plugin.is_configured):
-                plugin.load().check_delete(call, obj)
+        try:
+            for plugin in self._guards:
+                if not (idle and plugin.is_configured):
+                    plugin.load().check_delete(call, obj)
+        except ApiError as error:
+            rules.blame(error, plugin.name)
+            raise
 
     def _interested(self, key: Key, method: str) -> tuple[Plugin, ...]:
         idle, operation, group, plural, subresource = key

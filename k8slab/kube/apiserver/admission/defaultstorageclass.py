@@ -4,8 +4,12 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from k8slab.base.lazy import lazy_imports
 from k8slab.kube.api.storageclasses import default_class, has_class
 from k8slab.kube.apiserver.admission.plugin import Plugin
+
+with lazy_imports(globals()):
+    from k8slab.kube.apiserver import rules
 
 if TYPE_CHECKING:
     from k8slab.kube.apiserver.interfaces import Context
@@ -22,4 +26,7 @@ class DefaultStorageClass(Plugin):
         if has_class(obj):
             return obj
         found = default_class(call.peek_all("storageclasses", group="storage.k8s.io"))
-        return obj if found is None else obj.replace(spec=obj.spec.replace(storageClassName=found.metadata.name))
+        if found is None:
+            return obj
+        call.steps += (rules.DEFAULT_STORAGE_CLASS.on(found),)
+        return obj.replace(spec=obj.spec.replace(storageClassName=found.metadata.name))

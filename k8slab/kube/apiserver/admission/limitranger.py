@@ -8,11 +8,15 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from typing import TYPE_CHECKING, Any
 
+from k8slab.base.lazy import lazy_imports
 from k8slab.kube.api.core_v1 import ResourceRequirements
 from k8slab.kube.api.quantity import canonical, milli
 from k8slab.kube.api.resources import pod_limits, pod_requests
 from k8slab.kube.apiserver.admission.plugin import Plugin, refuse
 from k8slab.kube.apiserver.meta import with_meta
+
+with lazy_imports(globals()):
+    from k8slab.kube.apiserver import rules
 
 if TYPE_CHECKING:
     from k8slab.kube.apiserver.interfaces import Context
@@ -35,7 +39,10 @@ class LimitRanger(Plugin):
         if call.operation != "CREATE" or obj.kind != "Pod":
             return obj
         for limit_range in _limit_ranges(call):
-            obj = _with_defaults(obj, limit_range)
+            before, obj = obj, _with_defaults(obj, limit_range)
+            if obj is not before:
+                limits, requests = _container_defaults(limit_range)
+                call.steps += (rules.LIMIT_DEFAULTS.on(limit_range, limits=limits, requests=requests),)
         return obj
 
     def validate(self, call: Context, obj: Any, old: Any) -> None:
@@ -47,7 +54,8 @@ class LimitRanger(Plugin):
             problems = [text for item in _items(limit_range) for text in check(obj, item)]
             if problems:
                 unique = list(dict.fromkeys(problems))
-                raise refuse(call, obj, unique[0] if len(unique) == 1 else f"[{', '.join(unique)}]")
+                why = unique[0] if len(unique) == 1 else f"[{', '.join(unique)}]"
+                raise refuse(call, obj, why, because=rules.OUT_OF_RANGE.on(limit_range, problems=tuple(unique)))
 
 
 def _limit_ranges(call: Context) -> list[Any]:
@@ -120,12 +128,12 @@ def _claim_problems(claim: Any, item: Any) -> Iterator[str]:
 
 
 def _problems(item: Any, requests: Amounts, limits: Amounts) -> Iterator[str]:
-    rules: tuple[tuple[Amounts | None, Callable[..., Iterator[str]]], ...] = (
+    checks: tuple[tuple[Amounts | None, Callable[..., Iterator[str]]], ...] = (
         (item.min, _at_least),
         (item.max, _at_most),
         (item.maxLimitRequestRatio, _ratio_at_most),
     )
-    for bounds, rule in rules:
+    for bounds, rule in checks:
         for name, bound in sorted((bounds or {}).items()):
             yield from rule(name, item.type, bound, requests, limits)
 

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, NamedTuple
 
+from k8slab.base.lazy import lazy_imports
 from k8slab.errors import ApiError
 from k8slab.kube.apiserver.admission.dynamic.attributes import Attributes
 from k8slab.kube.apiserver.admission.dynamic.changes import changed
@@ -18,6 +19,9 @@ from k8slab.kube.apiserver.admission.dynamic.params import ParamsError, UnknownK
 from k8slab.kube.apiserver.admission.plugin import Plugin, refuse
 from k8slab.kube.rules.admission import REQUEST_BUDGET
 from k8slab.kube.rules.apply import Structure, custom_structure, structure_of
+
+with lazy_imports(globals()):
+    from k8slab.kube.apiserver import rules
 
 if TYPE_CHECKING:
     from k8slab.kube.api.scheme import Resource
@@ -95,6 +99,8 @@ class MutatingAdmissionPolicy(Plugin):
                 attributes = _mutate(attributes, policy, mutation, resource, params)
             except Failure as error:
                 _report(problems, policy, binding, str(error), "Invalid")
+        if attributes.obj != before:
+            attributes.call.steps += (rules.POLICY_CHANGES.on(policy, binding=binding),)
         rounds.note(self.name, key, attributes.obj != before, spec.reinvocationPolicy)
         return attributes
 

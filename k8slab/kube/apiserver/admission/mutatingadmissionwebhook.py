@@ -7,6 +7,7 @@ import binascii
 import json
 from typing import TYPE_CHECKING, Any
 
+from k8slab.base.lazy import lazy_imports
 from k8slab.errors import ApiError, internal_error
 from k8slab.kube.apiserver.admission.dynamic.attributes import Attributes
 from k8slab.kube.apiserver.admission.dynamic.audit_annotations import failed_open, mutation
@@ -15,7 +16,11 @@ from k8slab.kube.apiserver.admission.dynamic.changes import changed
 from k8slab.kube.apiserver.admission.dynamic.matching import is_exempt
 from k8slab.kube.apiserver.admission.dynamic.webhooks import allowed, wanted
 from k8slab.kube.apiserver.admission.plugin import Plugin
+from k8slab.kube.apiserver.refusals import because
 from k8slab.kube.rules.patch import json_patch
+
+with lazy_imports(globals()):
+    from k8slab.kube.apiserver import rules
 
 if TYPE_CHECKING:
     from k8slab.kube.api.scheme import Resource
@@ -68,12 +73,16 @@ def _call_and_patch(
         patch = _decoded((response or {}).get("patch"), (response or {}).get("patchType"))
     except CallFailed as error:
         if hook.failurePolicy != "Ignore":
-            raise failed(hook.name, error) from None
+            decision = rules.by_webhook(rules.WEBHOOK_FAILS, attributes.call, hook)
+            raise because(failed(hook.name, error), decision) from None
         response = None
     if response is None:
         failed_open(attributes.call, "mutating", place, hook.name)
         return attributes
     found = _patched(attributes, hook, resource, patch) if patch else attributes
+    if found.obj != attributes.obj:
+        paths = tuple(str(one.get("path")) for one in patch)
+        attributes.call.steps += (rules.by_webhook(rules.WEBHOOK_CHANGES, attributes.call, hook, paths=paths),)
     mutation(attributes.call, place, config, hook.name, patch, found.obj != attributes.obj)
     return found
 

@@ -6,8 +6,12 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from k8slab.base.lazy import lazy_imports
 from k8slab.errors import not_found
 from k8slab.kube.apiserver.admission.plugin import Plugin, refuse
+
+with lazy_imports(globals()):
+    from k8slab.kube.apiserver import rules
 
 if TYPE_CHECKING:
     from k8slab.kube.apiserver.interfaces import Context
@@ -36,7 +40,7 @@ class NamespaceLifecycle(Plugin):
                 "message": f"namespace {name} is being terminated",
                 "field": "metadata.namespace",
             }
-            raise refuse(call, obj, why, (cause,))
+            raise refuse(call, obj, why, (cause,), rules.TERMINATING_NAMESPACE.on(namespace))
         return obj
 
     def check_delete(self, call: Context, obj: Any) -> None:

@@ -9,6 +9,7 @@ from k8slab.errors import ApiError, forbidden
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable
 
+    from k8slab.base.sim.decisions import Decision
     from k8slab.kube.apiserver.interfaces import Context
 
 PODS = frozenset({("", "pods")})
@@ -69,7 +70,11 @@ class OnDemand(Plugin):
         return self._create()
 
 
-def refuse(call: Context, obj: Any, why: str, causes: Iterable[dict[str, Any]] = ()) -> ApiError:
+def refuse(
+    call: Context, obj: Any, why: str, causes: Iterable[dict[str, Any]] = (), because: Decision | None = None
+) -> ApiError:
     """Return a 403 Forbidden error for an object, which may not have a name yet (`admission.NewForbidden`)."""
     name = call.name if call.operation == "CONNECT" else obj.metadata.name or obj.metadata.generateName or "Unknown"
-    return forbidden(call.endpoint.group_resource, name, why, causes)
+    error = forbidden(call.endpoint.group_resource, name, why, causes)
+    error.decision = because
+    return error

@@ -7,9 +7,13 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING, Any, NamedTuple
 
+from k8slab.base.lazy import lazy_imports
 from k8slab.errors import FieldError, invalid
 from k8slab.kube.apiserver.admission.plugin import Plugin, refuse
 from k8slab.kube.apiserver.admission.podstandards import LATEST, LEVELS, Found, Subject, violations
+
+with lazy_imports(globals()):
+    from k8slab.kube.apiserver import rules
 
 if TYPE_CHECKING:
     from k8slab.kube.apiserver.interfaces import Context
@@ -80,7 +84,13 @@ class PodSecurity(Plugin):
             text = f'would violate PodSecurity "{levels["audit"]}": {_text(found["audit"])}'
             call.annotate(f"{PREFIX}audit-violations", text, replace=True)
         if enforced and found["enforce"]:
-            raise refuse(call, obj, f'violates PodSecurity "{levels["enforce"]}": {_text(found["enforce"])}')
+            namespace, checks = (
+                call.peek("namespaces", call.namespace),
+                ", ".join(one.reason for one in found["enforce"]),
+            )
+            decision = rules.INSECURE_POD.on(namespace, level=levels["enforce"].name, checks=checks)
+            why = f'violates PodSecurity "{levels["enforce"]}": {_text(found["enforce"])}'
+            raise refuse(call, obj, why, because=decision)
         if found["warn"]:
             call.warn(f'would violate PodSecurity "{levels["warn"]}": {_text(found["warn"])}')
 

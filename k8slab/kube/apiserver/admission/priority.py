@@ -4,7 +4,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from k8slab.base.lazy import lazy_imports
 from k8slab.kube.apiserver.admission.plugin import Plugin, refuse
+
+with lazy_imports(globals()):
+    from k8slab.kube.apiserver import rules
 
 if TYPE_CHECKING:
     from k8slab.kube.apiserver.interfaces import Context
@@ -46,7 +50,8 @@ class Priority(Plugin):
             return found.metadata.name, found.value, found.preemptionPolicy
         found = call.peek("priorityclasses", name, group="scheduling.k8s.io")
         if found is None:
-            raise refuse(call, pod, f"no PriorityClass with name {name} was found")
+            decision = rules.NO_PRIORITY_CLASS.on(None, wanted=name)
+            raise refuse(call, pod, f"no PriorityClass with name {name} was found", because=decision)
         return name, found.value or 0, found.preemptionPolicy
 
     def validate(self, call: Context, obj: Any, old: Any) -> None:

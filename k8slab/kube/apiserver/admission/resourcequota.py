@@ -9,7 +9,7 @@ from k8slab.kube.api.quantity import canonical, compare
 from k8slab.kube.apiserver.admission.plugin import Plugin, refuse
 
 with lazy_imports(globals()):
-    from k8slab.kube.apiserver import usage
+    from k8slab.kube.apiserver import rules, usage
 
 if TYPE_CHECKING:
     from k8slab.kube.apiserver.interfaces import Context
@@ -80,7 +80,8 @@ def _charge(call: Context, quota: Any, obj: Any, cost: usage.Usage) -> tuple[Any
     exceeded = sorted(name for name in asked if compare(after[name], hard[name]) > 0)
     if exceeded:
         shown = f"requested: {_text(asked, exceeded)}, used: {_text(used, exceeded)}, limited: {_text(hard, exceeded)}"
-        raise refuse(call, obj, f"exceeded quota: {quota.metadata.name}, {shown}")
+        decision = rules.over_quota(quota, exceeded[0], canonical(asked[exceeded[0]]))
+        raise refuse(call, obj, f"exceeded quota: {quota.metadata.name}, {shown}", because=decision)
     return quota, after
 
 
@@ -94,7 +95,8 @@ def _check_specified(call: Context, quota: Any, obj: Any, names: list[str]) -> N
         if silent and not _pod_specifies(obj, name):
             missing[name] = f"{name} for: {','.join(sorted(set(silent)))}"
     if missing:
-        raise refuse(call, obj, f"failed quota: {quota.metadata.name}: must specify {'; '.join(missing.values())}")
+        why = f"failed quota: {quota.metadata.name}: must specify {'; '.join(missing.values())}"
+        raise refuse(call, obj, why, because=rules.QUOTA_NEEDS_AMOUNTS.on(quota, names=tuple(missing)))
 
 
 def _containers(pod: Any) -> tuple[Any, ...]:
@@ -125,4 +127,7 @@ def _store(call: Context, quota: Any, after: usage.Usage) -> None:
     kv = server.storage.read(endpoint, quota.metadata.namespace, quota.metadata.name)
     used = (quota.status.used or {}) | after
     changed = quota.replace(status=quota.status.replace(used=used))
-    server.storage.update(endpoint, changed, kv, "update status")
+    # The API server charges the quota with its own identity, because the client may have no right to write it.
+    with server.trace.acting("kube-apiserver", server.trace.causes, server.trace.note):
+        server.storage.update(endpoint, changed, kv, "update status")
+    server.trace.credit(server.trace.actor)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.timestamps import parse_rfc3339
 from k8slab.kube.api.core_v1 import (
@@ -20,6 +21,9 @@ from k8slab.kube.api.core_v1 import (
 )
 from k8slab.kube.api.core_v1 import ServiceAccount as Account
 from k8slab.kube.apiserver.admission.plugin import PODS, Plugin, refuse
+
+with lazy_imports(globals()):
+    from k8slab.kube.apiserver import rules
 
 if TYPE_CHECKING:
     from k8slab.kube.apiserver.interfaces import Context
@@ -70,7 +74,7 @@ class ServiceAccount(Plugin):
             account = Account()
         if account is None:
             why = f'error looking up service account {call.namespace}/{name}: serviceaccount "{name}" not found'
-            raise refuse(call, obj, why)
+            raise refuse(call, obj, why, because=rules.NO_ACCOUNT.on(None, account=name, namespace=call.namespace))
         changes: dict[str, Any] = {"serviceAccountName": name, "serviceAccount": name}
         if _wants_token(spec, account):
             changes |= _mounted(call, spec)

@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 from typing import TYPE_CHECKING, Any, NamedTuple
 
+from k8slab.base.lazy import lazy_imports
 from k8slab.errors import ApiError
 from k8slab.kube.apiserver.admission.dynamic.attributes import Attributes
 from k8slab.kube.apiserver.admission.dynamic.evaluation import Evaluation, Failure, conditions_hold
@@ -15,8 +16,12 @@ from k8slab.kube.apiserver.admission.dynamic.hooks import VALIDATING, Bound
 from k8slab.kube.apiserver.admission.dynamic.matching import is_exempt_from_policies, matched
 from k8slab.kube.apiserver.admission.dynamic.params import ParamsError, UnknownKind, params_for
 from k8slab.kube.apiserver.admission.plugin import Plugin, refuse
+from k8slab.kube.apiserver.refusals import because
 from k8slab.kube.rules.admission import LONGEST_MESSAGE, REQUEST_BUDGET
 from k8slab.kube.rules.cel import STRING
+
+with lazy_imports(globals()):
+    from k8slab.kube.apiserver import rules
 
 if TYPE_CHECKING:
     from k8slab.kube.api.scheme import Resource
@@ -34,6 +39,7 @@ class Denial(NamedTuple):
     binding: str
     message: str
     reason: str = "Invalid"
+    because: Any = None
 
 
 class Decision(NamedTuple):
@@ -156,7 +162,8 @@ def _act(attributes: Attributes, policy: Any, binding: Any, decision: Decision, 
     name, bound = policy.metadata.name, binding.metadata.name
     for action in binding.spec.validationActions or ():
         if action == "Deny":
-            denials.append(Denial(name, bound, decision.message, decision.reason))
+            why = rules.POLICY_DENIES.on(policy, binding=binding, answer=decision.message)
+            denials.append(Denial(name, bound, decision.message, decision.reason, why))
         elif action == "Warn":
             subject = f"ValidatingAdmissionPolicy '{name}' with binding '{bound}'"
             attributes.call.warn(f"Validation failed for {subject}: {decision.message}")
@@ -179,4 +186,5 @@ def _refusal(attributes: Attributes, denial: Denial) -> ApiError:
     about = attributes.obj if attributes.obj is not None else attributes.old
     refused = refuse(attributes.call, about, message)
     causes = ({"message": message},)
-    return ApiError(CODES.get(denial.reason, 422), denial.reason, refused.message, refused.details, causes)
+    error = ApiError(CODES.get(denial.reason, 422), denial.reason, refused.message, refused.details, causes)
+    return because(error, denial.because)

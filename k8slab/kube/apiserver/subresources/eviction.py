@@ -6,6 +6,7 @@ from typing import Any
 
 from msgspec.structs import replace
 
+from k8slab.base.lazy import lazy_imports
 from k8slab.errors import ApiError, bad_request, forbidden, too_many_requests, unexpected
 from k8slab.kube.api.conditions import set_condition
 from k8slab.kube.api.core_v1 import PodCondition
@@ -13,8 +14,12 @@ from k8slab.kube.api.meta_v1 import Condition
 from k8slab.kube.api.request import Options, Preconditions, Response
 from k8slab.kube.api.selector import from_label_selector
 from k8slab.kube.apiserver.call import Call
+from k8slab.kube.apiserver.refusals import because
 from k8slab.kube.apiserver.subresources.body import read_as, succeeded
 from k8slab.kube.apiserver.verbs.delete import delete_object
+
+with lazy_imports(globals()):
+    from k8slab.kube.apiserver import rules
 
 REFUSED = "Cannot evict pod as it would violate the pod's disruption budget."
 TOO_MANY_BUDGETS = "This pod has more than one PodDisruptionBudget, which the eviction subresource does not support."
@@ -65,7 +70,7 @@ def _budget(call: Call, pod: Any) -> Any:
         if budget.spec.selector is not None and from_label_selector(budget.spec.selector).matches(labels)
     ]
     if len(found) > 1:
-        raise unexpected(TOO_MANY_BUDGETS)
+        raise because(unexpected(TOO_MANY_BUDGETS), rules.TWO_BUDGETS.on(found[0], other=found[1]))
     return found[0] if found else None
 
 
@@ -96,7 +101,7 @@ def _charge(call: Call, pod: Any, budget: Any) -> None:
         raise forbidden("poddisruptionbudgets.policy", name, why)
     if allowed == 0:
         healthy = f"needs {status.desiredHealthy or 0} healthy pods and has {status.currentHealthy or 0} currently"
-        raise _no_budget(f"The disruption budget {name} {healthy}")
+        raise because(_no_budget(f"The disruption budget {name} {healthy}"), rules.no_disruption(budget))
     if not call.options.dry_run:
         _store_charge(call, pod, budget, allowed - 1)
 

@@ -6,12 +6,17 @@ from typing import Any
 
 from msgspec.structs import replace
 
+from k8slab.base.lazy import lazy_imports
 from k8slab.errors import AlreadyExists, bad_request, generate_name_conflict, invalid, unexpected
 from k8slab.kube.api.request import Response
 from k8slab.kube.apiserver.call import Call
 from k8slab.kube.apiserver.decoding import decode_object
 from k8slab.kube.apiserver.fieldmanager import for_created
+from k8slab.kube.apiserver.refusals import POLICY_KINDS, because
 from k8slab.kube.rules.features import without_disabled
+
+with lazy_imports(globals()):
+    from k8slab.kube.apiserver import effects, rules
 
 GENERATED_BASE = 58
 ATTEMPTS = 8
@@ -34,7 +39,7 @@ def create_object(call: Call, obj: Any) -> Any:
         ready = strategy.allocate(_prepare(call, obj, managed), None, call)
         errors = strategy.validate_create(ready, call)
         if errors:
-            raise invalid(call.endpoint.group_kind, ready.metadata.name or "", errors)
+            raise because(invalid(call.endpoint.group_kind, ready.metadata.name or "", errors), rules.not_valid(errors))
         if not ready.metadata.name:
             raise bad_request("Name parameter required.")
         call.warn(*strategy.warnings(ready, None, call))
@@ -92,6 +97,8 @@ def _commit(call: Call, obj: Any) -> Any:
             raise already_exists(endpoint.group_resource, obj.metadata.name)
         return obj
     stored = server.storage.create(endpoint, stored)
+    if call.steps or (stored.kind in POLICY_KINDS and server.trace.actor == call.user.name):
+        effects.note_stored(call, stored, None)
     if server.on_stored is not None:
         server.on_stored(stored, None)
     return call.answer(stored)

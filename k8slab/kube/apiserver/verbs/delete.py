@@ -9,7 +9,9 @@ from typing import Any
 
 from msgspec.structs import replace
 
+from k8slab.base.sim.activity import subject_of
 from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.decisions import N_, Field, Rule
 from k8slab.base.sim.timestamps import rfc3339
 from k8slab.errors import FieldError, conflict, invalid
 from k8slab.kube.api.request import Options, Response
@@ -23,6 +25,27 @@ ORPHAN_FINALIZER, FOREGROUND_FINALIZER = "orphan", "foregroundDeletion"
 JOB_ORPHANS = (
     "child pods are preserved by default when jobs are deleted; set propagationPolicy=Background to remove them "
     "or set propagationPolicy=Orphan to suppress this warning"
+)
+#: The beginnings of the finalizers that a built-in controller removes. That controller records what it waits for.
+_BUILT_IN_FINALIZERS = (
+    "batch.kubernetes.io/job-tracking",
+    "customresourcecleanup.apiextensions.k8s.io",
+    "external-attacher/",
+    "external-provisioner.volume.kubernetes.io/finalizer",
+    "kubernetes.io/pv-",
+    "kubernetes.io/pvc-protection",
+    "kubernetes.io/vac-protection",
+    "networking.k8s.io/service-cidr-finalizer",
+    "resource.kubernetes.io/delete-protection",
+    "service.kubernetes.io/load-balancer-cleanup",
+    "snapshot.storage.kubernetes.io/",
+)
+FINALIZER = Rule(
+    "apiserver/finalizer",
+    N_("metadata.finalizers has {names}, which no built-in component removes"),
+    {"finalizers": Field("metadata.finalizers")},
+    sentence=N_("{actor} keeps {objects} in the state Terminating."),
+    until=N_("you or the controller that it belongs to remove the finalizer"),
 )
 
 
@@ -125,7 +148,26 @@ def _mark(call: Call, kv: KeyValue, finalizers: tuple[str, ...], grace: int | No
     obj = replace(old, metadata=replace(metadata, **changes))
     if obj == old or call.options.dry_run:
         return obj, False
-    return call.server.storage.update(call.endpoint, obj, kv, "delete"), False
+    stored = call.server.storage.update(call.endpoint, obj, kv, "delete")
+    if finalizers:
+        note_finalizers(call, stored, old)
+    return stored, False
+
+
+def note_finalizers(call: Call, obj: Any, old: Any) -> None:
+    """Record that a deleted object stays for finalizers that no built-in component removes, or no longer does."""
+    names, trace = _foreign_finalizers(obj), call.server.trace
+    if names or _foreign_finalizers(old):
+        with trace.acting("kube-apiserver", (trace.revision,)):
+            if names:
+                trace.hold(subject_of(obj), FINALIZER.on(obj, names=names), " ".join(names))
+            else:
+                trace.release(subject_of(obj))
+
+
+def _foreign_finalizers(obj: Any) -> tuple[str, ...]:
+    names = (name for name in obj.metadata.finalizers or () if name not in (ORPHAN_FINALIZER, FOREGROUND_FINALIZER))
+    return tuple(name for name in names if not name.startswith(_BUILT_IN_FINALIZERS))
 
 
 def _after(call: Call, seconds: int) -> str:
@@ -144,7 +186,9 @@ def _delete_namespace(call: Call, kv: KeyValue) -> tuple[Any, bool]:
     obj = replace(old, metadata=metadata, status=old.status.replace(phase="Terminating"))
     if call.options.dry_run:
         return obj, False
-    return call.server.storage.update(call.endpoint, obj, kv, "delete"), False
+    stored = call.server.storage.update(call.endpoint, obj, kv, "delete")
+    note_finalizers(call, stored, old)
+    return stored, False
 
 
 def _check_preconditions(call: Call, old: Any) -> None:

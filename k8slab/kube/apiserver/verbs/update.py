@@ -6,15 +6,21 @@ from typing import Any
 
 from msgspec.structs import replace
 
+from k8slab.base.lazy import lazy_imports
 from k8slab.errors import FieldError, bad_request, conflict, invalid, not_found, unexpected
 from k8slab.kube.api.request import Response
 from k8slab.kube.apiserver.call import Call
 from k8slab.kube.apiserver.decoding import decode_object
 from k8slab.kube.apiserver.fieldmanager import accounted, carried_over
+from k8slab.kube.apiserver.refusals import POLICY_KINDS, because
 from k8slab.kube.apiserver.verbs.create import create_object
+from k8slab.kube.apiserver.verbs.delete import note_finalizers
 from k8slab.kube.apiserver.versions import is_version
 from k8slab.kube.etcd.store import KeyValue
 from k8slab.kube.rules.features import without_disabled
+
+with lazy_imports(globals()):
+    from k8slab.kube.apiserver import effects, rules
 
 
 def update(call: Call) -> Response:
@@ -136,7 +142,7 @@ def _prepare(call: Call, obj: Any, old: Any) -> Any:
             obj = replace(obj, metadata=replace(obj.metadata, generation=(old.metadata.generation or 0) + 1))
         errors = strategy.validate_update(obj, old, call)
     if errors:
-        raise invalid(call.endpoint.group_kind, old.metadata.name, errors)
+        raise because(invalid(call.endpoint.group_kind, old.metadata.name, errors), rules.not_valid(errors))
     if call.subresource != "status":
         call.warn(*strategy.warnings(obj, old, call))
     return obj
@@ -147,12 +153,17 @@ def commit_update(call: Call, obj: Any, old: Any, kv: KeyValue) -> Any:
     server, endpoint = call.server, call.endpoint
     if _was_last_finalizer(obj, old) and not call.options.dry_run:
         server.storage.delete(endpoint, kv)
+        note_finalizers(call, obj, old)
         return obj
     if call.options.dry_run or (obj == old and not server.is_stale(kv.key, kv.mod_revision)):
         return old if obj == old else obj
     stored = obj if endpoint.to_storage is None else endpoint.to_storage(obj)
     verb = f"{call.request.verb} {call.subresource}" if call.subresource else call.request.verb
     stored = server.storage.update(endpoint, stored, kv, verb)
+    if call.steps or (stored.kind in POLICY_KINDS and server.trace.actor == call.user.name):
+        effects.note_stored(call, stored, kv.value)
+    if old.metadata.deletionTimestamp and old.metadata.finalizers:
+        note_finalizers(call, stored, old)
     if server.on_stored is not None and call.subresource != "status":
         server.on_stored(stored, kv.value)
     return call.answer(stored)

@@ -7,12 +7,17 @@ from __future__ import annotations
 
 from typing import Any
 
+from k8slab.base.lazy import lazy_imports
 from k8slab.errors import forbidden
 from k8slab.kube.api.scheme import Resource
 from k8slab.kube.apiserver.admission.dynamic.attributes import Attributes
 from k8slab.kube.apiserver.admission.dynamic.calls import CallFailed, ask, failed, rejected, remember
 from k8slab.kube.apiserver.admission.dynamic.evaluation import Evaluation, Failure, conditions_hold
 from k8slab.kube.apiserver.admission.dynamic.matching import hooked
+from k8slab.kube.apiserver.refusals import because
+
+with lazy_imports(globals()):
+    from k8slab.kube.apiserver import rules
 
 
 def wanted(attributes: Attributes, hook: Any) -> Resource | None:
@@ -36,8 +41,10 @@ def allowed(attributes: Attributes, hook: Any, resource: Resource) -> dict[str, 
     except CallFailed as error:
         if hook.failurePolicy == "Ignore":
             return None
-        raise failed(hook.name, error) from None
+        raise because(failed(hook.name, error), rules.by_webhook(rules.WEBHOOK_FAILS, attributes.call, hook)) from None
     remember(attributes, hook.name, response)
     if response.get("allowed") is not True:
-        raise rejected(hook.name, response.get("status"))
+        denial = rejected(hook.name, response.get("status"))
+        answer = denial.message.partition(": ")[2]
+        raise because(denial, rules.by_webhook(rules.WEBHOOK_DENIES, attributes.call, hook, answer=answer or ()))
     return response
