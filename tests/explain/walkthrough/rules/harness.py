@@ -12,9 +12,12 @@ from typing import Any, NamedTuple
 
 import k8slab
 from k8slab.base.sim.decisions import Rule
-from k8slab.explain.analysis.fields import field
 from k8slab.explain.walkthrough import walkthrough
-from k8slab.explain.walkthrough.reasons import plain, readings
+from k8slab.explain.walkthrough.model import FAULT, USER
+from tests.explain.walkthrough.rules.evidence import Evidence
+
+#: A placeholder that was not filled in, or a Python value in place of words.
+_UNFINISHED = re.compile(r"\{[a-z_]+(:\w+)?\}|<[A-Z]\w+ \S+>|\b[A-Z]\w+\(\w+=|\(['\"]\w+['\"],| object at 0x")
 
 
 class Case(NamedTuple):
@@ -55,22 +58,23 @@ def told(lab, since=None):
 
 
 def false_reasons(cluster, found):
-    """Return a line for each deciding value that the cluster did not have, and for each effect before its cause."""
-    versions = {}
-    for change in cluster.history.changes(cluster.store.compacted, cluster.store.revision):
-        if hasattr(change.object, "metadata"):
-            versions.setdefault(change.object.metadata.uid, []).append((change.write.revision, change.object))
-    problems = []
-    for one in (one for group in found.groups for one in group if one.decision):
-        for reading in readings(one.decision).values():
-            if reading.source is None:
-                continue
-            known = versions.get(reading.source.metadata.uid, [])
-            # The object of a refused request was never stored.
-            if not known and one.kind == "refusal":
-                continue
-            # A component reads its cache, which may be behind the store, but never ahead of it.
-            had = [plain(field(obj, reading.path)) for revision, obj in known if revision <= one.revision]
-            if plain(reading.value) not in had:
-                problems.append(f"{one.decision.rule.key}: {reading.name} {reading.path} was never {reading.value}")
-    return problems
+    """Return a line for each statement of a walkthrough that the cluster's history contradicts."""
+    evidence = Evidence(cluster)
+    problems = [*evidence.effects_before_causes(found.groups), *evidence.holds_without_object()]
+    for entry, group in zip(found.entries, found.groups, strict=True):
+        problems += evidence.false_values(entry, group)
+        if not entry.text or (entry.rule and not entry.reason) or _UNFINISHED.search(f"{entry.text} {entry.reason}"):
+            problems.append(f"{entry.rule}: unfinished text: {entry.text} {entry.reason}")
+    if found.outcome and _UNFINISHED.search(found.outcome.text):
+        problems.append(f"unfinished outcome: {found.outcome.text}")
+    return list(dict.fromkeys(problems))
+
+
+def steps_without_decision(found):
+    """Return the component, the step and the object's kind for each entry of a component that records no decision.
+
+    Entries about a component that is not running are left out, because it cannot record anything.
+    """
+    firsts = (group[0] for group in found.groups if not group[0].what.startswith(("stopped-", "outage-")))
+    own = (one for one in firsts if one.actor not in (USER, FAULT, "k8slab"))
+    return [(one.component, one.what, one.subject[0]) for one in own if one.decision is None]
