@@ -29,11 +29,11 @@ SENTENCES: dict[str, tuple[str, str]] = {
     "finish": (N_("{actor} reports {objects} as {phase}."), ""),
     "add-endpoint": (
         N_("{actor} adds {objects} to the endpoints of Service {service}."),
-        N_("a Service sends requests to the ready Pods that match its selector"),
+        "",
     ),
     "remove-endpoint": (
         N_("{actor} removes {objects} from the ready endpoints of Service {service}."),
-        N_("a Service sends no requests to a Pod that is not ready, is being deleted or does not match its selector"),
+        "",
     ),
     "cordon": (N_("{actor} cordons {objects}, so that no new Pod is scheduled there."), ""),
     "uncordon": (N_("{actor} uncordons {objects}."), ""),

@@ -157,9 +157,9 @@ class Timeline:
             found = meanings(change, keeps_all)
             if decision and decision.rule.sentence and not found:
                 found = [Meaning(STEP, subject_of(change.object), {})]
-            for what, subject, details, variant, kind in found:
+            for what, subject, details, variant, kind, own in found:
                 one = Occurrence(write.time, kind, actor, what, subject, write.revision, details, variant)
-                one.decision = decision
+                one.decision = own or decision
                 if is_own:
                     self._credit_user(one)
                 elif not write.sender:

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from typing import Any, NamedTuple
 
 from k8slab.base.sim.activity import ACTION, REFUSAL, Subject, subject_of
+from k8slab.base.sim.decisions import Decision
 from k8slab.engine.cluster.causes import summarise
 from k8slab.engine.cluster.history import Change
 from k8slab.explain.analysis.fields import field
@@ -39,13 +40,14 @@ _COLLECTORS = ("garbage-collector-controller", "namespace-controller")
 
 
 class Meaning(NamedTuple):
-    """The parts of an occurrence that a write decides."""
+    """The parts of an occurrence that a write decides. ``decision`` replaces that of the whole write."""
 
     what: str
     subject: Subject
     details: dict[str, Any]
     variant: str = ""
     kind: str = ACTION
+    decision: Decision | None = None
 
 
 def meanings(change: Change, keeps_all: bool) -> list[Meaning]:
@@ -73,7 +75,7 @@ def _meanings(change: Change, keeps_all: bool) -> Iterator[Meaning]:
     elif kind == "Lease" and not keeps_all:
         yield from _lease(before, after)
     elif kind == "EndpointSlice" and not keeps_all and change.write.actor not in _COLLECTORS:
-        yield from _endpoints(before, after)
+        yield from _endpoints(before, after, change.write.decision)
     elif before is None:
         yield Meaning("create", subject, {})
     elif before.metadata.deletionTimestamp is not None:
@@ -112,14 +114,24 @@ def _lease(before: Any, after: Any) -> Iterator[Meaning]:
         yield Meaning("lead", subject_of(after), {"host": new.partition("_")[0]})
 
 
-def _endpoints(before: Any, after: Any) -> Iterator[Meaning]:
-    """Yield the Pods that a Service begins or ceases to send requests to."""
+def _endpoints(before: Any, after: Any, decision: Decision | None) -> Iterator[Meaning]:
+    """Yield the Pods that a Service begins or ceases to send requests to, or else the deletion of the slice."""
     metadata = (after or before).metadata
     service = (metadata.labels or {}).get("kubernetes.io/service-name", metadata.name)
     old, new = _ready_targets(before), _ready_targets(after)
-    for what, names in (("add-endpoint", new - old), ("remove-endpoint", old - new)):
-        for name in sorted(names):
-            yield Meaning(what, ("Pod", metadata.namespace, name), {"service": service})
+    if decision and "added" in decision.values and "removed" in decision.values:
+        # The controller's record covers all slices of the Service, so a Pod that only moves between two is left out.
+        added, removed = decision.values["added"], decision.values["removed"]
+    elif after is None:
+        yield Meaning("delete", subject_of(before), {})
+        return
+    elif decision:
+        return
+    else:
+        added, removed = dict.fromkeys(new - old), dict.fromkeys(old - new)
+    for what, names, decisions in (("add-endpoint", new, added), ("remove-endpoint", old, removed)):
+        for name in sorted(names & decisions.keys()):
+            yield Meaning(what, ("Pod", metadata.namespace, name), {"service": service}, decision=decisions[name])
 
 
 def _ready_targets(piece: Any) -> set[str]:
