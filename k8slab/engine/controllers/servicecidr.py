@@ -9,6 +9,7 @@ from ipaddress import ip_address, ip_network
 from typing import Any
 
 from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.decisions import N_, Field, Rule
 from k8slab.engine.controllers import pods as podlib
 from k8slab.engine.controllers.controller import Controller
 from k8slab.errors import ApiError
@@ -27,6 +28,28 @@ HELD = (
     "False",
     "Terminating",
     "There are still IPAddresses referencing the ServiceCIDR, please remove them or create a new ServiceCIDR",
+)
+
+IN_USE = Rule(
+    "service-cidr/in-use",
+    N_("a Service has an address in {cidrs} that no other ServiceCIDR covers"),
+    {"cidrs": Field("spec.cidrs")},
+    sentence=N_("{actor} delays the deletion of {objects}."),
+    until=N_("those Services are deleted, or another ServiceCIDR covers their addresses"),
+    is_stuck=True,
+)
+IN_GRACE = Rule(
+    "service-cidr/grace",
+    N_("every API server must first stop giving out addresses from {cidrs}"),
+    {"cidrs": Field("spec.cidrs")},
+    sentence=N_("{actor} delays the deletion of {objects}."),
+    until=N_("{grace:duration} have passed since the request to delete it"),
+)
+UNUSED = Rule(
+    "service-cidr/unused",
+    N_("no Service depends on the range {cidrs} any more"),
+    {"cidrs": Field("spec.cidrs")},
+    writes="ServiceCIDR",
 )
 
 
@@ -58,19 +81,24 @@ class ServiceCIDRController(Controller):
     def reconcile(self, request: Request) -> Result | None:
         """Mark a range as Ready, or remove the finalizer of an unused terminating range."""
         found = self.ranges.get("", request.name)
+        subject = "ServiceCIDR", "", request.name
         if found is None:
+            self.trace.release(subject)
             return None
         if found.metadata.deletionTimestamp is None:
             self._patch_finalizers(found, {"finalizers": [FINALIZER]}, wanted=True)
             self._report(found, READY)
             return None
         if not self._is_free(found):
+            self.trace.hold(subject, IN_USE.on(found))
             self._report(found, HELD)
             return None
         left = parse(found.metadata.deletionTimestamp) + GRACE - self.clock.unix_us
         if left > 0:
+            self.trace.hold(subject, IN_GRACE.on(found, grace=GRACE))
             return Result(requeue_after=left)
-        self.say(f"no address of {request.name} is in use")
+        self.trace.release(subject)
+        self.say(f"no address of {request.name} is in use", UNUSED.on(found))
         self._patch_finalizers(found, {"$deleteFromPrimitiveList/finalizers": [FINALIZER]}, wanted=False)
         return None
 

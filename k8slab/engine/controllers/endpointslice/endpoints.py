@@ -8,6 +8,7 @@ from typing import Any
 
 from msgspec import Struct
 
+from k8slab.base.sim.decisions import N_, Field, Rule
 from k8slab.engine.controllers import pods as podlib
 from k8slab.engine.controllers.endpointslice.services import (
     TRIGGER_ANNOTATION,
@@ -33,6 +34,13 @@ from k8slab.kube.client import Request, Result
 MANAGED_BY = {"endpoints.kubernetes.io/managed-by": "endpoint-controller"}
 CAPACITY = 1000
 OVER_CAPACITY = "endpoints.kubernetes.io/over-capacity"
+
+SYNC = Rule(
+    "endpoints/sync",
+    N_("an Endpoints object follows its Service, and {object} has the selector {selector} and the labels {labels}"),
+    {"selector": Field("spec.selector"), "labels": Field("metadata.labels", default={})},
+    writes="Endpoints",
+)
 
 
 class Place(Struct, frozen=True):
@@ -113,7 +121,7 @@ class EndpointsController(ServiceController):
         metadata = metadata.replace(labels=labels, annotations=annotations or None)
         wanted = Endpoints(metadata=metadata, subsets=subsets or None)
         count = sum(len(subset.addresses or ()) for subset in subsets)
-        self.say(f"Service {name}: {count} ready addresses")
+        self.say(f"Service {name}: {count} ready addresses", SYNC.on(service))
         if known is None:
             self.client.create(wanted)
         else:

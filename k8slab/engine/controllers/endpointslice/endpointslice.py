@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from k8slab.base.sim.decisions import N_, Decision, Field, Rule
 from k8slab.engine.controllers import pods as podlib
 from k8slab.engine.controllers.attachdetach.nodes import is_ready
 from k8slab.engine.controllers.endpointslice.plan import Plan, Ports, Wanted, identity_of
@@ -14,6 +15,7 @@ from k8slab.engine.controllers.endpointslice.services import (
     copied_labels,
     hostname_of,
     port_number,
+    selects,
 )
 from k8slab.engine.controllers.endpointslice.topology import DISABLED, ZONE_LABEL, Topology, is_wanted
 from k8slab.engine.controllers.endpointslice.tracker import Tracker
@@ -32,6 +34,74 @@ from k8slab.kube.client import Request, Result
 MANAGED_BY_LABEL = "endpointslice.kubernetes.io/managed-by"
 SERVICE_LABEL = "kubernetes.io/service-name"
 MANAGER = "endpointslice-controller.k8s.io"
+
+_SELECTOR = Field("spec.selector")
+#: One write may add some Pods and remove others. Its values `added` and `removed` have a decision for each Pod's name.
+SYNC = Rule(
+    "endpointslice/sync",
+    N_("an EndpointSlice follows its Service, and {object} has the selector {selector} and the labels {labels}"),
+    {"selector": _SELECTOR, "labels": Field("metadata.labels", default={})},
+    writes="EndpointSlice",
+)
+READY = Rule(
+    "endpointslice/ready",
+    N_("a Pod gets requests once it is ready and its labels match the Service's selector {selector}"),
+    {"selector": _SELECTOR, "labels": Field("metadata.labels", "pod")},
+)
+PUBLISHED = Rule(
+    "endpointslice/published",
+    N_("with publishNotReadyAddresses, a Pod that matches the selector {selector} counts even if it is not ready"),
+    {"selector": _SELECTOR, "publish": Field("spec.publishNotReadyAddresses")},
+)
+NOT_READY = Rule(
+    "endpointslice/not-ready",
+    N_("a Service sends no requests to a Pod whose Ready condition is {ready}"),
+    {"ready": Field("status.conditions[{index}].status", "pod")},
+)
+TERMINATING = Rule(
+    "endpointslice/terminating",
+    N_("a Pod that is being deleted no longer counts as ready, even while it still runs"),
+    {"deleted": Field("metadata.deletionTimestamp", "pod")},
+)
+NO_ADDRESS = Rule(
+    "endpointslice/no-address",
+    N_("a Pod that has finished or has lost its IP address cannot answer requests (its phase is {phase})"),
+    {"phase": Field("status.phase", "pod")},
+)
+GONE = Rule("endpointslice/gone", N_("a Pod that no longer exists cannot answer requests"))
+UNSELECTED = Rule(
+    "endpointslice/unselected",
+    N_("the Service's selector {selector} does not match the labels {labels}"),
+    {"selector": _SELECTOR, "labels": Field("metadata.labels", "pod", {})},
+)
+PORT_LOST = Rule(
+    "endpointslice/port-lost",
+    N_("the Service's targetPort is the name {target}, and no container there has a port of that name"),
+    {"target": Field("spec.ports[0].targetPort")},
+)
+NO_POD = Rule(
+    "endpointslice/no-pod",
+    N_("no Pod in its namespace matches the selector {selector}"),
+    {"selector": _SELECTOR},
+    sentence=N_("{actor} finds no Pod for {objects}."),
+    until=N_("a Pod has these labels, or the selector changes"),
+    is_stuck=True,
+)
+NONE_READY = Rule(
+    "endpointslice/none-ready",
+    N_("every Pod that matches the selector {selector} is not ready or is being deleted"),
+    {"selector": _SELECTOR},
+    sentence=N_("{actor} has no ready endpoint for {objects}."),
+    until=N_("a matching Pod is ready"),
+)
+NO_PORT = Rule(
+    "endpointslice/no-port",
+    N_("its targetPort is the name {target}, and no matching Pod has a {protocol} port of that name"),
+    {"target": Field("spec.ports[{index}].targetPort"), "protocol": Field("spec.ports[{index}].protocol")},
+    sentence=N_("{actor} has no endpoint for port {port} of {objects}."),
+    until=N_("a matching Pod has a port of that name, or the targetPort changes"),
+    is_stuck=True,
+)
 
 
 class EndpointSliceController(ServiceController):
@@ -107,8 +177,8 @@ class EndpointSliceController(ServiceController):
         service = self.services.get(request.namespace, request.name)
         if service is None:
             self.forget(request)
-            return None
-        if service.spec.type == "ExternalName" or not service.spec.selector:
+        if service is None or service.spec.type == "ExternalName" or not service.spec.selector:
+            self.trace.release(("Service", request.namespace, request.name))
             return None
         backends = self.backends(service)
         existing = [
@@ -122,10 +192,51 @@ class EndpointSliceController(ServiceController):
         labels = copied_labels(service, {SERVICE_LABEL: service.metadata.name, MANAGED_BY_LABEL: MANAGER})
         family = (service.spec.ipFamilies or ("IPv4",))[0]
         plan = Plan(service, trigger, labels, family, hints_follow=is_wanted(service))
-        self._carry_out(request, plan.make(existing, _wanted(backends)))
+        self._carry_out(request, plan.make(existing, _wanted(backends)), self._decide(service, existing, backends))
+        self._record_hold(service, backends)
         return None
 
-    def _carry_out(self, request: Request, plan: Plan) -> None:
+    def _decide(self, service: Service, existing: list[EndpointSlice], backends: list[Backend]) -> Decision:
+        """Return the decision of a sync, with the reason for each Pod that begins or ceases to get requests."""
+        needs_port = bool(service.spec.ports)
+        old = {
+            one.targetRef.name: one.targetRef.uid
+            for piece in existing
+            if piece.ports or not needs_port
+            for one in piece.endpoints or ()
+            if one.targetRef and one.conditions and one.conditions.ready
+        }
+        new = {
+            one.pod.metadata.name: one
+            for one in backends
+            if one.value and one.value[2].conditions.ready and (one.value[0] or not needs_port)
+        }
+        added, removed = {}, {}
+        for name in [name for name in new if name not in old]:
+            conditions = new[name].value[2].conditions
+            rule = READY if conditions.serving and not conditions.terminating else PUBLISHED
+            added[name] = rule.on(service, pod=new[name].pod)
+        for name in [name for name in old if name not in new]:
+            removed[name] = _removal(service, self.pods.get(service.metadata.namespace, name), old[name])
+        return SYNC.on(service, added=added, removed=removed)
+
+    def _record_hold(self, service: Service, backends: list[Backend]) -> None:
+        """Record why a Service, or one of its ports, has no endpoint."""
+        subject = "Service", service.metadata.namespace, service.metadata.name
+        if not backends:
+            self.trace.hold(subject, NO_POD.on(service), str(service.spec.selector))
+            return
+        for index, port in enumerate(service.spec.ports or ()):
+            if isinstance(port.targetPort, str) and not any(port_number(one.pod, port) for one in backends):
+                about = f"{port.port} {port.targetPort}"
+                self.trace.hold(subject, NO_PORT.on(service, index=index, port=port.port), about)
+                return
+        if [one for one in backends if one.value and one.value[2].conditions.ready]:
+            self.trace.release(subject)
+        else:
+            self.trace.hold(subject, NONE_READY.on(service), str(service.spec.selector))
+
+    def _carry_out(self, request: Request, plan: Plan, because: Decision) -> None:
         reason = message = ""
         if plan.hints_follow:
             if not self._knows_nodes:
@@ -133,7 +244,7 @@ class EndpointSliceController(ServiceController):
             reason, message = self.topology.hint(request, plan)
         elif self.topology.forget(request):
             reason, message = DISABLED, f"Topology Aware Hints has been disabled, addressType: {plan.address_type}"
-        self._written.note(request, plan.write(self), plan.delete)
+        self._written.note(request, plan.write(self, because), plan.delete)
         if reason:
             self.recorder.event(plan.service, "Warning" if reason == DISABLED else "Normal", reason, message)
 
@@ -160,6 +271,22 @@ class EndpointSliceController(ServiceController):
                 kind="Pod", namespace=pod.metadata.namespace, name=pod.metadata.name, uid=pod.metadata.uid
             ),
         )
+
+
+def _removal(service: Service, pod: Any, uid: str | None) -> Decision:
+    """Return why the Pod with a UID is no longer a ready endpoint. ``pod`` is the one that has its name now."""
+    if pod is None or pod.metadata.uid != uid:
+        return GONE.on(service)
+    if not selects(service, pod):
+        return UNSELECTED.on(service, pod=pod)
+    if not service.spec.publishNotReadyAddresses and pod.metadata.deletionTimestamp is not None:
+        return TERMINATING.on(service, pod=pod)
+    if not belongs(pod, include_terminating=True):
+        return NO_ADDRESS.on(service, pod=pod)
+    if service.spec.ports and not _ports(service, pod):
+        return PORT_LOST.on(service, pod=pod)
+    types = [one.type for one in pod.status.conditions or ()]
+    return NOT_READY.on(service, pod=pod, index=types.index("Ready") if "Ready" in types else len(types))
 
 
 def _owner(piece: EndpointSlice) -> Request | None:

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from k8slab.base.sim.decisions import N_, Decision, Field, Rule
 from k8slab.engine.controllers.controller import Controller
 from k8slab.engine.controllers.endpointslice.endpointslice import MANAGED_BY_LABEL, SERVICE_LABEL, by_service
 from k8slab.engine.controllers.endpointslice.plan import Plan, Ports
@@ -18,6 +19,27 @@ MANAGER = "endpointslicemirroring-controller.k8s.io"
 SKIP_LABEL = "endpointslice.kubernetes.io/skip-mirror"
 NOT_COPIED = ("endpoints.kubernetes.io/last-change-trigger-time", "kubectl.kubernetes.io/last-applied-configuration")
 LEADER_ANNOTATION = "control-plane.alpha.kubernetes.io/leader"
+
+MIRROR = Rule(
+    "mirroring/copy",
+    N_("{service} has no selector, so its addresses are written by hand, and kube-proxy reads only EndpointSlices"),
+    {"selector": Field("spec.selector", "service"), "subsets": Field("subsets")},
+    writes="EndpointSlice",
+    sentence=N_("{actor} copies the addresses of {object} to its EndpointSlices."),
+)
+SOURCE_GONE = Rule("mirroring/gone", N_("it was a copy for {kind} {source}, which is gone"), writes="EndpointSlice")
+HAS_SELECTOR = Rule(
+    "mirroring/selector",
+    N_("{object} now has the selector {selector}, so its endpoints come from Pods"),
+    {"selector": Field("spec.selector")},
+    writes="EndpointSlice",
+)
+SKIPPED = Rule(
+    "mirroring/skipped",
+    N_("{object} is marked with {mark}, so it is not copied"),
+    {"marks": Field("metadata.{part}")},
+    writes="EndpointSlice",
+)
 
 
 class EndpointSliceMirroringController(Controller):
@@ -46,16 +68,27 @@ class EndpointSliceMirroringController(Controller):
             if piece.metadata.labels.get(MANAGED_BY_LABEL) == MANAGER and piece.metadata.deletionTimestamp is None
         ]
         if endpoints is None or service is None or service.spec.selector or not _is_mirrored(endpoints):
-            self._remove(mirrors, request)
+            self._remove(mirrors, request, _removal(request, service, endpoints) if mirrors else None)
             return None
         plan = Plan(endpoints, "", _labels(endpoints), annotations=_annotations(endpoints))
-        plan.make(mirrors, _wanted(endpoints)).write(self)
+        plan.make(mirrors, _wanted(endpoints)).write(self, MIRROR.on(endpoints, service=service))
         return None
 
-    def _remove(self, mirrors: list[EndpointSlice], request: Request) -> None:
+    def _remove(self, mirrors: list[EndpointSlice], request: Request, because: Decision | None) -> None:
         for piece in mirrors:
-            self.say(f"there are no Endpoints {request.name} to mirror anymore")
+            self.say(f"there are no Endpoints {request.name} to mirror anymore", because)
             self.client.delete("endpointslices.discovery.k8s.io", piece.metadata.name, request.namespace)
+
+
+def _removal(request: Request, service: Any, endpoints: Any) -> Decision:
+    """Return why an Endpoints object is no longer mirrored."""
+    if service is None or endpoints is None:
+        return SOURCE_GONE.on(None, kind="Service" if service is None else "Endpoints", source=request.name)
+    if service.spec.selector:
+        return HAS_SELECTOR.on(service)
+    if LEADER_ANNOTATION in (endpoints.metadata.annotations or {}):
+        return SKIPPED.on(endpoints, part="annotations", mark=LEADER_ANNOTATION)
+    return SKIPPED.on(endpoints, part="labels", mark=SKIP_LABEL)
 
 
 def _is_mirrored(endpoints: Endpoints) -> bool:

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
+from k8slab.base.sim.decisions import Decision
 from k8slab.engine.controllers.endpointslice.services import TRIGGER_ANNOTATION
 from k8slab.kube.api.discovery_v1 import Endpoint, EndpointPort, EndpointSlice
 from k8slab.kube.api.meta_v1 import ObjectMeta
@@ -149,21 +150,21 @@ class Plan:
             new, old = self.create.pop(), self.delete.pop(0)
             self.update.append(old.replace(endpoints=new.endpoints, ports=new.ports))
 
-    def write(self, controller: Any) -> list[EndpointSlice]:
+    def write(self, controller: Any, because: Decision) -> list[EndpointSlice]:
         """Carry out the plan, and return the stored slices. Raise ApiError on failure."""
         client, name = controller.client, self.service.metadata.name
         written = []
         if self.service.metadata.deletionTimestamp is None:
             for piece in self.create:
-                controller.say(f"Service {name}: {_size(piece)} endpoints in a new slice")
+                controller.say(f"Service {name}: {_size(piece)} endpoints in a new slice", because)
                 written.append(client.create(piece.replace(metadata=self._stamped(piece))))
         for piece in self.update:
-            controller.say(f"Service {name}: {_size(piece)} endpoints in {piece.metadata.name}")
+            controller.say(f"Service {name}: {_size(piece)} endpoints in {piece.metadata.name}", because)
             written.append(
                 client.update(piece.replace(metadata=self._stamped(piece), endpoints=piece.endpoints or None))
             )
         for piece in self.delete:
-            controller.say(f"Service {name}: {piece.metadata.name} is no longer needed")
+            controller.say(f"Service {name}: {piece.metadata.name} is no longer needed", because)
             client.delete("endpointslices.discovery.k8s.io", piece.metadata.name, piece.metadata.namespace)
         return written
 
