@@ -73,6 +73,7 @@ from k8slab.engine.kubelet.host.kubeadm_manifests import control_plane_manifests
 from k8slab.engine.kubelet.node import KUBELET_PORT
 from k8slab.engine.kubelet.volumes.backing_store import Storage
 from k8slab.engine.kubelet.volumes.refresh import UnwatchedSources
+from k8slab.engine.network.decisions import NetworkDecisions
 from k8slab.engine.network.network import Network
 from k8slab.engine.network.plugins import BUILTIN
 from k8slab.engine.network.plugins import checked as checked_network
@@ -277,6 +278,7 @@ class Cluster:
             past.resume(self)
             record_earlier_faults(self)
         record_stopped(self, self.components)
+        NetworkDecisions(self.cni, self.store, self.trace, self.provider is not None or self.cni.desktop)
         self.usage = self.history._usage = UsageHistory(self)
         self.compactor.start()
 

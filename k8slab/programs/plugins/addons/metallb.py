@@ -11,6 +11,7 @@ from collections.abc import Iterator
 from typing import Any, NamedTuple
 
 from k8slab.base.sim.clock import MILLISECOND, SECOND
+from k8slab.base.sim.decisions import N_, Field, Rule
 from k8slab.errors import ApiError
 from k8slab.kube.api import yaml_reader
 from k8slab.kube.api.core_v1 import LoadBalancerIngress, LoadBalancerStatus, Service, ServiceStatus
@@ -29,6 +30,13 @@ AGAIN = 5 * SECOND
 """The retry delay for a Service that got no address, in microseconds."""
 MOST = 1 << 16
 """The maximum number of addresses to search in one range of a pool."""
+
+ASSIGNED = Rule(
+    "metallb/assigned",
+    N_("the Service has the type {type}, and this address is available in one of MetalLB's pools"),
+    {"type": Field("spec.type")},
+    writes="Service",
+)
 
 
 def metallb(task: ClientInput) -> Work:
@@ -128,10 +136,13 @@ class Controller:
     def _assign(self, service: Service, address: str) -> None:
         given = LoadBalancerStatus(ingress=(LoadBalancerIngress(ip=address, ipMode="VIP"),))
         status = (service.status or ServiceStatus()).replace(loadBalancer=given)
+        self.client.trace.decision = ASSIGNED.on(service)
         try:
             self.client.update_status(service.replace(status=status))
         except ApiError:
             return  # another writer updated the Service first, so it is retried later
+        finally:
+            self.client.trace.decision = None
         self._recorder.event(service, "Normal", "IPAllocated", f'Assigned IP ["{address}"]')
 
     def _pools(self) -> list[Pool]:

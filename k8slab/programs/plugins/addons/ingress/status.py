@@ -4,11 +4,14 @@ from __future__ import annotations
 
 from typing import Any
 
+from k8slab.base.sim.activity import subject_of
 from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.decisions import N_, Field, Rule
 from k8slab.errors import ApiError, quote
 from k8slab.kube.api.core_v1 import Service
 from k8slab.kube.api.networking_v1 import IngressLoadBalancerIngress, IngressLoadBalancerStatus, IngressStatus
 from k8slab.kube.client import Informer
+from k8slab.kube.client.informer import revision_of
 from k8slab.kube.client.recorder import Recorder
 from k8slab.programs.plugins.addons.ingress.controller import of_command
 from k8slab.programs.plugins.addons.ingress.gateway_status import GatewayReports
@@ -19,6 +22,20 @@ from k8slab.programs.runtime.origin import Origin, klog
 
 PERIOD = 60 * SECOND
 """The interval between two updates of the Ingress addresses, in microseconds."""
+
+_CLASS_NAME = {"wanted": Field("spec.ingressClassName")}
+IGNORED = Rule(
+    "ingress/ignored",
+    N_("it serves only the Ingresses of its own IngressClass, and the ingressClassName here is {wanted}"),
+    _CLASS_NAME,
+    sentence=N_("The Ingress controller {controller} ignores {objects}."),
+)
+SERVED = Rule(
+    "ingress/served",
+    N_("the Ingress controller {controller} serves it, and publishes its own address every {period:duration}"),
+    _CLASS_NAME,
+    writes="Ingress",
+)
 
 
 def ingress(task: ClientInput) -> Work:
@@ -71,6 +88,9 @@ class Publisher:
         if not self._is_mine(ingress):
             why = f" error={quote(_class_error(ingress))}"
             self._write_log("Ignoring ingress because of error while validating ingress class", ingress, why)
+            trace = self.client.trace
+            with trace.acting("ingress-controller", (revision_of(ingress),)):
+                trace.step(subject_of(ingress), IGNORED.on(ingress, controller=self.settings.controller))
         self._sync(ingress)
 
     def _write_log(self, message: str, ingress: Any, more: str = "") -> None:
@@ -105,10 +125,12 @@ class Publisher:
         wanted = IngressStatus(loadBalancer=IngressLoadBalancerStatus(ingress=addresses))
         for each in self._ingresses.items():
             if self._is_mine(each) and each.status != wanted:
+                self.client.trace.decision = SERVED.on(each, controller=self.settings.controller, period=PERIOD)
                 try:
                     self.client.update_status(each.replace(status=wanted))
                 except ApiError:
                     self._look_later()
+                self.client.trace.decision = None
 
     def _addresses(self) -> tuple[IngressLoadBalancerIngress, ...]:
         if self.settings.address:
