@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from k8slab.base.sim.activity import HOLD, subject_of
+from k8slab.base.sim.decisions import N_, Field, Rule
 from k8slab.engine.controllers.controller import Controller
 from k8slab.engine.controllers.manager import ControllerManager
 from k8slab.kube.api.balancing import LOCALHOST, PORT_IN_USE, is_on_localhost
@@ -13,6 +15,21 @@ NODE_PORTS = (2379, 2380, 2381, 6443, 10248, 10249, 10250, 10256, 10257, 10259)
 """The ports of the node's own components, which the terminal must still reach at localhost."""
 ALL = Request("", "load balancers")
 """The only key of the queue. Services compete for ports, so each change concerns all of them."""
+
+PUBLISHED = Rule(
+    "localhost/published",
+    N_("a desktop cluster publishes a Service of type {type} on localhost if its ports are free there"),
+    {"type": Field("spec.type"), "ports": Field("spec.ports")},
+    writes="Service",
+)
+PORT_TAKEN = Rule(
+    "localhost/port-taken",
+    N_("port {port} of localhost is already in use"),
+    {"port": Field("spec.ports[{index}].port")},
+    sentence=N_("{actor} does not publish {objects}."),
+    until=N_("that port is free, or the Service has another one"),
+    is_stuck=True,
+)
 
 
 class LocalhostController(Controller):
@@ -43,24 +60,32 @@ class LocalhostController(Controller):
         """Assign the ports: first to the Services that are published, and then to the oldest."""
         owners = {(port, "TCP"): "the node" for port in NODE_PORTS}
         of_pods = {port: owner for pod in self.pods.items() for port, owner in _host_ports(pod).items()}
+        held = {subject for what, subject, holder in self.trace.log.waits if (what, holder) == (HOLD, self.name)}
+        refused = set()
         for service in sorted(self.services.items(), key=_rank):
             owners |= {} if is_on_localhost(service) else of_pods
             name, namespace = service.metadata.name or "", service.metadata.namespace or ""
             is_published = _is_mine(service) and self._take_ports(service, owners)
+            if _is_mine(service) and not is_published:
+                refused.add(subject_of(service))
             if is_on_localhost(service) != is_published:
                 self.say(
-                    f"{name} gets its ports on localhost" if is_published else f"{name} loses its ports on localhost"
+                    f"{name} gets its ports on localhost" if is_published else f"{name} loses its ports on localhost",
+                    PUBLISHED.on(service) if is_published else None,
                 )
                 status = {"loadBalancer": {"ingress": [{"hostname": LOCALHOST}] if is_published else None}}
                 self.client.patch("services", name, {"status": status}, namespace, subresource="status")
+        for subject in sorted(held - refused):
+            self.trace.release(subject)
         return None
 
     def _take_ports(self, service: Service, owners: dict[tuple[int, str], str]) -> bool:
         """Add all ports of a Service to `owners`. If one is in use, record an Event and return False."""
         ports = [(each.port or 0, each.protocol or "TCP") for each in (service.spec and service.spec.ports) or ()]
-        for number, protocol in ports:
+        for index, (number, protocol) in enumerate(ports):
             if owner := owners.get((number, protocol)):
                 self.recorder.event(service, "Warning", PORT_IN_USE, f"port {number} of localhost is in use by {owner}")
+                self.trace.hold(subject_of(service), PORT_TAKEN.on(service, index=index), str(number))
                 return False
         owners |= dict.fromkeys(ports, f"the Service {service.metadata.namespace}/{service.metadata.name}")
         return True

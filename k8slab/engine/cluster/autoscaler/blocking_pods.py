@@ -5,7 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any, NamedTuple
 
+from k8slab.base.sim.decisions import Decision
 from k8slab.base.sim.timestamps import parse_rfc3339
+from k8slab.engine.cluster.autoscaler import rules
 from k8slab.engine.cluster.autoscaler.options import MINUTE, SAFE_TO_EVICT, SAFE_VOLUMES, Options, annotation
 from k8slab.engine.controllers.pods import is_active
 from k8slab.kube.api.ownership import controller_of
@@ -17,10 +19,11 @@ SYSTEM_POD_TIMEOUT = 60 * MINUTE
 
 
 class Obstacle(NamedTuple):
-    """A reason why a node cannot be drained, in the words of the autoscaler's log and of `lab.why`."""
+    """A reason why a node cannot be drained, for the autoscaler's log, for `lab.why` and for walkthroughs."""
 
     logged: str
     explained: str
+    decision: Decision
 
 
 class Budgets:
@@ -35,6 +38,10 @@ class Budgets:
         nearby = (one for one in self._budgets if one.metadata.namespace == pod.metadata.namespace)
         labels = pod.metadata.labels or {}
         return [key_of(one) for one in nearby if from_label_selector(one.spec.selector).matches(labels)]
+
+    def get(self, key: tuple[str, str]) -> Any:
+        """Return the budget with a namespace and name."""
+        return next(one for one in self._budgets if key_of(one) == key)
 
     def spend(self, pod: Any) -> None:
         """Count a planned eviction."""
@@ -61,29 +68,33 @@ def obstacle(pod: Any, options: Options, budgets: Budgets, unix_us: int) -> Obst
     if safe == "on-completion":
         # i18n: engine
         why = f"the Pod {name} has the annotation `{SAFE_TO_EVICT}={safe}`"
-        return Obstacle(f"waiting for {name} to complete", why)
+        return Obstacle(f"waiting for {name} to complete", why, rules.NOT_SAFE.on(pod, safe=safe))
     if owner_kind(pod) not in REPLICATED:
         # i18n: engine
         why = f"the Pod {name} belongs to no ReplicaSet, StatefulSet or Job that would replace it"
-        return Obstacle(f"{name} is not replicated", why)
+        return Obstacle(f"{name} is not replicated", why, rules.NOT_REPLICATED.on(pod))
     if options.skip_nodes_with_system_pods and pod.metadata.namespace == "kube-system" and not budgets.of(pod):
         if unix_us > parse_rfc3339(pod.metadata.creationTimestamp) + SYSTEM_POD_TIMEOUT:
             return None
         # i18n: engine
         why = f"the system Pod {name} has no PodDisruptionBudget, and is less than an hour old"
-        return Obstacle(f"non-daemonset, non-mirrored, non-pdb-assigned kube-system pod present: {short}", why)
+        because = rules.SYSTEM_POD.on(pod, skip=True)
+        return Obstacle(f"non-daemonset, non-mirrored, non-pdb-assigned kube-system pod present: {short}", why, because)
     if safe == "false":
         why = f"the Pod {name} has the annotation `{SAFE_TO_EVICT}={safe}`"
-        return Obstacle(f"pod annotated as not safe to evict present: {short}", why)
+        return Obstacle(f"pod annotated as not safe to evict present: {short}", why, rules.NOT_SAFE.on(pod, safe=safe))
     if options.skip_nodes_with_local_storage and (volume := _local_volume(pod)):
         # i18n: engine
         why = f"the Pod {name} would lose the data in its local volume `{volume}`"
-        return Obstacle(f"pod with local storage present: {short}", why)
+        index = [one.name for one in pod.spec.volumes].index(volume)
+        because = rules.LOCAL_STORAGE.on(pod, index=index, volume=volume, skip=True)
+        return Obstacle(f"pod with local storage present: {short}", why, because)
     for namespace, budget in budgets.of(pod):
         if budgets.left[namespace, budget] < 1:
             # i18n: engine
             why = f"the PodDisruptionBudget `{budget}` has no disruption left for the Pod {name}"
-            return Obstacle(f"not enough pod disruption budget to move {name}", why)
+            because = rules.BUDGET.on(pod, budget=budgets.get((namespace, budget)))
+            return Obstacle(f"not enough pod disruption budget to move {name}", why, because)
     return None
 
 

@@ -5,8 +5,11 @@ from __future__ import annotations
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
+from k8slab.base.sim.activity import subject_of
 from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.decisions import Decision
 from k8slab.base.sim.duration import format_duration
+from k8slab.engine.cluster.autoscaler import rules
 from k8slab.engine.cluster.autoscaler.blocking_pods import must_move, owner_kind
 from k8slab.engine.controllers.cloud.provider import CloudError
 from k8slab.errors import ApiError
@@ -23,7 +26,7 @@ DELAY_AFTER_TAINT, RETRY, POLL = 5 * SECOND, 10 * SECOND, 5 * SECOND
 MAX_EVICTION_TIME, TERMINATION_HEADROOM = 120 * SECOND, 30 * SECOND
 
 
-def set_taint(client: Client, node: Any, taint: Taint, is_wanted: bool) -> Any:
+def set_taint(client: Client, node: Any, taint: Taint, is_wanted: bool, because: Decision) -> Any:
     """Add or remove a taint, and return the Node. `TO_BE_DELETED` also cordons the node. Raises ApiError."""
     if any(one.key == taint.key for one in node.spec.taints or ()) == is_wanted:
         return node
@@ -34,6 +37,7 @@ def set_taint(client: Client, node: Any, taint: Taint, is_wanted: bool) -> Any:
     spec = node.spec.replace(taints=tuple(taints) or None)
     if taint == TO_BE_DELETED:
         spec = spec.replace(unschedulable=is_wanted or None)
+    client.trace.decision = because
     return client.update(node.replace(spec=spec))
 
 
@@ -48,10 +52,11 @@ class Drain:
     def start(self, unneeded_since: int, utilization: float) -> None:
         """Taint the node, and evict its Pods once the scheduler has seen the taint."""
         autoscaler, name = self._autoscaler, self._name
-        duration = format_duration(autoscaler.clock.now - unneeded_since)
+        time, threshold = autoscaler.clock.now - unneeded_since, autoscaler.options.scale_down_utilization_threshold
+        duration, because = format_duration(time), rules.SCALE_DOWN.on(self._node, time=time, threshold=threshold)
         try:
             with autoscaler.acting(f"the node has been unneeded for {duration}"):
-                self._node = set_taint(autoscaler.client, self._node, TO_BE_DELETED, True)
+                self._node = set_taint(autoscaler.client, self._node, TO_BE_DELETED, True, because)
         except ApiError as error:
             self._fail(f"failed to mark the node as toBeDeleted/unschedulable: {error.message}")
             return
@@ -91,6 +96,7 @@ class Drain:
         autoscaler = self._autoscaler
         max_grace = autoscaler.options.max_graceful_termination_sec
         refused, message = [], ""
+        autoscaler.client.trace.decision = rules.EVICT.on(self._node)
         for pod in self._remaining(pods):
             try:
                 autoscaler.client.evict(pod, min(pod.spec.terminationGracePeriodSeconds, max_grace))
@@ -122,6 +128,7 @@ class Drain:
             self._fail(f"failed to delete node: {error}")
             return
         del autoscaler.scale_down.drains[name]
+        autoscaler.client.trace.step(subject_of(self._node), rules.DELETE.on(self._node))
         autoscaler.recorder.event(self._node, "Normal", "ScaleDown", "nodes removed by cluster autoscaler")
         if self.pods:
             autoscaler.report("ScaleDown", f"Scale-down: node {name} removed with drain")
@@ -137,4 +144,4 @@ class Drain:
         autoscaler.recorder.event(self._node, "Warning", "ScaleDownFailed", message)
         autoscaler.log(f"Scale-down: couldn't delete node {self._name}: {message}", "E")
         with suppress(ApiError), autoscaler.acting("the removal of the node was abandoned"):  # each scan retries
-            set_taint(autoscaler.client, self._node, TO_BE_DELETED, False)
+            set_taint(autoscaler.client, self._node, TO_BE_DELETED, False, rules.ABANDONED.on(self._node))

@@ -6,12 +6,14 @@ from typing import TYPE_CHECKING, Any
 
 from msgspec import structs
 
+from k8slab.base.sim.activity import HOLD, Subject, subject_of
 from k8slab.base.sim.causes import Acting
 from k8slab.base.sim.clock import MILLISECOND, SECOND
 from k8slab.base.sim.timestamps import parse_rfc3339
 from k8slab.engine.cluster.autoscaler.blocking_pods import must_move
 from k8slab.engine.cluster.autoscaler.drain import TERMINATION_HEADROOM, TO_BE_DELETED, set_taint
 from k8slab.engine.cluster.autoscaler.options import MINUTE, FlagError, Options, ignored_annotations, parse
+from k8slab.engine.cluster.autoscaler.rules import ABANDONED, NAME
 from k8slab.engine.cluster.autoscaler.scale_down import ScaleDown
 from k8slab.engine.cluster.autoscaler.scale_up import ScaleUp
 from k8slab.engine.cluster.autoscaler.simulation import WATCHED, Simulation
@@ -36,7 +38,7 @@ if TYPE_CHECKING:
     from k8slab.engine.kubelet.pod.container import Container
     from k8slab.engine.kubelet.pod.worker import PodWorker
 
-NAME, NAMESPACE, STATUS = "cluster-autoscaler", "kube-system", "cluster-autoscaler-status"
+NAMESPACE, STATUS = "kube-system", "cluster-autoscaler-status"
 MAX_PROVISION_TIME = 15 * MINUTE
 #: The age that the oldest unschedulable Pod must have, because more Pods of its workload may follow.
 NEW_POD_BUFFER = 2 * SECOND
@@ -93,6 +95,8 @@ class Autoscaler:
 
     def stop(self) -> None:
         """Stop scanning and draining."""
+        if self.cloud.autoscalers[:1] == [self]:
+            self.client.trace.end_waits_of(NAME)
         if self in self.cloud.autoscalers:
             self.cloud.autoscalers.remove(self)
         self.clock.cancel(self._timer)
@@ -185,10 +189,12 @@ class Autoscaler:
             self.error = "Cluster is unhealthy"
             self.recorder.event(self.status, "Warning", "ClusterUnhealthy", self.error)
             self.scale_down.unneeded.clear()
+            self.client.trace.end_waits_of(NAME)
             return
         for instance in members:
             self._clean_up(instance)
         simulation, unschedulable = self._simulate(nodes, upcoming)
+        self.release_except("Pod", set(map(subject_of, unschedulable)))
         ages = [self.clock.unix_us - parse_rfc3339(pod.metadata.creationTimestamp) for pod in unschedulable]
         if ages and max(ages) >= NEW_POD_BUFFER and self.scale_up.run(simulation, unschedulable):
             self.scale_down.pause(self.options.scale_down_delay_after_add)
@@ -202,7 +208,7 @@ class Autoscaler:
         if node is not None:
             self._unregistered.pop(name, None)
             with self.acting("the removal of the node was abandoned"):
-                set_taint(self.client, node, TO_BE_DELETED, False)
+                set_taint(self.client, node, TO_BE_DELETED, False, ABANDONED.on(node))
             return
         since = self._unregistered.setdefault(name, self.clock.now)
         if self.clock.now > since + MAX_PROVISION_TIME and self.size(instance.group) > self.groups[instance.group].min:
@@ -239,6 +245,13 @@ class Autoscaler:
     def acting(self, note: str, causes: tuple[int, ...] = ()) -> Acting:
         """Return a context manager that attributes writes to the autoscaler, for a reason."""
         return Acting(self.client.trace, NAME, causes, note)
+
+    def release_except(self, kind: str, kept: set[Subject]) -> None:
+        """End the autoscaler's holds on all other objects of a kind."""
+        trace = self.client.trace
+        for what, subject, holder in list(trace.log.waits):
+            if (what, subject[0], holder) == (HOLD, kind, NAME) and subject not in kept:
+                trace.release(subject)
 
     def log(self, message: str, severity: str = "I") -> None:
         """Write a line with a klog header to the container's log."""

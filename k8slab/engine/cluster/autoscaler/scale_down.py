@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.duration import format_duration
+from k8slab.engine.cluster.autoscaler import rules
 from k8slab.engine.cluster.autoscaler.blocking_pods import Budgets, Obstacle, must_move, obstacle
 from k8slab.engine.cluster.autoscaler.drain import CANDIDATE, Drain, set_taint
 from k8slab.engine.cluster.autoscaler.options import SCALE_DOWN_DISABLED, annotation
@@ -73,13 +74,28 @@ class ScaleDown:
             if not self.verdicts[name]:
                 self.drains[name] = Drain(autoscaler, nodes[name])
                 self.drains[name].start(self.unneeded.pop(name), utilization[name])
+        self._record_holds(nodes)
+        threshold = autoscaler.options.scale_down_utilization_threshold
         for name in managed:
+            node = nodes[name]
             if name in self.unneeded:
                 with autoscaler.acting("the node is unneeded, so new Pods should avoid it"):
-                    set_taint(autoscaler.client, nodes[name], CANDIDATE, True)
+                    because = rules.UNNEEDED.on(node, threshold=threshold, percent=f"{100 * threshold:g}%")
+                    set_taint(autoscaler.client, node, CANDIDATE, True, because)
             elif name not in self.drains:
                 with autoscaler.acting("the node is no longer a candidate for removal"):
-                    set_taint(autoscaler.client, nodes[name], CANDIDATE, False)
+                    set_taint(autoscaler.client, node, CANDIDATE, False, rules.NEEDED.on(node))
+
+    def _record_holds(self, nodes: dict[str, Any]) -> None:
+        """Record the wait of each unneeded node, and end the holds on nodes that are neither unneeded nor blocked."""
+        autoscaler, options = self._autoscaler, self._autoscaler.options
+        unneeded, unready = map(format_duration, (options.scale_down_unneeded_time, options.scale_down_unready_time))
+        threshold = options.scale_down_utilization_threshold
+        for name in self.unneeded:
+            because = rules.WAITING.on(nodes[name], threshold=threshold, unneeded=unneeded, unready=unready)
+            autoscaler.client.trace.hold(("Node", "", name), because)
+        blocked = [name for name, (_, verdict) in self._unremovable.items() if self.verdicts.get(name) == verdict]
+        autoscaler.release_except("Node", {("Node", "", name) for name in (*self.unneeded, *blocked)})
 
     def _find_unneeded(self, simulation: Simulation, candidates: list[str], destinations: list[str]) -> None:
         """Remove one candidate after the other in the simulation, so that no two rely on the same room."""
@@ -97,6 +113,7 @@ class ScaleDown:
             if found is not None:
                 autoscaler.log(f"Node {name} cannot be removed: {found.logged}")
                 self.block(name, found.explained)
+                autoscaler.client.trace.hold(("Node", "", name), found.decision, found.logged)
                 continue
             for pod in pods:
                 budgets.spend(pod)
@@ -164,5 +181,5 @@ def _move_pods(simulation: Simulation, name: str, destinations: list[str]) -> Ob
             simulation.place(one, name)
         # i18n: engine
         why = f"the Pod {pod} would fit none of the remaining nodes (`{reasons}`)"
-        return Obstacle(f"no place to move {pod}", why)
+        return Obstacle(f"no place to move {pod}", why, rules.NO_ROOM.on(stuck))
     return None

@@ -5,6 +5,9 @@ from __future__ import annotations
 from collections import Counter
 from typing import TYPE_CHECKING, Any, NamedTuple
 
+from k8slab.base.sim.activity import subject_of
+from k8slab.base.sim.decisions import Decision
+from k8slab.engine.cluster.autoscaler import rules
 from k8slab.engine.cluster.autoscaler.options import MINUTE
 from k8slab.engine.cluster.autoscaler.simulation import Simulation
 from k8slab.engine.cluster.node_groups import NodeGroup
@@ -46,12 +49,26 @@ class ScaleUp:
                 counts = Counter(reason for reasons in rejections.values() for reason in reasons[index])
                 summary = ", ".join(f"{count} {reason}" for reason, count in counts.items())
                 autoscaler.recorder.event(pod, "Normal", "NotTriggerScaleUp", f"pod didn't trigger scale-up: {summary}")
+                autoscaler.client.trace.hold(subject_of(pod), self._refusal(pod, tuple(counts)))
+            else:
+                autoscaler.client.trace.release(subject_of(pod))
         expansions = []
         for name, group in autoscaler.groups.items():
             fitting = [pod for pod, reasons in zip(pods, rejections[name], strict=True) if not reasons]
             if fitting:
                 expansions.append(_pack(simulation, group, fitting, group.max - autoscaler.size(name)))
         return bool(expansions) and self._expand(min(expansions, key=lambda one: one.waste))
+
+    def _refusal(self, pod: Any, reasons: tuple[str, ...]) -> Decision:
+        """Return why no group grows for a Pod. A group that cannot grow now has not been tried with the Pod."""
+        groups = self._autoscaler.groups
+        for name in groups:
+            if self.is_backed_off(name):
+                return rules.BACKOFF.on(pod, group=name)
+        for name, group in groups.items():
+            if self._autoscaler.size(name) >= group.max:
+                return rules.AT_MAXIMUM.on(pod, group=name, most=group.max)
+        return rules.NO_GROUP.on(pod, reasons=reasons)
 
     def _rejections(self, simulation: Simulation, group: NodeGroup, pods: list[Any]) -> list[tuple[str, ...]]:
         """Return for each Pod the reasons why a new node of the group would not help it."""
@@ -85,6 +102,8 @@ class ScaleUp:
             for pod in pods:
                 autoscaler.recorder.event(pod, "Normal", "TriggeredScaleUp", message)
                 autoscaler.awaiting[pod.metadata.uid] = name
+                because = rules.SCALE_UP.on(pod, group=name, old=old, new=new, most=limit)
+                autoscaler.client.trace.step(subject_of(pod), because)
         causes = tuple(revision_of(pods[0]) for pods in expansion.nodes)
         with autoscaler.acting(f"Pods fit no node, so the node group {name} grows from {old} to {new}", causes):
             autoscaler.write_status()

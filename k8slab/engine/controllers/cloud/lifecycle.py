@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from k8slab.base.sim.decisions import N_, Rule
 from k8slab.engine.controllers import pods as podlib
 from k8slab.engine.controllers.cloud.provider import STOPPED, CloudError
 from k8slab.engine.controllers.controller import Controller
@@ -14,6 +15,18 @@ from k8slab.errors import ApiError
 from k8slab.kube.api.core_v1 import Node, ObjectReference, Taint
 
 SHUTDOWN = "node.cloudprovider.kubernetes.io/shutdown"
+
+NO_INSTANCE = Rule(
+    "cloud-lifecycle/no-instance",
+    N_("the node is not Ready, and its instance no longer exists in the cloud"),
+    writes="Node",
+)
+POWERED_OFF = Rule(
+    "cloud-lifecycle/powered-off",
+    N_("the node is not Ready, and the cloud reports that its instance is stopped"),
+    writes="Node",
+)
+READY_AGAIN = Rule("cloud-lifecycle/ready", N_("the node is Ready again, so its instance is running"), writes="Node")
 
 
 class CloudNodeLifecycleController(Controller):
@@ -52,7 +65,7 @@ class CloudNodeLifecycleController(Controller):
         about = ObjectReference(apiVersion="v1", kind="Node", name=name, uid=node.metadata.uid)
         text = f"Deleting node {name} because it does not exist in the cloud provider"
         self.recorder.event(about, "Normal", "DeletingNode", text)
-        self.say(f"the cloud has no machine for {name}")
+        self.say(f"the cloud has no machine for {name}", NO_INSTANCE.on(node))
         try:
             self.client.delete("nodes", name)
         except ApiError as error:
@@ -62,14 +75,14 @@ class CloudNodeLifecycleController(Controller):
     def _taint(self, node: Node) -> None:
         taints = node.spec.taints or ()
         if not any(taint.key == SHUTDOWN for taint in taints):
-            self.say(f"the machine of {node.metadata.name} is powered off")
+            self.say(f"the machine of {node.metadata.name} is powered off", POWERED_OFF.on(node))
             self._write(node, (*taints, Taint(key=SHUTDOWN, effect="NoSchedule")))
 
     def _untaint(self, node: Node) -> None:
         taints = node.spec.taints or ()
         left = tuple(taint for taint in taints if taint.key != SHUTDOWN)
         if left != taints:
-            self.say(f"{node.metadata.name} is ready again")
+            self.say(f"{node.metadata.name} is ready again", READY_AGAIN.on(node))
             self._write(node, left)
 
     def _write(self, node: Node, taints: tuple[Taint, ...]) -> None:

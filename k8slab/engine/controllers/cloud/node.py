@@ -8,6 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.decisions import N_, Rule
 from k8slab.engine.controllers.cloud.provider import CloudError, Machine
 from k8slab.engine.controllers.controller import Controller
 from k8slab.kube.api.core_v1 import Node, NodeAddress
@@ -20,6 +21,12 @@ ZONE = ("topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone")
 REGION = ("topology.kubernetes.io/region", "failure-domain.beta.kubernetes.io/region")
 PAIRS = (ZONE, REGION, INSTANCE_TYPE)
 """Pairs of a primary label and the secondary label that is kept equal to it."""
+
+INITIALIZED = Rule(
+    "cloud-node/initialized",
+    N_("the cloud has confirmed the new node's instance, of type {type} in the zone {zone}"),
+    writes="Node",
+)
 
 
 class CloudNodeController(Controller):
@@ -65,7 +72,8 @@ class CloudNodeController(Controller):
                 self._update_address(node, machine)
 
     def _initialize(self, node: Node, machine: Machine) -> None:
-        self.say(f"{machine.name} is new: its provider ID is {machine.provider_id}")
+        because = INITIALIZED.on(node, type=machine.instance_type, zone=machine.zone)
+        self.say(f"{machine.name} is new: its provider ID is {machine.provider_id}", because)
         labels = {**(node.metadata.labels or {})}
         values = (machine.zone, machine.region, machine.instance_type)
         labels |= {key: value for keys, value in zip(PAIRS, values, strict=True) for key in keys}

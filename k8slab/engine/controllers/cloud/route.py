@@ -9,6 +9,7 @@ from ipaddress import IPv4Network
 from typing import Any
 
 from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.decisions import N_, Rule
 from k8slab.engine.controllers import pods as podlib
 from k8slab.engine.controllers.cloud.provider import CloudError, Route
 from k8slab.engine.controllers.controller import Controller
@@ -18,6 +19,19 @@ from k8slab.kube.client.client import STRATEGIC_PATCH
 
 PERIOD = 10 * SECOND
 TYPE = "NetworkUnavailable"
+
+ROUTED = Rule(
+    "route/created",
+    N_("the cloud now has a route that sends packets for the Pod addresses {cidrs} to that node"),
+    writes="Node",
+    sentence=N_("{actor} reports the network of {objects} as available."),
+)
+NOT_ROUTED = Rule(
+    "route/failed",
+    N_("the cloud has refused to create a route for the Pod addresses {cidrs}"),
+    writes="Node",
+    sentence=N_("{actor} marks {objects} as NetworkUnavailable."),
+)
 
 
 class RouteController(Controller):
@@ -90,7 +104,10 @@ class RouteController(Controller):
             "lastTransitionTime": now,
         }
         self.say(
-            f"{node.metadata.name} has its cloud routes" if complete else f"{node.metadata.name} lacks its cloud routes"
+            f"{node.metadata.name} has its cloud routes"
+            if complete
+            else f"{node.metadata.name} lacks its cloud routes",
+            (ROUTED if complete else NOT_ROUTED).on(node, cidrs=node.spec.podCIDRs),
         )
         patch = {"status": {"conditions": [condition]}}
         try:

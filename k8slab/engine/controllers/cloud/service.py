@@ -7,7 +7,9 @@ from __future__ import annotations
 
 from typing import Any
 
+from k8slab.base.sim.activity import subject_of
 from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.decisions import N_, Field, Rule
 from k8slab.engine.controllers.cloud.hosts import backends, sufficiently_equal
 from k8slab.engine.controllers.cloud.provider import CHANGE_TIME, CREATE_TIME, DELETE_TIME, Balancer, CloudError
 from k8slab.engine.controllers.cloud.service_predicates import (
@@ -27,6 +29,39 @@ FIRST_RETRY, LAST_RETRY = 5 * SECOND, 300 * SECOND
 NODES = Request("", "nodes")
 """The queue key for syncing the backend nodes of all load balancers."""
 NOBODY = "There are no available nodes for LoadBalancer"
+
+_TYPE = {"type": Field("spec.type")}
+PROVISIONING = Rule(
+    "service-lb/provisioning",
+    N_("a Service of type {type} gets a load balancer outside the cluster, which forwards requests to the nodes"),
+    _TYPE,
+    sentence=N_("{actor} asks the cloud to set up the load balancer of {objects}."),
+    until=N_("the cloud has finished"),
+)
+PROVISIONED = Rule(
+    "service-lb/provisioned",
+    N_("the Service has the type {type}, and the cloud has set up its load balancer at this address"),
+    _TYPE,
+    writes="Service",
+)
+DELETING = Rule(
+    "service-lb/deleting",
+    N_("a Service that is being deleted, or whose type is no longer LoadBalancer, needs no load balancer"),
+    _TYPE | {"deleted": Field("metadata.deletionTimestamp")},
+    sentence=N_("{actor} asks the cloud to delete the load balancer of {objects}."),
+    until=N_("the cloud has finished"),
+)
+DELETED = Rule(
+    "service-lb/deleted",
+    N_("the cloud has no load balancer for it any more, so its finalizer {finalizer} is removed"),
+    writes="Service",
+)
+CLOUD_FAILS = Rule(
+    "service-lb/cloud-fails",
+    N_("the cloud answers with an error"),
+    sentence=N_("{actor} keeps retrying the load balancer of {objects}."),
+    until=N_("the cloud accepts the request"),
+)
 
 
 class ServiceLoadBalancerController(Controller):
@@ -79,6 +114,7 @@ class ServiceLoadBalancerController(Controller):
             return None
         service = self.services.get(request.namespace, request.name)
         if service is None:
+            self.trace.release(("Service", request.namespace, request.name))
             return self._vanished(request)
         try:
             return self._sync(request, service)
@@ -86,6 +122,8 @@ class ServiceLoadBalancerController(Controller):
             self.begun.pop(request, None)
             text = f"Error syncing load balancer: {error}"
             self.recorder.event(service, "Warning", "SyncLoadBalancerFailed", text)
+            if isinstance(error, CloudError):
+                self.trace.hold(subject_of(service), CLOUD_FAILS.on(service))
             return Result(requeue=True)
 
     def _sync(self, request: Request, service: Service) -> Result | None:
@@ -106,9 +144,11 @@ class ServiceLoadBalancerController(Controller):
             self._call_cloud("ensure", self.cloud.check_balancer, name, service.spec.loadBalancerIP or "")
         left = self.cloud.time_left(f"ensure {name}", CHANGE_TIME if name in self.cloud.balancers else CREATE_TIME)
         if left:
+            self.trace.hold(subject_of(service), PROVISIONING.on(service))
             return Result(requeue_after=left)
         made = self._call_cloud("ensure", self.cloud.ensure_balancer, self._balancer(request, begun))
         del self.begun[request]
+        self.trace.release(subject_of(service))
         self.recorder.event(service, "Normal", "EnsuredLoadBalancer", "Ensured load balancer")
         self._write_status(service, [{"ip": made.address, "ipMode": "VIP"}])
         if needs_update(begun, service):
@@ -150,7 +190,9 @@ class ServiceLoadBalancerController(Controller):
         if there is not None:
             left = self._delete(service, name)
             if left:
+                self.trace.hold(subject_of(service), DELETING.on(service))
                 return Result(requeue_after=left)
+        self.trace.release(subject_of(service))
         self._remove_finalizer(service)
         self.recorder.event(service, "Normal", "DeletedLoadBalancer", "Deleted load balancer")
         self._write_status(service, None)
@@ -226,7 +268,7 @@ class ServiceLoadBalancerController(Controller):
     def _remove_finalizer(self, service: Service) -> None:
         finalizers = service.metadata.finalizers or ()
         if FINALIZER in finalizers:
-            self.say(f"the load balancer of {service.metadata.name} is gone")
+            self.say(f"the load balancer of {service.metadata.name} is gone", DELETED.on(service, finalizer=FINALIZER))
             self._patch(service, {"metadata": {"finalizers": [one for one in finalizers if one != FINALIZER]}})
 
     def _write_status(self, service: Service, ingress: list[dict[str, Any]] | None) -> None:
@@ -234,7 +276,9 @@ class ServiceLoadBalancerController(Controller):
         if [one.ip for one in known or ()] == [one["ip"] for one in ingress or ()]:
             return
         if ingress:
-            self.say(f"the load balancer of {service.metadata.name} answers at {ingress[0]['ip']}")
+            self.say(
+                f"the load balancer of {service.metadata.name} answers at {ingress[0]['ip']}", PROVISIONED.on(service)
+            )
         try:
             self._patch(service, {"status": {"loadBalancer": {"ingress": ingress}}})
         except ApiError as error:
