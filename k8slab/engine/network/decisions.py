@@ -177,7 +177,7 @@ class NetworkDecisions:
         if _targets(old) != _targets(new):
             metadata = (new or old).metadata
             service = self._network.view.service(metadata.namespace, (metadata.labels or {}).get(SERVICE_NAME, ""))
-            if getattr(service, "spec", None) and service_ports(service, ()):
+            if service and _is_whole(service, "Service") and service_ports(service, ()):
                 self._record_rules(event, ENDPOINT_RULES, service)
 
     def _record_rules(self, event: Event, rule: Rule, service: Any) -> None:

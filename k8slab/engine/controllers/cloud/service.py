@@ -30,24 +30,24 @@ NODES = Request("", "nodes")
 """The queue key for syncing the backend nodes of all load balancers."""
 NOBODY = "There are no available nodes for LoadBalancer"
 
-_TYPE = {"type": Field("spec.type")}
+_TYPE = Field("spec.type")
 PROVISIONING = Rule(
     "service-lb/provisioning",
     N_("a Service of type {type} gets a load balancer outside the cluster, which forwards requests to the nodes"),
-    _TYPE,
+    {"type": _TYPE},
     sentence=N_("{actor} asks the cloud to set up the load balancer of {objects}."),
     until=N_("the cloud has finished"),
 )
 PROVISIONED = Rule(
     "service-lb/provisioned",
     N_("the Service has the type {type}, and the cloud has set up its load balancer at this address"),
-    _TYPE,
+    {"type": _TYPE},
     writes="Service",
 )
 DELETING = Rule(
     "service-lb/deleting",
     N_("a Service that is being deleted, or whose type is no longer LoadBalancer, needs no load balancer"),
-    _TYPE | {"deleted": Field("metadata.deletionTimestamp")},
+    {"type": _TYPE, "deleted": Field("metadata.deletionTimestamp")},
     sentence=N_("{actor} asks the cloud to delete the load balancer of {objects}."),
     until=N_("the cloud has finished"),
 )

@@ -23,17 +23,17 @@ from k8slab.programs.runtime.origin import Origin, klog
 PERIOD = 60 * SECOND
 """The interval between two updates of the Ingress addresses, in microseconds."""
 
-_CLASS_NAME = {"wanted": Field("spec.ingressClassName")}
+_CLASS_NAME = Field("spec.ingressClassName")
 IGNORED = Rule(
     "ingress/ignored",
     N_("it serves only the Ingresses of its own IngressClass, and the ingressClassName here is {wanted}"),
-    _CLASS_NAME,
+    {"wanted": _CLASS_NAME},
     sentence=N_("The Ingress controller {controller} ignores {objects}."),
 )
 SERVED = Rule(
     "ingress/served",
     N_("the Ingress controller {controller} serves it, and publishes its own address every {period:duration}"),
-    _CLASS_NAME,
+    {"wanted": _CLASS_NAME},
     writes="Ingress",
 )
 
