@@ -1,11 +1,12 @@
 """The comparison of a walkthrough's values and order with the cluster's history."""
 
+import re
 from functools import cached_property
 from typing import Any, NamedTuple
 
 from k8slab.base.sim.activity import HOLD, REFUSAL, subject_of
 from k8slab.base.sim.clock import SECOND
-from k8slab.base.sim.duration import format_duration
+from k8slab.base.sim.duration import format_duration, parse_duration
 from k8slab.explain.analysis.fields import field
 from k8slab.explain.analysis.secret_masking import MASK
 from k8slab.explain.walkthrough.model import API_SERVER, FAULT
@@ -101,8 +102,9 @@ class Evidence:
             managers = (one for one in cluster.managers if one.name == reading.name)
             options = [controller.options for one in managers for controller in one.controllers.values()]
         real = [getattr(one, name) for one in options if isinstance(getattr(one, name, None), int | float | str)]
-        spelled = [format_duration(one) for one in real if type(one) is int]
-        return f"the component runs with {real[0]}" if real and reading.value not in real + spelled else ""
+        is_duration = re.fullmatch(r"([\d.]+(ms|s|m|h))+", str(reading.value))
+        value = parse_duration(reading.value) if is_duration else reading.value
+        return f"the component runs with {real[0]}" if real and value not in real else ""
 
     def effects_before_causes(self, groups):
         """Check the revisions and times of all occurrences, and the order of the entries."""
@@ -147,6 +149,8 @@ class Evidence:
             return
         recent = (each for each in self._versions.values() if each[-1].object or each[-1].time >= now - CACHE_LAG)
         existing = {subject_of(each[0].object) for each in recent if each[0].object}
+        # A component may name an object of kube-system without its namespace, so that walkthroughs show the hold.
+        existing |= {(kind, "", name) for kind, namespace, name in existing if namespace == "kube-system"}
         for one in holds:
             if one.subject not in existing:
                 yield f"{one.decision.rule.key}: the hold on {'/'.join(one.subject)} is open, and the object is gone"

@@ -53,7 +53,8 @@ def told(lab, since=None):
     """Return a lab's walkthrough, after a check of all its decisions."""
     with lab.lock:
         found = walkthrough(lab.cluster, since)
-        assert false_reasons(lab.cluster, found) == []
+        problems = false_reasons(lab.cluster, found)
+        assert not problems, "\n".join(problems)
         return found
 
 
