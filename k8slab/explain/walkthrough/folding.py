@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 #: Nodes that work at the same time finish within this time of each other.
 _PAUSE = 3 * SECOND
 #: Up to this many repeated steps in a row are easier to read than a sentence that stands for them.
-_MAX_REPEATED = 3
+_MAX_REPEATED = 4
 #: After the last Pod is ready, this many steps are told in full. They are the end of a rollout.
 _MAX_ENDING = 10
 #: A step with up to this many different reasons gets an entry for each. With more, its entry gives an example.

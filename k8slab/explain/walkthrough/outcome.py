@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from k8slab.base.i18n import _, pgettext
+from k8slab.base.i18n import _
 from k8slab.base.sim.activity import ACTION, HOLD, Subject, subject_of
 from k8slab.base.sim.clock import MILLISECOND, MINUTE, SECOND
 from k8slab.base.sim.waits import Wait
@@ -63,7 +63,7 @@ def outcome_of(
         text = _("A placeholder ran in place of the program in {images}, so a real cluster may behave differently.")
         sentences.append(text.format(images=listed(images.values())))
         objects += images
-    return Outcome(outcome.state, pgettext("sentences", " ").join(sentences), tuple(dict.fromkeys(objects)))
+    return Outcome(outcome.state, " ".join(sentences), tuple(dict.fromkeys(objects)))
 
 
 class _End:
