@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any, get_args
 from uuid import uuid4  # noqa: TID251 (an output's ID must differ between kernels, and is no part of a history)
 
 from k8slab.base.i18n import _
-from k8slab.base.sim.activity import WAIT
+from k8slab.base.sim.activity import STEP, WAIT
 from k8slab.course.lessons.errors import ExerciseError
 from k8slab.course.lessons.predict import Prediction
 from k8slab.explain.views.result_box import collapsed
@@ -42,6 +42,8 @@ def question_about(shell: Any, actor: str, subject: Subject | None, since: float
         # Of several commands with no time between them, the last one is directly above the question.
         last = max((index for index, entry in enumerate(found.entries) if entry.actor in (USER, FAULT)), default=0)
         indices = [index for index in indices if index > last] or indices
+    # A step such as the scheduler's filtering only prepares the decision that the question is meant to ask about.
+    indices.sort(key=lambda index: found.groups[index][0].what == STEP)
     if indices:
         return WhatNext(shell, lab, found, indices[0], questions[indices[0]])
     actors = ", ".join(dict.fromkeys(found.entries[index].actor for index in questions)) or _("(none)")

@@ -25,6 +25,8 @@ _MAX_REPEATED = 4
 _MAX_ENDING = 10
 #: A step with up to this many different reasons gets an entry for each. With more, its entry gives an example.
 _MAX_REASONS = 3
+#: Up to this many commands with no time between them get entries of their own. More of them, as from a loop, share one.
+_MAX_RUNS = 4
 
 
 def fold(occurrences: list[Occurrence], timeline: Timeline, wording: Wording) -> list[list[Occurrence]]:
@@ -46,7 +48,13 @@ def first_round(group: list[Occurrence]) -> list[Occurrence]:
 class _Folding:
     def __init__(self, occurrences: list[Occurrence], timeline: Timeline, wording: Wording) -> None:
         self._occurrences, self._timeline, self._wording = occurrences, timeline, wording
-        self._keys = {id(one): (one.key, wording.numbers(one)) for one in occurrences}
+        runs = Counter(
+            command for command, run in {(one.command, one.details.get("run")) for one in occurrences} if run
+        )
+        self._keys = {
+            id(one): (one.key, wording.numbers(one), one.details.get("run") if runs[one.command] <= _MAX_RUNS else None)
+            for one in occurrences
+        }
         #: The reasons that keep occurrences of the same step apart, by the occurrence's identity.
         self._reasons: dict[int, str] = {}
 

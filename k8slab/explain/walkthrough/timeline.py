@@ -229,7 +229,8 @@ class Timeline:
     def _credit_user(self, one: Occurrence) -> None:
         command = self._input and self._input.command
         name = command.name if command else ""
-        one.actor, one.details, one.variant = USER, one.details | {"command": name}, f"{one.variant} {name}"
+        one.actor, one.variant = USER, f"{one.variant} {name}"
+        one.details = one.details | {"command": name, "run": command}
 
     def _follows_background(self, causes: tuple[int, ...], subjects: Iterable[Subject]) -> bool:
         """Return whether something with these causes, which concerns these objects, is left out."""

@@ -118,6 +118,8 @@ def test_commands_with_no_time_between_them_share_a_walkthrough():
     assert NO_TIME == COMMAND_TIME
     assert commands(WEB, "get pods", EXPOSE, "1s") == ["Deployment", "Service"]
     assert commands(WEB, "1s", EXPOSE, "1s") == ["Service"]
+    assert commands("create configmap a", "create configmap b") == ["ConfigMap"] * 2
+    assert commands(*(f"create configmap {name}" for name in "abcde")) == ["ConfigMap"]
 
 
 def holds(*lines):
