@@ -43,7 +43,7 @@ def question_about(shell: Any, actor: str, subject: Subject | None, since: float
         last = max((index for index, entry in enumerate(found.entries) if entry.actor in (USER, FAULT)), default=0)
         indices = [index for index in indices if index > last] or indices
     # A step such as the scheduler's filtering only prepares the decision that the question is meant to ask about.
-    indices.sort(key=lambda index: found.groups[index][0].what == STEP)
+    indices.sort(key=lambda index: found.groups[index][0].what in (STEP, "ruled-out"))
     if indices:
         return WhatNext(shell, lab, found, indices[0], questions[indices[0]])
     actors = ", ".join(dict.fromkeys(found.entries[index].actor for index in questions)) or _("(none)")

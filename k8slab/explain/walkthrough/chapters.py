@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from itertools import pairwise
 
 from k8slab.base.i18n import N_, _
-from k8slab.base.sim.activity import HOLD, REFUSAL, STEP, WAIT, Subject
+from k8slab.base.sim.activity import HOLD, REFUSAL, WAIT, Subject
 from k8slab.base.sim.waits import Wait
 from k8slab.explain.walkthrough.model import FAULT, KUBELET, REPEAT, SCHEDULER, USER, Chapter, Occurrence
 from k8slab.explain.walkthrough.steps import BACK_OFFS, FAILING_PROBES, STARTING, STOPPING, is_failure, step_of
@@ -77,7 +77,7 @@ def _phases(groups: _Groups) -> list[str]:
         is_again = previous == "repeat" and step_of(first) in seen
         phases.append("repeat" if is_again else _phase(first, previous))
         seen.add(step_of(first))
-        if phases[-1] == "unschedulable" and previous == "start" and groups[len(phases) - 2][0].what == STEP:
+        if phases[-1] == "unschedulable" and previous == "start" and groups[len(phases) - 2][0].what == "ruled-out":
             # The scheduler's filters have led to this refusal, and not to a start.
             phases[-2] = "unschedulable"
     return phases
