@@ -4,10 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
+from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.journal import Entry
 from k8slab.base.sim.user_actions import Input, Origin, UserAction
-from k8slab.engine.cluster.faults.names import is_marked_fault
 from k8slab.programs.runtime.exchange import READ_METHODS
+
+with lazy_imports(globals()):
+    from k8slab.engine.cluster.faults.names import is_marked_fault
 
 #: The kinds of entries that can be a change. The others set up a lab, or are notes.
 CHANGING_KINDS = ("request", "fault", "stream", "traffic", "metric", "image", "extension")

@@ -7,6 +7,7 @@ from typing import Any
 
 from msgspec import Struct
 
+from k8slab.base.sim.activity import HOLD, subject_of
 from k8slab.base.sim.causes import Trace
 from k8slab.base.sim.clock import MILLISECOND, SECOND, Clock
 from k8slab.base.sim.decisions import Decision
@@ -14,6 +15,9 @@ from k8slab.base.sim.seed import Streams
 from k8slab.kube.api.request import UserInfo
 from k8slab.kube.client import Client, Informer, Informers, Loop, RateLimiter, Recorder, Request, Result, WorkQueue
 from k8slab.kube.client.throttle import Throttle
+
+#: The component whose flags decide.
+MANAGER = "kube-controller-manager"
 
 
 class Options(Struct, frozen=True):
@@ -175,6 +179,27 @@ class Controller:
     def say(self, note: str, because: Decision | None = None) -> None:
         """Record the reason for the next writes: a note for the history, and the decision for walkthroughs."""
         self.trace.note, self.trace.decision = note, because
+
+    def hold(self, obj: Any, because: Decision | None, about: str = "") -> None:
+        """Record why the controller does not act on an object, or with None that nothing holds it back.
+
+        The hold has the controller's name, also in an event handler, whose actor is the manager.
+        """
+        if because is None:
+            self.release(obj)
+            return
+        with self.trace.acting(self.name, self.trace.causes):
+            self.trace.hold(subject_of(obj), because, about)
+
+    def release(self, obj: Any) -> None:
+        """End the hold on an object, if there is one. This is also a handler for deletions."""
+        if self.is_holding(obj):
+            with self.trace.acting(self.name, self.trace.causes):
+                self.trace.release(subject_of(obj))
+
+    def is_holding(self, obj: Any) -> bool:
+        """Return whether the controller has an open hold on an object. Only the record of holds may depend on this."""
+        return (HOLD, subject_of(obj), self.name) in self.trace.log.waits
 
     def enqueue(self, obj: Any) -> None:
         """Queue an object for `reconcile`."""

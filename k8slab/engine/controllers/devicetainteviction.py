@@ -14,7 +14,7 @@ from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.decisions import N_, Field, Rule
 from k8slab.base.sim.timestamps import parse_rfc3339
 from k8slab.engine.controllers import pods as podlib
-from k8slab.engine.controllers.holds import HoldingController
+from k8slab.engine.controllers.controller import Controller
 from k8slab.engine.controllers.resourceclaim import claim_name
 from k8slab.kube.api.core_v1 import Pod
 from k8slab.kube.api.taints import NO_EXECUTE, tolerates
@@ -47,7 +47,7 @@ TOLERATING = Rule(
 )
 
 
-class DeviceTaintEvictionController(HoldingController):
+class DeviceTaintEvictionController(Controller):
     """Evicts Pods that use tainted devices when their tolerations expire."""
 
     name = "device-taint-eviction-controller"

@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 from k8slab.base.sim.decisions import N_, Field, Rule
-from k8slab.engine.controllers.holds import HoldingController
+from k8slab.engine.controllers.controller import Controller
 from k8slab.errors import ApiError
 from k8slab.kube.api.core_v1 import PersistentVolumeClaim, Pod, Volume
 from k8slab.kube.api.meta_v1 import ObjectMeta
@@ -30,7 +30,7 @@ NAME_TAKEN = Rule(
 )
 
 
-class EphemeralVolumeController(HoldingController):
+class EphemeralVolumeController(Controller):
     """Creates `<pod>-<volume>` for each ephemeral volume of a Pod."""
 
     name = "ephemeral-volume-controller"

@@ -6,7 +6,7 @@ Follows pkg/controller/volume/expand/expand_controller.go.
 from __future__ import annotations
 
 from k8slab.base.sim.decisions import N_, Field, Rule
-from k8slab.engine.controllers.holds import HoldingController
+from k8slab.engine.controllers.controller import Controller
 from k8slab.kube.api import quantity
 from k8slab.kube.api.core_v1 import PersistentVolume, PersistentVolumeClaim
 from k8slab.kube.client import Request, Result
@@ -25,7 +25,7 @@ NO_RESIZER = Rule(
 )
 
 
-class ExpandController(HoldingController):
+class ExpandController(Controller):
     """Controller that records on each growing claim that it waits for an external resizer."""
 
     name = "persistentvolume-expander-controller"

@@ -13,7 +13,7 @@ from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.decisions import N_, Decision, Field, Rule
 from k8slab.base.sim.timestamps import parse_rfc3339
 from k8slab.engine.controllers import conditions
-from k8slab.engine.controllers.holds import HoldingController
+from k8slab.engine.controllers.controller import Controller
 from k8slab.engine.controllers.pods import is_terminal
 from k8slab.errors import ApiError
 from k8slab.kube.api.conditions import is_true
@@ -100,7 +100,7 @@ class Remains(Struct):
     """The objects that still exist."""
 
 
-class NamespaceController(HoldingController):
+class NamespaceController(Controller):
     """Empties namespaces that are being deleted."""
 
     name = "namespace-controller"

@@ -6,7 +6,7 @@ from ipaddress import IPv4Network
 from typing import Any
 
 from k8slab.base.sim.decisions import N_, Flag, Rule
-from k8slab.engine.controllers.holds import MANAGER, HoldingController
+from k8slab.engine.controllers.controller import MANAGER, Controller
 from k8slab.kube.client import Request, Result
 
 ASSIGNED = Rule(
@@ -26,7 +26,7 @@ EXHAUSTED = Rule(
 )
 
 
-class NodeIPAMController(HoldingController):
+class NodeIPAMController(Controller):
     """Controller that splits the cluster CIDR into ranges, and assigns them to nodes in order of arrival."""
 
     name = "node-ipam-controller"

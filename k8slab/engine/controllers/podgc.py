@@ -10,8 +10,7 @@ from typing import Any
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.decisions import N_, Field, Flag, Rule
 from k8slab.engine.controllers import pods as podlib
-from k8slab.engine.controllers.controller import Controller
-from k8slab.engine.controllers.holds import MANAGER
+from k8slab.engine.controllers.controller import MANAGER, Controller
 from k8slab.errors import ApiError
 from k8slab.kube.api.core_v1 import Pod
 

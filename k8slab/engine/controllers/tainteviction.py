@@ -12,7 +12,7 @@ from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.decisions import N_, Decision, Field, Rule
 from k8slab.base.sim.waits import Wait
 from k8slab.engine.controllers import pods as podlib
-from k8slab.engine.controllers.holds import HoldingController
+from k8slab.engine.controllers.controller import Controller
 from k8slab.engine.controllers.podgc import on_node
 from k8slab.errors import ApiError
 from k8slab.kube.api.core_v1 import Node, Pod, Taint, Toleration
@@ -72,7 +72,7 @@ TAINT_REMOVED = Rule(
 )
 
 
-class TaintEvictionController(HoldingController):
+class TaintEvictionController(Controller):
     """Controller that schedules evictions, and cancels them if the taint is removed in time."""
 
     name = "taint-eviction-controller"

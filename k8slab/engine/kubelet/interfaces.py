@@ -13,6 +13,7 @@ from k8slab.base.sim.activity import Subject
 from k8slab.base.sim.clock import Clock
 from k8slab.base.sim.decisions import Decision, Rule
 from k8slab.base.sim.waits import Wait
+from k8slab.engine.kubelet.host.containerd import Containerd
 from k8slab.engine.kubelet.node import NodeSpec
 from k8slab.engine.kubelet.pod.container import Container
 from k8slab.kube.api import core_v1 as core
@@ -62,6 +63,41 @@ class Host(Protocol):
 
     def time_text(self, when: int) -> str:
         """Format a lab time as an API timestamp."""
+
+
+class Runner(Host, Protocol):
+    """The kubelet interface that a Pod worker needs."""
+
+    attachments: Any
+    refresher: Any
+    room: Any
+    cni: Any
+    world: Any
+    launcher: Any
+    runtime: Containerd
+    registry: Any
+    shutdown: Any
+
+    def event(self, obj: Any, type_: str, reason: str, message: str, path: str = "") -> None:
+        """Record an event."""
+
+    def next_relist(self, now: int) -> int:
+        """Return the time of the next PLEG relist, when the kubelet learns of runtime changes."""
+
+    def memory_limit(self, container: Container) -> int | None:
+        """Return the memory usage at which a container is OOM-killed, or None."""
+
+    def released(self, worker: Any) -> None:
+        """Handle a Pod whose containers have all terminated for good."""
+
+    def backoff_forget(self, uid: str) -> None:
+        """Discard a Pod's backoff state."""
+
+    def static_gone(self, worker: Any) -> None:
+        """Handle a static Pod whose containers have stopped."""
+
+    def pod_cidr(self) -> str | None:
+        """Return this node's Pod CIDR."""
 
 
 class Worker(Protocol):

@@ -23,7 +23,7 @@ from k8slab.engine.kubelet.host.journal import ERROR, INFO, KubeletLog
 from k8slab.engine.kubelet.host.services import RESTART_DELAY, Service
 from k8slab.engine.kubelet.host.shutdown import CONDITION, REFUSAL, Shutdown
 from k8slab.engine.kubelet.node import NodeSpec, capacity
-from k8slab.engine.kubelet.pod.admission import Refusal, Room, Shortage, admit
+from k8slab.engine.kubelet.pod.admission import SHUTTING_DOWN, Refusal, Room, Shortage, admit
 from k8slab.engine.kubelet.pod.backoff import Backoff
 from k8slab.engine.kubelet.pod.container import Container
 from k8slab.engine.kubelet.pod.etc_files import USUAL
@@ -390,7 +390,7 @@ class Kubelet:
     def admit(self, pod: core.Pod) -> Refusal | None:
         """Allocate a Pod's resources, or return the reason and message with which this node rejects it."""
         if self.shutdown.active:
-            return Refusal(*REFUSAL, rules.SHUTTING_DOWN.on(None))
+            return Refusal(*REFUSAL, SHUTTING_DOWN.on(None))
         node = self.api_node
         if node is not None:
             with contextlib.suppress(ApiError):

@@ -1,5 +1,7 @@
 """The kubelet's rules: why it acts on a Pod or its node, or does not, and the fields that decide.
 
+The rules for admission are in `pod/admission.py`, and those for failing probes in `prober/probes.py`.
+
 A rule about one container is applied with `PodWorker.decide`, which records `container`, `list` and `index`. A static
 Pod has no API object before its mirror Pod exists, so the texts use recorded values rather than the Pod's fields.
 """
@@ -8,62 +10,7 @@ from __future__ import annotations
 
 from k8slab.base.sim.decisions import N_, Field, Flag, Rule
 
-_CONTAINER = "spec.{list}[{index}]"
-
-# -- admission --------------------------------------------------------------------------------------------------------
-
-_REJECTS = N_("{actor} rejects {objects}.")
-NO_ROOM = Rule(
-    "kubelet/no-room",
-    N_("the Pod requests {requested} of the resource {resource}, and the node has only {free} left"),
-    {"node": Field("spec.nodeName")},
-    sentence=_REJECTS,
-)
-UNDER_PRESSURE = Rule(
-    "kubelet/under-pressure",
-    N_("the node has the condition {conditions}, and this Pod is not exempt from it"),
-    {"node": Field("spec.nodeName")},
-    sentence=_REJECTS,
-)
-UNSAFE_SYSCTL = Rule(
-    "kubelet/unsafe-sysctl",
-    N_("the Pod sets an unsafe sysctl that the kubelet's allowedUnsafeSysctls does not list"),
-    {"sysctls": Field("spec.securityContext.sysctls")},
-    sentence=_REJECTS,
-)
-WRONG_OS = Rule(
-    "kubelet/wrong-os",
-    N_("the Pod asks for the operating system {wanted}, and the node runs {own}"),
-    {"system": Field("{setting}")},
-    sentence=_REJECTS,
-)
-WRONG_NODE = Rule(
-    "kubelet/wrong-node",
-    N_("the node's labels do not match the Pod's nodeSelector or required node affinity"),
-    {
-        "selector": Field("spec.nodeSelector"),
-        "affinity": Field("spec.affinity.nodeAffinity"),
-        "labels": Field("metadata.labels", of="node"),
-    },
-    sentence=_REJECTS,
-)
-PORT_IN_USE = Rule(
-    "kubelet/port-in-use",
-    N_("another Pod on the node already uses a hostPort that this Pod asks for"),
-    {"node": Field("spec.nodeName")},
-    sentence=_REJECTS,
-)
-UNTOLERATED = Rule(
-    "kubelet/untolerated",
-    N_("the node has a NoExecute taint that the Pod does not tolerate"),
-    {
-        "node": Field("spec.nodeName"),
-        "tolerations": Field("spec.tolerations"),
-        "taints": Field("spec.taints", of="tainted"),
-    },
-    sentence=_REJECTS,
-)
-SHUTTING_DOWN = Rule("kubelet/shutting-down", N_("the node is shutting down"), sentence=_REJECTS)
+CONTAINER = "spec.{list}[{index}]"
 
 # -- volumes and the sandbox ------------------------------------------------------------------------------------------
 
@@ -118,17 +65,17 @@ _CANNOT_START = N_("{actor} cannot start the container {container} of {objects}:
 PULL_MISSING = Rule(
     "kubelet/pull-missing",
     N_("the node does not have this image yet"),
-    {"wanted": Field(_CONTAINER + ".image"), "policy": Field(_CONTAINER + ".imagePullPolicy")},
+    {"wanted": Field(CONTAINER + ".image"), "policy": Field(CONTAINER + ".imagePullPolicy")},
 )
 PULL_ALWAYS = Rule(
     "kubelet/pull-always",
     N_("imagePullPolicy is Always, so the kubelet asks the registry at every start"),
-    {"wanted": Field(_CONTAINER + ".image"), "policy": Field(_CONTAINER + ".imagePullPolicy")},
+    {"wanted": Field(CONTAINER + ".image"), "policy": Field(CONTAINER + ".imagePullPolicy")},
 )
 IMAGE_NOT_FOUND = Rule(
     "kubelet/image-not-found",
     N_("the registry has no image {image}"),
-    {"wanted": Field(_CONTAINER + ".image")},
+    {"wanted": Field(CONTAINER + ".image")},
     sentence=_CANNOT_START,
     until=N_("the Pod names an image that exists"),
     is_stuck=True,
@@ -136,7 +83,7 @@ IMAGE_NOT_FOUND = Rule(
 IMAGE_DENIED = Rule(
     "kubelet/image-denied",
     N_("the registry denies access to {image}, so the repository does not exist or needs credentials"),
-    {"wanted": Field(_CONTAINER + ".image"), "secrets": Field("spec.imagePullSecrets")},
+    {"wanted": Field(CONTAINER + ".image"), "secrets": Field("spec.imagePullSecrets")},
     sentence=_CANNOT_START,
     until=N_("the image's name and the imagePullSecrets are right"),
     is_stuck=True,
@@ -144,7 +91,7 @@ IMAGE_DENIED = Rule(
 REGISTRY_UNREACHABLE = Rule(
     "kubelet/registry-unreachable",
     N_("the node cannot reach the registry of {image}"),
-    {"wanted": Field(_CONTAINER + ".image")},
+    {"wanted": Field(CONTAINER + ".image")},
     sentence=_CANNOT_START,
     until=N_("the Pod names an image that the node can pull"),
     is_stuck=True,
@@ -152,7 +99,7 @@ REGISTRY_UNREACHABLE = Rule(
 INVALID_IMAGE = Rule(
     "kubelet/invalid-image",
     N_("{image} is not a valid image name"),
-    {"wanted": Field(_CONTAINER + ".image")},
+    {"wanted": Field(CONTAINER + ".image")},
     sentence=_CANNOT_START,
     until=N_("the Pod names a valid image"),
     is_stuck=True,
@@ -160,7 +107,7 @@ INVALID_IMAGE = Rule(
 NEVER_PULL = Rule(
     "kubelet/never-pull",
     N_("the node does not have the image {image}, and imagePullPolicy is Never"),
-    {"wanted": Field(_CONTAINER + ".image"), "policy": Field(_CONTAINER + ".imagePullPolicy")},
+    {"wanted": Field(CONTAINER + ".image"), "policy": Field(CONTAINER + ".imagePullPolicy")},
     sentence=_CANNOT_START,
     until=N_("the image is on the node"),
     is_stuck=True,
@@ -168,7 +115,7 @@ NEVER_PULL = Rule(
 PULL_BACK_OFF = Rule(
     "kubelet/pull-back-off",
     N_("the pull has failed, and the back-off (ImagePullBackOff) doubles after each failure, from 10s up to 5m"),
-    {"wanted": Field(_CONTAINER + ".image")},
+    {"wanted": Field(CONTAINER + ".image")},
 )
 
 # -- starts -----------------------------------------------------------------------------------------------------------
@@ -176,7 +123,7 @@ PULL_BACK_OFF = Rule(
 ENV_SOURCE_MISSING = Rule(
     "kubelet/env-source-missing",
     N_("its environment needs {kind} {source}, which does not exist in the Pod's namespace"),
-    {"reference": Field(_CONTAINER + ".{setting}")},
+    {"reference": Field(CONTAINER + ".{setting}")},
     sentence=_CANNOT_START,
     until=_EXISTS,
     is_stuck=True,
@@ -184,7 +131,7 @@ ENV_SOURCE_MISSING = Rule(
 ENV_KEY_MISSING = Rule(
     "kubelet/env-key-missing",
     N_("its environment needs the key {key}, which {kind} {source} does not have"),
-    {"reference": Field(_CONTAINER + ".{setting}")},
+    {"reference": Field(CONTAINER + ".{setting}")},
     sentence=_CANNOT_START,
     until=_HAS_KEY,
     is_stuck=True,
@@ -193,9 +140,9 @@ RUNS_AS_ROOT = Rule(
     "kubelet/runs-as-root",
     N_("runAsNonRoot is true, and the container's user is root or is not given as a number"),
     {
-        "own": Field(_CONTAINER + ".securityContext.runAsNonRoot"),
+        "own": Field(CONTAINER + ".securityContext.runAsNonRoot"),
         "shared": Field("spec.securityContext.runAsNonRoot"),
-        "wanted": Field(_CONTAINER + ".image"),
+        "wanted": Field(CONTAINER + ".image"),
     },
     sentence=_CANNOT_START,
     until=N_("a new Pod sets runAsUser to a number other than 0"),
@@ -210,7 +157,7 @@ CREATE_FAILED = Rule(
 RUN_FAILED = Rule(
     "kubelet/run-failed",
     N_("the container runtime has created the container, but cannot run its command"),
-    {"wanted": Field(_CONTAINER + ".image")},
+    {"wanted": Field(CONTAINER + ".image")},
 )
 START = Rule(
     "kubelet/start",
@@ -220,7 +167,7 @@ START = Rule(
 START_INIT = Rule(
     "kubelet/start-init",
     N_("init containers run first, one after another, and each must succeed"),
-    {"init": Field(_CONTAINER + ".name")},
+    {"init": Field(CONTAINER + ".name")},
 )
 START_SIDECAR = Rule(
     "kubelet/start-sidecar",
@@ -228,7 +175,7 @@ START_SIDECAR = Rule(
         "an init container with restartPolicy Always is a sidecar, which starts before the app containers and keeps "
         "running beside them"
     ),
-    {"policy": Field(_CONTAINER + ".restartPolicy")},
+    {"policy": Field(CONTAINER + ".restartPolicy")},
     sentence=N_("{actor} starts the sidecar container {container} of {objects}."),
 )
 START_AFTER_INIT = Rule(
@@ -242,7 +189,7 @@ START_AFTER_SIDECAR = Rule(
 START_EPHEMERAL = Rule(
     "kubelet/start-ephemeral",
     N_("it was added to the Pod as an ephemeral container"),
-    {"added": Field(_CONTAINER + ".name")},
+    {"added": Field(CONTAINER + ".name")},
 )
 START_WITH_SOURCE = Rule(
     "kubelet/start-with-source", N_("it has tried again, and {kind} {source} no longer holds the container back")
@@ -251,7 +198,7 @@ START_AGAIN = Rule("kubelet/start-again", N_("it has tried again, and the error 
 INIT_RUNNING = Rule(
     "kubelet/init-running",
     N_("the init container {container} is still running"),
-    {"init": Field(_CONTAINER + ".name")},
+    {"init": Field(CONTAINER + ".name")},
     sentence=N_("{actor} does not start the next container of {objects} yet."),
     until=N_("that container exits with code 0"),
 )
@@ -262,7 +209,7 @@ EXITED = Rule("kubelet/exited", N_("a container runs only as long as its main pr
 OVER_MEMORY_LIMIT = Rule(
     "kubelet/over-memory-limit",
     N_("the kernel killed it, because it needed more memory than its limit of {limit}"),
-    {"setting": Field(_CONTAINER + ".resources.limits.memory")},
+    {"setting": Field(CONTAINER + ".resources.limits.memory")},
 )
 OVER_POD_MEMORY_LIMIT = Rule(
     "kubelet/over-pod-memory-limit",
@@ -272,7 +219,7 @@ OVER_POD_MEMORY_LIMIT = Rule(
 OUT_OF_MEMORY = Rule(
     "kubelet/out-of-memory",
     N_("it has no memory limit, but it needed more memory than the lab gives a simulated program"),
-    {"setting": Field(_CONTAINER + ".resources.limits.memory")},
+    {"setting": Field(CONTAINER + ".resources.limits.memory")},
 )
 RESTART_ALWAYS = Rule(
     "kubelet/restart-always",
@@ -287,12 +234,12 @@ RESTART_FAILED = Rule(
 RESTART_BY_RULE = Rule(
     "kubelet/restart-by-rule",
     N_("it exited with code {code}, which matches one of its restartPolicyRules"),
-    {"rules": Field(_CONTAINER + ".restartPolicyRules")},
+    {"rules": Field(CONTAINER + ".restartPolicyRules")},
 )
 RESTART_CHANGED = Rule(
     "kubelet/restart-changed",
     N_("its image or resources have changed, which applies whatever the restartPolicy is"),
-    {"wanted": Field(_CONTAINER + ".image"), "resources": Field(_CONTAINER + ".resources")},
+    {"wanted": Field(CONTAINER + ".image"), "resources": Field(CONTAINER + ".resources")},
 )
 RESTART_POD = Rule(
     "kubelet/restart-pod", N_("the whole Pod starts again, after a reboot of its node or a RestartAllContainers rule")
@@ -314,125 +261,11 @@ CRASH_BACK_OFF = Rule(
 
 # -- probes -----------------------------------------------------------------------------------------------------------
 
-_PROBE = _CONTAINER + ".{probe}Probe"
-_TIMING: dict[str, Field | Flag] = {
-    "interval": Field(_PROBE + ".periodSeconds"),
-    "threshold": Field(_PROBE + ".failureThreshold"),
-}
-_FAILS = N_("{actor} finds that the {probe} probe of {objects} fails.")
-_STAYS_UNREADY = N_(
-    "{actor} finds that the readiness probe of {objects} fails, so the container {container} is not ready."
-)
-_SUCCEEDS = N_("the probe succeeds")
-PROBE_DELAY = Rule(
-    "kubelet/probe-delay",
-    N_("initialDelaySeconds is {seconds}, and the Pod is not ready before the probe succeeds"),
-    {"delay": Field(_PROBE + ".initialDelaySeconds")},
-)
-PROBE_TOO_EARLY = Rule(
-    "kubelet/probe-too-early",
-    N_("the first probe finds that nothing listens on port {port} so far; it probes every {period}s (periodSeconds)"),
-    _TIMING | {"target": Field(_PROBE + ".{handler}.port")},
-    sentence=N_("{actor} waits for the readiness probe of {objects} to succeed."),
-)
-PROBE_CANNOT_RUN = Rule(
-    "kubelet/probe-cannot-run",
-    N_("the container does not have the program that the probe runs, so the probe has no result"),
-    {"wanted": Field(_CONTAINER + ".image")},
-    sentence=N_("{actor} cannot run the {probe} probe of {objects}."),
-    until=N_("the probe can run"),
-    is_stuck=True,
-)
-FAILING_STATUS = Rule(
-    "kubelet/failing-status",
-    N_(
-        "GET {path} gets the HTTP status {code}, and only 200 to 399 count as success; it probes every {period}s "
-        "(periodSeconds), and acts at failure number {failures} in a row (failureThreshold)"
-    ),
-    _TIMING | {"target": Field(_PROBE + ".httpGet.path")},
-    sentence=_FAILS,
-)
-UNREADY_STATUS = Rule(
-    "kubelet/unready-status",
-    N_(
-        "GET {path} gets the HTTP status {code}, and only 200 to 399 count as success; it probes every {period}s "
-        "(periodSeconds)"
-    ),
-    _TIMING | {"target": Field(_PROBE + ".httpGet.path")},
-    sentence=_STAYS_UNREADY,
-    until=_SUCCEEDS,
-)
-FAILING_REFUSED = Rule(
-    "kubelet/failing-refused",
-    N_(
-        "the connection to port {port} is refused, because nothing listens there on the probed address; it probes "
-        "every {period}s (periodSeconds), and acts at failure number {failures} in a row (failureThreshold)"
-    ),
-    _TIMING | {"target": Field(_PROBE + ".{handler}.port")},
-    sentence=_FAILS,
-)
-UNREADY_REFUSED = Rule(
-    "kubelet/unready-refused",
-    N_(
-        "the connection to port {port} is refused, because nothing listens there on the probed address; it probes "
-        "every {period}s (periodSeconds)"
-    ),
-    _TIMING | {"target": Field(_PROBE + ".{handler}.port")},
-    sentence=_STAYS_UNREADY,
-    until=_SUCCEEDS,
-)
-FAILING_TIMEOUT = Rule(
-    "kubelet/failing-timeout",
-    N_(
-        "it gets no answer within {timeout}s (timeoutSeconds); it probes every {period}s (periodSeconds), and acts at"
-        " failure number {failures} in a row (failureThreshold)"
-    ),
-    _TIMING | {"limit": Field(_PROBE + ".timeoutSeconds")},
-    sentence=_FAILS,
-)
-UNREADY_TIMEOUT = Rule(
-    "kubelet/unready-timeout",
-    N_("it gets no answer within {timeout}s (timeoutSeconds); it probes every {period}s (periodSeconds)"),
-    _TIMING | {"limit": Field(_PROBE + ".timeoutSeconds")},
-    sentence=_STAYS_UNREADY,
-    until=_SUCCEEDS,
-)
-FAILING_COMMAND = Rule(
-    "kubelet/failing-command",
-    N_(
-        "its command exits with code {code}, and only 0 counts as success; it probes every {period}s (periodSeconds),"
-        " and acts at failure number {failures} in a row (failureThreshold)"
-    ),
-    _TIMING,
-    sentence=_FAILS,
-)
-UNREADY_COMMAND = Rule(
-    "kubelet/unready-command",
-    N_("its command exits with code {code}, and only 0 counts as success; it probes every {period}s (periodSeconds)"),
-    _TIMING,
-    sentence=_STAYS_UNREADY,
-    until=_SUCCEEDS,
-)
-FAILING_OTHER = Rule(
-    "kubelet/failing-other",
-    N_(
-        "it gets no healthy answer; it probes every {period}s (periodSeconds), and acts at failure number {failures} "
-        "in a row (failureThreshold)"
-    ),
-    _TIMING,
-    sentence=_FAILS,
-)
-UNREADY_OTHER = Rule(
-    "kubelet/unready-other",
-    N_("it gets no healthy answer; it probes every {period}s (periodSeconds)"),
-    _TIMING,
-    sentence=_STAYS_UNREADY,
-    until=_SUCCEEDS,
-)
+PROBE = CONTAINER + ".{probe}Probe"
 UNHEALTHY = Rule(
     "kubelet/unhealthy",
     N_("its {probe} probe has reached the limit of failures in a row, which is {failures} (failureThreshold)"),
-    {"threshold": Field(_PROBE + ".failureThreshold")},
+    {"threshold": Field(PROBE + ".failureThreshold")},
 )
 
 # -- the Pod's status -------------------------------------------------------------------------------------------------
@@ -446,7 +279,7 @@ READY = Rule(
 READY_PROBED = Rule(
     "kubelet/ready-probed",
     N_("its containers run, and their readiness probes succeed"),
-    {"threshold": Field(_CONTAINER + ".readinessProbe.successThreshold")},
+    {"threshold": Field(CONTAINER + ".readinessProbe.successThreshold")},
     writes="Pod",
 )
 READY_GATED = Rule(
@@ -463,7 +296,7 @@ READINESS_FAILED = Rule(
         "the readiness probe of the container {container} has reached the limit of failures in a row, which is "
         "{failures} (failureThreshold); this probe never restarts a container"
     ),
-    {"threshold": Field(_PROBE + ".failureThreshold")},
+    {"threshold": Field(PROBE + ".failureThreshold")},
     writes="Pod",
 )
 _GATE = N_("its containers are ready, but the condition {closed} of its readinessGates is not True")
@@ -509,26 +342,26 @@ STOP_FINISHED = Rule("kubelet/stop-finished", N_("the Pod has finished, so its r
 STOP_SIDECAR = Rule(
     "kubelet/stop-sidecar",
     N_("the Pod is ending and its app containers do not run; sidecars stop last, in reverse order"),
-    {"policy": Field(_CONTAINER + ".restartPolicy")},
+    {"policy": Field(CONTAINER + ".restartPolicy")},
 )
 STOP_UNHEALTHY = Rule(
-    "kubelet/stop-unhealthy", N_("it has failed its {probe} probe"), {"threshold": Field(_PROBE + ".failureThreshold")}
+    "kubelet/stop-unhealthy", N_("it has failed its {probe} probe"), {"threshold": Field(PROBE + ".failureThreshold")}
 )
 STOP_NEW_IMAGE = Rule(
     "kubelet/stop-new-image",
     N_("its image has changed to {image}, and only a new container can run that"),
-    {"wanted": Field(_CONTAINER + ".image")},
+    {"wanted": Field(CONTAINER + ".image")},
 )
 STOP_RESIZED = Rule(
     "kubelet/stop-resized",
     N_("its resources have changed, and its resizePolicy for them is RestartContainer"),
-    {"policy": Field(_CONTAINER + ".resizePolicy"), "resources": Field(_CONTAINER + ".resources")},
+    {"policy": Field(CONTAINER + ".resizePolicy"), "resources": Field(CONTAINER + ".resources")},
 )
 STOP_POST_START = Rule("kubelet/stop-post-start", N_("its postStart hook has failed"))
 STOP_ALL = Rule(
     "kubelet/stop-all",
     N_("the container {container} exited with code {code}, for which its rule is RestartAllContainers"),
-    {"rules": Field(_CONTAINER + ".restartPolicyRules")},
+    {"rules": Field(CONTAINER + ".restartPolicyRules")},
 )
 STOP_STATIC = Rule("kubelet/stop-static", N_("the manifest file of this static Pod has been changed or removed"))
 PRE_STOP = Rule(
@@ -602,7 +435,7 @@ EVICT_EMPTY_DIR = Rule(
 EVICT_STORAGE = Rule(
     "kubelet/evict-storage",
     N_("it has written more to the node's disk than its ephemeral-storage limit of {limit}"),
-    {"setting": Field(_CONTAINER + ".resources.limits.ephemeral-storage")},
+    {"setting": Field(CONTAINER + ".resources.limits.ephemeral-storage")},
     sentence=_EVICTS,
 )
 
@@ -633,20 +466,20 @@ _NO_RESIZE = N_("{actor} does not resize {objects} ({status}).")
 RESIZE = Rule(
     "kubelet/resize",
     N_("the node has room for the new resources, and this change needs no restart (resizePolicy)"),
-    {"resources": Field(_CONTAINER + ".resources"), "shared": Field("spec.resources")},
+    {"resources": Field(CONTAINER + ".resources"), "shared": Field("spec.resources")},
     sentence=N_("{actor} resizes the running container {container} of {objects}."),
 )
 RESIZE_DEFERRED = Rule(
     "kubelet/resize-deferred",
     N_("the new requests do not fit beside those of the node's other Pods"),
-    {"resources": Field(_CONTAINER + ".resources"), "shared": Field("spec.resources")},
+    {"resources": Field(CONTAINER + ".resources"), "shared": Field("spec.resources")},
     sentence=_NO_RESIZE,
     until=N_("other Pods free enough room"),
 )
 RESIZE_INFEASIBLE = Rule(
     "kubelet/resize-infeasible",
     N_("the new requests are more than the whole node can allocate"),
-    {"resources": Field(_CONTAINER + ".resources"), "shared": Field("spec.resources")},
+    {"resources": Field(CONTAINER + ".resources"), "shared": Field("spec.resources")},
     sentence=_NO_RESIZE,
     until=N_("the Pod requests less"),
     is_stuck=True,
@@ -654,7 +487,7 @@ RESIZE_INFEASIBLE = Rule(
 RESIZE_BELOW_USAGE = Rule(
     "kubelet/resize-below-usage",
     N_("the new memory limit is below the memory that is in use"),
-    {"resources": Field(_CONTAINER + ".resources"), "shared": Field("spec.resources")},
+    {"resources": Field(CONTAINER + ".resources"), "shared": Field("spec.resources")},
     sentence=_NO_RESIZE,
     until=N_("the usage falls or the limit is raised"),
 )
@@ -675,15 +508,15 @@ REFRESH = Rule(
         "the source of the volume has changed; the container is not restarted, so its program must read the files again"
     ),
     {
-        "path": Field(_CONTAINER + ".volumeMounts[{mount}].mountPath"),
-        "part": Field(_CONTAINER + ".volumeMounts[{mount}].subPath"),
+        "path": Field(CONTAINER + ".volumeMounts[{mount}].mountPath"),
+        "part": Field(CONTAINER + ".volumeMounts[{mount}].subPath"),
     },
     sentence=N_("{actor} updates the files under {folder} in the container {container} of {objects}."),
 )
 SUB_PATH_KEPT = Rule(
     "kubelet/sub-path-kept",
     N_("the source of the volume has changed, but a mount with subPath gets no updates while its container runs"),
-    {"part": Field(_CONTAINER + ".volumeMounts[{mount}].subPath")},
+    {"part": Field(CONTAINER + ".volumeMounts[{mount}].subPath")},
     sentence=N_("{actor} does not update {folder} in the container {container} of {objects}."),
 )
 REFRESH_FAILED = Rule(
@@ -703,7 +536,7 @@ SOURCE_ARRIVED = Rule(
 ENV_KEPT = Rule(
     "kubelet/env-kept",
     N_("{kind} {source} has changed, but a container gets its environment variables only when it starts"),
-    {"reference": Field(_CONTAINER + ".{setting}")},
+    {"reference": Field(CONTAINER + ".{setting}")},
     sentence=N_(
         "{actor} does not restart the container {container} of {objects}, which keeps its old environment variables."
     ),

@@ -16,7 +16,7 @@ from k8slab.base.sim.decisions import N_, Decision, Field, Rule
 from k8slab.engine.controllers.attachdetach import nodes as nodelib
 from k8slab.engine.controllers.attachdetach.reports import AttachedReports
 from k8slab.engine.controllers.attachdetach.volume_usage import allows_many_nodes, multi_attach_text, still_uses
-from k8slab.engine.controllers.holds import HoldingController
+from k8slab.engine.controllers.controller import Controller
 from k8slab.errors import ApiError
 from k8slab.kube.api.core_v1 import Node, PersistentVolume, PersistentVolumeClaim, Pod
 from k8slab.kube.api.meta_v1 import ObjectMeta
@@ -87,7 +87,7 @@ UNMOUNT_OVERDUE = Rule(
 )
 
 
-class AttachDetachController(HoldingController):
+class AttachDetachController(Controller):
     """Controller that reconciles the nodes that need each volume with the nodes that it is attached to."""
 
     name = "persistentvolume-attach-detach-controller"

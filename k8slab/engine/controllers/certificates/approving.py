@@ -10,7 +10,7 @@ from typing import Any
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.decisions import N_, Field, Rule
 from k8slab.engine.controllers.certificates.kubelet import KUBELET_CLIENT, client_problem, conditions, parsed
-from k8slab.engine.controllers.holds import HoldingController
+from k8slab.engine.controllers.controller import Controller
 from k8slab.kube.client import Request, Result
 
 with lazy_imports(globals()):
@@ -48,7 +48,7 @@ NOT_A_KUBELET = Rule(
 )
 
 
-class CertificateApprovingController(HoldingController):
+class CertificateApprovingController(Controller):
     """Approves requests for client certificates of kubelets."""
 
     name = "certificatesigningrequest-approving-controller"

@@ -20,7 +20,7 @@ from k8slab.engine.controllers.certificates.kubelet import (
     parsed,
     serving_problem,
 )
-from k8slab.engine.controllers.holds import HoldingController
+from k8slab.engine.controllers.controller import Controller
 from k8slab.kube.client import Request, Result
 
 with lazy_imports(globals()):
@@ -72,7 +72,7 @@ OTHER_SIGNER = Rule(
 )
 
 
-class CertificateSigningController(HoldingController):
+class CertificateSigningController(Controller):
     """Controller that signs approved requests for the built-in Kubernetes signers."""
 
     name = "certificatesigningrequest-signing-controller"

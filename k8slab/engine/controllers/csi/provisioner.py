@@ -11,9 +11,9 @@ from typing import Any
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.decisions import N_, Field, Rule
+from k8slab.engine.controllers.controller import Controller
 from k8slab.engine.controllers.csi.drivers import DRIVERS, Driver, brought
 from k8slab.engine.controllers.csi.topology import reachable_from
-from k8slab.engine.controllers.holds import HoldingController
 from k8slab.engine.controllers.persistentvolume.binder import PROVISIONER, SELECTED_NODE
 from k8slab.errors import ApiError
 from k8slab.kube.api.core_v1 import Node, PersistentVolume, PersistentVolumeClaim, PersistentVolumeSpec, Pod
@@ -75,7 +75,7 @@ STILL_ATTACHED = Rule(
 )
 
 
-class VolumeProvisioner(HoldingController):
+class VolumeProvisioner(Controller):
     """The provisioning controller for all storage drivers in a lab."""
 
     name = "csi-provisioner"

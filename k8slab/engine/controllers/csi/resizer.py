@@ -9,9 +9,9 @@ from typing import Any
 
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.decisions import N_, Decision, Field, Rule
+from k8slab.engine.controllers.controller import Controller
 from k8slab.engine.controllers.csi.drivers import DISK, DRIVERS, Driver
 from k8slab.engine.controllers.expand import PRE_RESIZE, belong_together, given_size, wanted_size
-from k8slab.engine.controllers.holds import HoldingController
 from k8slab.kube.api import quantity
 from k8slab.kube.api.core_v1 import PersistentVolume, PersistentVolumeClaim
 from k8slab.kube.client import Recorder, Request, Result
@@ -54,7 +54,7 @@ CLASS_MISSING = Rule(
 )
 
 
-class VolumeResizer(HoldingController):
+class VolumeResizer(Controller):
     """The resize controller for all storage drivers in a lab."""
 
     name = "csi-resizer"

@@ -9,8 +9,8 @@ from typing import Any
 
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.decisions import N_, Decision, Field, Rule
+from k8slab.engine.controllers.controller import Controller
 from k8slab.engine.controllers.garbagecollector.graph import FOREGROUND, ORPHAN, Graph, Identity, Node, is_deleting_with
-from k8slab.engine.controllers.holds import HoldingController
 from k8slab.errors import ApiError
 from k8slab.kube.api.core_v1 import ObjectReference
 from k8slab.kube.api.scheme import NoMatch, Resource
@@ -91,7 +91,7 @@ class Owners:
         self.waiting_owner: Any = None
 
 
-class GarbageCollector(HoldingController):
+class GarbageCollector(Controller):
     """Controller that keeps a graph of owners and dependents, and deletes objects whose owners are gone."""
 
     name = "garbage-collector-controller"

@@ -164,7 +164,7 @@ class JobController(Controller):
             mine = request.name in ((reference.name if reference else ""), f"?{pod.metadata.name}")
             if mine and sync.FINALIZER in (pod.metadata.finalizers or ()) and self._resolve(pod) is None:
                 self.say(f"the Job of {pod.metadata.name} is gone: releasing the Pod")
-                self.release(pod)
+                self.untrack(pod)
 
     def rank(self, pods: list[Pod]) -> list[Pod]:
         """Sort Pods in the order in which a Job deletes surplus ones."""
@@ -233,7 +233,7 @@ class JobController(Controller):
         removed, failure = [], None
         for pod in pods:
             try:
-                self.release(pod)
+                self.untrack(pod)
                 self.pod_control.delete(job, pod)
                 removed.append(pod)
             except ApiError as error:
@@ -264,7 +264,7 @@ class JobController(Controller):
         self.loop.discount += max(0, len(pods) - 1)
         return removed, failure
 
-    def release(self, pod: Pod) -> None:
+    def untrack(self, pod: Pod) -> None:
         """Remove a Pod's job-tracking finalizer."""
         kept = [name for name in pod.metadata.finalizers or () if name != sync.FINALIZER]
         if len(kept) == len(pod.metadata.finalizers or ()):

@@ -431,7 +431,7 @@ class Sync:
 
     def _release(self, doomed: list[Pod], backoff: Backoff, failure: ApiError | None) -> Result | None:
         for pod in doomed:
-            self.controller.release(pod)
+            self.controller.untrack(pod)
         self.controller.loop.discount += max(0, len(doomed) - 1)
         return Result(then=(self._count_up, (doomed, backoff, failure)))
 

@@ -12,7 +12,7 @@ from k8slab.base.sim.clock import MILLISECOND, SECOND
 from k8slab.base.sim.decisions import N_, Decision, Field, Flag, Rule
 from k8slab.base.sim.waits import Wait
 from k8slab.engine.controllers import pods as podlib
-from k8slab.engine.controllers.holds import MANAGER, HoldingController
+from k8slab.engine.controllers.controller import MANAGER, Controller
 from k8slab.engine.controllers.nodelifecycle import health as healthlib
 from k8slab.engine.controllers.nodelifecycle import taints, zones
 from k8slab.engine.controllers.nodelifecycle.health import Health
@@ -148,7 +148,7 @@ RATE_LIMITED = Rule(
 )
 
 
-class NodeLifecycleController(HoldingController):
+class NodeLifecycleController(Controller):
     """Checks node heartbeats every 5 seconds, skipping nodes known to be healthy, and reconciles changed nodes."""
 
     name = "node-lifecycle-controller"

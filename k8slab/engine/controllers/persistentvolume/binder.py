@@ -10,7 +10,7 @@ from typing import Any
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.decisions import N_, Decision, Field, Flag, Rule
-from k8slab.engine.controllers.holds import MANAGER, HoldingController
+from k8slab.engine.controllers.controller import MANAGER, Controller
 from k8slab.engine.controllers.pods import is_terminal
 from k8slab.errors import ApiError
 from k8slab.kube.api.core_v1 import PersistentVolume, PersistentVolumeClaim
@@ -204,7 +204,7 @@ RECYCLING = Rule(
 )
 
 
-class PersistentVolumeBinder(HoldingController):
+class PersistentVolumeBinder(Controller):
     """Binds PersistentVolumeClaims to PersistentVolumes."""
 
     name = "persistentvolume-binder-controller"

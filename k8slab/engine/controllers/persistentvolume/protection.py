@@ -9,7 +9,7 @@ from typing import Any
 
 from k8slab.base.sim.decisions import N_, Field, Rule
 from k8slab.engine.controllers import pods as podlib
-from k8slab.engine.controllers.holds import HoldingController
+from k8slab.engine.controllers.controller import Controller
 from k8slab.engine.controllers.persistentvolume.binder import uses
 from k8slab.errors import ApiError
 from k8slab.kube.client import Request, Result
@@ -47,7 +47,7 @@ UNUSED = Rule(
 )
 
 
-class Protection(HoldingController):
+class Protection(Controller):
     """A base controller that adds a finalizer to objects, and removes it from deleted ones no longer in use."""
 
     finalizer = ""

@@ -11,8 +11,7 @@ from typing import Any
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.decisions import N_, Flag, Rule
 from k8slab.base.sim.timestamps import parse_rfc3339
-from k8slab.engine.controllers.controller import Controller
-from k8slab.engine.controllers.holds import MANAGER
+from k8slab.engine.controllers.controller import MANAGER, Controller
 from k8slab.engine.controllers.serviceaccounts.tokens import NAME, TYPE, UID
 from k8slab.errors import ApiError
 from k8slab.kube.client import Request, Result

@@ -6,8 +6,7 @@ from collections.abc import Callable
 from typing import NamedTuple
 
 from k8slab.base.lazy import lazy_imports
-from k8slab.base.sim.decisions import Decision
-from k8slab.engine.kubelet import rules
+from k8slab.base.sim.decisions import N_, Decision, Field, Rule
 from k8slab.engine.kubelet.node import Amounts
 from k8slab.kube.api import core_v1 as core
 from k8slab.kube.api import quantity
@@ -22,6 +21,59 @@ with lazy_imports(globals()):
 CRITICAL_PRIORITY = 2_000_000_000
 RESOURCES = (("cpu", quantity.milli), ("memory", quantity.value), ("ephemeral-storage", quantity.value))
 OS_LABEL = "kubernetes.io/os"
+
+_REJECTS = N_("{actor} rejects {objects}.")
+NO_ROOM = Rule(
+    "kubelet/no-room",
+    N_("the Pod requests {requested} of the resource {resource}, and the node has only {free} left"),
+    {"node": Field("spec.nodeName")},
+    sentence=_REJECTS,
+)
+UNDER_PRESSURE = Rule(
+    "kubelet/under-pressure",
+    N_("the node has the condition {conditions}, and this Pod is not exempt from it"),
+    {"node": Field("spec.nodeName")},
+    sentence=_REJECTS,
+)
+UNSAFE_SYSCTL = Rule(
+    "kubelet/unsafe-sysctl",
+    N_("the Pod sets an unsafe sysctl that the kubelet's allowedUnsafeSysctls does not list"),
+    {"sysctls": Field("spec.securityContext.sysctls")},
+    sentence=_REJECTS,
+)
+WRONG_OS = Rule(
+    "kubelet/wrong-os",
+    N_("the Pod asks for the operating system {wanted}, and the node runs {own}"),
+    {"system": Field("{setting}")},
+    sentence=_REJECTS,
+)
+WRONG_NODE = Rule(
+    "kubelet/wrong-node",
+    N_("the node's labels do not match the Pod's nodeSelector or required node affinity"),
+    {
+        "selector": Field("spec.nodeSelector"),
+        "affinity": Field("spec.affinity.nodeAffinity"),
+        "labels": Field("metadata.labels", of="node"),
+    },
+    sentence=_REJECTS,
+)
+PORT_IN_USE = Rule(
+    "kubelet/port-in-use",
+    N_("another Pod on the node already uses a hostPort that this Pod asks for"),
+    {"node": Field("spec.nodeName")},
+    sentence=_REJECTS,
+)
+UNTOLERATED = Rule(
+    "kubelet/untolerated",
+    N_("the node has a NoExecute taint that the Pod does not tolerate"),
+    {
+        "node": Field("spec.nodeName"),
+        "tolerations": Field("spec.tolerations"),
+        "taints": Field("spec.taints", of="tainted"),
+    },
+    sentence=_REJECTS,
+)
+SHUTTING_DOWN = Rule("kubelet/shutting-down", N_("the node is shutting down"), sentence=_REJECTS)
 
 
 class Refusal(NamedTuple):
@@ -43,7 +95,7 @@ class Shortage(NamedTuple):
     def refusal(self, pod: core.Pod) -> Refusal:
         """Return the rejection of the Pod."""
         requested, free = self._quantity(self.requested), self._quantity(max(self.capacity - self.used, 0))
-        because = rules.NO_ROOM.on(stored(pod), resource=self.resource, requested=requested, free=free)
+        because = NO_ROOM.on(stored(pod), resource=self.resource, requested=requested, free=free)
         figures = f"requested: {self.requested}, used: {self.used}, capacity: {self.capacity}"
         return Refusal(
             f"OutOf{self.resource}", f"Node didn't have enough resource: {self.resource}, {figures}", because
@@ -146,10 +198,10 @@ def admit(
     critical = is_critical(pod)
     if pressure and not critical and not _tolerates_pressure(pod, pressure):
         kinds = ", ".join(sorted(pressure))
-        because = rules.UNDER_PRESSURE.on(pod, conditions=tuple(sorted(pressure)))
+        because = UNDER_PRESSURE.on(pod, conditions=tuple(sorted(pressure)))
         return Refusal("Evicted", f"The node had condition: [{kinds}]. ", because)
     if forbidden := sysctls.refusal(pod, configuration):
-        return Refusal(*forbidden, rules.UNSAFE_SYSCTL.on(stored(pod)))
+        return Refusal(*forbidden, UNSAFE_SYSCTL.on(stored(pod)))
     if refusal := _wrong_os(pod, node):
         return refusal
     wanted = amounts(pod_requests(pod))
@@ -169,10 +221,10 @@ def _wrong_os(pod: core.Pod, node: core.Node | None) -> Refusal | None:
     if (pod.metadata.labels or {}).get(OS_LABEL, own) != own:
         message = f"Failed to admit pod as the `{OS_LABEL}` label doesn't match node label"
         wanted = pod.metadata.labels[OS_LABEL]
-        because = rules.WRONG_OS.on(stored(pod), wanted=wanted, own=own, setting="metadata.labels")
+        because = WRONG_OS.on(stored(pod), wanted=wanted, own=own, setting="metadata.labels")
         return Refusal("PodOSSelectorNodeLabelDoesNotMatch", message, because)
     if pod.spec.os is not None and pod.spec.os.name != own:
-        because = rules.WRONG_OS.on(stored(pod), wanted=pod.spec.os.name, own=own, setting="spec.os.name")
+        because = WRONG_OS.on(stored(pod), wanted=pod.spec.os.name, own=own, setting="spec.os.name")
         return Refusal("PodOSNotSupported", "Failed to admit pod as the OS field doesn't match node OS", because)
     return None
 
@@ -181,13 +233,13 @@ def _failed_predicate(pod: core.Pod, node: core.Node | None, room: Room) -> Refu
     """Repeat the scheduler's checks of node affinity, host ports and NoExecute taints."""
     if node is not None and not node_matches(pod.spec, node):
         name, why = "NodeAffinity", "didn't match Pod's node affinity/selector"
-        because = rules.WRONG_NODE.on(stored(pod), node=node)
+        because = WRONG_NODE.on(stored(pod), node=node)
     elif any(has_conflict(host_ports(pod.spec), used) for used in room.ports.values()):
         name, why = "NodePorts", "didn't have free ports for the requested pod ports"
-        because = rules.PORT_IN_USE.on(stored(pod))
+        because = PORT_IN_USE.on(stored(pod))
     elif node is not None and node.spec and untolerated(node.spec.taints, pod.spec.tolerations, (NO_EXECUTE,)):
         name, why = "TaintToleration", "had taints that the pod didn't tolerate"
-        because = rules.UNTOLERATED.on(stored(pod), tainted=node)
+        because = UNTOLERATED.on(stored(pod), tainted=node)
     else:
         return None
     return Refusal(name, f"Predicate {name} failed: node(s) {why}", because)

@@ -10,8 +10,9 @@ from k8slab.base.sim.clock import MILLISECOND, SECOND
 from k8slab.base.sim.decisions import Decision
 from k8slab.engine.kubelet import rules
 from k8slab.engine.kubelet.config.configuration import STATIC_PODS
+from k8slab.engine.kubelet.interfaces import Runner
 from k8slab.engine.kubelet.pod.admission import Refusal
-from k8slab.engine.kubelet.pod.worker import PodWorker, Runner
+from k8slab.engine.kubelet.pod.worker import PodWorker
 from k8slab.errors import ApiError, K8sLabError, quote
 from k8slab.kube.api import codec
 from k8slab.kube.api import core_v1 as core

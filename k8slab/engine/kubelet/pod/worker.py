@@ -8,7 +8,7 @@ and then acts. Nothing is polled.
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Any, Protocol
+from typing import Any
 
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.activity import ACTION, HOLD, STEP, Activity, Subject
@@ -16,8 +16,8 @@ from k8slab.base.sim.clock import MILLISECOND, SECOND
 from k8slab.base.sim.decisions import Decision, Rule
 from k8slab.base.sim.waits import Wait
 from k8slab.engine.kubelet import rules
-from k8slab.engine.kubelet.host.containerd import RETRY, Containerd
-from k8slab.engine.kubelet.interfaces import Host
+from k8slab.engine.kubelet.host.containerd import RETRY
+from k8slab.engine.kubelet.interfaces import Runner
 from k8slab.engine.kubelet.pod import status, steps, termination_message
 from k8slab.engine.kubelet.pod.container import (
     APP,
@@ -59,41 +59,6 @@ CLEANUP_TIME = 1300 * MILLISECOND
 
 The kubelet notices exits once a second, and then unmounts volumes and removes cgroups.
 """
-
-
-class Runner(Host, Protocol):
-    """The kubelet interface that a Pod worker needs."""
-
-    attachments: Any
-    refresher: Any
-    room: Any
-    cni: Any
-    world: Any
-    launcher: Any
-    runtime: Containerd
-    registry: Any
-    shutdown: Any
-
-    def event(self, obj: Any, type_: str, reason: str, message: str, path: str = "") -> None:
-        """Record an event."""
-
-    def next_relist(self, now: int) -> int:
-        """Return the time of the next PLEG relist, when the kubelet learns of runtime changes."""
-
-    def memory_limit(self, container: Container) -> int | None:
-        """Return the memory usage at which a container is OOM-killed, or None."""
-
-    def released(self, worker: Any) -> None:
-        """Handle a Pod whose containers have all terminated for good."""
-
-    def backoff_forget(self, uid: str) -> None:
-        """Discard a Pod's backoff state."""
-
-    def static_gone(self, worker: Any) -> None:
-        """Handle a static Pod whose containers have stopped."""
-
-    def pod_cidr(self) -> str | None:
-        """Return this node's Pod CIDR."""
 
 
 class PodWorker:

@@ -10,7 +10,7 @@ from __future__ import annotations
 from typing import Any
 
 from k8slab.base.sim.clock import SECOND
-from k8slab.base.sim.decisions import Decision, Rule
+from k8slab.base.sim.decisions import N_, Decision, Field, Flag, Rule
 from k8slab.base.sim.waits import Wait
 from k8slab.engine.kubelet import rules
 from k8slab.engine.kubelet.pod.container import RUNNING, Container
@@ -22,13 +22,127 @@ STARTUP, READINESS, LIVENESS = "Startup", "Readiness", "Liveness"
 _FAILING = {STARTUP: Wait.STARTUP_FAILING, READINESS: Wait.READINESS_FAILING, LIVENESS: Wait.LIVENESS_FAILING}
 #: The waits that a container's probes record.
 PROBE_WAITS = (Wait.PROBE_DELAY, *_FAILING.values())
+_TIMING: dict[str, Field | Flag] = {
+    "interval": Field(rules.PROBE + ".periodSeconds"),
+    "threshold": Field(rules.PROBE + ".failureThreshold"),
+}
+_FAILS = N_("{actor} finds that the {probe} probe of {objects} fails.")
+_STAYS_UNREADY = N_(
+    "{actor} finds that the readiness probe of {objects} fails, so the container {container} is not ready."
+)
+_SUCCEEDS = N_("the probe succeeds")
+PROBE_DELAY = Rule(
+    "kubelet/probe-delay",
+    N_("initialDelaySeconds is {seconds}, and the Pod is not ready before the probe succeeds"),
+    {"delay": Field(rules.PROBE + ".initialDelaySeconds")},
+)
+PROBE_TOO_EARLY = Rule(
+    "kubelet/probe-too-early",
+    N_("the first probe finds that nothing listens on port {port} so far; it probes every {period}s (periodSeconds)"),
+    _TIMING | {"target": Field(rules.PROBE + ".{handler}.port")},
+    sentence=N_("{actor} waits for the readiness probe of {objects} to succeed."),
+)
+PROBE_CANNOT_RUN = Rule(
+    "kubelet/probe-cannot-run",
+    N_("the container does not have the program that the probe runs, so the probe has no result"),
+    {"wanted": Field(rules.CONTAINER + ".image")},
+    sentence=N_("{actor} cannot run the {probe} probe of {objects}."),
+    until=N_("the probe can run"),
+    is_stuck=True,
+)
+FAILING_STATUS = Rule(
+    "kubelet/failing-status",
+    N_(
+        "GET {path} gets the HTTP status {code}, and only 200 to 399 count as success; it probes every {period}s "
+        "(periodSeconds), and acts at failure number {failures} in a row (failureThreshold)"
+    ),
+    _TIMING | {"target": Field(rules.PROBE + ".httpGet.path")},
+    sentence=_FAILS,
+)
+UNREADY_STATUS = Rule(
+    "kubelet/unready-status",
+    N_(
+        "GET {path} gets the HTTP status {code}, and only 200 to 399 count as success; it probes every {period}s "
+        "(periodSeconds)"
+    ),
+    _TIMING | {"target": Field(rules.PROBE + ".httpGet.path")},
+    sentence=_STAYS_UNREADY,
+    until=_SUCCEEDS,
+)
+FAILING_REFUSED = Rule(
+    "kubelet/failing-refused",
+    N_(
+        "the connection to port {port} is refused, because nothing listens there on the probed address; it probes "
+        "every {period}s (periodSeconds), and acts at failure number {failures} in a row (failureThreshold)"
+    ),
+    _TIMING | {"target": Field(rules.PROBE + ".{handler}.port")},
+    sentence=_FAILS,
+)
+UNREADY_REFUSED = Rule(
+    "kubelet/unready-refused",
+    N_(
+        "the connection to port {port} is refused, because nothing listens there on the probed address; it probes "
+        "every {period}s (periodSeconds)"
+    ),
+    _TIMING | {"target": Field(rules.PROBE + ".{handler}.port")},
+    sentence=_STAYS_UNREADY,
+    until=_SUCCEEDS,
+)
+FAILING_TIMEOUT = Rule(
+    "kubelet/failing-timeout",
+    N_(
+        "it gets no answer within {timeout}s (timeoutSeconds); it probes every {period}s (periodSeconds), and acts at"
+        " failure number {failures} in a row (failureThreshold)"
+    ),
+    _TIMING | {"limit": Field(rules.PROBE + ".timeoutSeconds")},
+    sentence=_FAILS,
+)
+UNREADY_TIMEOUT = Rule(
+    "kubelet/unready-timeout",
+    N_("it gets no answer within {timeout}s (timeoutSeconds); it probes every {period}s (periodSeconds)"),
+    _TIMING | {"limit": Field(rules.PROBE + ".timeoutSeconds")},
+    sentence=_STAYS_UNREADY,
+    until=_SUCCEEDS,
+)
+FAILING_COMMAND = Rule(
+    "kubelet/failing-command",
+    N_(
+        "its command exits with code {code}, and only 0 counts as success; it probes every {period}s (periodSeconds),"
+        " and acts at failure number {failures} in a row (failureThreshold)"
+    ),
+    _TIMING,
+    sentence=_FAILS,
+)
+UNREADY_COMMAND = Rule(
+    "kubelet/unready-command",
+    N_("its command exits with code {code}, and only 0 counts as success; it probes every {period}s (periodSeconds)"),
+    _TIMING,
+    sentence=_STAYS_UNREADY,
+    until=_SUCCEEDS,
+)
+FAILING_OTHER = Rule(
+    "kubelet/failing-other",
+    N_(
+        "it gets no healthy answer; it probes every {period}s (periodSeconds), and acts at failure number {failures} "
+        "in a row (failureThreshold)"
+    ),
+    _TIMING,
+    sentence=_FAILS,
+)
+UNREADY_OTHER = Rule(
+    "kubelet/unready-other",
+    N_("it gets no healthy answer; it probes every {period}s (periodSeconds)"),
+    _TIMING,
+    sentence=_STAYS_UNREADY,
+    until=_SUCCEEDS,
+)
 #: For each kind of failure, the rule while failures are counted, and the rule while the container is not ready.
 _RULES = {
-    "status": (rules.FAILING_STATUS, rules.UNREADY_STATUS),
-    "refused": (rules.FAILING_REFUSED, rules.UNREADY_REFUSED),
-    "timeout": (rules.FAILING_TIMEOUT, rules.UNREADY_TIMEOUT),
-    "command": (rules.FAILING_COMMAND, rules.UNREADY_COMMAND),
-    "other": (rules.FAILING_OTHER, rules.UNREADY_OTHER),
+    "status": (FAILING_STATUS, UNREADY_STATUS),
+    "refused": (FAILING_REFUSED, UNREADY_REFUSED),
+    "timeout": (FAILING_TIMEOUT, UNREADY_TIMEOUT),
+    "command": (FAILING_COMMAND, UNREADY_COMMAND),
+    "other": (FAILING_OTHER, UNREADY_OTHER),
 }
 
 
@@ -94,7 +208,7 @@ class Probe:
         delay = self.spec.initialDelaySeconds or 0
         earliest = self.container.started_at + delay * SECOND
         if self.kind != LIVENESS and earliest > self.worker.clock.now:
-            because = self.worker.decide(rules.PROBE_DELAY, self.container, probe=self.kind.lower(), seconds=delay)
+            because = self.worker.decide(PROBE_DELAY, self.container, probe=self.kind.lower(), seconds=delay)
             until = self._turn(earliest)
             self.worker.wait(Wait.PROBE_DELAY, self.container, until, because=because, probe=self.kind, seconds=delay)
 
@@ -103,10 +217,10 @@ class Probe:
         worker, what, limit = self.worker, _FAILING[self.kind], self.spec.failureThreshold or 3
         # A container that is not ready is probed for as long as it runs.
         is_endless = outcome.unknown or (self.kind == READINESS and not self.result)
-        rule = rules.PROBE_CANNOT_RUN if outcome.unknown else _RULES[outcome.failure][is_endless]
+        rule = PROBE_CANNOT_RUN if outcome.unknown else _RULES[outcome.failure][is_endless]
         first_period = self.container.started_at + (self.spec.initialDelaySeconds or 0) * SECOND + self.period
-        if rule is rules.UNREADY_REFUSED and now < first_period:
-            rule = rules.PROBE_TOO_EARLY
+        if rule is UNREADY_REFUSED and now < first_period:
+            rule = PROBE_TOO_EARLY
         known = worker.kubelet.trace.log.waits.get((what.value.key, worker.subject, self.container.name))
         told = known and known.decision
         if self.container.stopping or (told and (told.rule.key, told.values["code"]) == (rule.key, outcome.code)):

@@ -4,6 +4,8 @@ import json
 
 from k8slab import Program
 from k8slab.engine.kubelet import rules
+from k8slab.engine.kubelet.pod import admission
+from k8slab.engine.kubelet.prober import probes
 from tests.explain.walkthrough.rules.harness import Case
 from tests.explain.walkthrough.situations import played, pod
 
@@ -103,7 +105,7 @@ def sysctl(settings):
 
 ADMISSION = [
     Case(
-        rules.NO_ROOM,
+        admission.NO_ROOM,
         one_pod(lambda node: bound(shell(**requests(cpu="20")), nodeName=node)),
         "spec.nodeName",
         NODE,
@@ -111,7 +113,7 @@ ADMISSION = [
         "rejects Pod app.*requests 20000m of the resource cpu",
     ),
     Case(
-        rules.UNDER_PRESSURE,
+        admission.UNDER_PRESSURE,
         lambda node: pressed("25s", bound(name="late", nodeName=node), "1s"),
         "spec.nodeName",
         NODE,
@@ -119,7 +121,7 @@ ADMISSION = [
         "rejects Pod late.*MemoryPressure",
     ),
     Case(
-        rules.UNSAFE_SYSCTL,
+        admission.UNSAFE_SYSCTL,
         one_pod(sysctl),
         "spec.securityContext.sysctls",
         [{"name": "kernel.msgmax", "value": "1"}],
@@ -127,7 +129,7 @@ ADMISSION = [
         "unsafe sysctl",
     ),
     Case(
-        rules.WRONG_OS,
+        admission.WRONG_OS,
         one_pod(lambda name: bound(os={"name": name})),
         "spec.os.name",
         "windows",
@@ -135,17 +137,17 @@ ADMISSION = [
         "windows, and the node runs linux",
     ),
     Case(
-        rules.WRONG_NODE,
+        admission.WRONG_NODE,
         one_pod(lambda labels: bound(nodeSelector=labels)),
         "spec.nodeSelector",
         {"disk": "ssd"},
         {"kubernetes.io/os": "linux"},
         "labels do not match",
     ),
-    Case(rules.PORT_IN_USE, second_port, "spec.nodeName", NODE, None, "hostPort"),
-    Case(rules.UNTOLERATED, tainted, "spec.nodeName", NODE, None, "NoExecute taint"),
+    Case(admission.PORT_IN_USE, second_port, "spec.nodeName", NODE, None, "hostPort"),
+    Case(admission.UNTOLERATED, tainted, "spec.nodeName", NODE, None, "NoExecute taint"),
     Case(
-        rules.SHUTTING_DOWN,
+        admission.SHUTTING_DOWN,
         after(bound(), "1s", bound(name="late"), "1s"),
         "",
         shut_down,
@@ -454,22 +456,22 @@ READINESS = f"{APP}.readinessProbe"
 PROBES = [
     *failing(
         "liveness",
-        rules.FAILING_STATUS,
-        rules.FAILING_REFUSED,
-        rules.FAILING_TIMEOUT,
-        rules.FAILING_COMMAND,
-        rules.FAILING_OTHER,
+        probes.FAILING_STATUS,
+        probes.FAILING_REFUSED,
+        probes.FAILING_TIMEOUT,
+        probes.FAILING_COMMAND,
+        probes.FAILING_OTHER,
     ),
     *failing(
         "readiness",
-        rules.UNREADY_STATUS,
-        rules.UNREADY_REFUSED,
-        rules.UNREADY_TIMEOUT,
-        rules.UNREADY_COMMAND,
-        rules.UNREADY_OTHER,
+        probes.UNREADY_STATUS,
+        probes.UNREADY_REFUSED,
+        probes.UNREADY_TIMEOUT,
+        probes.UNREADY_COMMAND,
+        probes.UNREADY_OTHER,
     ),
     Case(
-        rules.PROBE_DELAY,
+        probes.PROBE_DELAY,
         probed("readiness", lambda delay: OPEN | {"initialDelaySeconds": delay}),
         f"{READINESS}.initialDelaySeconds",
         5,
@@ -477,7 +479,7 @@ PROBES = [
         "initialDelaySeconds is 5",
     ),
     Case(
-        rules.PROBE_TOO_EARLY,
+        probes.PROBE_TOO_EARLY,
         probed("readiness", lambda port: {"tcpSocket": {"port": port}, "initialDelaySeconds": 2}),
         f"{READINESS}.tcpSocket.port",
         81,
@@ -485,7 +487,7 @@ PROBES = [
         "nothing listens on port 81",
     ),
     Case(
-        rules.PROBE_CANNOT_RUN,
+        probes.PROBE_CANNOT_RUN,
         one_pod(runs_nginx),
         f"{APP}.image",
         "busybox:1.37",
