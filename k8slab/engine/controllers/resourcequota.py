@@ -31,7 +31,7 @@ EVALUATED = (
 
 RECOUNTED = Rule(
     "resourcequota/recounted",
-    N_("it has counted the namespace's objects, which use {used} of the limits {hard}"),
+    N_("it has counted the namespace's objects, which use {used} of the quota {hard}"),
     {"hard": Field("spec.hard")},
     writes="ResourceQuota",
     sentence=N_("{actor} updates the usage of {objects}."),

@@ -85,7 +85,9 @@ IMAGE_DENIED = Rule(
     N_("the registry denies access to {image}, so the repository does not exist or needs credentials"),
     {"wanted": Field(CONTAINER + ".image"), "secrets": Field("spec.imagePullSecrets")},
     sentence=_CANNOT_START,
-    until=N_("the image's name and the imagePullSecrets are right"),
+    until=N_(
+        "the Pod names an image that it may pull, or has valid credentials; to add imagePullSecrets, re-create it"
+    ),
     is_stuck=True,
 )
 REGISTRY_UNREACHABLE = Rule(
@@ -136,16 +138,36 @@ ENV_KEY_MISSING = Rule(
     until=_HAS_KEY,
     is_stuck=True,
 )
+_USER: dict[str, Field | Flag] = {
+    "own": Field(CONTAINER + ".securityContext.runAsNonRoot"),
+    "shared": Field("spec.securityContext.runAsNonRoot"),
+    "own_user": Field(CONTAINER + ".securityContext.runAsUser"),
+    "shared_user": Field("spec.securityContext.runAsUser"),
+    "wanted": Field(CONTAINER + ".image"),
+}
+_OTHER_USER = N_("you re-create the Pod with a runAsUser other than 0")
 RUNS_AS_ROOT = Rule(
     "kubelet/runs-as-root",
-    N_("runAsNonRoot is true, and the container's user is root or is not given as a number"),
-    {
-        "own": Field(CONTAINER + ".securityContext.runAsNonRoot"),
-        "shared": Field("spec.securityContext.runAsNonRoot"),
-        "wanted": Field(CONTAINER + ".image"),
-    },
+    N_("runAsNonRoot is true, but the image runs as root, and no runAsUser overrides that"),
+    _USER,
     sentence=_CANNOT_START,
-    until=N_("a new Pod sets runAsUser to a number other than 0"),
+    until=_OTHER_USER,
+    is_stuck=True,
+)
+ROOT_REQUESTED = Rule(
+    "kubelet/root-requested",
+    N_("runAsNonRoot is true, but runAsUser is 0, which is root"),
+    _USER,
+    sentence=_CANNOT_START,
+    until=_OTHER_USER,
+    is_stuck=True,
+)
+NAMED_USER = Rule(
+    "kubelet/named-user",
+    N_("runAsNonRoot is true, but the image gives its user as a name, and only a number proves that it is not root"),
+    _USER,
+    sentence=_CANNOT_START,
+    until=_OTHER_USER,
     is_stuck=True,
 )
 CREATE_FAILED = Rule(
@@ -206,6 +228,13 @@ INIT_RUNNING = Rule(
 # -- exits and restarts -----------------------------------------------------------------------------------------------
 
 EXITED = Rule("kubelet/exited", N_("a container runs only as long as its main process, which has ended"))
+EXITED_WITH_ERROR = Rule(
+    "kubelet/exited-with-error", N_("its program has ended with an error, and its log may say why (kubectl logs)")
+)
+EXITED_BY_SIGNAL = Rule(
+    "kubelet/exited-by-signal",
+    N_("its main process has ended, and this code usually means that it got the signal {signal} (128 + {signal})"),
+)
 OVER_MEMORY_LIMIT = Rule(
     "kubelet/over-memory-limit",
     N_("the kernel killed it, because it needed more memory than its limit of {limit}"),
@@ -231,6 +260,11 @@ RESTART_FAILED = Rule(
     N_("it exited with code {code}, and restartPolicy is {policy}"),
     {"setting": Field("{policy_path}")},
 )
+RESTART_INIT = Rule(
+    "kubelet/restart-init",
+    N_("it exited with code {code}, and an init container is retried until it succeeds, unless restartPolicy is Never"),
+    {"setting": Field("{policy_path}")},
+)
 RESTART_BY_RULE = Rule(
     "kubelet/restart-by-rule",
     N_("it exited with code {code}, which matches one of its restartPolicyRules"),
@@ -238,12 +272,10 @@ RESTART_BY_RULE = Rule(
 )
 RESTART_CHANGED = Rule(
     "kubelet/restart-changed",
-    N_("its image or resources have changed, which applies whatever the restartPolicy is"),
+    N_("its spec has changed, and a new container applies that whatever the restartPolicy is"),
     {"wanted": Field(CONTAINER + ".image"), "resources": Field(CONTAINER + ".resources")},
 )
-RESTART_POD = Rule(
-    "kubelet/restart-pod", N_("the whole Pod starts again, after a reboot of its node or a RestartAllContainers rule")
-)
+RESTART_POD = Rule("kubelet/restart-pod", N_("the whole Pod starts again from the beginning"))
 NO_RESTART = Rule(
     "kubelet/no-restart",
     N_("it exited with code {code}, and restartPolicy is {policy}"),
@@ -322,7 +354,7 @@ FAILED = Rule(
 )
 FAILED_BY_KUBELET = Rule(
     "kubelet/failed-by-kubelet",
-    N_("the kubelet itself has ended or rejected the Pod ({status}), and restartPolicy does not apply to that"),
+    N_("the kubelet itself has given up the Pod ({status}), and restartPolicy does not apply to that"),
     writes="Pod",
 )
 STOPPED = Rule("kubelet/stopped", N_("the kubelet has stopped its containers for good"), writes="Pod")

@@ -30,18 +30,18 @@ SERVICE_RULES = Rule(
     "kube-proxy/service",
     N_("no process listens at the cluster IP {address}, so each node must forward its requests to an endpoint"),
     {"address": _ADDRESS, "ports": Field("spec.ports")},
-    sentence=N_("kube-proxy writes the rules for {objects} on {nodes:Node}."),
+    sentence=N_("kube-proxy writes the rules for {objects} on {nodes:node}."),
 )
 ENDPOINT_RULES = Rule(
     "kube-proxy/endpoints",
     N_("the endpoints behind the cluster IP {address} have changed"),
     {"address": _ADDRESS},
-    sentence=N_("kube-proxy updates the rules for {objects} on {nodes:Node}."),
+    sentence=N_("kube-proxy updates the rules for {objects} on {nodes:node}."),
 )
 NO_RULES = Rule(
     "kube-proxy/removed",
     N_("the cluster IP {address} is no longer in use"),
-    sentence=N_("kube-proxy removes the rules for {objects} from {nodes:Node}."),
+    sentence=N_("kube-proxy removes the rules for {objects} from {nodes:node}."),
 )
 NO_PROXY = Rule(
     "kube-proxy/not-running",
@@ -122,7 +122,7 @@ UNKNOWN_CLASS = Rule(
     N_("its ingressClassName is {wanted}, and the cluster has no IngressClass of that name"),
     {"wanted": Field("spec.ingressClassName")},
     sentence=N_("No Ingress controller takes {objects}."),
-    until=N_("that IngressClass exists, or the Ingress names another one"),
+    until=N_("an Ingress controller is installed with that IngressClass, or the Ingress names the class of one"),
     is_stuck=True,
 )
 

@@ -10,6 +10,8 @@ from itertools import compress, repeat
 from operator import eq, is_
 from typing import TYPE_CHECKING, Any, NamedTuple
 
+from msgspec.structs import replace
+
 from k8slab.base.sim.decisions import N_, Decision, Field, Rule
 from k8slab.engine.scheduler.framework import Status
 from k8slab.engine.scheduler.nodeinfo import NodeInfo
@@ -31,73 +33,87 @@ _SPREAD: dict[str, Any] = {"constraints": Field("spec.topologySpreadConstraints"
 
 TOO_SMALL = Rule(
     "scheduler/too-small",
-    N_("the Pod requests {resource} {wanted}, which rules out {count:Node}: {node} has only {size} allocatable in all"),
+    N_("the Pod requests {resource} {wanted}, which rules out {count:node}: {node} has only {size} allocatable in all"),
     _AMOUNTS,
 )
 FULL = Rule(
     "scheduler/full",
     N_(
-        "the Pod requests {resource} {wanted}, which rules out {count:Node}: on {node}, other Pods already request "
+        "the Pod requests {resource} {wanted}, which rules out {count:node}: on {node}, other Pods already request "
         "{used} of the allocatable {size}"
     ),
     _AMOUNTS,
 )
 TOO_MANY_PODS = Rule(
     "scheduler/too-many-pods",
-    N_("the limit on Pods per node rules out {count:Node}: {node} allows {limit}, and has no place left"),
+    N_("the limit on Pods per node rules out {count:node}: {node} allows {limit}, and has no place left"),
     {"limit": Field("status.allocatable.pods", of="node", default=0)},
 )
 TAINT = Rule(
     "scheduler/taint",
-    N_("taints rule out {count:Node}: {node} has the taint {taint}, which the Pod does not tolerate"),
+    N_("taints rule out {count:node}: {node} has the taint {taint}, which the Pod does not tolerate"),
     {"taints": Field("spec.taints", of="node"), "tolerations": Field("spec.tolerations")},
 )
 CORDON = Rule(
     "scheduler/cordon",
-    N_("a cordon rules out {count:Node}: {node} is marked as unschedulable"),
+    N_("a cordon rules out {count:node}: {node} is marked as unschedulable"),
     {"cordon": Field("spec.unschedulable", of="node")},
 )
 NODE_SELECTOR = Rule(
     "scheduler/node-selector",
-    N_("the Pod's choice of nodes rules out {count:Node}: its nodeSelector is {selector}, and {node} lacks {missing}"),
+    N_("the Pod's choice of nodes rules out {count:node}: its nodeSelector is {selector}, and {node} lacks {missing}"),
     {"selector": Field("spec.nodeSelector"), "labels": _LABELS},
 )
 NODE_AFFINITY = Rule(
     "scheduler/node-affinity",
     N_(
-        "the Pod's choice of nodes rules out {count:Node}: its required node affinity is {terms}, which {node} does "
-        "not match"
+        "the Pod's choice of nodes rules out {count:node}: its required node affinity is {terms}, which {node} "
+        "does not match"
     ),
     {"affinity": Field(REQUIRED_NODES), "labels": _LABELS},
 )
 HOST_PORT = Rule(
     "scheduler/host-port",
-    N_("the Pod's hostPort rules out {count:Node}: on {node}, another Pod already has the port {port}"),
+    N_("the Pod's hostPort rules out {count:node}: on {node}, another Pod already has the port {port}"),
     {"ports": Field("spec.containers[{index}].ports")},
 )
 POD_AFFINITY = Rule(
     "scheduler/pod-affinity",
-    N_("the Pod's affinity rules out {count:Node}: it must run near Pods with {terms}, which fails on {node}"),
+    N_("the Pod's affinity rules out {count:node}: it must run near Pods with {terms}, which fails on {node}"),
     {"affinity": Field(f"spec.affinity.podAffinity.{_REQUIRED}")},
 )
 ANTI_AFFINITY = Rule(
     "scheduler/anti-affinity",
-    N_("the Pod's anti-affinity rules out {count:Node}: it must avoid Pods with {terms}, and one is on or near {node}"),
+    N_("the Pod's anti-affinity rules out {count:node}: it must avoid Pods with {terms}, and one is on {node}"),
     {"affinity": Field(f"spec.affinity.podAntiAffinity.{_REQUIRED}")},
+)
+ANTI_AFFINITY_DOMAIN = Rule(
+    "scheduler/anti-affinity-domain",
+    N_(
+        "the Pod's anti-affinity rules out {count:node}: it must avoid Pods with {terms}, and one is on a node "
+        "that has the same value of the topologyKey label as {node}"
+    ),
+    ANTI_AFFINITY.fields,
 )
 OTHERS_ANTI_AFFINITY = Rule(
     "scheduler/others-anti-affinity",
-    N_("the anti-affinity of other Pods rules out {count:Node}: one on or near {node} must avoid this Pod ({labels})"),
+    N_(
+        "the anti-affinity of other Pods rules out {count:node}: one of them must avoid this Pod ({labels}), and "
+        "that applies to {node}"
+    ),
     {"labels": Field("metadata.labels", default={})},
 )
 SKEW = Rule(
     "scheduler/skew",
-    N_("topology spread ({terms}) rules out {count:Node}: with this Pod on {node}, the spread would be too uneven"),
+    N_(
+        "topology spread ({terms}) rules out {count:node}: with this Pod on {node}, its topology domain would have "
+        "more than maxSkew matching Pods above the minimum"
+    ),
     _SPREAD,
 )
 NO_TOPOLOGY = Rule(
     "scheduler/no-topology-label",
-    N_("topology spread rules out {count:Node}: {node} lacks the label {key} (topologyKey)"),
+    N_("topology spread rules out {count:node}: {node} lacks the label {key} (topologyKey)"),
     _SPREAD,
 )
 NO_CLAIM = Rule(
@@ -112,10 +128,65 @@ UNBOUND_CLAIM = Rule(
 )
 VOLUME_ELSEWHERE = Rule(
     "scheduler/volume-elsewhere",
-    N_("the Pod's volumes rule out {count:Node}: the node affinity of {volume} does not match {node}"),
+    N_("the Pod's volumes rule out {count:node}: the node affinity of {volume} does not match {node}"),
     {"affinity": Field("spec.nodeAffinity", of="volume"), "labels": _LABELS},
 )
-OTHER_PLUGIN = Rule("scheduler/other-plugin", N_("the plugin {plugin} rules out {count:Node}: {why}"))
+OTHER_PLUGIN = Rule("scheduler/other-plugin", N_("the plugin {plugin} rules out {count:node}: {why}"))
+#: The reasons for a verdict on several nodes, of which the named node is only an example.
+_FOR_SEVERAL = {
+    TOO_SMALL.key: N_(
+        "the Pod requests {resource} {wanted}, which rules out {count:node}: {node}, for example, has only {size} "
+        "allocatable in all"
+    ),
+    FULL.key: N_(
+        "the Pod requests {resource} {wanted}, which rules out {count:node}: on {node}, for example, other Pods "
+        "already request {used} of the allocatable {size}"
+    ),
+    TOO_MANY_PODS.key: N_(
+        "the limit on Pods per node rules out {count:node}: {node}, for example, allows {limit}, and has no place left"
+    ),
+    TAINT.key: N_(
+        "taints rule out {count:node}: {node}, for example, has the taint {taint}, which the Pod does not tolerate"
+    ),
+    CORDON.key: N_("a cordon rules out {count:node}: {node}, for example, is marked as unschedulable"),
+    NODE_SELECTOR.key: N_(
+        "the Pod's choice of nodes rules out {count:node}: its nodeSelector is {selector}, and {node}, for "
+        "example, lacks {missing}"
+    ),
+    NODE_AFFINITY.key: N_(
+        "the Pod's choice of nodes rules out {count:node}: its required node affinity is {terms}, which {node}, "
+        "for example, does not match"
+    ),
+    HOST_PORT.key: N_(
+        "the Pod's hostPort rules out {count:node}: on {node}, for example, another Pod already has the port {port}"
+    ),
+    POD_AFFINITY.key: N_(
+        "the Pod's affinity rules out {count:node}: it must run near Pods with {terms}, which fails on {node}, for "
+        "example"
+    ),
+    ANTI_AFFINITY.key: N_(
+        "the Pod's anti-affinity rules out {count:node}: it must avoid Pods with {terms}, and one is on {node}, "
+        "for example"
+    ),
+    ANTI_AFFINITY_DOMAIN.key: N_(
+        "the Pod's anti-affinity rules out {count:node}: it must avoid Pods with {terms}, and one is on a node "
+        "that has the same value of the topologyKey label as {node}, for example"
+    ),
+    OTHERS_ANTI_AFFINITY.key: N_(
+        "the anti-affinity of other Pods rules out {count:node}: one of them must avoid this Pod ({labels}), and "
+        "that applies to {node}, for example"
+    ),
+    SKEW.key: N_(
+        "topology spread ({terms}) rules out {count:node}: with this Pod on {node}, for example, its topology "
+        "domain would have more than maxSkew matching Pods above the minimum"
+    ),
+    NO_TOPOLOGY.key: N_(
+        "topology spread rules out {count:node}: {node}, for example, lacks the label {key} (topologyKey)"
+    ),
+    VOLUME_ELSEWHERE.key: N_(
+        "the Pod's volumes rule out {count:node}: the node affinity of {volume} does not match {node}, for example"
+    ),
+}
 
 _PENDING = N_("{actor} leaves {objects} pending.")
 NO_ROOM = Rule(
@@ -128,7 +199,7 @@ NO_SUCH_NODE = Rule(
     "scheduler/no-such-node",
     N_("no node would fit even if it were empty ({summary})"),
     sentence=_PENDING,
-    until=N_("the Pod or a node is changed, or a node that fits is added"),
+    until=N_("a node is changed or added so that it fits, or you re-create the Pod with other requirements"),
     is_stuck=True,
 )
 NEVER_PREEMPTS = Rule(
@@ -146,7 +217,7 @@ AWAITS_VICTIMS = Rule(
     until=N_("the preempted Pods have terminated"),
 )
 #: The rules that still apply when other Pods end.
-_LASTING = (TOO_SMALL, TAINT, CORDON, NODE_SELECTOR, NODE_AFFINITY, NO_TOPOLOGY, VOLUME_ELSEWHERE)
+_LASTING = {one.key for one in (TOO_SMALL, TAINT, CORDON, NODE_SELECTOR, NODE_AFFINITY, NO_TOPOLOGY, VOLUME_ELSEWHERE)}
 #: The prefixes of the taints that components remove when a node has recovered.
 _PASSING_TAINTS = ("node.kubernetes.io/", "node.cloudprovider.kubernetes.io/")
 
@@ -184,12 +255,14 @@ def pending(pod: Any, causes: list[Decision], summary: str) -> Decision:
     """Return the decision to leave a Pod pending that has no nominated node."""
     if causes and all(map(_is_lasting, causes)):
         return NO_SUCH_NODE.on(pod, summary=summary)
-    is_polite = pod.spec.preemptionPolicy == "Never" and any(one.rule in (FULL, TOO_MANY_PODS) for one in causes)
+    is_polite = pod.spec.preemptionPolicy == "Never" and any(
+        one.rule.key in (FULL.key, TOO_MANY_PODS.key) for one in causes
+    )
     return (NEVER_PREEMPTS if is_polite else NO_ROOM).on(pod, summary=summary)
 
 
 def _is_lasting(cause: Decision) -> bool:
-    return cause.rule in _LASTING and not cause.values.get("taint", "").startswith(_PASSING_TAINTS)
+    return cause.rule.key in _LASTING and not cause.values.get("taint", "").startswith(_PASSING_TAINTS)
 
 
 def _slots(verdicts: list[Any], status: Status) -> Iterator[int]:
@@ -212,7 +285,9 @@ def _decisions(cycle: Cycle, verdicts: list[_Verdict]) -> list[Decision]:
     for status, count, node in sorted(verdicts, key=lambda one: (not one.node.is_control_plane, one.size)):
         causes = list(_causes(cycle, status, node.with_pods(cycle.nominated(node.name))))
         for rule, values in causes or [(OTHER_PLUGIN, {"plugin": status.plugin, "why": status.message})]:
-            found.append(rule.on(cycle.state.pod, count=count, node=node.node, **values))
+            several = _FOR_SEVERAL.get(rule.key) if count > 1 else None
+            worded = replace(rule, reason=several) if several else rule
+            found.append(worded.on(cycle.state.pod, count=count, node=node.node, **values))
     return found
 
 
@@ -240,7 +315,11 @@ def _causes(cycle: Cycle, status: Status, node: NodeInfo) -> Iterator[tuple[Rule
     elif status == inter_pod_affinity.NOT_NEAR:
         yield POD_AFFINITY, {"terms": _pod_terms(spec.affinity.podAffinity)}
     elif status == inter_pod_affinity.NOT_FAR:
-        yield ANTI_AFFINITY, {"terms": _pod_terms(spec.affinity.podAntiAffinity)}
+        keys = {term.topologyKey for term in getattr(spec.affinity.podAntiAffinity, _REQUIRED)}
+        yield (
+            ANTI_AFFINITY if keys == {"kubernetes.io/hostname"} else ANTI_AFFINITY_DOMAIN,
+            {"terms": _pod_terms(spec.affinity.podAntiAffinity)},
+        )
     elif status == inter_pod_affinity.UNWELCOME:
         yield OTHERS_ANTI_AFFINITY, {}
     elif hard := _hard_constraints(spec, status):

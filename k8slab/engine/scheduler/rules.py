@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from k8slab.base.sim.decisions import N_, Decision, Field, Rule
 
@@ -13,11 +13,12 @@ if TYPE_CHECKING:
     from k8slab.engine.scheduler.cycle import Cycle
     from k8slab.engine.scheduler.decisions import Attempt
     from k8slab.engine.scheduler.framework import Status
+    from k8slab.engine.scheduler.nodeinfo import NodeInfo
 
 REQUIRED_NODES = "spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution"
 _PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
 
-ONLY_NODE = Rule("scheduler/only-node", N_("{node} is the only node that fits ({checked:Node} checked)"), writes="Pod")
+ONLY_NODE = Rule("scheduler/only-node", N_("{node} is the only node that fits ({checked:node} checked)"), writes="Pod")
 ONLY_WORKER = Rule(
     "scheduler/only-worker",
     N_("{node} is the only node that fits, because a taint keeps ordinary Pods off the control plane"),
@@ -36,41 +37,53 @@ NOMINATED_NODE = Rule(
     {"node": Field("status.nominatedNodeName")},
     writes="Pod",
 )
-TIE = Rule("scheduler/tie", N_("{fit:Node} fit and have the same score, so it picks one of them"), writes="Pod")
+TIE = Rule("scheduler/tie", N_("{fit:node} fit and have the same score, so it picks one of them"), writes="Pod")
 BY_RESOURCES = Rule(
     "scheduler/score-resources",
-    N_("{fit:Node} fit, and the chosen one has the highest score, mostly for how much of its resources Pods request"),
+    N_(
+        "{fit:node} fit, and the chosen one has the highest score, mostly because it is emptier, and the strategy "
+        "LeastAllocated prefers that"
+    ),
     {"allocatable": Field("status.allocatable", of="chosen"), "requests": Field("spec.containers[0].resources")},
+    writes="Pod",
+)
+BY_PACKING = Rule(
+    "scheduler/score-packing",
+    N_(
+        "{fit:node} fit, and the chosen one has the highest score, mostly because it is fuller, and the strategy "
+        "MostAllocated prefers that"
+    ),
+    BY_RESOURCES.fields,
     writes="Pod",
 )
 BY_IMAGE = Rule(
     "scheduler/score-image",
-    N_("{fit:Node} fit, and the chosen one has the highest score, mostly for the Pod's images that it already has"),
+    N_("{fit:node} fit, and the chosen one has the highest score, mostly for the Pod's images that it already has"),
     {"image": Field("spec.containers[0].image")},
     writes="Pod",
 )
 BY_SPREAD = Rule(
     "scheduler/score-spread",
-    N_("{fit:Node} fit, and the chosen one has the highest score, mostly because it spreads similar Pods more evenly"),
+    N_("{fit:node} fit, and the chosen one has the highest score, mostly because it spreads similar Pods more evenly"),
     {"labels": Field("metadata.labels"), "constraints": Field("spec.topologySpreadConstraints")},
     writes="Pod",
 )
 BY_NODE_AFFINITY = Rule(
     "scheduler/score-node-affinity",
-    N_("{fit:Node} fit, and the chosen one has the highest score, mostly for the preferred node affinity"),
+    N_("{fit:node} fit, and the chosen one has the highest score, mostly for the preferred node affinity"),
     {"terms": Field(f"spec.affinity.nodeAffinity.{_PREFERRED}"), "labels": Field("metadata.labels", of="chosen")},
     writes="Pod",
 )
 BY_POD_AFFINITY = Rule(
     "scheduler/score-pod-affinity",
-    N_("{fit:Node} fit, and the chosen one has the highest score, mostly for Pod affinity or anti-affinity"),
+    N_("{fit:node} fit, and the chosen one has the highest score, mostly for Pod affinity or anti-affinity"),
     {"affinity": Field("spec.affinity"), "labels": Field("metadata.labels")},
     writes="Pod",
 )
 BY_TAINT = Rule(
     "scheduler/score-taint",
     N_(
-        "{fit:Node} fit, and the chosen one has the highest score, mostly because the Pod does not tolerate a "
+        "{fit:node} fit, and the chosen one has the highest score, mostly because the Pod does not tolerate a "
         "PreferNoSchedule taint of {other}"
     ),
     {"taints": Field("spec.taints", of="other"), "tolerations": Field("spec.tolerations")},
@@ -78,11 +91,11 @@ BY_TAINT = Rule(
 )
 BY_PLUGINS = Rule(
     "scheduler/score-plugins",
-    N_("{fit:Node} fit, and the chosen one has the highest sum of the plugins' scores"),
+    N_("{fit:node} fit, and the chosen one has the highest sum of the plugins' scores"),
     writes="Pod",
 )
+_BY_STRATEGY = {"LeastAllocated": BY_RESOURCES, "MostAllocated": BY_PACKING}
 _BY_SCORE = {
-    "NodeResourcesFit": BY_RESOURCES,
     "ImageLocality": BY_IMAGE,
     "PodTopologySpread": BY_SPREAD,
     "NodeAffinity": BY_NODE_AFFINITY,
@@ -150,5 +163,21 @@ def _by_score(cycle: Cycle, slot: int) -> Decision:
     leads = {name: weight * (scores[first] - scores[second]) for name, weight, scores in cycle.parts}
     # The table has the sum of the two scores for resources.
     leads["NodeResourcesFit"] = cycle.table.totals[slot] - cycle.table.totals[other.slot]
-    rule = _BY_SCORE.get(max(leads, key=leads.__getitem__), BY_PLUGINS)
+    best = max(leads, key=leads.__getitem__)
+    rule = (
+        _by_allocation(cycle, chosen, other, leads[best])
+        if best == "NodeResourcesFit"
+        else _BY_SCORE.get(best, BY_PLUGINS)
+    )
     return rule.on(state.pod, fit=fit, chosen=chosen.node, other=other.node)
+
+
+def _by_allocation(cycle: Cycle, chosen: NodeInfo, other: NodeInfo, lead: int) -> Rule:
+    """Return the scoring strategy's rule, unless the balance of CPU and memory gives most of the lead for resources."""
+    state = cycle.state
+    plugin: Any
+    for plugin, weight, _normalizes in cycle.framework.local_scorers:
+        if plugin.name == "NodeResourcesFit":
+            own = weight * (plugin.score(state, state.pod, chosen) - plugin.score(state, state.pod, other))
+            return _BY_STRATEGY.get(plugin.strategy, BY_PLUGINS) if 2 * own >= lead else BY_PLUGINS
+    return BY_PLUGINS

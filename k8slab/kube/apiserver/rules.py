@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any
 
-from k8slab.base.sim.decisions import N_, Decision, Field, Rule
+from k8slab.base.sim.decisions import N_, Decision, Field, Flag, Rule
 
 if TYPE_CHECKING:
     from k8slab.errors import ApiError, FieldError
@@ -38,12 +38,12 @@ NO_PRIORITY_CLASS = Rule(
 )
 OVER_QUOTA = Rule(
     "admission/over-quota",
-    N_("{object} limits {resource} to {hard}: the usage is {used}, and the request needs {asked} more"),
+    N_("{object} has a quota of {hard} for {resource}: the usage is {used}, and the request needs {asked} more"),
     {"limit": Field("spec.hard{key}"), "usage": Field("status.used{key}")},
 )
 QUOTA_NEEDS_AMOUNTS = Rule(
     "admission/quota-needs-amounts",
-    N_("{object} limits {names}, so every container must specify that, and one does not"),
+    N_("{object} has a quota for {names}, so every container must set that under resources, and one does not"),
     {"limits": Field("spec.hard")},
 )
 OUT_OF_RANGE = Rule(
@@ -51,7 +51,7 @@ OUT_OF_RANGE = Rule(
 )
 INSECURE_POD = Rule(
     "admission/insecure-pod",
-    N_("the namespace {name} enforces the Pod Security level {level}, and the Pod fails these checks: {checks}"),
+    N_("the namespace {name} enforces the Pod Security level {level}, and the Pod has these violations: {checks}"),
     {"labels": Field("metadata.labels")},
 )
 POLICY_DENIES = Rule(
@@ -95,15 +95,27 @@ POLICY_CHANGES = Rule(
     sentence=N_("{actor} has changed {objects} before storing it."),
 )
 
+_HEALTH: dict[str, Field | Flag] = {
+    "limit": Field("spec.{setting}"),
+    "desired": Field("status.desiredHealthy", default=0),
+    "healthy": Field("status.currentHealthy", default=0),
+    "allowed": Field("status.disruptionsAllowed"),
+}
 TOO_FEW_HEALTHY = Rule(
     "eviction/too-few-healthy",
-    N_("{object} has {setting} {limit}, so {desired:Pod} must stay healthy, and it counts only {healthy} healthy"),
-    {
-        "limit": Field("spec.{setting}"),
-        "desired": Field("status.desiredHealthy", default=0),
-        "healthy": Field("status.currentHealthy", default=0),
-        "allowed": Field("status.disruptionsAllowed"),
-    },
+    N_(
+        "{object} has {setting} {limit}, so {desired:Pod} must stay healthy; it counts {healthy} healthy, and this "
+        "eviction would leave {left}"
+    ),
+    _HEALTH,
+)
+ALREADY_SHORT = Rule(
+    "eviction/already-short",
+    N_(
+        "{object} has {setting} {limit}, so {desired:Pod} must be healthy, and even without this eviction it "
+        "counts only {healthy}"
+    ),
+    _HEALTH,
 )
 BUDGET_USED = Rule(
     "eviction/budget-used",
@@ -163,5 +175,8 @@ def by_webhook(rule: Rule, call: Context, hook: Any, **values: Any) -> Decision:
 def no_disruption(budget: Any) -> Decision:
     """Return the decision to refuse an eviction that a PodDisruptionBudget has no room for."""
     setting = "minAvailable" if budget.spec.maxUnavailable is None else "maxUnavailable"
-    is_short = (budget.status.currentHealthy or 0) <= (budget.status.desiredHealthy or 0)
-    return (TOO_FEW_HEALTHY if is_short and budget.status.expectedPods else BUDGET_USED).on(budget, setting=setting)
+    healthy, desired = budget.status.currentHealthy or 0, budget.status.desiredHealthy or 0
+    if not budget.status.expectedPods or not desired or healthy > desired:
+        return BUDGET_USED.on(budget, setting=setting)
+    # With just enough healthy Pods, only the eviction of a healthy one is refused.
+    return (ALREADY_SHORT if healthy < desired else TOO_FEW_HEALTHY).on(budget, setting=setting, left=healthy - 1)

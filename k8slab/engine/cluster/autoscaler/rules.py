@@ -14,13 +14,13 @@ _RECHECK = N_("a later check finds that all of the node's Pods can move")
 
 SCALE_UP = Rule(
     "cluster-autoscaler/scale-up",
-    N_("no existing node is suitable, a new node of this group would be, and the group may have {most:Node}"),
+    N_("no existing node is suitable, a new node of this group would be, and the group may have {most:node}"),
     {"most": Flag(NAME, "--nodes (maximum)")},
     sentence=N_("The cluster autoscaler grows the node group {group} from {old} to {new} for {objects}."),
 )
 AT_MAXIMUM = Rule(
     "cluster-autoscaler/at-maximum",
-    N_("the node group {group} has reached its maximum of {most:Node}, and no other group can help"),
+    N_("the node group {group} has reached its maximum of {most:node}, and no other group can help"),
     {"most": Flag(NAME, "--nodes (maximum)")},
     sentence=_NO_NODE,
     until=N_("a node has room, or the maximum is raised"),
@@ -35,7 +35,7 @@ NO_GROUP = Rule(
     "cluster-autoscaler/no-group",
     N_("even an empty new node of any node group would be unsuitable: {reasons}"),
     sentence=_NO_NODE,
-    until=N_("the Pod asks for what a node can offer"),
+    until=N_("you re-create the Pod with requirements that a node can meet"),
     is_stuck=True,
 )
 UNNEEDED = Rule(

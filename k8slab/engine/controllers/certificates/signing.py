@@ -55,7 +55,6 @@ UNAPPROVED = Rule(
     {"signer": Field("spec.signerName"), "conditions": Field("status.conditions")},
     sentence=N_("{actor} issues no certificate for {objects}."),
     until=N_("someone approves it (kubectl certificate approve)"),
-    is_stuck=True,
 )
 DENIED = Rule(
     "csr-signing/denied",

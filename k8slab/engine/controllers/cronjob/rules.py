@@ -33,7 +33,6 @@ SUSPENDED = Rule(
     {"suspend": Field("spec.suspend")},
     sentence=N_("{actor} starts no Job for {objects}."),
     until=N_("you set spec.suspend to false"),
-    is_stuck=True,
 )
 FORBID = Rule(
     "cronjob/forbid",

@@ -65,9 +65,8 @@ ON_DELETE = Rule(
     "daemonset/on-delete",
     N_("the update strategy {strategy} replaces no Pod by itself"),
     {"strategy": Field("spec.updateStrategy.type")},
-    sentence=N_("{actor} keeps Pods of {objects} on their earlier template."),
+    sentence=N_("{actor} keeps the old Pods of {objects} on their earlier template."),
     until=N_("you delete the old Pods"),
-    is_stuck=True,
 )
 
 

@@ -97,10 +97,7 @@ SPARE = Rule(
 )
 UNAVAILABLE = Rule(
     "deployment/unavailable-first",
-    N_(
-        "old replicas that are not available go first, because they serve no requests; {object} needs {least:Pod} "
-        "available (maxUnavailable {unavailable})"
-    ),
+    N_("old replicas that are not available go first, because removing them costs no available Pod"),
     {"replicas": Field("spec.replicas"), "unavailable": Field("spec.strategy.rollingUpdate.maxUnavailable")},
     writes="ReplicaSet",
 )
@@ -119,8 +116,8 @@ RECREATE = Rule(
 KEEPS_OLD = Rule(
     "deployment/keeps-old",
     N_(
-        "not all new Pods are available, and {object} needs {least:Pod} available (maxUnavailable {unavailable}) and "
-        "may have {most} in all (maxSurge {surge})"
+        "not all new Pods are available, and {object} needs {least:Pod} available (replicas minus maxUnavailable "
+        "{unavailable}) and may have {most} in all (replicas plus maxSurge {surge}), so no further old Pod can go"
     ),
     {
         "replicas": Field("spec.replicas"),
@@ -143,7 +140,6 @@ PAUSED = Rule(
     {"paused": Field("spec.paused")},
     sentence=N_("{actor} does not roll out the Pod template of {objects}."),
     until=N_("you resume it with kubectl rollout resume"),
-    is_stuck=True,
 )
 TIMED_OUT = Rule(
     "deployment/progress-deadline",

@@ -68,11 +68,13 @@ NO_ADDRESS = Rule(
     N_("a Pod that has finished or has lost its IP address cannot answer requests (its phase is {phase})"),
     {"phase": Field("status.phase", "pod")},
 )
-GONE = Rule("endpointslice/gone", N_("a Pod that no longer exists cannot answer requests"))
+_LEAVES = N_("{actor} removes {objects} from the endpoints of {object}.")
+GONE = Rule("endpointslice/gone", N_("a Pod that no longer exists cannot answer requests"), sentence=_LEAVES)
 UNSELECTED = Rule(
     "endpointslice/unselected",
     N_("the Service's selector {selector} does not match the labels {labels}"),
     {"selector": _SELECTOR, "labels": Field("metadata.labels", "pod", {})},
+    sentence=_LEAVES,
 )
 PORT_LOST = Rule(
     "endpointslice/port-lost",
@@ -89,7 +91,7 @@ NO_POD = Rule(
 )
 NONE_READY = Rule(
     "endpointslice/none-ready",
-    N_("every Pod that matches the selector {selector} is not ready or is being deleted"),
+    N_("no Pod that matches the selector {selector} counts as ready"),
     {"selector": _SELECTOR},
     sentence=N_("{actor} has no ready endpoint for {objects}."),
     until=N_("a matching Pod is ready"),

@@ -141,7 +141,6 @@ SUSPENDED = Rule(
     {"suspend": Field("spec.suspend")},
     sentence=N_("{actor} starts no Pod of {objects}."),
     until=N_("you set spec.suspend to false"),
-    is_stuck=True,
 )
 NO_PARALLELISM = Rule(
     "job/no-parallelism",
@@ -149,7 +148,6 @@ NO_PARALLELISM = Rule(
     {"parallelism": Field("spec.parallelism")},
     sentence=N_("{actor} starts no Pod of {objects}."),
     until=N_("you raise spec.parallelism"),
-    is_stuck=True,
 )
 AT_PARALLELISM = Rule(
     "job/at-parallelism",

@@ -92,13 +92,46 @@ CLASS_MISSING = Rule(
     N_("no available volume matches the claim ({size}, {modes}), and its StorageClass {class_name} does not exist"),
     {**_REQUEST},
     sentence=N_("{actor} leaves {objects} pending."),
-    until=N_("that StorageClass or a matching PersistentVolume exists"),
+    until=N_("a matching PersistentVolume exists, or that StorageClass exists and has a provisioner"),
     is_stuck=True,
 )
 STATIC_CLASS = Rule(
     "volume-binder/static-class",
     N_("no available volume matches the claim ({size}, {modes}), and {storage_class} creates none ({provisioner})"),
     {**_REQUEST, "provisioner": Field("provisioner", of="storage_class")},
+    sentence=N_("{actor} leaves {objects} pending."),
+    until=N_("a matching PersistentVolume exists"),
+    is_stuck=True,
+)
+NEAREST_TOO_SMALL = Rule(
+    "volume-binder/nearest-too-small",
+    N_(
+        "the claim requests {size}, but {volume}, the closest available match in its class, has only {capacity}, "
+        "and no provisioner creates another"
+    ),
+    {**_REQUEST, "capacity": Field("spec.capacity.storage", of="volume")},
+    sentence=N_("{actor} leaves {objects} pending."),
+    until=N_("a matching PersistentVolume exists"),
+    is_stuck=True,
+)
+NEAREST_LACKS_MODE = Rule(
+    "volume-binder/nearest-lacks-mode",
+    N_(
+        "the claim needs {modes}, but {volume}, the closest available match in its class, offers only {offered}, "
+        "and no provisioner creates another"
+    ),
+    {**_REQUEST, "offered": Field("spec.accessModes", of="volume")},
+    sentence=N_("{actor} leaves {objects} pending."),
+    until=N_("a matching PersistentVolume exists"),
+    is_stuck=True,
+)
+NEAREST_DIFFERS = Rule(
+    "volume-binder/nearest-differs",
+    N_(
+        "{volume}, the closest available match in the claim's class, does not meet the claim's {setting}, and no "
+        "provisioner creates another"
+    ),
+    {**_REQUEST, "wanted": Field("spec.{setting}")},
     sentence=N_("{actor} leaves {objects} pending."),
     until=N_("a matching PersistentVolume exists"),
     is_stuck=True,
@@ -123,7 +156,7 @@ MISMATCH = Rule(
     N_("the claim can only have {volume}, which does not match it: {problem}"),
     {**_REQUEST, "capacity": Field("spec.capacity.storage", of="volume")},
     sentence=N_("{actor} leaves {objects} pending."),
-    until=N_("the volume and the claim match"),
+    until=N_("you change the volume or re-create the claim, so that they match"),
     is_stuck=True,
 )
 VOLUME_TAKEN = Rule(
@@ -180,7 +213,6 @@ RETAINED = Rule(
     {"policy": Field("spec.persistentVolumeReclaimPolicy")},
     sentence=N_("{actor} keeps {objects} and its data."),
     until=N_("you delete the volume or remove its spec.claimRef"),
-    is_stuck=True,
 )
 RECLAIMED = Rule(
     "volume-binder/reclaimed",
@@ -325,19 +357,30 @@ class PersistentVolumeBinder(Controller):
             self._tell_waiting(claim)
         elif not name:
             text = "no persistent volumes available for this claim and no storage class is set"
-            self.hold(claim, NO_CLASS.on(claim, message=text))
+            self._hold_unmatched(claim, NO_CLASS.on(claim, message=text))
             self.recorder.event(claim, "Normal", "FailedBinding", text)
         elif found is None:
             text = f'storageclass.storage.k8s.io "{name}" not found'
-            self.hold(claim, CLASS_MISSING.on(claim, class_name=name, message=text))
+            self._hold_unmatched(claim, CLASS_MISSING.on(claim, class_name=name, message=text))
             self.recorder.event(claim, "Warning", "ProvisioningFailed", text)
         elif found.provisioner == NO_PROVISIONER:
             text = "no volume plugin matched name: kubernetes.io/no-provisioner"
-            self.hold(claim, STATIC_CLASS.on(claim, storage_class=found, message=text))
+            self._hold_unmatched(claim, STATIC_CLASS.on(claim, storage_class=found, message=text))
             self.recorder.event(claim, "Warning", "ProvisioningFailed", text)
         else:
             self.hold(claim, PROVISIONING.on(claim, storage_class=found))
             self._ask_provisioner(claim, MIGRATED.get(found.provisioner, found.provisioner))
+
+    def _hold_unmatched(self, claim: PersistentVolumeClaim, otherwise: Decision) -> None:
+        """Record why the closest volume does not fit a claim that has no provisioner, if its class has a free one."""
+        volume = matching.closest(self.volumes.items(), claim)
+        if volume is None:
+            self.hold(claim, otherwise)
+            return
+        setting = matching.unmet_settings(volume, claim)[0]
+        rule = {"resources": NEAREST_TOO_SMALL, "accessModes": NEAREST_LACKS_MODE}.get(setting, NEAREST_DIFFERS)
+        because = rule.on(claim, volume=volume, setting=setting, message=otherwise.values["message"])
+        self.hold(claim, because, f"{volume.metadata.name} {volume.metadata.resourceVersion}")
 
     def _ask_provisioner(self, claim: PersistentVolumeClaim, driver: str) -> None:
         """Annotate the claim with its external provisioner, and record an ExternalProvisioning event."""

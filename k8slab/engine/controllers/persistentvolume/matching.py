@@ -87,6 +87,30 @@ def _has_access_modes(volume: PersistentVolume, claim: PersistentVolumeClaim) ->
     return set(claim.spec.accessModes or ()) <= set(volume.spec.accessModes or ())
 
 
+def unmet_settings(volume: PersistentVolume, claim: PersistentVolumeClaim) -> list[str]:
+    """Return the fields of a claim's spec that a volume of its class does not satisfy."""
+    selector, attributes = claim.spec.selector, claim.spec.volumeAttributesClassName or ""
+    met = {
+        "resources": size_of(volume) >= requested(claim),
+        "accessModes": _has_access_modes(volume, claim),
+        "volumeMode": same_mode(volume, claim),
+        "volumeAttributesClassName": (volume.spec.volumeAttributesClassName or "") == attributes,
+        "selector": selector is None or from_label_selector(selector).matches(volume.metadata.labels),
+    }
+    return [name for name, is_met in met.items() if not is_met]
+
+
+def closest(volumes: Iterable[PersistentVolume], claim: PersistentVolumeClaim) -> PersistentVolume | None:
+    """Return the available volume of the claim's class that comes closest to fitting it without doing so, or None."""
+    ranked = []
+    for volume in volumes:
+        is_free = volume.status.phase == "Available" and not (volume.spec.claimRef or volume.metadata.deletionTimestamp)
+        is_candidate = is_free and (volume.spec.storageClassName or "") == class_of(claim)
+        if is_candidate and (unmet := unmet_settings(volume, claim)):
+            ranked.append(((len(unmet), abs(size_of(volume) - requested(claim)), volume.metadata.name), volume))
+    return min(ranked, key=lambda one: one[0])[1] if ranked else None
+
+
 def is_new_match(volume: PersistentVolume, claim: PersistentVolumeClaim) -> bool:
     """Return whether a volume fits a claim and was created before it, but is not Available yet."""
     if volume.status.phase != "Pending" or volume.spec.claimRef is not None:

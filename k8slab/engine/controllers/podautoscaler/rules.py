@@ -121,7 +121,6 @@ DISABLED = Rule(
     {"least": Field("spec.minReplicas", default=1)},
     sentence=N_("{actor} leaves the replicas of {workload} at {current}."),
     until=N_("you scale it up"),
-    is_stuck=True,
 )
 NO_TARGET = Rule(
     "autoscaler/no-target",

@@ -14,6 +14,7 @@ from k8slab.engine.controllers.controller import Controller
 from k8slab.engine.controllers.expectations import Expectations
 from k8slab.engine.controllers.ownership import OWNER_INDEX, Claims, add_owner_indexes, owner_uid, resolve
 from k8slab.engine.controllers.podmatcher import PodMatcher
+from k8slab.engine.controllers.pods import is_active
 from k8slab.engine.controllers.replicaset import status as statuslib
 from k8slab.engine.controllers.replicaset.owned import OwnedPods
 from k8slab.engine.controllers.replicaset.ranking import pods_to_delete
@@ -35,7 +36,7 @@ TOO_FEW = Rule(
 )
 REPLACE = Rule(
     "replicaset/replace",
-    N_("{object} should have {replicas:Pod}, and has {exist} without those that have ended or are being deleted"),
+    N_("{object} should have {replicas:Pod}, and has {exist}; a Pod that is terminating or has ended does not count"),
     {"replicas": Field("spec.replicas")},
     writes="Pod",
 )
@@ -97,7 +98,6 @@ KEEPS_PODS = Rule(
     {"replicas": Field("spec.replicas")},
     sentence=N_("{actor} does not replace the existing Pods of {objects}."),
     until=N_("you delete the old Pods"),
-    is_stuck=True,
 )
 
 
@@ -236,7 +236,9 @@ class ReplicaSetController(Controller):
         missing = (owner.spec.replicas or 0) - exist
         if missing > 0:
             count = min(missing, BURST_REPLICAS)
-            rule = REPLACE if len(self.pods.by_index(OWNER_INDEX, owner.metadata.uid)) > exist else TOO_FEW
+            # The cache still lists a Pod that this sync has released, which has neither ended nor been deleted.
+            owned = self.pods.by_index(OWNER_INDEX, owner.metadata.uid)
+            rule = REPLACE if len(owned) > exist and not all(map(is_active, owned)) else TOO_FEW
             self.say(f"{exist} of {owner.spec.replicas} replicas exist: creating {count}", rule.on(owner, exist=exist))
             return self._create(request, owner, count)
         if missing < 0:

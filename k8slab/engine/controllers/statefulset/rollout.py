@@ -58,8 +58,11 @@ class Rollout:
             rule = self._kept_by() if pod is None else self._waiting_for(pod) or self._kept_by()
         if rule is None:
             trace.release(subject)
+        elif rule is rules.PARTITION or rule is rules.ON_DELETE:
+            kept = tuple(self._outdated(self.replicas[: self._partition() if rule is rules.PARTITION else None]))
+            trace.hold(subject, rule.on(self.owner, kept=kept), f"{len(kept)} {self._partition()}")
         else:
-            name = "" if pod is None or rule.is_stuck else pod.metadata.name
+            name = "" if pod is None else pod.metadata.name
             trace.hold(
                 subject, rule.on(self.owner, pod=pod), f"{name} {self._partition()} {self.owner.spec.minReadySeconds}"
             )

@@ -124,17 +124,15 @@ ONE_AT_A_TIME = Rule(
 )
 PARTITION = Rule(
     "statefulset/partition",
-    N_("a rolling update leaves out the ordinals below the partition, which is {partition}"),
+    N_("the partition is {partition}, so a rolling update leaves the first {partition:Pod} unchanged"),
     {"partition": Field("spec.updateStrategy.rollingUpdate.partition")},
-    sentence=N_("{actor} keeps Pods of {objects} on their earlier template."),
+    sentence=N_("{actor} keeps {kept} of {objects} on an earlier template."),
     until=N_("you lower the partition"),
-    is_stuck=True,
 )
 ON_DELETE = Rule(
     "statefulset/on-delete",
     N_("the update strategy {strategy} replaces no Pod by itself"),
     {"strategy": Field("spec.updateStrategy.type")},
-    sentence=N_("{actor} keeps Pods of {objects} on their earlier template."),
+    sentence=N_("{actor} keeps {kept} of {objects} on an earlier template."),
     until=N_("you delete the old Pods"),
-    is_stuck=True,
 )

@@ -12,7 +12,7 @@ from k8slab.base.sim.decisions import Decision, Rule
 from k8slab.engine.kubelet import rules
 from k8slab.engine.kubelet.pod.container import APP, EXITED, INIT, LISTS, RUNNING, SIDECAR, WAITING, Container
 from k8slab.engine.kubelet.pod.environment import ConfigError, references
-from k8slab.engine.kubelet.pod.security_context import RootError
+from k8slab.engine.kubelet.pod.security_context import NamedUserError, RootError, RootRequestedError
 from k8slab.engine.kubelet.pod.shared_memory_limit import shared_memory_limit
 from k8slab.engine.kubelet.pod.status import SUCCEEDED, closed_gates, has_restart_rule, restarts
 from k8slab.kube.api import quantity
@@ -20,6 +20,14 @@ from k8slab.kube.api import quantity
 if TYPE_CHECKING:
     from k8slab.engine.kubelet.interfaces import Worker
     from k8slab.engine.kubelet.volumes.setup import MountError
+
+_ROOT_RULES: dict[type[ConfigError], Rule] = {
+    RootError: rules.RUNS_AS_ROOT,
+    RootRequestedError: rules.ROOT_REQUESTED,
+    NamedUserError: rules.NAMED_USER,
+}
+#: A process that a signal ends gets an exit code of 128 plus the signal's number.
+_SIGNAL_BASE, _LAST_SIGNAL = 128, 64
 
 
 def with_policy(worker: Worker, rule: Rule, container: Container) -> Decision:
@@ -30,6 +38,13 @@ def with_policy(worker: Worker, rule: Rule, container: Container) -> Decision:
     return worker.decide(rule, container, policy=policy, policy_path=path, code=container.exit_code)
 
 
+def of_error(worker: Worker, code: int) -> Decision:
+    """Return why a container that the kubelet has not stopped has exited with a code other than 0."""
+    if 0 < code - _SIGNAL_BASE <= _LAST_SIGNAL:
+        return rules.EXITED_BY_SIGNAL.on(worker.stored, signal=code - _SIGNAL_BASE)
+    return rules.EXITED_WITH_ERROR.on(worker.stored)
+
+
 def of_restart(worker: Worker, container: Container) -> Decision:
     """Return why a container that has run before starts again, in the order of `status.restarts`."""
     if container.state == WAITING:
@@ -38,6 +53,8 @@ def of_restart(worker: Worker, container: Container) -> Decision:
         return worker.decide(rules.RESTART_CHANGED, container)
     if has_restart_rule(container):
         return worker.decide(rules.RESTART_BY_RULE, container, code=container.exit_code)
+    if container.kind == INIT:
+        return with_policy(worker, rules.RESTART_INIT, container)
     return with_policy(worker, rules.RESTART_FAILED if container.exit_code else rules.RESTART_ALWAYS, container)
 
 
@@ -62,8 +79,7 @@ def of_config_error(worker: Worker, container: Container, error: ConfigError, st
         if missing and not is_optional and (kind, name) == missing[:2] and missing.key in ("", key):
             rule = rules.ENV_KEY_MISSING if missing.key else rules.ENV_SOURCE_MISSING
             return worker.decide(rule, container, status=status, setting=setting, kind=kind, source=name, key=key)
-    rule = rules.RUNS_AS_ROOT if isinstance(error, RootError) else rules.CREATE_FAILED
-    return worker.decide(rule, container, status=status)
+    return worker.decide(_ROOT_RULES.get(type(error), rules.CREATE_FAILED), container, status=status)
 
 
 def of_mount_error(worker: Worker, error: MountError | ConfigError) -> Decision:

@@ -22,6 +22,14 @@ class RootError(ConfigError):
     """Raised if a container with runAsNonRoot would or might run as root."""
 
 
+class RootRequestedError(RootError):
+    """Raised if a container with runAsNonRoot has the runAsUser 0."""
+
+
+class NamedUserError(RootError):
+    """Raised if a container with runAsNonRoot has only its image's user name, and no UID."""
+
+
 class UnknownUser(ConfigError):
     """Raised if a built image lacks the user that its USER names."""
 
@@ -142,13 +150,13 @@ def _check(pod: core.Pod, name: str, uid: int | None, user: str) -> None:
     where = f'(pod: "{metadata.name}_{metadata.namespace}({metadata.uid})", container: {name})'
     if uid is not None:
         if uid == 0:
-            raise RootError(f"container's runAsUser breaks non-root policy {where}")
+            raise RootRequestedError(f"container's runAsUser breaks non-root policy {where}")
         return
     named = user.partition(":")[0]
     if named in ("", "0"):
         raise RootError(f"container has runAsNonRoot and image will run as root {where}")
     if not named.isdigit():
-        raise RootError(
+        raise NamedUserError(
             f"container has runAsNonRoot and image has non-numeric user ({named}), "
             f"cannot verify user is non-root {where}"
         )

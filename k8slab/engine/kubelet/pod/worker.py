@@ -450,7 +450,8 @@ class PodWorker:
         if ending.reason == "OOMKilled":
             self.report("exit", container, reasons.of_oom_kill(self, container), code=ending.code, reason=ending.reason)
         elif not container.stopping:
-            self.report("exit", container, rules.EXITED.on(self.stored), code=ending.code, reason=ending.reason)
+            because = reasons.of_error(self, ending.code) if ending.code else rules.EXITED.on(self.stored)
+            self.report("exit", container, because, code=ending.code, reason=ending.reason)
         elif ending.code == KILLED:
             self.report("kill", container, rules.KILL.on(self.stored))
         self.end_waits(container, Wait.PRE_STOP, Wait.GRACE, *PROBE_WAITS)

@@ -47,7 +47,7 @@ PROBE_CANNOT_RUN = Rule(
     N_("the container does not have the program that the probe runs, so the probe has no result"),
     {"wanted": Field(rules.CONTAINER + ".image")},
     sentence=N_("{actor} cannot run the {probe} probe of {objects}."),
-    until=N_("the probe can run"),
+    until=N_("the image has that program, or you re-create the Pod with another probe"),
     is_stuck=True,
 )
 FAILING_STATUS = Rule(

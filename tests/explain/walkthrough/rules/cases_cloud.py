@@ -142,7 +142,7 @@ CASES = [
     Case(desktop.PORT_TAKEN, lambda port: on_desktop(port=port), "spec.ports[0].port", 6443, 80,
          "does not publish Service web.*port 6443"),
     Case(autoscaler.SCALE_UP, third_large_pod, MAXIMUM, 3, 2, "grows the node group pool from 2 to 3 for Pod web-"),
-    Case(autoscaler.AT_MAXIMUM, two_large_pods, MAXIMUM, 1, 2, "adds no node for Pod web-.*maximum of 1 Node"),
+    Case(autoscaler.AT_MAXIMUM, two_large_pods, MAXIMUM, 1, 2, "adds no node for Pod web-.*maximum of 1 node"),
     Case(autoscaler.BACKOFF, lambda api: growing("1500m", fault("fail_cloud", api, "no capacity")), "", "instances",
          "loadbalancers", "adds no node.*cloud refused"),
     Case(autoscaler.NO_GROUP, growing, "", "3", "1500m", "adds no node.*Insufficient cpu"),

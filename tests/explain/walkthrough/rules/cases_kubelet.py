@@ -220,6 +220,14 @@ PULL_POLICY = one_pod(lambda policy: bound({"imagePullPolicy": policy}), "2s")
 HOST_PATH = one_pod(lambda kind: bound(volumes=[{"name": "host", "hostPath": {"path": "/missing", "type": kind}}]))
 PROFILE = one_pod(lambda profile: bound(securityContext={"seccompProfile": profile}))
 NON_ROOT = one_pod(lambda value: bound(securityContext={"runAsNonRoot": value}))
+AS_USER = one_pod(lambda uid: bound(securityContext={"runAsNonRoot": True, "runAsUser": uid}))
+
+
+def with_named_user(uid):
+    manifest = bound({"image": "shop:1"}, securityContext={"runAsNonRoot": True, "runAsUser": uid})
+    return play(program(user="nobody"), manifest, "15s")
+
+
 STARTS = [
     Case(
         rules.VOLUME_SOURCE_MISSING,
@@ -258,7 +266,16 @@ STARTS = [
         {"name": "settings", "key": "mode"},
         "the key size",
     ),
-    Case(rules.RUNS_AS_ROOT, NON_ROOT, "spec.securityContext.runAsNonRoot", True, False, "user is root"),
+    Case(
+        rules.RUNS_AS_ROOT,
+        NON_ROOT,
+        "spec.securityContext.runAsNonRoot",
+        True,
+        False,
+        "image runs as root.*re-create the Pod",
+    ),
+    Case(rules.ROOT_REQUESTED, AS_USER, "spec.securityContext.runAsUser", 0, 1000, "runAsUser is 0"),
+    Case(rules.NAMED_USER, with_named_user, "spec.securityContext.runAsUser", None, 1000, "user as a name"),
     Case(
         rules.CREATE_FAILED,
         PROFILE,
@@ -325,8 +342,13 @@ def new_image(image):
 
 RULED = one_pod(lambda found: bound(shell("exit 42", restartPolicy="Never", restartPolicyRules=found)), "5s")
 POLICY, EXIT_RULES, LIMIT = "spec.restartPolicy", f"{APP}.restartPolicyRules", f"{APP}.resources.limits.memory"
+SCRIPT = one_pod(lambda script: bound(shell(script)))
+FAILING_INIT = one_pod(lambda policy: bound(initContainers=[shell("exit 1", name="setup")], restartPolicy=policy), "5s")
 EXITS = [
-    Case(rules.EXITED, one_pod(lambda script: bound(shell(script))), "", "exit 3", "sleep 999", "code 3.*main process"),
+    Case(rules.EXITED, SCRIPT, "", "exit 0", "exit 3", "code 0.*main process"),
+    Case(rules.EXITED_WITH_ERROR, SCRIPT, "", "exit 3", "exit 0", "code 3.*an error.*log"),
+    Case(rules.EXITED_BY_SIGNAL, SCRIPT, "", "exit 139", "exit 255", "code 139.*signal 11"),
+    Case(rules.RESTART_INIT, FAILING_INIT, POLICY, "Always", "Never", "restarts.*code 1.*until it succeeds"),
     Case(
         rules.OVER_MEMORY_LIMIT,
         hungry(lambda limit: bound({"image": "shop:1", **limits(memory=limit)})),
@@ -352,7 +374,7 @@ EXITS = [
     Case(rules.NO_RESTART, one_pod(beside_another), POLICY, "Never", "Always", "does not restart the container app"),
     Case(rules.RESTART_BY_RULE, RULED, EXIT_RULES, on_code("Restart"), on_code("Restart", 1), "code 42"),
     Case(rules.RESTART_POD, RULED, "", on_code("RestartAllContainers"), on_code("Restart"), "whole Pod"),
-    Case(rules.RESTART_CHANGED, new_image, f"{APP}.image", "busybox:1.36", "busybox:1.37", "image or resources"),
+    Case(rules.RESTART_CHANGED, new_image, f"{APP}.image", "busybox:1.36", "busybox:1.37", "spec has changed"),
     Case(rules.STOP_NEW_IMAGE, new_image, f"{APP}.image", "busybox:1.36", "busybox:1.37", "changed to busybox:1.36"),
 ]
 

@@ -76,10 +76,10 @@ def requesting(cpu):
     return after(pod(cpu=cpu), workers=[SMALL])
 
 
-def sized(resources):
+def sized(resources, **options):
     web = pod()
     web["spec"]["containers"][0]["resources"] = resources
-    return after(web, workers=[{"cpu": "2"}, {"cpu": "8"}] if resources else 2)
+    return after(web, workers=[{"cpu": "2"}, {"cpu": "8"}] if resources else 2, **options)
 
 
 def beside(cpu):
@@ -186,7 +186,7 @@ CASES = [
         "",
         {"disk": "ssd"},
         {},
-        r"to worker-1\. worker-1 is the only node that fits \(3 Nodes checked",
+        r"to worker-1\. worker-1 is the only node that fits \(3 nodes checked",
     ),
     Case(
         rules.ONLY_WORKER,
@@ -207,14 +207,22 @@ CASES = [
         None,
         "nominated for worker-1",
     ),
-    Case(rules.TIE, workers, "", 2, 1, "2 Nodes fit and have the same score"),
+    Case(rules.TIE, workers, "", 2, 1, "2 nodes fit and have the same score"),
     Case(
         rules.BY_RESOURCES,
         sized,
         "spec.containers[0].resources",
         {"requests": {"cpu": "1"}},
         {},
-        "to worker-2.* its resources",
+        "to worker-2.*emptier",
+    ),
+    Case(
+        rules.BY_PACKING,
+        lambda resources: sized(resources, scheduler_config="MostAllocated"),
+        "spec.containers[0].resources",
+        {"requests": {"cpu": "1"}},
+        {},
+        "to worker-1.*fuller",
     ),
     Case(rules.BY_IMAGE, with_image, "spec.containers[0].image", POSTGRES, "nginx", "to worker-1.* images"),
     Case(
@@ -269,7 +277,7 @@ CASES = [
         "spec.nodeSelector",
         {"disk": "tape"},
         {},
-        "no node.* 2 Nodes: its nodeSelector is disk=tape",
+        "no node.* 2 nodes: its nodeSelector is disk=tape",
     ),
     Case(
         filter_rules.NODE_AFFINITY,
@@ -294,7 +302,15 @@ CASES = [
         f"spec.affinity.podAntiAffinity.{REQUIRED}",
         [near("db")],
         [near("cache")],
-        "avoid Pods with app=db.* worker-1",
+        "avoid Pods with app=db.* is on Node worker-1$",
+    ),
+    Case(
+        filter_rules.ANTI_AFFINITY_DOMAIN,
+        lambda terms: with_affinity({"podAntiAffinity": {REQUIRED: terms}}),
+        f"spec.affinity.podAntiAffinity.{REQUIRED}",
+        [near("db") | {"topologyKey": "kubernetes.io/os"}],
+        [near("db")],
+        r"rules out 2 nodes.*same value .* as Node worker-\d, for example",
     ),
     Case(
         filter_rules.OTHERS_ANTI_AFFINITY,
@@ -325,7 +341,7 @@ CASES = [
         reach("worker-1"),
         "PersistentVolume disk does not match Node worker-1",
     ),
-    Case(filter_rules.OTHER_PLUGIN, filtered, "", "reserved", True, "plugin Mine rules out 1 Node: reserved"),
+    Case(filter_rules.OTHER_PLUGIN, filtered, "", "reserved", True, "plugin Mine rules out 1 node: reserved"),
     Case(filter_rules.NO_ROOM, beside, "", "1", "100m", "leaves Pod web pending.* Insufficient cpu"),
     Case(filter_rules.NO_SUCH_NODE, requesting, "", "3", "1", "even if it were empty.* Insufficient cpu"),
     Case(

@@ -102,7 +102,7 @@ def relabelled(labels):
 COST = "controller.kubernetes.io/pod-deletion-cost"
 REPLICA_SETS = [
     Case(replicaset.TOO_FEW, replica_set, "spec.replicas", 2, 0, "creates 2 Pods.* should have 2 Pods, and has 0"),
-    Case(replicaset.REPLACE, with_pod_deleted, "spec.replicas", 1, 0, "creates Pod.*has 0 without .* being deleted"),
+    Case(replicaset.REPLACE, with_pod_deleted, "spec.replicas", 1, 0, "creates Pod.*has 0; a Pod that is terminating"),
     Case(
         replicaset.TOO_MANY,
         lambda n: scaled_down("12s", replicas=n),
@@ -448,7 +448,7 @@ STATEFUL_SETS = [
         "spec.updateStrategy.rollingUpdate.partition",
         1,
         0,
-        "earlier template.*below the partition, which is 1",
+        r"keeps Pod \S+-0 of .*earlier template.*partition is 1",
     ),
     Case(
         stateful.ON_DELETE,
