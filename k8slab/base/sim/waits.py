@@ -19,7 +19,6 @@ class WaitRow(NamedTuple):
     Attributes:
         key: its name in the record of activities. Do not change it, because pickled labs have it.
         sentence: a walkthrough's entry. It can use `actor`, `objects`, `duration` and the recorded details.
-        reason: the entry's reason, as a clause without a capital letter. It can use the same placeholders.
         countdown: the board's text, which says what happens when the wait runs out. Its only placeholder is `time`.
         is_recurring: whether it repeats for as long as its object is broken or has a schedule. A walkthrough leaves
             out an object that was already repeating it before the command.
@@ -28,7 +27,6 @@ class WaitRow(NamedTuple):
 
     key: str
     sentence: str
-    reason: str
     countdown: str
     is_recurring: bool = False
     is_unreported: bool = False
@@ -40,19 +38,16 @@ class Wait(Enum):
     HEARTBEAT = WaitRow(
         "heartbeat",
         sentence=N_("{actor} waits {duration} for a heartbeat from {objects}."),
-        reason="",
         countdown=N_("NotReady in {time}"),
     )
     TOLERATION = WaitRow(
         "toleration",
         sentence=N_("{actor} waits {duration} before it deletes {objects}."),
-        reason="",
         countdown=N_("evicted in {time}"),
     )
     CRASH_BACK_OFF = WaitRow(
         "crash-back-off",
         sentence=N_("{actor} waits {duration} before it restarts the container {container} of {objects}."),
-        reason="",
         countdown=N_("restart in {time}"),
         is_recurring=True,
         is_unreported=True,
@@ -60,7 +55,6 @@ class Wait(Enum):
     PULL_BACK_OFF = WaitRow(
         "pull-back-off",
         sentence=N_("{actor} waits {duration} before it pulls the image of {objects} again."),
-        reason="",
         countdown=N_("next pull in {time}"),
         is_recurring=True,
         is_unreported=True,
@@ -68,84 +62,71 @@ class Wait(Enum):
     PROBE_DELAY = WaitRow(
         "probe-delay",
         sentence=N_("{actor} waits up to {duration} for the first {probe} probe of {objects}."),
-        reason="",
         countdown=N_("first probe in {time}"),
     )
     READINESS_FAILING = WaitRow(
         "Readiness-failing",
         sentence=_FAILING,
-        reason="",
         countdown=N_("not ready in {time}"),
         is_recurring=True,
     )
     LIVENESS_FAILING = WaitRow(
         "Liveness-failing",
         sentence=_FAILING,
-        reason="",
         countdown=N_("killed in {time}"),
         is_recurring=True,
     )
     STARTUP_FAILING = WaitRow(
         "Startup-failing",
         sentence=_FAILING,
-        reason="",
         countdown=N_("killed in {time}"),
         is_recurring=True,
     )
     PRE_STOP = WaitRow(
         "pre-stop",
         sentence=N_("{actor} waits {duration} for the preStop hook of {objects}."),
-        reason="",
         countdown=N_("preStop ends in {time}"),
     )
     GRACE = WaitRow(
         "grace",
         sentence=N_("{actor} waits {duration} for the container {container} of {objects} to exit."),
-        reason="",
         countdown=N_("SIGKILL in {time}"),
     )
     VOLUME_REFRESH = WaitRow(
         "volume-refresh",
         sentence=N_("{actor} waits {duration} before it updates the volumes of {objects}."),
-        reason="",
         countdown=N_("volumes synced in {time}"),
     )
     STABILIZATION = WaitRow(
         "stabilization",
         sentence=N_("{actor} waits {duration} before {objects} scales from {current} to {wanted} replicas."),
-        reason="",
         countdown=N_("may scale in {time}"),
     )
     JOB_BACK_OFF = WaitRow(
         "job-back-off",
         sentence=N_("{actor} waits {duration} before it creates another Pod for {objects}."),
-        reason="",
         countdown=N_("next Pod in {time}"),
         is_recurring=True,
     )
     DEADLINE = WaitRow(
         "deadline",
         sentence=N_("{actor} lets {objects} run for {duration}."),
-        reason="",
         countdown=N_("deadline in {time}"),
     )
     TTL = WaitRow(
         "ttl",
         sentence=N_("{actor} waits {duration} before it deletes {objects}."),
-        reason="",
         countdown=N_("deleted in {time}"),
     )
     SCHEDULE = WaitRow(
         "schedule",
         sentence=N_("{actor} waits {duration} for the next run of {objects}."),
-        reason="",
         countdown=N_("next run in {time}"),
         is_recurring=True,
     )
     MIN_READY = WaitRow(
         "min-ready",
         sentence=N_("{actor} waits {duration} before a ready Pod of {objects} counts as available."),
-        reason="",
         countdown=N_("available in {time}"),
     )
 

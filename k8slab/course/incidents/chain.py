@@ -78,7 +78,7 @@ def _requests(lab: Lab, since: int, until: int, owners: dict[int, int]) -> list[
         detail = translate_engine(detail)
         # The names of other objects are part of the answer, so only Pods share a row.
         if rows and (one.kind, rows[-1].title.split()[0], rows[-1].detail) == ("Pod", "Pod", detail):
-            rows[-1] = rows[-1]._replace(title="Pod", times=rows[-1].times + 1)
+            rows[-1] = rows[-1]._replace(title=one.kind, times=rows[-1].times + 1)
         else:
             rows.append(TimelineRow(write.revision, write.time, FAULT, title, detail))
         owners[write.revision] = rows[-1].revision

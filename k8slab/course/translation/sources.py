@@ -44,6 +44,7 @@ _KEYWORDS: dict[str, Any] = {"_": None, "N_": None, "gettext": None, "ngettext":
 #: The packages or files whose messages go into each `library-NAME.po`. All others are in library.po.
 _LIBRARIES = {
     "faults": ("engine/cluster/faults/fault_table.py",),
+    "rules": ("engine", "kube"),
     "course": ("course", "classroom/grader"),
     "views": ("explain/views",),
     "widgets": ("widgets",),
@@ -83,7 +84,7 @@ class Template(Catalog):
         options = {"jsx": False, "parse_template_string": True}
         for path in sorted(paths):
             code = path.read_bytes()
-            if b"i18n" not in code:
+            if b"i18n" not in code and b"N_(" not in code:
                 continue
             method: Any = literals.marked if path.suffix == ".py" else "javascript"
             found = extract.extract(method, BytesIO(code), _KEYWORDS, ["Translators:"], options, True)

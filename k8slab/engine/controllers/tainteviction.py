@@ -45,6 +45,12 @@ TOLERATION_OVER = Rule(
     },
     writes="Pod",
 )
+TIMER_KEPT = Rule(
+    "taint-eviction/timer-kept",
+    N_("the time that the Pod tolerated the taint {earlier} is over, and the later taint {taint} did not restart it"),
+    {"taint": Field("spec.taints[{place}].key", of="node")},
+    writes="Pod",
+)
 TOLERATED = Rule(
     "taint-eviction/tolerated",
     N_("the Pod tolerates the taint {taint} without a time limit (no tolerationSeconds)"),
@@ -188,6 +194,18 @@ class TaintEvictionController(Controller):
             text = f"Cancelling deletion of Pod {request}"
             self.recorder.event(pod, "Normal", "TaintManagerEviction", text)
 
+    def _with_present_taint(self, because: Decision) -> Decision:
+        """Return the decision to evict with the node as it is now, whose taint may have been replaced meanwhile."""
+        earlier = because.values["node"]
+        key, node = earlier.spec.taints[because.values["place"]].key, self.nodes.held("", earlier.metadata.name)
+        taints = no_execute(node) if node is not None else []
+        if not taints:
+            return because
+        same = next((one for one in taints if one.key == key), None)
+        values = because.values | _about_taint(because.rule, because.object, node, same or taints[0]).values
+        values |= {"index": because.values["index"], "earlier": key}
+        return (because.rule if same else TIMER_KEPT).on(because.object, **values)
+
     def _evict(self, request: Request, causes: tuple[int, ...], because: Decision | None = None) -> None:
         self.plans.pop(request, None)
         pod = self.pods.get(request.namespace, request.name)
@@ -196,7 +214,7 @@ class TaintEvictionController(Controller):
         # i18n: engine
         why = f"{pod.spec.nodeName} has a taint that {pod.metadata.name} does not tolerate, or its toleration expired"
         with self.trace.acting(self.name, causes, why):
-            self.trace.decision = because
+            self.trace.decision = because and self._with_present_taint(because)
             self.recorder.event(pod, "Normal", "TaintManagerEviction", f"Marking for deletion Pod {request}")
             try:
                 self._delete(pod)

@@ -28,7 +28,7 @@ _TITLES = {
     "repeat": N_("The same again"),
     "replacement": N_("Pods are replaced"),
     "start": N_("Pods start"),
-    "stop": N_("Pods stop"),
+    "stop": N_("Pods are deleted"),
     "finish": N_("Pods finish"),
     "node": N_("A node changes"),
     "control": N_("The control plane reacts"),
@@ -41,11 +41,13 @@ _SINGULAR = {
     "recovery": N_("A Pod fails and recovers"),
     "replacement": N_("A Pod is replaced"),
     "start": N_("A Pod starts"),
-    "stop": N_("A Pod stops"),
+    "stop": N_("A Pod is deleted"),
     "finish": N_("A Pod finishes"),
 }
 #: These phases keep a chapter of their own for as long as others can be joined.
 _DISTINCT = ("command", "fault", "repeat")
+#: The phases in which work does not go on.
+_HINDERED = ("stopped", "unschedulable", "refusal", "blocked")
 #: It is routine that these probes fail while an application starts.
 _FIRST_PROBES = (Wait.READINESS_FAILING.value.key, Wait.STARTUP_FAILING.value.key)
 _Groups = Sequence[list[Occurrence]]
@@ -71,15 +73,16 @@ def chapters_of(groups: _Groups) -> tuple[Chapter, ...]:
 def _phases(groups: _Groups) -> list[str]:
     phases: list[str] = []
     seen = set()
+    bound = {one.subject for group in groups for one in group if one.what == "bind"}
+    pending = {one.subject for group in groups for one in group if one.what == "unschedulable"} - bound
     for first, *_others in groups:
         previous = phases[-1] if phases else ""
         # The steps that end the last round belong to the chapter of the repetition.
         is_again = previous == "repeat" and step_of(first) in seen
-        phases.append("repeat" if is_again else _phase(first, previous))
+        # The scheduler's other steps about a Pod that gets no node lead to that refusal, and not to a start.
+        is_pending = first.component == SCHEDULER and first.subject in pending
+        phases.append("repeat" if is_again else "unschedulable" if is_pending else _phase(first, previous))
         seen.add(step_of(first))
-        if phases[-1] == "unschedulable" and previous == "start" and groups[len(phases) - 2][0].what == "ruled-out":
-            # The scheduler's filters have led to this refusal, and not to a start.
-            phases[-2] = "unschedulable"
     return phases
 
 
@@ -174,6 +177,13 @@ def _title(groups: _Groups, phases: list[str]) -> str:
     if {"start", "stop"} <= found:
         found.add("replacement")
     phase = next(one for one in _TITLES if one in found)
+    if phase in _HINDERED and "start" in found:
+        # The Pods that start are not the ones that are held up, so neither title would be true of the whole chapter.
+        return " · ".join(_name(one, groups, phases) for one in sorted(("start", phase), key=phases.index))
+    return _name(phase, groups, phases)
+
+
+def _name(phase: str, groups: _Groups, phases: list[str]) -> str:
     own = "start" if phase in ("replacement", "slow-start") else "failure" if phase == "recovery" else phase
     pods = {one.subject for group, each in zip(groups, phases, strict=True) if each == own for one in group}
     is_one = sum(subject[0] == "Pod" for subject in pods) == 1

@@ -19,6 +19,7 @@ _ACTORS = {
     KUBELET: N_("the kubelet"),
     USER: N_("you"),
     "": N_("a client"),
+    "cluster-autoscaler": N_("the cluster autoscaler"),
     "kube-controller-manager": N_("the controller manager"),
     "ttl-after-finished-controller": N_("the TTL-after-finished controller"),
     "garbage-collector-controller": N_("the garbage collector"),
@@ -27,6 +28,7 @@ _ACTORS = {
 _WORDS = """
     CA CIDR CronJob DaemonSet Deployment EndpointSlice Job LB PersistentVolume PersistentVolumeClaim Pod ReplicaSet
     ReplicationController ResourceClaim Service ServiceAccount StatefulSet TTL
+    CertificateSigningRequest ClusterRole IPAM ResourceQuota ValidatingAdmissionPolicy VolumeAttributesClass
 """
 _SPELLINGS = {word.lower(): word for word in _WORDS.split()}
 

@@ -39,6 +39,8 @@ class _Finding(NamedTuple):
     is_stuck: bool
     text: str
     objects: tuple[Subject, ...] = ()
+    #: Whether it is the refusal of the user's own request, which nothing sends again.
+    is_own: bool = False
 
 
 def outcome_of(
@@ -46,15 +48,16 @@ def outcome_of(
 ) -> Outcome:
     """Return how a span ended. ``is_whole`` says whether the timeline has all of the span's writes."""
     end = _End(cluster, span, timeline, occurrences, wording)
-    found = sorted([*end.failures(), *end.refusals(), *end.waits()], key=lambda one: not one.is_stuck)[:2]
+    found = _main([*end.failures(), *end.refusals(), *end.waits()])
     found = found or list(_by_sentence(end.left))[:1] or list(end.doubts())[:1]
     if not found and not is_whole:
         found = [_Finding(False, _("Some steps are missing, so it is not known whether all work is done."))]
     if not found:
         found = list(_by_sentence({subject: bad_end(obj) for subject, obj in end.objects.items()}))
-        outcome = Outcome("finished", _("Finished: no work is left."))
+        found += (later := end.schedules())
+        outcome = Outcome("finished", _("Finished for now.") if later else _("Finished: no work is left."))
     elif found[0].is_stuck:
-        outcome = Outcome("stuck", _("Stuck."))
+        outcome = Outcome("stuck", _("Refused.") if found[0].is_own else _("Stuck."))
     else:
         outcome = Outcome("waiting", _("Still waiting."))
     sentences = [outcome.text, *(one.text for one in found)]
@@ -64,6 +67,13 @@ def outcome_of(
         sentences.append(text.format(images=listed(images.values())))
         objects += images
     return Outcome(outcome.state, " ".join(sentences), tuple(dict.fromkeys(objects)))
+
+
+def _main(found: list[_Finding]) -> list[_Finding]:
+    """Return the first finding, preferring one that is stuck, and the next one that is about other objects."""
+    found.sort(key=lambda one: not one.is_stuck)
+    others = [one for one in found[1:] if not one.objects or not set(one.objects) <= set(found[0].objects)]
+    return [*found[:1], *others[:1]]
 
 
 class _End:
@@ -127,7 +137,7 @@ class _End:
         # A component's refused request matters only while something in its namespace is still wanted.
         wanting = {subject[1] for subject, text in self.left.items() if text != DELETING}
         others = [one for (sender, subject), one in refused.items() if sender != USER and subject[1] in wanting]
-        yield from self._findings(own, lambda one: not self._is_moving())
+        yield from (one._replace(is_own=True) for one in self._findings(own, lambda one: not self._is_moving()))
         yield from self._findings(others, lambda one: not self._is_moving())
 
     def waits(self) -> Iterator[_Finding]:
@@ -138,6 +148,12 @@ class _End:
         yield from self._findings(holds, lambda one: one.decision is not None and one.decision.rule.is_stuck)
         others = [one for one in self._open if one.what in BACK_OFFS]
         yield from self._findings([*self._timers, *others], lambda one: False)
+
+    def schedules(self) -> list[_Finding]:
+        """Return the sentence about the CronJobs that will run again, if there are any."""
+        cron_jobs = tuple(dict.fromkeys(one.subject for one in self._open if one.what == Wait.SCHEDULE.value.key))
+        text = _("The next run of {objects} will follow its schedule.")
+        return [_Finding(False, text.format(objects=objects_name(cron_jobs)), cron_jobs)] if cron_jobs else []
 
     def doubts(self) -> Iterator[_Finding]:
         """Yield the reasons why something may still happen, although nothing is open."""

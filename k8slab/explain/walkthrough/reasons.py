@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 
 import msgspec
 
-from k8slab.base.i18n import _
+from k8slab.base.i18n import _, ngettext
 from k8slab.base.sim.activity import subject_of
 from k8slab.base.sim.decisions import Decision, Field
 from k8slab.explain.analysis.fields import field
@@ -130,6 +130,10 @@ def _text(value: Any, style: str, mask: Mask) -> str:
         return _("not set")
     if style == "duration":
         return duration_name(value)
+    if style == "node":
+        return ngettext("{n} node", "{n} nodes", value).format(n=value)
+    if style == "replica":
+        return ngettext("{n} replica", "{n} replicas", value).format(n=value)
     if style:
         return _("{n} {kind}").format(n=value, kind=style if value == 1 else plural(style))
     if isinstance(value, Mapping):

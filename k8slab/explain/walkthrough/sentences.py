@@ -1,7 +1,7 @@
-"""The sentence and the usual reason for each thing that can happen. A reason that the actor recorded replaces that.
+"""The sentence for each thing that can happen. Its reason comes from the rule that the actor recorded.
 
 `wording.py` fills in the placeholders. `actor` and `objects` name all of an entry's actors and objects, and any other
-placeholder lists the values of that detail. A reason is a clause without a capital letter, as the recorded ones are.
+placeholder lists the values of that detail.
 """
 
 from __future__ import annotations
@@ -9,91 +9,79 @@ from __future__ import annotations
 from k8slab.base.i18n import N_
 from k8slab.base.sim.waits import WAITS
 
-SENTENCES: dict[str, tuple[str, str]] = {
+SENTENCES: dict[str, str] = {
     # Inputs
-    "metric": (N_("You change a metric."), ""),
-    "traffic": (N_("You change the load."), ""),
-    "exec": (N_("You run a command in a container."), ""),
+    "metric": N_("You change a metric."),
+    "traffic": N_("You change the load."),
+    "exec": N_("You run a command in a container."),
+    "exec-in": N_("You run a command in a container of {objects}."),
     # Writes
-    "create": (N_("{actor} creates {objects}."), ""),
-    "update": (N_("{actor} changes {objects}: {change}."), ""),
-    "scale": (N_("{actor} scales {objects} from {old} to {new}."), ""),
-    "delete": (N_("{actor} deletes {objects}."), ""),
-    "evict": (N_("{actor} evicts {objects}."), ""),
-    "remove": (N_("{actor} completes the deletion of {objects}."), N_("nothing is left to clean up")),
-    "adopt": (N_("{actor} adopts {objects}."), ""),
-    "release": (N_("{actor} releases {objects} by removing the owner reference."), ""),
-    "bind": (N_("{actor} assigns {objects} to {node}."), ""),
-    "ready": (N_("{actor} reports {objects} as Running and ready."), ""),
-    "not-ready": (N_("{actor} reports {objects} as not ready."), ""),
-    "finish": (N_("{actor} reports {objects} as {phase}."), ""),
-    "add-endpoint": (
-        N_("{actor} adds {objects} to the endpoints of Service {service}."),
-        "",
-    ),
-    "remove-endpoint": (
-        N_("{actor} removes {objects} from the ready endpoints of Service {service}."),
-        "",
-    ),
-    "cordon": (N_("{actor} cordons {objects}, so that no new Pod is scheduled there."), ""),
-    "uncordon": (N_("{actor} uncordons {objects}."), ""),
-    "node-ready": (N_("{actor} reports {objects} as Ready."), "{message}"),
-    "node-not-ready": (N_("{actor} marks {objects} as NotReady."), "{message}"),
-    "taint": (N_("{actor} taints {objects} with {taint}."), ""),
-    "untaint": (N_("{actor} removes the taint {taint} from {objects}."), ""),
-    "cancel-eviction": (N_("{actor} cancels the eviction of {objects}."), ""),
-    "condition": (N_("{actor} marks {objects} as {condition}."), "{message}"),
-    "bind-claim": (N_("{actor} binds {objects} to PersistentVolume {volume}."), ""),
-    "address": (N_("{actor} gives {objects} the address {address}."), ""),
-    "lead": (N_("{actor} on {host} becomes the leader."), ""),
-    "warning": (N_("{actor} reports {reason} for {objects}."), "{message}"),
+    "create": N_("{actor} creates {objects}."),
+    "update": N_("{actor} changes {objects}: {change}."),
+    "scale": N_("{actor} scales {objects} from {old} to {new}."),
+    "delete": N_("{actor} deletes {objects}."),
+    "evict": N_("{actor} evicts {objects}."),
+    "remove": N_("{actor} completes the deletion of {objects}."),
+    "adopt": N_("{actor} adopts {objects}."),
+    "release": N_("{actor} releases {objects} by removing the owner reference."),
+    "bind": N_("{actor} assigns {objects} to {node}."),
+    "ready": N_("{actor} reports {objects} as Running and ready."),
+    "not-ready": N_("{actor} reports {objects} as not ready."),
+    "finish": N_("{actor} reports {objects} as {phase}."),
+    "add-endpoint": N_("{actor} adds {objects} to the endpoints of Service {service}."),
+    "remove-endpoint": N_("{actor} removes {objects} from the ready endpoints of Service {service}."),
+    "cordon": N_("{actor} cordons {objects}, so that no new Pod is scheduled there."),
+    "uncordon": N_("{actor} uncordons {objects}."),
+    "node-ready": N_("{actor} reports {objects} as Ready."),
+    "node-not-ready": N_("{actor} marks {objects} as NotReady."),
+    "taint": N_("{actor} taints {objects} with {taint}."),
+    "untaint": N_("{actor} removes the taint {taint} from {objects}."),
+    "cancel-eviction": N_("{actor} cancels the eviction of {objects}."),
+    "condition": N_("{actor} marks {objects} as {condition}."),
+    "bind-claim": N_("{actor} binds {objects} to PersistentVolume {volume}."),
+    "address": N_("{actor} gives {objects} the address {address}."),
+    "lead": N_("{actor} on {host} becomes the leader."),
+    "warning": N_("{actor} reports {reason} for {objects}."),
     # Steps on a node
-    "pull": (N_("{actor} pulls the image {image} for {objects}."), ""),
-    "start": (N_("{actor} starts the container {container} of {objects}."), ""),
-    "start-init": (N_("{actor} starts the init container {container} of {objects}."), ""),
-    "restart": (N_("{actor} restarts the container {container} of {objects}."), ""),
-    "exit": (N_("{actor} sees the container {container} of {objects} exit with code {code} ({reason})."), ""),
-    "start-failed": (N_("{actor} cannot start the container {container} of {objects}: {reason}."), ""),
-    "unhealthy": (N_("{actor} decides to stop the container {container} of {objects}."), ""),
-    "stop": (N_("{actor} sends SIGTERM to the container {container} of {objects}."), ""),
-    "kill": (N_("{actor} kills the container {container} of {objects}."), ""),
+    "pull": N_("{actor} pulls the image {image} for {objects}."),
+    "start": N_("{actor} starts the container {container} of {objects}."),
+    "start-init": N_("{actor} starts the init container {container} of {objects}."),
+    "restart": N_("{actor} restarts the container {container} of {objects}."),
+    "exit": N_("{actor} sees the container {container} of {objects} exit with code {code} ({reason})."),
+    "start-failed": N_("{actor} cannot start the container {container} of {objects}: {reason}."),
+    "unhealthy": N_("{actor} decides to stop the container {container} of {objects}."),
+    "stop": N_("{actor} sends SIGTERM to the container {container} of {objects}."),
+    "kill": N_("{actor} kills the container {container} of {objects}."),
     # Refusals
-    "request": (N_("{actor} refuses a request from {sender} to {verb} {objects}."), "{message}"),
-    "subresource": (
-        N_("{actor} refuses a request from {sender} to {verb} the subresource {subresource} of {objects}."),
-        "{message}",
-    ),
-    "no-answer": (N_("{actor} does not answer {sender}."), "{message}"),
-    "ruled-out": (N_("{actor} filters the nodes for {objects}."), ""),
-    "unschedulable": (N_("{actor} finds no node for {objects}."), "{message}"),
-    "scheduler-error": (N_("{actor} fails to assign {objects} to a node."), "{message}"),
+    "request": N_("{actor} refuses a request from {sender} to {verb} {objects}."),
+    "subresource": N_("{actor} refuses a request from {sender} to {verb} the subresource {subresource} of {objects}."),
+    "no-answer": N_("{actor} does not answer {sender}."),
+    "ruled-out": N_("{actor} filters the nodes for {objects}."),
+    "unschedulable": N_("{actor} finds no node for {objects}."),
+    "scheduler-error": N_("{actor} fails to assign {objects} to a node."),
     # Timers
-    **{key: (row.sentence, row.reason) for key, row in WAITS.items()},
+    **{key: row.sentence for key, row in WAITS.items()},
     # Components that are not running
-    "outage-quorum": (
-        N_("etcd has no quorum, so the cluster accepts no writes."),
-        N_("every write needs a majority of etcd's members; running Pods go on, but no controller can act"),
+    "outage-quorum": N_("etcd has no quorum, so the cluster accepts no writes."),
+    "outage-leader": N_("etcd elects a new leader, and writes wait."),
+    "outage-server": N_("The API server is unavailable, so the cluster accepts no requests."),
+    "stopped-controller": N_("{actor} is not running, so nothing happens to {objects}."),
+    "stopped-scheduler": N_("{actor} is not running, so no node is chosen for {objects}."),
+    "stopped-kubelet": N_("{actor} is not running, so it does not start {objects}."),
+    "stopped-kubelet-deleting": N_("{actor} is not running, so it cannot confirm the deletion of {objects}."),
+}
+#: A component that is not running records no decision, so these steps have fixed reasons.
+FIXED_REASONS = {
+    "outage-quorum": N_(
+        "every write needs a majority of etcd's members; running Pods go on, but no controller can act"
     ),
-    "outage-leader": (N_("etcd elects a new leader, and writes wait."), N_("every write passes through the leader")),
-    "outage-server": (
-        N_("The API server is unavailable, so the cluster accepts no requests."),
-        N_("all components act through it; running Pods go on, but nothing changes"),
-    ),
-    "stopped-controller": (
-        N_("{actor} is not running, so nothing happens to {objects}."),
-        N_("the desired state is stored, and the controller acts on it when it runs again"),
-    ),
-    "stopped-scheduler": (
-        N_("{actor} is not running, so no node is chosen for {objects}."),
-        N_("a Pod stays Pending until a scheduler assigns it"),
-    ),
-    "stopped-kubelet": (
-        N_("{actor} is not running, so it does not start {objects}."),
-        N_("only the kubelet of a Pod's node starts its containers"),
-    ),
-    "stopped-kubelet-deleting": (
-        N_("{actor} is not running, so it cannot confirm the deletion of {objects}."),
-        N_("a Pod stays Terminating until its kubelet reports that the containers have stopped"),
+    "outage-leader": N_("every write passes through the leader"),
+    "outage-server": N_("all components act through it; running Pods go on, but nothing changes"),
+    "stopped-controller": N_("the desired state is stored, and the controller acts on it when it runs again"),
+    "stopped-scheduler": N_("a Pod stays Pending until a scheduler assigns it"),
+    "stopped-kubelet": N_("only the kubelet of a Pod's node starts its containers"),
+    "stopped-kubelet-deleting": N_(
+        "a Pod stays Terminating until its kubelet reports that the containers have stopped"
     ),
 }
 #: The verbs of requests, as they follow "a request to".

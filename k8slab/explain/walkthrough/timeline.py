@@ -135,7 +135,8 @@ class Timeline:
         if entry is None or self._input.is_refused:
             return
         if entry.kind == "stream" or entry.data.get("subresource") in SESSIONS:
-            self._add(Occurrence(entry.time, ACTION, USER, "exec", ("", "", ""), revision, {}, ""))
+            pod = ("Pod", entry.data.get("namespace", ""), entry.name) if entry.kind == "request" else ("", "", "")
+            self._add(Occurrence(entry.time, ACTION, USER, "exec", pod, revision, {}, ""))
         elif entry.kind != "request":
             # Each fault gets its own entry.
             actor, variant = FAULT if entry.kind == "fault" else USER, str(len(self.occurrences))

@@ -20,7 +20,7 @@ from k8slab.explain.walkthrough.folding import first_round
 from k8slab.explain.walkthrough.model import FAULT, REPEAT, USER, Entry, Occurrence
 from k8slab.explain.walkthrough.names import actor_name, duration_name, listed, objects_name, plural
 from k8slab.explain.walkthrough.reasons import decided_by, filled
-from k8slab.explain.walkthrough.sentences import FOR_SEVERAL, SENTENCES
+from k8slab.explain.walkthrough.sentences import FIXED_REASONS, FOR_SEVERAL, SENTENCES
 from k8slab.explain.walkthrough.steps import BACK_OFFS
 
 if TYPE_CHECKING:
@@ -63,7 +63,11 @@ class Wording:
                 text = _("{sentence} This happens {n} times.").format(sentence=text, n=rounds)
         reason = self.reason(group)
         if first.kind == WAIT and (left := max(one.until or 0 for one in group) - self.end) > 0:
-            reason = _("{reason}; {duration} to go").format(reason=reason, duration=duration_name(left)).lstrip("; ")
+            reason = (
+                _("{reason}; {duration} to go from now")
+                .format(reason=reason, duration=duration_name(left))
+                .lstrip("; ")
+            )
         duration = None if first.until is None else (first.until - first.time) / SECOND
         revision = first_round(group)[-1].revision
         text = text[0].upper() + text[1:] if text.startswith(("the ", "your ", "a ")) else text
@@ -73,7 +77,7 @@ class Wording:
         # The fields of repeated rounds had many values, and the first round's entries list them.
         entry.decided_by = () if first.what == REPEAT else decided_by(_decisions(group), self._mask.log)
         entry.rule = first.decision.rule.key if first.decision else ""
-        entry.message = self._quoted(first.details.get("message") or "")
+        entry.message = self._quoted(_message(first))
         return entry
 
     def numbers(self, one: Occurrence) -> tuple[object, ...]:
@@ -121,8 +125,6 @@ class Wording:
             return _objects(group)
         if name == "duration":
             return _duration(group)
-        if name in ("message", "output"):
-            return self._quoted(first.details[name] if name == "message" else _probe_output(first))
         if name == "sender":
             return actor_name(first.details[name], first.details[name] in self._learners)
         translate = {"verb": _, "change": translate_engine, "probe": str.lower}.get(name, str)
@@ -177,7 +179,7 @@ class Wording:
             return reason_text(first.note)
         if first.cause and first.actor in self._learners:
             return _("it reacts to a change of {objects}").format(objects=objects_name([first.cause]))
-        return self._filled(SENTENCES[first.what][1], group)
+        return _(FIXED_REASONS[first.what]) if first.what in FIXED_REASONS else ""
 
 
 @cache
@@ -218,7 +220,7 @@ def _repetition_text(group: list[Occurrence]) -> str:
 
 def _repetition_reason(group: list[Occurrence]) -> str:
     """Return the reason for repeated rounds, with the back-offs among them, whose growth is their point."""
-    text = _("each step happens as it did above; this takes {duration}")
+    text = _("the same rules apply as above; these steps span {duration}")
     text = text.format(duration=duration_name(group[-1].time - group[0].time))
     lengths = sorted({one.until - one.time for one in group if one.what in BACK_OFFS and one.until is not None})
     if not lengths:
@@ -236,12 +238,14 @@ def _decisions(group: list[Occurrence]) -> list[Decision]:
 
 def _sentence(first: Occurrence) -> str:
     if first.what == "request" and first.details["verb"] == "knock":
-        return SENTENCES["no-answer"][0]
+        return SENTENCES["no-answer"]
     if first.what == "request" and first.details["subresource"]:
-        return SENTENCES["subresource"][0]
+        return SENTENCES["subresource"]
+    if first.what == "exec" and first.subject[0]:
+        return SENTENCES["exec-in"]
     if first.what == "start" and first.details["role"] == "init":
-        return SENTENCES["start-init"][0]
-    return SENTENCES[first.what][0]
+        return SENTENCES["start-init"]
+    return SENTENCES[first.what]
 
 
 def _objects(group: list[Occurrence]) -> str:
@@ -251,9 +255,9 @@ def _objects(group: list[Occurrence]) -> str:
     return objects_name(dict.fromkeys(one.subject for one in group))
 
 
-def _probe_output(one: Occurrence) -> str:
-    """Return a probe's result as its Event words it, which is the form that the masking knows."""
-    return f"{one.details['probe']} probe failed: {one.details['output']}"
+def _message(one: Occurrence) -> str:
+    """Return what Kubernetes reports about a step. A hold that takes the place of an Event has it in its decision."""
+    return str(one.details.get("message") or (one.decision and one.decision.values.get("message")) or "")
 
 
 def _fault_text(fault: Occurrence) -> str:

@@ -105,6 +105,12 @@ def tainted_for(seconds):
     return small(tolerating("repair", seconds), "1s", "taint node worker-1 repair:NoExecute", "6s")
 
 
+def retainted_with(key):
+    first = ["taint node worker-1 repair:NoExecute", "2s"]
+    taints = json.dumps({"spec": {"taints": [{"key": key, "effect": "NoExecute"}]}})
+    return small(tolerating(None, 5), "1s", *first, f"patch node worker-1 -p '{taints}'", "4s")
+
+
 def failed_for(seconds):
     return small(
         tolerating(UNREACHABLE, seconds), flags(node_monitor_grace_period=15 * SECOND), "11s", fail("worker-1"), "35s"
@@ -209,6 +215,9 @@ CASES = [
         "deletes Pod app.*fire:NoExecute.*no toleration",
     ),
     Case(tainteviction.TOLERATING, tainted_for, SECONDS, 60, 0, "waits 1m.* before it deletes Pod app.*repair for 60s"),
+    Case(
+        tainteviction.TIMER_KEPT, retainted_with, "spec.taints[0].key", "move", "repair", "repair is over.*taint move"
+    ),
     Case(tainteviction.TOLERATION_OVER, tainted_for, SECONDS, 5, 60, "deletes Pod app.*only 5s"),
     Case(
         tainteviction.TOLERATED, tainted_for, SECONDS, None, 60, "leaves Pod app on Node worker-1.*without a time limit"
