@@ -395,7 +395,9 @@ STOP_ALL = Rule(
     N_("the container {container} exited with code {code}, for which its rule is RestartAllContainers"),
     {"rules": Field(CONTAINER + ".restartPolicyRules")},
 )
-STOP_STATIC = Rule("kubelet/stop-static", N_("the manifest file of this static Pod has been changed or removed"))
+STOP_STATIC = Rule(
+    "kubelet/stop-static", N_("no manifest file on the node defines this version of the static Pod any more")
+)
 PRE_STOP = Rule(
     "kubelet/pre-stop",
     N_("lifecycle.preStop runs before SIGTERM, and its time counts towards the grace period"),

@@ -53,7 +53,7 @@ def because(error: ApiError, decision: Decision) -> ApiError:
 
 def note_refusal(server: APIServer, request: Request, code: int, status: Any, decision: Decision | None = None) -> None:
     """Record that a request got an error, with the message of its Status and of the causes in it."""
-    if request.options.dry_run:
+    if request.options.dry_run or _deletes_replaced_pod(server, request):
         return
     status = status if isinstance(status, dict) else {}
     message = str(status.get("message") or "")
@@ -68,6 +68,20 @@ def note_refusal(server: APIServer, request: Request, code: int, status: Any, de
     details = {"verb": verb, "subresource": subresource, "sender": other_sender(server.trace.actor, request)}
     decision = decision or rules.from_status(request, status)
     server.trace.report(REFUSAL, "request", subject, decision, code=code, message=message[:1000], **details)
+
+
+def _deletes_replaced_pod(server: APIServer, request: Request) -> bool:
+    """Return whether a kubelet deletes a Pod whose name already belongs to a new one, as in a StatefulSet.
+
+    This is a routine conflict, but NodeRestriction answers it with 403 if the new Pod is not on the kubelet's node.
+    """
+    wanted = request.options.preconditions
+    if wanted is None or (request.verb, request.resource) != ("delete", "pods"):
+        return False
+    if not request.user.name.startswith("system:node:") or not server.running:
+        return False
+    stored = server.peek("pods", request.name, request.namespace)
+    return stored is not None and wanted.uid not in (None, stored.metadata.uid)
 
 
 def _name(body: Any) -> str:

@@ -49,7 +49,7 @@ WRONG_OS = Rule(
 )
 WRONG_NODE = Rule(
     "kubelet/wrong-node",
-    N_("the node's labels do not match the Pod's nodeSelector or required node affinity"),
+    N_("the node's labels do not match the Pod's {setting}"),
     {
         "selector": Field("spec.nodeSelector"),
         "affinity": Field("spec.affinity.nodeAffinity"),
@@ -233,7 +233,8 @@ def _failed_predicate(pod: core.Pod, node: core.Node | None, room: Room) -> Refu
     """Repeat the scheduler's checks of node affinity, host ports and NoExecute taints."""
     if node is not None and not node_matches(pod.spec, node):
         name, why = "NodeAffinity", "didn't match Pod's node affinity/selector"
-        because = WRONG_NODE.on(stored(pod), node=node)
+        is_selected = (pod.spec.nodeSelector or {}).items() <= (node.metadata.labels or {}).items()
+        because = WRONG_NODE.on(stored(pod), node=node, setting="nodeAffinity" if is_selected else "nodeSelector")
     elif any(has_conflict(host_ports(pod.spec), used) for used in room.ports.values()):
         name, why = "NodePorts", "didn't have free ports for the requested pod ports"
         because = PORT_IN_USE.on(stored(pod))

@@ -219,7 +219,7 @@ CASES = [
         "spec.hard.pods",
         "1",
         "2",
-        "from the ReplicaSet controller.* limits pods to 1: the usage is 1, and the request needs 1 more",
+        "from the ReplicaSet controller.* quota of 1 for pods: the usage is 1, and the request needs 1 more",
     ),
     Case(
         rules.QUOTA_NEEDS_AMOUNTS,
@@ -227,7 +227,7 @@ CASES = [
         "spec.hard",
         {"requests.cpu": "1"},
         {"pods": "1"},
-        "limits requests.cpu, so every container must",
+        "a quota for requests.cpu, so every container must",
     ),
     Case(
         rules.OUT_OF_RANGE,
@@ -293,7 +293,15 @@ CASES = [
         "spec.minAvailable",
         2,
         0,
-        "evict.* minAvailable 2, so 2 Pods must stay healthy, and it counts only 2",
+        "evict.* minAvailable 2, so 2 Pods must stay healthy; it counts 2 healthy.* would leave 1",
+    ),
+    Case(
+        rules.ALREADY_SHORT,
+        lambda number: evict(budget(minAvailable=number)),
+        "spec.minAvailable",
+        3,
+        2,
+        "evict.* 3 Pods must be healthy.* counts only 2",
     ),
     Case(
         rules.BUDGET_USED,

@@ -165,7 +165,7 @@ CASES = [
         "spec.hard",
         {"configmaps": "5"},
         {"pods": "5"},
-        "use configmaps=1 of the limits configmaps=5",
+        "use configmaps=1 of the quota configmaps=5",
     ),
     Case(
         policystatus.TYPE_ERROR,

@@ -46,9 +46,14 @@ def in_namespace(name):
     return family(f"create {second}", child("a", "c", namespace=name), "1s", f"delete {second}")
 
 
-def cascade(finalizers):
+def cascade(finalizers, *before):
     mode = {"foregroundDeletion": "foreground", "orphan": "orphan"}[finalizers[0]] if finalizers else "background"
-    return family(child("a"), "1s", f"delete configmap a --cascade={mode} --wait=false")
+    return family(child("a"), "1s", *before, f"delete configmap a --cascade={mode} --wait=false")
+
+
+def slow_cascade(finalizers):
+    """Return a lab in which a finalizer keeps the dependent, so that its owner's wait is long enough to be told."""
+    return cascade(finalizers, """patch configmap child -p '{"metadata":{"finalizers":["example.com/keep"]}}'""")
 
 
 def shop(*content, wait="6s", phase="Terminating", spec=None):
@@ -121,7 +126,9 @@ CASES = [
     Case(
         collector.OWNER_WAITS, cascade, "metadata.finalizers", FOREGROUND, [], "deletes ConfigMap child.*deleted first"
     ),
-    Case(collector.HAS_DEPENDENTS, cascade, "metadata.finalizers", FOREGROUND, [], "keeps ConfigMap a.*dependents"),
+    Case(
+        collector.HAS_DEPENDENTS, slow_cascade, "metadata.finalizers", FOREGROUND, [], "keeps ConfigMap a.*dependents"
+    ),
     Case(
         collector.NO_DEPENDENTS, cascade, "metadata.finalizers", FOREGROUND, [], "completes the deletion of ConfigMap a"
     ),

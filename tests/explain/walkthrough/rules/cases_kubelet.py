@@ -142,7 +142,7 @@ ADMISSION = [
         "spec.nodeSelector",
         {"disk": "ssd"},
         {"kubernetes.io/os": "linux"},
-        "labels do not match",
+        "labels do not match the Pod's nodeSelector$",
     ),
     Case(admission.PORT_IN_USE, second_port, "spec.nodeName", NODE, None, "hostPort"),
     Case(admission.UNTOLERATED, tainted, "spec.nodeName", NODE, None, "NoExecute taint"),
@@ -224,8 +224,7 @@ AS_USER = one_pod(lambda uid: bound(securityContext={"runAsNonRoot": True, "runA
 
 
 def with_named_user(uid):
-    manifest = bound({"image": "shop:1"}, securityContext={"runAsNonRoot": True, "runAsUser": uid})
-    return play(program(user="nobody"), manifest, "15s")
+    return play(bound({"image": "memcached:1.6"}, securityContext={"runAsNonRoot": True, "runAsUser": uid}), "15s")
 
 
 STARTS = [

@@ -129,7 +129,9 @@ def cordoned(is_cordoned):
 
 def preempting(priority, policy="PreemptLowerPriority"):
     urgent = manifest("PriorityClass", "urgent", "scheduling.k8s.io/v1", value=priority, preemptionPolicy=policy)
-    lab = after(pod("first", "1500m", terminationGracePeriodSeconds=1), urgent, workers=[SMALL], wait="8s")
+    first = pod("first", "1500m", terminationGracePeriodSeconds=3)
+    first["spec"]["containers"][0]["lifecycle"] = {"preStop": {"sleep": {"seconds": 2}}}
+    lab = after(first, urgent, workers=[SMALL], wait="8s")
     return after(pod(cpu="1", priorityClassName="urgent"), lab=lab, wait="8s")
 
 
