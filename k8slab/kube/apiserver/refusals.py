@@ -80,7 +80,7 @@ def _deletes_replaced_pod(server: APIServer, request: Request) -> bool:
         return False
     if not request.user.name.startswith("system:node:") or not server.running:
         return False
-    stored = server.peek("pods", request.name, request.namespace)
+    stored = server.peek("pods", request.name or "", request.namespace)
     return stored is not None and wanted.uid not in (None, stored.metadata.uid)
 
 

@@ -40,8 +40,8 @@ ENDS = [
     ("taint-eviction/stays-on-failed-node", nodes.failed_for, None, "delete node worker-1", 1),
     ("taint-eviction/stays-on-failed-node", nodes.failed_for, None, "delete pod app --wait=false", 1),
     ("node-ipam/exhausted", nodes.with_range, "10.244.0.0/23", "delete node ghost", 1),
-    ("volume-binder/no-class", storage.asking, "10Gi", storage.volume("new", "10Gi"), 1),
-    ("volume-binder/no-class", storage.asking, "10Gi", "delete pvc data", 1),
+    ("volume-binder/nearest-too-small", storage.asking, "10Gi", storage.volume("new", "10Gi"), 1),
+    ("volume-binder/nearest-too-small", storage.asking, "10Gi", "delete pvc data", 1),
     (
         "volume-binder/class-missing",
         storage.of_class,
