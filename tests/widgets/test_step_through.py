@@ -34,10 +34,10 @@ def test_each_step_has_its_chapter_and_the_outcome_is_no_step():
 
 
 def test_the_outcome_does_not_repeat_the_last_step():
-    lab = played(pod({"resources": {"requests": {"cpu": "99"}}}), "20s")
-    assert "finds no node" in lab.walkthrough().outcome.text
+    lab = played(pod({"envFrom": [{"configMapRef": {"name": "absent"}}]}), "20s")
+    assert "cannot start" in lab.walkthrough().outcome.text
     data = data_of(lab)
-    assert "finds no node" in data["steps"][-1]["text"] and "finds no node" not in data["outcome"]["text"]
+    assert "cannot start" in data["steps"][-1]["text"] and "cannot start" not in data["outcome"]["text"]
 
 
 def test_a_step_has_its_deciding_fields_and_the_full_names_of_its_objects():

@@ -51,7 +51,7 @@ class Rule(Struct, frozen=True):
         sentence: what the component does or does not do. It can also use ``{actor}`` and ``{objects}``. `Trace.hold`
             and `Trace.step` need one. For a write, it replaces the usual sentence, or shows one that is left out.
         until: for `Trace.hold`, what would end the wait, as a clause that can follow "until".
-        is_stuck: whether only the user can end that wait.
+        is_stuck: whether something is wrong that only the user can fix. A state that the user asked for is not stuck.
     """
 
     unchanging: ClassVar[bool] = True

@@ -13,7 +13,6 @@ from k8slab.base.sim.activity import Subject
 from k8slab.base.sim.clock import Clock
 from k8slab.base.sim.decisions import Decision, Rule
 from k8slab.base.sim.waits import Wait
-from k8slab.engine.kubelet.host.containerd import Containerd
 from k8slab.engine.kubelet.node import NodeSpec
 from k8slab.engine.kubelet.pod.container import Container
 from k8slab.kube.api import core_v1 as core
@@ -74,7 +73,7 @@ class Runner(Host, Protocol):
     cni: Any
     world: Any
     launcher: Any
-    runtime: Containerd
+    runtime: Any
     registry: Any
     shutdown: Any
 

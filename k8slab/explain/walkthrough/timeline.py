@@ -62,7 +62,6 @@ class Timeline:
         self._learners = {name.partition("/")[2] for name in cluster.components if name.startswith("controller/")}
         #: Whether each write is left out, as are then its effects.
         self._is_background: dict[int, bool] = {}
-        self._once_removed: set[Subject] = set()
         self._owners: dict[Subject, Subject] = {}
         self._subjects: dict[int, Subject | None] = {}
         self._waits: dict[Subject, dict[WaitKey, Occurrence]] = {}
@@ -176,7 +175,6 @@ class Timeline:
             self.pods[subject] = change.object
         if change.after is None:
             self.removed.add(change.before.metadata.uid)
-            self._once_removed.add(subject)
             self._earlier_holds.pop(subject, None)
             for wait in self._waits.pop(subject, {}).values():
                 _end(wait, change.write.time)
@@ -206,9 +204,6 @@ class Timeline:
         one.decision, one.causes = activity.decision, activity.causes
         if (one.kind, one.what) == (REFUSAL, "request"):
             sender = USER if is_own else _known_as(details["sender"] or activity.actor)
-            # A kubelet deletes its Pod once more, and by then another node's Pod may have the same name.
-            if sender.startswith("kubelet/") and details["verb"] == "delete" and one.subject in self._once_removed:
-                return
             one.actor, one.details = API_SERVER, details | {"sender": sender}
         if one.kind == WAIT:
             self._waits.setdefault(one.subject, {})[activity.wait_key] = one

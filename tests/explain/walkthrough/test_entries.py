@@ -56,7 +56,7 @@ SITUATIONS = {
     ),
     "volume claim": (
         [CLAIM, "5s"],
-        """wait persistentvolume-binder-controller: data pending | action csi-provisioner: creates PersistentVolume
+        """action csi-provisioner: creates PersistentVolume
         | action persistentvolume-binder-controller: binds PersistentVolumeClaim data""",
     ),
     "crash loop": (

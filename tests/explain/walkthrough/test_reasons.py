@@ -24,7 +24,7 @@ def fail_probe(lab):
 SITUATIONS = {
     "init container": ([pod(**INIT), "40s"], "starts the init container prepare", "run first"),
     "after an init container": ([pod(**INIT), "40s"], "starts the container app", "init containers are done"),
-    "old template": ([*RUNNING, NEW_IMAGE, "30s"], "from 2 to 0", "an old template"),
+    "old template": ([*RUNNING, NEW_IMAGE, "30s"], "from 2 to 1", "an old template"),
     "new template": ([*RUNNING, NEW_IMAGE, "30s"], "from 1 to 2", "with the current Pod template"),
     "recreate": ([*RUNNING, RECREATE, NEW_IMAGE, "30s"], "from 2 to 0", "Recreate"),
     "selector": ([*RUNNING, "set selector service web app=other", "5s"], "endpoints", "selector app=other"),

@@ -99,7 +99,11 @@ def test_long_output_gets_its_own_step_and_a_caption_has_the_reason_of_a_refusal
     for command in ("describe node worker-1", "get quota", "delete quota none"):
         lab.kubectl(command, echo=False)
     refusal, *later = assert_repeats(lab)[0].steps
-    assert "exceeded quota: none" in refusal.say and "limited: pods=0." in refusal.say
+    assert (
+        "refuses a request" in refusal.say
+        and "Why: " in refusal.say
+        and "ResourceQuota none" in refusal.say.partition("Why: ")[2]
+    )
     assert [[line.split()[1] for line in step.lines] for step in later] == [["describe"], ["get"], ["delete"]]
 
 

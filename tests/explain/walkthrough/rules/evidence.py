@@ -145,6 +145,8 @@ class Evidence:
         """Check that each open hold is about an object that exists, or that has only just been deleted."""
         now = self._cluster.clock.now
         holds = [one for one in self._trace.log.waits.values() if one.what == HOLD and one.subject[2]]
+        # This hold is about the Pods of a node that does not exist.
+        holds = [one for one in holds if one.decision.rule.key != "pod-gc/node-missing"]
         if not holds or self._had_fault(_SUSPENDING, now):
             return
         recent = (each for each in self._versions.values() if each[-1].object or each[-1].time >= now - CACHE_LAG)

@@ -50,7 +50,7 @@ def test_a_lab_has_a_frame_for_each_entry_with_its_cause(outage):
     shown = texts(video)
     assert "creates Pod web" in shown[0] and "$ kubectl run web" in shown[0] and "1 Pod without a node" in shown[0]
     (marked,) = (text for text in shown if "as NotReady" in text)
-    assert "Why: no heartbeat" in marked and "1 of 2 nodes Ready" in marked
+    assert "Why: the kubelet has sent no heartbeat" in marked and "1 of 2 nodes Ready" in marked
     assert "worker-1 loses power" in marked and "s later" in marked
     assert 'pods "nobody" not found' in str(shown) and "get nodes" not in str(shown)
     assert "zq-" not in str(shown) and "PASSWORD" in str(video.secrets)
