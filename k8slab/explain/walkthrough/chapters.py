@@ -28,6 +28,7 @@ _TITLES = {
     "repeat": N_("The same again"),
     "replacement": N_("Pods are replaced"),
     "start": N_("Pods start"),
+    "preparation": N_("Pods are prepared"),
     "stop": N_("Pods are deleted"),
     "finish": N_("Pods finish"),
     "node": N_("A node changes"),
@@ -41,6 +42,7 @@ _SINGULAR = {
     "recovery": N_("A Pod fails and recovers"),
     "replacement": N_("A Pod is replaced"),
     "start": N_("A Pod starts"),
+    "preparation": N_("A Pod is prepared"),
     "stop": N_("A Pod is deleted"),
     "finish": N_("A Pod finishes"),
 }
@@ -48,6 +50,8 @@ _SINGULAR = {
 _DISTINCT = ("command", "fault", "repeat")
 #: The phases in which work does not go on.
 _HINDERED = ("stopped", "unschedulable", "refusal", "blocked")
+#: Without one of these steps, a chapter must not say that a Pod starts.
+_RUNNING = ("start", "restart", "ready", "add-endpoint")
 #: It is routine that these probes fail while an application starts.
 _FIRST_PROBES = (Wait.READINESS_FAILING.value.key, Wait.STARTUP_FAILING.value.key)
 _Groups = Sequence[list[Occurrence]]
@@ -114,6 +118,8 @@ def _phase(one: Occurrence, previous: str) -> str:
 def _phase_of_pod(one: Occurrence, previous: str) -> str:
     if one.is_deleted or one.what in ("delete", "evict"):
         return "stop"
+    if one.what == HOLD and one.component == SCHEDULER and previous != "start":
+        return "wait"
     if one.what == "finish" or (one.what == "exit" and previous != "start"):
         return "finish"
     if one.what in STARTING or one.component == SCHEDULER or (one.what == "create" and previous != "control"):
@@ -187,6 +193,8 @@ def _name(phase: str, groups: _Groups, phases: list[str]) -> str:
     own = "start" if phase in ("replacement", "slow-start") else "failure" if phase == "recovery" else phase
     pods = {one.subject for group, each in zip(groups, phases, strict=True) if each == own for one in group}
     is_one = sum(subject[0] == "Pod" for subject in pods) == 1
+    if phase == "start" and not any(group[0].what in _RUNNING for group in groups):
+        phase = "preparation"
     return _(_SINGULAR[phase] if is_one and phase in _SINGULAR else _TITLES[phase])
 
 
