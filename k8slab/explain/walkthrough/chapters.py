@@ -34,6 +34,7 @@ _TITLES = {
     "node": N_("A node changes"),
     "control": N_("The control plane reacts"),
     "kubelet": N_("The kubelet reacts"),
+    "network": N_("The nodes' network rules change"),
     "wait": N_("Waiting"),
 }
 #: The titles for a chapter about one Pod.
@@ -109,6 +110,8 @@ def _phase(one: Occurrence, previous: str) -> str:
         return phase
     if one.component == "kube-proxy" and previous in ("start", "stop"):
         return previous
+    if one.component in ("kube-proxy", "network-plugin") and one.kind != WAIT:
+        return "network"
     if one.kind == WAIT:
         # A wait belongs to the work that it interrupts.
         return "wait" if previous in ("", *_DISTINCT) else previous

@@ -155,3 +155,16 @@ def test_the_html_has_full_names_and_deciding_fields_behind_a_click():
     for words in ("spec.replicas</span>", *(f"pod/{each.metadata.name}<" for each in lab.list("pods", "default"))):
         assert words in html and words not in visible
     assert "Finished" in visible and "Pods start" in visible
+
+
+@pytest.mark.parametrize(
+    ("lines", "titles"),
+    [
+        ([pod(schedulingGates=[{"name": "example.com/gate"}]), "5s"], ["Waiting"]),
+        ([pod({"imagePullPolicy": "Never"}), "5s"], ["A Pod is prepared", "The work is blocked"]),
+        ([pod(nodeSelector={"disk": "ssd"}), "5s"], ["No node fits"]),
+        (["create service clusterip web --tcp=80", "0.2s"], ["The nodes' network rules change", "The work is blocked"]),
+    ],
+)
+def test_a_chapters_title_claims_only_what_happens_in_it(lines, titles):
+    assert [one.title for one in played(*lines).walkthrough().chapters] == ["Your command", *titles]
