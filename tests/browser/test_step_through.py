@@ -45,7 +45,7 @@ def test_each_step_lights_up_its_actor_and_shows_the_board_of_that_moment(live):
     box = legend.bounding_box()
     assert box["y"] + box["height"] <= 400 and live.view.locator("canvas").bounding_box()["height"] > 80
     steps.get_by_role("button", name="Back").click()
-    expect(steps).to_contain_text("3 of 7")
+    expect(steps).to_contain_text("3 of 8")
     live.page.keyboard.press("Escape")
     live.sync()
     expect(steps).to_be_hidden()
@@ -106,7 +106,7 @@ def test_a_learner_can_be_asked_before_each_step(live):
     steps = opened(live, played(WEB, "20s"))
     steps.get_by_label("Ask me what happens next").check()
     steps.get_by_role("button", name="Next", exact=True).click()
-    expect(steps).to_contain_text("1 of 7")
+    expect(steps).to_contain_text("1 of 8")
     steps.get_by_role("button", name="The scheduler").click()
     expect(steps).to_contain_text("✗ You chose: The scheduler")
     expect(steps).to_contain_text("The Deployment controller creates")
@@ -115,7 +115,7 @@ def test_a_learner_can_be_asked_before_each_step(live):
     expect(steps).to_contain_text("✓ Correct")
     live.page.keyboard.press("Enter")
     steps.get_by_role("button", name="Show the answer").click()
-    expect(steps).to_contain_text("4 of 7")
+    expect(steps).to_contain_text("4 of 8")
 
 
 def shown(live, lab, change=lambda data: None):

@@ -280,7 +280,7 @@ class Cycle:
         nodes = Candidates(state.cache.nodes, slots)
         skipped = self._pre_score(nodes)
         table = self.table
-        constant = 0
+        constant, self.parts = 0, []
         for plugin, weight, normal in self.framework.scorers:
             if plugin.name in skipped:
                 continue

@@ -595,3 +595,10 @@ def test_impossible_and_absurd_wishes_get_the_real_answers():
     assert node_of(lab, "soft")
     with pytest.raises(CommandError, match="quantities must match the regular expression"):
         lab.apply(pod("wrong", cpu="many"), echo=False)
+
+
+def test_a_question_about_another_node_scores_the_spread_replicas_again():
+    lab = Lab(workers=2)
+    lab.kubectl("create deployment web --image=nginx --replicas=2", echo=False)
+    for pod in lab.list("pods", "default"):
+        assert "taint" in lab.explain(pod, node="control-plane-1").text

@@ -13,7 +13,7 @@ delete:
   probe: one_pod_is_new
 why:
 - says: compares the desired state with the actual state
-  output: (?s)ReplicaSet controller creates.*2 of 3 replicas exist.*scheduler assigns.*kubelet on worker-1 starts
+  output: (?s)ReplicaSet controller creates.*should have 3 Pods, and has 2.*scheduler assigns.*kubelet on worker-1 starts
 fail:
 - says: '`worker-2` is `NotReady`'
   output: worker-2 +NotReady
