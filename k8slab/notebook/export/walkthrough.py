@@ -7,6 +7,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
 from k8slab.explain.analysis.secret_masking import MASK
+from k8slab.explain.views.scene.storyboard import Storyboard, storyboard
 from k8slab.explain.walkthrough.model import REPEAT
 from k8slab.explain.walkthrough.reasons import DecidingField, readings
 from k8slab.explain.walkthrough.selection import selected
@@ -34,6 +35,11 @@ def masked_steps(cluster: Cluster, found: Walkthrough, mask: ReplayMask) -> dict
         step["details"]["names"] = mask.data(step["details"]["names"])
         step["services"] = [name for name in step["services"] if not mask.scope.mentions_other(name)]
     return data
+
+
+def masked_storyboard(cluster: Cluster, masked: Walkthrough, mask: ReplayMask) -> Storyboard:
+    """Return the storyboard of what `masked_walkthrough` has returned, with only the objects that may be exported."""
+    return storyboard(cluster, masked)
 
 
 def masked_walkthrough(cluster: Cluster, found: Walkthrough, mask: ReplayMask) -> Walkthrough:

@@ -1,0 +1,28 @@
+"""A scene as the JSON data that the browser draws. Steps share most of their shapes, so each is sent once."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import msgspec
+
+from k8slab.explain.views.scene.layout import lay_out
+from k8slab.explain.views.scene.shapes import Drawing, Shape
+from k8slab.explain.views.scene.storyboard import Storyboard
+
+
+def scene_data(story: Storyboard) -> dict[str, Any]:
+    """Return both forms. A step is a list of indexes into its form's ``shapes``, which omit their default values."""
+    return {"wide": _encoded(lay_out(story, "wide")), "narrow": _encoded(lay_out(story, "narrow"))}
+
+
+def _encoded(drawing: Drawing) -> dict[str, Any]:
+    indexes: dict[Shape, int] = {}
+    steps = [[indexes.setdefault(shape, len(indexes)) for shape in step] for step in drawing.steps]
+    return {
+        "width": drawing.width,
+        "height": drawing.height,
+        "shapes": msgspec.json.decode(msgspec.json.encode(list(indexes))),
+        "steps": steps,
+        "focus": [list(one) for one in drawing.focus],
+    }
