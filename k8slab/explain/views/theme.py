@@ -20,6 +20,8 @@ COLOURS: dict[str, tuple[str, str]] = {
     "muted": ("#586171", "#a3abb8"),
     "faint": ("#8b94a3", "#737c8a"),
     "accent": ("#0072b2", "#56b4e9"),
+    "actor": ("#5636e8", "#b3a6ff"),
+    "off": ("#2b303c", "#07080a"),
     "track": ("#e4e7ec", "#343942"),
     "well": ("#eef0f3", "#101215"),
     "shadow": ("#00000038", "#00000066"),

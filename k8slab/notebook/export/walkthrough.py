@@ -7,7 +7,9 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
 from k8slab.explain.analysis.secret_masking import MASK
-from k8slab.explain.views.scene.storyboard import Storyboard, storyboard
+from k8slab.explain.views.scene.model import Storyboard
+from k8slab.explain.views.scene.past import Privacy
+from k8slab.explain.views.scene.storyboard import storyboard
 from k8slab.explain.walkthrough.model import REPEAT
 from k8slab.explain.walkthrough.reasons import DecidingField, readings
 from k8slab.explain.walkthrough.selection import selected
@@ -39,7 +41,11 @@ def masked_steps(cluster: Cluster, found: Walkthrough, mask: ReplayMask) -> dict
 
 def masked_storyboard(cluster: Cluster, masked: Walkthrough, mask: ReplayMask) -> Storyboard:
     """Return the storyboard of what `masked_walkthrough` has returned, with only the objects that may be exported."""
-    return storyboard(cluster, masked)
+
+    def value(path: str, value: Any) -> Any:
+        return _masked_field(DecidingField("", path, value), mask).value
+
+    return storyboard(cluster, masked, Privacy(mask.text, value, lambda subject: _is_within(subject, mask.scope)))
 
 
 def masked_walkthrough(cluster: Cluster, found: Walkthrough, mask: ReplayMask) -> Walkthrough:

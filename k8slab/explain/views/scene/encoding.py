@@ -7,8 +7,8 @@ from typing import Any
 import msgspec
 
 from k8slab.explain.views.scene.layout import lay_out
+from k8slab.explain.views.scene.model import Storyboard
 from k8slab.explain.views.scene.shapes import Drawing, Shape
-from k8slab.explain.views.scene.storyboard import Storyboard
 
 
 def scene_data(story: Storyboard) -> dict[str, Any]:

@@ -1,54 +1,189 @@
-"""The shapes of a storyboard."""
+"""The shapes of a storyboard: three areas, the cards with their links, and each step's path."""
 
 from __future__ import annotations
 
+import math
+from collections.abc import Iterator
+
+from k8slab.base.i18n import _, ngettext
+from k8slab.explain.views.scene import chapter_shapes
+from k8slab.explain.views.scene.canvas import TINT, Box, Canvas
+from k8slab.explain.views.scene.card_shapes import HIGHLIGHT, draw_card, draw_chips
+from k8slab.explain.views.scene.model import Actor, Page, Step, Storyboard, Tone
+from k8slab.explain.views.scene.places import HEADING, LABELS, STUB, NarrowPlaces, Places, WidePlaces
 from k8slab.explain.views.scene.shapes import Drawing, Form, Phase, Shape
-from k8slab.explain.views.scene.storyboard import Storyboard
+from k8slab.explain.views.scene.text import LINE, width_of, wrapped
+
+_FORMS: dict[str, type[Places]] = {"wide": WidePlaces, "narrow": NarrowPlaces}
 
 
 def lay_out(story: Storyboard, form: Form) -> Drawing:
-    """Return the shapes of all steps."""
-    width, steps = 1240 if form == "wide" else 360, []
-    for index, entry in enumerate(story.found.entries):
-        name = " ".join(name for _kind, _namespace, name in entry.objects[:1])
-        top = 100 + 80 * (index % 4)
-        steps.append(
-            [
-                Shape("panel", "rect", 8, 60, width - 16, 420, "panel", radius=12),
-                Shape("actor", "text", 20, 20, 7 * len(entry.actor), 16, "ink", text=entry.actor, phase=Phase.WATCH),
-                Shape(
-                    f"act/{index}",
-                    "line",
-                    stroke="accent",
-                    line=2.5,
-                    radius=10,
-                    has_arrow=True,
-                    phase=Phase.ACT,
-                    points=(30, 44, 30, top + 20, 80, top + 20),
-                ),
-                Shape(
-                    "flow",
-                    "line",
-                    stroke="green-line",
-                    line=2,
-                    has_flow=True,
-                    has_arrow=True,
-                    points=(20, 460, 300, 460),
-                ),
-                Shape(f"card/{index}", "rect", 80, top, 260, 50, "card", "accent", 2, 10, origin=(-60, -40)),
-                Shape(f"name/{index}", "text", 90, top + 16, 7 * len(name), 16, "ink", text=name, origin=(-60, -40)),
-                Shape(
-                    "timer",
-                    "arc",
-                    300,
-                    14,
-                    30,
-                    30,
-                    stroke="orange-line",
-                    line=5,
-                    share=1 - index / len(story.found.entries),
-                ),
-                Shape("chapter/0", "rect", 20, 520, 16, 16, "accent", radius=8, step=0, title="First"),
-            ]
+    """Return the shapes of all steps in one form."""
+    width = _FORMS[form].width
+    pages = [(page, _FORMS[form](page)) for page in story.pages]
+    height = math.ceil(max((places.height for _page, places in pages), default=0))
+    bar, count = Box(4, height, width - 8, chapter_shapes.HEIGHT), sum(len(page.steps) for page in story.pages)
+    steps, focus = [], []
+    for page, places in pages:
+        for number, step in enumerate(page.steps):
+            picture = _Picture(page, places, number, step)
+            steps.append([*picture.shapes(), *chapter_shapes.draw_chapters(story, len(steps), count, bar)])
+            focus.append(picture.focus())
+    return Drawing(width, round(bar.bottom), steps, focus)
+
+
+class _Picture:
+    """One step of a page."""
+
+    def __init__(self, page: Page, places: Places, number: int, step: Step) -> None:
+        self._page, self._places, self._number, self._step = page, places, number, step
+        self._path, self._actor = step.path, places.actors[step.path.actor]
+        self._is_wide = isinstance(places, WidePlaces)
+        #: The bounds of the cards in this step.
+        self._drawn: dict[str, Box] = {}
+
+    def shapes(self) -> list[Shape]:
+        """Return the shapes from back to front."""
+        cards = list(self._cards())
+        parts = self._areas(), self._links(), cards, self._machines(), self._requests(), self._actors(), self._arrows()
+        return [shape for part in parts for shape in part]
+
+    def focus(self) -> tuple[float, float]:
+        """Return the top and the bottom of what the step changes."""
+        boxes = [*(self._drawn[key] for key in self._path.cards), *map(self._places.machines.get, self._path.machines)]
+        found = [box for box in boxes if box] or [self._actor]
+        return round(min(box.y for box in found)), round(max(box.bottom for box in found))
+
+    def _areas(self) -> list[Shape]:
+        canvas, places, step = Canvas("area/", Phase.WATCH), self._places, self._step
+        store, nodes, top = places.store, places.nodes_heading, places.store.y - HEADING + 4
+        canvas.rect("store", store, "panel", radius=14)
+        canvas.text("who", self._actor.x + 2, 8, _("Who acts"), "muted", is_bold=True)
+        right = (
+            store.x
+            + 2
+            + canvas.text("stores", store.x + 2, top, _("What the API server stores"), "muted", is_bold=True)
         )
-    return Drawing(width, 560, steps, [(0, 480)] * len(steps))
+        canvas.text("runs", nodes.x + 2, nodes.y, _("What runs on the nodes"), "muted", is_bold=True)
+        if more := self._page.more_nodes:
+            text = ngettext("{n} more node", "{n} more nodes", more).format(n=more)
+            canvas.text(
+                "more",
+                nodes.x + 14 + width_of(_("What runs on the nodes"), is_bold=True),
+                nodes.y,
+                f"+ {text}",
+                "muted",
+            )
+        canvas.text("clock", store.right - 2, 8, step.clock, "ink", 1, is_bold=True)
+        if self._is_wide:
+            canvas.text("remark", right + 12, top, step.remark, "muted")
+            self._legend(canvas, store.right - 110)
+        else:
+            canvas.paragraph("remark", Box(100, 8, 180, 0), step.remark, "muted", 1, 1)
+        return canvas.shapes
+
+    def _legend(self, canvas: Canvas, right: float) -> None:
+        entries = (_("changed"), Tone.ACTIVE.value, 2 * TINT, "none"), (_("decided"), *HIGHLIGHT)
+        for number, (text, fill, opacity, edge) in enumerate(entries):
+            right -= canvas.text(f"legend{number}", right, 8, text, "muted", 1) + 24
+            canvas.rect(f"legend{number}/fill", Box(right, 10, 18, 13), fill, radius=4, opacity=opacity)
+            canvas.rect(f"legend{number}/edge", Box(right, 10, 18, 13), stroke=edge, radius=4)
+            right -= 16
+
+    def _cards(self) -> Iterator[Shape]:
+        for key, card in self._step.cards.items():
+            place = self._places.cards[key]
+            source = self._places.cards.get(card.owner) or self._actor
+            canvas = Canvas(
+                f"card/{key}/", origin=(0, 0) if card.is_absent else (source.x - place.x, source.y - place.y)
+            )
+            is_changed = key in self._path.cards
+            outline = self._path.tone if is_changed or key == self._path.watched else None
+            self._drawn[key] = draw_card(canvas, card, place, outline, is_changed)
+            yield from canvas.shapes
+
+    def _links(self) -> list[Shape]:
+        canvas = Canvas("link/")
+        for link in self._step.links:
+            route = self._places.link(link, self._drawn)
+            canvas.line(f"{link.source}/{link.target}", route, "faint", is_dashed=not link.is_ownership)
+        return list({shape.key: shape for shape in canvas.shapes}.values())
+
+    def _machines(self) -> Iterator[Shape]:
+        for key, machine in self._step.machines.items():
+            outline = self._path.tone if key in self._path.machines and not machine.is_kubelet_acting else None
+            yield from self._places.nodes.draw(
+                self._number, key, machine, self._places.machines[key], outline, self._drawn
+            )
+
+    def _requests(self) -> list[Shape]:
+        canvas, requests, places = Canvas("requests/"), self._step.requests, self._places
+        if requests is None:
+            return []
+        box, lost = places.requests, sum(not answers for _node, _pod, answers in requests.targets)
+        problem = _("{lost} of {all} Pods lose them").format(lost=lost, all=len(requests.targets)) if lost else ""
+        problem = problem if requests.targets else _("no Pod gets them")
+        canvas.rect(
+            "box", box, "card", Tone.BAD.value if problem else "line", radius=10, title=f"Service {requests.service}"
+        )
+        inner = Box(box.x + 3, box.y + (4 if problem else 13), box.width - 6, 0)
+        title = _("Requests to {service}").format(service=requests.service)
+        canvas.paragraph(
+            "name",
+            inner,
+            title if width_of(title, is_bold=True) <= inner.width else _("Requests"),
+            "ink",
+            0.5,
+            1,
+            is_bold=True,
+        )
+        canvas.paragraph("problem", inner._replace(y=box.y + 22), problem, Tone.BAD.value, 0.5, 1)
+        # A node with many of the Pods gets one line for those that answer, and one for the others.
+        ends = {
+            (node, answers): pod for node, pod, answers in reversed(requests.targets) if node in self._step.machines
+        }
+        for (node, answers), pod in sorted(ends.items(), key=lambda item: not item[0][1]):
+            route = places.request(
+                places.machines[node], places.nodes.pod_box(self._number, places.machines[node], pod)
+            )
+            tone = Tone.GOOD if answers else Tone.BAD
+            canvas.line(f"{node}/{answers}", route, tone.value, has_arrow=True, has_flow=True)
+        return canvas.shapes
+
+    def _actors(self) -> list[Shape]:
+        canvas = Canvas("actor/", Phase.WATCH)
+        for key, actor in self._page.actors.items():
+            if key == self._path.actor:
+                _draw_actor(canvas, key if self._is_wide else "", self._step.actor, self._actor, self._path.tone)
+            elif self._is_wide:
+                _draw_actor(canvas, key, actor, self._places.actors[key], None)
+        draw_chips(canvas, self._step.settings, self._places.settings)
+        return canvas.shapes
+
+    def _arrows(self) -> list[Shape]:
+        path, places, actor, colour = self._path, self._places, self._actor, self._path.tone.value
+        # The keys differ in each step, so that an arrow is drawn anew even if its route is the same.
+        watch, act = (Canvas(f"path/{self._number % 2}/{phase}/", phase) for phase in (Phase.WATCH, Phase.ACT))
+        label = Box(actor.right + 7, 0, LABELS - 4, 0)
+        if path.watched:
+            watch.line("line", places.watch(path.watched, actor), colour, 1.5, has_arrow=True, is_dashed=True)
+            watch.text("label", label.x + 8, actor.middle - STUB - 21, _("watches"), colour)
+        routes = [places.act(actor, key) for key in path.cards] + [
+            places.act_on_node(actor, key) for key in path.machines
+        ]
+        for number, route in enumerate(routes):
+            act.line(f"line{number}", route, colour, 2.5, has_arrow=True, is_dashed=not path.is_change)
+        y = actor.middle + STUB + 5 if routes else actor.middle - 2
+        act.paragraph("label", label._replace(y=y), path.verb, colour, is_bold=True)
+        return [*watch.shapes, *act.shapes]
+
+
+def _draw_actor(canvas: Canvas, key: str, actor: Actor, box: Box, tone: Tone | None) -> None:
+    fill, ink, detail = (tone.value, "card", "card") if tone else ("card", "ink", "muted")
+    canvas.rect(f"{key}/box", box, fill, fill if tone else "line", radius=min(box.height / 2, 20))
+    width, pitch = box.width - 20, LINE - 2
+    lines = [(line, ink, True) for line in wrapped(actor.name, width, 3, is_bold=True)]
+    lines += [(line, detail, False) for line in wrapped(actor.detail, width + 6, 1)]
+    for number, (text, colour, is_bold) in enumerate(lines):
+        y = box.middle + (number - len(lines) / 2) * pitch
+        canvas.text(f"{key}/{number}", box.x + box.width / 2, y, text, colour, 0.5, is_bold=is_bold)

@@ -1,0 +1,131 @@
+"""Fields as chips: those that decided a step, and those that it changed, with the old value beside the new one."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from itertools import islice
+from typing import Any
+
+from k8slab.base.i18n import _
+from k8slab.base.sim.activity import Subject
+from k8slab.explain.analysis.fields import field, steps
+from k8slab.explain.views.scene.model import Chip, Tone
+from k8slab.explain.views.scene.moments import Moment
+from k8slab.explain.views.scene.past import Past, subject_of
+from k8slab.explain.walkthrough.model import REPEAT
+from k8slab.explain.walkthrough.reasons import Reading, readings
+from k8slab.kube.api.codec import to_dict
+from k8slab.kube.api.differences import changed_fields
+
+#: A card shows at most this many changed fields.
+MAX_CHANGES = 3
+#: A value is cut after this many characters, before it is measured.
+_MAX_VALUE = 300
+#: These names say little without the name of the field that holds them.
+_VAGUE = frozenset(
+    "key name type port path value start cpu memory pods storage effect operator command seconds matchLabels".split()
+)
+#: Controllers add these labels for their own use.
+_GENERATED_LABEL = re.compile(r"pod-template-|controller-|job-name$|.*\b(kubernetes|k8s)\.io/(?!name$|hostname$)")
+_OBVIOUS = re.compile(r"\b(node|node-role)\.kubernetes\.io/|DuringSchedulingIgnoredDuringExecution")
+#: Changes within these are bookkeeping, or appear as the card's status.
+_ROUTINE = re.compile(r"status\b|metadata\.(?!labels|finalizers|annotations)|metadata\.annotations.*kubernetes\.io/")
+#: A change within one of these is shown as a change of the whole field.
+_WHOLE = re.compile(r".*?\b(labels|selector|nodeSelector|podSelector|taints|tolerations)\b")
+#: The keys of an object that say nothing beside its values.
+_SILENT_KEYS = frozenset("name kind matchLabels matchExpressions labelSelector key operator values".split())
+
+
+def deciding(past: Past, moment: Moment, start: int) -> Iterator[tuple[Subject | None, Chip]]:
+    """Yield each deciding field with its object, or None for a flag. ``start`` is the revision before the story."""
+    seen = set()
+    for decision in (one.decision for one in moment.occurrences if one.decision and moment.first.what != REPEAT):
+        for one in readings(decision).values():
+            subject = None if one.source is None else subject_of(one.source)
+            if (subject, one.path) not in seen and (subject is None or past.privacy.includes(subject)):
+                seen.add((subject, one.path))
+                yield subject, _deciding_chip(past, one, subject and past.get(subject, start))
+
+
+def changed(past: Past, subject: Subject, moment: Moment) -> list[Chip]:
+    """Return the fields of an object that a moment's writes change."""
+    old, new = past.get(subject, moment.before), past.get(subject, moment.revision)
+    if old is None or new is None or not moment.first.is_write:
+        return []
+    paths = (path for path, _old, _new in changed_fields(to_dict(old), to_dict(new), split=True))
+    shown = (whole[0] if (whole := _WHOLE.match(path)) else path for path in paths if not _ROUTINE.match(path))
+    chips = []
+    for path in islice(dict.fromkeys(shown), MAX_CHANGES):
+        before, after = (value_text(past, subject[0], path, _value_at(one, path)) for one in (old, new))
+        is_new = _value_at(old, path) is None or before == after
+        chips.append(
+            Chip(label_of(past, new, path), after, Tone.ACTIVE, "" if is_new else before, past.privacy.text(path))
+        )
+    return chips
+
+
+def chip_of(past: Past, obj: Any, path: str, tone: Tone = Tone.PLAIN) -> Chip:
+    """Return the chip of one field."""
+    return Chip(label_of(past, obj, path), value_text(past, obj.kind, path, field(obj, path)), tone, "", path)
+
+
+def label_of(past: Past, obj: Any, path: str) -> str:
+    """Return the shortest end of a path that names its field. A condition is named by its type."""
+    if re.fullmatch(r"status\.conditions\[\d+]\.status", path):
+        return past.privacy.text(str(field(obj, path.removesuffix("status") + "type", "status")))
+    names = [one for one in steps(path) if isinstance(one, str)] or [path]
+    count = 1
+    while count < min(len(names), 3) and (names[-count] in _VAGUE or names[-count].startswith("required")):
+        count += 1
+    if keyed := re.search(r"\b(labels|annotations|data|hard|used|requests|limits|allocatable)[.\[].*", path):
+        return past.privacy.text(keyed[0])
+    return past.privacy.text(
+        _OBVIOUS.sub("", ".".join(one for one in names[-count:] if one not in ("spec", "metadata")))
+    )
+
+
+def value_text(past: Past, kind: str, path: str, value: Any) -> str:
+    """Return a value in few words, masked."""
+    shown = past.value(kind, path, value)
+    if path.endswith("labels") and isinstance(shown, dict):
+        shown = {key: item for key, item in shown.items() if not _GENERATED_LABEL.match(key)}
+    if shown == {} and path.endswith("elector"):
+        return _("all")
+    return _OBVIOUS.sub("", _words(shown))[:_MAX_VALUE]
+
+
+def _deciding_chip(past: Past, one: Reading, earlier: Any) -> Chip:
+    kind = "" if one.source is None else one.source.kind
+    value = value_text(past, kind, one.path, one.value)
+    if one.source is None:
+        return Chip(one.path, value, Tone.ACTIVE, "", f"{one.name} {one.path}", is_deciding=True)
+    label, old = label_of(past, one.source, one.path), ""
+    # An index may mean another item in the earlier version, which then has another label.
+    if earlier and field(earlier, one.path) is not None and label_of(past, earlier, one.path) == label:
+        old = value_text(past, kind, one.path, field(earlier, one.path))
+    return Chip(label, value, Tone.ACTIVE, "" if old == value else old, past.privacy.text(one.path), is_deciding=True)
+
+
+def _value_at(obj: Any, path: str) -> Any:
+    """Return a field's value. The key of a map may have dots."""
+    keyed = re.fullmatch(r"(.*?\b(?:annotations|data|hard|requests|limits))\.(.+)", path)
+    holder = field(obj, keyed[1]) if keyed else None
+    return holder.get(keyed[2]) if keyed and isinstance(holder, dict) and keyed[2] in holder else field(obj, path)
+
+
+def _words(value: Any) -> str:
+    if value is None:
+        return _("not set")
+    if isinstance(value, list):
+        return ", ".join(map(_words, value)) or _("none")
+    if not isinstance(value, dict):
+        return str(value).lower() if isinstance(value, bool) else str(value) or '""'
+    if "effect" in value:
+        return f"{value.get('key', '*')}{'=' * ('value' in value)}{value.get('value', '')}:{value['effect']}"
+    parts = []
+    for key, item in value.items():
+        is_silent = key in _SILENT_KEYS and (len(value) > 1 or not isinstance(item, str))
+        if item not in ("", [""]) and key != "pod-template-hash":
+            parts.append(_words(item) if is_silent else f"{key}={_words(item)}")
+    return " ".join(parts) or _("none")

@@ -1,0 +1,100 @@
+"""What really runs on the nodes at a moment, which the API server may not know yet, or no longer."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator
+from typing import Any
+
+from k8slab.base.i18n import _
+from k8slab.base.sim.activity import Activity, Subject
+from k8slab.engine.cluster.faults.power import power_changes
+from k8slab.explain.views.scene.model import Container, Tone
+from k8slab.explain.views.scene.moments import Moment
+from k8slab.explain.views.scene.past import Past, subject_of
+from k8slab.explain.walkthrough.model import FAULT
+
+#: What a kubelet records when it changes a container.
+CONTAINER_STEPS = frozenset({"pull", "start", "restart", "exit", "kill", "stop", "start-failed"})
+_STARTING = (None, "ContainerCreating", "PodInitializing")
+
+
+class Runtime:
+    """The reader of the kubelets' own records, and of the nodes' power."""
+
+    def __init__(self, past: Past, moments: list[Moment]) -> None:
+        self._past = past
+        self._activities: dict[Subject, list[Activity]] = defaultdict(list)
+        for one in past.cluster.trace.log.activities:
+            if one.what in CONTAINER_STEPS:
+                self._activities[one.subject].append(one)
+        self._faults = [one for one in (*past.cluster.told, *past.cluster.journal) if one.kind == "fault"]
+        # Steps may share an instant and a revision, so only their order says which has happened.
+        self._fault_steps = {id(one.first.details): one.index for one in moments if one.first.actor == FAULT}
+        self._steps = {id(each.details): one.index for one in moments for each in one.occurrences}
+
+    def power(self, moment: Moment) -> dict[str, tuple[bool, int]]:
+        """Return for each node that has ever lost power whether it is off, and when that last changed."""
+        found: dict[str, tuple[bool, int]] = {}
+        for entry in self._faults:
+            if entry.time <= moment.time and self._fault_steps.get(id(entry.data), 0) <= moment.index:
+                off = [name for name, (is_off, _time) in found.items() if is_off]
+                for name, is_off in power_changes(entry, off).items():
+                    found |= {name: (is_off, entry.time)} if is_off != (name in off) else {}
+        return found
+
+    def containers(self, pod: Any, moment: Moment, booted: int, is_stored: bool) -> list[Container]:
+        """Return a Pod's containers. Nothing from before ``booted`` runs. A Pod without a record may have none."""
+        subject, latest = subject_of(pod), {}
+        created = self._past.created(subject, moment.revision)
+        for one in self._activities.get(subject, ()):
+            is_later = one.revision == moment.revision and self._steps.get(id(one.details), 0) > moment.index
+            if created <= one.revision <= moment.revision and booted <= one.time <= moment.time and not is_later:
+                latest[one.details["container"]] = one
+        found = list(self._states(pod, latest, is_reported=is_stored and not booted))
+        return found if is_stored else [one for one in found if one.is_running and one.tone == Tone.GOOD]
+
+    def _states(self, pod: Any, latest: dict[str, Activity], is_reported: bool) -> Iterator[Container]:
+        reported = (*(pod.status.initContainerStatuses or ()), *(pod.status.containerStatuses or ()))
+        states = {one.name: one.state for one in reported}
+        inits = pod.spec.initContainers or ()
+        for spec in (*inits, *pod.spec.containers):
+            last, state = latest.get(spec.name), states.get(spec.name)
+            image = self._past.privacy.text(spec.image or "").rpartition("/")[2]
+            found = _recorded(last, state, image) if last else _reported(state if is_reported else None, image)
+            if spec in inits and found.tone == Tone.PLAIN and state and state.terminated:
+                continue
+            is_several = len(inits) + len(pod.spec.containers) > 1
+            name = self._past.privacy.text(spec.name)
+            yield found._replace(text=f"{name}: {found.text}") if is_several else found
+
+
+def _recorded(last: Activity, state: Any, image: str) -> Container:
+    """Return a container's state after the kubelet's last step."""
+    if last.what in ("start", "restart"):
+        return Container(image, Tone.GOOD, is_running=True)
+    if last.what == "exit":
+        return _exited(last.details["code"], last.details["reason"])
+    if last.what == "kill":
+        return Container(_("killed"), Tone.BAD)
+    if last.what == "stop":
+        has_ended = state is not None and state.running is None
+        return Container(_("stopped"), Tone.PLAIN) if has_ended else Container(_("stopping"), Tone.WAITING, True)
+    if last.what == "pull" and not (state and state.waiting and "Image" in (state.waiting.reason or "")):
+        return Container(_("pulling the image"), Tone.WAITING)
+    return Container(_("no container"), Tone.BAD)
+
+
+def _reported(state: Any, image: str) -> Container:
+    """Return a container's state from its Pod's status, for one of which the kubelet has recorded no step."""
+    if state and state.running:
+        return Container(image, Tone.GOOD, is_running=True)
+    if state and state.terminated:
+        return _exited(state.terminated.exitCode, state.terminated.reason)
+    is_failing = state and state.waiting and state.waiting.reason not in _STARTING
+    return Container(_("no container"), Tone.BAD if is_failing else Tone.WAITING)
+
+
+def _exited(code: int, reason: str) -> Container:
+    text = reason if reason == "OOMKilled" else _("exit code {code}").format(code=code)
+    return Container(text, Tone.BAD if code else Tone.PLAIN)

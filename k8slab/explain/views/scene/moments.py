@@ -1,0 +1,80 @@
+"""The moment that each entry's picture shows, and the objects that the entry is about."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+
+from k8slab.base.sim.activity import Subject
+from k8slab.engine.cluster.faults.fault_table import Kind, fault_of
+from k8slab.explain.views.scene.past import Past, is_object, subject_of
+from k8slab.explain.walkthrough.folding import first_round
+from k8slab.explain.walkthrough.model import FAULT, REPEAT, Entry, Occurrence, Walkthrough
+from k8slab.explain.walkthrough.reasons import readings
+
+_NODE_PARAMETERS = (Kind.NODE, Kind.LINK_END, Kind.LINK_ENDS, Kind.CONTROL_PLANE_NODE, Kind.INSTANCE)
+
+
+@dataclass
+class Moment:
+    """An entry with the occurrences that its picture shows, and the revision and lab time after them.
+
+    Attributes:
+        before: the revision before them.
+        left_out: the number of the entry's objects that belong to other workloads, and are not drawn.
+    """
+
+    index: int
+    entry: Entry
+    occurrences: list[Occurrence]
+    time: int
+    revision: int
+    before: int
+    left_out: int = 0
+
+    @property
+    def first(self) -> Occurrence:
+        """The occurrence that stands for all."""
+        return self.occurrences[0]
+
+    def subjects(self) -> list[Subject]:
+        """Return the objects that change, or that wait."""
+        if self.first.actor == FAULT:
+            return list(fault_targets(self.first))
+        return list(dict.fromkeys(one.subject for one in self.occurrences if one.subject[0]))
+
+    def sources(self, past: Past) -> list[Subject]:
+        """Return the objects that the actor has read, with the one that it reacted to first."""
+        if self.first.what == REPEAT:
+            return []
+        found = []
+        for decision in (one.decision for one in self.occurrences if one.decision):
+            read = [decision.object, *(one.source for one in readings(decision).values())]
+            # The objects among the other values are context, such as the Pod that a StatefulSet waits for.
+            found += [subject_of(one) for one in (*read, *decision.values.values()) if is_object(one)]
+        if not found and self.first.cause:
+            found.append(self.first.cause)
+        return [one for one in dict.fromkeys(found) if past.privacy.includes(one)]
+
+
+def moments_of(found: Walkthrough) -> list[Moment]:
+    """Return the moment of each entry."""
+    moments = []
+    for index, (entry, group) in enumerate(zip(found.entries, found.groups, strict=True)):
+        shown = first_round(group)
+        before = min(one.revision - one.is_write for one in shown)
+        moments.append(Moment(index, entry, shown, shown[-1].time, entry.revision, before))
+    return moments
+
+
+def fault_targets(fault: Occurrence) -> Iterator[Subject]:
+    """Yield the nodes and Pods that a fault names."""
+    row = fault_of(fault.details["verb"])
+    for kind, target in zip(row.parameters.values(), fault.details["targets"], strict=False):
+        if kind == Kind.POD:
+            namespace, _slash, name = target.rpartition("/")
+            yield "Pod", namespace or "default", name
+        elif kind in _NODE_PARAMETERS:
+            yield "Node", "", target
+        elif kind == Kind.COMPONENT and "/" in target:
+            yield "Node", "", target.partition("/")[2]

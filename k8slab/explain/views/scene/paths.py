@@ -1,0 +1,108 @@
+"""The actor of a step, and the verb on its arrow."""
+
+from __future__ import annotations
+
+from k8slab.base.i18n import N_, _, ngettext
+from k8slab.base.sim.activity import REFUSAL, WAIT
+from k8slab.explain.views.scene.model import Actor, Tone
+from k8slab.explain.views.scene.moments import Moment
+from k8slab.explain.walkthrough.model import API_SERVER, FAULT, KUBELET, REPEAT, SCHEDULER, USER, Occurrence
+from k8slab.explain.walkthrough.names import short_name
+
+_ACTORS = {
+    FAULT: (N_("Fault"), ""),
+    API_SERVER: (N_("API server"), ""),
+    SCHEDULER: (N_("Scheduler"), ""),
+    REPEAT: (N_("The same again"), ""),
+    "garbage-collector-controller": (N_("Garbage collector"), ""),
+    "horizontal-pod-autoscaler-controller": (N_("Autoscaler"), ""),
+    "kube-controller-manager": (N_("Controller manager"), ""),
+}
+_VERBS = {
+    N_("creates"): "create",
+    N_("changes"): "update metric traffic",
+    N_("scales"): "scale",
+    N_("deletes"): "delete",
+    N_("evicts"): "evict",
+    N_("removes"): "remove",
+    N_("adopts"): "adopt",
+    N_("releases"): "release",
+    N_("assigns"): "bind address",
+    N_("binds"): "bind-claim",
+    N_("reports"): "ready not-ready finish node-ready node-not-ready condition warning",
+    N_("adds to"): "add-endpoint",
+    N_("drops from"): "remove-endpoint",
+    N_("cordons"): "cordon",
+    N_("uncordons"): "uncordon",
+    N_("taints"): "taint",
+    N_("untaints"): "untaint",
+    N_("keeps"): "cancel-eviction",
+    N_("leads"): "lead",
+    N_("pulls"): "pull",
+    N_("starts"): "start",
+    N_("restarts"): "restart",
+    N_("sees exit"): "exit",
+    N_("stops"): "stop unhealthy",
+    N_("kills"): "kill",
+    N_("filters"): "ruled-out",
+    N_("runs"): "exec",
+    N_("refuses"): "request",
+    N_("finds no node"): "unschedulable",
+    N_("repeats"): REPEAT,
+    N_("hits"): FAULT,
+    N_("holds back"): "hold",
+}
+_VERB_OF = {what: verb for verb, whats in _VERBS.items() for what in whats.split()}
+
+
+def actor_key(moment: Moment) -> str:
+    """Return what the steps of one actor have in common."""
+    return REPEAT if moment.first.what == REPEAT else moment.first.component
+
+
+def actor_of(key: str) -> Actor:
+    """Return how an actor is listed."""
+    if key == USER:
+        return Actor(_("You"), "kubectl")
+    if key in _ACTORS:
+        return Actor(_(_ACTORS[key][0]))
+    name = short_name(key)
+    return (
+        Actor(name[0].upper() + name[1:], _("controller"))
+        if key.endswith("-controller")
+        else Actor(name or _("a client"))
+    )
+
+
+def acting(moment: Moment) -> Actor:
+    """Return a step's actor, with the node of a kubelet or the name of a command."""
+    actor, nodes = actor_of(actor_key(moment)), kubelets_of(moment)
+    if len(nodes) == 1:
+        return actor._replace(detail=_("on {node}").format(node=nodes[0]))
+    if nodes:
+        return actor._replace(detail=ngettext("on {n} node", "on {n} nodes", len(nodes)).format(n=len(nodes)))
+    return (
+        actor._replace(detail=moment.first.details.get("command") or actor.detail)
+        if moment.first.actor == USER
+        else actor
+    )
+
+
+def kubelets_of(moment: Moment) -> list[str]:
+    """Return the nodes whose kubelets act."""
+    if actor_key(moment) != KUBELET:
+        return []
+    return list(dict.fromkeys(one.actor.partition("/")[2] for one in moment.occurrences))
+
+
+def verb_of(one: Occurrence) -> tuple[str, Tone]:
+    """Return the word and the colour of a step's arrow."""
+    if one.what.startswith(("stopped-", "outage-")):
+        return _("is down"), Tone.BAD
+    if one.what == REPEAT:
+        return _("repeats"), Tone.ACTIVE
+    if one.kind == WAIT:
+        return _(_VERB_OF.get(one.what, N_("waits"))), Tone.WAITING
+    if one.kind == REFUSAL:
+        return _(_VERB_OF.get(one.what, N_("fails"))), Tone.BAD
+    return _(_VERB_OF.get(one.what, N_("changes") if one.is_write else N_("applies"))), Tone.ACTIVE

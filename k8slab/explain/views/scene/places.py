@@ -1,0 +1,226 @@
+"""The places of a page's actors, cards and nodes in each form, and the routes of the lines between them.
+
+Lines run only in the gaps between cards, so none crosses a card.
+"""
+
+from __future__ import annotations
+
+from abc import ABC, abstractmethod
+from collections.abc import Mapping
+
+from k8slab.explain.views.scene.canvas import Box, Canvas
+from k8slab.explain.views.scene.card_shapes import draw_card, draw_chips
+from k8slab.explain.views.scene.model import Link, Page
+from k8slab.explain.views.scene.node_shapes import NodeLayout, kubelet_box
+from k8slab.explain.views.scene.svg import Point
+from k8slab.explain.views.scene.text import LINE, wrapped
+
+#: The height of an area's heading, and the width of the arrows' labels beside the actor.
+HEADING, LABELS = 26, 96
+#: The distances from a card's top at which the watch, a link and the action meet it.
+_WATCH, _LINK, _ACT = 13, 27, 40
+#: The watch and the action leave the actor this far above and below its middle.
+STUB = 7
+_CARD_GAP, _REQUESTS = 14, 42
+
+
+class Places(ABC):
+    """The places on one page.
+
+    Attributes:
+        cards: the room that each card has, which is what it needs in its fullest step.
+        store: the area of the API server.
+        settings, requests: the places of flags and faults, and of the source of requests.
+    """
+
+    width: int
+    height: float
+    actors: dict[str, Box]
+    cards: dict[str, Box]
+    machines: dict[str, Box]
+    store: Box
+    settings: Box
+    requests: Box
+    nodes: NodeLayout
+    nodes_heading: Box
+
+    def __init__(self, page: Page) -> None:
+        self._page = page
+        self._has_requests = any(step.requests for step in page.steps)
+
+    @abstractmethod
+    def watch(self, card: str, actor: Box) -> list[Point]:
+        """Return the route from a card to the actor."""
+
+    @abstractmethod
+    def act(self, actor: Box, card: str) -> list[Point]:
+        """Return the route from the actor to a card."""
+
+    @abstractmethod
+    def act_on_node(self, actor: Box, machine: str) -> list[Point]:
+        """Return the route from the actor to a node."""
+
+    @abstractmethod
+    def link(self, link: Link, drawn: Mapping[str, Box]) -> list[Point]:
+        """Return the route between two cards, which have these bounds."""
+
+    @abstractmethod
+    def request(self, node: Box, pod: Box | None) -> list[Point]:
+        """Return the route of requests to a Pod, or else to its node."""
+
+    def _card_height(self, key: str, width: float) -> float:
+        cards = (step.cards[key] for step in self._page.steps if key in step.cards)
+        return max(draw_card(Canvas(), card, Box(0, 0, width, 0)).height + 5 * card.is_stack for card in cards)
+
+    def _settings_height(self, width: float) -> float:
+        return max(draw_chips(Canvas(), step.settings, Box(0, 0, width, 0)) for step in self._page.steps)
+
+    def _actor_height(self, key: str, width: float) -> float:
+        actors = {self._page.actors[key], *(step.actor for step in self._page.steps if step.path.actor == key)}
+        lines = max(len(wrapped(one.name, width - 20, 3, is_bold=True)) + bool(one.detail) for one in actors)
+        return max(lines * (LINE - 2) + 7, 32)
+
+
+class WidePlaces(Places):
+    """Actors on the left, and beside them the API server's objects above the nodes."""
+
+    width = 1280
+    _MARGIN, _ACTOR, _GUTTER, _LANE, _MAX_CARD = 12, 150, 52, 13, 300
+
+    def __init__(self, page: Page) -> None:
+        super().__init__(page)
+        left, top = self._MARGIN + self._ACTOR + LABELS + 20, HEADING + 4
+        self.actors, y = {}, float(top)
+        for key in page.actors:
+            self.actors[key] = Box(self._MARGIN, y, self._ACTOR, self._actor_height(key, self._ACTOR))
+            y = self.actors[key].bottom + 6
+        room = self.width - self._MARGIN - left
+        count = max(len(page.machines), 1)
+        node_width = (room + 12) / max(count, 2) - 12
+        self.nodes = NodeLayout(page, node_width)
+        self.settings = Box(
+            self._MARGIN, y + 4, self._ACTOR + LABELS - 4, self._settings_height(self._ACTOR + LABELS - 4)
+        )
+        # The actors may reach down beside the nodes, as far as the source of requests.
+        beside = self.settings.bottom + 8 + _REQUESTS * self._has_requests - HEADING - 8 - self.nodes.height
+        self._place_cards(Box(left, top, room, max(beside - top, 200)))
+        self.nodes_heading = Box(left, self.store.bottom + 12, room, 0)
+        y = self.store.bottom + HEADING + 8
+        self.machines = {
+            key: Box(left + number * (node_width + 12), y, node_width, self.nodes.height)
+            for number, key in enumerate(page.machines)
+        }
+        self.requests = Box(self._MARGIN, y + self.nodes.height - _REQUESTS, self._ACTOR, _REQUESTS)
+        self.height = y + self.nodes.height + (24 if self._has_requests else 8)
+
+    def _place_cards(self, least: Box) -> None:
+        columns = self._page.columns
+        self._column = {key: number for number, column in enumerate(columns) for key in column}
+        self._row = {key: number for column in columns for number, key in enumerate(column)}
+        count, inner = max(len(columns), 1), least.width - 28
+        width = min((inner + self._GUTTER) / count - self._GUTTER, self._MAX_CARD)
+        pitch = min(width + 2 * self._GUTTER, (inner - width) / max(count - 1, 1))
+        heights = {key: self._card_height(key, width) for key in self._column}
+        totals = [sum(heights[key] + _CARD_GAP for key in column) - _CARD_GAP for column in columns]
+        self.store = least._replace(height=max(least.height, max(totals, default=0) + 4 * self._LANE))
+        self.cards, start = {}, least.x + (least.width - width - pitch * (count - 1)) / 2
+        for number, (column, total) in enumerate(zip(columns, totals, strict=True)):
+            y = self.store.middle - total / 2
+            for key in column:
+                self.cards[key] = Box(round(start + number * pitch), round(y), round(width), heights[key])
+                y += heights[key] + _CARD_GAP
+
+    def watch(self, card: str, actor: Box) -> list[Point]:
+        box, x, lane = self.cards[card], self.store.x - 17, self.store.y + self._LANE
+        start, y = (box.x, box.y + _WATCH), actor.middle - STUB
+        around = [(box.x - 22, start[1]), (box.x - 22, lane), (x, lane)] if self._column[card] else [(x, start[1])]
+        return [start, *around, (x, y), (actor.right + 2, y)]
+
+    def act(self, actor: Box, card: str) -> list[Point]:
+        box, x, lane = self.cards[card], self.store.x - 9, self.store.bottom - self._LANE
+        end, y = (box.x - 2, box.y + _ACT), actor.middle + STUB
+        around = [(x, lane), (box.x - 19, lane), (box.x - 19, end[1])] if self._column[card] else [(x, end[1])]
+        return [(actor.right, y), (x, y), *around, end]
+
+    def act_on_node(self, actor: Box, machine: str) -> list[Point]:
+        # The route passes below the API server's area, because no request is involved.
+        pill, x, lane, y = (
+            kubelet_box(self.machines[machine]),
+            self.store.x - 9,
+            self.store.bottom + 6,
+            actor.middle + STUB,
+        )
+        centre = pill.x + pill.width / 2
+        return [(actor.right, y), (x, y), (x, lane), (centre, lane), (centre, self.machines[machine].y - 2)]
+
+    def link(self, link: Link, drawn: Mapping[str, Box]) -> list[Point]:
+        first, second = sorted(link[:2], key=lambda key: (self._column[key], self._row[key]))
+        one, other = drawn[first], drawn[second]
+        start, end = (one.right, one.y + _LINK), (other.x, other.y + _LINK)
+        # Each owner, or else each object that selects, has its own trunk.
+        x = one.right + 9 + 7 * (self._row[first if link.is_ownership else second] % 3)
+        if self._column[second] == self._column[first] + 1:
+            return [start, (x, start[1]), (x, end[1]), end]
+        if self._column[second] > self._column[first]:
+            lane = self.store.y + self._LANE + 7
+            return [start, (x, start[1]), (x, lane), (other.x - 30, lane), (other.x - 30, end[1]), end]
+        if self._row[second] == self._row[first] + 1:
+            return [(one.x + one.width / 2, one.bottom), (one.x + one.width / 2, other.y)]
+        return [start, (one.right + 8, start[1]), (one.right + 8, end[1]), (other.right, end[1])]
+
+    def request(self, node: Box, pod: Box | None) -> list[Point]:
+        x, lane = (pod or node).x + (pod or node).width / 2, node.bottom + 16
+        start = self.requests.x + self.requests.width / 2
+        return [(start, self.requests.bottom), (start, lane), (x, lane), (x, node.bottom + 1)]
+
+
+class NarrowPlaces(Places):
+    """One column for a phone: the present actor, the API server's objects, and the nodes."""
+
+    width = 360
+    _LEFT, _CARD, _ACTOR = 32, 290, 176
+
+    def __init__(self, page: Page) -> None:
+        super().__init__(page)
+        height = max(self._actor_height(key, self._ACTOR) for key in page.actors)
+        self.actors = dict.fromkeys(page.actors, Box(6, HEADING + 8, self._ACTOR, height))
+        self.settings = Box(6, HEADING + height + 36, 320, self._settings_height(320))
+        top = self.settings.bottom + 8 * bool(self.settings.height) + HEADING
+        self.cards, y = {}, top + 10
+        for key in (key for column in page.columns for key in column):
+            self.cards[key] = Box(self._LEFT, y, self._CARD, self._card_height(key, self._CARD))
+            y = self.cards[key].bottom + 8
+        self._order = {key: number for number, key in enumerate(self.cards)}
+        self.store = Box(4, top, self.width - 8, y + 2 - top)
+        self.nodes_heading = Box(6, self.store.bottom + 12, 320, 0)
+        self.requests = Box(self._LEFT, self.store.bottom + HEADING + 8, self._CARD, _REQUESTS)
+        self.nodes, self.machines = NodeLayout(page, self._CARD), {}
+        y = self.requests.bottom + 8 if self._has_requests else self.requests.y
+        for key in page.machines:
+            self.machines[key] = Box(self._LEFT, y, self._CARD, self.nodes.height)
+            y += self.nodes.height + 8
+        self.height = y
+
+    def watch(self, card: str, actor: Box) -> list[Point]:
+        box, x, y = self.cards[card], self.width - 10, actor.middle - STUB
+        return [(box.right, box.y + _WATCH), (x, box.y + _WATCH), (x, y), (actor.right + 2, y)]
+
+    def act(self, actor: Box, card: str) -> list[Point]:
+        return self._down_to(actor, self.cards[card].right, self.cards[card].y + _ACT)
+
+    def act_on_node(self, actor: Box, machine: str) -> list[Point]:
+        return self._down_to(actor, self.machines[machine].right, kubelet_box(self.machines[machine]).middle)
+
+    def _down_to(self, actor: Box, right: float, end: float) -> list[Point]:
+        x, y = self.width - 19, actor.middle + STUB
+        return [(actor.right, y), (x, y), (x, end), (right + 2, end)]
+
+    def link(self, link: Link, drawn: Mapping[str, Box]) -> list[Point]:
+        one, other = drawn[link.source], drawn[link.target]
+        x = self._LEFT - (7 + 6 * (self._order[link.source] % 2) if link.is_ownership else 20)
+        down = _LINK if link.is_ownership else _ACT
+        return [(one.x, one.y + down), (x, one.y + down), (x, other.y + down), (other.x, other.y + down)]
+
+    def request(self, node: Box, pod: Box | None) -> list[Point]:
+        start, x = (self.requests.x, self.requests.middle), self._LEFT - 22
+        return [start, (x, start[1]), (x, (pod or node).middle), (node.x - 1, (pod or node).middle)]

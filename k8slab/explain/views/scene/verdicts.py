@@ -1,0 +1,93 @@
+"""The scheduler's verdict on each node: a Pod's request against what is left, a score, or why the Pod does not fit."""
+
+from __future__ import annotations
+
+from bisect import bisect_right
+from collections import Counter
+from typing import Any
+
+from k8slab.base.i18n import _, translate_engine
+from k8slab.engine.scheduler.explanation import Explanation, NodeVerdict, explain
+from k8slab.engine.scheduler.snapshot import Snapshot
+from k8slab.explain.analysis.fields import field
+from k8slab.explain.views.scene.model import Bar, Tone, Verdict
+from k8slab.explain.views.scene.moments import Moment
+from k8slab.explain.views.scene.past import Past, subject_of
+from k8slab.kube.api.resources import amounts, pod_requests
+
+_STEPS = ("bind", "ruled-out", "unschedulable")
+_INSUFFICIENT = "Insufficient "
+
+
+def explanations(past: Past, moments: list[Moment]) -> dict[int, Explanation]:
+    """Return the scheduler's decision on the first Pod of each of its steps, by the step's index."""
+    scheduler, wanted = past.cluster.scheduler, []
+    if scheduler is None:
+        return {}
+    for moment in moments:
+        pod = past.get(moment.first.subject, moment.first.revision) if moment.first.what in _STEPS else None
+        attempts = scheduler.decisions.attempts.get(pod.metadata.uid, []) if pod else []
+        if number := bisect_right(attempts, moment.first.time, key=lambda one: one.time):
+            wanted.append((moment.index, attempts[number - 1], len(attempts)))
+    # In this order, the scheduler's journal is replayed once for all steps.
+    wanted.sort(key=lambda one: (one[1].time, one[1].position))
+    snapshot = Snapshot()
+    return {index: explain(scheduler, attempt, count, snapshot) for index, attempt, count in wanted}
+
+
+def verdicts(past: Past, moment: Moment, found: Explanation, names: list[str]) -> dict[str, Verdict]:
+    """Return the verdicts on some nodes. The step that only filters the nodes shows no choice yet."""
+    pod = past.get(moment.first.subject, moment.first.revision)
+    requests = amounts(pod_requests(pod))
+    lacking = [one.removeprefix(_INSUFFICIENT) for node in found.nodes for one in node.reasons]
+    resource = next((one for one in (*lacking, "cpu", "memory") if requests.get(one)), "")
+    taken = _taken(past, moment, resource) if resource else {}
+    best, is_choice = max((one.total or 0 for one in found.nodes), default=0), moment.first.what == "bind"
+    shown = {}
+    for node in (one for one in found.nodes if one.examined and one.name in names):
+        is_chosen, bars = is_choice and node.name == found.node, []
+        reasons = [one for one in node.reasons if one != _INSUFFICIENT + resource]
+        if resource and not reasons:
+            allocatable = field(past.get(("Node", "", node.name), moment.before), "status.allocatable")
+            size = amounts(allocatable).get(resource, 0)
+            bars.append(_request_bar(resource, taken[node.name], requests[resource], size, node.feasible))
+        if is_choice and node.total is not None:
+            text = _("score {total}").format(total=node.total)
+            bars.append(Bar(text, Tone.ACTIVE if is_chosen else Tone.PLAIN, node.total / (best or 1)))
+        shown[node.name] = Verdict("" if bars else past.privacy.text(_text(node, reasons)), tuple(bars), is_chosen)
+    return shown
+
+
+def _taken(past: Past, moment: Moment, resource: str) -> Counter[str]:
+    """Return what the other Pods on each node request. An export counts those of other namespaces too."""
+    taken: Counter[str] = Counter()
+    for pod in past.cluster.history.snapshot(revision=max(moment.before, past.cluster.store.compacted)).list("pods"):
+        if pod.status.phase not in ("Succeeded", "Failed") and subject_of(pod) != moment.first.subject:
+            taken[pod.spec.nodeName or ""] += amounts(pod_requests(pod)).get(resource, 0)
+    return taken
+
+
+def _request_bar(resource: str, taken: int, wanted: int, size: int, fits: bool) -> Bar:
+    left = _amount(resource, max(size - taken, 0))
+    text = _("{resource}: needs {wanted}, {left} left").format(
+        resource=resource, wanted=_amount(resource, wanted), left=left
+    )
+    whole = max(size, taken + wanted)
+    return Bar(text, Tone.GOOD if fits else Tone.BAD, taken / whole, wanted / whole, size / whole)
+
+
+def _amount(resource: str, amount: int) -> str:
+    if resource == "cpu":
+        return f"{amount / 1000:g}"
+    for unit, size in (("Gi", 2**30), ("Mi", 2**20)):
+        if amount >= size:
+            return f"{amount * 10 // size / 10:g}{unit}"
+    return str(amount)
+
+
+def _text(node: NodeVerdict, reasons: list[Any]) -> str:
+    if node.feasible:
+        return _("fits")
+    if reasons == ["node(s) were unschedulable"]:
+        return _("cordoned, so unschedulable")
+    return translate_engine("; ".join(reasons)).removeprefix("node(s) ")
