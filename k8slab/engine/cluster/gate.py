@@ -64,8 +64,10 @@ def _is_refused(request: Request, response: Response) -> bool:
     if response.code < 400 or request.options.dry_run or request.subresource == "proxy":
         return False
     if response.code == 404:
-        # Admission gives this code for a new object in a namespace that does not exist.
-        return request.verb == "create" and not request.subresource
+        # The API server denies a new object with this code if its namespace, or the role that it binds, is missing.
+        details = response.body.get("details") or {} if isinstance(response.body, dict) else {}
+        is_new = request.verb == "create" and not request.subresource
+        return is_new and details.get("kind") in ("namespaces", "roles", "clusterroles")
     is_outage = response.code >= 500 and not request.subresource
     return request.verb not in READ_VERBS or response.code in (401, 403) or is_outage
 
@@ -233,7 +235,8 @@ class Gate:
             one.is_refused = _is_refused(request, response)
             # The API server has recorded most refusals itself, but none while it is down.
             if one.is_refused and trace.log.count == one.number:
-                note_refusal(self.server, request, response.code, response.body)
+                acts_as = request.impersonate.name if request.impersonate else ""
+                note_refusal(self.server, request, response.code, response.body, acts_as=acts_as)
         one.actor, one.command, one.last = request.user.name, request.command, trace.revision
         if request.command and (action := self.actions.current) and not action.name.startswith("kubectl "):
             action.name = request.command.name

@@ -6,11 +6,20 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.base.sim.activity import subject_of
 from k8slab.base.sim.clock import SECOND
+from k8slab.base.sim.decisions import Decision
+from k8slab.engine.scheduler import rules
 from k8slab.engine.scheduler.decisions import Attempt
 from k8slab.engine.scheduler.eventhandlers import POD_DELETED
-from k8slab.engine.scheduler.framework import Code, CycleState, PluginError, Status, failed, unschedulable
+from k8slab.engine.scheduler.framework import (
+    REQUEST_ERROR,
+    Code,
+    CycleState,
+    PluginError,
+    Status,
+    failed,
+    unschedulable,
+)
 from k8slab.engine.scheduler.queuedpod import QueuedPod
-from k8slab.engine.scheduler.rules import AWAITS_VOLUMES
 from k8slab.engine.scheduler.runtime import Framework
 
 if TYPE_CHECKING:
@@ -73,16 +82,18 @@ class Binder:
         self._end_wait(binding)
         self.scheduler.later(self._bind, binding)
 
-    def reject(self, uid: str, plugin: str, message: str) -> None:
+    def reject(self, uid: str, plugin: str, message: str, because: Decision | None = None) -> None:
         """Reject a waiting Pod on behalf of a Permit plugin or a preemptor."""
         binding = self.waiting.get(uid)
         if binding is not None:
             self._end_wait(binding)
-            self._give_up(binding, unschedulable(message, plugin=plugin))
+            self._give_up(binding, unschedulable(message, plugin=plugin), because)
 
     def _wait(self, binding: Binding) -> None:
         self.waiting[binding.state.pod.metadata.uid] = binding
-        clock = self.scheduler.clock
+        clock, pod = self.scheduler.clock, binding.state.pod
+        values = {"node": binding.node_name, "plugins": tuple(binding.waits), "timeout": max(binding.waits.values())}
+        self.scheduler.trace.hold(subject_of(pod), rules.AWAITS_PERMIT.on(pod, **values))
         for plugin, timeout in binding.waits.items():
             timer = clock.call_after(timeout, self._timed_out, self.scheduler.incarnation, binding, plugin, timeout)
             binding.timers.append(timer)
@@ -91,12 +102,26 @@ class Binder:
         if incarnation == self.scheduler.incarnation and plugin in binding.waits:
             seconds = timeout / SECOND
             text = f"rejected due to timeout after waiting {seconds:g}s at plugin {plugin}"
-            self.reject(binding.state.pod.metadata.uid, plugin, text)
+            pod = binding.state.pod
+            because = rules.PERMIT_TIMEOUT.on(pod, node=binding.node_name, plugin=plugin, timeout=timeout)
+            self.reject(pod.metadata.uid, plugin, text, because)
 
     def _end_wait(self, binding: Binding) -> None:
         del self.waiting[binding.state.pod.metadata.uid]
+        self._release(binding)
         for timer in binding.timers:
             self.scheduler.clock.cancel(timer)
+
+    def _release(self, binding: Binding) -> None:
+        """End the wait for a binding cycle, unless the Pod is deleted: its name may belong to a new one."""
+        scheduler = self.scheduler
+        if not self._is_deleted(binding):
+            with scheduler.trace.acting(scheduler.client.user_agent, scheduler.trace.causes):
+                scheduler.trace.release(subject_of(binding.state.pod))
+
+    def _is_deleted(self, binding: Binding) -> bool:
+        current = self.scheduler.informers.of("pods").get(*binding.info.key)
+        return current is None or current.metadata.uid != binding.state.pod.metadata.uid
 
     # --- PreBind, Bind
 
@@ -106,7 +131,7 @@ class Binder:
             status = framework.pre_bind(state, binding.node_name)
             if status is not None and status.code is Code.WAIT:
                 if state.read("VolumeBinding/started") is not None and not framework.custom:
-                    trace.hold(subject_of(state.pod), AWAITS_VOLUMES.on(state.pod, node=binding.node_name))
+                    trace.hold(subject_of(state.pod), rules.AWAITS_VOLUMES.on(state.pod, node=binding.node_name))
                 clock = self.scheduler.clock
                 clock.call_after(POLL, self._bind_again, self.scheduler.incarnation, binding)
                 return
@@ -143,12 +168,30 @@ class Binder:
         except PluginError as error:
             binding.attempt.message = str(error)
 
-    def _give_up(self, binding: Binding, status: Status) -> None:
+    def _give_up(self, binding: Binding, status: Status, because: Decision | None = None) -> None:
         scheduler = self.scheduler
         try:
             binding.framework.unreserve(binding.state, binding.node_name)
         except PluginError as error:
             status = failed(*status.reasons, str(error), plugin=status.plugin)
         scheduler.cache.forget(binding.info)
-        scheduler.rejected(binding.queued, binding.attempt, status)
+        self._release(binding)
+        because = rules.POD_GONE.on(None) if self._is_gone(binding, status) else because or _failure(binding, status)
+        scheduler.rejected(binding.queued, binding.attempt, status, because)
         scheduler.queue.move(POD_DELETED, binding.state.pod, None)
+
+    def _is_gone(self, binding: Binding, status: Status) -> bool:
+        """Return whether the Pod was deleted. The API server may know that before the scheduler's cache does."""
+        is_not_found = status.plugin == "DefaultBinder" and binding.state.read(REQUEST_ERROR) == 404
+        return is_not_found or self._is_deleted(binding)
+
+
+def _failure(binding: Binding, status: Status) -> Decision:
+    """Return why a binding cycle has ended without binding the Pod."""
+    state, node = binding.state, binding.node_name
+    if status.is_rejected:
+        return rules.PLUGIN_REJECTS.on(state.pod, node=node, plugin=status.plugin, why=status.message)
+    if (timeout := state.read("VolumeBinding/timeout")) is not None:
+        return rules.VOLUMES_TIMEOUT.on(state.pod, node=node, timeout=timeout)
+    rule = rules.PLUGIN_FAILS if state.read(REQUEST_ERROR) is None else rules.WRITE_FAILS
+    return rule.on(state.pod, node=node, why=status.message)

@@ -57,6 +57,9 @@ METHODS = {
 }
 """The methods of each extension point; a plugin implements the point if it overrides any of them."""
 
+#: The key in a cycle's state under which a built-in plugin records the code of its failed API request.
+REQUEST_ERROR = "RequestError"
+
 
 class Code(IntEnum):
     """The result code of a plugin's Status."""

@@ -7,7 +7,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from k8slab.base.sim.decisions import N_, Decision, Field, Rule
+from k8slab.base.sim.decisions import N_, Decision, Field, Flag, Rule
+from k8slab.engine.scheduler.plugins.inter_pod_affinity import InterPodAffinity
 
 if TYPE_CHECKING:
     from k8slab.engine.scheduler.cycle import Cycle
@@ -76,8 +77,20 @@ BY_NODE_AFFINITY = Rule(
 )
 BY_POD_AFFINITY = Rule(
     "scheduler/score-pod-affinity",
-    N_("{fit:node} fit, and the chosen one has the highest score, mostly for Pod affinity or anti-affinity"),
-    {"affinity": Field("spec.affinity"), "labels": Field("metadata.labels")},
+    N_(
+        "{fit:node} fit, and the chosen one has the highest score, mostly because Pod affinity draws the Pod to "
+        "Pods there or nearby"
+    ),
+    {"affinity": Field("spec.affinity.podAffinity"), "labels": Field("metadata.labels")},
+    writes="Pod",
+)
+BY_ANTI_AFFINITY = Rule(
+    "scheduler/score-anti-affinity",
+    N_(
+        "{fit:node} fit, and the chosen one has the highest score, mostly because Pod anti-affinity lowers the "
+        "score of {other}"
+    ),
+    {"affinity": Field("spec.affinity.podAntiAffinity"), "labels": Field("metadata.labels")},
     writes="Pod",
 )
 BY_TAINT = Rule(
@@ -99,7 +112,6 @@ _BY_SCORE = {
     "ImageLocality": BY_IMAGE,
     "PodTopologySpread": BY_SPREAD,
     "NodeAffinity": BY_NODE_AFFINITY,
-    "InterPodAffinity": BY_POD_AFFINITY,
     "TaintToleration": BY_TAINT,
 }
 
@@ -137,6 +149,52 @@ AWAITS_VOLUMES = Rule(
     sentence=N_("{actor} does not assign {objects} yet."),
     until=N_("every claim is bound"),
 )
+AWAITS_DEVICE_CLAIM = Rule(
+    "scheduler/awaits-resource-claim",
+    N_("a ResourceClaim that spec.resourceClaims refers to does not exist"),
+    {"claims": Field("spec.resourceClaims")},
+    sentence=N_("{actor} does not look for a node for {objects}."),
+    until=N_("every ResourceClaim of the Pod exists"),
+)
+AWAITS_PERMIT = Rule(
+    "scheduler/awaits-permit",
+    N_("it has reserved room on {node}, but the Permit plugin {plugins} asks it to wait"),
+    sentence=N_("{actor} does not assign {objects} yet."),
+    until=N_("every such plugin allows the Pod, for at most {timeout:duration}"),
+)
+_NOT_ASSIGNED = N_("{actor} does not assign {objects} to {node}.")
+PERMIT_TIMEOUT = Rule(
+    "scheduler/permit-timeout",
+    N_(
+        "the Permit plugin {plugin} has not allowed the Pod within {timeout:duration}, so the reserved room is "
+        "free again"
+    ),
+    sentence=_NOT_ASSIGNED,
+)
+PLUGIN_REJECTS = Rule(
+    "scheduler/plugin-rejects",
+    N_("the plugin {plugin} rejects the Pod after the node was chosen: {why}"),
+    sentence=_NOT_ASSIGNED,
+)
+PLUGIN_FAILS = Rule(
+    "scheduler/plugin-fails", N_("a plugin ends with an error, so the scheduler tries again after a back-off: {why}")
+)
+VOLUMES_TIMEOUT = Rule(
+    "scheduler/volumes-timeout",
+    N_("the Pod's claims were not all bound within {timeout}s (bindTimeoutSeconds), so the scheduler starts again"),
+    {"volumes": Field("spec.volumes"), "timeout": Flag("kube-scheduler", "bindTimeoutSeconds")},
+    sentence=_NOT_ASSIGNED,
+)
+WRITE_FAILS = Rule(
+    "scheduler/write-fails",
+    N_("its request to the API server fails, so it tries again after a back-off: {why}"),
+    sentence=_NOT_ASSIGNED,
+)
+POD_GONE = Rule(
+    "scheduler/pod-gone",
+    N_("the Pod was deleted in the meantime, so it needs no node"),
+    sentence=N_("{actor} drops {objects} from its queue."),
+)
 
 
 def choice(cycle: Cycle, attempt: Attempt, slot: int, rejections: list[tuple[int, Status]], routine: int) -> Decision:
@@ -164,11 +222,14 @@ def _by_score(cycle: Cycle, slot: int) -> Decision:
     # The table has the sum of the two scores for resources.
     leads["NodeResourcesFit"] = cycle.table.totals[slot] - cycle.table.totals[other.slot]
     best = max(leads, key=leads.__getitem__)
-    rule = (
-        _by_allocation(cycle, chosen, other, leads[best])
-        if best == "NodeResourcesFit"
-        else _BY_SCORE.get(best, BY_PLUGINS)
-    )
+    if best == "NodeResourcesFit":
+        rule = _by_allocation(cycle, chosen, other, leads[best])
+    elif best == "InterPodAffinity":
+        # Affinity adds to a node's raw score, and anti-affinity subtracts from it.
+        gain, loss = (InterPodAffinity().score(state, state.pod, node) for node in (chosen, other))
+        rule = BY_POD_AFFINITY if gain >= -loss else BY_ANTI_AFFINITY
+    else:
+        rule = _BY_SCORE.get(best, BY_PLUGINS)
     return rule.on(state.pod, fit=fit, chosen=chosen.node, other=other.node)
 
 

@@ -223,6 +223,8 @@ class Scheduler(Candidate):
         for plugin in framework.points["PreEnqueue"] if framework is not None else ():
             status = plugin.pre_enqueue(pod)
             if status is not None and not status.is_success:
+                if plugin.name == "DynamicResources":
+                    self.trace.hold(subject_of(pod), rules.AWAITS_DEVICE_CLAIM.on(pod))
                 return plugin.name, status.message
         return None
 
@@ -295,7 +297,7 @@ class Scheduler(Candidate):
     def _attempt(self, queued: QueuedPod, state: CycleState, attempt: Attempt) -> None:
         if not self.cache.nodes:
             attempt.outcome = outcomes.UNSCHEDULABLE
-            self._failed(queued, attempt, NO_NODES, "Unschedulable", set(), "")
+            self._failed(queued, attempt, NO_NODES, "Unschedulable", set(), "", filter_rules.NO_NODES.on(queued.pod))
             self.trace.hold(subject_of(queued.pod), filter_rules.pending(queued.pod, [], NO_NODES), NO_NODES)
             return
         cycle = Cycle(state.framework, state, self.next_start, self.nominator)
@@ -379,15 +381,17 @@ class Scheduler(Candidate):
     def _broken(self, queued: QueuedPod, attempt: Attempt, message: str) -> None:
         attempt.outcome = outcomes.FAILED
         attempt.node = ""
-        self._failed(queued, attempt, message, "SchedulerError", set(), "")
+        self._failed(
+            queued, attempt, message, "SchedulerError", set(), "", rules.PLUGIN_FAILS.on(queued.pod, why=message)
+        )
 
-    def rejected(self, queued: QueuedPod, attempt: Attempt, status: Status) -> None:
+    def rejected(self, queued: QueuedPod, attempt: Attempt, status: Status, because: Decision) -> None:
         """Handle a Pod that was rejected during its binding cycle."""
         attempt.outcome = outcomes.UNSCHEDULABLE if status.is_rejected else outcomes.FAILED
         attempt.node = ""
         rejectors = {status.plugin} if status.is_rejected and status.plugin else set()
         reason = "Unschedulable" if status.is_rejected else "SchedulerError"
-        self._failed(queued, attempt, status.message, reason, rejectors, "")
+        self._failed(queued, attempt, status.message, reason, rejectors, "", because)
 
     def _failed(
         self,
@@ -402,10 +406,7 @@ class Scheduler(Candidate):
         """Requeue the Pod, and report the failure in an event and in its condition."""
         attempt.message = message
         pod = queued.pod
-        what = "unschedulable" if reason == "Unschedulable" else "scheduler-error"
-        if reason != "Unschedulable":
-            self._release(pod)
-        self.trace.report(REFUSAL, what, subject_of(pod), because, message=message, uid=pod.metadata.uid)
+        self._note_failure(pod, message, reason, because)
         queued.rejected_by = rejectors
         if nominated:
             self.nominator.add(queued.info, nominated)
@@ -418,6 +419,17 @@ class Scheduler(Candidate):
             self.patch_condition(pod, condition, nominated)
         except ApiError:
             return  # The Pod was deleted, or the next attempt sets the condition.
+
+    def _note_failure(self, pod: Pod, message: str, reason: str, because: Decision | None) -> None:
+        # The timer of a Permit plugin runs without an actor.
+        with self.trace.acting(self.client.user_agent, self.trace.causes):
+            if because is not None and because.rule is rules.POD_GONE:
+                self.trace.step(subject_of(pod), because)
+                return
+            what = "unschedulable" if reason == "Unschedulable" else "scheduler-error"
+            if reason != "Unschedulable":
+                self._release(pod)
+            self.trace.report(REFUSAL, what, subject_of(pod), because, message=message, uid=pod.metadata.uid)
 
     # --- looking back
 

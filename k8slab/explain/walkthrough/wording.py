@@ -126,7 +126,9 @@ class Wording:
         if name == "duration":
             return _duration(group)
         if name == "sender":
-            return actor_name(first.details[name], first.details[name] in self._learners)
+            sender = actor_name(first.details[name], first.details[name] in self._learners)
+            user = first.details.get("acts_as")
+            return _("{user} (impersonated by {sender})").format(user=user, sender=sender) if user else sender
         translate = {"verb": _, "change": translate_engine, "probe": str.lower}.get(name, str)
         return listed(translate(str(one.details[name])) for one in group)
 

@@ -8,13 +8,14 @@ from k8slab.base.sim.activity import subject_of
 from k8slab.base.sim.decisions import N_, Decision, Field, Rule
 from k8slab.kube.apiserver.admission.dynamic.hooks import GROUP
 from k8slab.kube.apiserver.admission.podsecurity import PREFIX
-from k8slab.kube.apiserver.rbac.reasons import role_of
+from k8slab.kube.apiserver.rbac.reasons import grant, role_of
 
 if TYPE_CHECKING:
     from k8slab.kube.apiserver.call import Call
 
 _APPLIES = N_("{actor} applies {objects} to requests from now on.")
 _NO_EFFECT = N_("{actor} stores {objects}, which has no effect yet.")
+_ENDS = N_("{actor} does not apply {objects} to later requests.")
 _BINDING: dict[str, Any] = {"kind": Field("roleRef.kind"), "role": Field("roleRef.name"), "who": Field("subjects")}
 
 ROLE = Rule(
@@ -62,9 +63,15 @@ POLICY = Rule(
     {"match": Field("spec.matchConstraints"), "policy": Field("spec.policyName", of="binding")},
     sentence=_APPLIES,
 )
-HALF_POLICY = Rule(
-    "admission/half-policy",
-    N_("an admission policy needs both the policy and a binding that names it, and the other one does not exist"),
+UNBOUND_POLICY = Rule(
+    "admission/unbound-policy",
+    N_("an admission policy takes effect only through a binding, and none names {name}"),
+    sentence=_NO_EFFECT,
+)
+BINDING_WITHOUT_POLICY = Rule(
+    "admission/binding-without-policy",
+    N_("its policyName is {policy}, and no policy has that name"),
+    {"policy": Field("spec.policyName")},
     sentence=_NO_EFFECT,
 )
 WEBHOOKS = Rule(
@@ -72,6 +79,25 @@ WEBHOOKS = Rule(
     N_("it calls the webhook {hooks} before it stores a matching change; stored objects are not checked"),
     {"rules": Field("webhooks[0].rules"), "policy": Field("webhooks[0].failurePolicy")},
     sentence=_APPLIES,
+)
+ROLE_DELETED = Rule(
+    "rbac/role-deleted",
+    N_("bindings that name this role stay, but they grant nothing while it does not exist"),
+    sentence=_ENDS,
+)
+BINDING_DELETED = Rule(
+    "rbac/binding-deleted",
+    N_("it no longer gives {subjects} the {kind} {role}; what other bindings give them stays"),
+    _BINDING,
+    sentence=_ENDS,
+)
+POLICY_DELETED = Rule(
+    "admission/deleted",
+    N_(
+        "admission uses only the objects that exist at the time of a request; what it has already admitted does "
+        "not change"
+    ),
+    sentence=_ENDS,
 )
 
 
@@ -84,6 +110,27 @@ def note_stored(call: Call, obj: Any, old: Any) -> None:
         for decision in filter(None, (*call.steps, effect)):
             trace.step(subject_of(obj), decision)
     call.steps = ()
+
+
+def note_deleted(call: Call, obj: Any) -> None:
+    """Record that an object that a user has deleted no longer takes effect."""
+    trace = call.server.trace
+    if call.endpoint.custom or obj.kind == "Namespace":
+        return
+    if not obj.kind.endswith(("Role", "RoleBinding")):
+        decision = POLICY_DELETED.on(obj)
+    elif call.authorizer.allows_everything:
+        return
+    else:
+        decision = (
+            ROLE_DELETED.on(obj) if obj.kind.endswith("Role") else BINDING_DELETED.on(obj, subjects=_subjects(obj))
+        )
+    with trace.acting("kube-apiserver", (trace.revision,)):
+        trace.step(subject_of(obj), decision)
+
+
+def _subjects(binding: Any) -> tuple[str, ...]:
+    return tuple(f"{one.kind} {one.name}" for one in binding.subjects or ())
 
 
 def _effect(call: Call, obj: Any, old: Any) -> Decision | None:
@@ -116,18 +163,11 @@ def _permission(call: Call, obj: Any) -> Decision | None:
     if obj.kind.endswith("Role"):
         # A controller fills in the rules of an aggregated ClusterRole.
         return (
-            None if getattr(obj, "aggregationRule", None) else ROLE.on(obj, grants=tuple(map(_grant, obj.rules or ())))
+            None if getattr(obj, "aggregationRule", None) else ROLE.on(obj, grants=tuple(map(grant, obj.rules or ())))
         )
     if role_of(call.server, obj) is None:
         return BINDING_WITHOUT_ROLE.on(obj)
-    subjects = tuple(f"{one.kind} {one.name}" for one in obj.subjects or ())
-    return (BINDING if call.namespace else CLUSTER_BINDING).on(obj, subjects=subjects, namespace=call.namespace)
-
-
-def _grant(rule: Any) -> str:
-    """Return a role's rule in short, such as ``get/list pods``."""
-    names = f" ({','.join(rule.resourceNames)})" if rule.resourceNames else ""
-    return f"{'/'.join(rule.verbs or ())} {','.join(rule.resources or rule.nonResourceURLs or ())}{names}"
+    return (BINDING if call.namespace else CLUSTER_BINDING).on(obj, subjects=_subjects(obj), namespace=call.namespace)
 
 
 def _policy(call: Call, obj: Any, kind: str) -> Decision:
@@ -137,4 +177,6 @@ def _policy(call: Call, obj: Any, kind: str) -> Decision:
         policy, binding = obj, next((one for one in bindings if one.spec.policyName == obj.metadata.name), None)
     else:
         policy, binding = call.peek(plural, obj.spec.policyName, group=GROUP), obj
-    return HALF_POLICY.on(obj) if policy is None or binding is None else POLICY.on(policy, binding=binding)
+    if policy is None:
+        return BINDING_WITHOUT_POLICY.on(obj)
+    return UNBOUND_POLICY.on(obj) if binding is None else POLICY.on(policy, binding=binding)

@@ -16,10 +16,14 @@ from urllib.parse import unquote
 from msgspec import Struct
 from msgspec.structs import replace
 
+from k8slab.base.lazy import lazy_imports
 from k8slab.errors import ApiError, bad_request, quote
 from k8slab.kube.api.request import ANONYMOUS, Request, UserInfo
 from k8slab.kube.apiserver.authorization import Attributes, attributes_of, refusal
 from k8slab.kube.rules.validation import names
+
+with lazy_imports(globals()):
+    from k8slab.kube.apiserver import rules
 
 GROUP = "authentication.k8s.io"
 AUTHENTICATED, UNAUTHENTICATED = "system:authenticated", "system:unauthenticated"
@@ -64,6 +68,8 @@ def impersonated(authorizer: Any, wanted: UserInfo, attributes: Attributes) -> U
             return _Check(authorizer, mode, attributes).user(wanted)
         except ApiError as error:
             first = first or error
+    if first is not None and first.code == 403:
+        first.decision = rules.NO_IMPERSONATION.on(None, user=attributes.user.name, other=wanted.name)
     raise first
 
 

@@ -51,8 +51,13 @@ def because(error: ApiError, decision: Decision) -> ApiError:
     return error
 
 
-def note_refusal(server: APIServer, request: Request, code: int, status: Any, decision: Decision | None = None) -> None:
-    """Record that a request got an error, with the message of its Status and of the causes in it."""
+def note_refusal(
+    server: APIServer, request: Request, code: int, status: Any, decision: Decision | None = None, acts_as: str = ""
+) -> None:
+    """Record that a request got an error, with the message of its Status and of the causes in it.
+
+    ``acts_as`` is the user that the sender has impersonated.
+    """
     if request.options.dry_run or _deletes_replaced_pod(server, request):
         return
     status = status if isinstance(status, dict) else {}
@@ -66,6 +71,8 @@ def note_refusal(server: APIServer, request: Request, code: int, status: Any, de
     if status.get("reason") == "ConnectionRefused":
         verb = KNOCK
     details = {"verb": verb, "subresource": subresource, "sender": other_sender(server.trace.actor, request)}
+    if acts_as:
+        details["acts_as"] = acts_as
     decision = decision or rules.from_status(request, status)
     server.trace.report(REFUSAL, "request", subject, decision, code=code, message=message[:1000], **details)
 

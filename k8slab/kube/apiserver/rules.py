@@ -1,21 +1,36 @@
 """The API server's rules for walkthroughs: why it refuses a request, and what admission adds to an object.
 
-A refused object was never stored, so the deciding fields are those of the stored objects that it was checked against.
+The deciding fields are those of the object in the request, and of the stored objects that it was checked against.
 """
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any
 
 from k8slab.base.sim.decisions import N_, Decision, Field, Flag, Rule
+from k8slab.kube.apiserver.rbac import reasons
 
 if TYPE_CHECKING:
     from k8slab.errors import ApiError, FieldError
     from k8slab.kube.api.request import Request
     from k8slab.kube.apiserver.interfaces import Context
 
-NOT_VALID = Rule("apiserver/not-valid", N_("validation rejects the field {path}: {detail}"))
+#: A path to a field, without a map's key.
+_PLAIN_PATH = re.compile(r"\w+(\.\w+|\[\d+\])*")
+#: The fields whose values a walkthrough never shows.
+_CONFIDENTIAL = frozenset({"env", "command", "args", "data", "stringData", "binaryData"})
+_ROLES = {"roles": "Role", "clusterroles": "ClusterRole"}
+_OWN_RESOURCES = Field("{part}.resources", of="sent")
+
+NOT_VALID = Rule("apiserver/not-valid", N_("validation rejects the field {path}: {detail}"), {"value": Field("{path}")})
+UNKNOWN_FIELD = Rule(
+    "apiserver/unknown-field", N_("this kind has no field {paths}, and the request asks for strict validation")
+)
+NO_IMPERSONATION = Rule(
+    "apiserver/no-impersonation", N_("{user} is not authorized to impersonate {other} with these groups and attributes")
+)
 EXISTS = Rule("apiserver/exists", N_("an object of this kind already has the name {taken}"))
 OUTDATED = Rule(
     "apiserver/outdated", N_("the request is based on an earlier version of the object than the one that is stored")
@@ -32,22 +47,27 @@ TERMINATING_NAMESPACE = Rule(
 NO_ACCOUNT = Rule(
     "admission/no-service-account",
     N_("the Pod is to run as the ServiceAccount {account}, which does not exist in the namespace {namespace}"),
+    {"account": Field("spec.serviceAccountName", default="default")},
 )
 NO_PRIORITY_CLASS = Rule(
-    "admission/no-priority-class", N_("the Pod's priorityClassName is {wanted}, and no PriorityClass has that name")
+    "admission/no-priority-class",
+    N_("the Pod's priorityClassName is {wanted}, and no PriorityClass has that name"),
+    {"wanted": Field("spec.priorityClassName")},
 )
 OVER_QUOTA = Rule(
     "admission/over-quota",
     N_("{object} has a quota of {hard} for {resource}: the usage is {used}, and the request needs {asked} more"),
-    {"limit": Field("spec.hard{key}"), "usage": Field("status.used{key}")},
+    {"limit": Field("spec.hard{key}"), "usage": Field("status.used{key}"), "own": _OWN_RESOURCES},
 )
 QUOTA_NEEDS_AMOUNTS = Rule(
     "admission/quota-needs-amounts",
     N_("{object} has a quota for {names}, so every container must set that under resources, and one does not"),
-    {"limits": Field("spec.hard")},
+    {"limits": Field("spec.hard"), "own": _OWN_RESOURCES},
 )
 OUT_OF_RANGE = Rule(
-    "admission/out-of-range", N_("{object} does not allow it: {problems}"), {"limits": Field("spec.limits")}
+    "admission/out-of-range",
+    N_("{object} does not allow it: {problems}"),
+    {"limits": Field("spec.limits"), "own": _OWN_RESOURCES},
 )
 INSECURE_POD = Rule(
     "admission/insecure-pod",
@@ -69,7 +89,137 @@ WEBHOOK_FAILS = Rule(
     N_("the call to the webhook {hook} of {object} fails, and its failurePolicy is {policy}"),
     {"policy": Field("webhooks[{index}].failurePolicy", default="Fail")},
 )
+SYSTEM_NAMESPACE = Rule(
+    "admission/system-namespace",
+    N_("the cluster needs the namespace {name}, so nobody may delete it"),
+    {"namespace": Field("metadata.name")},
+)
+QUOTA_NOT_COUNTED = Rule(
+    "admission/quota-not-counted",
+    N_(
+        "the ResourceQuota controller has not counted the usage of {object} yet, so the request cannot be checked"
+        " against it"
+    ),
+    {"usage": Field("status.used")},
+)
+OWN_PRIORITY = Rule(
+    "admission/own-priority",
+    N_("the Pod sets {setting} to {own}, but admission derives this field from the PriorityClass, and gets {computed}"),
+    {"own": Field("spec.{setting}"), "class": Field("spec.priorityClassName")},
+)
+SECOND_DEFAULT = Rule(
+    "admission/second-default-priority",
+    N_("{object} already has globalDefault, and only one PriorityClass may have it"),
+    {"own": Field("globalDefault", of="sent"), "default": Field("globalDefault")},
+)
+NO_RUNTIME_CLASS = Rule(
+    "admission/no-runtime-class",
+    N_("the Pod's runtimeClassName is {wanted}, and no RuntimeClass has that name"),
+    {"wanted": Field("spec.runtimeClassName")},
+)
+OWN_OVERHEAD = Rule(
+    "admission/own-overhead",
+    N_(
+        "the Pod sets the overhead {own}, but only a RuntimeClass may define that, and for this Pod it defines "
+        "{defined}"
+    ),
+    {"own": Field("spec.overhead"), "defined": Field("overhead.podFixed", of="runtime", default={})},
+)
+RUNTIME_SELECTOR = Rule(
+    "admission/runtime-selector",
+    N_("the Pod's nodeSelector is {own}, which contradicts the nodeSelector {theirs} of {runtime}"),
+    {"own": Field("spec.nodeSelector"), "theirs": Field("scheduling.nodeSelector", of="runtime")},
+)
+MIRROR_ACCOUNT = Rule(
+    "admission/mirror-account",
+    N_(
+        "an annotation marks it as the mirror Pod of a static Pod, which can use neither a ServiceAccount nor its token"
+    ),
+    {"own": Field("{path}")},
+)
+NO_EXPANSION = Rule(
+    "admission/no-expansion",
+    N_("{object} does not set allowVolumeExpansion to true, so its claims cannot grow"),
+    {"allowed": Field("allowVolumeExpansion"), "class": Field("spec.storageClassName", of="sent")},
+)
+NO_CLASS_TO_EXPAND = Rule(
+    "admission/no-class-to-expand",
+    N_(
+        "a claim can grow only if it keeps an existing StorageClass that allows this, and it has none "
+        "(storageClassName: {class})"
+    ),
+    {"class": Field("spec.storageClassName")},
+)
+RESIZE_TOO_LARGE = Rule(
+    "admission/resize-too-large",
+    N_("the Pod would request more than {object} has allocatable in all ({amounts})"),
+    {"own": _OWN_RESOURCES, "allocatable": Field("status.allocatable")},
+)
+RESIZE_NOT_LINUX = Rule(
+    "admission/resize-not-linux",
+    N_("only Pods on Linux nodes can be resized, and {object} has the label kubernetes.io/os={system}"),
+    {"labels": Field("metadata.labels")},
+)
+NODE_MISSING = Rule(
+    "admission/node-missing",
+    N_("the change must be checked against the Pod's node {node}, which does not exist"),
+    {"node": Field("spec.nodeName")},
+)
+FEATURE_MISSING = Rule(
+    "admission/feature-missing",
+    N_("the change needs the feature {missing}, which {object} does not declare"),
+    {"features": Field("status.declaredFeatures")},
+)
+NOT_FOR_SIGNER = Rule(
+    "admission/not-for-signer",
+    N_("{user} has no role that allows {verb} on the signer {signer}"),
+    {"signer": Field("spec.signerName")},
+)
+MASTERS_CERTIFICATE = Rule(
+    "admission/masters-certificate",
+    N_(
+        "the request is for the group system:masters, which bypasses authorization, and the signer {signer} is "
+        "not available for that group"
+    ),
+    {"signer": Field("spec.signerName")},
+)
+NODE_RESTRICTION = Rule(
+    "admission/node-restriction", N_("{user} is a kubelet, and NodeRestriction limits what a kubelet may change: {why}")
+)
+IMAGE_DENIED = Rule(
+    "admission/image-denied",
+    N_("the backend of ImagePolicyWebhook denies the Pod's images (its reason: {answer})"),
+    {"image": Field("{path}")},
+)
+IMAGE_UNCHECKED = Rule(
+    "admission/image-unchecked",
+    N_("the call to the backend of ImagePolicyWebhook fails, and defaultAllow is {allows}"),
+    {"allows": Flag("kube-apiserver", "imagePolicy.defaultAllow")},
+)
+POLICY_FAILS = Rule(
+    "admission/policy-fails",
+    N_("{object} cannot be evaluated, and its failurePolicy is {policy}: {why}"),
+    {"policy": Field("spec.failurePolicy", default="Fail")},
+)
 
+DEFAULT_INGRESS_CLASS = Rule(
+    "admission/default-ingress-class",
+    N_("the Ingress names no class, and an annotation marks {name} as the default"),
+    {"annotations": Field("metadata.annotations")},
+    sentence=N_("{actor} has given {objects} the IngressClass {name}."),
+)
+DEFAULT_PRIORITY = Rule(
+    "admission/default-priority",
+    N_("the Pod names no PriorityClass, and {name}, with the value {value}, has globalDefault"),
+    {"default": Field("globalDefault"), "value": Field("value", default=0)},
+    sentence=N_("{actor} has given {objects} the PriorityClass {name}."),
+)
+RUNTIME_SETTINGS = Rule(
+    "admission/runtime-settings",
+    N_("the Pod names {object}, which defines its {settings}"),
+    {"overhead": Field("overhead"), "scheduling": Field("scheduling")},
+    sentence=N_("{actor} has changed {objects} before storing it."),
+)
 LIMIT_DEFAULTS = Rule(
     "admission/limit-defaults",
     N_("{object} has defaults for what a container leaves out (requests: {requests}; limits: {limits})"),
@@ -122,6 +272,14 @@ BUDGET_USED = Rule(
     N_("{object} has {setting} {limit}, and allows no further eviction at present (disruptionsAllowed is 0)"),
     {"limit": Field("spec.{setting}"), "allowed": Field("status.disruptionsAllowed")},
 )
+BUDGET_NOT_COUNTED = Rule(
+    "eviction/budget-not-counted",
+    N_(
+        "the disruption controller has not processed the current version of {object} yet, so it is not known how "
+        "many evictions it allows"
+    ),
+    {"observed": Field("status.observedGeneration"), "generation": Field("metadata.generation")},
+)
 TWO_BUDGETS = Rule(
     "eviction/two-budgets",
     N_("both {object} and {other} select the Pod, and the Eviction API supports only one budget for a Pod"),
@@ -136,16 +294,53 @@ def from_status(request: Request, status: dict[str, Any]) -> Decision | None:
         return EXISTS.on(None, taken=details["name"])
     if reason == "NotFound" and details.get("kind") == "namespaces":
         return NO_NAMESPACE.on(None, namespace=details.get("name"))
+    if reason == "NotFound" and request.resource.endswith("rolebindings") and details.get("kind") in _ROLES:
+        return reasons.BINDS_MISSING_ROLE.on(None, kind=_ROLES[details["kind"]], missing=details.get("name"))
+    if reason == "BadRequest" and (unknown := re.findall(r'unknown field "([^"]+)"', status.get("message") or "")):
+        return UNKNOWN_FIELD.on(None, paths=tuple(unknown))
     if reason == "Conflict" and request.verb in ("update", "patch"):
         paths = tuple(one.get("field", "").lstrip(".") for one in details.get("causes") or ())
         return FIELD_OWNED.on(None, paths=paths) if paths else OUTDATED.on(None)
     return None
 
 
-def not_valid(errors: Sequence[FieldError]) -> Decision:
-    """Return the decision for the first validation error, without the value, which may be confidential."""
+def sent(obj: Any) -> Any:
+    """Return a request's object. A new one has the prefix of its generated name, which differs at each attempt."""
+    metadata = obj.metadata
+    if metadata.generateName and not metadata.resourceVersion:
+        return obj.replace(metadata=metadata.replace(name=metadata.generateName, uid=None))
+    return obj
+
+
+def own_resources(obj: Any) -> dict[str, Any]:
+    """Return the values that locate the resources of a refused object, if it has them in a single place."""
+    kind = getattr(obj, "kind", None)
+    if kind == "PersistentVolumeClaim":
+        return {"sent": sent(obj), "part": "spec"}
+    if kind == "Pod" and len(obj.spec.containers) == 1 and not obj.spec.initContainers and not obj.spec.resources:
+        return {"sent": sent(obj), "part": "spec.containers[0]"}
+    return {"sent": None}
+
+
+def not_valid(errors: Sequence[FieldError], obj: Any) -> Decision:
+    """Return the decision for the first validation error. The reason omits the value, which may be confidential."""
     first = errors[0]
-    return NOT_VALID.on(None, path=first.field, detail=first.detail.partition("\n")[0] or first.type)
+    source = sent(obj) if _shows_value(obj, first) else None
+    return NOT_VALID.on(source, path=first.field, detail=first.detail.partition("\n")[0] or first.type)
+
+
+def _shows_value(obj: Any, error: FieldError) -> bool:
+    """Return whether an error's path leads to its value in the object, and a walkthrough may show that value."""
+    steps = re.findall(r"\w+", error.field)
+    if not _PLAIN_PATH.fullmatch(error.field) or not _CONFIDENTIAL.isdisjoint(steps) or not obj.metadata.name:
+        return False
+    value = obj
+    for step in steps:
+        if step.isdecimal():
+            value = value[int(step)] if isinstance(value, list | tuple) and int(step) < len(value) else None
+        else:
+            value = value.get(step) if isinstance(value, dict) else getattr(value, step, None)
+    return isinstance(value, str | int) and value == error.value
 
 
 def blame(error: ApiError, plugin: str) -> None:
@@ -154,12 +349,14 @@ def blame(error: ApiError, plugin: str) -> None:
         error.decision = OTHER_PLUGIN.on(None, plugin=plugin, why=error.message.rpartition(" is forbidden: ")[2])
 
 
-def over_quota(quota: Any, resource: str, asked: str) -> Decision:
+def over_quota(quota: Any, resource: str, asked: str, obj: Any) -> Decision:
     """Return the decision to refuse an amount of a resource."""
     hard, used = (str(amounts[resource]) for amounts in (quota.status.hard, quota.status.used))
     # A path cannot have a name with a dot, such as requests.cpu.
     key = "" if "." in resource else f".{resource}"
-    return OVER_QUOTA.on(quota, resource=resource, key=key, hard=hard, used=used, asked=asked)
+    is_count = resource.startswith("count/") or resource.endswith(("pods", "persistentvolumeclaims"))
+    own = own_resources(None if is_count else obj)
+    return OVER_QUOTA.on(quota, resource=resource, key=key, hard=hard, used=used, asked=asked, **own)
 
 
 def by_webhook(rule: Rule, call: Context, hook: Any, **values: Any) -> Decision:

@@ -244,12 +244,14 @@ class APIServer:
     def process(self, request: Request, note: Note | None = None) -> Response:
         """Handle a request without writing to the audit log. Audit details are collected in `note`."""
         call: Call | None = None
+        acts_as = ""
         numbering = self.store.numbering if request.outside else None
         try:
             if numbering is not None:
                 request = inward(request, numbering)
             if request.impersonate is not None:
                 request = acting_as(self.authorizer, request)
+                acts_as = request.user.name
             if note is not None:
                 note.effective = request
             self.authorize(request)
@@ -271,7 +273,7 @@ class APIServer:
                 self.trace.credit(sender)
         except ApiError as error:
             if self.running and not is_routine(request, error.code):
-                note_refusal(self, request, error.code, error.status(), error.decision)
+                note_refusal(self, request, error.code, error.status(), error.decision, acts_as)
             # Warnings issued before the failure are still returned.
             return Response(error.code, error.status(), warnings=tuple(call.warnings) if call is not None else ())
         if numbering is not None:

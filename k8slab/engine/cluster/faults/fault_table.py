@@ -14,7 +14,7 @@ from k8slab.programs.runtime.mounts import MARK
 
 
 def N_(message: str) -> str:
-    """Mark a message for extraction. Every lab imports this module, and must start without `k8slab.base.i18n`."""
+    """Mark a message for extraction. `base/sim/decisions.py` has the same marker, but needs msgspec."""
     return message
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from k8slab.engine.scheduler.framework import CycleState, Plugin, Status, failed
+from k8slab.engine.scheduler.framework import REQUEST_ERROR, CycleState, Plugin, Status, failed
 from k8slab.errors import ApiError
 from k8slab.kube.api.core_v1 import Pod
 
@@ -24,5 +24,6 @@ class DefaultBinder(Plugin):
         try:
             self.client.bind(pod, node_name)
         except ApiError as error:
+            state.write(REQUEST_ERROR, error.code)
             return failed(str(error))
         return None

@@ -58,14 +58,13 @@ class DynamicResources(Plugin):
 
     def filter(self, state: CycleState, pod: Pod, node: NodeInfo) -> Status | None:
         """Reject a node unless every claim is allocated and available on it."""
-        for claim in _claims(pod, state.cache):
-            allocation = claim.status.allocation if claim.status is not None else None
-            if allocation is None:
-                return unresolvable(UNALLOCATED, plugin=self.name)
-            selector = allocation.nodeSelector
-            if selector is not None and not any(NodeTerm(one).matches(node.node) for one in selector.nodeSelectorTerms):
-                return unresolvable("resourceclaim not available on the node", plugin=self.name)
-        return None
+        claim = unavailable_claim(pod, state.cache, node)
+        if claim is None:
+            return None
+        is_allocated = claim.status is not None and claim.status.allocation is not None
+        return unresolvable(
+            "resourceclaim not available on the node" if is_allocated else UNALLOCATED, plugin=self.name
+        )
 
     def post_filter(self, state: CycleState, pod: Pod, statuses: Any) -> tuple[PostFilterResult | None, Status]:
         """Report that there is nothing to deallocate, or an error if this plugin's PreFilter never ran."""
@@ -117,16 +116,33 @@ def _claims(pod: Pod, cache: Any) -> list[Any]:
     return [cache.get("resourceclaims", pod.metadata.namespace, name) for name in names]
 
 
+def unavailable_claim(pod: Pod, cache: Cache, node: NodeInfo) -> Any:
+    """Return the first of a Pod's claims that is not allocated or not available on a node, or None."""
+    for claim in _claims(pod, cache):
+        allocation = claim.status.allocation if claim.status is not None else None
+        if allocation is None:
+            return claim
+        selector = allocation.nodeSelector
+        if selector is not None and not any(NodeTerm(one).matches(node.node) for one in selector.nodeSelectorTerms):
+            return claim
+    return None
+
+
 def _missing_class(pod: Pod, cache: Cache) -> str:
-    """Return the error for an unallocated claim whose DeviceClass is missing, or an empty string."""
+    claim, request, name = without_class(pod, cache)
+    return "" if claim is None else f"request {request}: device class {name} does not exist"
+
+
+def without_class(pod: Pod, cache: Cache) -> tuple[Any, str, str]:
+    """Return an unallocated claim whose DeviceClass is missing (or None), with the request's and the class's name."""
     for claim in _claims(pod, cache):
         if claim.status is not None and claim.status.allocation is not None:
             continue
         for request in claim.spec.devices.requests or () if claim.spec.devices is not None else ():
             for name, choice in _choices(request):
                 if cache.get("deviceclasses", None, choice.deviceClassName) is None:
-                    return f"request {name}: device class {choice.deviceClassName} does not exist"
-    return ""
+                    return claim, name, choice.deviceClassName
+    return None, "", ""
 
 
 def _choices(request: DeviceRequest) -> list[tuple[str, DeviceSubRequest | ExactDeviceRequest]]:

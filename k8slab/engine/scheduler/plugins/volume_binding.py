@@ -18,7 +18,16 @@ from k8slab.engine.scheduler.events import (
     Action,
     EventHint,
 )
-from k8slab.engine.scheduler.framework import SKIP, Code, CycleState, Plugin, Status, failed, unresolvable
+from k8slab.engine.scheduler.framework import (
+    REQUEST_ERROR,
+    SKIP,
+    Code,
+    CycleState,
+    Plugin,
+    Status,
+    failed,
+    unresolvable,
+)
 from k8slab.engine.scheduler.nodeinfo import NodeInfo
 from k8slab.errors import ApiError
 from k8slab.kube.api.core_v1 import Pod
@@ -56,6 +65,7 @@ class VolumeBinding(Plugin):
         if claims.unbound_immediate:
             return unresolvable(volume_matching.UNBOUND)
         state.write(NAME, (claims, {}))
+        state.write(f"{NAME}/unbindable", {})
         return None
 
     def filter(self, state: CycleState, pod: Pod, node: NodeInfo) -> Status | None:
@@ -63,6 +73,7 @@ class VolumeBinding(Plugin):
         claims, choices = state.read(NAME)
         choice = volume_matching.choose(state.cache, claims, node, self._taken(pod))
         if choice.reasons:
+            state.read(f"{NAME}/unbindable")[node.name] = choice.claim
             return unresolvable(*choice.reasons, plugin=NAME)
         choices[node.name] = choice
         return None
@@ -103,6 +114,7 @@ class VolumeBinding(Plugin):
             del self.assumed[pod.metadata.uid]
             return None
         if self.clock.now - started >= self.timeout:
+            state.write(f"{NAME}/timeout", self.timeout // SECOND)
             return failed("binding volumes: context deadline exceeded")
         return Status(Code.WAIT)
 
@@ -132,6 +144,7 @@ class VolumeBinding(Plugin):
                 patch = {"metadata": {"annotations": {volume_matching.SELECTED_NODE: node_name}}}
                 self.client.patch("persistentvolumeclaims", claim_name, patch, namespace)
         except ApiError as error:
+            state.write(REQUEST_ERROR, error.code)
             return failed(f"binding volumes: {error}")
         return Status(Code.WAIT)
 

@@ -39,10 +39,12 @@ class Claims:
 class Choice:
     """The volume plan for one node: claims to bind, claims to provision, or the reasons why it is impossible."""
 
-    __slots__ = ("bindings", "provisions", "reasons")
+    __slots__ = ("bindings", "claim", "provisions", "reasons")
 
     def __init__(self) -> None:
         self.bindings: dict[str, str] = {}
+        #: The unbound claim that was considered last, which is the one that gets no volume if any does not.
+        self.claim: Any = None
         self.provisions: tuple[str, ...] = ()
         self.reasons: list[str] = []
 
@@ -113,6 +115,7 @@ def choose(cache: Cache, claims: Claims, node: NodeInfo, taken: Iterable[str]) -
 def _choose_unbound(cache: Cache, claims: list[Any], node: NodeInfo, taken: set[str], choice: Choice) -> str:
     provisions = []
     for claim in sorted(claims, key=_wanted_size):
+        choice.claim = claim
         selected = (claim.metadata.annotations or {}).get(SELECTED_NODE)
         if selected and selected != node.name:
             return BIND_CONFLICT

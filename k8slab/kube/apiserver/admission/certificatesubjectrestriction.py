@@ -5,9 +5,13 @@ from __future__ import annotations
 import base64
 from typing import TYPE_CHECKING, Any
 
+from k8slab.base.lazy import lazy_imports
 from k8slab.base.pki.request import parse
 from k8slab.kube.apiserver.admission.plugin import Plugin, refuse
 from k8slab.kube.apiserver.admission.signers import REQUESTS
+
+with lazy_imports(globals()):
+    from k8slab.kube.apiserver import rules
 
 if TYPE_CHECKING:
     from k8slab.kube.apiserver.interfaces import Context
@@ -31,4 +35,5 @@ class CertificateSubjectRestriction(Plugin):
         except ValueError as error:
             raise refuse(call, obj, f"failed to parse CSR: {error}") from None
         if MASTERS in wanted.organizations:
-            raise refuse(call, obj, f"use of {SIGNER} signer with {MASTERS} group is not allowed")
+            decision = rules.MASTERS_CERTIFICATE.on(rules.sent(obj))
+            raise refuse(call, obj, f"use of {SIGNER} signer with {MASTERS} group is not allowed", because=decision)

@@ -4,7 +4,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from k8slab.base.lazy import lazy_imports
 from k8slab.kube.apiserver.admission.plugin import Plugin
+
+with lazy_imports(globals()):
+    from k8slab.kube.apiserver import rules
 
 if TYPE_CHECKING:
     from k8slab.kube.apiserver.interfaces import Context
@@ -31,7 +35,9 @@ class DefaultIngressClass(Plugin):
         marked = [each for each in classes if (each.metadata.annotations or {}).get(IS_DEFAULT) == "true"]
         if not marked:
             return obj
-        return obj.replace(spec=obj.spec.replace(ingressClassName=max(marked, key=_created).metadata.name))
+        found = max(marked, key=_created)
+        call.steps += (rules.DEFAULT_INGRESS_CLASS.on(found),)
+        return obj.replace(spec=obj.spec.replace(ingressClassName=found.metadata.name))
 
 
 def _created(ingress_class: Any) -> str:

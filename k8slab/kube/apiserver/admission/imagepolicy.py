@@ -12,6 +12,7 @@ from k8slab.kube.apiserver.admission.plugin import PODS, Plugin, refuse
 
 with lazy_imports(globals()):
     from k8slab.kube.api.admissionregistration_v1 import WebhookClientConfig
+    from k8slab.kube.apiserver import rules
     from k8slab.kube.apiserver.admission.dynamic import calls
 
 if TYPE_CHECKING:
@@ -58,9 +59,17 @@ class ImagePolicyWebhook(Plugin):
         except calls.CallFailed as error:
             if policy.allows:
                 return
-            raise refuse(call, obj, str(error)) from None
+            decision = rules.IMAGE_UNCHECKED.on(None, allows=policy.allows)
+            raise refuse(call, obj, str(error), because=decision) from None
         status = answer.get("status") or {}
         if status.get("allowed") is not True:
             why = status.get("reason")
             denied = f"image policy webhook backend denied one or more images: {why}"
-            raise refuse(call, obj, denied if why else "one or more images rejected by webhook backend")
+            # The backend does not say which of several images it denies.
+            path = "spec.ephemeralContainers[0].image" if added else "spec.containers[0].image"
+            decision = rules.IMAGE_DENIED.on(
+                rules.sent(obj) if len(images or ()) == 1 else None, path=path, answer=str(why or "") or ()
+            )
+            raise refuse(
+                call, obj, denied if why else "one or more images rejected by webhook backend", because=decision
+            )

@@ -55,7 +55,8 @@ class LimitRanger(Plugin):
             if problems:
                 unique = list(dict.fromkeys(problems))
                 why = unique[0] if len(unique) == 1 else f"[{', '.join(unique)}]"
-                raise refuse(call, obj, why, because=rules.OUT_OF_RANGE.on(limit_range, problems=tuple(unique)))
+                decision = rules.OUT_OF_RANGE.on(limit_range, problems=tuple(unique), **rules.own_resources(obj))
+                raise refuse(call, obj, why, because=decision)
 
 
 def _limit_ranges(call: Context) -> list[Any]:

@@ -17,6 +17,7 @@ from k8slab.kube.apiserver.admission.dynamic.matching import is_exempt_from_poli
 from k8slab.kube.apiserver.admission.dynamic.mutations import mutated
 from k8slab.kube.apiserver.admission.dynamic.params import ParamsError, UnknownKind, params_for
 from k8slab.kube.apiserver.admission.plugin import Plugin, refuse
+from k8slab.kube.apiserver.refusals import because
 from k8slab.kube.rules.admission import REQUEST_BUDGET
 from k8slab.kube.rules.apply import Structure, custom_structure, structure_of
 
@@ -32,7 +33,8 @@ class Problem(NamedTuple):
     """An error from applying a policy."""
 
     message: str
-    reason: str = "Forbidden"
+    reason: str
+    because: Any
 
 
 class MutatingAdmissionPolicy(Plugin):
@@ -142,10 +144,10 @@ def _report(problems: list[Problem], policy: Any, binding: Any, message: str, re
         return
     name = policy.metadata.name
     subject = f"policy '{name}' with binding '{binding.metadata.name}'" if binding is not None else f'policy "{name}"'
-    problems.append(Problem(f"{subject} denied request: {message}", reason))
+    problems.append(Problem(f"{subject} denied request: {message}", reason, rules.POLICY_FAILS.on(policy, why=message)))
 
 
 def _refusal(attributes: Attributes, problems: list[Problem]) -> ApiError:
     refused = refuse(attributes.call, attributes.obj, "")
     causes = tuple({"message": each.message} for each in problems)
-    return ApiError(403, problems[0].reason, problems[0].message, refused.details, causes)
+    return because(ApiError(403, problems[0].reason, problems[0].message, refused.details, causes), problems[0].because)

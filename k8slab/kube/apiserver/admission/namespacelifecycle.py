@@ -46,4 +46,5 @@ class NamespaceLifecycle(Plugin):
     def check_delete(self, call: Context, obj: Any) -> None:
         """Refuse to delete the namespaces that the system needs."""
         if obj.kind == "Namespace" and obj.metadata.name in IMMORTAL:
-            raise refuse(call, obj, "this namespace may not be deleted")
+            decision = rules.SYSTEM_NAMESPACE.on(obj)
+            raise refuse(call, obj, "this namespace may not be deleted", because=decision)

@@ -7,8 +7,12 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from k8slab.base.lazy import lazy_imports
 from k8slab.errors import quote
 from k8slab.kube.apiserver.admission.plugin import PODS, Plugin, refuse
+
+with lazy_imports(globals()):
+    from k8slab.kube.apiserver import rules
 
 if TYPE_CHECKING:
     from k8slab.kube.apiserver.interfaces import Context
@@ -32,12 +36,14 @@ class NodeDeclaredFeatureValidator(Plugin):
             return
         node = call.peek("nodes", obj.spec.nodeName)
         if node is None:
-            raise refuse(call, obj, f"node {quote(obj.spec.nodeName)} not found")
+            decision = rules.NODE_MISSING.on(obj)
+            raise refuse(call, obj, f"node {quote(obj.spec.nodeName)} not found", because=decision)
         declared = (node.status.declaredFeatures if node.status is not None else None) or ()
         missing = [name for name in needed if name not in declared]
         if missing:
             lacking = f"which are not available on node {quote(node.metadata.name)}"
-            raise refuse(call, obj, f"pod update requires features {', '.join(missing)} {lacking}")
+            decision = rules.FEATURE_MISSING.on(node, missing=tuple(missing))
+            raise refuse(call, obj, f"pod update requires features {', '.join(missing)} {lacking}", because=decision)
 
 
 def _needed(pod: Any, old: Any) -> list[str]:

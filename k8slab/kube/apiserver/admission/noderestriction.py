@@ -8,11 +8,15 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from k8slab.base.lazy import lazy_imports
 from k8slab.errors import not_found, quote
 from k8slab.kube.api.labels import kubelet_may_set
 from k8slab.kube.apiserver.admission.plugin import Plugin, refuse
 from k8slab.kube.apiserver.meta import with_meta
 from k8slab.kube.apiserver.rbac.nodes import NODE_GROUP, PREFIX, references
+
+with lazy_imports(globals()):
+    from k8slab.kube.apiserver import rules
 
 if TYPE_CHECKING:
     from k8slab.kube.apiserver.interfaces import Context
@@ -55,7 +59,8 @@ class NodeRestriction(Plugin):
             raise refuse(call, obj, f"could not determine node from user {quote(call.user.name)}")
         why = CHECKS[call.endpoint.plural](call, obj, old, node)
         if why:
-            raise refuse(call, obj, why)
+            decision = rules.NODE_RESTRICTION.on(None, user=call.user.name, why=why)
+            raise refuse(call, obj, why, because=decision)
 
 
 def _pod(call: Context, pod: Any, old: Any, node: str) -> str:

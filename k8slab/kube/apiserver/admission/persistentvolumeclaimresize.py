@@ -6,8 +6,12 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from k8slab.base.lazy import lazy_imports
 from k8slab.kube.api.quantity import compare
 from k8slab.kube.apiserver.admission.plugin import Plugin, refuse
+
+with lazy_imports(globals()):
+    from k8slab.kube.apiserver import rules
 
 if TYPE_CHECKING:
     from k8slab.kube.apiserver.interfaces import Context
@@ -34,8 +38,10 @@ class PersistentVolumeClaimResize(Plugin):
             raise refuse(call, obj, NOT_BOUND)
         name = _class_of(obj)
         found = call.peek("storageclasses", name, group="storage.k8s.io") if name else None
-        if name != _class_of(old) or found is None or not found.allowVolumeExpansion:
-            raise refuse(call, obj, NOT_DYNAMIC)
+        if name != _class_of(old) or found is None:
+            raise refuse(call, obj, NOT_DYNAMIC, because=rules.NO_CLASS_TO_EXPAND.on(obj))
+        if not found.allowVolumeExpansion:
+            raise refuse(call, obj, NOT_DYNAMIC, because=rules.NO_EXPANSION.on(found, sent=obj))
 
 
 def _storage(claim: Any) -> Any:

@@ -11,6 +11,7 @@ from k8slab.base.lazy import lazy_imports
 from k8slab.errors import FieldError, invalid
 from k8slab.kube.apiserver.admission.plugin import Plugin, refuse
 from k8slab.kube.apiserver.admission.podstandards import LATEST, LEVELS, Found, Subject, violations
+from k8slab.kube.apiserver.refusals import because
 
 with lazy_imports(globals()):
     from k8slab.kube.apiserver import rules
@@ -167,7 +168,7 @@ def _check_namespace(call: Context, namespace: Any, old: Any) -> None:
     levels, errors = levels_of(namespace.metadata.labels or {})
     before, old_errors = levels_of(old.metadata.labels or {}) if old is not None else ({}, [])
     if errors and (old is None or errors != old_errors):
-        raise invalid("Namespace", namespace.metadata.name or "", errors)
+        raise because(invalid("Namespace", namespace.metadata.name or "", errors), rules.not_valid(errors, namespace))
     if old is None:
         return
     new, former = levels["enforce"], before["enforce"]

@@ -34,10 +34,14 @@ class Priority(Plugin):
         spec = obj.spec
         name, value, policy = self._resolved(call, obj)
         if spec.priority is not None and spec.priority != value:
-            raise refuse(call, obj, f"the integer value of priority ({spec.priority}) {COMPUTED.format(value)}")
+            decision = rules.OWN_PRIORITY.on(rules.sent(obj), setting="priority", computed=value)
+            raise refuse(
+                call, obj, f"the integer value of priority ({spec.priority}) {COMPUTED.format(value)}", because=decision
+            )
         if policy is not None and spec.preemptionPolicy is not None and spec.preemptionPolicy != policy:
             why = f"the string value of PreemptionPolicy ({spec.preemptionPolicy}) {COMPUTED.format(policy)}"
-            raise refuse(call, obj, why)
+            decision = rules.OWN_PRIORITY.on(rules.sent(obj), setting="preemptionPolicy", computed=policy)
+            raise refuse(call, obj, why, because=decision)
         changes = {"priorityClassName": name, "priority": value, "preemptionPolicy": policy or spec.preemptionPolicy}
         return obj.replace(spec=spec.replace(**changes))
 
@@ -47,10 +51,11 @@ class Priority(Plugin):
             found = default_class(call)
             if found is None:
                 return None, 0, "PreemptLowerPriority"
+            call.steps += (rules.DEFAULT_PRIORITY.on(found),)
             return found.metadata.name, found.value, found.preemptionPolicy
         found = call.peek("priorityclasses", name, group="scheduling.k8s.io")
         if found is None:
-            decision = rules.NO_PRIORITY_CLASS.on(None, wanted=name)
+            decision = rules.NO_PRIORITY_CLASS.on(rules.sent(pod))
             raise refuse(call, pod, f"no PriorityClass with name {name} was found", because=decision)
         return name, found.value or 0, found.preemptionPolicy
 
@@ -61,7 +66,8 @@ class Priority(Plugin):
         found = default_class(call)
         if found is not None and found.metadata.name != obj.metadata.name:
             why = f"PriorityClass {found.metadata.name} is already marked as default. Only one default can exist"
-            raise refuse(call, obj, why)
+            decision = rules.SECOND_DEFAULT.on(found, sent=rules.sent(obj))
+            raise refuse(call, obj, why, because=decision)
 
 
 def _with_old_priority(pod: Any, old: Any) -> Any:

@@ -66,7 +66,8 @@ def _quota_applies(call: Context, quota: Any, obj: Any) -> bool:
     _check_specified(call, quota, obj, names)
     if not (status.used or {}).keys() >= set(names):
         why = f"status unknown for quota: {quota.metadata.name}, resources: {','.join(names)}"
-        raise refuse(call, obj, why)
+        decision = rules.QUOTA_NOT_COUNTED.on(quota)
+        raise refuse(call, obj, why, because=decision)
     return True
 
 
@@ -80,7 +81,7 @@ def _charge(call: Context, quota: Any, obj: Any, cost: usage.Usage) -> tuple[Any
     exceeded = sorted(name for name in asked if compare(after[name], hard[name]) > 0)
     if exceeded:
         shown = f"requested: {_text(asked, exceeded)}, used: {_text(used, exceeded)}, limited: {_text(hard, exceeded)}"
-        decision = rules.over_quota(quota, exceeded[0], canonical(asked[exceeded[0]]))
+        decision = rules.over_quota(quota, exceeded[0], canonical(asked[exceeded[0]]), obj)
         raise refuse(call, obj, f"exceeded quota: {quota.metadata.name}, {shown}", because=decision)
     return quota, after
 
@@ -96,7 +97,8 @@ def _check_specified(call: Context, quota: Any, obj: Any, names: list[str]) -> N
             missing[name] = f"{name} for: {','.join(sorted(set(silent)))}"
     if missing:
         why = f"failed quota: {quota.metadata.name}: must specify {'; '.join(missing.values())}"
-        raise refuse(call, obj, why, because=rules.QUOTA_NEEDS_AMOUNTS.on(quota, names=tuple(missing)))
+        decision = rules.QUOTA_NEEDS_AMOUNTS.on(quota, names=tuple(missing), **rules.own_resources(obj))
+        raise refuse(call, obj, why, because=decision)
 
 
 def _containers(pod: Any) -> tuple[Any, ...]:

@@ -74,7 +74,7 @@ class ServiceAccount(Plugin):
             account = Account()
         if account is None:
             why = f'error looking up service account {call.namespace}/{name}: serviceaccount "{name}" not found'
-            raise refuse(call, obj, why, because=rules.NO_ACCOUNT.on(None, account=name, namespace=call.namespace))
+            raise refuse(call, obj, why, because=rules.NO_ACCOUNT.on(rules.sent(obj), namespace=call.namespace))
         changes: dict[str, Any] = {"serviceAccountName": name, "serviceAccount": name}
         if _wants_token(spec, account):
             changes |= _mounted(call, spec)
@@ -99,11 +99,13 @@ def _is_default_account_pending(call: Context) -> bool:
 def _check_mirror(call: Context, pod: Any) -> None:
     """Reject a mirror Pod that refers to a service account or its token."""
     if pod.spec.serviceAccountName:
-        raise refuse(call, pod, "a mirror pod may not reference service accounts")
+        decision = rules.MIRROR_ACCOUNT.on(rules.sent(pod), path="spec.serviceAccountName")
+        raise refuse(call, pod, "a mirror pod may not reference service accounts", because=decision)
     for volume in pod.spec.volumes or ():
         sources = volume.projected.sources or () if volume.projected is not None else ()
         if any(source.serviceAccountToken is not None for source in sources):
-            raise refuse(call, pod, "a mirror pod may not use ServiceAccountToken volume projections")
+            decision = rules.MIRROR_ACCOUNT.on(rules.sent(pod), path="spec.volumes")
+            raise refuse(call, pod, "a mirror pod may not use ServiceAccountToken volume projections", because=decision)
 
 
 def _wants_token(spec: Any, account: Any) -> bool:

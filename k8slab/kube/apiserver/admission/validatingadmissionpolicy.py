@@ -94,11 +94,13 @@ def _bound(attributes: Attributes, policy: Any, binding: Any, resource: Resource
         found = params_for(attributes, policy.spec.paramKind, binding.spec.paramRef)
     except UnknownKind as error:
         if fails:
-            denials.append(Denial(name, "", f"failed to configure policy: {error}"))
+            why = rules.POLICY_FAILS.on(policy, why=str(error))
+            denials.append(Denial(name, "", f"failed to configure policy: {error}", because=why))
         return
     except ParamsError as error:
         if fails:
-            denials.append(Denial(name, bound, f"failed to configure binding: {error}"))
+            why = rules.POLICY_FAILS.on(policy, why=str(error))
+            denials.append(Denial(name, bound, f"failed to configure binding: {error}", because=why))
         return
     for params in found:
         for decision in _decide(attributes, policy, resource, params, fails):

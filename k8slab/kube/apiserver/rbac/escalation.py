@@ -7,11 +7,16 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from k8slab.base.lazy import lazy_imports
 from k8slab.errors import forbidden, not_found, quote
 from k8slab.kube.apiserver.authorization import Attributes
 from k8slab.kube.apiserver.rbac.authorizer import GROUP, MASTERS
 from k8slab.kube.apiserver.rbac.rules import EVERYTHING, compact, missing, quoted, rule_text
+from k8slab.kube.apiserver.refusals import because
 from k8slab.kube.apiserver.registry.simple_strategies import CreatedByUpdateStrategy
+
+with lazy_imports(globals()):
+    from k8slab.kube.apiserver.rbac import reasons
 
 if TYPE_CHECKING:
     from k8slab.kube.apiserver.interfaces import Context
@@ -69,7 +74,8 @@ def _check_role(call: Context, role: Any, old: Any) -> None:
         return
     _confirm(call, role, role.rules or ())
     if aggregation is not None and missing(_own_rules(call, ""), EVERYTHING):
-        raise forbidden(call.endpoint.group_resource, metadata.name or "", NEEDS_EVERYTHING)
+        error = forbidden(call.endpoint.group_resource, metadata.name or "", NEEDS_EVERYTHING)
+        raise because(error, reasons.AGGREGATION_ESCALATES.on(role, user=call.user.name))
 
 
 def _check_binding(call: Context, binding: Any) -> None:
@@ -97,4 +103,6 @@ def _confirm(call: Context, obj: Any, rules: Any) -> None:
     texts = "\n".join(sorted({rule_text(rule) for rule in compact(lacking)}))
     who = f"user {quote(call.user.name)} (groups={quoted(call.user.groups)})"
     why = f"{who} is attempting to grant RBAC permissions not currently held:\n{texts}"
-    raise forbidden(call.endpoint.group_resource, obj.metadata.name or "", why)
+    rule = reasons.BINDING_ESCALATES if obj.kind.endswith("Binding") else reasons.ROLE_ESCALATES
+    decision = rule.on(obj, user=call.user.name, lacking=tuple(map(reasons.grant, compact(lacking))))
+    raise because(forbidden(call.endpoint.group_resource, obj.metadata.name or "", why), decision)

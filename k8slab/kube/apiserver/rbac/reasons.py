@@ -36,6 +36,34 @@ NO_ROLE = Rule(
     ),
     {"kind": Field("roleRef.kind"), "missing": Field("roleRef.name")},
 )
+ROLE_ESCALATES = Rule(
+    "rbac/role-escalates",
+    N_("RBAC: the role would allow {lacking}, which {user} may not do, and {user} lacks the verb escalate"),
+    {"rules": Field("rules")},
+)
+BINDING_ESCALATES = Rule(
+    "rbac/binding-escalates",
+    N_(
+        "RBAC: the {kind} {role} allows {lacking}, which {user} may not do, and {user} lacks the verb bind for "
+        "that role"
+    ),
+    {"role": Field("roleRef.name"), "kind": Field("roleRef.kind")},
+)
+AGGREGATION_ESCALATES = Rule(
+    "rbac/aggregation-escalates",
+    N_(
+        "RBAC: an aggregationRule can collect any permission, and {user} has neither all permissions nor the verb"
+        " escalate"
+    ),
+    {"rule": Field("aggregationRule")},
+)
+BINDS_MISSING_ROLE = Rule(
+    "rbac/binds-missing-role",
+    N_(
+        "RBAC: the {kind} {missing} does not exist, and only a user with the verb bind may bind a role whose "
+        "permissions are unknown"
+    ),
+)
 OTHER_AUTHORIZER = Rule("rbac/other-authorizer", N_("{user} is not authorized to {verb} {resource}: {why}"))
 
 
@@ -60,6 +88,12 @@ def unauthorized_by(server: Surroundings, wanted: Attributes, reason: str) -> De
     if wanted.namespace:
         return NO_BINDING.on(None, namespace=wanted.namespace, **values)
     return NO_CLUSTER_BINDING.on(None, **values)
+
+
+def grant(rule: Any) -> str:
+    """Return a role's rule in short, such as ``get/list pods``."""
+    names = f" ({','.join(rule.resourceNames)})" if rule.resourceNames else ""
+    return f"{'/'.join(rule.verbs or ())} {','.join(rule.resources or rule.nonResourceURLs or ())}{names}"
 
 
 def role_of(server: Surroundings, binding: Any) -> Any:

@@ -92,7 +92,7 @@ def _charge(call: Call, pod: Any, budget: Any) -> None:
     status, name = budget.status, budget.metadata.name
     if (status.observedGeneration or 0) < (budget.metadata.generation or 0):
         why = f"The disruption budget {name} is still being processed by the server."
-        raise too_many_requests(REFUSED, 10, (_cause(why),))
+        raise because(too_many_requests(REFUSED, 10, (_cause(why),)), rules.BUDGET_NOT_COUNTED.on(budget))
     allowed = status.disruptionsAllowed or 0
     if allowed < 0:
         raise forbidden("poddisruptionbudgets.policy", name, "pdb disruptions allowed is negative")

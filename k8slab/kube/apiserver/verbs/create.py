@@ -39,7 +39,9 @@ def create_object(call: Call, obj: Any) -> Any:
         ready = strategy.allocate(_prepare(call, obj, managed), None, call)
         errors = strategy.validate_create(ready, call)
         if errors:
-            raise because(invalid(call.endpoint.group_kind, ready.metadata.name or "", errors), rules.not_valid(errors))
+            raise because(
+                invalid(call.endpoint.group_kind, ready.metadata.name or "", errors), rules.not_valid(errors, ready)
+            )
         if not ready.metadata.name:
             raise bad_request("Name parameter required.")
         call.warn(*strategy.warnings(ready, None, call))

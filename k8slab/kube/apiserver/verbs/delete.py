@@ -9,6 +9,7 @@ from typing import Any
 
 from msgspec.structs import replace
 
+from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.activity import subject_of
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.decisions import N_, Field, Rule
@@ -17,9 +18,13 @@ from k8slab.errors import FieldError, conflict, invalid
 from k8slab.kube.api.request import Options, Response
 from k8slab.kube.api.timestamps import parse
 from k8slab.kube.apiserver.call import Call
+from k8slab.kube.apiserver.refusals import POLICY_KINDS
 from k8slab.kube.apiserver.registry.strategy import BACKGROUND, FOREGROUND, ORPHAN
 from k8slab.kube.apiserver.versions import is_version
 from k8slab.kube.etcd.store import KeyValue
+
+with lazy_imports(globals()):
+    from k8slab.kube.apiserver import effects
 
 ORPHAN_FINALIZER, FOREGROUND_FINALIZER = "orphan", "foregroundDeletion"
 JOB_ORPHANS = (
@@ -130,7 +135,10 @@ def _shortened(metadata: Any, options: Options) -> int | None:
 def _remove(call: Call, kv: KeyValue) -> tuple[Any, bool]:
     if call.options.dry_run:
         return kv.value, True
-    return call.server.storage.delete(call.endpoint, kv), True
+    deleted = call.server.storage.delete(call.endpoint, kv)
+    if kv.value.kind in POLICY_KINDS and call.server.trace.actor == call.user.name:
+        effects.note_deleted(call, kv.value)
+    return deleted, True
 
 
 def _mark(call: Call, kv: KeyValue, finalizers: tuple[str, ...], grace: int | None) -> tuple[Any, bool]:

@@ -142,7 +142,7 @@ def _prepare(call: Call, obj: Any, old: Any) -> Any:
             obj = replace(obj, metadata=replace(obj.metadata, generation=(old.metadata.generation or 0) + 1))
         errors = strategy.validate_update(obj, old, call)
     if errors:
-        raise because(invalid(call.endpoint.group_kind, old.metadata.name, errors), rules.not_valid(errors))
+        raise because(invalid(call.endpoint.group_kind, old.metadata.name, errors), rules.not_valid(errors, obj))
     if call.subresource != "status":
         call.warn(*strategy.warnings(obj, old, call))
     return obj

@@ -178,7 +178,7 @@ def scored(points):
     return after(pod(), lab=lab)
 
 
-LIKES_DB = {"podAffinity": {PREFERRED: [{"weight": 100, "podAffinityTerm": near("db")}]}}
+LIKES_DB = {PREFERRED: [{"weight": 100, "podAffinityTerm": near("db")}]}
 GATES = [{"name": "example.com/review"}]
 
 CASES = [
@@ -243,7 +243,22 @@ CASES = [
         [{"weight": 10, "preference": disk("tape")}],
         "to worker-1.* preferred node affinity",
     ),
-    Case(rules.BY_POD_AFFINITY, with_affinity, "spec.affinity", LIKES_DB, None, "to worker-1.* Pod affinity"),
+    Case(
+        rules.BY_POD_AFFINITY,
+        lambda own: with_affinity({"podAffinity": own}),
+        "spec.affinity.podAffinity",
+        LIKES_DB,
+        None,
+        "to worker-1.* Pod affinity",
+    ),
+    Case(
+        rules.BY_ANTI_AFFINITY,
+        lambda own: with_affinity({"podAntiAffinity": own}),
+        "spec.affinity.podAntiAffinity",
+        LIKES_DB,
+        None,
+        "to worker-2.* anti-affinity lowers the score of Node worker-1",
+    ),
     Case(rules.BY_TAINT, tainted, "spec.taints", taint("PreferNoSchedule"), [], "to worker-2.* taint of Node worker-1"),
     Case(rules.BY_PLUGINS, scored, "", 50, 0, "to worker-2.* highest sum"),
     Case(rules.VICTIM, preempting, "spec.priority", 100, 0, "deletes Pod first.* priority 100 .* lower priority 0"),
@@ -296,7 +311,7 @@ CASES = [
         f"spec.affinity.podAffinity.{REQUIRED}",
         [near("db")],
         [],
-        "near Pods with app=db.* worker-2",
+        "share a node with a Pod that has app=db .namespace default.* worker-2 has no such Pod",
     ),
     Case(
         filter_rules.ANTI_AFFINITY,
