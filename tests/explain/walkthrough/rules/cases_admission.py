@@ -126,20 +126,16 @@ def approving(signer):
 
 
 def for_masters(signer):
-    lab = after()
-    lab.shell(
-        "openssl req -new -newkey rsa:2048 -nodes -keyout key -out csr -subj /CN=jane/O=system:masters", echo=False
-    )
-    own = csr(signer)
-    own["spec"]["request"] = str(lab.shell("base64 -w0 csr", echo=False)).strip()
-    return send(own, lab=lab)
+    own, pem = csr(signer), request.make(ecdsa.generate(7), "jane", ("system:masters",))
+    own["spec"]["request"] = base64.b64encode(pem.encode()).decode()
+    return send(own)
 
 
 def image_checked(image="nginx", allows=False, host="images.example.com"):
     lab = Lab(workers=1)
     server = lab.cluster.server
     server.image_policy = ImagePolicy(f"https://{host}", allows)
-    server.webhooks["images.example.com"] = SimpleNamespace(latency=0, answer=only_nginx)
+    server.webhooks["https://images.example.com"] = SimpleNamespace(latency=0, answer=only_nginx)
     server.admission = Chain(extra=["ImagePolicyWebhook"])
     return send(pod(image=image), lab=lab)
 
