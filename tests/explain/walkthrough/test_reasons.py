@@ -53,7 +53,9 @@ def test_a_pod_that_was_deleted_before_its_binding_is_not_called_unschedulable()
     lab.kubectl(f"run extra --image=nginx:1.29 -l {','.join(map('='.join, labels.items()))}", echo=False)
     lab.run("5s")
     text = lab.walkthrough().text
-    assert "adopts Pod extra" in text and "fails to assign" in text and "finds no node" not in text
+    assert (
+        "adopts Pod extra" in text and "drops Pod extra" in text and "fails" not in text and "finds no node" not in text
+    )
 
 
 def test_a_failed_node_with_init_containers_keeps_their_steps():
