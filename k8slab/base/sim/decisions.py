@@ -52,6 +52,7 @@ class Rule(Struct, frozen=True):
             and `Trace.step` need one. For a write, it replaces the usual sentence, or shows one that is left out.
         until: for `Trace.hold`, what would end the wait, as a clause that can follow "until".
         is_stuck: whether something is wrong that only the user can fix. A state that the user asked for is not stuck.
+        is_steady: whether a hold leaves no work undone, because the component would act only on new measurements.
     """
 
     unchanging: ClassVar[bool] = True
@@ -62,6 +63,7 @@ class Rule(Struct, frozen=True):
     sentence: str = ""
     until: str = ""
     is_stuck: bool = False
+    is_steady: bool = False
 
     def on(self, obj: Any, /, **values: Any) -> Decision:
         """Return a decision about an API object. The values are other API objects, or plain data that never changes."""

@@ -54,4 +54,5 @@ def walkthrough(
     if not groups:
         return Walkthrough([], [], [*remarks, _("Nothing has happened in this time.")])
     outcome = outcome_of(cluster, span, timeline, occurrences, wording, is_whole)
-    return Walkthrough(list(map(wording.entry, groups)), groups, remarks, chapters_of(groups), outcome)
+    chapters = chapters_of(groups, timeline.workload)
+    return Walkthrough(list(map(wording.entry, groups)), groups, remarks, chapters, outcome)

@@ -43,6 +43,7 @@ class Occurrence:
         is_write: whether it is the write of `revision`.
         is_deleted: whether its object was being deleted.
         decision: the rule and the fields that decided, if the actor recorded them.
+        planned: when a wait's timer was to run out, which is later than `until` if the wait ended early.
     """
 
     time: int
@@ -61,6 +62,7 @@ class Occurrence:
     is_write: bool = False
     is_deleted: bool = False
     decision: Decision | None = None
+    planned: int | None = None
 
     @property
     def component(self) -> str:

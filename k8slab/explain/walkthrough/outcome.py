@@ -53,8 +53,8 @@ def outcome_of(
     if not found and not is_whole:
         found = [_Finding(False, _("Some steps are missing, so it is not known whether all work is done."))]
     if not found:
-        found = list(_by_sentence({subject: bad_end(obj) for subject, obj in end.objects.items()}))
-        found += (later := end.schedules())
+        later = [*end.schedules(), *end.steady_holds()]
+        found = [*end.bad_ends(), *later]
         outcome = Outcome("finished", _("Finished for now.") if later else _("Finished: no work is left."))
     elif found[0].is_stuck:
         outcome = Outcome("stuck", _("Refused.") if found[0].is_own else _("Stuck."))
@@ -144,7 +144,7 @@ class _End:
         """Yield the open waits: first the components that are not running, then holds, then timers."""
         stopped = [one for one in self._open if one.what.startswith(("stopped-", "outage-"))]
         yield from self._findings(stopped, lambda one: self._span.end - one.time >= _STARTUP and not self._timers)
-        holds = [one for one in self._open if one.what == HOLD]
+        holds = [one for one in self._open if one.what == HOLD and not _is_steady(one)]
         yield from self._findings(holds, lambda one: one.decision is not None and one.decision.rule.is_stuck)
         others = [one for one in self._open if one.what in BACK_OFFS]
         yield from self._findings([*self._timers, *others], lambda one: False)
@@ -154,6 +154,18 @@ class _End:
         cron_jobs = tuple(dict.fromkeys(one.subject for one in self._open if one.what == Wait.SCHEDULE.value.key))
         text = _("The next run of {objects} will follow its schedule.")
         return [_Finding(False, text.format(objects=objects_name(cron_jobs)), cron_jobs)] if cron_jobs else []
+
+    def steady_holds(self) -> Iterator[_Finding]:
+        """Yield the holds that leave no work undone, such as that of an autoscaler whose metric is on target."""
+        return self._findings(list(filter(_is_steady, self._open)), lambda one: False)
+
+    def bad_ends(self) -> Iterator[_Finding]:
+        """Yield the objects that have failed for good. A single one gets the step that says why."""
+        for finding in _by_sentence({subject: bad_end(obj) for subject, obj in self.objects.items()}):
+            ends = (one for one in reversed(self._occurrences) if (one.subject,) == finding.objects)
+            step = next((one for one in ends if one.variant == "Failed" or one.what == "node-not-ready"), None)
+            reason = self._wording.reason([step]) if step else ""
+            yield finding._replace(text=_with_reason(finding.text, reason))
 
     def doubts(self) -> Iterator[_Finding]:
         """Yield the reasons why something may still happen, although nothing is open."""
@@ -178,9 +190,34 @@ class _End:
         for one in found:
             groups.setdefault((not is_stuck(one), one.key, self._wording.numbers(one)), []).append(one)
         for key in sorted(groups, key=lambda key: key[0])[:2]:
-            entry = self._wording.entry(groups[key])
-            text = _("{sentence} Why: {reason}.").format(sentence=entry.text, reason=entry.reason.rstrip("."))
-            yield _Finding(not key[0], text if entry.reason else entry.text, entry.objects)
+            group = groups[key]
+            objects = tuple(dict.fromkeys(one.subject for one in group if one.subject[0]))
+            yield _Finding(not key[0], self._story(group), objects)
+
+    def _story(self, group: list[Occurrence]) -> str:
+        """Return the sentences for a step. A container's end also gets its root cause, and what has followed it."""
+        first, entry = group[0], self._wording.entry(group)
+        told = [_with_reason(entry.text, entry.reason)]
+        if first.what not in ("exit", "unhealthy"):
+            return told[0]
+        place = first.subject, first.details["container"]
+        steps = [one for one in self._occurrences if (one.subject, one.details.get("container")) == place]
+        restarts = [one for one in steps if one.what == "restart"]
+        if first.what == "unhealthy":
+            probes = [one for one in steps if one.what in FAILING_PROBES and one.time <= first.time]
+            probes = [one for one in probes if one.details.get("probe") == first.details.get("probe")]
+            if probes:
+                told.insert(0, self._past(probes[-1]))
+            elif entry.message:
+                told.append(_("Kubernetes reports: {message}.").format(message=entry.message.rstrip(".")))
+        elif restarts and first.details["code"] == 0:
+            told.append(self._past(restarts[-1]))
+        if len(group) == 1 and restarts and restarts[-1].time > first.time:
+            told.append(_("The container has been restarted since, and the same may happen again."))
+        return " ".join(told)
+
+    def _past(self, one: Occurrence) -> str:
+        return _with_reason(self._wording.entry([one]).text, self._wording.reason([one]))
 
     def _is_failing(self, subject: Subject, steps: list[Occurrence], last: Occurrence) -> bool:
         if last.what in FAILING_PROBES and is_open(last, self._span.end):
@@ -245,6 +282,14 @@ class _End:
                 owners = {one.uid for one in obj.metadata.ownerReferences or ()}
                 if (owners and owners <= removed) or (resource == "pods" and obj.spec.nodeName in nodes):
                     yield obj
+
+
+def _with_reason(sentence: str, reason: str) -> str:
+    return _("{sentence} Why: {reason}.").format(sentence=sentence, reason=reason.rstrip(".")) if reason else sentence
+
+
+def _is_steady(one: Occurrence) -> bool:
+    return one.what == HOLD and one.decision is not None and one.decision.rule.is_steady
 
 
 def _is_timer(one: Occurrence) -> bool:

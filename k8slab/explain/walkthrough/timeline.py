@@ -201,7 +201,7 @@ class Timeline:
             time, activity.kind, activity.actor, activity.what, activity.subject, activity.revision, details
         )
         one.variant, one.until = details["message"] if one.what == "unschedulable" else variant, activity.until
-        one.decision, one.causes = activity.decision, activity.causes
+        one.decision, one.causes, one.planned = activity.decision, activity.causes, activity.until
         if (one.kind, one.what) == (REFUSAL, "request"):
             sender = USER if is_own else _known_as(details["sender"] or activity.actor)
             one.actor, one.details = API_SERVER, details | {"sender": sender}

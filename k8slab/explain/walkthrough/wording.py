@@ -8,7 +8,7 @@ from functools import cache
 from string import Formatter
 from typing import TYPE_CHECKING
 
-from k8slab.base.i18n import _, pgettext, translate_engine
+from k8slab.base.i18n import _, ngettext, pgettext, translate_engine
 from k8slab.base.sim.activity import WAIT
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.decisions import Decision
@@ -22,6 +22,7 @@ from k8slab.explain.walkthrough.names import actor_name, duration_name, listed, 
 from k8slab.explain.walkthrough.reasons import decided_by, filled
 from k8slab.explain.walkthrough.sentences import FIXED_REASONS, FOR_SEVERAL, SENTENCES
 from k8slab.explain.walkthrough.steps import BACK_OFFS
+from k8slab.explain.walkthrough.timers import length_name, timer_remarks
 
 if TYPE_CHECKING:
     from k8slab.engine.cluster.cluster import Cluster
@@ -62,12 +63,8 @@ class Wording:
             if rounds > 1 and first.what not in _STATES and first.kind != WAIT:
                 text = _("{sentence} This happens {n} times.").format(sentence=text, n=rounds)
         reason = self.reason(group)
-        if first.kind == WAIT and (left := max(one.until or 0 for one in group) - self.end) > 0:
-            reason = (
-                _("{reason}; {duration} to go from now")
-                .format(reason=reason, duration=duration_name(left))
-                .lstrip("; ")
-            )
+        if first.kind == WAIT and first.what != REPEAT:
+            reason = pgettext("clauses", "; ").join(filter(None, [reason, *timer_remarks(group, self.end)]))
         duration = None if first.until is None else (first.until - first.time) / SECOND
         revision = first_round(group)[-1].revision
         text = text[0].upper() + text[1:] if text.startswith(("the ", "your ", "a ")) else text
@@ -124,7 +121,7 @@ class Wording:
         if name == "objects":
             return _objects(group)
         if name == "duration":
-            return _duration(group)
+            return length_name(group, self.end)
         if name == "sender":
             sender = actor_name(first.details[name], first.details[name] in self._learners)
             user = first.details.get("acts_as")
@@ -194,44 +191,42 @@ def _part(one: Occurrence) -> object:
     return one.details.get("container") or one.details.get("taint") or one.details.get("service")
 
 
-def _duration(group: list[Occurrence]) -> str:
-    """Return how long the waits of a group last, as a range if they differ."""
-    lengths = [one.until - one.time for one in group if one.until is not None] or [0]
-    shortest, longest = duration_name(min(lengths)), duration_name(max(lengths))
-    return shortest if shortest == longest else _("{shortest} to {longest}").format(shortest=shortest, longest=longest)
-
-
 def _repetition_text(group: list[Occurrence]) -> str:
-    """Return the sentence that stands for repeated rounds. It names their Pods, or else their other objects."""
-    rounds, steps = group[0].details["rounds"], [one for one in group[1:] if one.subject[0]]
-    steps = [one for one in steps if one.subject[0] == "Pod"] or steps
-    objects = dict.fromkeys(one.subject for one in steps)
-    old = dict.fromkeys(one.subject for one in steps if one.is_deleted)
-    started = dict.fromkeys(one.subject for one in steps if one.what in ("create", "start", "ready"))
-    if rounds > 1 and old and started and old.keys().isdisjoint(started):
-        text = _("The same steps repeat in turn, to start {new} and to stop {old}.")
-        return text.format(new=objects_name(started), old=objects_name(old))
+    """Return the sentences that stand for repeated rounds. They name the Pods, and then the other changed objects."""
+    steps = [one for one in group[1:] if one.subject[0]]
+    main = [one for one in steps if one.subject[0] == "Pod"] or steps
+    objects = dict.fromkeys(one.subject for one in main)
+    old = dict.fromkeys(one.subject for one in main if one.is_deleted)
+    started = dict.fromkeys(one.subject for one in main if one.what in ("create", "start", "ready"))
+    is_in_turn = old and started and old.keys().isdisjoint(started) and len(old) + len(started) == len(objects)
     if not objects:
         return _("The same steps repeat.")
-    if rounds > 1 and len(objects) == 1:
-        return _("The same steps repeat for {objects}, in {n} more rounds.").format(
-            objects=objects_name(objects), n=rounds
-        )
-    return _("The same steps repeat for {objects}.").format(objects=objects_name(objects))
+    if group[0].details["rounds"] > 1 and is_in_turn:
+        text = _("The same steps repeat in turn, to start {new} and to stop {old}.")
+        text = text.format(new=objects_name(started), old=objects_name(old))
+    else:
+        text = _("The same steps repeat for {objects}.").format(objects=objects_name(objects))
+    if others := dict.fromkeys(one.subject for one in steps if one.kind != WAIT and one.subject not in objects):
+        return _("{sentence} They also concern {objects}.").format(sentence=text, objects=objects_name(others))
+    return text
 
 
 def _repetition_reason(group: list[Occurrence]) -> str:
     """Return the reason for repeated rounds, with the back-offs among them, whose growth is their point."""
-    text = _("the same rules apply as above; these steps span {duration}")
-    text = text.format(duration=duration_name(group[-1].time - group[0].time))
-    lengths = sorted({one.until - one.time for one in group if one.what in BACK_OFFS and one.until is not None})
+    text = _("the same rules apply as above")
+    if (span := group[-1].time - group[0].time) >= SECOND:
+        text = _("{reason}; these steps span {duration}").format(reason=text, duration=duration_name(span))
+    lengths = sorted(one.planned - one.time for one in group if one.what in BACK_OFFS and one.planned is not None)
     if not lengths:
         return text
     names = list(dict.fromkeys(map(duration_name, lengths)))
     names = names if len(names) <= _MAX_BACK_OFFS else [*names[: _MAX_BACK_OFFS - 2], "…", names[-1]]
-    return _("{reason}, with back-offs of {durations}").format(
-        reason=text, durations=pgettext("list", ", ").join(names)
+    template = ngettext(
+        "{reason}, and one of them begins a wait of {durations} for a back-off",
+        "{reason}, and some of them begin waits of {durations} for back-offs",
+        len(lengths),
     )
+    return template.format(reason=text, durations=pgettext("list", ", ").join(names))
 
 
 def _decisions(group: list[Occurrence]) -> list[Decision]:

@@ -143,9 +143,9 @@ def test_an_earlier_hold_is_shown_only_with_its_own_object():
 
 def test_a_routine_start_is_one_chapter_and_a_failure_is_another():
     entries = played(pod(), "20s").walkthrough()
-    assert [(one.title, one.end) for one in entries.chapters] == [("Your command", 1), ("A Pod starts", len(entries))]
+    assert [(one.title, one.end) for one in entries.chapters] == [("Your command", 1), ("Pod starts", len(entries))]
     entries = played(CRASHING, "3m").walkthrough()
-    assert [one.title for one in entries.chapters][2:] == ["A Pod starts", "Something fails", "The same again"]
+    assert [one.title for one in entries.chapters][2:] == ["Pod starts", "Container fails", "The same again"]
     assert entries._found.groups[entries.chapters[-1].start][0].what == REPEAT
 
 
@@ -161,9 +161,9 @@ def test_the_html_has_full_names_and_deciding_fields_behind_a_click():
     ("lines", "titles"),
     [
         ([pod(schedulingGates=[{"name": "example.com/gate"}]), "5s"], ["Waiting"]),
-        ([pod({"imagePullPolicy": "Never"}), "5s"], ["A Pod is prepared", "The work is blocked"]),
+        ([pod({"imagePullPolicy": "Never"}), "5s"], ["Pod scheduled", "Blocked"]),
         ([pod(nodeSelector={"disk": "ssd"}), "5s"], ["No node fits"]),
-        (["create service clusterip web --tcp=80", "0.2s"], ["The nodes' network rules change", "The work is blocked"]),
+        (["create service clusterip web --tcp=80", "0.2s"], ["Network rules", "Blocked"]),
     ],
 )
 def test_a_chapters_title_claims_only_what_happens_in_it(lines, titles):

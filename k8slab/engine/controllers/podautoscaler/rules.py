@@ -66,6 +66,7 @@ AT_MAXIMUM = Rule(
     {"target": Field("spec.metrics[{index}].{path}"), "most": Field("spec.maxReplicas")},
     sentence=N_("{actor} leaves the replicas of {workload} at {current}."),
     until=N_("the metric falls, or you raise maxReplicas"),
+    is_steady=True,
 )
 AT_MINIMUM = Rule(
     "autoscaler/at-minimum",
@@ -73,6 +74,7 @@ AT_MINIMUM = Rule(
     {"target": Field("spec.metrics[{index}].{path}"), "least": Field("spec.minReplicas", default=1)},
     sentence=N_("{actor} leaves the replicas of {workload} at {current}."),
     until=N_("the metric rises, or you lower minReplicas"),
+    is_steady=True,
 )
 WITHIN_TOLERANCE = Rule(
     "autoscaler/within-tolerance",
@@ -84,6 +86,7 @@ WITHIN_TOLERANCE = Rule(
     },
     sentence=N_("{actor} leaves the replicas of {workload} at {current}."),
     until=N_("the metric changes"),
+    is_steady=True,
 )
 FITS = Rule(
     "autoscaler/fits",
@@ -94,6 +97,7 @@ FITS = Rule(
     {"target": Field("spec.metrics[{index}].{path}")},
     sentence=N_("{actor} leaves the replicas of {workload} at {current}."),
     until=N_("the metric changes"),
+    is_steady=True,
 )
 RATE_LIMIT = Rule(
     "autoscaler/rate-limit",
