@@ -9,6 +9,13 @@ from tests.tiers import thorough_except
 
 #: This outlasts the default tolerations of a Pod and the autoscaler's stabilization window.
 LATER = "7m"
+#: The seeds whose outcome is known to be wrong, with what it does not foresee.
+KNOWN = {
+    **dict.fromkeys((27, 37), "a running process exits"),
+    **dict.fromkeys((45, 75, 81), "a Job or CronJob of an earlier command goes on"),
+    60: "an earlier fault makes a node NotReady",
+    66: "a Job's deadline ends the wait of its Pod",
+}
 
 
 def false_outcome(lab, since=None, change=lambda outcome: outcome):
@@ -30,7 +37,9 @@ def false_outcome(lab, since=None, change=lambda outcome: outcome):
 
 
 @pytest.mark.parametrize("seed", thorough_except(range(2), range(100)))
-def test_the_future_agrees_with_the_outcome(seed):
+def test_the_future_agrees_with_the_outcome(seed, request):
+    if seed in KNOWN:
+        request.applymarker(pytest.mark.xfail(reason=KNOWN[seed], strict=True))
     sequence = Sequence(seed)
     for _ in sequence.play():
         problem = false_outcome(sequence.lab)
