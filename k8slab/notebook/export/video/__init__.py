@@ -1,6 +1,6 @@
 """Videos and captioned pictures: `.gif`, `.mp4` and `.png`.
 
 `from_lab`, and `k8slab.notebook.lab.scenario.video` for a scenario, make the `frames`. `layout` draws each as SVG, with
-its `caption` and its `terminal`. `raster` turns that into pixels, and `encoding` into a file. Only those two need the
-extra `video`.
+its `caption`, its `terminal`, and a picture or a moving `scene`. `raster` turns that into pixels, and `encoding` and
+`gif` into a file. Only those three need the extra `video`.
 """

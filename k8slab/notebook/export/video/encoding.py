@@ -2,27 +2,25 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from io import BytesIO
-from math import dist
-from typing import Any
+from itertools import accumulate, pairwise
 
 import av
 from PIL import Image as Pillow
 
 from k8slab.base.i18n import _
-from k8slab.notebook.export.video.layout import HEIGHT, WIDTH, Image
+from k8slab.notebook.export.video import gif
+from k8slab.notebook.export.video.frames import GLANCE
+from k8slab.notebook.export.video.layout import HEIGHT, RATE, WIDTH, Image
 from k8slab.notebook.export.video.progress import progress
 from k8slab.notebook.export.video.raster import check_fonts, rasterize
+from k8slab.notebook.export.video.scene import bounding_box
 
-#: The frames per second of an MP4. The rate is constant, because some players and editors need that.
-_RATE = 5
+#: The frames per second of an MP4 without motion. A file's rate is constant, because some players need that.
+_STILL_RATE = 5
 #: A PNG has the 1920×1080 pixels of a projector.
 _PNG_ZOOM = 1.5
-#: A colour with at least this many pixels fills an area.
-_AREA = 3000
-#: The least distance in RGB from an edge's colour to the others in a palette.
-_DISTINCT = 11
 #: FFmpeg's number for the colours of HD video, which players assume at this size.
 _BT709 = 1
 
@@ -33,48 +31,44 @@ def encode(images: Sequence[Image], suffix: str) -> bytes:
     file = BytesIO()
     if suffix == ".png":
         rasterize(images[-1].svg, _PNG_ZOOM).save(file, "PNG")
+    elif suffix == ".gif":
+        gif.write_gif(file, _timed(images, gif.RATE))
     else:
-        pixels = (rasterize(image.svg) for image in progress(images, len(images), _("drawing frames")))
-        (_write_gif if suffix == ".gif" else _write_mp4)(file, pixels, [image.seconds for image in images])
+        rate = RATE if any(image.seconds < GLANCE / 2 for image in images) else _STILL_RATE
+        _write_mp4(file, _timed(images, rate), rate)
     return file.getvalue()
 
 
-def _write_gif(file: BytesIO, pixels: Iterator[Pillow.Image], seconds: list[float]) -> None:
-    frames = map(_with_palette, pixels)
-    durations = [round(one * 1000) for one in seconds]
-    next(frames).save(file, "GIF", save_all=True, append_images=frames, duration=durations, loop=0)
+def pixels_of(images: Iterable[Image]) -> Iterator[Pillow.Image]:
+    """Yield the whole frame of each image, also of one that has only the changes."""
+    frame = Pillow.new("RGB", (WIDTH, HEIGHT))
+    for image in images:
+        drawn = rasterize(image.svg)
+        frame = frame.copy() if image.boxes else drawn
+        x, y = bounding_box(image.boxes)[:2] if image.boxes else (0, 0)
+        for box in image.boxes:
+            frame.paste(drawn.crop((box.left - x, box.top - y, box.right - x, box.bottom - y)), box)
+        yield frame
 
 
-def _with_palette(image: Pillow.Image) -> Pillow.Image:
-    """Reduce an image to its most frequent colours. Pillow's own methods average colours, so areas would flicker."""
-    counted: Any = image.getcolors(WIDTH * HEIGHT)
-    chosen: list[tuple[int, ...]] = []
-    # The rare colours are those of edges, where one colour can stand for many similar ones.
-    seen = set()
-    for count, colour in sorted(counted, reverse=True):
-        kind = colour if count >= _AREA else tuple(channel // 20 * 20 for channel in colour)
-        if kind in seen:
-            continue
-        seen.add(kind)
-        # Pillow rounds a pixel before it looks for the nearest colour, so a close one could replace that of an area.
-        if count >= _AREA or all(dist(colour, other) > _DISTINCT for other in chosen):
-            chosen.append(colour)
-    palette = Pillow.new("P", (1, 1))
-    palette.putpalette([channel for colour in chosen[:255] for channel in colour])
-    return image.quantize(palette=palette, dither=Pillow.Dither.NONE)
+def _timed(images: Sequence[Image], rate: int) -> Iterator[tuple[Pillow.Image, int]]:
+    """Return each frame with its duration in ticks of a rate. Its end is rounded, so that errors do not add up."""
+    ends = [round(seconds * rate) for seconds in accumulate((image.seconds for image in images), initial=0.0)]
+    pixels = pixels_of(progress(images, len(images), _("drawing frames")))
+    return zip(pixels, (end - start for start, end in pairwise(ends)), strict=True)
 
 
-def _write_mp4(file: BytesIO, pixels: Iterator[Pillow.Image], seconds: list[float]) -> None:
+def _write_mp4(file: BytesIO, frames: Iterable[tuple[Pillow.Image, int]], rate: int) -> None:
     with av.open(file, "w", format="mp4") as container:
-        options = {"preset": "superfast", "tune": "stillimage", "crf": "20", "g": str(10 * _RATE)}
-        stream = container.add_stream("libx264", _RATE, options)
+        options = {"preset": "superfast", "tune": "stillimage", "crf": "20", "g": str(10 * rate)}
+        stream = container.add_stream("libx264", rate, options)
         stream.width, stream.height, stream.pix_fmt = WIDTH, HEIGHT, "yuv420p"
         codec = stream.codec_context
         codec.colorspace = codec.color_primaries = codec.color_trc = _BT709
         count = 0
-        for image, duration in zip(pixels, seconds, strict=True):
+        for image, duration in frames:
             frame = av.VideoFrame.from_image(image).reformat(format="yuv420p", dst_colorspace="ITU709")
-            for _repeat in range(round(duration * _RATE)):
+            for _repeat in range(duration):
                 frame.pts, count = count, count + 1
                 container.mux(stream.encode(frame))
         container.mux(stream.encode())

@@ -1,13 +1,14 @@
-"""The entries of a walkthrough as the captions and moments of frames."""
+"""The entries of a walkthrough as the captions, moments and scenes of frames."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
+from k8slab.explain.views.scene.layout import lay_out
 from k8slab.explain.views.walkthrough import why, without_hashes
 from k8slab.explain.walkthrough.folding import first_round
-from k8slab.notebook.export.walkthrough import masked_walkthrough
+from k8slab.notebook.export.video.frames import SceneStep
+from k8slab.notebook.export.walkthrough import masked_storyboard, masked_walkthrough
 
 if TYPE_CHECKING:
     from k8slab.engine.cluster.cluster import Cluster
@@ -16,21 +17,26 @@ if TYPE_CHECKING:
 
 
 class ShownEntry(NamedTuple):
-    """An entry's actor, its sentence and reason, when it began, and the time and revision that its picture shows."""
+    """An entry's actor, its sentence and reason, when it began, the time and revision after it, and its scene."""
 
     actor: str
     caption: list[str]
     start: int
     time: int
     revision: int
+    scene: SceneStep | None = None
 
 
-def shown_entries(cluster: Cluster, found: Walkthrough, mask: ReplayMask) -> Iterator[ShownEntry]:
-    """Yield the entries that an export may show, masked. Their moments never go back, although entries overlap."""
+def shown_entries(cluster: Cluster, found: Walkthrough, mask: ReplayMask, has_scene: bool = False) -> list[ShownEntry]:
+    """Return the entries that an export may show, masked. Their moments never go back, although entries overlap."""
     found = masked_walkthrough(cluster, found, mask)
+    drawing = lay_out(masked_storyboard(cluster, found, mask), "wide") if has_scene and found.entries else None
+    entries = []
     time = revision = 0
-    for entry, group in zip(found.entries, found.groups, strict=True):
+    for index, (entry, group) in enumerate(zip(found.entries, found.groups, strict=True)):
         (shown,) = without_hashes([entry])
         time = max(time, first_round(group)[-1].time)
         revision = max(revision, entry.revision, cluster.history.revision_at(max(time - 1, 0)))
-        yield ShownEntry(entry.actor, [*filter(None, (shown.text, why(shown)))], group[0].time, time, revision)
+        caption, scene = [*filter(None, (shown.text, why(shown)))], drawing and SceneStep(drawing, index, time)
+        entries.append(ShownEntry(entry.actor, caption, group[0].time, time, revision, scene))
+    return entries

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Sequence
 from itertools import accumulate, pairwise
 from math import ceil
@@ -17,6 +18,7 @@ from k8slab.notebook.export.options import ExportError
 
 if TYPE_CHECKING:
     from k8slab.engine.cluster.cluster import Cluster
+    from k8slab.explain.views.scene.shapes import Drawing
     from k8slab.explain.views.theme import Theme
     from k8slab.notebook.export.masking import ReplayMask
     from k8slab.notebook.export.picture import Picture
@@ -28,6 +30,12 @@ _TITLE_AND_END = 20
 GLANCE, LOOK = 1.0, 2.0
 #: The reading speed in characters per second. A Chinese character counts as two.
 _READING_SPEED = 20
+#: The seconds in which a scene moves to its next step.
+MOTION = 1.0
+#: The least seconds for a step of a scene, and those that it gets besides the time for its words.
+_SHORTEST_STEP, _STEP_GLANCE = 1.8, 0.4
+#: A word, a name, or a Chinese character.
+_WORD = re.compile(r"[\w/-]+(?:[.:][\w/-]+)*|\S", re.ASCII)
 #: Writes that follow each other within this lab time are one change.
 _ONE_CHANGE = SECOND // 4
 _PODS_AND_NODES = ("/registry/pods/", "/registry/minions/")
@@ -42,18 +50,26 @@ class ShownCommand(NamedTuple):
     is_command: bool = True
 
 
+class SceneStep(NamedTuple):
+    """One step of a walkthrough's scene, and its lab time."""
+
+    drawing: Drawing
+    number: int
+    time: int
+
+
 class Frame(NamedTuple):
     """What a video shows for some seconds. All its texts are masked and translated.
 
     Attributes:
         caption: paragraphs, of which the first is the heading. Backticks mark code.
-        picture: the cluster at a lab time, or None for the title.
+        picture: the cluster at a lab time, a step of a scene, or None for the title.
         actions: what the user has done, the newest last.
         is_result: whether the video may scroll through a picture that is too tall, because it stays for a while.
     """
 
     caption: Sequence[str]
-    picture: Picture | None
+    picture: Picture | SceneStep | None
     seconds: float
     actions: Sequence[ShownCommand] = ()
     is_result: bool = False
@@ -80,6 +96,20 @@ def reading_time(texts: Iterable[str]) -> float:
     (2.3, 8.5)
     """
     return max(LOOK, round(GLANCE + sum(map(cell_width, texts)) / _READING_SPEED, 1))
+
+
+def step_time(sentence: str, previous: str) -> float:
+    """Return the seconds for a step of a scene, with its motion.
+
+    Only the words that the previous sentence did not have count. The reason does not, because the scene draws it.
+
+    >>> sentence = "The ReplicaSet controller creates Pod web-rgkpr for the ReplicaSet web."
+    >>> step_time(sentence, "Node worker-2 loses power."), step_time(sentence.replace("rgkpr", "s9l9f"), sentence)
+    (3.5, 1.8)
+    """
+    known = set(_WORD.findall(previous))
+    new = [word for word in _WORD.findall(sentence) if word not in known]
+    return max(_SHORTEST_STEP, round(_STEP_GLANCE + sum(map(cell_width, new)) / _READING_SPEED, 1))
 
 
 def count_that_fits(seconds: Iterable[float]) -> int:

@@ -1,4 +1,4 @@
-"""The video of a lab, which has a frame for each entry of its walkthrough."""
+"""The video of a lab, which shows the scene of its walkthrough, or another mode at each entry."""
 
 from __future__ import annotations
 
@@ -21,18 +21,19 @@ from k8slab.notebook.export.video.entries import ShownEntry, shown_entries
 from k8slab.notebook.export.video.frames import (
     LOOK,
     Frame,
+    SceneStep,
     ShownCommand,
     Video,
     check_length,
     count_that_fits,
     reading_time,
+    step_time,
     times_of_change,
 )
-from k8slab.widgets.options import TRAFFIC
+from k8slab.widgets.options import BOARD, TRAFFIC, WALKTHROUGH
 
 if TYPE_CHECKING:
     from k8slab.base.sim.user_actions import TypedCommand, UserAction
-    from k8slab.notebook.export.masking import ReplayMask
     from k8slab.notebook.export.parts import Lab
 
 #: The most frames of a video that has no walkthrough.
@@ -42,13 +43,13 @@ _SKIMMED = 100
 
 
 class _Planned(NamedTuple):
-    """A frame that is not drawn yet."""
+    """A frame that is not drawn yet. Without a scene, it shows the mode at its time."""
 
     time: int
-    revision: int | None
     caption: Sequence[str]
     seconds: float
     actions: Sequence[ShownCommand] = ()
+    scene: SceneStep | None = None
 
 
 class _Causes(CommandLog):
@@ -70,7 +71,10 @@ def lab_video(
 ) -> Video:
     """Return a lab's video, or with ``is_still`` its one frame at ``time``. ``Lab.export`` describes the arguments."""
     with lab.lock:
+        is_walkthrough = options.get("mode") == WALKTHROUGH
         cluster, options = lab.cluster, picture_options(lab, options)
+        # A still picture shows the cluster at its time, which may be long after the last entry.
+        has_scene = is_walkthrough or (options["mode"] == BOARD and not is_still)
         options["theme"] = file_theme(options["theme"])
         first, last = time_range(cluster, start, end)
         check_time(options["time"], first, last)
@@ -79,39 +83,44 @@ def lab_video(
         level = log_level(commands, mask)
         replay_mask = lab_mask(lab, options["namespace"], mask, level)
         log = _Causes(lab, moment_at(cluster, first), moment_at(cluster, last), replay_mask, level)
-        plan = _plan(lab, first, last, replay_mask, log.entries, is_still)
+        # The walkthrough of an incident or an exam names its cause.
+        found = walkthrough(cluster, first, last) if lab._help.shows_causes else None
+        entries = shown_entries(cluster, found, replay_mask, has_scene) if found else []
+        plan = _plan(lab, first, last, entries, log.entries, is_still)
         title = replay_mask.swept(str(title))
         frames = [Frame([title], None, reading_time([title]))] if title and not is_still else []
-        for one, painted in zip(plan, _pictures(lab, options, first, plan), strict=True):
-            picture = exported(painted, replay_mask)
+        pictures = iter(_pictures(lab, options, first, [one.time for one in plan if not one.scene]))
+        for one in plan:
+            picture = one.scene or exported(next(pictures), replay_mask)
             frames.append(Frame(one.caption, picture, one.seconds, one.actions, one is plan[-1]))
         return Video(title, options["theme"], frames, log.remarks, log.secrets, replay_mask)
 
 
-def _pictures(lab: Lab, options: dict[str, Any], first: int, plan: list[_Planned]) -> list[Picture]:
-    """Return the picture of each frame. A lab does not keep its requests, so Traffic is drawn in a second run."""
+def _pictures(lab: Lab, options: dict[str, Any], first: int, times: list[int]) -> list[Picture]:
+    """Return the picture at each time. A lab does not keep its requests, so Traffic is drawn in a second run."""
     if options["mode"] == TRAFFIC:
-        clusters = rerun(lab.cluster, [max(first, plan[0].time - RECENT), *(one.time for one in plan)])
+        clusters = rerun(lab.cluster, [max(first, times[0] - RECENT), *times])
         with closing(Painter(lab._fork_with(next(clusters)), options)) as painter:
-            return [painter.paint(one.time) for one, _cluster in zip(plan, clusters, strict=True)]
+            return [painter.paint(time) for time, _cluster in zip(times, clusters, strict=True)]
     with closing(Painter(lab, options)) as painter:
-        return [painter.paint(one.time, one.revision) for one in plan]
+        return [painter.paint(time) for time in times]
 
 
-def _plan(lab: Lab, first: int, last: int, mask: ReplayMask, log: list[LogEntry], is_still: bool) -> list[_Planned]:
+def _plan(
+    lab: Lab, first: int, last: int, entries: list[ShownEntry], log: list[LogEntry], is_still: bool
+) -> list[_Planned]:
     """Return the frames between two lab times. Raises ExportError if they last too long."""
     cluster = lab.cluster
-    # The walkthrough of an incident or an exam names its cause.
-    is_explained = lab._help.shows_causes
-    entries = list(shown_entries(cluster, walkthrough(cluster, first, last), mask)) if is_explained else []
     plan = list(_explained(entries, log))
     if is_still:
-        return [plan[-1]._replace(time=last, revision=None) if plan else _plain(last)]
+        return [plan[-1]._replace(time=last) if plan else _plain(last)]
     if not plan:
         times = times_of_change(cluster, moment_at(cluster, first), moment_at(cluster, last), _MAX_PLAIN_FRAMES)
         plan = [_plain(time) for time in sorted({first, *times} - {last})]
     late = [one for one in log if not entries or one.time > entries[-1].start]
-    plan.append(_plain(last)._replace(seconds=2 * LOOK, actions=_after(plan[-1].actions if plan else (), late)))
+    # A scene has already shown the result, so only a later command needs more than a look.
+    rest = LOOK if plan and plan[-1].scene and not late else 2 * LOOK
+    plan.append(_plain(last)._replace(seconds=rest, actions=_after(plan[-1].actions if plan else (), late)))
     seconds = [one.seconds for one in plan]
     fits = max(first, plan[count_that_fits(seconds[:-1])].time - 1) // SECOND
     check_length(sum(seconds), f"{fits}s")
@@ -123,12 +132,13 @@ def _is_error(output: str) -> bool:
 
 
 def _plain(time: int) -> _Planned:
-    return _Planned(time, None, [_("Cluster at {time}").format(time=format_duration(time) if time else "0s")], LOOK)
+    return _Planned(time, [_("Cluster at {time}").format(time=format_duration(time) if time else "0s")], LOOK)
 
 
 def _explained(entries: list[ShownEntry], log: list[LogEntry]) -> Iterator[_Planned]:
     """Yield a frame for each entry, with the latest commands and faults below it."""
     actions: list[ShownCommand] = []
+    previous = ""
     for entry in entries:
         is_input = entry.actor in (USER, FAULT)
         count = sum(one.time <= entry.start for one in log)
@@ -138,8 +148,11 @@ def _explained(entries: list[ShownEntry], log: list[LogEntry]) -> Iterator[_Plan
             count = next(own, count)
         new, log = log[:count], log[count:]
         actions = _after(actions, new)
-        seconds = reading_time([*entry.caption, *(one.command[:_SKIMMED] for one in new[-1:])])
-        yield _Planned(entry.time, entry.revision, entry.caption, seconds, actions)
+        typed = [one.command[:_SKIMMED] for one in new[-1:]]
+        sentence = " ".join([entry.caption[0], *typed])
+        seconds = step_time(sentence, previous) if entry.scene else reading_time([*entry.caption, *typed])
+        previous = sentence
+        yield _Planned(entry.time, entry.caption, seconds, actions, entry.scene)
         # The walkthrough words a fault better than the log does.
         if is_input and new and new[-1].sentence:
             actions = [*actions, ShownCommand(entry.caption[0], is_command=False)]

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from itertools import islice
 from math import ceil
 from typing import NamedTuple
@@ -13,9 +13,12 @@ from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.duration import format_duration, format_seconds
 from k8slab.explain.views.board.layout import DETAILS
 from k8slab.explain.views.frame import Svg, fit, text_width
+from k8slab.explain.views.scene.shapes import Drawing, Shape
+from k8slab.explain.views.scene.svg import FONT
 from k8slab.notebook.export.picture import Picture
 from k8slab.notebook.export.video.caption import Caption
-from k8slab.notebook.export.video.frames import LOOK, ShownCommand, Video
+from k8slab.notebook.export.video.frames import LOOK, MOTION, Frame, SceneStep, ShownCommand, Video
+from k8slab.notebook.export.video.scene import Box, PlacedScene
 from k8slab.notebook.export.video.terminal import Terminal
 
 #: The size of a frame in pixels.
@@ -38,15 +41,27 @@ _MAX_PARTS = 4
 _SIGN = 20
 #: The frame says how much lab time was skipped, if it is at least this much.
 _JUMP = 5 * SECOND
+#: The frames per second while a scene moves.
+RATE = 15
+#: The numbers of images for one motion. A long walkthrough gets fewer, so that all have about `_MOVING` at most.
+_COUNTS, _MOVING = (RATE, RATE // 3, RATE // 5), 400
+#: The font sizes of a scene's sentence, and the pixels above it.
+_SENTENCE, _SCENE_HEADER = (24, 22), 40
 _SIZE = re.compile(r'viewBox="0 0 ([\d.]+) ([\d.]+)"')
 
 
 class Image(NamedTuple):
-    """An SVG image of a frame, its seconds, and whether its caption is cut."""
+    """An SVG image of a frame, its seconds, and whether its caption is cut.
+
+    Attributes:
+        boxes: if there are any, the frame differs from the previous one only in these, and the image covers only their
+            bounding box.
+    """
 
     svg: str
     seconds: float
     is_cut: bool = False
+    boxes: Sequence[Box] = ()
 
 
 class _Fitted(NamedTuple):
@@ -59,8 +74,11 @@ class _Fitted(NamedTuple):
 
 
 def images_of(video: Video) -> Iterator[Image]:
-    """Yield an image for each frame, and more for long output and for a picture that needs scrolling."""
+    """Yield an image for each frame, and more for motion, long output and a picture that needs scrolling."""
     previous, scale, is_still = None, 0.0, len(video.frames) == 1
+    scene: PlacedScene | None = None
+    steps = sum(isinstance(frame.picture, SceneStep) for frame in video.frames)
+    count = next((one for one in _COUNTS if one * steps <= _MOVING), _COUNTS[-1])
     for number, frame in enumerate(video.frames, 1):
         page = Svg(WIDTH, HEIGHT, video.theme)
         page.rect(0, 0, WIDTH, HEIGHT, "card")
@@ -73,6 +91,11 @@ def images_of(video: Video) -> Iterator[Image]:
             continue
         _draw_header(page, video.title, frame.picture.time, previous)
         previous = frame.picture.time
+        if isinstance(frame.picture, SceneStep):
+            is_first = scene is None or scene.drawing is not frame.picture.drawing
+            scene = _placed(video, frame.picture.drawing) if scene is None or is_first else scene
+            yield from _with_scene(page, frame, scene, frame.picture.number, 0 if is_first else count)
+            continue
         caption = Caption(frame.caption, _INNER, _CAPTION, (30, 27, 25))
         caption.draw(page, _MARGIN, _HEADER)
         used = max(caption.height, _SHORT_CAPTION)
@@ -92,6 +115,47 @@ def images_of(video: Video) -> Iterator[Image]:
         if frame.is_result and not is_still:
             yield from (Image(svg, 2 * LOOK) for svg in islice(parts, _MAX_PARTS - 1))
         yield from (Image(svg, 3 * LOOK) for svg in outputs)
+
+
+def _placed(video: Video, drawing: Drawing) -> PlacedScene:
+    """Return a scene in the room that the longest of its captions and commands leave."""
+    frames = [one for one in video.frames if isinstance(one.picture, SceneStep) and one.picture.drawing is drawing]
+    above = max(_sentence(one).height for one in frames)
+    below = max(Terminal(one.actions, _INNER).height for one in frames)
+    room = Box(0, ceil(_SCENE_HEADER + above), WIDTH, int(HEIGHT - _GAP - below))
+    return PlacedScene(drawing, room, video.theme)
+
+
+def _sentence(frame: Frame) -> Caption:
+    return Caption(frame.caption, _INNER, _CAPTION, _SENTENCE)
+
+
+def _with_scene(page: Svg, frame: Frame, scene: PlacedScene, index: int, count: int) -> Iterator[Image]:
+    """Yield that many images of the motion to a step, and then the step at rest."""
+    caption, terminal = _sentence(frame), Terminal(frame.actions, _INNER)
+    page.add(f'<g font-family="{FONT}">')
+    caption.draw(page, _MARGIN, _SCENE_HEADER)
+    page.add("</g>")
+    terminal.draw(page, _MARGIN, HEIGHT - _GAP - terminal.height)
+
+    def whole(shapes: Sequence[Shape]) -> str:
+        image = Svg(WIDTH, HEIGHT, page.theme)
+        image.include(page)
+        image.add(scene.markup(shapes))
+        return image.render("")
+
+    images: list[Image] = []
+    earlier: Sequence[Shape] = ()
+    for shapes in scene.motion(index, count) if count else ():
+        if not images:
+            images.append(Image(whole(shapes), MOTION / count))
+        elif boxes := scene.changes(earlier, shapes):
+            images.append(Image(scene.patch(shapes, boxes), MOTION / count, boxes=boxes))
+        else:
+            images[-1] = images[-1]._replace(seconds=images[-1].seconds + MOTION / count)
+        earlier = shapes
+    yield from images
+    yield Image(whole(scene.drawing.steps[index]), frame.seconds - MOTION * bool(count), caption.is_cut)
 
 
 def _draw_header(page: Svg, title: str, time: int, previous: int | None) -> None:

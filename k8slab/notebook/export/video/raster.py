@@ -13,6 +13,7 @@ import resvg_py
 from PIL import Image
 
 from k8slab.explain.views.frame import Svg
+from k8slab.explain.views.scene.svg import FONT as SCENE_FONT
 from k8slab.explain.views.theme import FONT, MONO, colour
 from k8slab.notebook.export.options import ExportError
 
@@ -25,6 +26,7 @@ _MONO = (
     "'DejaVu Sans Mono', Menlo, Consolas, 'Liberation Mono', 'Noto Sans Mono', 'Noto Mono', 'Ubuntu Mono', "
     f"'Adwaita Mono', 'Courier New', FreeMono, 'Nimbus Mono PS', {_SANS}"
 )
+_SCENE = SCENE_FONT.removesuffix("sans-serif") + _SANS
 #: The markup with which an SVG image can load a file. Users' text cannot match, because its "<" is escaped.
 _LOADS = re.compile(r"<(?:[!?]|(?:\w+:)?(?:image|feImage)\b)")
 _NOT_IN_XML = re.compile("[\ud800-\udfff\ufffe\uffff]")
@@ -42,7 +44,7 @@ def rasterize(svg: str, zoom: float = 1) -> Image.Image:
     """Return an SVG image as RGB pixels."""
     if _LOADS.search(svg):
         raise ExportError("this view refers to another file, which an export does not load: choose another mode")
-    for old, new in ((FONT, _SANS), (MONO, _MONO)):
+    for old, new in ((FONT, _SANS), (MONO, _MONO), (SCENE_FONT, _SCENE)):
         svg = svg.replace(f'font-family="{old}"', f'font-family="{new}"')
     svg = _CONTENT.sub(lambda text: _LIGATURE.sub("\u200c", text[0]), svg)
     png = resvg_py.svg_to_bytes(svg_string=_NOT_IN_XML.sub("?", svg), zoom=zoom, background=colour("card", "light"))

@@ -18,6 +18,8 @@ _FEW_ROWS = 3
 #: The font sizes in pixels. A smaller one is used if it keeps the lines from wrapping.
 _SIZES = (20, 18, 16, 15)
 _LEADING, _PADDING = 1.3, 10
+#: The padding and the rows of a compact box, whose earlier actions stay while it has fewer rows.
+_COMPACT_PADDING, _COMPACT_ROWS = 4, 3
 #: One line may take half of the rows, and at least this many.
 _LEAST_WRAPPED = 4
 _ERROR = re.compile(r"error\b|\S+: (error|.*(not found|denied|refused))|The \S+ .*is invalid", re.IGNORECASE)
@@ -46,32 +48,37 @@ class _Line(NamedTuple):
 class Terminal:
     """The newest action, as far as it fits into a box, after the earlier ones if it is short.
 
-    The action may fill the box up to ``max_parts`` times.
+    The action may fill the box up to ``max_parts`` times. Without a height, the box is compact: it has a few rows in
+    the smallest type.
 
     Attributes:
         parts: how many times it does.
         overflows: whether the newest action has more rows than the box.
     """
 
-    def __init__(self, actions: Sequence[ShownCommand], width: float, height: float, max_parts: int = 1) -> None:
+    def __init__(
+        self, actions: Sequence[ShownCommand], width: float, height: float | None = None, max_parts: int = 1
+    ) -> None:
         self._width, room = width, width - 2 * _PADDING - 8
+        self._padding = _PADDING if height else _COMPACT_PADDING
+        sizes, few = (_SIZES, _FEW_ROWS) if height else (_SIZES[-1:], _COMPACT_ROWS - 1)
         newest = actions[-1].output.splitlines() if actions else []
         widest = max((cell_width(line.expandtabs()) for line in newest if _is_table_row(line)), default=0)
-        self._size = next((size for size in _SIZES if text_width(" " * widest, size, True) <= room), _SIZES[-1])
+        self._size = next((size for size in sizes if text_width(" " * widest, size, True) <= room), _SIZES[-1])
         columns = int(room / text_width(" ", self._size, True))
-        most = int((height - 2 * _PADDING) / (self._size * _LEADING))
+        most = int((height - 2 * _PADDING) / (self._size * _LEADING)) if height else _COMPACT_ROWS
         self.overflows = bool(newest) and sum(len(line.rows) for line in _lines(actions[-1], columns, most)) > most
         total = most * max_parts
-        in_line = max(_LEAST_WRAPPED, total // 2) if self.overflows else most
+        in_line = min(total, max(_LEAST_WRAPPED, total // 2)) if self.overflows else most
         self._rows: list[_Row] = []
         for action in reversed(actions):
             rows = _shortened(list(_lines(action, columns, in_line)), total)
-            if self._rows and len(rows) + len(self._rows) > _FEW_ROWS:
+            if self._rows and len(rows) + len(self._rows) > few:
                 # A change is the cause of what follows, so it stays. A listing without its rows would look empty.
                 if "\n" in action.output and not any(map(_ERROR.match, action.output.splitlines())):
                     continue
                 rows = _shortened(list(_lines(action._replace(output=""), columns, in_line)), total)
-                if len(rows) + len(self._rows) > _FEW_ROWS:
+                if len(rows) + len(self._rows) > few:
                     break
             self._rows[:0] = rows
         self._in_part = min(len(self._rows), most)
@@ -80,7 +87,7 @@ class Terminal:
     @property
     def height(self) -> float:
         """The pixels that the box needs."""
-        return self._in_part * self._size * _LEADING + 2 * _PADDING if self._rows else 0
+        return self._in_part * self._size * _LEADING + 2 * self._padding if self._rows else 0
 
     def draw(self, svg: Svg, x: float, y: float, part: int = 0) -> None:
         """Draw the box below ``y``, with one part of the rows."""
@@ -91,7 +98,7 @@ class Terminal:
                 weight = 400 if colour in (_OUTPUT, _FAILURE, _GAP) else 700
                 text = esc("".join(character for character, _colour in run))
                 spans.append(f'<tspan fill="{svg.paint(colour)}" font-weight="{weight}">{text}</tspan>')
-            place = f'x="{x + _PADDING + 4:g}" y="{y + _PADDING + self._size * (number * _LEADING + 1):g}"'
+            place = f'x="{x + _PADDING + 4:g}" y="{y + self._padding + self._size * (number * _LEADING + 1):g}"'
             style = f'font-size="{self._size}" font-family="{MONO}" xml:space="preserve"'
             svg.add(f"<text {place} {style}>{''.join(spans)}</text>")
 

@@ -27,6 +27,7 @@ from k8slab.notebook.export.video.frames import (
     Video,
     check_length,
     reading_time,
+    step_time,
     times_of_change,
 )
 from k8slab.notebook.export.video.progress import progress
@@ -151,9 +152,11 @@ def _frames(lab: Lab, played: PlayedSlides, number: int, shots: list[_Shot], boa
     if slide.page.walkthrough:
         causes = list(_causes(shots, actions[: kept[-1]]))
         yield Frame(caption[:1], shots[0].picture, reading_time(caption[:1]) + GLANCE)
-        for entry in shown_entries(lab.cluster, slide.page.walkthrough, mask):
+        previous = ""
+        for entry in shown_entries(lab.cluster, slide.page.walkthrough, mask, has_scene=True):
             commands = [action for start, action in causes if start <= (entry.time, entry.revision)]
-            yield Frame(entry.caption, board.paint(entry.time, entry.revision), reading_time(entry.caption), commands)
+            yield Frame(entry.caption, entry.scene, step_time(entry.caption[0], previous), commands)
+            previous = entry.caption[0]
         # The entries have shown the changes, so only the output is left.
         printing = [count for count, action in enumerate(actions, 1) if action.output or count == len(actions)]
         shots = [shots[0], *(shots[-1]._replace(begun=count, ended=count) for count in printing or [0])]
