@@ -13,7 +13,7 @@ PADDING, NAME_SIZE = 11, 16
 HIGHLIGHT = "yellow", 0.3, "yellow-line"
 _CHIP_PADDING, _GAP, _SQUARE, _RING = 7, 5, 17, 24
 #: A longer value is cut. Its tooltip and the step's details have all of it.
-_MAX_VALUE_LINES = 5
+_MAX_VALUE_LINES = 9
 
 
 def draw_card(canvas: Canvas, card: Card, place: Box, outline: Tone | None = None, is_bold: bool = False) -> Box:
@@ -82,7 +82,11 @@ def _heading(canvas: Canvas, card: Card, x: float, y: float, width: float) -> fl
 
 def _parts(chip: Chip) -> list[tuple[str, bool]]:
     """Return a chip's label, old value and value, each with whether it is bold."""
-    parts = [(chip.label and f"{chip.label}:", False), (chip.old, False), (chip.value, chip.tone == Tone.ACTIVE)]
+    parts = [
+        (chip.label and f"{chip.label}:", False),
+        (chip.old and f"{chip.old} →", False),
+        (chip.value, chip.tone == Tone.ACTIVE),
+    ]
     return [part for part in parts if part[0]]
 
 
@@ -92,7 +96,7 @@ def _chip(canvas: Canvas, key: str, chip: Chip, box: Box, is_one_line: bool) -> 
     x, y = box.x + _CHIP_PADDING, box.y + 3
     parts = (
         ("label", chip.label and f"{chip.label}:", "ink" if chip.is_deciding else "muted", {}),
-        ("old", chip.old, "muted", {"is_struck": True}),
+        ("old", chip.old and f"{chip.old} →", "muted", {}),
         ("value", chip.value, "ink" if is_plain else chip.tone.value, {"is_bold": chip.tone == Tone.ACTIVE}),
     )
     for name, text, fill, style in (part for part in parts if part[1]):
@@ -100,7 +104,7 @@ def _chip(canvas: Canvas, key: str, chip: Chip, box: Box, is_one_line: bool) -> 
             x += canvas.text(f"{key}{name}0", x, y, text, fill, **style) + _GAP
         else:
             area = Box(x, y, box.width - 2 * _CHIP_PADDING, 0)
-            y += canvas.paragraph(key + name, area, text, fill, most=2 if name == "old" else _MAX_VALUE_LINES, **style)
+            y += canvas.paragraph(key + name, area, text, fill, most=_MAX_VALUE_LINES, **style)
     box = box._replace(height=(LINE if is_one_line else y - box.y - 3) + 4)
     texts = canvas.shapes[start:]
     del canvas.shapes[start:]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from itertools import islice
+from itertools import accumulate, islice
 from typing import Any
 
 from k8slab.base.i18n import _
@@ -20,15 +20,21 @@ from k8slab.kube.api.differences import changed_fields
 
 #: A card shows at most this many changed fields.
 MAX_CHANGES = 3
-#: A value is cut after this many characters, before it is measured.
-_MAX_VALUE = 300
+#: The parts of a value that come after this many characters are only counted.
+_BRIEF = 70
+#: A single longer text is cut before it is measured.
+_MAX_VALUE = 600
 #: These names say little without the name of the field that holds them.
 _VAGUE = frozenset(
     "key name type port path value start cpu memory pods storage effect operator command seconds matchLabels".split()
 )
 #: Controllers add these labels for their own use.
 _GENERATED_LABEL = re.compile(r"pod-template-|controller-|job-name$|.*\b(kubernetes|k8s)\.io/(?!name$|hostname$)")
-_OBVIOUS = re.compile(r"\b(node|node-role)\.kubernetes\.io/|DuringSchedulingIgnoredDuringExecution")
+#: These parts of names and timestamps are left out.
+_OBVIOUS = re.compile(
+    r"\b(node|node-role)\.kubernetes\.io/|DuringSchedulingIgnoredDuringExecution|^\d{4}-\d\d-\d\dT(?=[\d:]{8}Z$)"
+)
+_DEFAULT_TOLERATIONS = ("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable")
 #: Changes within these are bookkeeping, or appear as the card's status.
 _ROUTINE = re.compile(r"status\b|metadata\.(?!labels|finalizers|annotations)|metadata\.annotations.*kubernetes\.io/")
 #: A change within one of these is shown as a change of the whole field.
@@ -90,9 +96,21 @@ def value_text(past: Past, kind: str, path: str, value: Any) -> str:
     shown = past.value(kind, path, value)
     if path.endswith("labels") and isinstance(shown, dict):
         shown = {key: item for key, item in shown.items() if not _GENERATED_LABEL.match(key)}
+    if path.endswith("tolerations") and isinstance(shown, list):
+        shown = [one for one in shown if not _is_default_toleration(one)] or (_("only the defaults") if shown else [])
+    if path.endswith("allocatable") and isinstance(shown, dict):
+        shown = {name: shown[name] for name in ("cpu", "memory") if name in shown}
+    if path.endswith("volumes") and isinstance(shown, list):
+        # Admission adds the volume with the ServiceAccount's token to every Pod.
+        shown = [one for one in shown if not str(field(one, "name")).startswith("kube-api-access-")]
     if shown == {} and path.endswith("elector"):
         return _("all")
     return _OBVIOUS.sub("", _words(shown))[:_MAX_VALUE]
+
+
+def _is_default_toleration(one: Any) -> bool:
+    """Return whether a toleration is one of the two that admission adds to every Pod."""
+    return field(one, "key") in _DEFAULT_TOLERATIONS and field(one, "tolerationSeconds") == 300
 
 
 def _deciding_chip(past: Past, one: Reading, earlier: Any) -> Chip:
@@ -118,7 +136,7 @@ def _words(value: Any) -> str:
     if value is None:
         return _("not set")
     if isinstance(value, list):
-        return ", ".join(map(_words, value)) or _("none")
+        return _briefly(list(map(_words, value)), ", ")
     if not isinstance(value, dict):
         return str(value).lower() if isinstance(value, bool) else str(value) or '""'
     if "effect" in value:
@@ -127,5 +145,19 @@ def _words(value: Any) -> str:
     for key, item in value.items():
         is_silent = key in _SILENT_KEYS and (len(value) > 1 or not isinstance(item, str))
         if item not in ("", [""]) and key != "pod-template-hash":
-            parts.append(_words(item) if is_silent else f"{key}={_words(item)}")
-    return " ".join(parts) or _("none")
+            parts.append(_words(item) if is_silent else f"{key}{' ' if isinstance(item, dict) else '='}{_words(item)}")
+    return _briefly(parts, " ")
+
+
+def _briefly(parts: list[str], separator: str) -> str:
+    """Join as many parts as are brief, and count the others."""
+    count = max(sum(length <= _BRIEF for length in accumulate(map(len, parts))), 1)
+    text = separator.join(parts[:count]) or _("none")
+    return _("{names} and {n} more").format(names=text, n=len(parts) - count) if parts[count:] else text
+
+
+def brief_message(message: str) -> str:
+    """Return the first clauses of a message of Kubernetes."""
+    clauses = re.split(r"(?<=[:;.]) ", message)
+    count = max(sum(length <= 2 * _BRIEF for length in accumulate(map(len, clauses))), 1)
+    return " ".join(clauses[:count]).rstrip(":;")

@@ -83,7 +83,7 @@ class _Picture:
         return canvas.shapes
 
     def _legend(self, canvas: Canvas, right: float) -> None:
-        entries = (_("changed"), Tone.ACTIVE.value, 2 * TINT, "none"), (_("decided"), *HIGHLIGHT)
+        entries = (_("changed field"), Tone.ACTIVE.value, 2 * TINT, "none"), (_("deciding field"), *HIGHLIGHT)
         for number, (text, fill, opacity, edge) in enumerate(entries):
             right -= canvas.text(f"legend{number}", right, 8, text, "muted", 1) + 24
             canvas.rect(f"legend{number}/fill", Box(right, 10, 18, 13), fill, radius=4, opacity=opacity)
@@ -120,9 +120,8 @@ class _Picture:
         canvas, requests, places = Canvas("requests/"), self._step.requests, self._places
         if requests is None:
             return []
-        box, lost = places.requests, sum(not answers for _node, _pod, answers in requests.targets)
-        problem = _("{lost} of {all} Pods lose them").format(lost=lost, all=len(requests.targets)) if lost else ""
-        problem = problem if requests.targets else _("no Pod gets them")
+        box, answered = places.requests, {answers for _node, _pod, answers in requests.targets}
+        problem = "" if answered == {True} else _("some are lost") if True in answered else _("all fail")
         canvas.rect(
             "box", box, "card", Tone.BAD.value if problem else "line", radius=10, title=f"Service {requests.service}"
         )
@@ -168,12 +167,12 @@ class _Picture:
         if path.watched:
             watch.line("line", places.watch(path.watched, actor), colour, 1.5, has_arrow=True, is_dashed=True)
             watch.text("label", label.x + 8, actor.middle - STUB - 21, _("watches"), colour)
-        routes = [places.act(actor, key) for key in path.cards] + [
-            places.act_on_node(actor, key) for key in path.machines
-        ]
+        # A wait changes nothing, so it needs no second arrow to the object that is watched.
+        cards = [key for key in path.cards if path.is_change or key != path.watched]
+        routes = [places.act(actor, key) for key in cards] + [places.act_on_node(actor, key) for key in path.machines]
         for number, route in enumerate(routes):
             act.line(f"line{number}", route, colour, 2.5, has_arrow=True, is_dashed=not path.is_change)
-        y = actor.middle + STUB + 5 if routes else actor.middle - 2
+        y = actor.middle + (STUB + 5 if routes else 0 if path.watched else -8)
         act.paragraph("label", label._replace(y=y), path.verb, colour, is_bold=True)
         return [*watch.shapes, *act.shapes]
 

@@ -7,12 +7,12 @@ from collections.abc import Iterator
 from typing import Any
 
 from k8slab.base.i18n import _
-from k8slab.base.sim.activity import Activity, Subject
+from k8slab.base.sim.activity import HOLD, Activity, Subject
 from k8slab.engine.cluster.faults.power import power_changes
 from k8slab.explain.views.scene.model import Container, Tone
 from k8slab.explain.views.scene.moments import Moment
 from k8slab.explain.views.scene.past import Past, subject_of
-from k8slab.explain.walkthrough.model import FAULT
+from k8slab.explain.walkthrough.model import FAULT, KUBELET
 
 #: What a kubelet records when it changes a container.
 CONTAINER_STEPS = frozenset({"pull", "start", "restart", "exit", "kill", "stop", "start-failed"})
@@ -26,7 +26,7 @@ class Runtime:
         self._past = past
         self._activities: dict[Subject, list[Activity]] = defaultdict(list)
         for one in past.cluster.trace.log.activities:
-            if one.what in CONTAINER_STEPS:
+            if one.what in CONTAINER_STEPS or _failure(one):
                 self._activities[one.subject].append(one)
         self._faults = [one for one in (*past.cluster.told, *past.cluster.journal) if one.kind == "fault"]
         # Steps may share an instant and a revision, so only their order says which has happened.
@@ -50,7 +50,7 @@ class Runtime:
         for one in self._activities.get(subject, ()):
             is_later = one.revision == moment.revision and self._steps.get(id(one.details), 0) > moment.index
             if created <= one.revision <= moment.revision and booted <= one.time <= moment.time and not is_later:
-                latest[one.details["container"]] = one
+                latest[one.details.get("container") or one.decision.values["container"]] = one
         found = list(self._states(pod, latest, is_reported=is_stored and not booted))
         return found if is_stored else [one for one in found if one.is_running and one.tone == Tone.GOOD]
 
@@ -69,6 +69,12 @@ class Runtime:
             yield found._replace(text=f"{name}: {found.text}") if is_several else found
 
 
+def _failure(one: Activity) -> str:
+    """Return why a container cannot be created, such as ``ErrImagePull``, if a kubelet's hold says so."""
+    values = one.decision.values if one.what == HOLD and one.decision and one.actor.startswith(KUBELET) else {}
+    return str(values.get("status", "")) if "container" in values else ""
+
+
 def _recorded(last: Activity, state: Any, image: str) -> Container:
     """Return a container's state after the kubelet's last step."""
     if last.what in ("start", "restart"):
@@ -82,7 +88,7 @@ def _recorded(last: Activity, state: Any, image: str) -> Container:
         return Container(_("stopped"), Tone.PLAIN) if has_ended else Container(_("stopping"), Tone.WAITING, True)
     if last.what == "pull" and not (state and state.waiting and "Image" in (state.waiting.reason or "")):
         return Container(_("pulling the image"), Tone.WAITING)
-    return Container(_("no container"), Tone.BAD)
+    return Container(_failure(last) or _("no container"), Tone.BAD)
 
 
 def _reported(state: Any, image: str) -> Container:

@@ -51,7 +51,9 @@ class Moment:
         for decision in (one.decision for one in self.occurrences if one.decision):
             read = [decision.object, *(one.source for one in readings(decision).values())]
             # The objects among the other values are context, such as the Pod that a StatefulSet waits for.
-            found += [subject_of(one) for one in (*read, *decision.values.values()) if is_object(one)]
+            # The scheduler's verdicts are drawn on the nodes themselves, so a Node needs no card as context.
+            context = (one for one in decision.values.values() if is_object(one) and one.kind != "Node")
+            found += [subject_of(one) for one in (*read, *context) if is_object(one)]
         if not found and self.first.cause:
             found.append(self.first.cause)
         return [one for one in dict.fromkeys(found) if past.privacy.includes(one)]

@@ -12,11 +12,11 @@ from k8slab.explain.views.scene.shapes import Shape
 from k8slab.explain.views.scene.text import LINE, width_of
 
 _PADDING, _TITLE, _GAP, _SQUARE = 10, 36, 8, 20
-_POD_WIDTH, _MAX_CONTAINERS = 142, 3
+_POD_WIDTH, _MAX_CONTAINERS = 130, 3
 #: If a node's Pods need more rows than this, each Pod is a square. With more rows of those, the rest is counted.
 _MAX_ROWS = 2
-#: A node that is at least this wide has two bars side by side.
-_TWO_BARS = 420
+#: In this width, two bars stand side by side.
+_TWO_BARS = 290
 
 
 class NodeLayout:
@@ -39,10 +39,25 @@ class NodeLayout:
         sample = Box(0, 0, self._pod_width, 0)
         heights = (_pod_texts(Canvas(), pod, sample) for pod in dict.fromkeys(pods))
         self._pod_height = _SQUARE if self._has_squares else max(heights, default=0)
-        self._notes = max((self._draw_notes(Canvas(), one, Box(0, 0, width, 0), 0) for one in machines), default=0)
+        self._title = max((width_of(one.name, 16, True) for one in machines), default=0) + 16
+        # Verdicts and notes go between the name and the kubelet if they all fit there, and else below the Pods.
+        beside = self._beside_name(Box(0, 0, width, 0))
+        self._is_beside = beside.width > 100 and self._notes_height(machines, beside) <= _TITLE + 2
+        self._notes = 0 if self._is_beside else self._notes_height(machines, Box(0, 0, self._inner - 4, 0))
         rows = min(-(-most // self._across), _MAX_ROWS)
         self._pods_height = rows * (self._pod_height + _GAP)
         self.height = _TITLE + max(self._pods_height + self._notes, LINE + _GAP) + 2
+
+    def _beside_name(self, node: Box) -> Box:
+        left = node.x + _PADDING + self._title
+        return Box(left, node.y + 10, kubelet_box(node).x - 14 - left, 0)
+
+    def _notes_height(self, machines: list[Machine], area: Box) -> float:
+        return max((self._draw_notes(Canvas(), one, area, 0) for one in machines), default=0)
+
+    def entry(self, node: Box, pod: Box | None) -> float:
+        """Return where a line from below ends: at the Pod if nothing is in the way, and else at the node."""
+        return pod.bottom if pod and node.bottom - pod.bottom < 2 * _GAP else node.bottom
 
     def pod_box(self, step: int, node: Box, pod: str) -> Box | None:
         """Return the place of a Pod, or None if it is only counted."""
@@ -76,7 +91,8 @@ class NodeLayout:
             canvas.paragraph("off", area, _("No power. Nothing runs here."), "on-dark", most=1)
             return canvas.shapes
         places = [(pod, self.pod_box(step, box, pod.key)) for pod in machine.pods]
-        notes = box._replace(y=box.y + _TITLE + self._pods_height)
+        below = Box(title.x, box.y + _TITLE + self._pods_height + 2, self._inner - 4, 0)
+        notes = self._beside_name(box) if self._is_beside else below
         self._draw_notes(canvas, machine, notes, sum(place is None for _pod, place in places))
         for pod, place in places:
             canvas.shapes += self._draw_pod(pod, place, cards.get(pod.card)) if place else []
@@ -96,17 +112,16 @@ class NodeLayout:
         _pod_texts(canvas, pod, box)
         return canvas.shapes
 
-    def _draw_notes(self, canvas: Canvas, machine: Machine, box: Box, hidden: int) -> float:
-        """Draw a verdict, a fault or the number of other Pods below the Pods, and return their height."""
-        area = Box(box.x + _PADDING + 2, box.y, self._inner - 4, 0)
+    def _draw_notes(self, canvas: Canvas, machine: Machine, area: Box, hidden: int) -> float:
+        """Draw a verdict, a fault or the number of other Pods, and return their height."""
         verdict, count = machine.verdict, machine.others + hidden
         if verdict and verdict.bars:
-            across = 2 if box.width >= _TWO_BARS and verdict.bars[1:] else 1
+            across = 2 if area.width >= _TWO_BARS and verdict.bars[1:] else 1
             width, height = (area.width + 14) / across - 14, 0.0
             for number, bar in enumerate(verdict.bars):
-                place = Box(area.x + number % across * (width + 14), area.y + height * (across == 1), width, 0)
-                height = place.y - area.y + _bar(canvas, f"bar{number}/", bar, place)
-            return height + 4
+                place = Box(area.x + number % across * (width + 14), area.y - 6 + height * (across == 1), width, 0)
+                height = place.y + 6 - area.y + _bar(canvas, f"bar{number}/", bar, place)
+            return height
         if verdict:
             tone = Tone.ACTIVE if verdict.is_chosen else Tone.PLAIN
             return canvas.paragraph("verdict", area, verdict.text, tone.value, most=3, is_bold=verdict.is_chosen) + 6

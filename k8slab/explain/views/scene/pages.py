@@ -181,7 +181,9 @@ class Chooser:
 
     def _columns(self, cards: dict[str, list[Subject]]) -> list[list[str]]:
         """Return the cards by column. Those of one owner stay together, in the order of their owners."""
-        order = {subject: number for number, members in enumerate(cards.values()) for subject in members}
+        # Workloads come first, so that what stands alone does not separate an owner from what it owns.
+        listed = sorted((one for members in cards.values() for one in members), key=lambda one: one[0] not in OWNS)
+        order = {subject: number for number, subject in enumerate(listed)}
         by_number: dict[int, list[str]] = defaultdict(list)
         for key in sorted(cards, key=lambda key: [order.get(one, 0) for one in self._ancestors(cards[key][0])[::-1]]):
             by_number[self._column(cards[key][0])].append(key)

@@ -81,11 +81,8 @@ def acting(moment: Moment) -> Actor:
         return actor._replace(detail=_("on {node}").format(node=nodes[0]))
     if nodes:
         return actor._replace(detail=ngettext("on {n} node", "on {n} nodes", len(nodes)).format(n=len(nodes)))
-    return (
-        actor._replace(detail=moment.first.details.get("command") or actor.detail)
-        if moment.first.actor == USER
-        else actor
-    )
+    command = moment.first.details.get("command") if moment.first.actor == USER else ""
+    return actor._replace(detail=" ".join(command.split()[:2])) if command else actor
 
 
 def kubelets_of(moment: Moment) -> list[str]:

@@ -21,7 +21,7 @@ HEADING, LABELS = 26, 96
 _WATCH, _LINK, _ACT = 13, 27, 40
 #: The watch and the action leave the actor this far above and below its middle.
 STUB = 7
-_CARD_GAP, _REQUESTS = 14, 42
+_CARD_GAP, _REQUESTS = 10, 42
 
 
 class Places(ABC):
@@ -124,11 +124,23 @@ class WidePlaces(Places):
         totals = [sum(heights[key] + _CARD_GAP for key in column) - _CARD_GAP for column in columns]
         self.store = least._replace(height=max(least.height, max(totals, default=0) + 4 * self._LANE))
         self.cards, start = {}, least.x + (least.width - width - pitch * (count - 1)) / 2
-        for number, (column, total) in enumerate(zip(columns, totals, strict=True)):
-            y = self.store.middle - total / 2
-            for key in column:
+        # The fullest column is centred, and the others follow the cards that they are linked to.
+        fullest = totals.index(max(totals)) if totals else 0
+        for number in sorted(range(len(columns)), key=lambda number: abs(number - fullest)):
+            for key, y in self._tops(columns[number], heights, totals[number]).items():
                 self.cards[key] = Box(round(start + number * pitch), round(y), round(width), heights[key])
-                y += heights[key] + _CARD_GAP
+
+    def _tops(self, column: list[str], heights: Mapping[str, float], total: float) -> dict[str, float]:
+        """Return the top of each card in a column: as level with its linked cards as the room allows."""
+        pairs = {pair for step in self._page.steps for link in step.links for pair in (link[:2], link[1::-1])}
+        linked = {key: sorted(self.cards[b].y for a, b in pairs if a == key and b in self.cards) for key in column}
+        free = self.store.y + 2 * self._LANE if any(linked.values()) else self.store.middle - total / 2
+        tops = {}
+        for key in column:
+            wanted = linked[key][(len(linked[key]) - 1) // 2] if linked[key] else free
+            tops[key] = min(max(wanted, free), self.store.bottom - 2 * self._LANE - total)
+            free, total = tops[key] + heights[key] + _CARD_GAP, total - heights[key] - _CARD_GAP
+        return tops
 
     def watch(self, card: str, actor: Box) -> list[Point]:
         box, x, lane = self.cards[card], self.store.x - 17, self.store.y + self._LANE
@@ -171,7 +183,7 @@ class WidePlaces(Places):
     def request(self, node: Box, pod: Box | None) -> list[Point]:
         x, lane = (pod or node).x + (pod or node).width / 2, node.bottom + 16
         start = self.requests.x + self.requests.width / 2
-        return [(start, self.requests.bottom), (start, lane), (x, lane), (x, node.bottom + 1)]
+        return [(start, self.requests.bottom), (start, lane), (x, lane), (x, self.nodes.entry(node, pod) + 1)]
 
 
 class NarrowPlaces(Places):

@@ -107,7 +107,7 @@ class _PageReader:
         self._keys = {subject: key for key, members in chosen.cards.items() for subject in members}
         #: The last version of each Pod, whose containers may outlive its record.
         self._pods: dict[Subject, Any] = {}
-        self._has_labels = any(subject[0] in ("Service", "NetworkPolicy") for subject in self._keys)
+        self._has_labels = any(map(_concerns_labels, chosen.moments))
         self._nodes, self._more_nodes = self._choose_nodes()
 
     def page(self) -> Page:
@@ -187,7 +187,7 @@ class _PageReader:
             cards[key] = card
         is_silent = moment.first.kind == REFUSAL or moment.first.what == "warning"
         if is_silent and not deciding and moment.entry.message and subjects and subjects[0] in self._keys:
-            cards[self._keys[subjects[0]]].chips.append(Chip("", moment.entry.message, Tone.BAD))
+            cards[self._keys[subjects[0]]].chips.append(Chip("", fields.brief_message(moment.entry.message), Tone.BAD))
         return cards
 
     def _absence(self, subject: Subject, moment: Moment) -> tuple[str, Tone]:
@@ -285,7 +285,7 @@ class _PageReader:
             [key for one in some if (key := self._keys.get(one, "")) in cards] for some in (sources, subjects)
         )
         verb, tone = paths.verb_of(first)
-        if first.actor == FAULT and self._story.faults(moment)[-1:] and _is_harm(first):
+        if first.actor == FAULT and _is_harm(first):
             tone = Tone.BAD
         return Path(
             self._past.key(paths.actor_key(moment)),
@@ -298,15 +298,26 @@ class _PageReader:
         )
 
 
+def _concerns_labels(moment: Moment) -> bool:
+    """Return whether a command changes labels, or an object that selects Pods by them."""
+    is_selecting = any(kind in ("Service", "NetworkPolicy", "PodDisruptionBudget") for kind, *_ in moment.subjects())
+    return moment.first.actor == USER and (is_selecting or "label" in moment.first.details.get("change", ""))
+
+
 def _is_harm(fault: Occurrence) -> bool:
     return bool(inverse_calls(fault.details["verb"], fault.details["targets"], ["", *fault.details["targets"]]))
 
 
 def _add_chips(card: Card, chips: list[Chip]) -> None:
-    """Put a step's own fields on a card. One that the card shows anyway keeps its place."""
+    """Put a step's own fields on a card. One that the card shows anyway keeps its place, and a part replaces it."""
+    usual = {one.path for one in card.chips}
     for chip in chips:
-        same = next((number for number, one in enumerate(card.chips) if one.path == chip.path), None)
-        if same is None:
+        wholes = (
+            number
+            for number, one in enumerate(card.chips)
+            if one.path == chip.path or (one.path in usual and chip.path.startswith(one.path + "["))
+        )
+        if (same := next(wholes, None)) is None:
             card.chips.append(chip)
         else:
             card.chips[same] = chip._replace(is_deciding=chip.is_deciding or card.chips[same].is_deciding)
