@@ -10,17 +10,15 @@ from k8slab.explain.views.scene import chapter_shapes
 from k8slab.explain.views.scene.canvas import TINT, Box, Canvas
 from k8slab.explain.views.scene.card_shapes import HIGHLIGHT, draw_card, draw_chips
 from k8slab.explain.views.scene.model import Actor, Page, Step, Storyboard, Tone
-from k8slab.explain.views.scene.places import HEADING, LABELS, STUB, NarrowPlaces, Places, WidePlaces
+from k8slab.explain.views.scene.places import FORMS, HEADING, LABELS, STUB, Places
 from k8slab.explain.views.scene.shapes import Drawing, Form, Phase, Shape
 from k8slab.explain.views.scene.text import LINE, width_of, wrapped
-
-_FORMS: dict[str, type[Places]] = {"wide": WidePlaces, "narrow": NarrowPlaces}
 
 
 def lay_out(story: Storyboard, form: Form) -> Drawing:
     """Return the shapes of all steps in one form."""
-    width = _FORMS[form].width
-    pages = [(page, _FORMS[form](page)) for page in story.pages]
+    width = FORMS[form].width
+    pages = [(page, FORMS[form](page)) for page in story.pages]
     height = math.ceil(max((places.height for _page, places in pages), default=0))
     bar, count = Box(4, height, width - 8, chapter_shapes.HEIGHT), sum(len(page.steps) for page in story.pages)
     steps, focus = [], []
@@ -38,7 +36,7 @@ class _Picture:
     def __init__(self, page: Page, places: Places, number: int, step: Step) -> None:
         self._page, self._places, self._number, self._step = page, places, number, step
         self._path, self._actor = step.path, places.actors[step.path.actor]
-        self._is_wide = isinstance(places, WidePlaces)
+        self._is_wide = places.is_wide
         #: The bounds of the cards in this step.
         self._drawn: dict[str, Box] = {}
 
@@ -166,7 +164,7 @@ class _Picture:
         label = Box(actor.right + 7, 0, LABELS - 4, 0)
         if path.watched:
             watch.line("line", places.watch(path.watched, actor), colour, 1.5, has_arrow=True, is_dashed=True)
-            watch.text("label", label.x + 8, actor.middle - STUB - 21, _("watches"), colour)
+            watch.text("label", label.x + 8, actor.middle - STUB - 21, path.watch, colour)
         # A wait changes nothing, so it needs no second arrow to the object that is watched.
         cards = [key for key in path.cards if path.is_change or key != path.watched]
         routes = [places.act(actor, key) for key in cards] + [places.act_on_node(actor, key) for key in path.machines]

@@ -155,6 +155,8 @@ class Path(NamedTuple):
     cards: tuple[str, ...] = ()
     machines: tuple[str, ...] = ()
     is_change: bool = True
+    #: The word on the arrow from the watched card.
+    watch: str = ""
 
 
 @dataclass

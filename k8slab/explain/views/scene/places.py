@@ -34,6 +34,8 @@ class Places(ABC):
     """
 
     width: int
+    #: Whether there is room for all actors, and for a legend.
+    is_wide = False
     height: float
     actors: dict[str, Box]
     cards: dict[str, Box]
@@ -81,10 +83,10 @@ class Places(ABC):
         return max(lines * (LINE - 2) + 7, 32)
 
 
-class WidePlaces(Places):
+class _Wide(Places):
     """Actors on the left, and beside them the API server's objects above the nodes."""
 
-    width = 1280
+    width, is_wide = 1280, True
     _MARGIN, _ACTOR, _GUTTER, _LANE, _MAX_CARD = 12, 150, 52, 13, 300
 
     def __init__(self, page: Page) -> None:
@@ -186,7 +188,7 @@ class WidePlaces(Places):
         return [(start, self.requests.bottom), (start, lane), (x, lane), (x, self.nodes.entry(node, pod) + 1)]
 
 
-class NarrowPlaces(Places):
+class _Narrow(Places):
     """One column for a phone: the present actor, the API server's objects, and the nodes."""
 
     width = 360
@@ -236,3 +238,6 @@ class NarrowPlaces(Places):
     def request(self, node: Box, pod: Box | None) -> list[Point]:
         start, x = (self.requests.x, self.requests.middle), self._LEFT - 22
         return [start, (x, start[1]), (x, (pod or node).middle), (node.x - 1, (pod or node).middle)]
+
+
+FORMS: dict[str, type[Places]] = {"wide": _Wide, "narrow": _Narrow}

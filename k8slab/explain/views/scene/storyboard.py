@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any
 
 from k8slab.base.i18n import N_, _, ngettext
-from k8slab.base.sim.activity import ACTION, REFUSAL, WAIT, Subject
+from k8slab.base.sim.activity import ACTION, REFUSAL, Subject
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.duration import format_seconds
 from k8slab.base.sim.waits import WAITS
@@ -37,8 +37,9 @@ from k8slab.explain.views.scene.pages import Chooser, Chosen, owners_of
 from k8slab.explain.views.scene.past import Past, Privacy, subject_of
 from k8slab.explain.views.scene.verdicts import explanations, verdicts
 from k8slab.explain.views.state import roles
-from k8slab.explain.walkthrough.model import FAULT, REPEAT, USER, Occurrence
-from k8slab.explain.walkthrough.names import duration_name
+from k8slab.explain.walkthrough.model import API_SERVER, FAULT, REPEAT, USER, Occurrence
+from k8slab.explain.walkthrough.names import actor_name, duration_name
+from k8slab.explain.walkthrough.sentences import VERBS
 
 if TYPE_CHECKING:
     from k8slab.engine.cluster.cluster import Cluster
@@ -61,6 +62,8 @@ def storyboard(cluster: Cluster, found: Walkthrough, privacy: Privacy | None = N
     chosen = Chooser(past).pages(moments)
     story = _Story(past, [moment for page in chosen for moment in page.moments])
     word, tone = _OUTCOMES[found.outcome.state] if found.outcome else ("", Tone.PLAIN)
+    if tone == Tone.BAD and moments[-1].first.details.get("sender") == USER:
+        word = N_("Refused")
     return Storyboard([_PageReader(story, page).page() for page in chosen], found.chapters, word and _(word), tone)
 
 
@@ -73,15 +76,14 @@ class _Story:
         self.explanations = explanations(past, moments)
         self.start = min(one.before for one in moments)
         self._waits = [(one.index, each) for one in moments for each in one.occurrences if each.what in WAITS]
-        # A wait that was cancelled has been shortened, but its timer was set for the whole time.
-        self._deadlines = {id(one.details): one.until for one in past.cluster.trace.log.activities if one.kind == WAIT}
 
     def timers(self, moment: Moment) -> dict[Subject, Timer]:
         """Return the timers that run at a moment, among those that the story has told."""
         found = {}
         for index, wait in self._waits:
             if index <= moment.index and wait.until and (index == moment.index or moment.time < wait.until):
-                deadline = self._deadlines.get(id(wait.details)) or wait.until
+                # A wait that was cancelled has been shortened, but its timer was set for the whole time.
+                deadline = wait.planned or wait.until
                 if wait.time <= moment.time < deadline:
                     text = _(WAITS[wait.what].countdown).format(time=duration_name(deadline - moment.time))
                     found[wait.subject] = Timer((deadline - moment.time) / (deadline - wait.time), text)
@@ -185,10 +187,19 @@ class _PageReader:
             _add_chips(card, [*(chip for subject, chip in deciding if subject and subject == shown), *changes])
             card.timer = timers.get(shown) if shown else next((timers[one] for one in members if one in timers), None)
             cards[key] = card
-        is_silent = moment.first.kind == REFUSAL or moment.first.what == "warning"
-        if is_silent and not deciding and moment.entry.message and subjects and subjects[0] in self._keys:
-            cards[self._keys[subjects[0]]].chips.append(Chip("", fields.brief_message(moment.entry.message), Tone.BAD))
+        if subjects and (key := self._keys.get(subjects[0], "")) in cards:
+            cards[key].chips += self._refusal(moment, has_fields=bool(deciding))
         return cards
+
+    def _refusal(self, moment: Moment, has_fields: bool) -> Iterator[Chip]:
+        """Yield the request that is refused, and Kubernetes' own message if no field shows the cause."""
+        first = moment.first
+        if first.what == "request" and first.details["verb"] in VERBS:
+            request = " ".join((_(first.details["verb"]), first.details["subresource"] or "")).strip()
+            sender = actor_name(first.details.get("acts_as") or first.details["sender"])
+            yield Chip(request, self._past.privacy.text(_("asked by {sender}").format(sender=sender)), Tone.BAD)
+        if (first.kind == REFUSAL or first.what == "warning") and not has_fields and moment.entry.message:
+            yield Chip("", fields.brief_message(moment.entry.message), Tone.BAD)
 
     def _absence(self, subject: Subject, moment: Moment) -> tuple[str, Tone]:
         """Return why the API server does not have an object."""
@@ -295,6 +306,7 @@ class _PageReader:
             () if places else tuple(dict.fromkeys(changed)),
             places,
             first.kind == ACTION,
+            _("checks") if first.actor == API_SERVER else _("watches"),
         )
 
 
