@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.clock import MINUTE
-from k8slab.base.sim.decisions import N_, Field, Rule
+from k8slab.base.sim.decisions import N_, Decision, Field, Rule
 from k8slab.base.sim.timestamps import parse_rfc3339
 from k8slab.engine.controllers import pods as podlib
 from k8slab.engine.controllers.controller import Controller
@@ -38,10 +38,58 @@ ALLOWS = Rule(
 )
 COVERS_NOTHING = Rule(
     "disruption/covers-nothing",
-    N_("its selector matches no Pod, or none that a controller is expected to keep running"),
+    N_("its selector matches no Pod"),
     {"selector": Field("spec.selector")},
     writes="PodDisruptionBudget",
     sentence=N_("{actor} expects no Pods for {objects}, and allows no eviction."),
+)
+NO_REPLICAS = Rule(
+    "disruption/no-replicas",
+    N_(
+        "{setting} {limit} refers to the replicas that the controllers of the matching Pods want, and these add up to 0"
+    ),
+    {"limit": Field("spec.{setting}")},
+    writes="PodDisruptionBudget",
+    sentence=N_("{actor} expects no Pods for {objects}, and allows no eviction."),
+)
+UNMANAGED = Rule(
+    "disruption/unmanaged",
+    N_("{setting} {limit} refers to the replicas of each matching Pod's controller, and no controller owns {pods}"),
+    {"limit": Field("spec.{setting}"), "owners": Field("metadata.ownerReferences", "pod")},
+    writes="Event",
+)
+NO_SCALE = Rule(
+    "disruption/no-scale",
+    N_(
+        "{setting} {limit} refers to the replicas of each matching Pod's controller, and {kind} {owner} has no scale "
+        "subresource that gives them"
+    ),
+    {"limit": Field("spec.{setting}")},
+    sentence=N_("{actor} cannot count the Pods that {objects} expects, and allows no eviction."),
+    until=N_("the budget has a whole number as minAvailable, or no longer matches such a Pod"),
+    is_stuck=True,
+)
+OWNER_MISSING = Rule(
+    "disruption/owner-missing",
+    N_("{setting} {limit} refers to the replicas of each matching Pod's controller, and {kind} {owner} does not exist"),
+    {"limit": Field("spec.{setting}")},
+    sentence=N_("{actor} cannot count the Pods that {objects} expects, and allows no eviction."),
+    until=N_("no matching Pod names that owner any more"),
+)
+SEVERAL_BUDGETS = Rule(
+    "disruption/several-budgets",
+    N_("its labels match {budgets}, and the Eviction API supports only one budget for a Pod"),
+    {"labels": Field("metadata.labels")},
+    writes="Event",
+)
+NOT_DELETED = Rule(
+    "disruption/not-deleted",
+    N_(
+        "{object} granted its eviction at least 2m ago, but the Pod was not deleted, so it no longer counts as "
+        "disrupted"
+    ),
+    {"granted": Field("status.disruptedPods")},
+    writes="Event",
 )
 
 
@@ -55,6 +103,14 @@ class StalePod(NamedTuple):
 
 class Uncountable(Exception):
     """The expected number of Pods for a budget cannot be determined."""
+
+    def __init__(self, message: str, rule: Rule, owner: Any) -> None:
+        super().__init__(message)
+        self.rule, self.owner = rule, owner
+
+    def decision(self, budget: PodDisruptionBudget) -> Decision:
+        """Return why the budget allows no eviction."""
+        return self.rule.on(budget, setting=_setting(budget), kind=self.owner.kind, owner=self.owner.name)
 
 
 class DisruptionController(Controller):
@@ -86,7 +142,9 @@ class DisruptionController(Controller):
             names = f'"{pod.metadata.namespace}"/"{pod.metadata.name}"'
             chosen = matching[0].metadata.name
             text = f'Pod {names} matches multiple PodDisruptionBudgets.  Chose "{chosen}" arbitrarily.'
-            self.recorder.event(pod, "Warning", "MultiplePodDisruptionBudgets", text)
+            self.recorder.warn(
+                pod, "MultiplePodDisruptionBudgets", text, SEVERAL_BUDGETS.on(pod, budgets=tuple(matching))
+            )
 
     def _stale_in(self, pod: Pod) -> int | None:
         """Return the microseconds until a Pod's DisruptionTarget condition is stale, or None if it does not apply."""
@@ -118,6 +176,7 @@ class DisruptionController(Controller):
             return self._clear_stale_disruption(request)
         budget = self.budgets.get(request.namespace, request.name)
         if budget is None:
+            self.trace.release(("PodDisruptionBudget", request.namespace, request.name))
             return None
         if budget.status is None:
             budget = budget.replace(status=PodDisruptionBudgetStatus())
@@ -128,14 +187,16 @@ class DisruptionController(Controller):
         try:
             expected, desired = self._expected(budget, pods)
         except Uncountable as error:
+            self.hold(budget, error.decision(budget), f"{error.owner.uid} {budget.metadata.generation}")
             self._fail(budget, str(error))
             return None
+        self.release(budget)
         disrupted, wait = self._disrupted(budget, pods)
         healthy = sum(
             podlib.is_ready(pod) and pod.metadata.deletionTimestamp is None and pod.metadata.name not in disrupted
             for pod in pods
         )
-        self._write(budget, expected, desired, healthy, disrupted)
+        self._write(budget, expected, desired, healthy, disrupted, bool(pods))
         return Result(requeue_after=wait) if wait else None
 
     # --- counting
@@ -159,13 +220,13 @@ class DisruptionController(Controller):
         for pod in pods:
             reference = controller_of(pod)
             if reference is None:
-                unmanaged.append(pod.metadata.name)
+                unmanaged.append(pod)
             elif reference.uid not in scales:
                 uid, size = self._scale(pod, reference)
                 scales[uid] = size
                 scales.setdefault(reference.uid, 0 if uid != reference.uid else size)
         if unmanaged:
-            self._report_unmanaged(budget)
+            self._report_unmanaged(budget, unmanaged)
         return sum(scales.values())
 
     def _scale(self, pod: Pod, reference: Any) -> tuple[str, int]:
@@ -174,7 +235,7 @@ class DisruptionController(Controller):
         if owner is None:
             size = self._scale_subresource(namespace, reference)
             if size is None:
-                raise Uncountable(f'found no controllers for pod "{pod.metadata.name}"')
+                raise Uncountable(f'found no controllers for pod "{pod.metadata.name}"', OWNER_MISSING, reference)
             return reference.uid, size
         parent = controller_of(owner)
         if reference.kind == "ReplicaSet" and parent is not None:
@@ -192,7 +253,9 @@ class DisruptionController(Controller):
         """Return the replicas in an owner's scale subresource, or None if it is missing. Raises Uncountable."""
         resource = self.client.scheme.by_kind(reference.apiVersion, reference.kind)
         if resource.subresource("scale") is None:
-            raise Uncountable(f"{resource.group_resource} does not implement the scale subresource")
+            raise Uncountable(
+                f"{resource.group_resource} does not implement the scale subresource", NO_SCALE, reference
+            )
         try:
             return self.client.get_scale(resource.group_resource, reference.name, namespace).spec.replicas or 0
         except ApiError as error:
@@ -200,7 +263,7 @@ class DisruptionController(Controller):
                 return None
             raise
 
-    def _report_unmanaged(self, budget: PodDisruptionBudget) -> None:
+    def _report_unmanaged(self, budget: PodDisruptionBudget, pods: list[Pod]) -> None:
         selected = as_go_prints(budget.spec.selector)
         text = (
             f"Pods selected by this PodDisruptionBudget (selector: {selected}) were found to be unmanaged. "
@@ -208,7 +271,8 @@ class DisruptionController(Controller):
             "behavior. "
             'To account for these pods please set ".spec.minAvailable" field of the PDB to an integer value.'
         )
-        self.recorder.event(budget, "Warning", "UnmanagedPods", text)
+        because = UNMANAGED.on(budget, setting=_setting(budget), pod=pods[0], pods=tuple(pods))
+        self.recorder.warn(budget, "UnmanagedPods", text, because)
 
     def _disrupted(self, budget: PodDisruptionBudget, pods: list[Pod]) -> tuple[dict[str, str], int]:
         """Return the Pods whose granted eviction is still pending, and the microseconds until the next check."""
@@ -223,7 +287,7 @@ class DisruptionController(Controller):
             if left <= 0:
                 names = f"{budget.metadata.namespace}/{budget.metadata.name}"
                 text = f"Pod was expected by PDB {names} to be deleted but it wasn't"
-                self.recorder.event(pod, "Warning", "NotDeleted", text)
+                self.recorder.warn(pod, "NotDeleted", text, NOT_DELETED.on(budget))
                 continue
             kept[pod.metadata.name] = granted
             waits.append(left)
@@ -232,7 +296,13 @@ class DisruptionController(Controller):
     # --- reporting
 
     def _write(
-        self, budget: PodDisruptionBudget, expected: int, desired: int, healthy: int, disrupted: dict[str, str]
+        self,
+        budget: PodDisruptionBudget,
+        expected: int,
+        desired: int,
+        healthy: int,
+        disrupted: dict[str, str],
+        has_pods: bool,
     ) -> None:
         allowed = max(0, healthy - desired) if expected > 0 else 0
         status = budget.status.replace(
@@ -250,10 +320,10 @@ class DisruptionController(Controller):
                 allowed != budget.status.disruptionsAllowed
                 or budget.status.observedGeneration != status.observedGeneration
             )
-            setting = "minAvailable" if budget.spec.maxUnavailable is None else "maxUnavailable"
-            numbers = {"allowed": allowed, "healthy": healthy, "desired": desired, "setting": setting}
+            rule = ALLOWS if expected else NO_REPLICAS if has_pods else COVERS_NOTHING
+            numbers = {"allowed": allowed, "healthy": healthy, "desired": desired, "setting": _setting(budget)}
             note = f"{healthy} of {expected} Pods are healthy and {desired} are required: {allowed} may be evicted"
-            self.say(note, (ALLOWS if expected else COVERS_NOTHING).on(budget, **numbers) if is_news else None)
+            self.say(note, rule.on(budget, **numbers) if is_news else None)
             self.client.update_status(budget.replace(status=status))
 
     def _fail(self, budget: PodDisruptionBudget, why: str) -> None:
@@ -281,6 +351,10 @@ class DisruptionController(Controller):
         )
         others = tuple(c for c in budget.status.conditions or () if c.type != "DisruptionAllowed")
         return status.replace(conditions=(*others, condition))
+
+
+def _setting(budget: PodDisruptionBudget) -> str:
+    return "minAvailable" if budget.spec.maxUnavailable is None else "maxUnavailable"
 
 
 def _matcher(budget: PodDisruptionBudget) -> PodMatcher:

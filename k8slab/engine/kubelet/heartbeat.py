@@ -166,13 +166,16 @@ class Heartbeat:
         kubelet = self.kubelet
         client, spec = kubelet.client, kubelet.node
         try:
-            node = self._marked(client.create(node_object(spec, self._status())))
+            wanted = node_object(spec, self._status())
+            kubelet.trace.decision = rules.REGISTER.on(None)
+            node = self._marked(client.create(wanted))
         except ApiError as error:
             if error.reason != "AlreadyExists":
                 raise
             node = self._labelled(client.get("nodes", spec.name))
             self.ready = kubelet.world.is_configured
             self._adopt(node)
+        kubelet.trace.decision = None
         kubelet.node_seen(node)
         return node
 

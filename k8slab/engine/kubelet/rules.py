@@ -119,6 +119,21 @@ PULL_BACK_OFF = Rule(
     N_("the pull has failed, and the back-off (ImagePullBackOff) doubles after each failure, from 10s up to 5m"),
     {"wanted": Field(CONTAINER + ".image")},
 )
+PULL_SECRET_MISSING = Rule(
+    "kubelet/pull-secret-missing",
+    N_("imagePullSecrets names {missing}, and the kubelet cannot get such a Secret from the Pod's namespace"),
+    {"secrets": Field("spec.imagePullSecrets")},
+    sentence=N_("{actor} tries to pull for {objects} without the credentials in {missing}."),
+)
+IMAGE_GC_FAILED = Rule(
+    "kubelet/image-gc-failed",
+    N_(
+        "the disk is at least {high}% full, and the unused images that it may delete are too small to get down to "
+        "{low}%"
+    ),
+    {"high": Flag("kubelet", "imageGCHighThresholdPercent"), "low": Flag("kubelet", "imageGCLowThresholdPercent")},
+    sentence=N_("{actor} cannot free enough disk space on {objects} (ImageGCFailed)."),
+)
 
 # -- starts -----------------------------------------------------------------------------------------------------------
 
@@ -252,7 +267,7 @@ OUT_OF_MEMORY = Rule(
 )
 RESTART_ALWAYS = Rule(
     "kubelet/restart-always",
-    N_("restartPolicy is Always, which restarts a container even after exit code 0"),
+    N_("it has ended, and restartPolicy is Always, which restarts a container however it ends"),
     {"setting": Field("{policy_path}")},
 )
 RESTART_FAILED = Rule(
@@ -294,10 +309,16 @@ CRASH_BACK_OFF = Rule(
 # -- probes -----------------------------------------------------------------------------------------------------------
 
 PROBE = CONTAINER + ".{probe}Probe"
+#: What a probe checks, and how often it may fail. `reasons.of_probe` leaves out the fields that its handler lacks.
+_FAILED_PROBE: dict[str, Field | Flag] = {
+    "path": Field(PROBE + ".httpGet.path", "with_path"),
+    "port": Field(PROBE + ".{handler}.port", "with_port"),
+    "threshold": Field(PROBE + ".failureThreshold"),
+}
 UNHEALTHY = Rule(
     "kubelet/unhealthy",
     N_("its {probe} probe has reached the limit of failures in a row, which is {failures} (failureThreshold)"),
-    {"threshold": Field(PROBE + ".failureThreshold")},
+    _FAILED_PROBE,
 )
 
 # -- the Pod's status -------------------------------------------------------------------------------------------------
@@ -328,7 +349,7 @@ READINESS_FAILED = Rule(
         "the readiness probe of the container {container} has reached the limit of failures in a row, which is "
         "{failures} (failureThreshold); this probe never restarts a container"
     ),
-    {"threshold": Field(PROBE + ".failureThreshold")},
+    _FAILED_PROBE,
     writes="Pod",
 )
 _GATE = N_("its containers are ready, but the condition {closed} of its readinessGates is not True")
@@ -370,15 +391,17 @@ STOP_GONE = Rule(
     "kubelet/stop-gone", N_("the Pod no longer exists in the API server, so its containers must stop at once")
 )
 STOP_GIVEN_UP = Rule("kubelet/stop-given-up", N_("the kubelet is ending the Pod ({status})"))
-STOP_FINISHED = Rule("kubelet/stop-finished", N_("the Pod has finished, so its remaining containers stop too"))
+STOP_FINISHED = Rule(
+    "kubelet/stop-finished",
+    N_("the Pod has finished, so its remaining containers stop too"),
+    {"policy": Field("spec.restartPolicy")},
+)
 STOP_SIDECAR = Rule(
     "kubelet/stop-sidecar",
     N_("the Pod is ending and its app containers do not run; sidecars stop last, in reverse order"),
     {"policy": Field(CONTAINER + ".restartPolicy")},
 )
-STOP_UNHEALTHY = Rule(
-    "kubelet/stop-unhealthy", N_("it has failed its {probe} probe"), {"threshold": Field(PROBE + ".failureThreshold")}
-)
+STOP_UNHEALTHY = Rule("kubelet/stop-unhealthy", N_("it has failed its {probe} probe"), _FAILED_PROBE)
 STOP_NEW_IMAGE = Rule(
     "kubelet/stop-new-image",
     N_("its image has changed to {image}, and only a new container can run that"),
@@ -403,6 +426,11 @@ PRE_STOP = Rule(
     N_("lifecycle.preStop runs before SIGTERM, and its time counts towards the grace period"),
     {"grace": Field("spec.terminationGracePeriodSeconds")},
 )
+PRE_STOP_FAILED = Rule(
+    "kubelet/pre-stop-failed",
+    N_("a failed lifecycle.preStop hook is not retried, and does not keep the container from being stopped"),
+    sentence=N_("{actor} sees the preStop hook of the container {container} of {objects} fail."),
+)
 GRACE = Rule(
     "kubelet/grace",
     N_("it has {seconds}s between SIGTERM and SIGKILL, because the grace period is {whole}s ({setting})"),
@@ -415,7 +443,11 @@ GRACE_LEFT = Rule(
         " Pod"
     ),
 )
-KILL = Rule("kubelet/kill", N_("it was still running at the end of its grace period, so it gets SIGKILL"))
+KILL = Rule(
+    "kubelet/kill",
+    N_("it was still running at the end of its grace period, so it gets SIGKILL"),
+    {"grace": Field("{path}", "pod")},
+)
 REMOVE = Rule(
     "kubelet/remove",
     N_("none of its containers runs any more, and its volumes are unmounted"),
@@ -448,6 +480,7 @@ NODE_SHUTDOWN = Rule(
 PREEMPTED = Rule(
     "kubelet/preempted",
     N_("the critical Pod {critical} needs more of the resource {resources} than the node has left"),
+    {"class": Field("spec.priorityClassName", "preemptor"), "priority": Field("spec.priority")},
     sentence=_ENDS,
 )
 EVICT = Rule(
@@ -560,10 +593,7 @@ REFRESH_FAILED = Rule(
 )
 SOURCE_ARRIVED = Rule(
     "kubelet/source-arrived",
-    N_(
-        "{kind} {source} has been created or changed since the last attempt, and the kubelet does not notice that at "
-        "once"
-    ),
+    N_("what was missing at the last attempt is now in {kind} {source}, and the kubelet does not notice that at once"),
     sentence=N_("{actor} has not tried to start {objects} again yet."),
     until=N_("its next attempt"),
 )
@@ -578,6 +608,11 @@ ENV_KEPT = Rule(
 
 # -- the node's status ------------------------------------------------------------------------------------------------
 
+REGISTER = Rule(
+    "kubelet/register",
+    N_("a kubelet registers its own node, and the API server has no Node of this name"),
+    writes="Node",
+)
 NODE_READY = Rule(
     "kubelet/node-ready",
     N_("the kubelet reaches the API server, and finds no fault in its container runtime or its network plugin"),

@@ -28,7 +28,10 @@ _ADDRESS, _POD_SELECTOR = Field("spec.clusterIP"), Field("spec.podSelector")
 
 SERVICE_RULES = Rule(
     "kube-proxy/service",
-    N_("no process listens at the cluster IP {address}, so each node must forward its requests to an endpoint"),
+    N_(
+        "no process listens at the cluster IP {address}, so each node needs rules for it, which reject requests as "
+        "long as the Service has no endpoint"
+    ),
     {"address": _ADDRESS, "ports": Field("spec.ports")},
     sentence=N_("kube-proxy writes the rules for {objects} on {nodes:node}."),
 )
@@ -41,12 +44,20 @@ ENDPOINT_RULES = Rule(
 NO_RULES = Rule(
     "kube-proxy/removed",
     N_("the cluster IP {address} is no longer in use"),
+    {"address": _ADDRESS},
     sentence=N_("kube-proxy removes the rules for {objects} from {nodes:node}."),
 )
 NO_PROXY = Rule(
     "kube-proxy/not-running",
     N_("no node has a running kube-proxy that reaches the API server"),
     sentence=N_("The nodes' rules for {objects} stay as they are."),
+)
+NO_SELECTOR = Rule(
+    "service/no-selector",
+    N_("it has no selector, so Kubernetes looks for no Pods, and no EndpointSlice belongs to it"),
+    {"selector": Field("spec.selector")},
+    sentence=N_("Nothing provides endpoints for {objects}."),
+    until=N_("you add a selector, or create an EndpointSlice with its name in the label kubernetes.io/service-name"),
 )
 ISOLATED = {
     "Ingress": Rule(
@@ -71,6 +82,7 @@ ISOLATED = {
 POLICY_DELETED = Rule(
     "network-policy/deleted",
     N_("the policy is gone, and a Pod that no policy selects may have any connection"),
+    {"selector": _POD_SELECTOR},
     sentence=N_("The network plugin no longer applies {object} to {objects}."),
 )
 UNSELECTED = Rule(
@@ -171,14 +183,32 @@ class NetworkDecisions:
         if old or new:
             with self._acting(BALANCER, event):
                 self._hold(new or old, self._without_balancer(new))
+            with self._acting(PROXY, event):
+                self._hold(new or old, self._without_endpoints(new))
 
     def _slice_changed(self, event: Event) -> None:
         old, new = _versions(event, "EndpointSlice")
+        if old is None or new is None or old.metadata.labels != new.metadata.labels:
+            for piece in filter(None, (old, new)):
+                self._slice_moved(event, piece)
         if _targets(old) != _targets(new):
-            metadata = (new or old).metadata
-            service = self._network.view.service(metadata.namespace, (metadata.labels or {}).get(SERVICE_NAME, ""))
+            service = self._network.view.service((new or old).metadata.namespace, _service_name(new or old))
             if service and _is_whole(service, "Service") and service_ports(service, ()):
                 self._record_rules(event, ENDPOINT_RULES, service)
+
+    def _slice_moved(self, event: Event, piece: Any) -> None:
+        """Check a Service without a selector again, because it has gained or lost a slice."""
+        service: Any = self._network.view.service(piece.metadata.namespace, _service_name(piece))
+        if service and _is_whole(service, "Service") and not service.spec.selector:
+            with self._acting(PROXY, event):
+                self._hold(service, self._without_endpoints(service))
+
+    def _without_endpoints(self, service: Any) -> Rule | None:
+        if service is None or service.spec.selector or service.spec.type == "ExternalName":
+            return None
+        stored = self._store.range(f"{PREFIXES['EndpointSlice']}{service.metadata.namespace}/")
+        names = (_service_name(one.value) for one in stored if _is_whole(one.value, "EndpointSlice"))
+        return None if service.metadata.name in names else NO_SELECTOR
 
     def _record_rules(self, event: Event, rule: Rule, service: Any) -> None:
         stacks = self._network.stacks.values()
@@ -314,6 +344,10 @@ def _versions(event: Event, kind: str) -> tuple[Any, Any]:
 
 def _is_whole(value: Any, kind: str) -> bool:
     return getattr(value, "kind", "") == kind and value.metadata is not None and getattr(value, "spec", "") is not None
+
+
+def _service_name(piece: Any) -> str:
+    return str((piece.metadata.labels or {}).get(SERVICE_NAME, ""))
 
 
 def _targets(piece: Any) -> Any:

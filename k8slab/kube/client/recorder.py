@@ -12,6 +12,7 @@ from typing import Any
 from msgspec import Struct
 from msgspec.structs import replace
 
+from k8slab.base.sim.decisions import Decision
 from k8slab.errors import ApiError
 from k8slab.kube.api.core_v1 import Event, EventSeries, EventSource, ObjectReference
 from k8slab.kube.api.meta_v1 import ObjectMeta
@@ -85,6 +86,13 @@ class Recorder:
         if not self._allowed(about):
             return
         self._write(key, reference, type_, reason, message)
+
+    def warn(self, obj: Any, reason: str, message: str, because: Decision) -> None:
+        """Report a warning with the decision that explains it, whose rule writes Events. Later writes keep theirs."""
+        trace = self.client.trace
+        outer, trace.decision = trace.decision, because
+        self.event(obj, "Warning", reason, message)
+        trace.decision = outer
 
     def _aggregate(self, similar_key: tuple, message: str) -> tuple[str, tuple]:
         now = self.clock.now

@@ -58,7 +58,8 @@ class Drain:
             with autoscaler.acting(f"the node has been unneeded for {duration}"):
                 self._node = set_taint(autoscaler.client, self._node, TO_BE_DELETED, True, because)
         except ApiError as error:
-            self._fail(f"failed to mark the node as toBeDeleted/unschedulable: {error.message}")
+            message = f"failed to mark the node as toBeDeleted/unschedulable: {error.message}"
+            self._fail(message, rules.ABANDONED.on(self._node))
             return
         autoscaler.recorder.event(self._node, "Normal", "ScaleDown", "marked the node as toBeDeleted/unschedulable")
         if self.pods:
@@ -111,7 +112,8 @@ class Drain:
         else:
             for pod in refused:
                 autoscaler.recorder.event(pod, "Warning", "ScaleDownFailed", "failed to delete pod for ScaleDown")
-            self._fail(f"failed to drain and delete node: {message}")
+            because = rules.DRAIN_FAILED.on(self._node, pods=tuple(refused))
+            self._fail(f"failed to drain and delete node: {message}", because)
 
     def _remaining(self, pods: list[Any]) -> list[Any]:
         present = {pod.metadata.uid for pod in self._present()}
@@ -125,7 +127,7 @@ class Drain:
         try:
             autoscaler.cloud.delete(name)
         except CloudError as error:
-            self._fail(f"failed to delete node: {error}")
+            self._fail(f"failed to delete node: {error}", rules.DELETE_FAILED.on(self._node))
             return
         del autoscaler.scale_down.drains[name]
         autoscaler.client.trace.step(subject_of(self._node), rules.DELETE.on(self._node))
@@ -135,7 +137,7 @@ class Drain:
         else:
             autoscaler.report("ScaleDownEmpty", f"Scale-down: empty node {name} removed")
 
-    def _fail(self, message: str) -> None:
+    def _fail(self, message: str, because: Decision) -> None:
         autoscaler = self._autoscaler
         del autoscaler.scale_down.drains[self._name]
         # i18n: engine
@@ -144,4 +146,4 @@ class Drain:
         autoscaler.recorder.event(self._node, "Warning", "ScaleDownFailed", message)
         autoscaler.log(f"Scale-down: couldn't delete node {self._name}: {message}", "E")
         with suppress(ApiError), autoscaler.acting("the removal of the node was abandoned"):  # each scan retries
-            set_taint(autoscaler.client, self._node, TO_BE_DELETED, False, rules.ABANDONED.on(self._node))
+            set_taint(autoscaler.client, self._node, TO_BE_DELETED, False, because)

@@ -13,7 +13,7 @@ from k8slab.base.sim.timestamps import parse_rfc3339
 from k8slab.engine.cluster.autoscaler.blocking_pods import must_move
 from k8slab.engine.cluster.autoscaler.drain import TERMINATION_HEADROOM, TO_BE_DELETED, set_taint
 from k8slab.engine.cluster.autoscaler.options import MINUTE, FlagError, Options, ignored_annotations, parse
-from k8slab.engine.cluster.autoscaler.rules import ABANDONED, NAME
+from k8slab.engine.cluster.autoscaler.rules import ABANDONED, NAME, UNHEALTHY
 from k8slab.engine.cluster.autoscaler.scale_down import ScaleDown
 from k8slab.engine.cluster.autoscaler.scale_up import ScaleUp
 from k8slab.engine.cluster.autoscaler.simulation import WATCHED, Simulation
@@ -187,7 +187,9 @@ class Autoscaler:
         unready = sum(not self._is_ready(name) for name in nodes)
         if unready > max(OK_UNREADY_COUNT, MAX_UNREADY_SHARE * len(nodes)):
             self.error = "Cluster is unhealthy"
-            self.recorder.event(self.status, "Warning", "ClusterUnhealthy", self.error)
+            limits = {"count": OK_UNREADY_COUNT, "percent": round(100 * MAX_UNREADY_SHARE)}
+            because = UNHEALTHY.on(None, unready=unready, nodes=len(nodes), **limits)
+            self.recorder.warn(self.status, "ClusterUnhealthy", self.error, because)
             self.scale_down.unneeded.clear()
             self.client.trace.end_waits_of(NAME)
             return

@@ -68,7 +68,31 @@ DELETE = Rule(
     N_("the node is unneeded, and has been drained"),
     sentence=N_("The cluster autoscaler deletes the cloud instance of {objects}."),
 )
-ABANDONED = Rule("cluster-autoscaler/abandoned", N_("the node's removal has failed or was interrupted"), writes="Node")
+ABANDONED = Rule(
+    "cluster-autoscaler/abandoned",
+    N_("the node is marked for removal, but no removal of it is in progress"),
+    {"taints": Field("spec.taints")},
+    writes="Node",
+)
+DELETE_FAILED = Rule(
+    "cluster-autoscaler/delete-failed",
+    N_("the node's removal has failed, because the cloud refused to delete its instance"),
+    writes="Node",
+)
+DRAIN_FAILED = Rule(
+    "cluster-autoscaler/drain-failed",
+    N_("the node's removal has failed, because the API server kept refusing to evict {pods}"),
+    writes="Node",
+)
+UNHEALTHY = Rule(
+    "cluster-autoscaler/unhealthy",
+    N_(
+        "{unready} of {nodes:node} are not ready, which is more than {count} and more than {percent}%, so it adds and"
+        " removes no node"
+    ),
+    {"count": Flag(NAME, "--ok-total-unready-count"), "percent": Flag(NAME, "--max-total-unready-percentage")},
+    writes="Event",
+)
 
 # The Pods that prevent the removal of their node. The autoscaler does not look at them again for some minutes.
 NOT_SAFE = Rule(

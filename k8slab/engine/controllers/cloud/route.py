@@ -9,7 +9,7 @@ from ipaddress import IPv4Network
 from typing import Any
 
 from k8slab.base.sim.clock import SECOND
-from k8slab.base.sim.decisions import N_, Rule
+from k8slab.base.sim.decisions import N_, Field, Rule
 from k8slab.engine.controllers import pods as podlib
 from k8slab.engine.controllers.cloud.provider import CloudError, Route
 from k8slab.engine.controllers.controller import Controller
@@ -23,12 +23,14 @@ TYPE = "NetworkUnavailable"
 ROUTED = Rule(
     "route/created",
     N_("the cloud now has a route that sends packets for the Pod addresses {cidrs} to that node"),
+    {"cidrs": Field("spec.podCIDRs")},
     writes="Node",
     sentence=N_("{actor} reports the network of {objects} as available."),
 )
 NOT_ROUTED = Rule(
     "route/failed",
     N_("the cloud has refused to create a route for the Pod addresses {cidrs}"),
+    {"cidrs": Field("spec.podCIDRs")},
     writes="Node",
     sentence=N_("{actor} marks {objects} as NetworkUnavailable."),
 )
@@ -107,7 +109,7 @@ class RouteController(Controller):
             f"{node.metadata.name} has its cloud routes"
             if complete
             else f"{node.metadata.name} lacks its cloud routes",
-            (ROUTED if complete else NOT_ROUTED).on(node, cidrs=node.spec.podCIDRs),
+            (ROUTED if complete else NOT_ROUTED).on(node),
         )
         patch = {"status": {"conditions": [condition]}}
         try:

@@ -46,14 +46,22 @@ PROVISIONED = Rule(
 )
 DELETING = Rule(
     "service-lb/deleting",
-    N_("a Service that is being deleted, or whose type is no longer LoadBalancer, needs no load balancer"),
-    {"type": _TYPE, "deleted": Field("metadata.deletionTimestamp")},
+    N_("the Service is being deleted, and its load balancer must go first"),
+    {"deleted": Field("metadata.deletionTimestamp"), "type": _TYPE},
+    sentence=N_("{actor} asks the cloud to delete the load balancer of {objects}."),
+    until=N_("the cloud has finished"),
+)
+RETYPED = Rule(
+    "service-lb/retyped",
+    N_("the Service's type is now {type}, which needs no load balancer"),
+    {"type": _TYPE},
     sentence=N_("{actor} asks the cloud to delete the load balancer of {objects}."),
     until=N_("the cloud has finished"),
 )
 DELETED = Rule(
     "service-lb/deleted",
     N_("the cloud has no load balancer for it any more, so its finalizer {finalizer} is removed"),
+    {"finalizers": Field("metadata.finalizers")},
     writes="Service",
 )
 CLOUD_FAILS = Rule(
@@ -61,6 +69,24 @@ CLOUD_FAILS = Rule(
     N_("the cloud answers with an error"),
     sentence=N_("{actor} keeps retrying the load balancer of {objects}."),
     until=N_("the cloud accepts the request"),
+)
+UPDATE_FAILS = Rule(
+    "service-lb/update-fails",
+    N_("the nodes behind the load balancer have changed, and the cloud answers the update with an error"),
+    writes="Event",
+)
+DELETE_FAILS = Rule(
+    "service-lb/delete-fails",
+    N_("the Service is gone, but the cloud answers the deletion of its load balancer with an error"),
+    writes="Event",
+)
+NO_BACKEND = Rule(
+    "service-lb/no-backend",
+    N_(
+        "no node is left to forward requests to; nodes with the label "
+        "node.kubernetes.io/exclude-from-external-load-balancers and nodes that are being removed do not count"
+    ),
+    writes="Event",
 )
 
 
@@ -158,7 +184,7 @@ class ServiceLoadBalancerController(Controller):
     def _balancer(self, request: Request, service: Service) -> Balancer:
         nodes = backends(self.nodes.items())
         if not nodes:
-            self.recorder.event(service, "Warning", "UnAvailableLoadBalancer", NOBODY)
+            self.recorder.warn(service, "UnAvailableLoadBalancer", NOBODY, NO_BACKEND.on(service))
         self.synced[request] = nodes
         spec = service.spec
         return Balancer(
@@ -190,7 +216,8 @@ class ServiceLoadBalancerController(Controller):
         if there is not None:
             left = self._delete(service, name)
             if left:
-                self.trace.hold(subject_of(service), DELETING.on(service))
+                rule = DELETING if service.metadata.deletionTimestamp else RETYPED
+                self.trace.hold(subject_of(service), rule.on(service))
                 return Result(requeue_after=left)
         self.trace.release(subject_of(service))
         self._remove_finalizer(service)
@@ -217,7 +244,7 @@ class ServiceLoadBalancerController(Controller):
                 left = self._delete(service, balancer_name(service))
             except CloudError as error:
                 text = f"Error deleting load balancer: {error}"
-                self.recorder.event(service, "Warning", "DeleteLoadBalancerFailed", text)
+                self.recorder.warn(service, "DeleteLoadBalancerFailed", text, DELETE_FAILS.on(service))
                 return Result(requeue=True)
             if left:
                 return Result(requeue_after=left)
@@ -248,13 +275,13 @@ class ServiceLoadBalancerController(Controller):
                 f"Error updating load balancer with new hosts {listed} [node names limited, total number of nodes: "
                 f"{len(names)}], error: {error}"
             )
-            self.recorder.event(service, "Warning", "UpdateLoadBalancerFailed", text)
+            self.recorder.warn(service, "UpdateLoadBalancerFailed", text, UPDATE_FAILS.on(service))
             return False
         if names:
             text = "Updated load balancer with new hosts"
             self.recorder.event(service, "Normal", "UpdatedLoadBalancer", text)
         else:
-            self.recorder.event(service, "Warning", "UnAvailableLoadBalancer", NOBODY)
+            self.recorder.warn(service, "UnAvailableLoadBalancer", NOBODY, NO_BACKEND.on(service))
         return True
 
     # --- what it writes

@@ -56,7 +56,8 @@ class CronJobController(Controller):
         # Past times of the new schedule are not run retroactively.
         try:
             delay = until_next(new, Schedule(new.spec.schedule, new.spec.timeZone), self.clock.unix_us)
-        except (zoneinfo.ZoneInfoNotFoundError, IsADirectoryError, ValueError):
+        except (zoneinfo.ZoneInfoNotFoundError, IsADirectoryError, ValueError) as error:
+            self.report_no_run(new, rules.INVALID_SCHEDULE if isinstance(error, ValueError) else rules.UNKNOWN_ZONE)
             text = f"unparseable schedule for cronjob: {new.spec.schedule}"
             self.recorder.event(new, "Warning", "UnParseableCronJobSchedule", text)
             return
@@ -72,8 +73,17 @@ class CronJobController(Controller):
 
     def report_next_run(self, cron: CronJob, delay: int) -> None:
         """Record the wait for a CronJob's next scheduled time, which is `delay` microseconds away."""
+        if not delay and Schedule(cron.spec.schedule, cron.spec.timeZone).next(self.clock.unix_us // SECOND) is None:
+            self.report_no_run(cron, rules.NEVER)
+            return
         because, until = rules.NOT_DUE.on(cron), self.clock.now + delay
         self.trace.wait(Wait.SCHEDULE, subject_of(cron), until, because=because, schedule=cron.spec.schedule)
+
+    def report_no_run(self, cron: CronJob, rule: Rule) -> None:
+        """Record why a CronJob has no next scheduled time."""
+        with self.trace.acting(self.name, self.trace.causes):
+            self.trace.end_wait(Wait.SCHEDULE, subject_of(cron))
+            self.trace.hold(subject_of(cron), rule.on(cron), f"{cron.spec.schedule} {cron.spec.timeZone}")
 
     def _job_updated(self, old: Job, new: Job) -> None:
         self._job_changed(new)
@@ -144,7 +154,7 @@ class Sync:
         if not is_finished(job):
             if not listed and not self._lists(job):
                 text = f"Saw a job that the controller did not create or forgot: {name}"
-                self.recorder.event(self.cron, "Warning", "UnexpectedJob", text)
+                self.recorder.warn(self.cron, "UnexpectedJob", text, rules.UNEXPECTED_JOB.on(self.cron, job=job))
             return
         condition = next(c for c in job.status.conditions if c.type in ("Complete", "Failed") and c.status == "True")
         if listed:
@@ -190,12 +200,13 @@ class Sync:
             self._hold(None)
             return None
         schedule = self._schedule()
+        if self.cron.spec.suspend:
+            self._hold(rules.SUSPENDED)
         if schedule is None or self.cron.spec.suspend:
-            self._hold(rules.SUSPENDED if self.cron.spec.suspend else None)
             return None
         found = missed_times(self.cron, schedule, self.now)
         if found.missed > TOO_MANY:
-            self.recorder.event(self.cron, "Warning", "TooManyMissedTimes", MANY_MISSED)
+            self.recorder.warn(self.cron, "TooManyMissedTimes", MANY_MISSED, rules.MANY_MISSED.on(self.cron))
         if found.latest is None:
             # `missed_times` leaves out the times that are past the starting deadline.
             late = missed_times(self.cron, schedule, self.now, with_deadline=False).latest
@@ -230,10 +241,13 @@ class Sync:
         except (zoneinfo.ZoneInfoNotFoundError, IsADirectoryError):
             text = f'invalid timeZone: "{spec.timeZone}": unknown time zone {spec.timeZone}'
             self.recorder.event(self.cron, "Warning", "UnknownTimeZone", text)
+            if not spec.suspend:
+                self.controller.report_no_run(self.cron, rules.UNKNOWN_ZONE)
         except ValueError as error:
             if not spec.suspend:
                 text = f'unparseable schedule: "{spec.schedule}" : {error}'
                 self.recorder.event(self.cron, "Warning", "UnparseableSchedule", text)
+                self.controller.report_no_run(self.cron, rules.INVALID_SCHEDULE)
         return None
 
     def _may_start(self, due: int) -> bool:

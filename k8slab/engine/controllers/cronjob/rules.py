@@ -48,3 +48,42 @@ TOO_LATE = Rule(
     sentence=N_("{actor} skips a run of {objects}."),
     until=N_("the next run is due"),
 )
+NEVER = Rule(
+    "cronjob/never",
+    N_("its schedule {schedule} names a date that does not occur"),
+    {"schedule": Field("spec.schedule")},
+    sentence=N_("{actor} starts no Job for {objects}."),
+    until=N_("you change the schedule"),
+    is_stuck=True,
+)
+INVALID_SCHEDULE = Rule(
+    "cronjob/invalid-schedule",
+    N_("{schedule} is not a valid schedule"),
+    {"schedule": Field("spec.schedule")},
+    sentence=N_("{actor} starts no Job for {objects}."),
+    until=N_("you change the schedule"),
+    is_stuck=True,
+)
+UNKNOWN_ZONE = Rule(
+    "cronjob/unknown-zone",
+    N_("the controller does not know the time zone {zone}"),
+    {"zone": Field("spec.timeZone")},
+    sentence=N_("{actor} starts no Job for {objects}."),
+    until=N_("you change spec.timeZone"),
+    is_stuck=True,
+)
+MANY_MISSED = Rule(
+    "cronjob/many-missed",
+    N_("more than 100 runs were due without starting, and only the latest can still start"),
+    {"schedule": Field("spec.schedule"), "seconds": Field("spec.startingDeadlineSeconds")},
+    writes="Event",
+)
+UNEXPECTED_JOB = Rule(
+    "cronjob/unexpected-job",
+    N_(
+        "{job} names it as its owner but is not in its status.active, as after kubectl create job --from, so "
+        "concurrencyPolicy ignores that Job"
+    ),
+    {"owner": Field("metadata.ownerReferences[0].name", "job"), "active": Field("status.active")},
+    writes="Event",
+)

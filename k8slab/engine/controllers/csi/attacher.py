@@ -37,6 +37,7 @@ DETACHED = Rule(
 UNATTACHED = Rule(
     "attacher/unattached",
     N_("the volume is attached to no node, so the finalizer {finalizer} is removed"),
+    {"finalizers": Field("metadata.finalizers")},
     writes="PersistentVolume",
 )
 

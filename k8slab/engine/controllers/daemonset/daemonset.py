@@ -48,6 +48,21 @@ ENDED = Rule(
     {"phase": Field("status.phase", of="pod")},
     writes="Pod",
 )
+BACK_OFF = Rule(
+    "daemonset/back-off",
+    N_(
+        "its Pod on that node has failed again; the back-off is {delay:duration}, and doubles with each failure, from"
+        " 1s up to 15m"
+    ),
+    {"phase": Field("status.phase", of="pod")},
+    sentence=N_("{actor} does not replace the failed Pod of {objects} on {node} yet."),
+    until=N_("the back-off ends"),
+)
+NODE_GONE = Rule(
+    "daemonset/node-gone",
+    N_("{object} made the Pod for the node {node}, which no longer exists"),
+    writes="Pod",
+)
 NO_NODE = Rule(
     "daemonset/no-node",
     N_("no node is eligible"),
@@ -207,6 +222,12 @@ class DaemonSetController(Controller):
     ) -> None:
         """Record why a sync that has written nothing leaves the DaemonSet without Pods, or with outdated ones."""
         pods = [pod for name, (run, _) in places.items() if run for pod in by_node.get(name, ())]
+        for node, (_, stay) in places.items() if self.backoff else ():
+            failed = [pod for pod in by_node.get(node, ()) if _has_failed(pod)]
+            if stay and failed and (owner.metadata.uid, node) in self.backoff:
+                delay = self.backoff[owner.metadata.uid, node][1]
+                self.hold(owner, BACK_OFF.on(owner, pod=failed[0], node=node, delay=delay), failed[0].metadata.uid)
+                return
         if not by_node and not any(run for run, _ in places.values()):
             rule = NO_NODE
         elif any(podlib.is_active(pod) for pod in pods if not updating.is_updated(owner, pod, digest)):
@@ -264,7 +285,9 @@ class DaemonSetController(Controller):
             if name not in places:
                 # The Pod was never scheduled and its node is gone, so PodGC would not find it.
                 doomed += [
-                    (pod, None) for pod in pods if not pod.spec.nodeName and pod.metadata.deletionTimestamp is None
+                    (pod, NODE_GONE.on(owner, node=name))
+                    for pod in pods
+                    if not pod.spec.nodeName and pod.metadata.deletionTimestamp is None
                 ]
         self._sync(request, owner, doomed, missing, digest, MISSING)
 
@@ -437,6 +460,10 @@ class DaemonSetController(Controller):
         pods = self.pods.by_index(OWNER_INDEX, owner.metadata.uid)
         pending = [wait for wait in (podlib.available_in(p, seconds, self.clock.unix_us) for p in pods) if wait]
         return Result(requeue_after=min(pending)) if pending else None
+
+
+def _has_failed(pod: Pod) -> bool:
+    return podlib.phase(pod) == "Failed" and pod.metadata.deletionTimestamp is None
 
 
 def _age(pod: Pod) -> tuple[bool, str, str]:

@@ -17,7 +17,7 @@ from k8slab.engine.controllers.endpointslice.services import (
     port_number,
     selects,
 )
-from k8slab.engine.controllers.endpointslice.topology import DISABLED, ZONE_LABEL, Topology, is_wanted
+from k8slab.engine.controllers.endpointslice.topology import DISABLED, UNWANTED, ZONE_LABEL, Topology, is_wanted
 from k8slab.engine.controllers.endpointslice.tracker import Tracker
 from k8slab.kube.api.core_v1 import Node, ObjectReference, Pod, Service
 from k8slab.kube.api.discovery_v1 import (
@@ -63,10 +63,15 @@ TERMINATING = Rule(
     N_("a Pod that is being deleted no longer counts as ready, even while it still runs"),
     {"deleted": Field("metadata.deletionTimestamp", "pod")},
 )
+FINISHED = Rule(
+    "endpointslice/finished",
+    N_("a Pod that has finished cannot answer requests (its phase is {phase})"),
+    {"phase": Field("status.phase", "pod")},
+)
 NO_ADDRESS = Rule(
     "endpointslice/no-address",
-    N_("a Pod that has finished or has lost its IP address cannot answer requests (its phase is {phase})"),
-    {"phase": Field("status.phase", "pod")},
+    N_("a Pod that has lost its IP address cannot answer requests"),
+    {"address": Field("status.podIP", "pod")},
 )
 _LEAVES = N_("{actor} removes {objects} from the endpoints of {object}.")
 GONE = Rule("endpointslice/gone", N_("a Pod that no longer exists cannot answer requests"), sentence=_LEAVES)
@@ -240,15 +245,19 @@ class EndpointSliceController(ServiceController):
 
     def _carry_out(self, request: Request, plan: Plan, because: Decision) -> None:
         reason = message = ""
+        cause = None
         if plan.hints_follow:
             if not self._knows_nodes:
                 self._look_at_nodes()
-            reason, message = self.topology.hint(request, plan)
+            reason, message, cause = self.topology.hint(request, plan)
         elif self.topology.forget(request):
             reason, message = DISABLED, f"Topology Aware Hints has been disabled, addressType: {plan.address_type}"
+            cause = UNWANTED
         self._written.note(request, plan.write(self, because), plan.delete)
-        if reason:
-            self.recorder.event(plan.service, "Warning" if reason == DISABLED else "Normal", reason, message)
+        if cause is not None:
+            self.recorder.warn(plan.service, reason, message, cause.on(plan.service, zones=len(self.topology.ratios)))
+        elif reason:
+            self.recorder.event(plan.service, "Normal", reason, message)
 
     def value_of(self, service: Service, pod: Pod) -> tuple[Ports, tuple[str, ...], Endpoint] | None:
         """Return a Pod's ports, identity and endpoint, or None if it is not included."""
@@ -284,7 +293,7 @@ def _removal(service: Service, pod: Any, uid: str | None) -> Decision:
     if not service.spec.publishNotReadyAddresses and pod.metadata.deletionTimestamp is not None:
         return TERMINATING.on(service, pod=pod)
     if not belongs(pod, include_terminating=True):
-        return NO_ADDRESS.on(service, pod=pod)
+        return (FINISHED if podlib.is_terminal(pod) else NO_ADDRESS).on(service, pod=pod)
     if service.spec.ports and not _ports(service, pod):
         return PORT_LOST.on(service, pod=pod)
     types = [one.type for one in pod.status.conditions or ()]

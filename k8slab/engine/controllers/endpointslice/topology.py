@@ -12,6 +12,7 @@ from collections.abc import Iterable
 from math import ceil
 from typing import Any, NamedTuple
 
+from k8slab.base.sim.decisions import N_, Rule
 from k8slab.engine.controllers.attachdetach.nodes import is_ready
 from k8slab.engine.controllers.endpointslice.plan import without_hints
 from k8slab.kube.api.core_v1 import Node, Service
@@ -29,6 +30,38 @@ _TOO_FEW = "Insufficient number of endpoints"
 _TOO_UNEVEN = "Unable to allocate minimum required endpoints to each zone without exceeding overload threshold"
 _NO_ZONE = "One or more endpoints do not have a zone specified"
 
+UNWANTED = Rule(
+    "topology/unwanted",
+    N_("the Service's annotations no longer set the topology mode to Auto"),
+    writes="Event",
+)
+NO_ZONES = Rule(
+    "topology/no-zones",
+    N_(
+        "hints need ready worker nodes in at least two zones, and each of them must have a zone label and allocatable"
+        " CPU"
+    ),
+    writes="Event",
+)
+TOO_FEW = Rule(
+    "topology/too-few",
+    N_("the Service has fewer ready endpoints than the {zones} zones"),
+    writes="Event",
+)
+TOO_UNEVEN = Rule(
+    "topology/too-uneven",
+    N_(
+        "its ready endpoints cannot be divided among the {zones} zones by their CPU without overloading one by more "
+        "than 20%"
+    ),
+    writes="Event",
+)
+NO_ZONE = Rule(
+    "topology/no-zone",
+    N_("one of its endpoints is on a node without the label topology.kubernetes.io/zone"),
+    writes="Event",
+)
+
 
 class Share(NamedTuple):
     """The desired and maximum number of endpoints for a zone."""
@@ -39,6 +72,10 @@ class Share(NamedTuple):
 
 class Refused(Exception):
     """Raised when hints cannot be allocated, with the reason."""
+
+    def __init__(self, message: str, rule: Rule) -> None:
+        super().__init__(message)
+        self.rule = rule
 
 
 def is_wanted(service: Service) -> bool:
@@ -82,17 +119,17 @@ class Topology:
         """Drop a Service's hint record, and return whether it had one."""
         return self.hinted.pop(request, None) is not None
 
-    def hint(self, request: Request, plan: Any) -> tuple[str, str]:
-        """Add hints to a plan's slices. Return the reason and message of an Event, or empty strings."""
+    def hint(self, request: Request, plan: Any) -> tuple[str, str, Rule | None]:
+        """Add hints to a plan's slices. Return an Event's reason and message (or ""), and a refusal's rule."""
         try:
             zones = self._allocate(plan)
         except Refused as refused:
             self.forget(request)
             plan.rewrite(without_hints)
-            return DISABLED, f"{refused}, addressType: {plan.address_type}"
+            return DISABLED, f"{refused}, addressType: {plan.address_type}", refused.rule
         had, self.hinted[request] = request in self.hinted, zones
         text = f"Topology Aware Hints has been enabled, addressType: {plan.address_type}"
-        return ("", "") if had else (ENABLED, text)
+        return ("", "", None) if had else (ENABLED, text, None)
 
     def _allocate(self, plan: Any) -> Counter[str]:
         pieces = [*plan.create, *plan.update, *plan.unchanged]
@@ -109,7 +146,7 @@ class Topology:
             each for piece in (*plan.create, *plan.update) for each in piece.endpoints or () if _is_served(each)
         ]
         if any(not each.zone for each in changing):
-            raise Refused(_NO_ZONE)
+            raise Refused(_NO_ZONE, NO_ZONE)
         zones.update(each.zone for each in changing)
         moves = _moves(shares, zones)
         chosen: dict[int, str] = {}
@@ -123,14 +160,14 @@ class Topology:
 
     def _shares(self, count: int) -> dict[str, Share]:
         if not self.ratios:
-            raise Refused(_NO_CPU)
+            raise Refused(_NO_CPU, NO_ZONES)
         size = f"({count} endpoints, {len(self.ratios)} zones)"
         if len(self.ratios) > count:
-            raise Refused(f"{_TOO_FEW} {size}")
+            raise Refused(f"{_TOO_FEW} {size}", TOO_FEW)
         least = {zone: ceil(ratio * count / (1 + OVERLOAD)) for zone, ratio in self.ratios.items()}
         spare = count - sum(least.values())
         if spare < 0:
-            raise Refused(f"{_TOO_UNEVEN} {size}")
+            raise Refused(f"{_TOO_UNEVEN} {size}", TOO_UNEVEN)
         return {
             zone: Share(max(ratio * count, least[zone]), least[zone] + spare) for zone, ratio in self.ratios.items()
         }

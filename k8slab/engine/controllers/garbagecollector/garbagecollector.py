@@ -39,6 +39,14 @@ OWNER_ELSEWHERE = Rule(
     {"owner": Field("metadata.ownerReferences[{index}].name"), "own_namespace": Field("metadata.namespace")},
     writes="*",
 )
+INVALID_OWNER = Rule(
+    "garbage-collector/invalid-owner",
+    N_(
+        "its owner reference names {kind} {owner}, and an object in a namespace can own only objects of that same "
+        "namespace"
+    ),
+    writes="Event",
+)
 OWNER_WAITS = Rule(
     "garbage-collector/owner-waits",
     N_("the owner ({owner}) is being deleted in the foreground, so its dependents are deleted first"),
@@ -318,7 +326,8 @@ class GarbageCollector(Controller):
         )
         meant = Identity(reference.apiVersion, reference.kind, namespace, reference.name, reference.uid)
         text = f'ownerRef {meant} does not exist in namespace "{namespace}"'
-        self.recorder.event(about, "Warning", "OwnerRefInvalidNamespace", text)
+        because = INVALID_OWNER.on(None, kind=reference.kind, owner=reference.name)
+        self.recorder.warn(about, "OwnerRefInvalidNamespace", text, because)
 
     def _latest(self, identity: Identity) -> Any:
         """Fetch the object from the API server. Return None if it is gone or has another UID."""

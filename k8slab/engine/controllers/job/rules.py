@@ -42,7 +42,14 @@ SUSPEND = Rule(
 UNTRACK = Rule(
     "job/untrack",
     N_("no Job needs to count the Pod any more, so its finalizer batch.kubernetes.io/job-tracking is removed"),
+    {"finalizers": Field("metadata.finalizers")},
     writes="Pod",
+)
+TOO_MANY_SUCCEEDED = Rule(
+    "job/too-many-succeeded",
+    N_("it counts {succeeded:Pod} as succeeded, and completions is only {completions}"),
+    {"completions": Field("spec.completions")},
+    writes="Event",
 )
 
 # --- the end, which explains both the deletion of active Pods and the Job's condition
@@ -117,16 +124,24 @@ ENDINGS = {
 BACK_OFF = Rule(
     "job/back-off",
     N_(
-        "a Pod has failed or was deleted; the back-off starts at 10s and doubles with each failure in a row, and "
+        "the Job has counted a Pod as failed; the back-off starts at 10s and doubles with each failure in a row, and "
         "backoffLimit is {limit}"
+    ),
+    {"limit": Field("spec.backoffLimit")},
+)
+DELETED_BACK_OFF = Rule(
+    "job/deleted-back-off",
+    N_(
+        "a Pod that is deleted before it succeeds counts as failed; the back-off starts at 10s and doubles with each "
+        "failure in a row, and backoffLimit is {limit}"
     ),
     {"limit": Field("spec.backoffLimit")},
 )
 INDEX_BACK_OFF = Rule(
     "job/index-back-off",
     N_(
-        "a Pod has failed or was deleted; the back-off starts at 10s and doubles with each failure of its index, and "
-        "backoffLimitPerIndex is {limit}"
+        "the Job has counted a Pod as failed; the back-off starts at 10s and doubles with each failure of its index, "
+        "and backoffLimitPerIndex is {limit}"
     ),
     {"limit": Field("spec.backoffLimitPerIndex")},
 )

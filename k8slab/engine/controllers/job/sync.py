@@ -286,7 +286,8 @@ class Sync:
             return active, None
         wait = 0 if self.per_index else backoff.remaining(self.now)
         if wait > 0:
-            self._back_off(wait, rules.BACK_OFF)
+            is_deleted = any(pod.metadata.deletionTimestamp for pod in self.new_failed)
+            self._back_off(wait, rules.DELETED_BACK_OFF if is_deleted else rules.BACK_OFF)
             return active, None
         if backoff.failures and self.failed and not self.per_index:
             return self._create(missing, rules.RETRY)
@@ -531,7 +532,8 @@ class Sync:
         wanted = self.job.spec.completions
         if condition.type == "Complete" and wanted is not None and (self.status.succeeded or 0) > wanted:
             text = "Too many succeeded pods running after completion count reached"
-            recorder.event(self.job, "Warning", "TooManySucceededPods", text)
+            because = rules.TOO_MANY_SUCCEEDED.on(self.job, succeeded=self.status.succeeded)
+            recorder.warn(self.job, "TooManySucceededPods", text, because)
         if condition.type == "Complete":
             recorder.event(self.job, "Normal", "Completed", "Job completed")
         else:

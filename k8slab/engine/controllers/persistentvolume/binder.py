@@ -161,8 +161,16 @@ MISMATCH = Rule(
 )
 VOLUME_TAKEN = Rule(
     "volume-binder/volume-taken",
-    N_("the claim names {volume}, whose spec.claimRef refers to another or an earlier claim, {claim}"),
-    {"claim": Field("spec.claimRef.name", of="volume")},
+    N_("the claim names {volume}, whose spec.claimRef refers to another claim, {namespace}/{claim}"),
+    {"claim": Field("spec.claimRef.name", of="volume"), "namespace": Field("spec.claimRef.namespace", of="volume")},
+    sentence=N_("{actor} leaves {objects} pending."),
+    until=N_("that claimRef is removed"),
+    is_stuck=True,
+)
+EARLIER_CLAIM = Rule(
+    "volume-binder/earlier-claim",
+    N_("the claim names {volume}, whose spec.claimRef still has the UID of an earlier claim of the same name"),
+    {"claim": Field("spec.claimRef.name", of="volume"), "uid": Field("spec.claimRef.uid", of="volume")},
     sentence=N_("{actor} leaves {objects} pending."),
     until=N_("that claimRef is removed"),
     is_stuck=True,
@@ -177,6 +185,12 @@ NEXT_CHECK = Rule(
 LOST = Rule(
     "volume-binder/lost",
     N_("the claim was bound to the PersistentVolume {volume}, which no longer exists"),
+    {"volume": Field("spec.volumeName")},
+    writes="Event",
+)
+NO_VOLUME_NAME = Rule(
+    "volume-binder/no-volume-name",
+    N_("the claim's annotation pv.kubernetes.io/bind-completed marks it as bound, but it names no volume"),
     {"volume": Field("spec.volumeName")},
     writes="Event",
 )
@@ -233,6 +247,18 @@ RECYCLING = Rule(
     N_("the reclaim policy of {object} is {policy}, so a Pod erases its files and is then deleted"),
     {"policy": Field("spec.persistentVolumeReclaimPolicy")},
     writes="Pod",
+)
+NOT_RECYCLABLE = Rule(
+    "volume-binder/not-recyclable",
+    N_("its reclaim policy is {policy}, which only hostPath and nfs volumes support"),
+    {"policy": Field("spec.persistentVolumeReclaimPolicy")},
+    writes="Event",
+)
+RECYCLER_FAILED = Rule(
+    "volume-binder/recycler-failed",
+    N_("its reclaim policy is {policy}, and the Pod that was to erase its files has failed"),
+    {"policy": Field("spec.persistentVolumeReclaimPolicy")},
+    writes="Event",
 )
 
 
@@ -423,7 +449,9 @@ class PersistentVolumeBinder(Controller):
             return self._bind(volume, claim, NAMED.on(claim))
         else:
             text = f'volume "{name}" already bound to a different claim.'
-            self.hold(claim, VOLUME_TAKEN.on(claim, volume=volume, message=text))
+            other = volume.spec.claimRef
+            is_namesake = (other.namespace, other.name) == (claim.metadata.namespace, claim.metadata.name)
+            self.hold(claim, (EARLIER_CLAIM if is_namesake else VOLUME_TAKEN).on(claim, volume=volume, message=text))
             self.recorder.event(claim, "Warning", "FailedBinding", text)
         return None
 
@@ -431,7 +459,7 @@ class PersistentVolumeBinder(Controller):
         volume = self.volumes.get("", claim.spec.volumeName) if claim.spec.volumeName else None
         if not claim.spec.volumeName:
             text = "Bound claim has lost reference to PersistentVolume. Data on the volume is lost!"
-            self._lose(claim, "ClaimLost", text)
+            self._lose(claim, "ClaimLost", text, NO_VOLUME_NAME.on(claim))
         elif volume is None:
             text = "Bound claim has lost its PersistentVolume. Data on the volume is lost!"
             self._lose(claim, "ClaimLost", text, LOST.on(claim))
@@ -442,7 +470,7 @@ class PersistentVolumeBinder(Controller):
             self._lose(claim, "ClaimMisbound", text, MISBOUND.on(claim, volume=volume))
         return None
 
-    def _lose(self, claim: PersistentVolumeClaim, reason: str, text: str, because: Decision | None = None) -> None:
+    def _lose(self, claim: PersistentVolumeClaim, reason: str, text: str, because: Decision) -> None:
         if claim.status.phase == "Lost":
             return
         self.say(text, because)
@@ -578,6 +606,7 @@ class PersistentVolumeBinder(Controller):
 
     def _recycle(self, volume: PersistentVolume) -> None:
         if not _is_recyclable(volume):
+            self.trace.decision = NOT_RECYCLABLE.on(volume)
             self._fail(volume, "VolumeFailedRecycle", "No recycler plugin found for the volume!")
             return
         self.trace.decision = RECYCLING.on(volume)
@@ -589,6 +618,7 @@ class PersistentVolumeBinder(Controller):
             self.recorder.event(volume, "Normal", "VolumeRecycled", "Volume recycled")
             self._unbind(volume)
         else:
+            self.trace.decision = RECYCLER_FAILED.on(volume)
             self._fail(volume, "VolumeFailedRecycle", "Recycle failed: recycler pod failed")
 
     def _delete(self, volume: PersistentVolume) -> None:

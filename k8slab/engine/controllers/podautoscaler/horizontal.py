@@ -228,7 +228,9 @@ class Look:
             return Choice(current, why, False, self._keeping(current, values))
         rule = rules.BY_METRIC
         if limited.replicas != wanted:
-            rule = rules.STABILIZED_STEP if limited.replicas == stable.replicas else rules.LIMITED_STEP
+            rule = rules.DEFAULT_STEP if self.scaler.spec.behavior is None else rules.LIMITED_STEP
+            if limited.replicas == stable.replicas:
+                rule = rules.STABILIZED_STEP
             if wanted > limited.replicas == self.scaler.spec.maxReplicas:
                 rule = rules.UP_TO_MAXIMUM
             elif wanted < limited.replicas == behaviour.minimum(self.scaler):
@@ -303,9 +305,21 @@ class Look:
             self._set("ScalingActive", "False", first.reason, text)
             count = f"{len(failures)} invalid out of {len(specs)}"
             raise Stop(f"invalid metrics ({count}), first error is: {first.summary}")
+        if failures:
+            self._report_skipped(statuses)
         text = f"the HPA was able to successfully calculate a replica count from {name}"
         self._set("ScalingActive", "True", "ValidMetricFound", text)
         return replicas, name, measuring.compared(specs, highest, statuses[highest])
+
+    def _report_skipped(self, statuses: list[v2.MetricStatus]) -> None:
+        """Record each metric that the autoscaler does without, unless it did so at its last sync too."""
+        active = find(self.scaler.status.conditions, "ScalingActive")
+        earlier = (self.scaler.status.currentMetrics or ()) if active and active.status == "True" else ()
+        skipped = [index for index, status in enumerate(earlier) if not status.type]
+        for index, status in enumerate(statuses):
+            if status is UNKNOWN and index not in skipped:
+                because = rules.SKIPPED_METRIC.on(self.scaler, **measuring.compared(self.scaler.spec.metrics, index))
+                self.controller.trace.step(subject_of(self.scaler), because)
 
     def _scaled(self, target: Target) -> measuring.Scaled:
         options = self.controller.options
@@ -326,7 +340,7 @@ class Look:
     def _pods(self, target: Target) -> list[Pod]:
         text = target.scale.status.selector if target.scale.status is not None else None
         if not text:
-            self._hold(None)
+            self._hold(rules.NO_SELECTOR.on(self.scaler))
             self._event("Warning", "SelectorRequired", "selector is required")
             missing = "the HPA target's scale is missing a selector"
             self._set("ScalingActive", "False", "InvalidSelector", missing)

@@ -37,9 +37,19 @@ LIMITED_STEP = Rule(
     "autoscaler/limited-step",
     N_(
         "the metric {metric} is at {measured}{unit} against a target of {target}{unit} ({kind}), which calls for "
-        "{wanted:replica}, but the scaling rate is limited (behavior.{direction} or its default)"
+        "{wanted:replica}, but the scaling rate is limited (behavior.{direction})"
     ),
-    {"target": Field("spec.metrics[{index}].{path}"), "behavior": Field("spec.behavior.{direction}")},
+    {"behavior": Field("spec.behavior.{direction}"), "target": Field("spec.metrics[{index}].{path}")},
+    writes="*",
+)
+DEFAULT_STEP = Rule(
+    "autoscaler/default-step",
+    N_(
+        "the metric {metric} is at {measured}{unit} against a target of {target}{unit} ({kind}), which calls for "
+        "{wanted:replica}, but without spec.behavior, one step goes no further than the larger of 4 and twice the "
+        "replicas"
+    ),
+    {"target": Field("spec.metrics[{index}].{path}"), "behavior": Field("spec.behavior")},
     writes="*",
 )
 STABILIZED_STEP = Rule(
@@ -133,6 +143,13 @@ NO_TARGET = Rule(
     sentence=N_("{actor} cannot compute the replicas for {objects}."),
     until=N_("scaleTargetRef names a workload that exists and can be scaled"),
 )
+NO_SELECTOR = Rule(
+    "autoscaler/no-selector",
+    N_("the scale subresource of {kind} {target} gives no selector, so the autoscaler cannot find its Pods"),
+    {"kind": Field("spec.scaleTargetRef.kind"), "target": Field("spec.scaleTargetRef.name")},
+    sentence=N_("{actor} cannot compute the replicas for {objects}."),
+    until=N_("that scale has a selector"),
+)
 AMBIGUOUS = Rule(
     "autoscaler/ambiguous",
     N_("another autoscaler selects the same Pods"),
@@ -147,6 +164,12 @@ NO_METRICS = Rule(
     {"target": Field("spec.metrics[{index}].{path}")},
     sentence=N_("{actor} cannot compute the replicas for {objects}."),
     until=N_("a metrics API, such as that of metrics-server for cpu and memory, reports one"),
+)
+SKIPPED_METRIC = Rule(
+    "autoscaler/skipped-metric",
+    N_("it gets no usable value for it; the other metrics may still raise the replicas, but not lower them"),
+    {"target": Field("spec.metrics[{index}].{path}")},
+    sentence=N_("{actor} goes on without the metric {metric} of {objects}."),
 )
 NO_REQUEST = Rule(
     "autoscaler/no-request",

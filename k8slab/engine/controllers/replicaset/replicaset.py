@@ -36,7 +36,13 @@ TOO_FEW = Rule(
 )
 REPLACE = Rule(
     "replicaset/replace",
-    N_("{object} should have {replicas:Pod}, and has {exist}; a Pod that is terminating or has ended does not count"),
+    N_("{object} should have {replicas:Pod}, and has {exist}; a Pod that is terminating does not count"),
+    {"replicas": Field("spec.replicas")},
+    writes="Pod",
+)
+REPLACE_ENDED = Rule(
+    "replicaset/replace-ended",
+    N_("{object} should have {replicas:Pod}, and has {exist}; a Pod that has ended does not count"),
     {"replicas": Field("spec.replicas")},
     writes="Pod",
 )
@@ -238,7 +244,9 @@ class ReplicaSetController(Controller):
             count = min(missing, BURST_REPLICAS)
             # The cache still lists a Pod that this sync has released, which has neither ended nor been deleted.
             owned = self.pods.by_index(OWNER_INDEX, owner.metadata.uid)
-            rule = REPLACE if len(owned) > exist and not all(map(is_active, owned)) else TOO_FEW
+            rule = TOO_FEW
+            if len(owned) > exist and not all(map(is_active, owned)):
+                rule = REPLACE if any(pod.metadata.deletionTimestamp for pod in owned) else REPLACE_ENDED
             self.say(f"{exist} of {owner.spec.replicas} replicas exist: creating {count}", rule.on(owner, exist=exist))
             return self._create(request, owner, count)
         if missing < 0:

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from typing import Any
 
 from k8slab.base.sim.activity import subject_of
-from k8slab.base.sim.decisions import Rule
+from k8slab.base.sim.decisions import Decision, Rule
 from k8slab.engine.controllers import pods as podlib
 from k8slab.engine.controllers.statefulset import identity, rules
 from k8slab.errors import ApiError
@@ -39,6 +39,8 @@ class Rollout:
         self.awaited: Pod | None = None
         """The Pod at which the pass stopped to wait."""
         self.has_acted = False
+        self.obstacle: Decision | None = None
+        """The old claim at which the pass has failed."""
 
     def run(self) -> None:
         """Create missing Pods, then delete surplus ones, then replace outdated ones."""
@@ -56,7 +58,9 @@ class Rollout:
         rule = None
         if not self.has_acted and self.owner.metadata.deletionTimestamp is None:
             rule = self._kept_by() if pod is None else self._waiting_for(pod) or self._kept_by()
-        if rule is None:
+        if self.obstacle is not None:
+            trace.hold(subject, self.obstacle, self.obstacle.values["claim"].metadata.uid)
+        elif rule is None:
             trace.release(subject)
         elif rule is rules.PARTITION or rule is rules.ON_DELETE:
             kept = tuple(self._outdated(self.replicas[: self._partition() if rule is rules.PARTITION else None]))
@@ -162,7 +166,7 @@ class Rollout:
             self._create(pod)
             return True
         if podlib.phase(pod) == "Pending":
-            self.controller.claims.create_missing(self.owner, pod)
+            self._create_claims(pod)
         if pod.metadata.deletionTimestamp is not None:
             self.awaited = pod
         if not self._is_healthy(pod) and self.ordered:
@@ -230,7 +234,7 @@ class Rollout:
         names = f"Pod {pod.metadata.name} in StatefulSet {self.owner.metadata.name}"
         self.controller.say(f"{pod.metadata.name} does not exist: creating it")
         self.has_acted = True
-        self.controller.claims.create_missing(self.owner, pod)
+        self._create_claims(pod)
         self.controller.trace.decision = (rules.IN_ORDER if self.ordered else rules.IN_PARALLEL).on(self.owner)
         try:
             self.client.create(pod)
@@ -241,6 +245,13 @@ class Rollout:
             self.controller.recorder.event(self.owner, "Warning", "FailedCreate", text)
             raise
         self.controller.recorder.event(self.owner, "Normal", "SuccessfulCreate", f"Create {names} successful")
+
+    def _create_claims(self, pod: Pod) -> None:
+        try:
+            self.controller.claims.create_missing(self.owner, pod)
+        except ApiError:
+            self.obstacle = self.controller.claims.obstacle(self.owner, pod)
+            raise
 
     def _delete(self, pod: Pod) -> None:
         names = f"Pod {pod.metadata.name} in StatefulSet {self.owner.metadata.name}"

@@ -56,6 +56,23 @@ CLAIM = Rule(
     {"template": Field("spec.volumeClaimTemplates[{index}].metadata.name")},
     writes="PersistentVolumeClaim",
 )
+CLAIM_DELETED = Rule(
+    "statefulset/claim-deleted",
+    N_("at the last attempt, {claim} was being deleted, and the new claim needs the same name"),
+    {"finalizers": Field("metadata.finalizers", "claim"), "deleted": Field("metadata.deletionTimestamp", "claim")},
+    sentence=N_("{actor} cannot give {pod} of {objects} its claim yet."),
+    until=N_("the old claim is gone and the controller tries again"),
+)
+CLAIM_STALE = Rule(
+    "statefulset/claim-stale",
+    N_("at the last attempt, {claim} still belonged to an earlier Pod of that name, with which it is to be deleted"),
+    {
+        "policy": Field("spec.persistentVolumeClaimRetentionPolicy.whenScaled"),
+        "owners": Field("metadata.ownerReferences", "claim"),
+    },
+    sentence=N_("{actor} cannot give {pod} of {objects} its claim yet."),
+    until=N_("the old claim is gone and the controller tries again"),
+)
 RETENTION = Rule(
     "statefulset/retention",
     N_(
@@ -112,6 +129,7 @@ MIN_READY = Rule(
 NAME_IN_USE = Rule(
     "statefulset/name-in-use",
     N_("the replacement gets the same name, and a StatefulSet never runs two Pods with one identity"),
+    {"deleted": Field("metadata.deletionTimestamp", "pod")},
     sentence=N_("{actor} does not create {pod} of {objects} again yet."),
     until=N_("the terminating {pod} is gone"),
 )

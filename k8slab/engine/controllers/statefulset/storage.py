@@ -6,6 +6,7 @@ Follows pkg/controller/statefulset/stateful_pod_control.go and stateful_set_util
 from __future__ import annotations
 
 from k8slab.base.lazy import lazy_imports
+from k8slab.base.sim.decisions import Decision
 from k8slab.errors import ApiError
 from k8slab.kube.api.apps_v1 import StatefulSet
 from k8slab.kube.api.core_v1 import PersistentVolumeClaim, Pod
@@ -34,6 +35,16 @@ class ClaimControl:
             if found is None:
                 self.client.trace.decision = rules.CLAIM.on(owner, index=index)
                 self._create(owner, pod, claim)
+
+    def obstacle(self, owner: StatefulSet, pod: Pod) -> Decision | None:
+        """Return which old claim makes `create_missing` fail for a Pod, if one does."""
+        for claim in identity.claims(owner, identity.ordinal(pod)):
+            found = self.informer.get(claim.metadata.namespace, claim.metadata.name)
+            if found is not None and found.metadata.deletionTimestamp is not None:
+                return rules.CLAIM_DELETED.on(owner, pod=pod, claim=found)
+            if found is not None and _is_stale(found, pod):
+                return rules.CLAIM_STALE.on(owner, pod=pod, claim=found)
+        return None
 
     def _create(self, owner: StatefulSet, pod: Pod, claim: PersistentVolumeClaim) -> None:
         names = f"Claim {claim.metadata.name} Pod {pod.metadata.name} in StatefulSet {owner.metadata.name}"

@@ -10,6 +10,7 @@ from collections.abc import Mapping
 from typing import Any, Protocol
 
 from k8slab.base.sim.clock import SECOND
+from k8slab.engine.kubelet import rules
 from k8slab.engine.kubelet.interfaces import Host, Worker
 from k8slab.engine.kubelet.pod.container import RUNNING, WAITING, Container
 from k8slab.engine.kubelet.pod.stages import TERMINATED
@@ -133,6 +134,9 @@ class Disk:
             )
             self.kubelet.node_event("Warning", "FreeDiskSpaceFailed", text)
             self.kubelet.node_event("Warning", "ImageGCFailed", text)
+            because = rules.IMAGE_GC_FAILED.on(None, high=node.image_gc_high, low=node.image_gc_low)
+            with self.kubelet.acting():
+                self.kubelet.trace.step(("Node", "", node.name), because)
 
     def free(self, wanted: int, now: int, age: int = 0) -> int:
         """Delete unused images until `wanted` bytes are freed, and return the bytes freed."""

@@ -40,7 +40,7 @@ def preempt(pod: core.Pod, shortages: list[Shortage], room: Room, workers: dict[
         worker = workers[victim.uid]
         worker.event("Warning", "Preempting", MESSAGE)
         worker.disrupt("TerminationByKubelet", "Pod was preempted by Kubelet to accommodate a critical pod.")
-        because = rules.PREEMPTED.on(worker.stored, critical=pod.metadata.name, resources=tuple(needed))
+        because = rules.PREEMPTED.on(worker.stored, preemptor=pod, critical=pod.metadata.name, resources=tuple(needed))
         worker.fail("Preempting", MESSAGE, worker.grace(), because)
         room.release(victim.uid)
     return None

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.decisions import Decision, Rule
+from k8slab.base.sim.waits import Wait
 from k8slab.engine.kubelet import rules
 from k8slab.engine.kubelet.pod.container import APP, EXITED, INIT, LISTS, RUNNING, SIDECAR, WAITING, Container
 from k8slab.engine.kubelet.pod.environment import ConfigError, references
@@ -56,6 +57,27 @@ def of_restart(worker: Worker, container: Container) -> Decision:
     if container.kind == INIT:
         return with_policy(worker, rules.RESTART_INIT, container)
     return with_policy(worker, rules.RESTART_FAILED if container.exit_code else rules.RESTART_ALWAYS, container)
+
+
+def of_probe(worker: Worker, rule: Rule, container: Container, probe: str) -> Decision:
+    """Apply a rule about a container's liveness, startup or readiness probe that has failed too often."""
+    spec = getattr(container.spec, f"{probe}Probe")
+    return worker.decide(
+        rule,
+        container,
+        probe=probe,
+        failures=spec.failureThreshold or 3,
+        handler="httpGet" if spec.httpGet else "tcpSocket" if spec.tcpSocket else "grpc",
+        with_path=worker.stored if spec.httpGet else None,
+        with_port=worker.stored if spec.httpGet or spec.tcpSocket or spec.grpc else None,
+    )
+
+
+def of_kill(worker: Worker, container: Container) -> Decision:
+    """Return why a container gets SIGKILL, with the setting that its recorded grace period came from, if any."""
+    wait = worker.kubelet.trace.log.waits.get((Wait.GRACE.value.key, worker.subject, container.name))
+    path = wait.decision.values.get("path") if wait and wait.decision else None
+    return rules.KILL.on(worker.stored, pod=worker.stored if path else None, path=path)
 
 
 def of_oom_kill(worker: Worker, container: Container) -> Decision:
@@ -114,7 +136,7 @@ def of_not_ready(worker: Worker) -> Decision:
         for probe in container.probes:
             limit = probe.spec.failureThreshold or 3
             if probe.kind == "Readiness" and probe.last is False and probe.runs >= limit:
-                return worker.decide(rules.READINESS_FAILED, container, probe="readiness", failures=limit)
+                return of_probe(worker, rules.READINESS_FAILED, container, "readiness")
         return worker.decide(rules.NOT_READY, container)
     return rules.GATE_CLOSED.on(worker.stored, closed=closed_gates(worker.pod))
 

@@ -286,6 +286,7 @@ class Starter:
                 f"Unable to retrieve some image pull secrets ({', '.join(missing)}); attempting to pull the image may "
             )
             worker.event("Warning", "FailedToRetrieveImagePullSecret", text + "not succeed.")
+            worker.explain(rules.PULL_SECRET_MISSING.on(worker.stored, missing=tuple(missing)), text + "not succeed.")
         return found
 
     def _pulled(self, container: Container, name: str, pull: Pull) -> None:

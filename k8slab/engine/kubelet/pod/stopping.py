@@ -120,6 +120,7 @@ class Stopper:
         worker = self.worker
         if result.error:
             worker.event("Warning", "FailedPreStopHook", "PreStopHook failed", container)
+            worker.explain(worker.decide(rules.PRE_STOP_FAILED, container), "PreStopHook failed")
         took = min(result.took, grace)
         if took >= SECOND:
             worker.wait(Wait.PRE_STOP, container, worker.clock.now + took, because=rules.PRE_STOP.on(worker.stored))

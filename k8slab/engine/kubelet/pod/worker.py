@@ -453,7 +453,7 @@ class PodWorker:
             because = reasons.of_error(self, ending.code) if ending.code else rules.EXITED.on(self.stored)
             self.report("exit", container, because, code=ending.code, reason=ending.reason)
         elif ending.code == KILLED:
-            self.report("kill", container, rules.KILL.on(self.stored))
+            self.report("kill", container, reasons.of_kill(self, container))
         self.end_waits(container, Wait.PRE_STOP, Wait.GRACE, *PROBE_WAITS)
         self.kubelet.launcher.ended(container)
         message = termination_message.read(container.spec, container.process, ending.code, now, len(self.containers))
@@ -517,9 +517,9 @@ class PodWorker:
             text += ", will be restarted"
         self.event("Normal", "Killing", text, container)
         name, failures = kind.lower(), spec.failureThreshold or 3
-        because = self.decide(rules.UNHEALTHY, container, probe=name, failures=failures)
+        because = reasons.of_probe(self, rules.UNHEALTHY, container, name)
         self.report("unhealthy", container, because, probe=kind, failures=failures)
-        self.stopper.stop(container, grace, self.decide(rules.STOP_UNHEALTHY, container, probe=name))
+        self.stopper.stop(container, grace, reasons.of_probe(self, rules.STOP_UNHEALTHY, container, name))
 
     def probe(self, container: Container, kind: str) -> Probe | None:
         """Return the container's probe of this kind, or None."""

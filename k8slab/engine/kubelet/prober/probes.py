@@ -23,8 +23,8 @@ _FAILING = {STARTUP: Wait.STARTUP_FAILING, READINESS: Wait.READINESS_FAILING, LI
 #: The waits that a container's probes record.
 PROBE_WAITS = (Wait.PROBE_DELAY, *_FAILING.values())
 _TIMING: dict[str, Field | Flag] = {
-    "interval": Field(rules.PROBE + ".periodSeconds"),
     "threshold": Field(rules.PROBE + ".failureThreshold"),
+    "interval": Field(rules.PROBE + ".periodSeconds"),
 }
 _FAILS = N_("{actor} finds that the {probe} probe of {objects} fails.")
 _STAYS_UNREADY = N_(
@@ -39,7 +39,7 @@ PROBE_DELAY = Rule(
 PROBE_TOO_EARLY = Rule(
     "kubelet/probe-too-early",
     N_("the first probe finds that nothing listens on port {port} so far; it probes every {period}s (periodSeconds)"),
-    _TIMING | {"target": Field(rules.PROBE + ".{handler}.port")},
+    {"target": Field(rules.PROBE + ".{handler}.port"), **_TIMING},
     sentence=N_("{actor} waits for the readiness probe of {objects} to succeed."),
 )
 PROBE_CANNOT_RUN = Rule(
@@ -56,7 +56,7 @@ FAILING_STATUS = Rule(
         "GET {path} gets the HTTP status {code}, and only 200 to 399 count as success; it probes every {period}s "
         "(periodSeconds), and acts at failure number {failures} in a row (failureThreshold)"
     ),
-    _TIMING | {"target": Field(rules.PROBE + ".httpGet.path")},
+    {"target": Field(rules.PROBE + ".httpGet.path"), "number": Field(rules.PROBE + ".httpGet.port"), **_TIMING},
     sentence=_FAILS,
 )
 UNREADY_STATUS = Rule(
@@ -65,7 +65,7 @@ UNREADY_STATUS = Rule(
         "GET {path} gets the HTTP status {code}, and only 200 to 399 count as success; it probes every {period}s "
         "(periodSeconds)"
     ),
-    _TIMING | {"target": Field(rules.PROBE + ".httpGet.path")},
+    {"target": Field(rules.PROBE + ".httpGet.path"), "number": Field(rules.PROBE + ".httpGet.port"), **_TIMING},
     sentence=_STAYS_UNREADY,
     until=_SUCCEEDS,
 )
@@ -75,7 +75,7 @@ FAILING_REFUSED = Rule(
         "the connection to port {port} is refused, because nothing listens there on the probed address; it probes "
         "every {period}s (periodSeconds), and acts at failure number {failures} in a row (failureThreshold)"
     ),
-    _TIMING | {"target": Field(rules.PROBE + ".{handler}.port")},
+    {"target": Field(rules.PROBE + ".{handler}.port"), **_TIMING},
     sentence=_FAILS,
 )
 UNREADY_REFUSED = Rule(
@@ -84,7 +84,7 @@ UNREADY_REFUSED = Rule(
         "the connection to port {port} is refused, because nothing listens there on the probed address; it probes "
         "every {period}s (periodSeconds)"
     ),
-    _TIMING | {"target": Field(rules.PROBE + ".{handler}.port")},
+    {"target": Field(rules.PROBE + ".{handler}.port"), **_TIMING},
     sentence=_STAYS_UNREADY,
     until=_SUCCEEDS,
 )
@@ -94,13 +94,13 @@ FAILING_TIMEOUT = Rule(
         "it gets no answer within {timeout}s (timeoutSeconds); it probes every {period}s (periodSeconds), and acts at"
         " failure number {failures} in a row (failureThreshold)"
     ),
-    _TIMING | {"limit": Field(rules.PROBE + ".timeoutSeconds")},
+    {"limit": Field(rules.PROBE + ".timeoutSeconds"), **_TIMING},
     sentence=_FAILS,
 )
 UNREADY_TIMEOUT = Rule(
     "kubelet/unready-timeout",
     N_("it gets no answer within {timeout}s (timeoutSeconds); it probes every {period}s (periodSeconds)"),
-    _TIMING | {"limit": Field(rules.PROBE + ".timeoutSeconds")},
+    {"limit": Field(rules.PROBE + ".timeoutSeconds"), **_TIMING},
     sentence=_STAYS_UNREADY,
     until=_SUCCEEDS,
 )

@@ -10,19 +10,21 @@ import ipaddress
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
+from k8slab.base.sim.activity import subject_of
 from k8slab.base.sim.clock import MILLISECOND, SECOND
-from k8slab.base.sim.decisions import N_, Field, Rule
+from k8slab.base.sim.decisions import N_, Decision, Field, Rule
 from k8slab.errors import ApiError
 from k8slab.kube.api import yaml_reader
 from k8slab.kube.api.core_v1 import LoadBalancerIngress, LoadBalancerStatus, Service, ServiceStatus
 from k8slab.kube.api.scheme import NoMatch
 from k8slab.kube.client import Informer
+from k8slab.kube.client.informer import revision_of
 from k8slab.kube.client.recorder import Recorder
 from k8slab.programs.plugins.addons.argocd import shared_key
 from k8slab.programs.plugins.addons.settings import METALLB
 from k8slab.programs.runtime.api_client import ClientInput, Work
 
-GROUP = "metallb.io"
+GROUP, ACTOR = "metallb.io", "metallb-controller"
 NOTES = (f"{GROUP}/", "metallb.universe.tf/")
 """The prefixes of MetalLB's Service annotations, with the current one first."""
 PAUSE = 100 * MILLISECOND
@@ -36,6 +38,30 @@ ASSIGNED = Rule(
     N_("the Service has the type {type}, and this address is available in one of MetalLB's pools"),
     {"type": Field("spec.type")},
     writes="Service",
+)
+NO_POOL = Rule(
+    "metallb/no-pool",
+    N_("MetalLB takes addresses only from its pools, and it has no valid one"),
+    {"type": Field("spec.type")},
+    sentence=N_("The external IP address of {objects} stays pending."),
+    until=N_("you create an IPAddressPool in MetalLB's namespace"),
+    is_stuck=True,
+)
+NOT_AVAILABLE = Rule(
+    "metallb/not-available",
+    N_("it asks for the address {address}, which is not a free address of a pool that it may use"),
+    {"asked": Field("spec.loadBalancerIP")},
+    sentence=N_("The external IP address of {objects} stays pending."),
+    until=N_("that address is available, or the Service asks for another"),
+    is_stuck=True,
+)
+EXHAUSTED = Rule(
+    "metallb/exhausted",
+    N_("none of the pools that MetalLB may use for it has a free address"),
+    {"type": Field("spec.type")},
+    sentence=N_("The external IP address of {objects} stays pending."),
+    until=N_("such a pool has a free address"),
+    is_stuck=True,
 )
 
 
@@ -80,7 +106,7 @@ class Controller:
     def __init__(self, task: ClientInput) -> None:
         client = self.client = task.client
         self.clock, self.namespace = client.clock, task.namespace
-        self._recorder = Recorder(client, client.clock, client.trace, "metallb-controller")
+        self._recorder = Recorder(client, client.clock, client.trace, ACTOR)
         self._services = Informer(client, self.clock, "services")
         self._services.add_handler(self._service, self._service_changed, self._service_gone)
         self._due: Any = None
@@ -93,18 +119,31 @@ class Controller:
     def stop(self) -> None:
         """Stop the informer and the timer when the container exits."""
         self._services.stop()
+        self.client.trace.end_waits_of(ACTOR)
         self.clock.cancel(self._due)
         self._due = None
 
     def _service(self, service: Service) -> None:
         if _is_waiting(service):
             self._look_in(PAUSE)
+        else:
+            self._hold(service, None)
 
     def _service_changed(self, old: Service, new: Service) -> None:
         self._service(new)
 
     def _service_gone(self, service: Service) -> None:
         self._told.discard(service.metadata.uid or "")
+        self._hold(service, None)
+
+    def _hold(self, service: Service, because: Decision | None) -> None:
+        """Record why a Service gets no address, or with None that it waits for none."""
+        trace = self.client.trace
+        with trace.acting(ACTOR, (revision_of(service),)):
+            if because is None:
+                trace.release(subject_of(service))
+            else:
+                trace.hold(subject_of(service), because, _asked(service))
 
     def _look_in(self, delay: int) -> None:
         if self._due is None:
@@ -122,6 +161,8 @@ class Controller:
         for service in waiting:
             shared = _annotation(service, "allow-shared-ip")
             address = _chosen(service, pools, {ip for ip, key in owners.items() if not shared or key != shared})
+            rule = NO_POOL if not pools else NOT_AVAILABLE if _asked(service) else EXHAUSTED
+            self._hold(service, None if address else rule.on(service, address=_asked(service)))
             if address:
                 owners[address] = shared
                 self._assign(service, address)
@@ -200,9 +241,14 @@ def _annotation(service: Service, name: str) -> str:
     return next((notes[prefix + name] for prefix in NOTES if prefix + name in notes), "")
 
 
+def _asked(service: Service) -> str:
+    """Return the address that a Service requests, or ""."""
+    return _annotation(service, "loadBalancerIPs") or service.spec.loadBalancerIP or ""
+
+
 def _chosen(service: Service, pools: list[Pool], taken: set[str]) -> str:
     """Return the address that a Service requests, or else the first free one. Return "" if none is available."""
-    asked = _annotation(service, "loadBalancerIPs") or service.spec.loadBalancerIP or ""
+    asked = _asked(service)
     named = _annotation(service, "address-pool")
     for pool in pools:
         if pool.name != named if named else not (pool.automatic or asked):

@@ -37,6 +37,10 @@ def unbalanced(kind):
     return cloud(service(type=kind), 60, "delete service web --wait=false", 60)
 
 
+def finalized(finalizers):
+    return unbalanced("LoadBalancer" if finalizers else "NodePort")
+
+
 def retyped(kind):
     return cloud(service(type="LoadBalancer"), 60, service(target=81, type=kind))
 
@@ -122,13 +126,16 @@ def needed_again(cpu):
 
 
 THRESHOLD, MAXIMUM = "--scale-down-utilization-threshold", "--nodes (maximum)"
+CIDRS = ["10.244.2.0/24"]
 KEEPS = "keeps Node pool-.*"
 # fmt: off
 CASES = [
     Case(balancer.PROVISIONING, balanced, "spec.type", "LoadBalancer", "NodePort", "set up the load balancer of"),
     Case(balancer.PROVISIONED, balanced, "spec.type", "LoadBalancer", "NodePort", "gives Service web the address"),
-    Case(balancer.DELETING, retyped, "spec.type", "NodePort", "LoadBalancer", "delete the load balancer of Service"),
-    Case(balancer.DELETED, unbalanced, "", "LoadBalancer", "NodePort", "deletion of Service web.*load-balancer-clean"),
+    Case(balancer.DELETING, unbalanced, "spec.type", "LoadBalancer", "NodePort", "Service is being deleted"),
+    Case(balancer.RETYPED, retyped, "spec.type", "NodePort", "LoadBalancer", "delete the load balancer of Service"),
+    Case(balancer.DELETED, finalized, "metadata.finalizers", ["service.kubernetes.io/load-balancer-cleanup"], None,
+         "deletion of Service web.*load-balancer-clean"),
     Case(balancer.CLOUD_FAILS, failing, "", "loadbalancers", "routes", "keeps retrying.*answers with an error"),
     Case(network.OTHER_BALANCER, lambda name: cloud(service(type="LoadBalancer", loadBalancerClass=name)),
          "spec.loadBalancerClass", "example.com/own", None, "stays pending.*example.com/own"),
@@ -136,8 +143,10 @@ CASES = [
     Case(lifecycle.POWERED_OFF, stopped, "", "stop_machine", "delete_machine", "taints Node worker-1 .*shutdown"),
     Case(lifecycle.READY_AGAIN, restarted, "", "start_machine", "delete_machine", "removes the taint .*shutdown"),
     Case(node.INITIALIZED, growing, "", "1500m", "100m", "removes the taint .*uninitialized.*zone"),
-    Case(route.ROUTED, route_quota, "", 3, 2, "network of Node pool-1 as available.*10.244.2.0/24"),
-    Case(route.NOT_ROUTED, route_quota, "", 2, 3, "marks Node pool-1 as NetworkUnavailable"),
+    Case(route.ROUTED, lambda cidrs: route_quota(3 if cidrs else 2), "spec.podCIDRs", CIDRS, None,
+         "network of Node pool-1 as available.*10.244.2.0/24"),
+    Case(route.NOT_ROUTED, lambda cidrs: route_quota(2 if cidrs else 3), "spec.podCIDRs", CIDRS, None,
+         "marks Node pool-1 as NetworkUnavailable"),
     Case(desktop.PUBLISHED, on_desktop, "spec.type", "LoadBalancer", "NodePort", "the address localhost"),
     Case(desktop.PORT_TAKEN, lambda port: on_desktop(port=port), "spec.ports[0].port", 6443, 80,
          "does not publish Service web.*port 6443"),
@@ -152,7 +161,7 @@ CASES = [
     Case(autoscaler.SCALE_DOWN, small_pod, THRESHOLD, 0.5, 0.01, "cordons Node pool-.*unneeded for 20s"),
     Case(autoscaler.EVICT, small_pod, "", 0.5, 0.01, "evicts Pod web-.*Node pool-"),
     Case(autoscaler.DELETE, small_pod, "", 0.5, 0.01, "deletes the cloud instance of Node pool-"),
-    Case(autoscaler.ABANDONED, lambda api: shrinking(fault("fail_cloud", api, "try later")), "", "instances",
+    Case(autoscaler.DELETE_FAILED, lambda api: shrinking(fault("fail_cloud", api, "try later")), "", "instances",
          "loadbalancers", "uncordons Node pool-.*failed"),
     Case(autoscaler.NOT_SAFE, lambda annotations: shrinking(deployment(annotations=annotations)),
          "metadata.annotations", NOT_SAFE, None, KEEPS + "safe-to-evict=false"),

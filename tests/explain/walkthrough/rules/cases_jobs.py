@@ -1,5 +1,7 @@
 """The rules of the controllers of Jobs and CronJobs."""
 
+import json
+
 from k8slab.engine.controllers.cronjob import rules as cron
 from k8slab.engine.controllers.job import rules
 from tests.explain.walkthrough.rules.cases_workloads import on_pod, patch
@@ -33,6 +35,11 @@ def changed(**spec):
 
 def with_pod_deleted(policy):
     return run(SLEEPS, "3s", on_pod("delete pod POD --wait=false"), "3s", podReplacementPolicy=policy)
+
+
+def force_deleted(finalizers):
+    keep = on_pod(f"patch pod POD --type=merge -p '{json.dumps({'metadata': {'finalizers': finalizers}})}'")
+    return run(SLEEPS, "3s", keep, on_pod("delete pod POD --wait=false --force --grace-period=0"), "3s")
 
 
 JOBS = [
@@ -71,10 +78,10 @@ JOBS = [
     Case(rules.SUSPEND, lambda value: changed(suspend=value), "spec.suspend", True, False, "deletes 2 Pods.*suspended"),
     Case(
         rules.UNTRACK,
-        lambda how: run(SLEEPS, "3s", on_pod("delete pod POD --wait=false " + how), "3s"),
-        "",
-        "--force --grace-period=0",
-        "--grace-period=30",
+        force_deleted,
+        "metadata.finalizers",
+        ["batch.kubernetes.io/job-tracking"],
+        None,
         "completes the deletion.*job-tracking",
     ),
     Case(

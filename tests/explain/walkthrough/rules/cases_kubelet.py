@@ -365,7 +365,7 @@ EXITS = [
         "Pod needed more memory",
     ),
     Case(rules.OUT_OF_MEMORY, unlimited, LIMIT, None, "100Mi", "no memory limit"),
-    Case(rules.RESTART_ALWAYS, exits(0), POLICY, "Always", "OnFailure", "restarts.*even after exit code 0"),
+    Case(rules.RESTART_ALWAYS, exits(0), POLICY, "Always", "OnFailure", "restarts.*has ended.*Always.*however it ends"),
     Case(rules.RESTART_FAILED, exits(3), POLICY, "OnFailure", "Never", "code 3, and restartPolicy is OnFailure"),
     Case(rules.CRASH_BACK_OFF, exits(3), POLICY, "Always", "Never", "waits 10s.*up to 5m"),
     Case(rules.SUCCEEDED, exits(0), POLICY, "OnFailure", "Always", "Succeeded.*code 0"),
@@ -516,6 +516,14 @@ PROBES = [
         "not have the program",
     ),
     Case(rules.UNHEALTHY, LIVENESS, f"{APP}.livenessProbe.failureThreshold", 2, 99, "which is 2"),
+    Case(
+        rules.UNHEALTHY,
+        probed("liveness", lambda port: {"httpGet": {"port": port}}),
+        f"{APP}.livenessProbe.httpGet.port",
+        81,
+        80,
+        "which is 3",
+    ),
     Case(rules.STOP_UNHEALTHY, LIVENESS, f"{APP}.livenessProbe.failureThreshold", 2, 99, "SIGTERM.*liveness probe"),
     Case(
         rules.READY,
@@ -577,8 +585,8 @@ def grace(container=None):
     return one_pod(lambda seconds: bound(container, terminationGracePeriodSeconds=seconds), "2s", DELETE, "5s")
 
 
-def finishes(script):
-    return play(bound(shell(script), restartPolicy="Never"), "2s", "debug app --image=busybox:1.37 -- sleep 99", "6s")
+def finishes(policy):
+    return play(bound(shell("sleep 4"), restartPolicy=policy), "2s", "debug app --image=busybox:1.37 -- sleep 99", "6s")
 
 
 def restart_all(found):
@@ -611,7 +619,7 @@ HARD = {"memory.available": "1Gi"}, {"memory.available": "1Mi"}
 STOPS = [
     Case(rules.STOP_DELETED, deleted, DELETION, 2, None, "SIGTERM.*being deleted"),
     Case(rules.REMOVE, deleted, DELETION, 2, 30, "completes the deletion"),
-    Case(rules.KILL, deleted, "", 2, 30, "SIGKILL"),
+    Case(rules.KILL, deleted, DELETION, 2, 30, "SIGKILL"),
     Case(rules.GRACE, grace(), GRACE, 20, 1, "20s between SIGTERM and SIGKILL"),
     Case(
         rules.PRE_STOP,
@@ -623,7 +631,7 @@ STOPS = [
     ),
     Case(rules.GRACE_LEFT, shutdown, "", "25s", "0s", "15s between SIGTERM and SIGKILL"),
     Case(rules.STOP_GONE, deleted_unseen, "", f"{DELETE} --force", DELETE, "no longer exists"),
-    Case(rules.STOP_FINISHED, finishes, "", "sleep 4", "sleep 99", "has finished"),
+    Case(rules.STOP_FINISHED, finishes, POLICY, "Never", "Always", "has finished"),
     Case(
         rules.STOP_SIDECAR, one_pod(sidecar, "4s", DELETE, "3s"), f"{INIT}.restartPolicy", "Always", None, "stop last"
     ),
@@ -640,7 +648,14 @@ STOPS = [
     Case(rules.STOP_GIVEN_UP, DEADLINE, "", 3, 99, "SIGTERM.*DeadlineExceeded"),
     Case(rules.FAILED_BY_KUBELET, DEADLINE, "", 3, 99, "as Failed.*DeadlineExceeded"),
     Case(rules.NODE_SHUTDOWN, shutdown, "shutdownGracePeriod", "25s", "0s", "15s to stop"),
-    Case(rules.PREEMPTED, critical, "", "system-node-critical", None, "end Pod app.*critical Pod vital.*cpu"),
+    Case(
+        rules.PREEMPTED,
+        critical,
+        "spec.priorityClassName",
+        "system-node-critical",
+        None,
+        "end Pod app.*critical Pod vital.*cpu",
+    ),
     Case(rules.EVICT, hard, "evictionHard", *HARD, "evicts Pod app.*memory.available.*1Gi.*requests 0"),
     Case(
         rules.EVICT_EMPTY_DIR,

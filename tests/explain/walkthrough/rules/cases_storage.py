@@ -328,7 +328,7 @@ CASES = [
     ),
     Case(binder.VOLUME_MISSING, naming, NAME, "typo", "disk", "data pending.*typo.*does not exist"),
     Case(binder.MISMATCH, naming_with_size, SIZE, "3Gi", "2Gi", "data pending.*too small"),
-    Case(binder.VOLUME_TAKEN, naming_reserved, CLAIM_REF, "other", "data", "data pending.*claim, other"),
+    Case(binder.VOLUME_TAKEN, naming_reserved, CLAIM_REF, "other", "data", "data pending.*claim, default/other"),
     Case(
         binder.NEXT_CHECK,
         late_volume,
@@ -412,9 +412,9 @@ CASES = [
     Case(
         attacher.UNATTACHED,
         detaching_deleted_volume,
-        "",
-        True,
-        False,
+        "metadata.finalizers",
+        ["external-attacher/hostpath-csi-k8s-io"],
+        None,
         "deletion of PersistentVolume disk.*attached to no node",
     ),
     Case(installer.NEEDED, needing, "", DISK, "example.com/disks", f"creates CSIDriver {DISK}"),

@@ -428,10 +428,10 @@ STATEFUL_SETS = [
     ),
     Case(
         stateful.NAME_IN_USE,
-        lambda how: stateful_set(f"delete pod web-0 {how}", "2s", container=STUBBORN),
-        "",
-        "--wait=false",
-        "--dry-run=server",
+        lambda time: stateful_set("delete pod web-0 --wait=false" if time else "1s", "2s", container=STUBBORN),
+        "metadata.deletionTimestamp",
+        "2026-01-01T00:00:45Z",
+        None,
         "does not create Pod web-0.*same name",
     ),
     Case(

@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 import k8slab
 from k8slab.base.sim.decisions import Rule
 from k8slab.explain.walkthrough import walkthrough
-from k8slab.explain.walkthrough.model import FAULT, USER
+from k8slab.explain.walkthrough.model import FAULT, REPEAT, USER
 from tests.explain.walkthrough.rules.evidence import Evidence
 
 #: A placeholder that was not filled in, or a Python value in place of words.
@@ -74,8 +74,9 @@ def false_reasons(cluster, found):
 def steps_without_decision(found):
     """Return the component, the step and the object's kind for each entry of a component that records no decision.
 
-    Entries about a component that is not running are left out, because it cannot record anything.
+    Entries about a component that is not running are left out, because it cannot record anything. So are those that
+    stand for repeated rounds, which share the decisions of the first round.
     """
-    firsts = (group[0] for group in found.groups if not group[0].what.startswith(("stopped-", "outage-")))
+    firsts = (group[0] for group in found.groups if not group[0].what.startswith(("stopped-", "outage-", REPEAT)))
     own = (one for one in firsts if one.actor not in (USER, FAULT, "k8slab"))
     return [(one.component, one.what, one.subject[0]) for one in own if one.decision is None]

@@ -6,6 +6,7 @@ from msgspec.structs import replace
 from k8slab import Lab
 from k8slab.base.sim.decisions import Field, Flag, Rule
 from k8slab.explain.walkthrough import walkthrough
+from k8slab.explain.walkthrough.model import API_SERVER
 from tests.explain.walkthrough.rules.harness import false_reasons, steps_without_decision
 from tests.explain.walkthrough.rules.sequences import check
 from tests.tiers import thorough_except
@@ -17,7 +18,8 @@ PERIOD = Flag("kube-controller-manager", "--node-monitor-period")
 
 @pytest.mark.parametrize("seed", thorough_except(range(6), range(500)))
 def test_a_sequence_has_no_false_reason(seed):
-    sequence, problems, _whole = check(seed)
+    sequence, problems, whole = check(seed)
+    problems += [f"no decision: {' '.join(step)}" for step in steps_without_decision(whole) if step[0] != API_SERVER]
     assert not problems, "\n".join([*sequence.steps, *problems])
 
 
