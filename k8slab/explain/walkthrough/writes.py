@@ -26,13 +26,20 @@ _RECORDED = frozenset(
     EvictionThresholdMet FailedCreatePodSandBox FailedMount FailedPostStartHook NetworkNotReady NodeAffinity NodePorts
     NodeShutdown OutOfcpu OutOfmemory OutOfpods PodOSNotSupported Preempting ResizeDeferred ResizeError
     ResizeInfeasible SysctlForbidden TaintToleration
+    DeletingNodeFailed FailedGet FailedPreStopHook FailedRescale FailedToCreateRoute FailedToRetrieveImagePullSecret
+    FailedUpdateStatus FreeDiskSpaceFailed ImageGCFailed OutOfephemeral-storage PodOSSelectorNodeLabelDoesNotMatch
+    ReplicaSetCreateError ScaleDownFailed
     """.split()
 )
-#: The reasons of the warning Events about volumes and devices that a controller also records as a hold.
+#: The reasons of the warning Events that a controller also records as a hold.
 _HELD = frozenset(
     """
     ExternalExpanding FailedAttachVolume FailedBinding FailedResourceClaimCreation ProvisioningFailed VolumeFailedDelete
     VolumeMismatch VolumeModifyFailed
+    AllocationFailed AmbiguousSelector CalculateExpectedPodCountFailed FailedGetContainerResourceMetric
+    FailedGetExternalMetric FailedGetObjectMetric FailedGetPodsMetric FailedGetResourceMetric FailedGetScale
+    FailedToScaleUpGroup PortInUse SelectorRequired SyncLoadBalancerFailed UnknownTimeZone UnParseableCronJobSchedule
+    UnparseableSchedule
     """.split()
 )
 #: These controllers delete or release an EndpointSlice as they do any object, whatever its endpoints are.
