@@ -54,7 +54,7 @@ class Wait(Enum):
     )
     PULL_BACK_OFF = WaitRow(
         "pull-back-off",
-        sentence=N_("{actor} waits {duration} before it pulls the image of {objects} again."),
+        sentence=N_("{actor} waits {duration} before it tries to pull the image of {objects} again."),
         countdown=N_("next pull in {time}"),
         is_recurring=True,
         is_unreported=True,

@@ -336,7 +336,9 @@ class Scheduler(Candidate):
             one for one in rejections if not (nodes[one[0]].is_control_plane and one[1].plugin == "TaintToleration")
         ]
         if news:
-            self._note_ruled_out(attempt.pod, filter_rules.ruled_out(cycle, news))
+            # The number of nodes that taints rule out would be false without the control plane nodes.
+            has_taint = any(status.plugin == "TaintToleration" for _slot, status in news)
+            self._note_ruled_out(attempt.pod, filter_rules.ruled_out(cycle, rejections if has_taint else news))
         attempt.decision = rules.choice(cycle, attempt, slot, rejections, len(rejections) - len(news))
 
     def _note_ruled_out(self, pod: Pod, causes: list[Decision]) -> None:

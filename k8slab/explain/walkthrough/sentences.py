@@ -44,6 +44,7 @@ SENTENCES: dict[str, str] = {
     "warning": N_("{actor} reports {reason} for {objects}."),
     # Steps on a node
     "pull": N_("{actor} pulls the image {image} for {objects}."),
+    "failing-pull": N_("{actor} tries to pull the image {image} for {objects}."),
     "start": N_("{actor} starts the container {container} of {objects}."),
     "start-init": N_("{actor} starts the init container {container} of {objects}."),
     "restart": N_("{actor} restarts the container {container} of {objects}."),
@@ -90,6 +91,7 @@ VERBS = (N_("create"), N_("update"), N_("patch"), N_("delete"), N_("evict"), N_(
 FOR_SEVERAL: dict[str, tuple[str, str]] = {
     "update": ("change", N_("{actor} changes {objects}.")),
     "pull": ("image", N_("{actor} pulls the images for {objects}.")),
+    "failing-pull": ("image", N_("{actor} tries to pull the images for {objects}.")),
     "start": ("container", N_("{actor} starts the containers of {objects}.")),
     "stop": ("container", N_("{actor} sends SIGTERM to the containers of {objects}.")),
     "add-endpoint": ("service", N_("{actor} adds {objects} to the endpoints of their Services.")),

@@ -32,7 +32,7 @@ _RECURRING = frozenset(
     + [key for key, row in WAITS.items() if row.is_recurring]
 )
 #: The details of an activity that must be equal for two of them to share an entry.
-_VARIANTS = ("verb", "subresource", "code", "reason", "probe", "seconds", "role", "acts_as")
+_VARIANTS = ("verb", "subresource", "code", "reason", "probe", "seconds", "role", "acts_as", "fails")
 SYSTEM = "kube-system"
 #: A component that holds back for less than this time only waits for its own writes to take effect.
 _ROUTINE_HOLD = SECOND

@@ -99,11 +99,12 @@ class Wording:
         first = group[0]
         if first.decision and first.decision.rule.sentence:
             return self._from_rule(first.decision.rule.sentence, group)
-        detail, several = FOR_SEVERAL.get(first.what, ("", ""))
+        key = _sentence_key(first)
+        detail, several = FOR_SEVERAL.get(key, ("", ""))
         is_mixed = any(one.details.get(detail) != first.details.get(detail) for one in group)
         if is_mixed and first.details.get("role") != "init" and any(one.subject != first.subject for one in group):
             return self._filled(several, group)
-        return self._filled(_sentence(first), group)
+        return self._filled(SENTENCES[key], group)
 
     def _from_rule(self, template: str, group: list[Occurrence]) -> str:
         given = {"actor": self._actor(group), "objects": _objects(group)}
@@ -233,16 +234,18 @@ def _decisions(group: list[Occurrence]) -> list[Decision]:
     return [one.decision for one in group if one.decision]
 
 
-def _sentence(first: Occurrence) -> str:
+def _sentence_key(first: Occurrence) -> str:
     if first.what == "request" and first.details["verb"] == "knock":
-        return SENTENCES["no-answer"]
+        return "no-answer"
     if first.what == "request" and first.details["subresource"]:
-        return SENTENCES["subresource"]
+        return "subresource"
     if first.what == "exec" and first.subject[0]:
-        return SENTENCES["exec-in"]
+        return "exec-in"
     if first.what == "start" and first.details["role"] == "init":
-        return SENTENCES["start-init"]
-    return SENTENCES[first.what]
+        return "start-init"
+    if first.what == "pull" and first.details.get("fails"):
+        return "failing-pull"
+    return first.what
 
 
 def _objects(group: list[Occurrence]) -> str:

@@ -38,7 +38,7 @@ FIRST_BACKOFF, LAST_BACKOFF = SECOND, 15 * MINUTE
 
 MISSING = Rule(
     "daemonset/missing",
-    N_("{object} runs one Pod on each eligible node, and has none on {nodes}"),
+    N_("{object} runs one Pod on each eligible node, and has none on {nodes}, not counting terminating Pods"),
     {"selector": Field("spec.template.spec.nodeSelector")},
     writes="Pod",
 )

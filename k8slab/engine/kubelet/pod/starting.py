@@ -266,8 +266,9 @@ class Starter:
         worker.event("Normal", "Pulling", f"Pulling image {quoted(name)}", container)
         policy = container.spec.imagePullPolicy
         because = worker.decide(rules.PULL_ALWAYS if policy == "Always" else rules.PULL_MISSING, container)
-        worker.report("pull", container, because, image=name, policy=policy, role=_role(worker, container))
         pull = kubelet.images.pull(name, now, self._credentials())
+        role, fails = _role(worker, container), isinstance(pull.result, PullError)
+        worker.report("pull", container, because, image=name, policy=policy, role=role, fails=fails)
         return self._wait(pull.ends - now, self._pulled, container, name, pull)
 
     def _credentials(self) -> list[Credential]:

@@ -285,7 +285,12 @@ CASES = [
     ),
     Case(filter_rules.TOO_MANY_PODS, crowded, "status.allocatable.pods", "3", "20", "worker-1 allows 3,"),
     Case(
-        filter_rules.TAINT, tainted, "spec.taints", taint("NoSchedule"), [], "worker-1 has the taint gpu=yes:NoSchedule"
+        filter_rules.TAINT,
+        tainted,
+        "spec.taints",
+        taint("NoSchedule"),
+        [],
+        "out 2 nodes: .*worker-1, for example, has the taint gpu=yes:NoSchedule",
     ),
     Case(filter_rules.CORDON, cordoned, "spec.unschedulable", True, False, "no node.* worker-1 is marked"),
     Case(

@@ -494,7 +494,14 @@ LINUX, SSD, FIRST = {"kubernetes.io/os": "linux"}, {"disk": "ssd"}, {"kubernetes
 ALL = [{"operator": "Exists"}]
 LIMIT = "spec.updateStrategy.rollingUpdate.max"
 DAEMON_SETS = [
-    Case(daemonset.MISSING, selecting, SELECTOR, FIRST, SSD, "creates Pod.*has none on worker-1"),
+    Case(
+        daemonset.MISSING,
+        selecting,
+        SELECTOR,
+        FIRST,
+        SSD,
+        "creates Pod.*has none on worker-1, not counting terminating",
+    ),
     Case(daemonset.NO_NODE, selecting, SELECTOR, SSD, FIRST, "starts no Pod.*no node is eligible"),
     Case(
         daemonset.ENDED,
