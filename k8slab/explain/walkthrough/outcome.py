@@ -15,7 +15,7 @@ from k8slab.explain.walkthrough.names import listed, objects_name
 from k8slab.explain.walkthrough.placeholders import placeholder_images
 from k8slab.explain.walkthrough.steps import BACK_OFFS, FAILING_PROBES, is_failure, is_open
 from k8slab.explain.walkthrough.timeline import SYSTEM
-from k8slab.explain.walkthrough.unfinished import DELETING, ORDER, bad_end, work_left
+from k8slab.explain.walkthrough.unfinished import DELETING, ORDER, TIMER, bad_end, work_left
 
 if TYPE_CHECKING:
     from k8slab.engine.cluster.cluster import Cluster
@@ -50,12 +50,14 @@ def outcome_of(
     end = _End(cluster, span, timeline, occurrences, wording)
     found = _main([*end.failures(), *end.refusals(), *end.waits()])
     found = found or list(_by_sentence(end.left))[:1] or list(end.doubts())[:1]
+    own_timers, other_timers = ([], []) if found else end.earlier_timers()
+    found = found or own_timers
     if not found and not is_whole:
         found = [_Finding(False, _("Some steps are missing, so it is not known whether all work is done."))]
     if not found:
-        later = [*end.schedules(), *end.steady_holds()]
+        later = [*end.schedules(), *end.steady_holds(), *other_timers]
         found = [*end.bad_ends(), *later]
-        outcome = Outcome("finished", _("Finished for now.") if later else _("Finished: no work is left."))
+        outcome = Outcome("finished", _("Finished for now.") if later else _("Finished: no known work is left."))
     elif found[0].is_stuck:
         outcome = Outcome("stuck", _("Refused.") if found[0].is_own else _("Stuck."))
     else:
@@ -155,6 +157,24 @@ class _End:
         text = _("The next run of {objects} will follow its schedule.")
         return [_Finding(False, text.format(objects=objects_name(cron_jobs)), cron_jobs)] if cron_jobs else []
 
+    def earlier_timers(self) -> tuple[list[_Finding], list[_Finding]]:
+        """Return the findings for running timers without a step: those of the span's workloads, and the others."""
+        cluster, workload = self._cluster, self._timeline.workload
+        if self._span.end != cluster.clock.now:
+            return [], []
+        told, own = {one.subject for one in self._open}, set(map(workload, self.objects))
+        sentences: tuple[dict[Subject, str], dict[Subject, str]] = {}, {}
+        for wait in cluster.trace.log.waits.values():
+            kind, namespace, name = subject = wait.subject
+            if (wait.until or 0) <= self._span.end or subject in told or namespace == SYSTEM:
+                continue
+            # The log keeps the timers of removed objects.
+            resource = cluster.server.scheme.resource(kind)
+            if cluster.server.peek(resource.plural, name, namespace, group=resource.group, version=resource.version):
+                is_own = workload(subject) in own and wait.what != Wait.SCHEDULE.value.key
+                sentences[not is_own][subject] = TIMER
+        return list(_by_sentence(sentences[0])), list(_by_sentence(sentences[1]))
+
     def steady_holds(self) -> Iterator[_Finding]:
         """Yield the holds that leave no work undone, such as that of an autoscaler whose metric is on target."""
         return self._findings(list(filter(_is_steady, self._open)), lambda one: False)
@@ -187,8 +207,12 @@ class _End:
     def _findings(self, found: list[Occurrence], is_stuck: Callable[[Occurrence], bool]) -> Iterator[_Finding]:
         """Yield a finding for each of the first two steps among occurrences, those that are stuck first."""
         groups: dict[tuple[Any, ...], list[Occurrence]] = {}
+        workload = self._timeline.workload
+        # A Job's deadline ends the Job, and with it whatever keeps its Pods from running.
+        limited = {workload(one.subject) for one in self._timers if one.what == Wait.DEADLINE.value.key}
         for one in found:
-            groups.setdefault((not is_stuck(one), one.key, self._wording.numbers(one)), []).append(one)
+            may_end = not is_stuck(one) or workload(one.subject) in limited
+            groups.setdefault((may_end, one.key, self._wording.numbers(one)), []).append(one)
         for key in sorted(groups, key=lambda key: key[0])[:2]:
             group = groups[key]
             objects = tuple(dict.fromkeys(one.subject for one in group if one.subject[0]))

@@ -9,6 +9,7 @@ from k8slab.explain.analysis.fields import field
 
 # Each of these sentences has the placeholder `objects`.
 DELETING = N_("The deletion of {objects} is not complete.")
+TIMER = N_("An earlier timer is still running for {objects}.")
 _UNSCHEDULED = N_("No node has been chosen for {objects} yet.")
 _NOT_READY = N_("The kubelet has not reported {objects} as ready.")
 _INCOMPLETE = N_("The work of {objects} is not complete.")
@@ -18,7 +19,7 @@ _NO_ADDRESS = N_("No external IP address has been assigned to {objects} yet.")
 _FAILED = N_("The status of {objects} is Failed.")
 _NODE_DOWN = N_("The status of {objects} is still NotReady.")
 #: The order in which the outcome prefers them: the more specific ones first.
-ORDER = (_UNBOUND, _UNSCHEDULED, _NOT_READY, DELETING, _NO_ADDRESS, _INCOMPLETE, _BEHIND, _FAILED, _NODE_DOWN)
+ORDER = (_UNBOUND, _UNSCHEDULED, _NOT_READY, DELETING, _NO_ADDRESS, _INCOMPLETE, _BEHIND, _FAILED, _NODE_DOWN, TIMER)
 
 
 def work_left(obj: Any) -> str:

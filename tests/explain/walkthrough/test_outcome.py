@@ -24,6 +24,13 @@ OUTCOMES = {
     "failed job": ([job(["false"], backoffLimit=0), "20s"], "finished", "Job task is Failed"),
     "unnoticed fault": ([pod(nodeName="worker-1"), "20s", fail("worker-1"), "1s"], "waiting", ""),
     "toleration": ([WEB, "20s", fail("worker-1"), "2m"], "waiting", "waits 5m"),
+    "earlier timer": ([fail("worker-1"), "5s", "create configmap a", "5s"], "finished", "running for Node worker-1"),
+    "own earlier timer": (
+        [job(["true"], ttlSecondsAfterFinished=60), "10s", "label job task a=b", "5s"],
+        "waiting",
+        "timer is still running for Job task",
+    ),
+    "deadline": (["cordon worker-1 worker-2", job(["true"], activeDeadlineSeconds=60), "10s"], "waiting", "no node"),
     "crash loop": (["run bad --image=busybox:1.37 -- false", "1m"], "stuck", "code 1"),
     "between two crashes": ([SLOW_CRASH, "90s"], "waiting", "code 1"),
     "exits with 0": (["run done --image=busybox:1.37 -- true", "1m"], "stuck", "code 0"),

@@ -10,12 +10,7 @@ from tests.tiers import thorough_except
 #: This outlasts the default tolerations of a Pod and the autoscaler's stabilization window.
 LATER = "7m"
 #: The seeds whose outcome is known to be wrong, with what it does not foresee.
-KNOWN = {
-    **dict.fromkeys((27, 37), "a running process exits"),
-    **dict.fromkeys((45, 75, 81), "a Job or CronJob of an earlier command goes on"),
-    60: "an earlier fault makes a node NotReady",
-    66: "a Job's deadline ends the wait of its Pod",
-}
+KNOWN = dict.fromkeys((27, 37), "a running process exits")
 
 
 def false_outcome(lab, since=None, change=lambda outcome: outcome):
