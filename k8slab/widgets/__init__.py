@@ -27,6 +27,7 @@ if TYPE_CHECKING:
     from k8slab.widgets.present import Presentation
     from k8slab.widgets.shell import ShellView
     from k8slab.widgets.view import ClusterView
+    from k8slab.widgets.walkthrough import WalkthroughView
 
 _MODULES = {
     "BrowserView": "browser",
@@ -48,6 +49,7 @@ _MODULES = {
     "Presentation": "present",
     "ShellView": "shell",
     "ClusterView": "view",
+    "WalkthroughView": "walkthrough",
 }
 
 __all__ = [
@@ -69,6 +71,7 @@ __all__ = [
     "RecoveryView",
     "ShellView",
     "Sliders",
+    "WalkthroughView",
     "WhyView",
 ]
 

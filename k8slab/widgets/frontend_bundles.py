@@ -22,7 +22,7 @@ from k8slab.widgets.protocol import SCHEMA
 STATIC = package_data.locate(__package__, "static")
 #: A checkout has no bundles until the front end is built, and reading one then says how to build it.
 BUNDLES = package_data.locate(__package__) / "bundles"
-VIEW, FORK_COMPARISON, REPLAY = "view", "fork-comparison", "replay"
+VIEW, FORK_COMPARISON, REPLAY, WALKTHROUGH = "view", "fork-comparison", "replay", "walkthrough"
 #: Fallback fonts for Chinese text on a canvas, where a browser may otherwise pick a serif or Japanese font.
 _CJK_FONTS = ", 'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC'"
 
@@ -78,7 +78,8 @@ def module_message(name: object) -> dict[str, str]:
     if not isinstance(name, str) or name not in {path.stem for path in BUNDLES.glob("*.js")}:
         raise K8sLabError(f"the front end has no bundle {name!r}: reload the page")
     text = _translated(module_text(name), language())
-    return {"k": "module", "name": name, "text": text, "css": style_text() if name in (VIEW, FORK_COMPARISON) else ""}
+    css = style_text() if name in (VIEW, FORK_COMPARISON, WALKTHROUGH) else ""
+    return {"k": "module", "name": name, "text": text, "css": css}
 
 
 @cache

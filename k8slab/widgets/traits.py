@@ -15,7 +15,7 @@ from k8slab.widgets.options import OptionError, lab_seconds
 #: The traits that only ipywidgets, the view itself or its front end may set.
 _INTERNAL = frozenset(
     "branch children comm fallback intent kept keys log mirror notice picture picture_height picture_width said "
-    "schema value".split()
+    "scene_data schema value".split()
 )
 
 

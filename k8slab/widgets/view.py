@@ -38,7 +38,6 @@ from k8slab.widgets.static_fallback import Kept, KeptWidget
 from k8slab.widgets.traits import LabTime, checked_traits
 
 if TYPE_CHECKING:
-    from k8slab.explain.views.walkthrough import WalkthroughDisplay
     from k8slab.explain.walkthrough import Walkthrough
     from k8slab.widgets.inspection import Inspection
 
@@ -83,8 +82,6 @@ class ClusterView(KeptWidget):
     _esm = loader_text()
 
     _opens_at: int | None = None
-    #: The still picture of a view that was made for a walkthrough: its list.
-    _listed: Display | None = None
     #: The lab time and the journal's length when **Step through** was pressed.
     _stepped_at: tuple[int, int] | None = None
     #: A function that may take the lab itself back to a time in place of a new branch, and returns whether it has.
@@ -211,12 +208,6 @@ class ClusterView(KeptWidget):
         """Show an earlier lab time, in seconds, after a pending ``follow`` or ``show_branch`` has taken effect."""
         self._player.ask(self, self._rewind, round(time * SECOND))
 
-    def _display_steps(self, listed: WalkthroughDisplay) -> None:
-        """Display this view with a walkthrough open. A notebook saves its list, instead of a picture of the board."""
-        self._listed, self._kept = listed, Kept(self)
-        self._open(listed._found)
-        self._ipython_display_()
-
     def _open(self, found: Walkthrough, first: int = 0, stops: bool = False) -> None:
         from k8slab.widgets.step_through import steps_data
 
@@ -225,8 +216,6 @@ class ClusterView(KeptWidget):
 
     def still(self) -> Display:
         """Return the still picture: an interactive mode as it is shown, or else the board."""
-        if self._listed is not None:
-            return self._listed
         with self._lab.lock:
             if self.mode in INTERACTIVE:
                 return self._interactive.draw(self._past)
@@ -512,7 +501,7 @@ class ClusterView(KeptWidget):
         elif verb == "pause":
             self._player.pause()
         elif verb == "walkthrough":
-            self._step_through(self._lab.walkthrough()._found)
+            self._step_through(self._lab._walkthrough())
         elif verb == "branch":
             self._choose(int(args.get("at", 0)))
         elif isinstance(args.get("past"), int):

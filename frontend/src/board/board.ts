@@ -12,7 +12,6 @@ import { Cards } from "./cards";
 import { ControlPlane } from "./control-plane";
 import type { Overview } from "./overview";
 import css from "./overview.css";
-import type { Step } from "./step-through";
 import type { Changes, Cluster, ClusterNode, Rect, Thing } from "./types";
 import { WorkloadStrip } from "./workloads";
 
@@ -57,7 +56,6 @@ interface BoardScene {
   still: boolean;
   found: Uint8Array | null;
   changes: Changes;
-  step?: Step;
 }
 
 type Plan = Pick<CardPlan, "lod" | "height" | "place"> & { byNode: Map<number, Rect> };
@@ -78,7 +76,7 @@ export class Board {
   /** The nodes whose system Pods the user has unfolded, or folded if the view unfolds all, by name. */
   private readonly toggled = new Set<string>();
   private details = new Map<number, CardDetails>();
-  private detailed: { overview?: Overview; step?: Step; state?: string; key: string } = { key: "" };
+  private detailed: { overview?: Overview; state?: string; key: string } = { key: "" };
   private plan: Plan | null = null;
   private cardPlan: CardPlan | null = null;
   private scale = 1;
@@ -116,15 +114,15 @@ export class Board {
   }
 
   /** Paint what is in sight, and return whether something still moves. */
-  paint(now: number, whole: Space, { still, found, changes, step }: BoardScene): boolean {
+  paint(now: number, whole: Space, { still, found, changes }: BoardScene): boolean {
     const { painter, replica } = this;
     // The legend was updated before this frame, so it needs another one.
     if (this.session.showUsage()) this.actions.refresh();
     const waiting = replica.waiting.used > 0;
-    this.waitingSince = waiting ? this.waitingSince || (this.plan && !still && !step ? now : -TRAY_DELAY) : 0;
+    this.waitingSince = waiting ? this.waitingSince || (this.plan && !still ? now : -TRAY_DELAY) : 0;
     const showTray = waiting && now - this.waitingSince >= TRAY_DELAY;
     const lod = detail(replica, this.plan?.lod);
-    this.showOverview(whole, lod === CHIPS || lod === TILES, step, found);
+    this.showOverview(whole, lod === CHIPS || lod === TILES, found);
     const rest = (height: number) => Math.max(60, height - this.head.offsetHeight);
     const space = { ...whole, height: rest(whole.height), limit: whole.limit && rest(whole.limit) };
     this.arrange(now, space, still, changes.deleted, showTray, lod);
@@ -157,20 +155,20 @@ export class Board {
   }
 
   /** Show the workloads and the control plane's diagram, and prepare what the cards show of the overview. */
-  private showOverview(space: Space, hasCards: boolean, step: Step | undefined, found: Uint8Array | null): void {
+  private showOverview(space: Space, hasCards: boolean, found: Uint8Array | null): void {
     const { replica, session } = this;
     const { time } = session.timeline;
     const overview = session.overview.at(time);
     const isOnCard = (name: string) => hasCards && replica.list().some((node) => node.name === name);
     const parts = overview.components.filter(({ part }) => part !== "kubelet");
-    const hasDiagram = Boolean(step) || (parts.length > 0 && !parts.some(({ node }) => isOnCard(node)));
+    const hasDiagram = parts.length > 0 && !parts.some(({ node }) => isOnCard(node));
     this.controlPlane.element.hidden = !hasDiagram;
-    if (hasDiagram) this.controlPlane.show(overview, step);
+    if (hasDiagram) this.controlPlane.show(overview);
     const isSqueezed = space.fit === "shrink" && space.shared;
     const most = isSqueezed ? 0 : space.fit === "fill" ? 1 : MAX_LINES;
     const lines = Math.min(most, Math.max(1, Math.floor(space.height / HEIGHT_PER_LINE)));
     const [{ namespace }, width] = [replica, this.element.clientWidth];
-    this.workloads.update(overview, time, { namespace, services: step?.services ?? [], width, lines });
+    this.workloads.update(overview, time, { namespace, width, lines });
     if (!hasCards) return;
     // A system Pod that is selected, has the focus or matches the search must be in sight.
     const wanted = [this.selection(), this.focus].flatMap((thing) => (thing?.kind === "pod" ? [thing.slot] : []));
@@ -179,9 +177,9 @@ export class Board {
       this.toggled.has(name) !== Boolean(this.session.model.get("unfolds_system")) ||
       theirs.slots.some((slot) => wanted.includes(slot) || found?.[slot] === 1);
     const state = `${replica.version}|${overview.timers.length && time}|${replica.list().map(isUnfolded)}`;
-    if (overview === this.detailed.overview && step === this.detailed.step && state === this.detailed.state) return;
-    this.details = cardDetails(replica, overview, { time, step, isUnfolded });
-    this.detailed = { overview, step, state, key: JSON.stringify([...this.details]) };
+    if (overview === this.detailed.overview && state === this.detailed.state) return;
+    this.details = cardDetails(replica, overview, { time, isUnfolded });
+    this.detailed = { overview, state, key: JSON.stringify([...this.details]) };
     this.spoken.textContent = replica
       .list()
       .flatMap(({ slot, name }) => spokenDetails(name, this.details.get(slot) as CardDetails))

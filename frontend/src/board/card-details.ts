@@ -3,7 +3,6 @@
 import { READY } from "../../../k8slab/widgets/static/replica.js";
 import { _ } from "../i18n";
 import { type Component, type Overview, timerText } from "./overview";
-import type { NodeVerdict, Step } from "./step-through";
 import type { Cluster, ClusterNode, Look } from "./types";
 
 declare const LOOK: Look;
@@ -20,9 +19,6 @@ export interface Meters {
 
 export interface CardDetails {
   components: Component[];
-  /** How its kubelet takes part in the step that is shown: by an `action`, a `wait` or a `refusal`, or not at all. */
-  kubeletRole: string;
-  verdict: NodeVerdict | undefined;
   /** The system Pods that are drawn one by one, the number of those that are not, and whether all were asked for. */
   systemPods: number[];
   folded: number;
@@ -36,13 +32,12 @@ export interface CardDetails {
 
 export interface DetailOptions {
   time: number;
-  step: Step | undefined;
   isUnfolded(node: ClusterNode): boolean;
 }
 
 /** Return the details of each node by its slot. */
 export function cardDetails(replica: Cluster, overview: Overview, options: DetailOptions): Map<number, CardDetails> {
-  const [{ step }, { components }] = [options, overview];
+  const { components } = overview;
   const meters = relevantResources(replica);
   const timersOf = timerReader(replica, overview, options.time);
   const entries = replica.list().map((node): [number, CardDetails] => {
@@ -54,8 +49,6 @@ export function cardDetails(replica: Cluster, overview: Overview, options: Detai
     const systemPods = slots.filter((slot) => isUnfolded || (components.length > 0 && isTroubled(slot)));
     const details = {
       components: components.filter((each) => each.node === node.name),
-      kubeletRole: step?.kubelets.includes(node.name) ? step.kind : "",
-      verdict: step?.nodes.find(({ name }) => name === node.name),
       systemPods,
       folded: node.theirs.used - systemPods.length,
       hidesTrouble: !systemPods.length && slots.some(isTroubled),

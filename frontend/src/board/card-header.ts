@@ -46,7 +46,7 @@ export interface Control extends Rect {
   /** The component to select; empty for the system Pods. */
   target: string;
   tip: string;
-  look: "plain" | "stopped" | "action" | "wait" | "link";
+  look: "plain" | "stopped" | "link";
 }
 
 /** Equal cells in rows, relative to the card. */
@@ -194,7 +194,6 @@ export class CardHeader {
     const status = statusOf(node).filter(([text]) => !(isBare && isSlim && text === "Ready"));
     for (const [text, colour] of status) this.word(text, colour, 12, colour === "muted" ? 400 : 600);
     this.components(isBare);
-    this.verdict();
     const resources = resourcesOf(node, isSlim ? shortages(node) : details.meters);
     const hasLongMeters = form === "detailed" && !isSlim;
     if (!hasLongMeters) this.shortMeters(resources, isTight);
@@ -265,31 +264,24 @@ export class CardHeader {
       const text = shorten(title, this.end - PAD - 10, (each) => this.measure(each, SMALL));
       return { component, text, w: this.measure(text, SMALL) + 10 };
     });
-    const role = (part: string) => (part === "kubelet" ? details.kubeletRole : "");
     const width = () => badges.reduce((sum, { w }) => sum + w + 3, -3);
     const last = badges.at(-1)?.component;
-    const isKubeletPlain = last?.part === "kubelet" && !role(last.part) && (!last.trouble || node.flags & POWERED_OFF);
+    const isKubeletPlain = last?.part === "kubelet" && (!last.trouble || node.flags & POWERED_OFF);
     if (isBare && isKubeletPlain && !this.fits(width())) badges.pop();
     if (!badges.length) return;
     if (!this.fits(width())) this.newLine(BADGE + 3);
     for (const { component, text, w } of badges) {
       const { name, part, title, trouble } = component;
       if (!this.fits(w)) this.newLine(BADGE + 3);
-      const look = trouble ? "stopped" : !role(part) ? "plain" : role(part) === "wait" ? "wait" : "action";
+      const look = trouble ? "stopped" : "plain";
       const target = part === "kubelet" ? name : part ? `component/${name}` : `node/${node.name}`;
       const tip = `${title}\n${trouble || _("running")}`;
       this.controls.push({ x: this.x, y: this.y - 12, w, h: BADGE, target, tip, look });
-      const colour = { stopped: "vermillion-line", plain: "ink", wait: "ink", action: "card" }[look];
+      const colour = trouble ? "vermillion-line" : "ink";
       this.labels.push({ text, x: this.x + 5, y: this.y, colour, size: SMALL, weight: 400 });
       this.x += w + 3;
     }
     this.x += 3;
-  }
-
-  private verdict(): void {
-    const { verdict } = this.details;
-    if (verdict?.fits) this.word(verdict.verdict, verdict.isChosen ? "accent" : "ink", 12, 600);
-    else if (verdict) this.sentence(_("Filtered out: {reason}", { reason: verdict.verdict }), "ink", 600);
   }
 
   /** Write the number of system Pods that are not drawn. A click draws them, and another one folds them again. */

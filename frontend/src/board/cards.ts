@@ -9,9 +9,8 @@ import { LOAD_COLOUR, paintLoadIcon } from "./load-generators";
 import type { Cluster, Look, Rect } from "./types";
 import { BAR_COLOURS, OVERLOADED, paintOverloadMark } from "./usage";
 
-/** In `found`, the mark of a Pod that a step is not about. A search marks Pods with 1, and the others with 0. */
-export const ASIDE = 2;
-const OPACITIES = [0.2, 1, 0.5];
+/** The opacity of a Pod that does not match the search, and of any other. */
+const OPACITIES = [0.2, 1];
 
 declare const LOOK: Look;
 
@@ -141,8 +140,7 @@ export class Cards {
     const { painter } = this;
     const { node, header, details, grid } = card;
     const fill = node.flags & POWERED_OFF ? "hairline" : "card";
-    if (details.verdict?.isChosen) painter.box(x, y, w, h, 8, fill, "accent", 2);
-    else if (node.state === READY) painter.box(x, y, w, h, 8, fill, "line");
+    if (node.state === READY) painter.box(x, y, w, h, 8, fill, "line");
     else painter.box(x, y, w, h, 8, fill, "vermillion-line", 1.75, [6, 4]);
     for (const control of header.controls) this.paintControl(control, x + control.x, y + control.y);
     for (const each of header.labels) {
@@ -160,8 +158,6 @@ export class Cards {
     const { painter } = this;
     if (look === "link") painter.box(x, y + h - 2, w, 1, 0, "line");
     else if (look === "stopped") painter.box(x, y, w, h, 5, null, "vermillion-line", 1, [3, 2]);
-    else if (look === "action") painter.box(x, y, w, h, 5, "accent");
-    else if (look === "wait") painter.box(x, y, w, h, 5, "highlight", "orange-line", 1.5);
     else painter.box(x, y, w, h, 5, "panel", "line");
   }
 

@@ -12,6 +12,7 @@ const SPEEDS = [0.5, 1, 2, 5, 10, 30, 60, 300];
 export interface ToolbarActions {
   play(): void;
   step(): void;
+  stepThrough(): void;
   live(): void;
   seekTime(microseconds: number): void;
   set(trait: string, value: unknown): void;
@@ -46,6 +47,7 @@ export class Toolbar {
   readonly element: HTMLElement;
   readonly create: HTMLButtonElement;
   readonly export: HTMLButtonElement;
+  readonly stepThrough: HTMLButtonElement;
   private readonly play: HTMLButtonElement;
   private readonly step: HTMLButtonElement;
   private readonly live: HTMLButtonElement;
@@ -76,6 +78,9 @@ export class Toolbar {
     };
     this.play = button(_("Play"), _("Start or pause the lab's clock (p)"), actions.play, "play");
     this.play.classList.add("k8slab-play");
+    const explanation = _("Show who acted after the last command, and why");
+    this.stepThrough = button(_("Step through"), explanation, actions.stepThrough, undefined);
+    this.stepThrough.classList.add("k8slab-step-through");
     this.step = iconButton(_("Step"), _("Step: advance one second (s)"), actions.step, "step");
     this.step.classList.add("k8slab-step");
     this.live = button(_("To now"), _("Return to the present (l)"), actions.live, undefined);
@@ -106,7 +111,7 @@ export class Toolbar {
     this.element = el(
       "div",
       { class: "k8slab-toolbar", role: "group", "aria-label": _("Clock and filters") },
-      group("k8slab-time", this.play, this.step, this.speed, status),
+      group("k8slab-time", this.play, this.stepThrough, this.step, this.speed, status),
       group("k8slab-what", modes, this.namespace, more),
       group("k8slab-branches", this.branch, this.compare),
       group("k8slab-filters", search, this.systemLabel, this.create, this.export, help),
@@ -127,6 +132,8 @@ export class Toolbar {
     const recorded: string[] | undefined = model.get("recorded_modes");
     // A lab can be replayed in its past, and a recording at its end.
     this.showPace(past ? replaying : !model.get("paused"), past, mirror, recorded ? !past : past);
+    // A real cluster has no record of causes.
+    this.stepThrough.hidden = !model.get("walkthrough") || Boolean(mirror.label);
     const speed: number = model.get("speed");
     const speeds = [...new Set([...SPEEDS, speed])].sort((a, b) => a - b);
     offer(

@@ -14,10 +14,9 @@ import { Session } from "../../../k8slab/widgets/static/session.js";
 import { Tip } from "../../../k8slab/widgets/static/tip.js";
 import type { FlightMessage } from "../diagram/model";
 import { Stage } from "../diagram/stage";
-import { _ } from "../i18n";
 import { onRestartNotice, restartNotice } from "../restart-notice";
+import { StepThrough } from "../scene/step-through";
 import { Board, type Space } from "./board";
-import { ASIDE } from "./cards";
 import { CatchUp } from "./catch-up";
 import { EventList } from "./events";
 import { exportDialog } from "./export-dialog";
@@ -27,7 +26,6 @@ import { MapTools } from "./map";
 import { MOMENT_EVENT, type Moment } from "./moment";
 import { ReplayZoom } from "./replay-zoom";
 import { SlideZoom, slideWidth } from "./slide-zoom";
-import { type Step, StepThrough } from "./step-through";
 import { type Mirror, Toolbar } from "./toolbar";
 import type { Cluster, ClusterNode, Thing } from "./types";
 
@@ -114,17 +112,9 @@ export class View {
   private readonly speaker: HTMLElement = el("div", { class: "k8slab-hidden", "aria-live": "polite" });
   private readonly loss: HTMLElement = el("p", { class: "k8slab-loss", role: "alert", hidden: true });
   private readonly outage: HTMLElement = el("p", { class: "k8slab-outage", role: "status", hidden: true });
-  private readonly steps: StepThrough;
-  private readonly stepper: HTMLElement = el(
-    "button",
-    {
-      type: "button",
-      class: "k8slab-link k8slab-step-through",
-      title: _("Show who acted after the last command, and why"),
-    },
-    _("Step through"),
-  );
-  private stepPods: { step?: Step; pods: number; found: Uint8Array | null } = { pods: 0, found: null };
+  private readonly steps = new StepThrough({ close: () => this.closeSteps() });
+  /** Whether this view's button has asked for a walkthrough that has not arrived yet. */
+  private awaitsSteps = false;
   private readonly still = matchMedia("(prefers-reduced-motion: reduce)");
   private readonly slideZoom = new SlideZoom();
   private readonly replayZoom = new ReplayZoom();
@@ -155,6 +145,7 @@ export class View {
     const actions = {
       play: () => this.togglePlay(),
       step: () => session.intend("step", "", { duration: 1 }),
+      stepThrough: () => this.askForSteps(),
       set: (trait: string, value: unknown) => this.save(trait, value),
       seekTime: (time: number) => this.replay.slide(time),
       live: () => this.replay.scrub(Infinity),
@@ -185,16 +176,10 @@ export class View {
       this.save("mode", "board");
       this.board.choose({ kind: "node", slot: node.slot });
     });
-    this.steps = new StepThrough({
-      seekTime: actions.seekTime,
-      close: () => this.closeSteps(),
-      refresh: actions.refresh,
-    });
-    this.stepper.addEventListener("click", () => session.intend("walkthrough"));
     this.model.on("change:walkthrough", actions.refresh);
     this.model.on("change:unfolds_system", actions.refresh);
     this.legend.element.append(this.loadKey);
-    this.legend.element.append(el("span", { class: "k8slab-links" }, this.feed.toggle, this.stepper), this.replay.pill);
+    this.legend.element.append(el("span", { class: "k8slab-links" }, this.feed.toggle), this.replay.pill);
     this.creator = createDialog(actions.act, actions.create);
     this.exporter = exportDialog(this.model, this.closing.signal, actions.export);
     const modes = [this.board.head, this.board.element, this.stage.element, this.interactive.element];
@@ -331,6 +316,7 @@ export class View {
     this.keepFocus();
     this.updateSteps();
     this.updateParts();
+    if (this.steps.isInPlace) return;
     const isBoard = this.model.get("mode") === "board";
     const isInteractive = INTERACTIVE.includes(this.model.get("mode"));
     this.board.head.hidden = this.board.element.hidden = !isBoard;
@@ -353,37 +339,34 @@ export class View {
     if (this.body.matches(":focus-within")) this.picture.focus({ preventScroll: true });
   }
 
-  /** Show the walkthrough if one is open, and otherwise why the cluster accepts no writes. */
+  /** Show the walkthrough if one is open, and why the cluster accepts no writes. */
   private updateSteps(): void {
-    const isBoard = this.model.get("mode") === "board";
-    const hadFocus = this.steps.element.matches(":focus-within");
-    const wasOpen = Boolean(this.steps.step);
-    this.steps.update(isBoard ? this.model.get("walkthrough") : undefined, this.stepper.matches(":focus"));
-    this.root.classList.toggle("is-stepping", Boolean(this.steps.step));
-    if (wasOpen !== Boolean(this.steps.step)) this.askForHeight();
-    // A real cluster has no record of causes.
-    this.stepper.hidden = !isBoard || !this.model.get("walkthrough") || Boolean(this.model.get("mirror")?.label);
-    if (hadFocus && !this.steps.step) this.picture.focus({ preventScroll: true });
+    const { steps, root } = this;
+    const [hadFocus, wasInPlace] = [root.matches(":focus-within"), steps.isInPlace];
+    if (root.dataset.place !== this.place()) root.dataset.place = this.place();
+    steps.update(this.model.get("walkthrough"), this.awaitsSteps ? this.toolbar.stepThrough : undefined);
+    if (steps.step) this.awaitsSteps = false;
+    if (wasInPlace !== steps.isInPlace) {
+      root.classList.toggle("is-stepping", steps.isInPlace);
+      this.askForHeight();
+      // The element that had the focus is hidden now.
+      if (hadFocus) (steps.isInPlace ? steps : this.picture).focus({ preventScroll: true });
+    }
     const outage = this.session.overview.at(this.session.timeline.time).outage?.text ?? "";
     this.outage.hidden = !outage;
     if (this.outage.textContent !== outage) this.outage.textContent = outage;
   }
 
-  private closeSteps(): void {
-    this.save("walkthrough", {});
+  private askForSteps(): void {
+    this.awaitsSteps = true;
+    this.session.intend("walkthrough");
   }
 
-  /** Return which Pods the step is about, by slot, or null if it is about none. The board dims the others. */
-  private podsOfStep(): Uint8Array | null {
-    const [{ step }, { replica }] = [this.steps, this.session];
-    if (step !== this.stepPods.step || replica.pods !== this.stepPods.pods) {
-      const named = new Set(step?.pods);
-      const mark = (_each: unknown, slot: number) =>
-        named.has(`${replica.spaceOf(slot)}/${replica.names?.[slot]}`) ? 1 : ASIDE;
-      const found = named.size && !replica.unnamed ? Uint8Array.from({ length: replica.pods }, mark) : null;
-      this.stepPods = { step, pods: replica.pods, found };
-    }
-    return this.stepPods.found;
+  private closeSteps(): void {
+    const time = this.model.get("walkthrough")?.keepsTime ? this.steps.step?.time : undefined;
+    if (time !== undefined) this.replay.slide(time);
+    this.save("walkthrough", {});
+    this.updateSteps();
   }
 
   private place(): Place {
@@ -396,10 +379,9 @@ export class View {
   private arrange(isBoard: boolean): Space {
     const place = this.place();
     const inspecting = !this.inspector.element.hidden;
-    const offersEvents = !this.steps.step && (isBoard || (place === "dock" && this.model.get("mode") === "owners"));
+    const offersEvents = isBoard || (place === "dock" && this.model.get("mode") === "owners");
     const listsAll = offersEvents && this.feed.showsAll && (place === "inline" || place === "dock");
     const eventsBeside = isBoard && listsAll && this.session.replica.total() <= CROWDED;
-    if (this.root.dataset.place !== place) this.root.dataset.place = place;
     const width = this.root.clientWidth;
     const side = inspecting ? width >= this.parts.inspectorBeside : eventsBeside && width >= SIDE_BY_SIDE;
     this.root.classList.toggle("is-side", side);
@@ -409,8 +391,7 @@ export class View {
     const shared = (inspecting || listsAll) && !side;
     const taken = shared ? this.panel.offsetHeight : 0;
     if (place === "inline" || place === "slide") {
-      const around = ROOM_AROUND + taken + this.steps.element.offsetHeight;
-      const inWindow = place === "inline" ? Math.max(MIN_HEIGHT, innerHeight - around) : Infinity;
+      const inWindow = place === "inline" ? Math.max(MIN_HEIGHT, innerHeight - ROOM_AROUND - taken) : Infinity;
       const limit: number | null = this.model.get("height");
       const height = Math.min(limit ?? USUAL_HEIGHT, inWindow);
       return { height, fit: place === "slide" || !limit ? "grow" : "scroll", scales: [1], shared };
@@ -427,8 +408,7 @@ export class View {
   }
 
   private paintBoard(now: number, space: Space): boolean {
-    const found = this.podsOfStep() ?? this.search.matches();
-    const scene = { still: this.still.matches, found, changes: this.catchUp.changes(), step: this.steps.step };
+    const scene = { still: this.still.matches, found: this.search.matches(), changes: this.catchUp.changes() };
     return this.board.paint(now, space, scene);
   }
 
@@ -528,7 +508,7 @@ export class View {
 
   /** Tell the dock whether the inspector, the Events or a walkthrough need some of the terminal's height. */
   private askForHeight(): void {
-    const detail = Boolean(this.inspected || this.feed.showsAll || this.steps.step);
+    const detail = Boolean(this.inspected || this.feed.showsAll || this.steps.isInPlace);
     this.root.dispatchEvent(new CustomEvent("k8slab-inspect", { bubbles: true, detail }));
   }
 
@@ -572,7 +552,7 @@ export class View {
     if (!this.help.hidden) this.toggleHelp();
     else if (!this.creator.hidden) this.toggleCreate();
     else if (!this.exporter.hidden) this.toggleExport();
-    else if (this.steps.step && !this.model.get("selected")) this.closeSteps();
+    else if (this.steps.step) this.closeSteps();
     else if (this.model.get("mode") === "pod") this.save("mode", "board");
     else if (this.model.get("detail")) this.save("detail", "");
     else this.session.select("");
@@ -598,6 +578,8 @@ export class View {
   toast(notice: Notice | null): void {
     this.reportMoment();
     if (!notice?.text) return;
+    // The kernel answers with a notice if there are no steps.
+    this.awaitsSteps = false;
     const isError = notice.level === "error";
     this.message.textContent = notice.text;
     this.message.classList.toggle("is-error", isError);

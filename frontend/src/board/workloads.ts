@@ -41,14 +41,14 @@ function workloadRow(workload: Workload, timers: string[], shownName: string): H
 
 const isBad = (fact: ServiceFact) => (fact.type === "service" ? fact.percent > 0 : fact.ready === 0);
 
-/** Return the facts of each Service that is under load, has no ready endpoint, or is among `wanted`. */
-function notableServices(facts: ServiceFact[], wanted: string[]): ServiceFact[][] {
+/** Return the facts of each Service that is under load or has no ready endpoint. */
+function notableServices(facts: ServiceFact[]): ServiceFact[][] {
   const byService = new Map<string, ServiceFact[]>();
   for (const fact of facts) {
     const key = `${fact.namespace}/${fact.name}`;
     byService.set(key, [...(byService.get(key) ?? []), fact]);
   }
-  const isNotable = (fact: ServiceFact) => fact.type === "service" || isBad(fact) || wanted.includes(fact.name);
+  const isNotable = (fact: ServiceFact) => fact.type === "service" || isBad(fact);
   return [...byService.values()].filter((own) => own.some(isNotable));
 }
 
@@ -68,10 +68,9 @@ function serviceRow(facts: ServiceFact[], shownName: string): HTMLElement {
   );
 }
 
-/** What the strip shows: a namespace or else all but kube-system, these Services too, in so many lines of a width. */
+/** What the strip shows: a namespace or else all but kube-system, in so many lines of a width. */
 export interface StripOptions {
   namespace: string;
-  services: string[];
   width: number;
   lines: number;
 }
@@ -95,9 +94,9 @@ export class WorkloadStrip {
     });
   }
 
-  update(overview: Overview, time: number, { namespace, services, width, lines }: StripOptions): void {
+  update(overview: Overview, time: number, { namespace, width, lines }: StripOptions): void {
     const timers = overview.timers.filter(({ kind }) => kind !== "Pod" && kind !== "Node");
-    const state = `${timers.map((timer) => timerText(timer, time))}|${namespace}|${services}|${width}|${lines}|${this.isOpen}`;
+    const state = `${timers.map((timer) => timerText(timer, time))}|${namespace}|${width}|${lines}|${this.isOpen}`;
     if (overview === this.shown.overview && state === this.shown.state) return;
     const isChosen = (one: { namespace: string }) =>
       namespace ? one.namespace === namespace : one.namespace !== "kube-system";
@@ -113,7 +112,7 @@ export class WorkloadStrip {
         const texts = timersOf(one).map((timer) => timerText(timer, time));
         return workloadRow(one, texts, nameOf(one));
       }),
-      ...notableServices(overview.services.filter(isChosen), services).map((own) => serviceRow(own, nameOf(own[0]))),
+      ...notableServices(overview.services.filter(isChosen)).map((own) => serviceRow(own, nameOf(own[0]))),
     ];
     const wanted: HTMLElement = el("span", {}, ...rows);
     const isSame = wanted.innerHTML === this.shown.html && state === this.shown.state;

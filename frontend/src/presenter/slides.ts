@@ -1,9 +1,9 @@
 // The presenter: the slides of a scenario, their buttons and keys, and text that fits the screen.
 
 import type { AnyModel } from "@anywidget/types";
-import { turnWalkthrough } from "../board/step-turn";
 import { addStyle } from "../bundles";
 import { _, pgettext } from "../i18n";
+import { turnWalkthrough } from "../scene/turn";
 import { shareStyles } from "../shadow-dom";
 import { choices, commandLog, element, type Page, paragraphs, verdict } from "./content";
 import viewCss from "./slide-views.css";

@@ -1,8 +1,8 @@
 // The data of a replay, as `k8slab/notebook/export/recording.py` writes it. Times are in microseconds.
 
-import type { Walkthrough } from "../board/step-through";
 import type { Mark } from "../board/timeline-slider";
 import type { Page } from "../presenter/content";
+import type { Walkthrough } from "../scene/steps";
 
 /** A message of the live view's protocol. */
 export type Message = { k: string } & Record<string, unknown>;

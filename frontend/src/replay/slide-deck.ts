@@ -1,6 +1,6 @@
 // The presenter's keys, and the messages that a replay exchanges with a reveal.js deck around its frame.
 
-import { turnWalkthrough } from "../board/step-turn";
+import { turnWalkthrough } from "../scene/turn";
 import type { Source } from "./source";
 import type { Steps } from "./steps";
 

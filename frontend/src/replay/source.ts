@@ -3,9 +3,9 @@
 import type { AnyModel } from "@anywidget/types";
 import type { Session } from "../../../k8slab/widgets/static/session.js";
 import type { CatchUp } from "../board/catch-up";
-import type { Walkthrough } from "../board/step-through";
 import { connect, View } from "../board/view";
 import { _ } from "../i18n";
+import type { Walkthrough } from "../scene/steps";
 import { type CommMessage, Model } from "../site/widgets";
 import { causesHtml, latestWarning } from "./causes";
 import { CommandLog } from "./command-log";
@@ -84,8 +84,9 @@ export class Source {
   private stepThrough(): void {
     const { walkthrough } = this.recording;
     const steps = walkthrough?.steps ?? [];
-    const begun = steps.filter(({ part, start }) => (part === "you" || !part) && start <= this.moment.time);
+    const begun = steps.filter(({ isTrigger, start }) => isTrigger && start <= this.moment.time);
     const first = begun.length ? steps.indexOf(begun[begun.length - 1]) : 0;
+    this.pause();
     this.update({ walkthrough: { ...walkthrough, first, keepsTime: true } });
   }
 

@@ -1,8 +1,8 @@
 // The steps of a scenario's replay: the presenter's slides, turned without a kernel.
 
 import type { AnyModel } from "@anywidget/types";
-import { turnWalkthrough } from "../board/step-turn";
 import slides from "../presenter/slides";
+import { turnWalkthrough } from "../scene/turn";
 import { Model } from "../site/widgets";
 import type { Recording } from "./recording";
 import type { Source } from "./source";

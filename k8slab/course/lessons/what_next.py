@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any, get_args
 from uuid import uuid4  # noqa: TID251 (an output's ID must differ between kernels, and is no part of a history)
 
 from k8slab.base.i18n import _
-from k8slab.base.sim.activity import STEP, WAIT
+from k8slab.base.sim.activity import STEP
 from k8slab.course.lessons.errors import ExerciseError
 from k8slab.course.lessons.predict import Prediction
 from k8slab.explain.views.result_box import collapsed
@@ -89,11 +89,8 @@ class WhatNext(Prediction):
         return verdict
 
     def show_on_board(self) -> None:
-        """Step through the walkthrough on the dock's board: up to the question, and all of it after an answer."""
+        """Show the walkthrough's scene in the dock: up to the question, and all of it after an answer."""
         dock, is_open = dock_of(self._shell), self._chosen is None
-        if is_open and self._found.entries[self._index].kind == WAIT:
-            # The board of that moment would show the timer that the question is about.
-            return
         if dock is not None and dock.view is not None and dock.lab is self._lab and self._present() == self._moment:
             dock.view._step_through(self._found, self._index - 1 if is_open else self._index, stops=is_open)
 

@@ -1,21 +1,29 @@
 """A walkthrough as a numbered list, in text and in HTML."""
 
+# i18n: engine-errors
+
 from __future__ import annotations
 
 import json
 import re
 from collections.abc import Callable, Sequence
 from itertools import pairwise
-from typing import Any, overload
+from typing import TYPE_CHECKING, Any, SupportsIndex, overload
 
 from k8slab.base.i18n import _
 from k8slab.base.sim.activity import REFUSAL, WAIT
 from k8slab.base.sim.duration import format_seconds
+from k8slab.errors import K8sLabError
 from k8slab.explain.views.display import Display
 from k8slab.explain.views.frame import details
 from k8slab.explain.views.panel import div, heading, line, panel, span
 from k8slab.explain.walkthrough import Entry, Walkthrough
 from k8slab.explain.walkthrough.questions import Order, Question, Subject, question_before
+
+if TYPE_CHECKING:
+    from k8slab.explain.views.scene.shapes import Drawing, Form
+    from k8slab.explain.views.scene.storyboard import Storyboard
+    from k8slab.explain.views.theme import Theme
 
 #: The template's hash in the name of a Deployment's Pod. Kubernetes generates it without vowels.
 _HASH = re.compile(r"-[b-df-hj-np-tv-xz2-9]{7,10}(?=-\w{5}$)")
@@ -39,10 +47,21 @@ _CSS = """
 """
 
 
+class _NoSuchEntry(K8sLabError, IndexError):
+    """An index is outside a walkthrough."""
+
+
+class _Svg(str):
+    """The text of an SVG image, which a notebook shows as that image."""
+
+    def _repr_mimebundle_(self, **_: Any) -> dict[str, str]:
+        return {"text/plain": "<SVG image>", "image/svg+xml": str(self)}
+
+
 class WalkthroughDisplay(Display, Sequence[Entry]):
     """What ``lab.walkthrough`` returns: a sequence of entries, which prints as a numbered list.
 
-    A notebook shows it on the board, one entry at a time.
+    A notebook shows its scene, one entry at a time. There it is a ``WalkthroughView``, whose ``step`` can be linked.
 
     Attributes:
         remarks (list): Sentences on what the entries leave out.
@@ -51,10 +70,55 @@ class WalkthroughDisplay(Display, Sequence[Entry]):
             ``"stuck"``, and its ``text`` says for what or why.
     """
 
-    def __init__(self, found: Walkthrough, show: Callable[[WalkthroughDisplay], bool]) -> None:
+    def __init__(
+        self,
+        found: Walkthrough,
+        show: Callable[[WalkthroughDisplay], bool],
+        read: Callable[[], tuple[Walkthrough, Storyboard]],
+    ) -> None:
         super().__init__(walkthrough_text(found), full_html(found), found.entries)
         self.remarks, self.chapters, self.outcome = found.remarks, found.chapters, found.outcome
-        self._found, self._show = found, show
+        self._found, self._show, self._read = found, show, read
+        self._drawings: dict[Form, Drawing] = {}
+
+    def scene(self, n: int, *, theme: Theme = "light", form: Form = "wide") -> str:
+        """Return the picture of an entry as a standalone SVG image, without its sentence.
+
+        It shows the cluster as it was at that entry, also after the lab has run on or gone back.
+
+        Args:
+            n: The entry's index, from 0. A negative index counts from the end.
+            theme: ``"light"`` or ``"dark"``.
+            form: ``"wide"`` for a slide, or ``"narrow"`` for a phone.
+
+        Returns:
+            The text of the image. A notebook shows it as a picture.
+
+        Raises:
+            K8sLabError: There is no such entry, theme or form.
+
+        Examples:
+            >>> lab = Lab()
+            >>> _ = lab.kubectl("run web --image=nginx", echo=False)
+            >>> lab.walkthrough().scene(0)[:4]
+            '<svg'
+        """
+        from k8slab.explain.views.scene.layout import lay_out
+        from k8slab.explain.views.scene.svg import step_svg
+
+        if not self:
+            raise _NoSuchEntry("this walkthrough has no entries: first run a command that changes the cluster")
+        if not isinstance(n, SupportsIndex) or not -len(self) <= n < len(self):
+            raise _NoSuchEntry(f"this walkthrough has no entry {n!r}: use a whole number from 0 to {len(self) - 1}")
+        if theme not in ("light", "dark", "auto"):
+            raise K8sLabError(f'theme must be "light" or "dark", not {theme!r}')
+        if form not in ("wide", "narrow"):
+            raise K8sLabError(f'form must be "wide" or "narrow", not {form!r}')
+        if form not in self._drawings:
+            self._drawings[form] = lay_out(self._read()[1], form)
+        index = n % len(self)
+        title = _("Step {number} of {total}").format(number=index + 1, total=len(self))
+        return _Svg(step_svg(self._drawings[form], index, theme, title))
 
     @overload
     def __getitem__(self, index: int) -> Entry: ...

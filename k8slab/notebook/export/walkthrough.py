@@ -30,12 +30,11 @@ _PRIVATE = frozenset("annotations args binaryData command data env httpHeaders s
 
 def masked_steps(cluster: Cluster, found: Walkthrough, mask: ReplayMask) -> dict[str, Any]:
     """Return the data of **Step through** for a replay."""
-    data = drawn_steps(cluster, masked_walkthrough(cluster, found, mask))
+    masked = masked_walkthrough(cluster, found, mask)
+    data = drawn_steps(masked, masked_storyboard(cluster, masked, mask))
     for step in data["steps"]:
-        # The other fields have names, by which the board finds what it marks.
-        step.update({name: mask.data(step[name]) for name in ("name", "question", "nodes")})
+        step["question"] = mask.data(step["question"])
         step["details"]["names"] = mask.data(step["details"]["names"])
-        step["services"] = [name for name in step["services"] if not mask.scope.mentions_other(name)]
     return data
 
 

@@ -17,13 +17,13 @@ T = TypeVar("T")
 _NOTEBOOK = ("ipywidgets", "ipykernel", "pyodide_kernel")
 
 
-def composable(view: str, lab: Any, shown: T, **traits: Any) -> T:
+def composable(view: str, lab: Any, shown: T, *, module: str = "k8slab.widgets.pictures", **traits: Any) -> T:
     """Wrap a static chart or explanation in a widget, or return it unchanged without ipywidgets.
 
-    ``view`` is the name of the widget class in `widgets.pictures`.
+    ``view`` is the name of the widget class in ``module``.
     """
-    pictures = _widget_module("k8slab.widgets.pictures")
-    return getattr(pictures, view)(lab, shown, **traits) if pictures else shown
+    widgets = _widget_module(module)
+    return getattr(widgets, view)(lab, shown, **traits) if widgets else shown
 
 
 def boxed(box: str, result: T) -> T:

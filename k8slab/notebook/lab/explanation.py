@@ -24,7 +24,7 @@ from k8slab.notebook.lab.network import Networked
 with lazy_imports(globals()):
     from k8slab.base.i18n import _
     from k8slab.engine.cluster.convergence import desired_actual
-    from k8slab.notebook.lab.composable import check_traits, with_traits
+    from k8slab.notebook.lab.composable import check_traits, composable, with_traits
     from k8slab.notebook.lab.lookup import meant
     from k8slab.widgets.decision import Decision
     from k8slab.widgets.decision import Source as DecisionSource
@@ -33,6 +33,7 @@ if TYPE_CHECKING:
     from k8slab.explain.analysis.findings import Finding
     from k8slab.explain.views.diagnosis import DiagnosisDisplay
     from k8slab.explain.views.walkthrough import WalkthroughDisplay
+    from k8slab.explain.walkthrough import Walkthrough
     from k8slab.notebook.lab.stress.report import StressReport
 
 #: Seconds within which an imported cluster's pending Pods restart and fail as in the original.
@@ -173,7 +174,7 @@ class Explanation(Networked, Travel):
         return causes or [one for one in found.notes if one.level == EXPECTED and key in one.affected]
 
     @locked
-    def walkthrough(self, since: Duration | None = None) -> WalkthroughDisplay:
+    def walkthrough(self, since: Duration | None = None, **traits: Any) -> WalkthroughDisplay:
         """Explain who acted, and why, from the last command or fault up to now. The lab does not change.
 
         The last command is the last one that changed something or was refused. Bookkeeping is left out, and so is what
@@ -182,9 +183,10 @@ class Explanation(Networked, Travel):
 
         Args:
             since: An earlier lab time, as a string or in seconds, from which to explain all commands instead.
+            **traits: The widget's traits, such as ``step``.
 
         Returns:
-            A sequence of entries. It prints as a numbered list, and a notebook steps through it on the board.
+            A sequence of entries. It prints as a numbered list, and a notebook shows its scene step by step.
 
         Raises:
             K8sLabError: The time is in the future, or the lab belongs to a running exam.
@@ -197,23 +199,25 @@ class Explanation(Networked, Travel):
             ['kubectl', 'kube-scheduler', 'kubelet', 'kubelet', 'kubelet']
         """
         from k8slab.explain.views.walkthrough import WalkthroughDisplay
+        from k8slab.notebook.lab.walkthrough_source import SceneSource, display_scene
+
+        widget, start = check_traits("WalkthroughView", traits), None if since is None else self._past(since)
+        found = self._walkthrough(start)
+        shown = WalkthroughDisplay(found, display_scene, SceneSource(self.cluster, found, start))
+        if widget is not None:
+            shown = widget(self, shown, **traits)
+            return shown
+        return composable("WalkthroughView", self, shown, module="k8slab.widgets.walkthrough")
+
+    @locked
+    def _walkthrough(self, start: int | None = None) -> Walkthrough:
         from k8slab.explain.walkthrough import walkthrough
 
-        start = None if since is None else self._past(since)
         self._help.request_walkthrough()
         found = walkthrough(self.cluster, start)
         if self._help.counts:
             found.remarks.append(_("This walkthrough counts as a hint."))
-        return WalkthroughDisplay(found, self._step_through)
-
-    def _step_through(self, listed: WalkthroughDisplay) -> bool:
-        """Display a board that steps through a walkthrough, and return whether the widgets are installed."""
-        try:
-            from k8slab.widgets.view import ClusterView
-        except ImportError:
-            return False
-        ClusterView(self, system=False)._display_steps(listed)
-        return True
+        return found
 
     def why(self, target: str = "", namespace: str | None = None, at: Duration | None = None, **traits: Any) -> Display:
         """Show the chain of writes that led to an object's state. If it is broken now, the cause comes first.

@@ -72,7 +72,7 @@ export class NotebookDock extends SplitPanel {
     }, this);
     // A question's walkthrough ends with its step.
     notebook.node.addEventListener("k8slab-step", () =>
-      this.board.pane("board").querySelector<HTMLElement>(".k8slab-steps:not([hidden]) .k8slab-close-steps")?.click(),
+      this.board.pane("board").querySelector<HTMLElement>(".is-stepping .k8slab-close-steps")?.click(),
     );
     // A lesson's text describes the board as it is after each cell.
     NotebookActions.executionScheduled.connect((_sender, run) => {

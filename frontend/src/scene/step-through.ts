@@ -1,0 +1,315 @@
+// **Step through**: a walkthrough's scene with its caption and buttons, in its place on the page or in the whole window.
+
+import { button, el } from "../../../k8slab/widgets/static/elements.js";
+import { passOn } from "../../../k8slab/widgets/static/host.js";
+import { _ } from "../i18n";
+import { Caption } from "./caption";
+import { detailRows } from "./details";
+import { Picture } from "./picture";
+import css from "./step-through.css";
+import type { Question, Step, Walkthrough } from "./steps";
+import { TURN_EVENT } from "./turn";
+
+interface StepActions {
+  /** Close the walkthrough. One that is a widget of its own cannot be closed. */
+  close?(): void;
+  /** Report that another step is shown. */
+  moved?(index: number): void;
+}
+
+/** Playing gives a step this many milliseconds, and more for each character, at about 200 words a minute. */
+const PAUSE = 1500;
+const PER_CHARACTER = 50;
+
+export class StepThrough {
+  /** Its place on the page, which keeps its height while the walkthrough fills the window. */
+  readonly element: HTMLElement = el("div", { class: "k8slab-walkthrough-place", hidden: true });
+  private readonly dialog: HTMLDialogElement = el("dialog", {
+    class: "k8slab-window",
+    "aria-label": _("Step through"),
+  });
+  private readonly section: HTMLElement;
+  private readonly bar: HTMLElement;
+  private readonly caption = new Caption();
+  private readonly picture = new Picture((index) => this.go(index));
+  private readonly list: HTMLElement = el("ol", { class: "k8slab-hidden", "aria-label": _("Steps") });
+  private readonly remarks: HTMLElement = el("p", { class: "k8slab-remarks" });
+  private readonly outcome: HTMLElement = el("p", { class: "k8slab-outcome" });
+  private readonly chapter: HTMLElement = el("b", { class: "k8slab-chapter" });
+  private readonly position: HTMLElement = el("span");
+  private readonly back = button(_("Back"), _("Previous step (Left arrow)"), () => this.turn(-1), undefined);
+  private readonly next = button(_("Next"), _("Next step (Right arrow)"), () => this.turn(1), undefined);
+  private readonly player = button(_("Play"), _("Show the steps by themselves"), () => this.toggle(), undefined);
+  private readonly enlarger = button(_("Enlarge"), _("Fill the window"), () => this.enlarge(), undefined);
+  private readonly closer = button(_("Close"), _("Close (Esc)"), () => this.leave(), undefined);
+  private readonly asks: HTMLInputElement = el("input", { type: "checkbox" });
+  private readonly verdict: HTMLElement = el("p", { class: "k8slab-verdict" });
+  private readonly quiz: HTMLElement = el("div", { class: "k8slab-quiz", role: "group" });
+  private readonly opener: HTMLButtonElement = el(
+    "button",
+    { type: "button", class: "k8slab-open-details", "aria-expanded": "false" },
+    _("Details"),
+  );
+  private readonly details: HTMLElement = el("div", {
+    class: "k8slab-step-details",
+    role: "group",
+    "aria-label": _("Details"),
+    tabindex: 0,
+    hidden: true,
+  });
+  private readonly sizes = new ResizeObserver(() => requestAnimationFrame(() => this.fit()));
+  private walkthrough: Walkthrough | undefined;
+  private index = 0;
+  private timer = 0;
+  private measuredWidth = 0;
+  /** The button that has opened the window. It gets the keyboard focus back. */
+  private origin: HTMLElement | undefined;
+
+  constructor(private readonly actions: StepActions) {
+    this.next.classList.add("k8slab-next");
+    this.closer.classList.add("k8slab-close-steps");
+    const position = el("span", { class: "k8slab-position" }, this.position, this.chapter);
+    const asks = el("label", { class: "k8slab-asks" }, this.asks, _("Ask me what happens next"));
+    this.bar = el(
+      "div",
+      { class: "k8slab-step-bar" },
+      el("div", { class: "k8slab-step-buttons" }, this.back, this.next, this.player, this.enlarger, this.closer),
+      el("div", { class: "k8slab-step-options" }, position, asks, this.opener),
+    );
+    const results = el("div", { "aria-live": "polite" }, this.verdict, this.quiz, this.outcome, this.remarks);
+    const below = el("div", { class: "k8slab-step-results" }, results, this.details);
+    this.section = el(
+      "section",
+      { class: "k8slab-walkthrough", "aria-label": _("Step through"), tabindex: -1 },
+      el("div", { class: "k8slab-steps" }, this.caption.element, this.bar, below),
+      this.picture.element,
+      this.list,
+    );
+    this.element.append(el("style", {}, css), this.section, this.dialog);
+    this.listen();
+  }
+
+  private listen(): void {
+    this.sizes.observe(this.section);
+    this.opener.addEventListener("click", () => {
+      this.details.hidden = !this.details.hidden;
+      this.opener.ariaExpanded = String(!this.details.hidden);
+      this.details.scrollIntoView({ block: "nearest" });
+    });
+    this.asks.addEventListener("change", () => {
+      this.picture.hideChapters(this.isSecretive);
+      this.show(this.index);
+    });
+    // The browser closes the dialog itself at a phone's back gesture.
+    this.dialog.addEventListener("close", () => this.origin && !this.dialog.open && this.leave());
+    this.element.addEventListener("keydown", (event) => this.press(event));
+    this.section.addEventListener(TURN_EVENT, (event) => {
+      const direction = (event as CustomEvent<number>).detail;
+      const hasStep = Boolean(this.steps[this.index + direction]);
+      if (hasStep) this.turn(direction);
+      // The slides behind the window stay where they are.
+      if (hasStep || this.dialog.open) event.preventDefault();
+    });
+  }
+
+  private get steps(): Step[] {
+    const { steps = [], first = 0, stops } = this.walkthrough ?? {};
+    return stops ? steps.slice(0, first + 1) : steps;
+  }
+
+  /** The step that is shown, if a walkthrough is open. */
+  get step(): Step | undefined {
+    return this.steps[this.index];
+  }
+
+  /** Whether a walkthrough is open and takes room on the page, in contrast to one that only fills the window. */
+  get isInPlace(): boolean {
+    return Boolean(this.step) && (!this.origin || this.origin === this.enlarger);
+  }
+
+  /** Whether chapters and later steps are hidden, because they could give away the answer to a question. */
+  private get isSecretive(): boolean {
+    return this.asks.checked || Boolean(this.walkthrough?.stops);
+  }
+
+  /** Open the walkthrough at its first step if it is another one. If a button asked for it, it fills the window. */
+  update(walkthrough: Walkthrough | undefined, origin?: HTMLElement): void {
+    if (walkthrough === this.walkthrough) return;
+    const isSame = JSON.stringify(walkthrough) === JSON.stringify(this.walkthrough);
+    this.walkthrough = walkthrough;
+    if (isSame) return;
+    this.pause();
+    this.element.hidden = !this.steps.length;
+    this.picture.open(walkthrough?.scene);
+    this.picture.hideChapters(this.isSecretive);
+    this.list.replaceChildren(...this.steps.map(({ text }) => el("li", {}, text)));
+    this.measuredWidth = 0;
+    if (!this.steps.length) {
+      this.shrink();
+      return;
+    }
+    this.show(walkthrough?.first ?? 0);
+    if (origin) this.enlarge(origin);
+    else this.fit();
+  }
+
+  /** Show the step that is nearest to an index, and stop playing. */
+  go(index: number): void {
+    const nearest = Math.max(0, Math.min(index, this.steps.length - 1));
+    if (nearest === this.index) return;
+    this.pause();
+    this.show(nearest);
+  }
+
+  focus(options: FocusOptions): void {
+    this.section.focus(options);
+  }
+
+  /** Stop all timers, because the widget's view is removed. */
+  close(): void {
+    this.pause();
+    this.picture.stop();
+    this.sizes.disconnect();
+  }
+
+  private enlarge(origin: HTMLElement = this.enlarger): void {
+    this.origin = origin;
+    this.element.style.height = `${this.isInPlace ? this.element.offsetHeight : 0}px`;
+    this.dialog.append(this.section);
+    if (!this.dialog.open) this.dialog.showModal();
+    this.showButtons();
+    this.fit();
+    this.next.focus({ preventScroll: true });
+  }
+
+  private shrink(): void {
+    const { origin } = this;
+    if (!origin) return;
+    this.origin = undefined;
+    this.dialog.close();
+    this.dialog.before(this.section);
+    this.element.style.height = "";
+    this.showButtons();
+    this.fit();
+    origin.focus({ preventScroll: true });
+  }
+
+  /** Return from the window to the walkthrough's place on the page if it has one, and otherwise close it. */
+  private leave(): void {
+    if (this.origin === this.enlarger) this.shrink();
+    else this.actions.close?.();
+  }
+
+  private fit(): void {
+    const { section } = this;
+    const width = section.clientWidth;
+    if (!this.step || !width) return;
+    const form = this.picture.formFor(width);
+    section.dataset.form = form;
+    if (width !== this.measuredWidth) this.caption.reserve(this.steps);
+    this.measuredWidth = width;
+    // What appears below the picture is not counted, so that the picture keeps its size in all steps.
+    const [caption, bar] = [this.caption.element.offsetHeight, this.bar.offsetHeight];
+    const style = getComputedStyle(section);
+    const taken = Number.parseFloat(style.paddingTop) + (form === "wide" ? Math.max(caption, bar) : caption + bar);
+    const height = style.getPropertyValue("--k8slab-fills") ? section.clientHeight - taken - 1 : Infinity;
+    this.picture.fit(form, { height, keepsSize: this.dialog.open });
+  }
+
+  private press(event: KeyboardEvent): void {
+    if (!this.dialog.open && passOn(event, this.element)) return;
+    // The keys of the board and of the notebook would act on things that are out of sight.
+    if (event.key !== "Tab") event.stopPropagation();
+    if (event.ctrlKey || event.metaKey || event.altKey) return;
+    const direction = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
+    if (event.key === "Escape") this.leave();
+    else if (!direction) return;
+    else if (this.steps[this.index + direction]) this.turn(direction);
+    event.preventDefault();
+  }
+
+  private pause(): void {
+    clearTimeout(this.timer);
+    this.timer = 0;
+    this.player.textContent = _("Play");
+  }
+
+  private turn(direction: number): void {
+    this.pause();
+    const question = direction > 0 && this.asks.checked && this.steps[this.index + 1]?.question;
+    if (question && !this.quiz.hasChildNodes()) this.ask(question);
+    else if (this.index + direction < this.steps.length) this.show(this.index + direction);
+    else if (this.closer.hidden) this.show(0);
+    else this.leave();
+  }
+
+  /** Stop before the next step until the learner has chosen an answer, or has pressed the button again. */
+  private ask({ text, choices, right }: Question): void {
+    const answer = (chosen: number) => {
+      this.show(this.index + 1);
+      this.verdict.dataset.passed = String(chosen === right);
+      this.verdict.textContent =
+        chosen === right ? _("✓ Correct") : _("✗ You chose: {choice}", { choice: choices[chosen] });
+    };
+    const buttons = choices.map((choice, index) => button(choice, "", () => answer(index), undefined));
+    this.quiz.ariaLabel = text;
+    this.quiz.replaceChildren(el("b", {}, text), ...buttons);
+    this.quiz.scrollIntoView({ block: "nearest" });
+    this.verdict.textContent = "";
+    this.next.textContent = _("Show the answer");
+  }
+
+  private toggle(): void {
+    if (this.timer) this.pause();
+    else this.play((this.index + 1) % this.steps.length);
+  }
+
+  private play(index: number): void {
+    this.pause();
+    this.show(index);
+    if (index === this.steps.length - 1) return;
+    const { text, reason } = this.steps[index];
+    this.timer = window.setTimeout(() => this.play(index + 1), PAUSE + PER_CHARACTER * (text.length + reason.length));
+    this.player.textContent = _("Pause");
+  }
+
+  private show(index: number): void {
+    this.index = index;
+    const { steps } = this;
+    const step = steps[index];
+    // A button that is removed or disabled would drop the keyboard focus.
+    if (this.details.matches(":focus-within")) this.details.focus({ preventScroll: true });
+    else if (this.quiz.matches(":focus-within") || (!index && this.back.matches(":focus")))
+      this.next.focus({ preventScroll: true });
+    this.caption.show(step);
+    this.quiz.replaceChildren();
+    this.verdict.textContent = "";
+    const { remarks = [], outcome } =
+      (index === steps.length - 1 && !this.walkthrough?.stops && this.walkthrough) || {};
+    this.remarks.textContent = remarks.join(" ");
+    this.outcome.textContent = outcome?.text ?? "";
+    this.outcome.dataset.state = outcome?.state ?? "";
+    this.chapter.textContent = this.chapter.title = this.isSecretive ? "" : (step.chapter ?? "");
+    this.details.replaceChildren(...detailRows(step.details));
+    const position = _("{number} of {total}", { number: index + 1, total: steps.length });
+    this.position.textContent = `${position} · ${step.offset}`;
+    for (const [at, item] of [...this.list.querySelectorAll("li")].entries()) {
+      item.hidden = this.isSecretive && at > index;
+      item.ariaCurrent = at === index ? "step" : null;
+    }
+    this.section.classList.toggle("is-under-way", index > 0);
+    this.showButtons();
+    this.fit();
+    this.picture.show(index);
+    this.actions.moved?.(index);
+  }
+
+  private showButtons(): void {
+    this.enlarger.hidden = this.dialog.open || !this.walkthrough?.scene;
+    this.closer.hidden = !this.dialog.open && !this.actions.close;
+    this.back.disabled = !this.index;
+    if (this.quiz.hasChildNodes()) return;
+    if (this.index === this.steps.length - 1) this.next.textContent = this.closer.hidden ? _("Restart") : _("Done");
+    else this.next.textContent = this.step?.hasTimer ? _("Skip the wait") : _("Next");
+  }
+}

@@ -1,0 +1,49 @@
+// The data of a walkthrough, as `k8slab/widgets/step_through.py` sends it.
+
+import type { Details } from "./details";
+import type { Scene } from "./shapes";
+
+export interface Step {
+  kind: "action" | "refusal" | "wait";
+  /** The lab times in microseconds of its first and last change. */
+  start: number;
+  time: number;
+  /** The time since the first step, as text. */
+  offset: string;
+  /** The title of its chapter. */
+  chapter?: string;
+  text: string;
+  reason: string;
+  /** The words of the sentence that name who acts. */
+  actor?: string;
+  /** Each name that the sentences shorten, with its full form. */
+  fullNames?: [string, string][];
+  details?: Details;
+  /** Whether it is a user's command or a fault. */
+  isTrigger?: boolean;
+  hasTimer: boolean;
+  /** What to ask before this step is shown. */
+  question: Question | null;
+}
+
+export interface Question {
+  text: string;
+  choices: string[];
+  right: number;
+}
+
+/** A widget's trait. It has no steps while no walkthrough is open. */
+export interface Walkthrough {
+  steps?: Step[];
+  /** The drawings. Without them, the sentences are shown alone. */
+  scene?: Scene;
+  remarks?: string[];
+  /** How it ended, which is shown with the last step. */
+  outcome?: { state: "finished" | "waiting" | "stuck"; text: string } | null;
+  /** The index of the step at which it opens. */
+  first?: number;
+  /** Whether the later steps are left out, because a lesson asks about them. */
+  stops?: boolean;
+  /** Whether the board moves to the step's time when the walkthrough closes. */
+  keepsTime?: boolean;
+}

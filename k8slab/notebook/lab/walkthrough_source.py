@@ -1,0 +1,73 @@
+"""The source of a walkthrough's scene, which is read only when somebody draws it."""
+
+# i18n: engine-errors
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from k8slab.base.sim.gc_tuning import seldom
+from k8slab.explain.walkthrough import Walkthrough, walkthrough
+from k8slab.notebook.lab.naming import CommandError
+
+if TYPE_CHECKING:
+    from k8slab.engine.cluster.cluster import Cluster
+    from k8slab.explain.views.scene.storyboard import Storyboard
+    from k8slab.explain.views.walkthrough import WalkthroughDisplay
+
+
+class SceneSource:
+    """A function that returns a walkthrough's steps and storyboard, also after its cluster has run on.
+
+    A lab that goes back in time gets another cluster, and so leaves this one as it is.
+    """
+
+    def __init__(self, cluster: Cluster, found: Walkthrough, since: int | None) -> None:
+        self._cluster, self._found, self._since = cluster, found, since
+        self._time, self._inputs, self._history = cluster.clock.now, len(cluster.journal), _kept_history(cluster)
+        self._result: tuple[Walkthrough, Storyboard] | None = None
+
+    def __call__(self) -> tuple[Walkthrough, Storyboard]:
+        """Return the steps and their storyboard. Raises CommandError if the lab cannot tell them any more."""
+        from k8slab.widgets.step_through import steps_and_storyboard
+
+        with self._cluster.gate.lock:
+            if self._result is None:
+                is_intact = _kept_history(self._cluster) == self._history
+                cluster, found = (self._cluster, self._found) if is_intact else self._replayed()
+                self._result = steps_and_storyboard(cluster, found)
+            return self._result
+
+    def _replayed(self) -> tuple[Cluster, Walkthrough]:
+        """Return a copy of the cluster as it was, from its journal, together with the copy's walkthrough."""
+        from k8slab.base.sim.journal import Journal
+        from k8slab.engine.cluster.cluster import replay
+        from k8slab.engine.cluster.extensions.components import Library
+
+        entries = list(Journal.loads(self._cluster.dump_journal()))[: self._inputs]
+        with seldom():
+            cluster = replay(entries, self._time, Library(self._cluster.extensions.brought))
+        found = walkthrough(cluster, self._since)
+        if [(one.time, one.objects) for one in found.entries] != [
+            (one.time, one.objects) for one in self._found.entries
+        ]:
+            raise CommandError(
+                "the lab no longer keeps the objects of this walkthrough: show it, or call scene(), before the lab runs on"
+            )
+        return cluster, found._replace(remarks=self._found.remarks)
+
+
+def display_scene(shown: WalkthroughDisplay) -> bool:
+    """Display a walkthrough as a widget, and return whether the widgets are installed."""
+    try:
+        from k8slab.widgets.walkthrough import WalkthroughView
+    except ImportError:
+        return False
+    WalkthroughView(None, shown)._ipython_display_()
+    return True
+
+
+def _kept_history(cluster: Cluster) -> tuple[object, ...]:
+    """Return a value that changes when the cluster forgets a part of its history."""
+    log = cluster.trace.log
+    return cluster.store, cluster.store.compacted, log.count - len(log.activities)

@@ -1,0 +1,81 @@
+"""WalkthroughView: the widget that shows a walkthrough's scene, one step at a time."""
+
+from __future__ import annotations
+
+from abc import ABCMeta
+from typing import Any
+
+import anywidget
+import traitlets
+
+from k8slab.explain.views.walkthrough import WalkthroughDisplay
+from k8slab.widgets.embeddable import Embeddable
+from k8slab.widgets.frontend_bundles import WALKTHROUGH, loader_text, module_message
+from k8slab.widgets.options import THEMES
+from k8slab.widgets.static_fallback import Kept
+from k8slab.widgets.step_through import drawn_steps
+from k8slab.widgets.traits import checked_traits
+
+
+class _SequenceWithTraits(traitlets.MetaHasTraits, ABCMeta):
+    """The metaclass of a widget that is also a sequence."""
+
+
+class WalkthroughView(WalkthroughDisplay, Embeddable, anywidget.AnyWidget, metaclass=_SequenceWithTraits):
+    """What ``lab.walkthrough`` returns in a notebook: its entries, and a widget that shows their scene.
+
+    These traits, and ``layout``, can be passed to ``lab.walkthrough``, set, observed and linked:
+
+    - ``step``: the index of the entry that is shown, from 0. As with a slider, a value out of range becomes the nearest.
+    - ``theme``: ``"auto"``, ``"light"`` or ``"dark"``.
+    """
+
+    _esm = loader_text(WALKTHROUGH)
+
+    step = traitlets.Int(0).tag(sync=True)
+    theme = traitlets.Enum(THEMES, "auto").tag(sync=True)
+    #: The steps and their drawings. They are made only when the widget is shown.
+    scene_data = traitlets.Dict().tag(sync=True)
+    #: The marker of the output with the list of entries, which the scene hides. In a layout, `fallback` has that list.
+    kept = traitlets.Unicode("").tag(sync=True)
+    fallback = traitlets.Unicode("").tag(sync=True)
+    intent = traitlets.Dict().tag(sync=True)
+
+    def __init__(self, lab: Any, shown: WalkthroughDisplay, **traits: Any) -> None:
+        checked_traits(type(self), traits)
+        self._plain = shown
+        self.__dict__.update(vars(shown))
+        anywidget.AnyWidget.__init__(self, **traits)
+        self.on_msg(WalkthroughView._on_message)
+
+    @traitlets.validate("step")
+    def _limit_step(self, proposal: Any) -> int:
+        return max(0, min(int(proposal["value"]), len(self) - 1))
+
+    def _fill(self) -> None:
+        self.scene_data, self.fallback = drawn_steps(*self._read()), self.html
+
+    def _on_message(self, content: Any, _buffers: Any) -> None:
+        if isinstance(content, dict) and content.get("k") == "module":
+            self.send(module_message(WALKTHROUGH))
+
+    @traitlets.observe("intent")
+    def _on_intent(self, change: Any) -> None:
+        self._on_message({"k": change["new"].get("verb")}, None)
+
+    def still(self) -> WalkthroughDisplay:
+        """Return the list of entries, which a notebook shows when it has no kernel."""
+        plain: WalkthroughDisplay = self._plain
+        return plain
+
+    def _ipython_display_(self, **_: Any) -> None:
+        from IPython.display import display
+
+        if not self:
+            display(self._repr_mimebundle_(), raw=True)
+            return
+        self.kept = self.model_id
+        data, metadata = anywidget.AnyWidget._repr_mimebundle_(self) or ({}, {})
+        data.pop("text/plain", None)
+        Kept(self).display(self._repr_mimebundle_())
+        display(data, metadata=metadata, raw=True)
