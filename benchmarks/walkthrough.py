@@ -24,18 +24,27 @@ lab.run("2m")
 assert lab.get("deployment/web").status.readyReplicas == {PODS}
 print(time.process_time() - start)
 """
-#: Press the button, and return the milliseconds until the frame after the first step is in the page.
+#: Press the button, and return the milliseconds until the frame after the scene is in the page.
 _PRESS = """() => new Promise(done => {
   const start = performance.now();
-  const look = () => document.querySelector(".k8slab-sentence").textContent
+  const look = () => document.querySelector("dialog[open] .k8slab-scene text")
     ? setTimeout(() => done(performance.now() - start)) : requestAnimationFrame(look);
   document.querySelector(".k8slab-step-through").click();
   look();
 })"""
+#: Press Next, and return the frames per second of the motion that follows.
+_MOVE = """() => new Promise(done => {
+  const times = [];
+  const look = now => document.querySelector(".k8slab-scene.is-moving")
+    ? times.push(now) && requestAnimationFrame(look) : done(1000 * (times.length - 1) / (times.at(-1) - times[0]));
+  document.querySelector(".k8slab-next").click();
+  requestAnimationFrame(look);
+})"""
+MAX_OPENING, MIN_FRAME_RATE = 0.3, 50
 
 
 def figures() -> Iterator[Figure]:
-    """Measure a rollout beside the release, and then a first press of **Step through**."""
+    """Measure a rollout beside the release, and then a first press of **Step through** and its steps."""
     from tests.browser.jupyter import CHROMIUM
 
     with tempfile.TemporaryDirectory() as name:
@@ -44,15 +53,17 @@ def figures() -> Iterator[Figure]:
         if not Path(CHROMIUM).exists():
             print(f"skipped: no Chromium at {CHROMIUM} (set the variable CHROMIUM to its path)")
             return
-        yield Figure("opening the walkthrough of lesson 1's node failure", _opening(Path(name)), "s")
+        seconds, rates = _stepping(Path(name))
+    yield Figure("opening the scene of lesson 1's node failure", seconds, "s", f"the target is at most {MAX_OPENING}")
+    yield Figure("its slowest step", min(rates), "frames/s", f"the target is at least {MIN_FRAME_RATE}")
 
 
 def _rollout(tree: Path, folder: Path) -> float:
     return float(python(tree, folder, "-c", _ROLLOUT))
 
 
-def _opening(folder: Path) -> float:
-    """Return the seconds from the first press of **Step through** in JupyterLab to its first step."""
+def _stepping(folder: Path) -> tuple[float, list[float]]:
+    """Return the seconds from the first press of **Step through** in JupyterLab to its scene, and each step's frame rate."""
     from playwright.sync_api import sync_playwright
 
     from tests.browser.jupyter import CHROMIUM, FLAGS, Notebook, Server, write_notebook
@@ -66,6 +77,8 @@ def _opening(folder: Path) -> float:
             notebook.page.get_by_role("button", name="Step through").wait_for()
             # A reader looks at the board first, and meanwhile the kernel saves its replay.
             notebook.page.wait_for_timeout(5000)
-            return float(notebook.page.evaluate(_PRESS)) / 1000
+            seconds = float(notebook.page.evaluate(_PRESS)) / 1000
+            moves = sized(notebook.page.locator(".k8slab-walkthrough > ol > li").count() - 1, 1)
+            return seconds, [float(notebook.page.evaluate(_MOVE)) for _move in range(moves)]
     finally:
         server.close()

@@ -17,7 +17,7 @@ from k8slab.explain.walkthrough.wording import Wording
 
 if TYPE_CHECKING:
     from k8slab.engine.cluster.cluster import Cluster
-    from k8slab.explain.views.scene.storyboard import Storyboard
+    from k8slab.explain.views.scene.model import Storyboard
 
 #: The most deciding fields and names that one step lists.
 MAX_FIELDS, MAX_NAMES = 20, 200

@@ -26,7 +26,7 @@ class WalkthroughView(WalkthroughDisplay, Embeddable, anywidget.AnyWidget, metac
 
     These traits, and ``layout``, can be passed to ``lab.walkthrough``, set, observed and linked:
 
-    - ``step``: the index of the entry that is shown, from 0. As with a slider, a value out of range becomes the nearest.
+    - ``step``: the index of the entry that is shown, from 0. A value out of range becomes the first or last.
     - ``theme``: ``"auto"``, ``"light"`` or ``"dark"``.
     """
 

@@ -8,7 +8,7 @@ import os
 from pathlib import Path
 from typing import Any
 
-from k8slab.widgets.frontend_bundles import FORK_COMPARISON, bundle, module_text, style_text
+from k8slab.widgets.frontend_bundles import FORK_COMPARISON, WALKTHROUGH, bundle, module_text, style_text
 from k8slab.widgets.player import player_of
 from k8slab.widgets.present import Slides
 from tests.browser.canvas import RECORDER, Drawing
@@ -63,6 +63,7 @@ class LivePage:
         self.page.set_content(_PAGE)
         self.page.evaluate(RECORDER)
         sources = {"board": module_text(), "slides": bundle("present"), "comparison": module_text(FORK_COMPARISON)}
+        sources["walkthrough"] = module_text(WALKTHROUGH)
         self.page.evaluate(_HOST, [style_text() + Slides._css, sources])
         self.view = self.page.locator(".k8slab-view")
         self._devtools = self.page.context.new_cdp_session(self.page)
@@ -70,7 +71,7 @@ class LivePage:
         self._messages: list[Any] = []
 
     def show(self, html: str = "<div id=here></div>", **widgets: Any) -> None:
-        """Replace the page's content, and render ``slides``, ``board`` and ``comparison`` into ``#here``."""
+        """Replace the page's content, and render these widgets into ``#here``, each by its bundle's key."""
         self.page.evaluate("html => { outbox.length = 0; document.querySelector('main').innerHTML = html; }", html)
         self._widgets, self._player = widgets, player_of(widgets["board"].lab)
         self._player._start = lambda: None

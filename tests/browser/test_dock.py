@@ -91,16 +91,19 @@ def test_the_terminal_opens_below_the_board_and_follows_it_to_a_fork(notebook, s
     toggle.click()
 
 
-def test_a_walkthrough_borrows_height_from_the_terminal(notebook):
-    dock = notebook.page.locator("#k8slab-dock")
-    dock.locator(".k8slab-dock-toggle").click()
-    height = "document.querySelector('#k8slab-dock .k8slab-view').offsetHeight"
-    notebook.page.wait_for_function(f"{height} < 450")
-    dock.get_by_role("button", name="Step through").click()
-    notebook.page.wait_for_function(f"{height} > 500")
-    dock.locator(".k8slab-steps").get_by_role("button", name="Close").click()
-    notebook.page.wait_for_function(f"{height} < 450")
-    dock.locator(".k8slab-dock-toggle").click()
+def test_step_through_fills_the_window_from_the_dock(notebook):
+    page = notebook.page
+    button, window = (
+        page.locator("#k8slab-dock").get_by_role("button", name="Step through"),
+        page.locator("dialog[open]"),
+    )
+    button.click()
+    assert window.bounding_box() == {"x": 0, "y": 0, **page.viewport_size}
+    page.keyboard.press("ArrowRight")
+    expect(window.locator(".k8slab-position")).to_contain_text("2 of")
+    page.keyboard.press("Escape")
+    expect(window).to_have_count(0)
+    expect(button).to_be_focused()
 
 
 def test_the_dock_closes_while_another_tab_is_in_front(notebook):

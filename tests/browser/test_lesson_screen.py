@@ -80,10 +80,11 @@ def test_from_the_home_page_to_a_pod_that_comes_back(visit, shot):
     assert "Wait 30 seconds" in text and not re.search(r"lab\.|# task", text)
 
     learner.press("Continue")
-    question, steps = learner.cell("why"), page.locator("#k8slab-dock .k8slab-steps")
+    question, steps = learner.cell("why"), page.locator("#k8slab-dock .k8slab-walkthrough")
     expect(steps).to_contain_text("2 of 2")
     expect(question.get_by_text("The ReplicaSet controller creates")).to_be_hidden()
-    expect(page.locator("#k8slab-dock .k8slab-legend")).to_have_text(re.compile("^(?!.*Pending).*Terminating"))
+    expect(steps.locator("svg")).to_have_text(re.compile("^(?!.*Pending).*Terminating"))
+    expect(page.locator("#k8slab-dock .k8slab-legend")).to_be_hidden()
     question.get_by_role("radio", name="The scheduler").click()
     expect(question.get_by_text("The ReplicaSet controller creates")).to_be_visible()
     expect(steps).to_contain_text("3 of 7")

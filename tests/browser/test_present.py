@@ -65,11 +65,22 @@ def names_on(drawing, lab, page):
     """Return the texts that name the lab's nodes and Pods. Fail if one of them is not drawn."""
     board = board_model(lab.cluster.snapshot(), show_system=False)
     found = {node.name: [each for each in drawing.texts if each.text == node.name] for node in board.nodes}
-    # A walkthrough begins at an earlier time, with other Pods. A load generator lacks the icon that marks a chip.
+    # A load generator lacks the icon that marks a chip.
     pods = [] if page.walkthrough else [pod.name for pod in board.pods() if not pod.name.startswith("load-")]
     found |= {name: drawing.chip(name) for name in pods}
     assert [name for name, texts in found.items() if not texts] == []
     return [texts[0] for texts in found.values()]
+
+
+def scene_faults(live, stage, least):
+    """List the faults of a slide with a walkthrough: at the first step, and at the second, which has the whole screen."""
+    live.page.evaluate("new Promise(done => setTimeout(() => requestAnimationFrame(done), 100))")
+    found = geometry.faults(stage, scrolling=False) + geometry.small_text(stage.locator(".slide"), least)
+    live.page.keyboard.press("PageDown")
+    live.page.evaluate("new Promise(done => setTimeout(() => requestAnimationFrame(done), 100))")
+    found += geometry.faults(stage, scrolling=False) + geometry.small_text(stage, least)
+    live.page.keyboard.press("PageUp")
+    return found
 
 
 def plain(text):
@@ -91,6 +102,9 @@ def test_every_slide_fits_every_screen(live, name):
             where = f"{name}-{page.number}-{height}-{scheme}"
             if not page.number:
                 assert stage.locator(".k8slab-view").is_hidden()
+            elif page.walkthrough:
+                assert scene_faults(live, stage, least=width / 90) == [], where
+                continue
             elif shown.board.mode == "board":
                 drawing = live.drawing()
                 assert drawing.faults() == [], where

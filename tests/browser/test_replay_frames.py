@@ -83,6 +83,10 @@ def test_every_mode_fits_every_frame(cluster, open_page, tmp_path):
         assert "lab." not in page.locator("main").inner_text()
         if mode == "board":
             expect(page.locator(".log")).to_contain_text("Wait 1 minute 30 seconds")
+        if mode == "walkthrough":
+            # From the second step on, the scene has the slide's place too.
+            page.get_by_role("button", name="Next").click()
+            expect(page.locator(".say")).to_be_hidden()
         for width, height in FRAMES:
             page.set_viewport_size({"width": width, "height": height})
             # The page draws a new size in several frames.

@@ -1,17 +1,15 @@
-"""The data with which the board steps through a walkthrough."""
+"""The data with which a browser steps through a walkthrough."""
 
 import cProfile
 import pstats
-
-import pytest
 
 from k8slab.base.sim.decisions import Field, Rule
 from k8slab.engine.scheduler.explanation import explain
 from k8slab.engine.scheduler.snapshot import Snapshot
 from k8slab.explain.walkthrough import walkthrough
-from k8slab.explain.walkthrough.model import REPEAT, Chapter, Outcome
+from k8slab.explain.walkthrough.model import Chapter, Outcome
 from k8slab.widgets.step_through import steps_data
-from tests.explain.walkthrough.situations import WEB, played, pod, record
+from tests.explain.walkthrough.situations import WEB, fail, played, pod, record
 
 RULE = Rule("test/looks", "it has {n} replicas", {"n": Field("spec.replicas")}, "*", "{actor} looks at {objects}.")
 
@@ -51,29 +49,18 @@ def test_a_step_has_its_deciding_fields_and_the_full_names_of_its_objects():
     assert sorted(step["fullNames"]) == [(f"web-{name[-5:]}", name) for name in pods]
 
 
-@pytest.mark.parametrize(
-    ("actor", "part", "name"),
-    [("kube-proxy", "agent", "kube-proxy"), ("kube-apiserver", "api", ""), ("job-controller", "controllers", "Job")],
-)
-def test_a_step_without_a_write_sends_no_request(actor, part, name):
-    lab = played(WEB, "20s")
-    record(lab, actor, RULE.on(lab.get("deployment", "web")))
-    step = step_with(data_of(lab), "looks at")
-    assert (step["part"], step["name"], step["isRequest"]) == (part, name, False)
-
-
 def test_a_hold_has_no_timer_even_after_it_has_ended():
     lab = played(WEB, "20s")
     record(lab, "job-controller", RULE.on(lab.get("deployment", "web")), held_for="5s")
     step = step_with(data_of(lab), "looks at")
-    assert (step["kind"], step["hasTimer"], step["isRequest"]) == ("wait", False, False)
+    assert (step["kind"], step["hasTimer"], step["actor"]) == ("wait", False, "The Job controller")
 
 
-def test_repeated_rounds_light_up_no_single_component():
-    lab = played("create deployment web --image=nginx:1.29 --replicas=3", "20s", "rollout restart deployment web", "1m")
-    repeated = [group[0].what == REPEAT for group in lab.walkthrough(since=0)._found.groups]
-    step = data_of(lab)["steps"][repeated.index(True)]
-    assert (step["part"], step["isRequest"]) == ("several", False)
+def test_commands_and_faults_are_triggers_and_each_step_has_a_drawing_in_both_forms():
+    data = data_of(played(WEB, "20s", fail("worker-1"), "1s"))
+    triggers = [step["text"] for step in data["steps"] if step["isTrigger"]]
+    assert len(triggers) == 2 and "creates Deployment web" in triggers[0] and "loses power" in triggers[1]
+    assert [len(data["scene"][form]["steps"]) for form in ("wide", "narrow")] == [len(data["steps"])] * 2
 
 
 def scaled(commands):

@@ -5,7 +5,8 @@ import { _ } from "../i18n";
 /** In a larger frame, the replay keeps the layout of this size in pixels. */
 const [WIDTH, HEIGHT] = [960, 540];
 /** The parts that scroll. `replay.css` draws their sign. */
-const SCROLLING = ".k8slab-commands, .slide, .slide > *, .k8slab-scroll, .k8slab-diagram, .k8slab-interactive";
+const SCROLLING =
+  ".k8slab-commands, .slide, .slide > *, .k8slab-scroll, .k8slab-diagram, .k8slab-interactive, .k8slab-scene";
 /** So many pixels may be hidden without a sign, because a part ends with its padding. */
 const PADDING = 8;
 

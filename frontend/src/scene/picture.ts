@@ -8,8 +8,8 @@ import { ShapeGroup } from "./svg";
 
 /** The milliseconds of the motion to the next step, and of that to any other. */
 const [FORWARD, QUICK] = [1100, 450];
-/** The smallest scale of a drawing that has the width for it. Its smallest text is then about 11 pixels high. */
-const MIN_SCALE = 0.75;
+/** The wide form is used from this scale on, at which its smallest text is about 11 pixels high. */
+const WIDE_FROM = 0.74;
 /** The narrow form is tall, so it grows only a little in a wider container. */
 const MAX_NARROW_SCALE = 1.15;
 /** The pixels beside the drawing, which a scroll bar may take. */
@@ -18,8 +18,8 @@ const MARGIN = 12;
 export interface Room {
   /** The height in pixels that the drawing should fit into. It is infinite in a page that grows with the drawing. */
   height: number;
-  /** Whether the drawing scrolls rather than shrinks below its own size to fit that height. */
-  keepsSize: boolean;
+  /** Below this scale, the drawing scrolls instead of shrinking to that height. */
+  minScale: number;
 }
 
 export class Picture {
@@ -59,14 +59,14 @@ export class Picture {
 
   /** Return the form for a width in pixels. */
   formFor(width: number): Form {
-    return width - MARGIN >= MIN_SCALE * (this.scene?.wide.width ?? 800) ? "wide" : "narrow";
+    return width - MARGIN >= WIDE_FROM * (this.scene?.wide.width ?? 800) ? "wide" : "narrow";
   }
 
-  fit(form: Form, { height, keepsSize }: Room): void {
+  fit(form: Form, { height, minScale }: Room): void {
     const [drawing, width] = [this.scene?.[form], this.element.offsetWidth];
     if (!drawing) return;
     const largest = form === "narrow" ? MAX_NARROW_SCALE : height === Infinity ? 1 : Infinity;
-    const byHeight = Math.max(height / drawing.height, keepsSize || form === "narrow" ? 1 : MIN_SCALE);
+    const byHeight = Math.max(height / drawing.height, minScale);
     const scale = Math.min((width - MARGIN) / drawing.width, byHeight, largest);
     const isSame = drawing === this.drawing && scale === this.scale;
     // The margin is explicit so that the drawing stays in place when a scroll bar appears.

@@ -20,6 +20,8 @@ interface StepActions {
 /** Playing gives a step this many milliseconds, and more for each character, at about 200 words a minute. */
 const PAUSE = 1500;
 const PER_CHARACTER = 50;
+/** From this width in pixels on, the caption is beside the narrow form, which then gets the whole height. */
+const BESIDE_FROM = 660;
 
 export class StepThrough {
   /** Its place on the page, which keeps its height while the walkthrough fills the window. */
@@ -61,7 +63,8 @@ export class StepThrough {
   private walkthrough: Walkthrough | undefined;
   private index = 0;
   private timer = 0;
-  private measuredWidth = 0;
+  /** The width and text size for which the caption has its height. */
+  private measured = "";
   /** The button that has opened the window. It gets the keyboard focus back. */
   private origin: HTMLElement | undefined;
 
@@ -143,7 +146,7 @@ export class StepThrough {
     this.picture.open(walkthrough?.scene);
     this.picture.hideChapters(this.isSecretive);
     this.list.replaceChildren(...this.steps.map(({ text }) => el("li", {}, text)));
-    this.measuredWidth = 0;
+    this.measured = "";
     if (!this.steps.length) {
       this.shrink();
       return;
@@ -205,15 +208,20 @@ export class StepThrough {
     const width = section.clientWidth;
     if (!this.step || !width) return;
     const form = this.picture.formFor(width);
+    const isBeside = form === "narrow" && width >= BESIDE_FROM;
     section.dataset.form = form;
-    if (width !== this.measuredWidth) this.caption.reserve(this.steps);
-    this.measuredWidth = width;
-    // What appears below the picture is not counted, so that the picture keeps its size in all steps.
-    const [caption, bar] = [this.caption.element.offsetHeight, this.bar.offsetHeight];
+    section.classList.toggle("is-beside", isBeside);
     const style = getComputedStyle(section);
-    const taken = Number.parseFloat(style.paddingTop) + (form === "wide" ? Math.max(caption, bar) : caption + bar);
-    const height = style.getPropertyValue("--k8slab-fills") ? section.clientHeight - taken - 1 : Infinity;
-    this.picture.fit(form, { height, keepsSize: this.dialog.open });
+    const number = (property: string) => Number.parseFloat(style.getPropertyValue(property));
+    const measured = `${width} ${style.fontSize} ${this.dialog.open}`;
+    if (measured !== this.measured) this.caption.reserve(this.steps);
+    this.measured = measured;
+    // What appears below the picture is not measured, so that the picture keeps its size in all steps.
+    const [caption, bar] = [this.caption.element.offsetHeight, this.bar.offsetHeight];
+    const above = form === "wide" ? Math.max(caption, bar) : isBeside ? 0 : caption + bar;
+    const taken = number("padding-top") + above + number("--k8slab-spare") * number("font-size");
+    const height = number("--k8slab-fills") ? section.clientHeight - taken - 1 : Infinity;
+    this.picture.fit(form, { height, minScale: number("--k8slab-min-scale") });
   }
 
   private press(event: KeyboardEvent): void {
@@ -292,7 +300,7 @@ export class StepThrough {
     this.chapter.textContent = this.chapter.title = this.isSecretive ? "" : (step.chapter ?? "");
     this.details.replaceChildren(...detailRows(step.details));
     const position = _("{number} of {total}", { number: index + 1, total: steps.length });
-    this.position.textContent = `${position} · ${step.offset}`;
+    this.position.textContent = this.walkthrough?.scene ? position : `${position} · ${step.offset}`;
     for (const [at, item] of [...this.list.querySelectorAll("li")].entries()) {
       item.hidden = this.isSecretive && at > index;
       item.ariaCurrent = at === index ? "step" : null;

@@ -21,8 +21,8 @@ from k8slab.explain.walkthrough import Entry, Walkthrough
 from k8slab.explain.walkthrough.questions import Order, Question, Subject, question_before
 
 if TYPE_CHECKING:
+    from k8slab.explain.views.scene.model import Storyboard
     from k8slab.explain.views.scene.shapes import Drawing, Form
-    from k8slab.explain.views.scene.storyboard import Storyboard
     from k8slab.explain.views.theme import Theme
 
 #: The template's hash in the name of a Deployment's Pod. Kubernetes generates it without vowels.

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+from itertools import islice
 from typing import TYPE_CHECKING
 
 from k8slab.base.sim.gc_tuning import seldom
@@ -12,7 +13,7 @@ from k8slab.notebook.lab.naming import CommandError
 
 if TYPE_CHECKING:
     from k8slab.engine.cluster.cluster import Cluster
-    from k8slab.explain.views.scene.storyboard import Storyboard
+    from k8slab.explain.views.scene.model import Storyboard
     from k8slab.explain.views.walkthrough import WalkthroughDisplay
 
 
@@ -44,16 +45,13 @@ class SceneSource:
         from k8slab.engine.cluster.cluster import replay
         from k8slab.engine.cluster.extensions.components import Library
 
-        entries = list(Journal.loads(self._cluster.dump_journal()))[: self._inputs]
+        journal = Journal(islice(Journal.loads(self._cluster.dump_journal()), self._inputs))
         with seldom():
-            cluster = replay(entries, self._time, Library(self._cluster.extensions.brought))
+            cluster = replay(journal, self._time, Library(self._cluster.extensions.brought))
         found = walkthrough(cluster, self._since)
-        if [(one.time, one.objects) for one in found.entries] != [
-            (one.time, one.objects) for one in self._found.entries
-        ]:
-            raise CommandError(
-                "the lab no longer keeps the objects of this walkthrough: show it, or call scene(), before the lab runs on"
-            )
+        # A user's controller may depend on something outside the lab, and then acts differently in the copy.
+        if [one.objects for one in found.entries] != [one.objects for one in self._found.entries]:
+            raise CommandError("the lab no longer keeps this walkthrough's objects: draw it before the lab runs on")
         return cluster, found._replace(remarks=self._found.remarks)
 
 
