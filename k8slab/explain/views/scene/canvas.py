@@ -59,7 +59,7 @@ class Canvas:
     def arc(self, key: str, box: Box, stroke: str, share: float, line: float) -> None:
         """Add a part of a circle."""
         x, y, width, height = (round(one, 1) for one in box)
-        style = {"stroke": stroke, "line": line, "share": round(share, 3)}
+        style: dict[str, Any] = {"stroke": stroke, "line": line, "share": round(share, 3)}
         self.shapes.append(Shape(self._key + key, "arc", x, y, width, height, **style, **self._motion))
 
     def line(self, key: str, points: Sequence[Point], stroke: str, line: float = 1.5, **more: Any) -> None:
@@ -74,8 +74,10 @@ class Canvas:
         size = more.get("size", SIZE)
         width = width_of(text, size, more.get("is_bold", False))
         if text:
-            bounds = round(x - align * width, 1), round(y, 1), width, size + 2
-            self.shapes.append(Shape(self._key + key, "text", *bounds, fill, text=text, **self._motion, **more))
+            x, y = round(x - align * width, 1), round(y, 1)
+            self.shapes.append(
+                Shape(self._key + key, "text", x, y, width, size + 2, fill, text=text, **self._motion, **more)
+            )
         return width
 
     def paragraph(

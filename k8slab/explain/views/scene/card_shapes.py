@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from typing import Any
 
 from k8slab.explain.views.scene.canvas import TINT, Box, Canvas
 from k8slab.explain.views.scene.model import Card, Chip, Square, Timer, Tone
@@ -94,7 +95,7 @@ def _chip(canvas: Canvas, key: str, chip: Chip, box: Box, is_one_line: bool) -> 
     start = len(canvas.shapes)
     is_plain = chip.is_deciding or chip.tone == Tone.PLAIN
     x, y = box.x + _CHIP_PADDING, box.y + 3
-    parts = (
+    parts: tuple[tuple[str, str, str, dict[str, Any]], ...] = (
         ("label", chip.label and f"{chip.label}:", "ink" if chip.is_deciding else "muted", {}),
         ("old", chip.old and f"{chip.old} →", "muted", {}),
         ("value", chip.value, "ink" if is_plain else chip.tone.value, {"is_bold": chip.tone == Tone.ACTIVE}),

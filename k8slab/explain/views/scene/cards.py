@@ -158,7 +158,8 @@ def status_of(obj: Any) -> tuple[str, Tone]:
 
 def endpoints_of(past: Past, service: Any, revision: int) -> list[Subject]:
     """Return the Pods that are ready endpoints of a Service."""
-    namespace, found = service.metadata.namespace, {}
+    namespace = service.metadata.namespace
+    found: dict[Subject, None] = {}
     for piece in past.all("EndpointSlice", namespace, revision):
         if (piece.metadata.labels or {}).get("kubernetes.io/service-name") == service.metadata.name:
             targets = (one.targetRef for one in ready_endpoints(piece)) if piece.endpoints else ()

@@ -21,7 +21,8 @@ def lay_out(story: Storyboard, form: Form) -> Drawing:
     pages = [(page, FORMS[form](page)) for page in story.pages]
     height = math.ceil(max((places.height for _page, places in pages), default=0))
     bar, count = Box(4, height, width - 8, chapter_shapes.HEIGHT), sum(len(page.steps) for page in story.pages)
-    steps, focus = [], []
+    steps: list[list[Shape]] = []
+    focus = []
     for page, places in pages:
         for number, step in enumerate(page.steps):
             picture = _Picture(page, places, number, step)

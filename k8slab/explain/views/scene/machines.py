@@ -50,7 +50,7 @@ class Runtime:
         for one in self._activities.get(subject, ()):
             is_later = one.revision == moment.revision and self._steps.get(id(one.details), 0) > moment.index
             if created <= one.revision <= moment.revision and booted <= one.time <= moment.time and not is_later:
-                latest[one.details.get("container") or one.decision.values["container"]] = one
+                latest[(one.decision.values if one.decision and one.what == HOLD else one.details)["container"]] = one
         found = list(self._states(pod, latest, is_reported=is_stored and not booted))
         return found if is_stored else [one for one in found if one.is_running and one.tone == Tone.GOOD]
 

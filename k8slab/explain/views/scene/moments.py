@@ -72,7 +72,7 @@ def moments_of(found: Walkthrough) -> list[Moment]:
 def fault_targets(fault: Occurrence) -> Iterator[Subject]:
     """Yield the nodes and Pods that a fault names."""
     row = fault_of(fault.details["verb"])
-    for kind, target in zip(row.parameters.values(), fault.details["targets"], strict=False):
+    for kind, target in zip(row.parameters.values() if row else (), fault.details["targets"], strict=False):
         if kind == Kind.POD:
             namespace, _slash, name = target.rpartition("/")
             yield "Pod", namespace or "default", name

@@ -11,7 +11,7 @@ from k8slab.base.sim.activity import Subject
 from k8slab.explain.analysis.graph import CLUSTER_SCOPED, named_by, selector_of
 from k8slab.explain.views.scene.moments import Moment
 from k8slab.explain.views.scene.past import Past, subject_of
-from k8slab.explain.walkthrough.model import FAULT
+from k8slab.explain.walkthrough.model import FAULT, REPEAT
 
 #: With more cards than this, or more in one column, equal objects are stacked.
 MAX_SINGLE, MAX_IN_COLUMN = 9, 4
@@ -88,7 +88,7 @@ class Chooser:
         root = present if present in roots else next((one for one in roots if one[0] in OWNS), roots[0])
         kept = [one for one, own in zip(moment.occurrences, roots, strict=True) if own == root]
         # The first occurrence of repeated rounds only marks them as such.
-        kept[0] = replace(kept[0], what=moment.first.what) if moment.first.what == "repeat" else kept[0]
+        kept[0] = replace(kept[0], what=moment.first.what) if moment.first.what == REPEAT else kept[0]
         part = replace(moment, occurrences=kept)
         return replace(part, left_out=len(moment.subjects()) - len(part.subjects())), root
 
@@ -172,7 +172,7 @@ class Chooser:
             if members[1:] and is_crowded:
                 stacks.add(group)
                 in_column[column] -= len(members) - 1
-        cards = {}
+        cards: dict[str, list[Subject]] = {}
         for group, members in groups.items():
             cards |= (
                 {self._past.key(group): members} if group in stacks else {self._past.key(one): [one] for one in members}

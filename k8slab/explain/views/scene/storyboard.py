@@ -126,7 +126,8 @@ class _PageReader:
 
     def _choose_nodes(self) -> tuple[list[str], int]:
         """Return the nodes to draw, and the number of other workers. Those that the steps name come first."""
-        named, hosts, workers = [], [], {}
+        named, hosts = [], []
+        workers: dict[str, None] = {}
         for moment in self._chosen.moments:
             nodes = {one.metadata.name: one for one in self._past.all("Node", "", moment.revision)}
             workers |= {name: None for name, node in nodes.items() if "control-plane" not in roles(node)}

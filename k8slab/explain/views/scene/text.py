@@ -75,7 +75,7 @@ def wrapped(text: str, width: float, most: int, size: float = SIZE, is_bold: boo
 
 
 def _pieces(text: str, width: float, size: float, is_bold: bool, level: int) -> list[str]:
-    pieces = []
+    pieces: list[str] = []
     for piece in _PIECES[level].findall(text):
         fits = width_of(piece.rstrip(), size, is_bold) <= width or level == len(_PIECES) - 1
         pieces += [piece] if fits else _pieces(piece, width, size, is_bold, level + 1)

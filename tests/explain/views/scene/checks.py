@@ -69,7 +69,8 @@ def _collisions(shapes, drawing):
 
 
 def _overlap(one, left, top, right, bottom):
-    return one.x + 0.2 < right and left < one.x + one.width - 0.2 and one.y + 0.2 < bottom and top < one.y + one.height - 0.2
+    is_across = one.x + 0.2 < right and left < one.x + one.width - 0.2
+    return is_across and one.y + 0.2 < bottom and top < one.y + one.height - 0.2
 
 
 def sequence_faults(seed):
