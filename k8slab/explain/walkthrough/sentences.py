@@ -23,6 +23,7 @@ SENTENCES: dict[str, str] = {
     "evict": N_("{actor} evicts {objects}."),
     "remove": N_("{actor} completes the deletion of {objects}."),
     "adopt": N_("{actor} adopts {objects}."),
+    "own": N_("{actor} makes Pod {owner} the owner of {objects}."),
     "release": N_("{actor} releases {objects} by removing the owner reference."),
     "bind": N_("{actor} assigns {objects} to {node}."),
     "ready": N_("{actor} reports {objects} as Running and ready."),

@@ -93,10 +93,18 @@ def _meanings(change: Change, keeps_all: bool) -> Iterator[Meaning]:
         if isinstance(old, int) and isinstance(new, int):
             yield Meaning("scale", subject, {"old": old, "new": new}, "up" if new > old else "down")
     elif (controller_of(before) is None) != (is_orphan := controller_of(after) is None):
-        yield Meaning("release" if is_orphan else "adopt", subject, {})
+        yield _ownership(after, is_orphan)
     elif kind in _BY_KIND and type(after).__module__.startswith("k8slab.kube.api.") and after.status is not None:
         for what, details, *variant in _BY_KIND[kind](before, after):
             yield Meaning(what, subject, details, *variant)
+
+
+def _ownership(obj: Any, is_orphan: bool) -> Meaning:
+    """Return what a change of owner means. A StatefulSet may make a Pod the owner of a claim, which is no adoption."""
+    owner = controller_of(obj)
+    if owner is not None and owner.kind == "Pod":
+        return Meaning("own", subject_of(obj), {"owner": owner.name}, owner.name or "")
+    return Meaning("release" if is_orphan else "adopt", subject_of(obj), {})
 
 
 def _is_evicted(obj: Any) -> bool:

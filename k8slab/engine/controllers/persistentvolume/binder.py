@@ -103,6 +103,14 @@ STATIC_CLASS = Rule(
     until=N_("a matching PersistentVolume exists"),
     is_stuck=True,
 )
+STILL_RELEASED = Rule(
+    "volume-binder/still-released",
+    N_("{volume} would match the claim, but it is {phase}: its claimRef still names the deleted claim {old}"),
+    {"phase": Field("status.phase", of="volume"), "old": Field("spec.claimRef.name", of="volume")},
+    sentence=N_("{actor} leaves {objects} pending."),
+    until=N_("a matching volume is Available, as a new one is, or one whose claimRef is removed"),
+    is_stuck=True,
+)
 NEAREST_TOO_SMALL = Rule(
     "volume-binder/nearest-too-small",
     N_(
@@ -401,6 +409,10 @@ class PersistentVolumeBinder(Controller):
         """Record why the closest volume does not fit a claim that has no provisioner, if its class has a free one."""
         volume = matching.closest(self.volumes.items(), claim)
         if volume is None:
+            released = (one for one in self.volumes.items() if one.status.phase == "Released" and one.spec.claimRef)
+            in_class = (one for one in released if (one.spec.storageClassName or "") == matching.class_of(claim))
+            if old := next((one for one in in_class if not matching.unmet_settings(one, claim)), None):
+                otherwise = STILL_RELEASED.on(claim, volume=old, message=otherwise.values["message"])
             self.hold(claim, otherwise)
             return
         setting = matching.unmet_settings(volume, claim)[0]

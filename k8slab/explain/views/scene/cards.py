@@ -124,7 +124,7 @@ class Cards:
             card.squares = [self._square(pod) for pod in pods[:MAX_SQUARES]]
             return
         wanted = field(owner, "spec.replicas", field(owner, "status.desiredNumberScheduled", 0))
-        active, earlier = _active(pods), _active(self._past.owned(owner, "Pod", moment.before))
+        active, earlier = _active(owner, pods), _active(owner, self._past.owned(owner, "Pod", moment.before))
         has = str(len(active)) if len(active) == len(earlier) else f"{len(earlier)} → {len(active)}"
         # A DaemonSet learns how many Pods it wants only when its controller has run.
         is_known = owner.kind != "DaemonSet" or wanted >= len(active) > 0
@@ -173,9 +173,9 @@ def _usage(autoscaler: Any) -> Iterator[Chip]:
             yield Chip(_("{resource} now").format(resource=metric.resource.name), f"{percent}%")
 
 
-def _active(pods: list[Any]) -> list[Any]:
-    """Return the Pods that count as replicas, oldest first."""
-    active = [pod for pod in pods if pod.metadata.deletionTimestamp is None]
+def _active(owner: Any, pods: list[Any]) -> list[Any]:
+    """Return the Pods that count as replicas, oldest first. A StatefulSet's Pod keeps its place until it is gone."""
+    active = [pod for pod in pods if pod.metadata.deletionTimestamp is None or owner.kind == "StatefulSet"]
     active = [pod for pod in active if pod.status.phase not in ("Succeeded", "Failed")]
     return sorted(active, key=lambda pod: pod.metadata.creationTimestamp)
 

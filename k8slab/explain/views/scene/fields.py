@@ -35,6 +35,12 @@ _OBVIOUS = re.compile(
     r"\b(node|node-role)\.kubernetes\.io/|DuringSchedulingIgnoredDuringExecution|^\d{4}-\d\d-\d\dT(?=[\d:]{8}Z$)"
 )
 _DEFAULT_TOLERATIONS = ("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable")
+#: The field of a Pod that a deciding field is compared with, by the end of that field's path.
+_COUNTERPARTS = {
+    "targetPort": "spec.containers[0].ports",
+    "spec.selector": "metadata.labels",
+    "podSelector": "metadata.labels",
+}
 #: Changes within these are bookkeeping, or appear as the card's status.
 _ROUTINE = re.compile(r"status\b|metadata\.(?!labels|finalizers|annotations)|metadata\.annotations.*kubernetes\.io/")
 #: A change within one of these is shown as a change of the whole field.
@@ -71,6 +77,13 @@ def changed(past: Past, subject: Subject, moment: Moment) -> list[Chip]:
     return chips
 
 
+def counterparts(past: Past, obj: Any, deciding: list[Chip], shown: list[Chip]) -> list[Chip]:
+    """Return a Pod's fields with which another object's deciding fields are compared, unless they are shown."""
+    paths = [path for end, path in _COUNTERPARTS.items() if any(one.path.endswith(end) for one in deciding)]
+    missing = [path for path in dict.fromkeys(paths) if all(one.path != path for one in shown)]
+    return [chip_of(past, obj, path) for path in missing] if obj.kind == "Pod" else []
+
+
 def chip_of(past: Past, obj: Any, path: str, tone: Tone = Tone.PLAIN) -> Chip:
     """Return the chip of one field."""
     return Chip(label_of(past, obj, path), value_text(past, obj.kind, path, field(obj, path)), tone, "", path)
@@ -81,6 +94,8 @@ def label_of(past: Past, obj: Any, path: str) -> str:
     if re.fullmatch(r"status\.conditions\[\d+]\.status", path):
         return past.privacy.text(str(field(obj, path.removesuffix("status") + "type", "status")))
     names = [one for one in steps(path) if isinstance(one, str)] or [path]
+    if probe := re.search(r"\w+Probe\b.*", path):
+        return probe[0]
     count = 1
     while count < min(len(names), 3) and (names[-count] in _VAGUE or names[-count].startswith("required")):
         count += 1

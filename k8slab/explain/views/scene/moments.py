@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from k8slab.base.sim.activity import Subject
 from k8slab.engine.cluster.faults.fault_table import Kind, fault_of
+from k8slab.explain.analysis.graph import named_by
 from k8slab.explain.views.scene.past import Past, is_object, subject_of
 from k8slab.explain.walkthrough.folding import first_round
 from k8slab.explain.walkthrough.model import FAULT, REPEAT, Entry, Occurrence, Walkthrough
@@ -43,6 +44,14 @@ class Moment:
             return list(fault_targets(self.first))
         return list(dict.fromkeys(one.subject for one in self.occurrences if one.subject[0]))
 
+    def references(self) -> Iterator[tuple[Subject, Subject]]:
+        """Yield each object whose deciding field names another object, with that one, which may not exist."""
+        for one in readings(self.first.decision).values() if self.first.decision else ():
+            for reference in named_by(one.source) if one.source is not None else ():
+                # A Pod's node is drawn among the nodes.
+                if reference.field == one.path and reference.target.kind != "Node":
+                    yield subject_of(one.source), (reference.target[0], reference.target[1], reference.target[2])
+
     def sources(self, past: Past) -> list[Subject]:
         """Return the objects that the actor has read, with the one that it reacted to first."""
         if self.first.what == REPEAT:
@@ -54,6 +63,7 @@ class Moment:
             # The scheduler's verdicts are drawn on the nodes themselves, so a Node needs no card as context.
             context = (one for one in decision.values.values() if is_object(one) and one.kind != "Node")
             found += [subject_of(one) for one in (*read, *context) if is_object(one)]
+        found += [target for _source, target in self.references()]
         if not found and self.first.cause:
             found.append(self.first.cause)
         return [one for one in dict.fromkeys(found) if past.privacy.includes(one)]
@@ -63,10 +73,19 @@ def moments_of(found: Walkthrough) -> list[Moment]:
     """Return the moment of each entry."""
     moments = []
     for index, (entry, group) in enumerate(zip(found.entries, found.groups, strict=True)):
-        shown = first_round(group)
+        shown = list(map(_with_exact_subject, first_round(group)))
         before = min(one.revision - one.is_write for one in shown)
         moments.append(Moment(index, entry, shown, shown[-1].time, entry.revision, before))
     return moments
+
+
+def _with_exact_subject(one: Occurrence) -> Occurrence:
+    """Complete a subject that lacks its namespace, or the name that a refused request would have generated."""
+    obj = one.decision.object if one.decision else None
+    if not is_object(obj) or obj.kind != one.subject[0] or one.subject[2] not in ("", obj.metadata.name):
+        return one
+    kind, namespace, name = subject_of(obj)
+    return replace(one, subject=(kind, namespace or one.subject[1], name))
 
 
 def fault_targets(fault: Occurrence) -> Iterator[Subject]:

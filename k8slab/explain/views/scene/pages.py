@@ -49,6 +49,11 @@ class Chosen:
     cards: dict[str, list[Subject]] = field(default_factory=dict)
     columns: list[list[str]] = field(default_factory=list)
 
+    @property
+    def keys(self) -> dict[Subject, str]:
+        """The key of each object's card."""
+        return {subject: key for key, members in self.cards.items() for subject in members}
+
 
 class Chooser:
     """The maker of one story's pages."""

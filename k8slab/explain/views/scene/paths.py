@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from k8slab.base.i18n import N_, _, ngettext
-from k8slab.base.sim.activity import REFUSAL, WAIT
+from k8slab.base.sim.activity import REFUSAL, STEP, WAIT
 from k8slab.explain.views.scene.model import Actor, Tone
 from k8slab.explain.views.scene.moments import Moment
 from k8slab.explain.walkthrough.model import API_SERVER, FAULT, KUBELET, REPEAT, SCHEDULER, USER, Occurrence
 from k8slab.explain.walkthrough.names import short_name
 
+#: These change the network rules on the nodes, and not the objects that their steps are about.
+NODE_AGENTS = ("kube-proxy", "network-plugin")
 _ACTORS = {
     FAULT: (N_("Fault"), ""),
     API_SERVER: (N_("API server"), ""),
@@ -26,6 +28,7 @@ _VERBS = {
     N_("evicts"): "evict",
     N_("removes"): "remove",
     N_("adopts"): "adopt",
+    N_("sets owner"): "own",
     N_("releases"): "release",
     N_("assigns"): "bind address",
     N_("binds"): "bind-claim",
@@ -98,8 +101,10 @@ def verb_of(one: Occurrence) -> tuple[str, Tone]:
         return _("is down"), Tone.BAD
     if one.what == REPEAT:
         return _("repeats"), Tone.ACTIVE
+    if one.what == STEP and one.actor in NODE_AGENTS:
+        return _("sets rules"), Tone.ACTIVE
     if one.kind == WAIT:
         return _(_VERB_OF.get(one.what, N_("waits"))), Tone.WAITING
     if one.kind == REFUSAL:
         return _(_VERB_OF.get(one.what, N_("fails"))), Tone.BAD
-    return _(_VERB_OF.get(one.what, N_("changes") if one.is_write else N_("applies"))), Tone.ACTIVE
+    return _(_VERB_OF.get(one.what, N_("changes") if one.is_write else N_("decides"))), Tone.ACTIVE

@@ -11,7 +11,7 @@ from collections.abc import Mapping
 from k8slab.explain.views.scene.canvas import Box, Canvas
 from k8slab.explain.views.scene.card_shapes import draw_card, draw_chips
 from k8slab.explain.views.scene.model import Link, Page
-from k8slab.explain.views.scene.node_shapes import NodeLayout, kubelet_box
+from k8slab.explain.views.scene.node_shapes import NodeLayout
 from k8slab.explain.views.scene.svg import Point
 from k8slab.explain.views.scene.text import LINE, wrapped
 
@@ -59,8 +59,8 @@ class Places(ABC):
         """Return the route from the actor to a card."""
 
     @abstractmethod
-    def act_on_node(self, actor: Box, machine: str) -> list[Point]:
-        """Return the route from the actor to a node."""
+    def act_on_node(self, actor: Box, machine: str, pod: Box | None) -> list[Point]:
+        """Return the route from the actor to a Pod on a node, or else to the node."""
 
     @abstractmethod
     def link(self, link: Link, drawn: Mapping[str, Box]) -> list[Point]:
@@ -113,7 +113,7 @@ class _Wide(Places):
             for number, key in enumerate(page.machines)
         }
         self.requests = Box(self._MARGIN, y + self.nodes.height - _REQUESTS, self._ACTOR, _REQUESTS)
-        self.height = y + self.nodes.height + (24 if self._has_requests else 8)
+        self.height = y + self.nodes.height + (26 if self._has_requests else 16)
 
     def _place_cards(self, least: Box) -> None:
         columns = self._page.columns
@@ -156,16 +156,14 @@ class _Wide(Places):
         around = [(x, lane), (box.x - 19, lane), (box.x - 19, end[1])] if self._column[card] else [(x, end[1])]
         return [(actor.right, y), (x, y), *around, end]
 
-    def act_on_node(self, actor: Box, machine: str) -> list[Point]:
-        # The route passes below the API server's area, because no request is involved.
-        pill, x, lane, y = (
-            kubelet_box(self.machines[machine]),
-            self.store.x - 9,
-            self.store.bottom + 6,
-            actor.middle + STUB,
-        )
-        centre = pill.x + pill.width / 2
-        return [(actor.right, y), (x, y), (x, lane), (centre, lane), (centre, self.machines[machine].y - 2)]
+    def act_on_node(self, actor: Box, machine: str, pod: Box | None) -> list[Point]:
+        # The routes pass outside the API server's area, because no request is involved.
+        node, x, y = self.machines[machine], self.store.x - 9, actor.middle + STUB
+        if pod:
+            lane, end = node.bottom + 10, (pod.x + 20, self.nodes.entry(node, pod) + 2)
+        else:
+            lane, end = self.store.bottom + 6, (node.right - 42, node.y - 2)
+        return [(actor.right, y), (x, y), (x, lane), (end[0], lane), end]
 
     def link(self, link: Link, drawn: Mapping[str, Box]) -> list[Point]:
         first, second = sorted(link[:2], key=lambda key: (self._column[key], self._row[key]))
@@ -183,7 +181,7 @@ class _Wide(Places):
         return [start, (one.right + 8, start[1]), (one.right + 8, end[1]), (other.right, end[1])]
 
     def request(self, node: Box, pod: Box | None) -> list[Point]:
-        x, lane = (pod or node).x + (pod or node).width / 2, node.bottom + 16
+        x, lane = (pod or node).x + (pod or node).width / 2, node.bottom + 19
         start = self.requests.x + self.requests.width / 2
         return [(start, self.requests.bottom), (start, lane), (x, lane), (x, self.nodes.entry(node, pod) + 1)]
 
@@ -222,8 +220,8 @@ class _Narrow(Places):
     def act(self, actor: Box, card: str) -> list[Point]:
         return self._down_to(actor, self.cards[card].right, self.cards[card].y + _ACT)
 
-    def act_on_node(self, actor: Box, machine: str) -> list[Point]:
-        return self._down_to(actor, self.machines[machine].right, kubelet_box(self.machines[machine]).middle)
+    def act_on_node(self, actor: Box, machine: str, pod: Box | None) -> list[Point]:
+        return self._down_to(actor, self.machines[machine].right, (pod or self.machines[machine]).middle)
 
     def _down_to(self, actor: Box, right: float, end: float) -> list[Point]:
         x, y = self.width - 19, actor.middle + STUB

@@ -7,15 +7,17 @@ from collections import Counter
 from typing import Any
 
 from k8slab.base.i18n import _, translate_engine
+from k8slab.base.sim.activity import HOLD
 from k8slab.engine.scheduler.explanation import Explanation, NodeVerdict, explain
 from k8slab.engine.scheduler.snapshot import Snapshot
 from k8slab.explain.analysis.fields import field
 from k8slab.explain.views.scene.model import Bar, Tone, Verdict
 from k8slab.explain.views.scene.moments import Moment
 from k8slab.explain.views.scene.past import Past, subject_of
+from k8slab.explain.walkthrough.model import SCHEDULER
 from k8slab.kube.api.resources import amounts, pod_requests
 
-_STEPS = ("bind", "ruled-out", "unschedulable")
+_STEPS = ("bind", "ruled-out", "unschedulable", HOLD)
 _INSUFFICIENT = "Insufficient "
 
 
@@ -25,7 +27,8 @@ def explanations(past: Past, moments: list[Moment]) -> dict[int, Explanation]:
     if scheduler is None:
         return {}
     for moment in moments:
-        pod = past.get(moment.first.subject, moment.first.revision) if moment.first.what in _STEPS else None
+        is_attempt = moment.first.what in _STEPS and moment.first.component == SCHEDULER
+        pod = past.get(moment.first.subject, moment.first.revision) if is_attempt else None
         attempts = scheduler.decisions.attempts.get(pod.metadata.uid, []) if pod else []
         if number := bisect_right(attempts, moment.first.time, key=lambda one: one.time):
             wanted.append((moment.index, attempts[number - 1], len(attempts)))
@@ -52,10 +55,24 @@ def verdicts(past: Past, moment: Moment, found: Explanation, names: list[str]) -
             size = amounts(allocatable).get(resource, 0)
             bars.append(_request_bar(resource, taken[node.name], requests[resource], size, node.feasible))
         if is_choice and node.total is not None:
-            text = _("score {total}").format(total=node.total)
+            is_tied = node.total == best and sum(one.total == best for one in found.nodes) > 1
+            text = (_("score {total}, a tie") if is_tied else _("score {total}")).format(total=node.total)
             bars.append(Bar(text, Tone.ACTIVE if is_chosen else Tone.PLAIN, node.total / (best or 1)))
         shown[node.name] = Verdict("" if bars else past.privacy.text(_text(node, reasons)), tuple(bars), is_chosen)
     return shown
+
+
+def lack_of_room(past: Past, moment: Moment) -> Verdict | None:
+    """Return the verdict of a kubelet that rejects a Pod because its node lacks a resource."""
+    decision, node = moment.first.decision, moment.first.actor.partition("/")[2]
+    if decision is None or decision.rule.key != "kubelet/no-room":
+        return None
+    resource = decision.values["resource"]
+    size = amounts(field(past.get(("Node", "", node), moment.before), "status.allocatable")).get(resource, 0)
+    wanted = amounts(pod_requests(decision.object)).get(resource)
+    if not wanted:
+        return None
+    return Verdict("", (_request_bar(resource, _taken(past, moment, resource)[node], wanted, size, False),), False)
 
 
 def _taken(past: Past, moment: Moment, resource: str) -> Counter[str]:

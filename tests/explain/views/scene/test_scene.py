@@ -126,7 +126,7 @@ def test_a_step_does_not_show_a_later_one_of_the_same_instant():
     owner = {"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "front"}, "spec": spec}
     lab = played(owner, pod("mine", {"app": "front"}))
     assert "Pending" in card(at(lab, "adopts"), "mine")
-    assert "deleted" in card(at(lab, "deletes Pod mine"), "mine")
+    assert "Terminating" in card(at(lab, "deletes Pod mine"), "mine")
 
 
 def test_a_claim_is_drawn_with_its_pod_and_its_volume():
@@ -159,6 +159,18 @@ def test_a_request_is_drawn_against_what_each_node_has_left():
 def test_a_missing_object_has_a_card_that_says_so():
     lab = played(pod("web", container={"envFrom": [{"configMapRef": {"name": "settings"}}]}))
     assert "does not exist" in card(drawn(lab)[1].steps[-1], "ConfigMap")
+
+
+def test_a_refused_pod_is_joined_to_the_missing_object_that_its_deciding_field_names():
+    template = pod("", {"app": "front"}, serviceAccountName="builder")
+    spec = {
+        "selector": {"matchLabels": {"app": "front"}},
+        "template": {key: template[key] for key in ("metadata", "spec")},
+    }
+    owner = {"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "front"}, "spec": spec}
+    shapes = drawn(played(owner, time="2s"))[1].steps[-1]
+    assert "does not exist" in card(shapes, "ServiceAccount")
+    assert "refused" in card(shapes, "front-")
 
 
 def test_equal_pods_are_stacked():

@@ -292,6 +292,14 @@ CASES = [
         "data pending.*a Pod that uses the claim",
     ),
     Case(binder.NO_CLASS, of_class, CLASS, "", "fast", "data pending.*1Gi.*no StorageClass"),
+    Case(
+        binder.STILL_RELEASED,
+        lambda phase: bound("delete pvc data" if phase == "Released" else "1s", "3s", claim(name="new"), "1s"),
+        "status.phase",
+        "Released",
+        "Bound",
+        "new pending.*disk.*Released.*claimRef.*data",
+    ),
     Case(binder.NEAREST_TOO_SMALL, asking, SIZE, "10Gi", "1Gi", "data pending.*requests 10Gi.*huge.*only 9Gi"),
     Case(
         binder.NEAREST_LACKS_MODE,

@@ -384,7 +384,7 @@ STATEFUL_SETS = [
         "spec.persistentVolumeClaimRetentionPolicy.whenScaled",
         "Delete",
         "Retain",
-        "data-web-1.*whenScaled: Delete",
+        "makes Pod web-1 the owner of PersistentVolumeClaim data-web-1.*whenScaled: Delete",
     ),
     Case(
         stateful.CREATE_WAITS,

@@ -1,0 +1,135 @@
+"""The cards of one page at each step, with the step's own fields, and the lines that join them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING, Any
+
+from k8slab.base.i18n import _
+from k8slab.base.sim.activity import REFUSAL, WAIT, Subject
+from k8slab.explain.analysis.graph import named_by, selector_of
+from k8slab.explain.views.scene import fields
+from k8slab.explain.views.scene.cards import endpoints_of
+from k8slab.explain.views.scene.model import (
+    Card,
+    Chip,
+    Link,
+    Tone,
+)
+from k8slab.explain.views.scene.moments import Moment
+from k8slab.explain.views.scene.pages import Chosen, owners_of
+from k8slab.explain.views.scene.story import Story
+from k8slab.explain.walkthrough.model import USER
+from k8slab.explain.walkthrough.names import actor_name
+from k8slab.explain.walkthrough.sentences import VERBS
+
+if TYPE_CHECKING:
+    pass
+
+
+class PageCards:
+    """The reader of a page's cards."""
+
+    def __init__(self, story: Story, chosen: Chosen) -> None:
+        self._story, self._past, self._chosen, self._keys = story, story.past, chosen, chosen.keys
+        self._has_labels = any(map(_concerns_labels, chosen.moments))
+
+    def deciding(self, moment: Moment) -> list[tuple[Subject | None, Chip]]:
+        """Return a step's deciding fields. A wait without any keeps those of the refusal that it follows."""
+        chips = list(fields.deciding(self._past, moment, self._story.start))
+        previous = self._story.moments[max(moment.index - 1, 0)]
+        is_after_refusal = previous.first.kind == REFUSAL and previous.subjects() == moment.subjects()
+        follows = moment.first.kind == WAIT and is_after_refusal
+        return chips or (list(fields.deciding(self._past, previous, self._story.start)) if follows else [])
+
+    def cards(
+        self, moment: Moment, objects: dict[Subject, Any], deciding: list[tuple[Subject | None, Chip]]
+    ) -> dict[str, Card]:
+        """Return the cards at a moment, by their keys. ``objects`` are the page's objects then."""
+        past, made, subjects = self._past, self._story.cards, moment.subjects()
+        named = dict.fromkeys([*subjects, *(subject for subject, _chip in deciding if subject), *moment.sources(past)])
+        used = {tuple(one.target) for obj in objects.values() if obj.kind == "Pod" for one in named_by(obj)}
+        timers, cards = self._story.timers(moment), {}
+        for key, members in self._chosen.cards.items():
+            shown = next((one for one in named if self._keys.get(one) == key), None) if members[1:] else members[0]
+            if present := [objects[one] for one in members if one in objects]:
+                card = made.stack(present, shown) if members[1:] else made.single(present[0], moment, self._has_labels)
+                card.owner = next((self._keys[one] for one in owners_of(present[0]) if one in self._keys), "")
+            elif shown and (shown in named or shown in used):
+                card = made.absent(shown, *self._absence(shown, moment))
+            else:
+                continue
+            changes = fields.changed(past, shown, moment) if shown and shown in subjects else []
+            _add_chips(card, [*(chip for subject, chip in deciding if subject and subject == shown), *changes])
+            if shown in objects:
+                card.chips += fields.counterparts(
+                    past, objects[shown], [chip for _subject, chip in deciding], card.chips
+                )
+            card.timer = timers.get(shown) if shown else next((timers[one] for one in members if one in timers), None)
+            cards[key] = card
+        if subjects and (key := self._keys.get(subjects[0], "")) in cards:
+            cards[key].chips += self._refusal(moment, has_fields=bool(deciding))
+        return cards
+
+    def _refusal(self, moment: Moment, has_fields: bool) -> Iterator[Chip]:
+        """Yield the request that is refused, and Kubernetes' own message if no field shows the cause."""
+        first = moment.first
+        if first.what == "request" and first.details["verb"] in VERBS:
+            request = " ".join((_(first.details["verb"]), first.details["subresource"] or "")).strip()
+            sender = actor_name(first.details.get("acts_as") or first.details["sender"])
+            yield Chip(request, self._past.privacy.text(_("asked by {sender}").format(sender=sender)), Tone.BAD)
+        if (first.kind == REFUSAL or first.what == "warning") and not has_fields and moment.entry.message:
+            yield Chip("", fields.brief_message(moment.entry.message), Tone.BAD)
+
+    def _absence(self, subject: Subject, moment: Moment) -> tuple[str, Tone]:
+        """Return why the API server does not have an object."""
+        told = self._story.moments[: moment.index + 1]
+        if any(self._past.get(subject, one.before) for one in told):
+            return _("deleted"), Tone.PLAIN
+        if any(one.first.details.get("verb") == "create" and subject in one.subjects() for one in told):
+            return _("refused"), Tone.BAD
+        if moment.first.is_write and subject in moment.subjects():
+            return _("deleted"), Tone.PLAIN
+        return _("does not exist"), Tone.BAD
+
+    def links(self, moment: Moment, objects: dict[Subject, Any], cards: dict[str, Card]) -> Iterator[Link]:
+        """Yield the lines of ownership, selection and use between cards."""
+        pods = {subject: obj for subject, obj in objects.items() if subject[0] == "Pod"}
+        for subject, other in moment.references():
+            if subject not in objects and {self._keys.get(subject), self._keys.get(other)} <= cards.keys():
+                yield Link(self._keys[other], self._keys[subject], False)
+        for subject, obj in objects.items():
+            owners, used = list(owners_of(obj)), []
+            if obj.kind == "Service":
+                used += endpoints_of(self._past, obj, moment.revision)
+            elif (selector := selector_of(obj)) is not None:
+                used += [
+                    one for one, pod in pods.items() if one[1] == subject[1] and selector.matches(pod.metadata.labels)
+                ]
+            # A template's references are drawn from its Pods, and a Pod's node is named on its card.
+            references = (one for one in named_by(obj) if ".template." not in one.field and one.target.kind != "Node")
+            used += [(one.target.kind, one.target.namespace, one.target.name) for one in references]
+            for other in (*owners, *used):
+                if (key := self._keys.get(other, "")) in cards and key != self._keys[subject]:
+                    yield Link(key, self._keys[subject], other in owners)
+
+
+def _concerns_labels(moment: Moment) -> bool:
+    """Return whether a command changes labels, or an object that selects Pods by them."""
+    is_selecting = any(kind in ("Service", "NetworkPolicy", "PodDisruptionBudget") for kind, *_ in moment.subjects())
+    return moment.first.actor == USER and (is_selecting or "label" in moment.first.details.get("change", ""))
+
+
+def _add_chips(card: Card, chips: list[Chip]) -> None:
+    """Put a step's own fields on a card. One that the card shows anyway keeps its place, and a part replaces it."""
+    usual = {one.path for one in card.chips}
+    for chip in chips:
+        wholes = (
+            number
+            for number, one in enumerate(card.chips)
+            if one.path == chip.path or (one.path in usual and one.label and chip.label.startswith(one.label + "."))
+        )
+        if (same := next(wholes, None)) is None:
+            card.chips.append(chip)
+        else:
+            card.chips[same] = chip._replace(is_deciding=chip.is_deciding or card.chips[same].is_deciding)

@@ -1,0 +1,111 @@
+"""The nodes of one page at each step: their Pods, the scheduler's verdicts, and where requests go."""
+
+from __future__ import annotations
+
+from collections import Counter
+from typing import TYPE_CHECKING, Any
+
+from k8slab.base.sim.activity import Subject
+from k8slab.explain.analysis.graph import selector_of
+from k8slab.explain.views.board.cells import SYSTEM_NAMESPACES
+from k8slab.explain.views.scene import paths
+from k8slab.explain.views.scene.cards import endpoints_of
+from k8slab.explain.views.scene.model import (
+    Machine,
+    NodePod,
+    Requests,
+)
+from k8slab.explain.views.scene.moments import Moment
+from k8slab.explain.views.scene.pages import Chosen
+from k8slab.explain.views.scene.past import subject_of
+from k8slab.explain.views.scene.story import Story
+from k8slab.explain.views.scene.verdicts import lack_of_room, verdicts
+from k8slab.explain.views.state import roles
+
+if TYPE_CHECKING:
+    pass
+
+MAX_MACHINES = 4
+
+
+class PageNodes:
+    """The reader of a page's nodes. ``names`` are those that are drawn, and ``more`` counts the other workers."""
+
+    def __init__(self, story: Story, chosen: Chosen) -> None:
+        self._story, self._past, self._chosen, self._keys = story, story.past, chosen, chosen.keys
+        #: The last version of each Pod, whose containers may outlive its record.
+        self._pods: dict[Subject, Any] = {}
+        self.names, self.more = self._choose_nodes()
+
+    def key(self, name: str) -> str:
+        """Return the key of a node's shapes."""
+        return self._past.key(("machine", name))
+
+    def _choose_nodes(self) -> tuple[list[str], int]:
+        """Return the nodes to draw, and the number of other workers. Those that the steps name come first."""
+        named, hosts = [], []
+        workers: dict[str, None] = {}
+        for moment in self._chosen.moments:
+            nodes = {one.metadata.name: one for one in self._past.all("Node", "", moment.revision)}
+            workers |= {name: None for name, node in nodes.items() if "control-plane" not in roles(node)}
+            own = [name for kind, _namespace, name in moment.subjects()[:1] if kind == "Node" and name in nodes]
+            named += [*own, *paths.kubelets_of(moment)[:1]]
+            pods = (self._past.get(one, moment.revision) for one in self._keys if one[0] == "Pod")
+            hosts += [pod.spec.nodeName for pod in pods if pod and pod.spec.nodeName in nodes]
+        wanted = list(dict.fromkeys([*named, *hosts, *workers]))
+        return sorted(wanted[:MAX_MACHINES], key=lambda name: (len(name), name)), len(wanted[MAX_MACHINES:])
+
+    def machines(self, moment: Moment, objects: dict[Subject, Any]) -> dict[str, Machine]:
+        """Return the nodes at a moment, by their keys. ``objects`` are the page's objects then."""
+        past, runtime, subjects = self._past, self._story.runtime, set(moment.subjects())
+        power, acting = runtime.power(moment), paths.kubelets_of(moment)
+        machines = {
+            name: Machine(past.privacy.text(name), power.get(name, (False, 0))[0], is_kubelet_acting=name in acting)
+            for name in self.names
+            if past.get(("Node", "", name), moment.revision) or name in acting
+        }
+        self._pods |= {subject: obj for subject, obj in objects.items() if subject[0] == "Pod"}
+        for subject, pod in self._pods.items():
+            machine = machines.get(pod.spec.nodeName)
+            if machine is None or machine.is_off:
+                continue
+            booted = power.get(pod.spec.nodeName, (False, 0))[1]
+            containers = runtime.containers(pod, moment, booted, subject in objects)
+            # A Pod that is only assigned has not reached its kubelet yet.
+            if containers and (pod.status.startTime or (subject in subjects and acting) or containers[0].is_running):
+                tone, is_changed = self._story.cards.image_tone(pod), subject in subjects and bool(acting)
+                name = self._story.cards.name(subject)
+                machine.pods.append(
+                    NodePod(past.key(subject), self._keys[subject], name, tone, tuple(containers), is_changed)
+                )
+        others = Counter(
+            pod.spec.nodeName
+            for pod in past.all("Pod", "", moment.revision)
+            if pod.status.phase == "Running" and pod.metadata.namespace not in SYSTEM_NAMESPACES
+            if subject_of(pod) not in self._keys
+        )
+        found = self._story.explanations.get(moment.index)
+        judged = verdicts(past, moment, found, self.names) if found else {}
+        if lack := lack_of_room(past, moment):
+            judged = {acting[0]: lack}
+        for name, machine in machines.items():
+            machine.others, machine.verdict = 0 if machine.is_off else others[name], judged.get(name)
+        return {self.key(name): machine for name, machine in machines.items()}
+
+    def requests(self, moment: Moment, objects: dict[Subject, Any], machines: dict[str, Machine]) -> Requests | None:
+        """Return where the requests to the page's first Service go."""
+        service = next(
+            (one for one in objects.values() if one.kind == "Service" and selector_of(one) is not None), None
+        )
+        if service is None:
+            return None
+        targets = []
+        for subject in endpoints_of(self._past, service, moment.revision):
+            pod, key = self._past.get(subject, moment.revision) or self._pods.get(subject), self._past.key(subject)
+            place = self.key(pod.spec.nodeName) if pod else ""
+            machine = machines.get(place)
+            containers = [each for one in machine.pods if one.key == key for each in one.containers] if machine else []
+            # Of a Pod that is not drawn, nothing says that it fails to answer.
+            is_drawn = machine is not None and (subject in self._keys or machine.is_off)
+            targets.append((place, key, not is_drawn or any(one.is_running for one in containers)))
+        return Requests(self._past.privacy.text(service.metadata.name), tuple(targets))
