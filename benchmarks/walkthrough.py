@@ -63,7 +63,7 @@ def _rollout(tree: Path, folder: Path) -> float:
 
 
 def _stepping(folder: Path) -> tuple[float, list[float]]:
-    """Return the seconds from the first press of **Step through** in JupyterLab to its scene, and each step's frame rate."""
+    """Return the seconds from the first press of **Step through** in JupyterLab to its scene, and the frame rates."""
     from playwright.sync_api import sync_playwright
 
     from tests.browser.jupyter import CHROMIUM, FLAGS, Notebook, Server, write_notebook

@@ -6,6 +6,7 @@ import json
 import re
 
 import pytest
+from playwright.sync_api import expect
 
 from k8slab.course.publishing.folder import prepare
 from tests.browser.canvas import RECORDER, Drawing

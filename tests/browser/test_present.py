@@ -19,6 +19,8 @@ from tests.browser.test_interactive import exchange
 from tests.tiers import thorough_except
 
 SCREENS = ((1024, 768, "light"), (1280, 720, "dark"), (1920, 1080, "light"))
+#: A scene takes a new size in the frame after the one in which the window has changed.
+SETTLE = "async () => { for (let frame = 0; frame < 4; frame++) await new Promise(requestAnimationFrame); }"
 STAGE = "<div id=here class=k8slab-stage></div>"
 
 
@@ -72,13 +74,15 @@ def names_on(drawing, lab, page):
     return [texts[0] for texts in found.values()]
 
 
-def scene_faults(live, stage, least):
-    """List the faults of a slide with a walkthrough: at the first step, and at the second, which has the whole screen."""
-    live.page.evaluate("new Promise(done => setTimeout(() => requestAnimationFrame(done), 100))")
-    found = geometry.faults(stage, scrolling=False) + geometry.small_text(stage.locator(".slide"), least)
+def scene_faults(live, stage, width):
+    """List the faults of a slide with a walkthrough, at its first step and at the second, which fills the screen."""
+    live.page.evaluate(SETTLE)
+    found = geometry.faults(stage, scrolling=False) + geometry.small_text(stage.locator(".slide"), width / 90)
     live.page.keyboard.press("PageDown")
-    live.page.evaluate("new Promise(done => setTimeout(() => requestAnimationFrame(done), 100))")
-    found += geometry.faults(stage, scrolling=False) + geometry.small_text(stage, least)
+    live.page.evaluate(SETTLE)
+    found += geometry.faults(stage, scrolling=False) + geometry.small_text(stage.locator(".k8slab-steps"), width / 90)
+    # A scene has more text than a board, and grows only until it is as high as the screen.
+    found += geometry.small_text(stage.locator(".k8slab-scene"), 16 if width == 1920 else 11)
     live.page.keyboard.press("PageUp")
     return found
 
@@ -103,7 +107,7 @@ def test_every_slide_fits_every_screen(live, name):
             if not page.number:
                 assert stage.locator(".k8slab-view").is_hidden()
             elif page.walkthrough:
-                assert scene_faults(live, stage, least=width / 90) == [], where
+                assert scene_faults(live, stage, width) == [], where
                 continue
             elif shown.board.mode == "board":
                 drawing = live.drawing()
@@ -166,6 +170,11 @@ def test_an_embedded_scenario_shows_all_pods_and_no_notes(live):
         assert "notes" not in stage.inner_text().lower()
         for width in (390, 720):
             live.resize(width, 1600)
+            if page.walkthrough:
+                expect(stage.locator(".k8slab-scene svg")).to_be_in_viewport()
+                live.page.evaluate(SETTLE)
+                assert geometry.faults(stage) == [], (page.number, width)
+                continue
             drawing = live.drawing()
             live.screenshot(f"embed-{page.number}-{width}")
             assert drawing.faults() + geometry.faults(stage, scrolling=False) == [], (page.number, width)

@@ -63,7 +63,7 @@ def elements(svg):
     found = []
     for child in ElementTree.fromstring(svg):
         for one in list(child) if child.tag.endswith("g") else [child]:
-            attributes = {**one.attrib, "opacity": child.get("opacity", "1"), "class": ""}
+            attributes = {**one.attrib, "opacity": 10 * float(child.get("opacity", 1)), "class": ""}
             # Python's colours have a fallback, which a page with the theme's variables does not need.
             text = re.sub(r",#\w+", "", " ".join(f"{name} {attributes[name]}" for name in sorted(attributes)))
             parts = re.split(r"(-?\d+(?:\.\d+)?(?:e-\d+)?)", text)
@@ -76,7 +76,7 @@ def assert_same_motion(frames, before, after):
         drawn, expected = elements(frame), elements(shapes_svg(between(before, after, share), "auto"))
         assert len(drawn) == len(expected), share
         for one, other in zip(drawn, expected, strict=True):
-            # Both round coordinates to a tenth of a pixel, and differently at a half. Opacities have two digits.
+            # Both round their numbers to tenths, but differently at a half.
             assert one == pytest.approx(other, abs=0.11), share
 
 

@@ -41,8 +41,9 @@ def test_a_wrong_argument_says_what_is_allowed(n, options, message):
 
 def compact(lab):
     lab.kubectl("delete deployment web", echo=False)
-    lab.run("11m")
-    assert lab.cluster.store.compacted
+    lab.run("1m")
+    with lab.lock:
+        lab.cluster.store.compact(lab.cluster.store.revision)
 
 
 @pytest.mark.parametrize(

@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from functools import partial
 from textwrap import shorten
-from typing import TYPE_CHECKING, Any, Self
+from typing import TYPE_CHECKING, Any, Self, cast
 
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.clock import SECOND
@@ -203,10 +203,9 @@ class Explanation(Networked, Travel):
 
         widget, start = check_traits("WalkthroughView", traits), None if since is None else self._past(since)
         found = self._walkthrough(start)
-        shown = WalkthroughDisplay(found, display_scene, SceneSource(self.cluster, found, start))
+        shown = WalkthroughDisplay(found, display_scene, SceneSource(self.cluster, found))
         if widget is not None:
-            shown = widget(self, shown, **traits)
-            return shown
+            return cast(WalkthroughDisplay, widget(self, shown, **traits))
         return composable("WalkthroughView", self, shown, module="k8slab.widgets.walkthrough")
 
     @locked

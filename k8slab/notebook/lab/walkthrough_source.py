@@ -8,13 +8,13 @@ from itertools import islice
 from typing import TYPE_CHECKING
 
 from k8slab.base.sim.gc_tuning import seldom
-from k8slab.explain.walkthrough import Walkthrough, walkthrough
 from k8slab.notebook.lab.naming import CommandError
 
 if TYPE_CHECKING:
     from k8slab.engine.cluster.cluster import Cluster
     from k8slab.explain.views.scene.model import Storyboard
     from k8slab.explain.views.walkthrough import WalkthroughDisplay
+    from k8slab.explain.walkthrough import Walkthrough
 
 
 class SceneSource:
@@ -23,8 +23,8 @@ class SceneSource:
     A lab that goes back in time gets another cluster, and so leaves this one as it is.
     """
 
-    def __init__(self, cluster: Cluster, found: Walkthrough, since: int | None) -> None:
-        self._cluster, self._found, self._since = cluster, found, since
+    def __init__(self, cluster: Cluster, found: Walkthrough) -> None:
+        self._cluster, self._found, self._revision = cluster, found, cluster.store.revision
         self._time, self._inputs, self._history = cluster.clock.now, len(cluster.journal), _kept_history(cluster)
         self._result: tuple[Walkthrough, Storyboard] | None = None
 
@@ -35,12 +35,11 @@ class SceneSource:
         with self._cluster.gate.lock:
             if self._result is None:
                 is_intact = _kept_history(self._cluster) == self._history
-                cluster, found = (self._cluster, self._found) if is_intact else self._replayed()
-                self._result = steps_and_storyboard(cluster, found)
+                self._result = steps_and_storyboard(self._cluster if is_intact else self._replayed(), self._found)
             return self._result
 
-    def _replayed(self) -> tuple[Cluster, Walkthrough]:
-        """Return a copy of the cluster as it was, from its journal, together with the copy's walkthrough."""
+    def _replayed(self) -> Cluster:
+        """Return a copy of the cluster as it was, from its journal."""
         from k8slab.base.sim.journal import Journal
         from k8slab.engine.cluster.cluster import replay
         from k8slab.engine.cluster.extensions.components import Library
@@ -48,11 +47,10 @@ class SceneSource:
         journal = Journal(islice(Journal.loads(self._cluster.dump_journal()), self._inputs))
         with seldom():
             cluster = replay(journal, self._time, Library(self._cluster.extensions.brought))
-        found = walkthrough(cluster, self._since)
         # A user's controller may depend on something outside the lab, and then acts differently in the copy.
-        if [one.objects for one in found.entries] != [one.objects for one in self._found.entries]:
+        if cluster.store.revision != self._revision:
             raise CommandError("the lab no longer keeps this walkthrough's objects: draw it before the lab runs on")
-        return cluster, found._replace(remarks=self._found.remarks)
+        return cluster
 
 
 def display_scene(shown: WalkthroughDisplay) -> bool:
