@@ -564,8 +564,8 @@ RESIZE_BELOW_USAGE = Rule(
 REFRESH_DELAY = Rule(
     "kubelet/refresh-delay",
     N_(
-        "{kind} {source} has changed, and the kubelet updates a Pod's volumes only at its periodic sync, about once a"
-        " minute (syncFrequency)"
+        "{kind} {source} has changed, and the kubelet updates a Pod's volumes at the Pod's next sync, which "
+        "comes about once a minute (syncFrequency), or sooner if the Pod changes"
     ),
     {"period": Flag("kubelet", "syncFrequency")},
 )

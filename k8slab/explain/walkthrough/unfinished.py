@@ -11,7 +11,8 @@ from k8slab.explain.analysis.fields import field
 DELETING = N_("The deletion of {objects} is not complete.")
 TIMER = N_("An earlier timer is still running for {objects}.")
 _UNSCHEDULED = N_("No node has been chosen for {objects} yet.")
-_NOT_READY = N_("The kubelet has not reported {objects} as ready.")
+_NOT_READY = N_("The status of {objects} is not ready.")
+_PARTLY_DONE = N_("One container of {objects} has exited, but another still runs, so the Pod has not completed.")
 _INCOMPLETE = N_("The work of {objects} is not complete.")
 _BEHIND = N_("The desired state of {objects} has not been reached.")
 _UNBOUND = N_("No volume is bound to {objects} yet.")
@@ -19,7 +20,19 @@ _NO_ADDRESS = N_("No external IP address has been assigned to {objects} yet.")
 _FAILED = N_("The status of {objects} is Failed.")
 _NODE_DOWN = N_("The status of {objects} is still NotReady.")
 #: The order in which the outcome prefers them: the more specific ones first.
-ORDER = (_UNBOUND, _UNSCHEDULED, _NOT_READY, DELETING, _NO_ADDRESS, _INCOMPLETE, _BEHIND, _FAILED, _NODE_DOWN, TIMER)
+ORDER = (
+    _UNBOUND,
+    _UNSCHEDULED,
+    _PARTLY_DONE,
+    _NOT_READY,
+    DELETING,
+    _NO_ADDRESS,
+    _INCOMPLETE,
+    _BEHIND,
+    _FAILED,
+    _NODE_DOWN,
+    TIMER,
+)
 
 
 def work_left(obj: Any) -> str:
@@ -54,6 +67,10 @@ def _pod(pod: Any) -> str:
         return ""
     if not pod.spec.nodeName:
         return _UNSCHEDULED
+    states = [one.state for one in pod.status.containerStatuses or () if one.state]
+    has_succeeded = any(one.terminated and not one.terminated.exitCode for one in states)
+    if pod.spec.restartPolicy != "Always" and has_succeeded and any(one.running for one in states):
+        return _PARTLY_DONE
     if _condition(pod, "Ready") != "True":
         return _NOT_READY
     return "" if pod.spec.restartPolicy == "Always" else _INCOMPLETE

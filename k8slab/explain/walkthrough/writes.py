@@ -179,7 +179,7 @@ def _node(before: Any, after: Any) -> Iterator[tuple[Any, ...]]:
 
 
 def _taints(node: Any) -> list[str]:
-    return [f"{one.key}:{one.effect}" for one in node.spec.taints or ()]
+    return [f"{one.key}{f'={one.value}' if one.value else ''}:{one.effect}" for one in node.spec.taints or ()]
 
 
 def _job(before: Any, after: Any) -> Iterator[tuple[Any, ...]]:

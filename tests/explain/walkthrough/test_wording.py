@@ -76,3 +76,19 @@ def test_the_titles_name_the_steps(lines, titles):
 def test_a_pod_whose_image_is_missing_is_not_said_to_start():
     titles = [one.title for one in played(pod({"image": "nginx:9.99"}), "5s").walkthrough().chapters]
     assert "Pod starts" not in titles and "Pod scheduled" in titles
+
+
+def test_a_taint_is_named_with_its_value():
+    lab = Lab(workers=1)
+    lab.kubectl("taint node worker-1 dedicated=batch:NoSchedule", echo=False)
+    assert "with dedicated=batch:NoSchedule" in lab.walkthrough()[0].text
+
+
+def test_a_pod_with_one_container_left_waits_for_its_exit_and_not_for_readiness():
+    scripts = {"app": "sleep 2", "logger": "sleep 3600"}
+    containers = [{"name": name, "image": "busybox", "command": one.split()} for name, one in scripts.items()]
+    spec = {"restartPolicy": "Never", "containers": containers}
+    lab = Lab(workers=1)
+    lab.apply({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "work"}, "spec": spec}, echo=False)
+    lab.run("15s")
+    assert "another still runs" in lab.walkthrough().outcome.text

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
+from typing import Any
 
 from k8slab.base.sim.activity import Subject
 from k8slab.engine.cluster.faults.fault_table import Kind, fault_of
@@ -81,7 +82,7 @@ def moments_of(found: Walkthrough) -> list[Moment]:
 
 def _with_exact_subject(one: Occurrence) -> Occurrence:
     """Complete a subject that lacks its namespace, or the name that a refused request would have generated."""
-    obj = one.decision.object if one.decision else None
+    obj: Any = one.decision.object if one.decision else None
     if not is_object(obj) or obj.kind != one.subject[0] or one.subject[2] not in ("", obj.metadata.name):
         return one
     kind, namespace, name = subject_of(obj)

@@ -115,9 +115,8 @@ class _PageReader:
             sources = [*(one for one in read if one not in subjects), *sources]
         nodes = paths.kubelets_of(moment) if first.what in (*CONTAINER_STEPS, "unhealthy") else []
         if first.actor in paths.NODE_AGENTS and first.kind == ACTION:
-            nodes = [
-                name for name in self._nodes.names if (one := machines.get(self._nodes.key(name))) and not one.is_off
-            ]
+            off = {key for key, machine in machines.items() if machine.is_off}
+            nodes = [name for name in self._nodes.names if self._nodes.key(name) not in off]
         if first.actor == FAULT:
             nodes = [name for kind, _namespace, name in subjects if kind == "Node"]
         places = tuple(key for key in map(self._nodes.key, nodes) if key in machines)
