@@ -2,6 +2,7 @@
 
 import pytest
 
+from k8slab import Lab
 from tests.explain.walkthrough.situations import WEB, fail, job, played, pod
 
 BUSYBOX = {"image": "busybox:1.37"}

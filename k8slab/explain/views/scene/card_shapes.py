@@ -7,7 +7,7 @@ from typing import Any
 
 from k8slab.explain.views.scene.canvas import TINT, Box, Canvas
 from k8slab.explain.views.scene.model import Card, Chip, Square, Timer, Tone
-from k8slab.explain.views.scene.text import LINE, width_of
+from k8slab.explain.views.scene.text import width_of
 
 PADDING, NAME_SIZE = 11, 16
 #: The fill of a deciding field, as with a highlighter, its opacity, and its outline.
@@ -45,7 +45,7 @@ def draw_chips(canvas: Canvas, chips: Sequence[Chip], area: Box) -> float:
         width = 2 * _CHIP_PADDING + sum(width_of(text, is_bold=is_bold) + _GAP for text, is_bold in _parts(chip)) - _GAP
         if x > area.x and x + width > area.right:
             x, y = area.x, bottom + 4
-        box = _chip(canvas, f"chip{number}/", chip, Box(x, y, min(width, area.width), 0), width <= area.width)
+        box = _chip(canvas, f"chip{number}/", chip, Box(x, y, min(width, area.width), 0))
         x, bottom = box.right + _GAP, max(bottom, box.bottom)
     return bottom - area.y
 
@@ -91,7 +91,7 @@ def _parts(chip: Chip) -> list[tuple[str, bool]]:
     return [part for part in parts if part[0]]
 
 
-def _chip(canvas: Canvas, key: str, chip: Chip, box: Box, is_one_line: bool) -> Box:
+def _chip(canvas: Canvas, key: str, chip: Chip, box: Box) -> Box:
     start = len(canvas.shapes)
     is_plain = chip.is_deciding or chip.tone == Tone.PLAIN
     x, y = box.x + _CHIP_PADDING, box.y + 3
@@ -100,13 +100,16 @@ def _chip(canvas: Canvas, key: str, chip: Chip, box: Box, is_one_line: bool) -> 
         ("old", chip.old and f"{chip.old} →", "muted", {}),
         ("value", chip.value, "ink" if is_plain else chip.tone.value, {"is_bold": chip.tone == Tone.ACTIVE}),
     )
+    area, bottom = Box(x, y, box.width - 2 * _CHIP_PADDING, 0), y
     for name, text, fill, style in (part for part in parts if part[1]):
-        if is_one_line:
-            x += canvas.text(f"{key}{name}0", x, y, text, fill, **style) + _GAP
-        else:
-            area = Box(x, y, box.width - 2 * _CHIP_PADDING, 0)
-            y += canvas.paragraph(key + name, area, text, fill, most=_MAX_VALUE_LINES, **style)
-    box = box._replace(height=(LINE if is_one_line else y - box.y - 3) + 4)
+        width = width_of(text, **style)
+        # A part that does not fit after the previous one begins a new line.
+        if x + width > area.right + 0.5:
+            x, y = area.x, bottom
+        room = Box(x, y, area.right + 0.5 - x, 0)
+        bottom = y + canvas.paragraph(key + name, room, text, fill, most=_MAX_VALUE_LINES, **style)
+        x += width + _GAP
+    box = box._replace(height=bottom - box.y + 1)
     texts = canvas.shapes[start:]
     del canvas.shapes[start:]
     fill, opacity = HIGHLIGHT[:2] if chip.is_deciding else (chip.tone.value, TINT)

@@ -115,7 +115,7 @@ class Cards:
     def _add_replicas(self, card: Card, owner: Any, moment: Moment) -> None:
         pods = self._past.owned(owner, "Pod", moment.revision)
         if owner.kind == "Job":
-            phases = Counter(pod.status.phase for pod in pods)
+            phases = Counter(pod.status.phase for pod in pods if pod.metadata.deletionTimestamp is None)
             # The Job counts a Pod only after it has ended, and keeps the count after the Pod is deleted.
             done, failed = (
                 max(phases[one], field(owner, f"status.{one.lower()}", 0)) for one in ("Succeeded", "Failed")
@@ -138,7 +138,10 @@ def status_of(obj: Any) -> tuple[str, Tone]:
     """Return an object's state in the words of kubectl, if it has one."""
     if obj.kind == "Pod":
         code, word = state.pod_state(obj)
-        is_unready = code == state.NOT_READY and word == "Running"
+        statuses = obj.status.containerStatuses or ()
+        is_unready = code == state.NOT_READY and (
+            word == "Running" or any(field(one, "state.running") for one in statuses)
+        )
         return _("not ready") if is_unready else word, _POD_TONES.get(code, Tone.WAITING)
     if obj.metadata.deletionTimestamp is not None:
         return "Terminating", Tone.WAITING

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from itertools import accumulate, islice
 from typing import Any
 
@@ -42,9 +42,11 @@ _COUNTERPARTS = {
     "podSelector": "metadata.labels",
 }
 #: Changes within these are bookkeeping, or appear as the card's status.
-_ROUTINE = re.compile(r"status\b|metadata\.(?!labels|finalizers|annotations)|metadata\.annotations.*kubernetes\.io/")
+_ROUTINE = re.compile(
+    r"status\b|metadata\.(?!labels|finalizers|annotations|ownerReferences)|metadata\.annotations.*kubernetes\.io/"
+)
 #: A change within one of these is shown as a change of the whole field.
-_WHOLE = re.compile(r".*?\b(labels|selector|nodeSelector|podSelector|taints|tolerations)\b")
+_WHOLE = re.compile(r".*?\b(labels|selector|nodeSelector|podSelector|taints|tolerations|ownerReferences)\b")
 #: The keys of an object that say nothing beside its values.
 _SILENT_KEYS = frozenset("name kind matchLabels matchExpressions labelSelector key operator values".split())
 
@@ -67,6 +69,9 @@ def changed(past: Past, subject: Subject, moment: Moment) -> list[Chip]:
         return []
     paths = (path for path, _old, _new in changed_fields(to_dict(old), to_dict(new), split=True))
     shown = (whole[0] if (whole := _WHOLE.match(path)) else path for path in paths if not _ROUTINE.match(path))
+    if moment.first.what in ("adopt", "release", "own"):
+        # A line between the cards shows that change.
+        shown = (path for path in shown if not path.endswith("ownerReferences"))
     chips = []
     for path in islice(dict.fromkeys(shown), MAX_CHANGES):
         before, after = (value_text(past, subject[0], path, _value_at(one, path)) for one in (old, new))
@@ -84,9 +89,16 @@ def counterparts(past: Past, obj: Any, deciding: list[Chip], shown: list[Chip]) 
     return [chip_of(past, obj, path) for path in missing] if obj.kind == "Pod" else []
 
 
+def still_set(past: Past, obj: Any, paths: Iterable[str], shown: list[Chip]) -> list[Chip]:
+    """Return the chips of those fields that have a value, and are not shown already."""
+    return [
+        chip_of(past, obj, path) for path in paths if _value_at(obj, path) and all(one.path != path for one in shown)
+    ]
+
+
 def chip_of(past: Past, obj: Any, path: str, tone: Tone = Tone.PLAIN) -> Chip:
     """Return the chip of one field."""
-    return Chip(label_of(past, obj, path), value_text(past, obj.kind, path, field(obj, path)), tone, "", path)
+    return Chip(label_of(past, obj, path), value_text(past, obj.kind, path, _value_at(obj, path)), tone, "", path)
 
 
 def label_of(past: Past, obj: Any, path: str) -> str:
@@ -118,6 +130,8 @@ def value_text(past: Past, kind: str, path: str, value: Any) -> str:
     if path.endswith("volumes") and isinstance(shown, list):
         # Admission adds the volume with the ServiceAccount's token to every Pod.
         shown = [one for one in shown if not str(field(one, "name")).startswith("kube-api-access-")]
+    if path.endswith("ownerReferences") and isinstance(shown, list):
+        shown = [field(one, "name") for one in shown]
     if shown == {} and path.endswith("elector"):
         return _("all")
     return _OBVIOUS.sub("", _words(shown))[:_MAX_VALUE]
@@ -166,6 +180,7 @@ def _words(value: Any) -> str:
 
 def _briefly(parts: list[str], separator: str) -> str:
     """Join as many parts as are brief, and count the others."""
+    parts = [_OBVIOUS.sub("", part) for part in parts]
     count = max(sum(length <= _BRIEF for length in accumulate(map(len, parts))), 1)
     text = separator.join(parts[:count]) or _("none")
     return _("{names} and {n} more").format(names=text, n=len(parts) - count) if parts[count:] else text

@@ -165,7 +165,7 @@ class _Picture:
         label = Box(actor.right + 7, 0, LABELS - 4, 0)
         if path.watched:
             watch.line("line", places.watch(path.watched, actor), colour, 1.5, has_arrow=True, is_dashed=True)
-            watch.text("label", label.x, actor.middle - STUB - 21, f"1 {path.watch}", colour)
+            watch.text("label", label.x, actor.middle - STUB - 21, f"1. {path.watch}", colour)
         # A wait changes nothing, so it needs no second arrow to the object that is watched.
         cards = [key for key in path.cards if path.is_change or key != path.watched]
         routes = [places.act(actor, key) for key in cards]
@@ -176,7 +176,7 @@ class _Picture:
             act.line(f"line{number}", route, colour, 2.5, has_arrow=True, is_dashed=not path.is_change)
         y = actor.middle + (STUB + 5 if routes else 0 if path.watched else -8)
         act.paragraph(
-            "label", label._replace(y=y), f"2 {path.verb}" if path.watched else path.verb, colour, is_bold=True
+            "label", label._replace(y=y), f"2. {path.verb}" if path.watched else path.verb, colour, is_bold=True
         )
         return [*watch.shapes, *act.shapes]
 

@@ -27,11 +27,16 @@ if TYPE_CHECKING:
     pass
 
 
+INVALID = 422
+
+
 class PageCards:
     """The reader of a page's cards."""
 
     def __init__(self, story: Story, chosen: Chosen) -> None:
         self._story, self._past, self._chosen, self._keys = story, story.past, chosen, chosen.keys
+        #: The fields that commands have changed. They stay on their cards, because later steps follow from them.
+        self._asked: dict[Subject, dict[str, None]] = {}
         self._has_labels = any(map(_concerns_labels, chosen.moments))
 
     def deciding(self, moment: Moment) -> list[tuple[Subject | None, Chip]]:
@@ -60,6 +65,10 @@ class PageCards:
             else:
                 continue
             changes = fields.changed(past, shown, moment) if shown and shown in subjects else []
+            if shown in objects:
+                asked = self._asked.setdefault(shown, {})
+                card.chips += fields.still_set(past, objects[shown], asked, card.chips)
+                asked |= dict.fromkeys(chip.path for chip in changes if moment.first.actor == USER)
             _add_chips(card, [*(chip for subject, chip in deciding if subject and subject == shown), *changes])
             if shown in objects:
                 card.chips += fields.counterparts(
@@ -68,12 +77,16 @@ class PageCards:
             card.timer = timers.get(shown) if shown else next((timers[one] for one in members if one in timers), None)
             cards[key] = card
         if subjects and (key := self._keys.get(subjects[0], "")) in cards:
-            cards[key].chips += self._refusal(moment, has_fields=bool(deciding))
+            cards[key].chips += self._failure(moment, has_fields=bool(deciding))
         return cards
 
-    def _refusal(self, moment: Moment, has_fields: bool) -> Iterator[Chip]:
-        """Yield the request that is refused, and Kubernetes' own message if no field shows the cause."""
+    def _failure(self, moment: Moment, has_fields: bool) -> Iterator[Chip]:
+        """Yield the probe that fails or the request that is refused, and Kubernetes' message if no field says why."""
         first = moment.first
+        if first.what == "unhealthy" or first.what.endswith("-failing"):
+            yield Chip("", _("{probe} probe fails").format(probe=first.details["probe"].lower()), Tone.BAD)
+        # The field of an invalid object does not show which rule it breaks.
+        has_fields = has_fields and not (first.what == "request" and first.details["code"] == INVALID)
         if first.what == "request" and first.details["verb"] in VERBS:
             request = " ".join((_(first.details["verb"]), first.details["subresource"] or "")).strip()
             sender = actor_name(first.details.get("acts_as") or first.details["sender"])

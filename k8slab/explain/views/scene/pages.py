@@ -5,13 +5,15 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field, replace
+from itertools import islice
 from typing import Any
 
 from k8slab.base.sim.activity import Subject
 from k8slab.explain.analysis.graph import CLUSTER_SCOPED, named_by, selector_of
+from k8slab.explain.views.board.cells import SYSTEM_NAMESPACES
 from k8slab.explain.views.scene.moments import Moment
 from k8slab.explain.views.scene.past import Past, subject_of
-from k8slab.explain.walkthrough.model import FAULT, REPEAT
+from k8slab.explain.walkthrough.model import FAULT, REPEAT, USER
 
 #: With more cards than this, or more in one column, equal objects are stacked.
 MAX_SINGLE, MAX_IN_COLUMN = 9, 4
@@ -126,7 +128,7 @@ class Chooser:
             # A fault happens to a machine, whose record matters only once a component reads it.
             named = [one for one in named if one[0] != "Node" or past.get(one, revision)]
         found: dict[Subject, None] = {}
-        for subject in [*named, *self._selected(named, moment)]:
+        for subject in [*named, *self._selected(named, moment), *self._hosted(moment)]:
             self._note_owners(subject, moment)
             found |= dict.fromkeys(reversed(self._ancestors(subject)))
         for subject in list(found):
@@ -141,6 +143,13 @@ class Chooser:
             if obj and (selector := selector_of(obj)) is not None and not any(one[0] == "Pod" for one in subjects):
                 pods = self._past.all("Pod", obj.metadata.namespace, moment.revision)
                 yield from map(subject_of, [one for one in pods if selector.matches(one.metadata.labels)] or pods[:1])
+
+    def _hosted(self, moment: Moment) -> list[Subject]:
+        """Return a Pod on a node that a command changes, which shows whether the change affects running Pods."""
+        nodes = [name for kind, _namespace, name in moment.subjects() if kind == "Node" and moment.first.actor == USER]
+        pods = self._past.all("Pod", "", moment.revision) if nodes else []
+        hosted = (one for one in pods if one.spec.nodeName in nodes and one.metadata.namespace not in SYSTEM_NAMESPACES)
+        return [subject_of(one) for one in islice(hosted, 1)]
 
     def _descendants(self, subject: Subject, moment: Moment) -> Iterator[Subject]:
         owner = self._object(subject, moment) if subject[0] in OWNS else None

@@ -145,16 +145,26 @@ class _Wide(Places):
         return tops
 
     def watch(self, card: str, actor: Box) -> list[Point]:
-        box, x, lane = self.cards[card], self.store.x - 17, self.store.y + self._LANE
-        start, y = (box.x, box.y + _WATCH), actor.middle - STUB
-        around = [(box.x - 22, start[1]), (box.x - 22, lane), (x, lane)] if self._column[card] else [(x, start[1])]
-        return [start, *around, (x, y), (actor.right + 2, y)]
+        box, x, y = self.cards[card], self.store.x - 17, actor.middle - STUB
+        start = box.x, box.y + _WATCH
+        lane = self._lane(card, start[1], -1)
+        around = [(box.x - 22, start[1]), (box.x - 22, lane)] if lane != start[1] else []
+        return [start, *around, (x, lane), (x, y), (actor.right + 2, y)]
 
     def act(self, actor: Box, card: str) -> list[Point]:
-        box, x, lane = self.cards[card], self.store.x - 9, self.store.bottom - self._LANE
-        end, y = (box.x - 2, box.y + _ACT), actor.middle + STUB
-        around = [(x, lane), (box.x - 19, lane), (box.x - 19, end[1])] if self._column[card] else [(x, end[1])]
-        return [(actor.right, y), (x, y), *around, end]
+        box, x, y = self.cards[card], self.store.x - 9, actor.middle + STUB
+        end = box.x - 2, box.y + _ACT
+        lane = self._lane(card, end[1], 1)
+        around = [(box.x - 19, lane), (box.x - 19, end[1])] if lane != end[1] else []
+        return [(actor.right, y), (x, y), (x, lane), *around, end]
+
+    def _lane(self, card: str, y: float, direction: int) -> float:
+        """Return the nearest height from ``y`` up (-1) or down (1) at which no card is to the left of a card."""
+        in_the_way = [box for box in self.cards.values() if box.x < self.cards[card].x]
+        for box in sorted(in_the_way, key=lambda box: box.y if direction > 0 else -box.bottom):
+            if box.y - self._LANE < y < box.bottom + self._LANE:
+                y = box.bottom + self._LANE if direction > 0 else box.y - self._LANE
+        return y
 
     def act_on_node(self, actor: Box, machine: str, pod: Box | None) -> list[Point]:
         # The routes pass outside the API server's area, because no request is involved.

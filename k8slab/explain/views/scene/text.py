@@ -40,7 +40,7 @@ _WIDTHS = {
 }
 _USUAL, _FULL = 56, 100
 #: A line breaks at a space if it can, or else within a name or a path, or else anywhere.
-_PIECES = tuple(map(re.compile, (r"\S+ *", r".+?(?:[-/.,:=] *|(?<=[a-z])(?=[A-Z])|$)", r". *")))
+_PIECES = tuple(map(re.compile, (r"\S+ *", r".+?(?:[-/.,:=] *|$)", r".+?(?:(?<=[a-z])(?=[A-Z])|$)", r". *")))
 
 
 @lru_cache(maxsize=4096)
