@@ -75,7 +75,8 @@ class WalkthroughView(WalkthroughDisplay, Embeddable, anywidget.AnyWidget, metac
             display(self._repr_mimebundle_(), raw=True)
             return
         self.kept = self.model_id
-        data, metadata = anywidget.AnyWidget._repr_mimebundle_(self) or ({}, {})
+        bundle: Any = anywidget.AnyWidget._repr_mimebundle_(self)
+        data, metadata = bundle if isinstance(bundle, tuple) else (bundle, {})
         data.pop("text/plain", None)
         Kept(self).display(self._repr_mimebundle_())
         display(data, metadata=metadata, raw=True)

@@ -9,6 +9,7 @@ import re
 from collections.abc import Callable, Sequence
 from itertools import pairwise
 from typing import TYPE_CHECKING, Any, SupportsIndex, overload
+from urllib.parse import quote
 
 from k8slab.base.i18n import _
 from k8slab.base.sim.activity import REFUSAL, WAIT
@@ -55,7 +56,9 @@ class _Svg(str):
     """The text of an SVG image, which a notebook shows as that image."""
 
     def _repr_mimebundle_(self, **_: Any) -> dict[str, str]:
-        return {"text/plain": "<SVG image>", "image/svg+xml": str(self)}
+        # JupyterLab cuts off an SVG output that is wider than its cell, but shrinks an image in HTML.
+        image = f'<img alt="{_("Picture of this step")}" style="max-width:100%" src="data:image/svg+xml,{quote(self, safe=" =/:,")}">'
+        return {"text/plain": "<SVG image>", "text/html": image, "image/svg+xml": str(self)}
 
 
 class WalkthroughDisplay(Display, Sequence[Entry]):
