@@ -87,3 +87,13 @@ def test_a_copy_is_a_plain_walkthrough_that_can_still_be_drawn():
     walk = played(WEB, "20s").walkthrough()
     plain = copy.copy(walk)
     assert not isinstance(plain, ipywidgets.Widget) and list(plain) == list(walk) and plain.scene(1) == walk.scene(1)
+
+
+def test_a_notebook_gets_the_list_to_save_and_then_the_widget(monkeypatch):
+    outputs = []
+    monkeypatch.setattr("IPython.display.display", lambda data, **_options: outputs.append(data))
+    walk = played(WEB, "20s").walkthrough()
+    walk._ipython_display_()
+    listed, widget = outputs
+    assert "The ReplicaSet controller creates" in listed["text/html"] and walk.kept in listed["text/html"]
+    assert widget["application/vnd.jupyter.widget-view+json"]["model_id"] == walk.kept

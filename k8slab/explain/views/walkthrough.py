@@ -55,9 +55,10 @@ class _NoSuchEntry(K8sLabError, IndexError):
 class _Svg(str):
     """The text of an SVG image, which a notebook shows as that image."""
 
-    def _repr_mimebundle_(self, **_: Any) -> dict[str, str]:
+    def _repr_mimebundle_(self, **_options: Any) -> dict[str, str]:
         # JupyterLab cuts off an SVG output that is wider than its cell, but shrinks an image in HTML.
-        image = f'<img alt="{_("Picture of this step")}" style="max-width:100%" src="data:image/svg+xml,{quote(self, safe=" =/:,")}">'
+        label, address = _("Picture of this step"), "data:image/svg+xml," + quote(self, safe=" =/:,")
+        image = f'<img alt="{label}" style="max-width:100%" src="{address}">'
         return {"text/plain": "<SVG image>", "text/html": image, "image/svg+xml": str(self)}
 
 
