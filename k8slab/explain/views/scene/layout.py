@@ -93,9 +93,9 @@ class _Picture:
         for key, card in self._step.cards.items():
             place = self._places.cards[key]
             source = self._places.cards.get(card.owner) or self._actor
-            canvas = Canvas(
-                f"card/{key}/", origin=(0, 0) if card.is_absent else (source.x - place.x, source.y - place.y)
-            )
+            # Only a new card moves in. What is added to a card later appears in its place.
+            is_new = self._number and key not in self._page.steps[self._number - 1].cards and not card.is_absent
+            canvas = Canvas(f"card/{key}/", origin=(source.x - place.x, source.y - place.y) if is_new else (0, 0))
             is_changed = key in self._path.cards
             outline = self._path.tone if is_changed or key == self._path.watched else None
             self._drawn[key] = draw_card(canvas, card, place, outline, is_changed)

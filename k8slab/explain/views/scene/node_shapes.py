@@ -71,7 +71,7 @@ class NodeLayout:
     def draw(
         self, step: int, key: str, machine: Machine, box: Box, outline: Tone | None, cards: Mapping[str, Box]
     ) -> list[Shape]:
-        """Return the shapes of one node. A Pod moves in from its card."""
+        """Return the shapes of one node. A new Pod moves in from its card."""
         canvas = Canvas(f"node/{key}/")
         outline = outline or (Tone.ACTIVE if machine.verdict and machine.verdict.is_chosen else None)
         stroke, line = (outline.value, 2.5) if outline else ("line", 1)
@@ -95,7 +95,8 @@ class NodeLayout:
         notes = self._beside_name(box) if self._is_beside else below
         self._draw_notes(canvas, machine, notes, sum(place is None for _pod, place in places))
         for pod, place in places:
-            canvas.shapes += self._draw_pod(pod, place, cards.get(pod.card)) if place else []
+            is_new = step and pod.key not in self._slots[step - 1]
+            canvas.shapes += self._draw_pod(pod, place, cards.get(pod.card) if is_new else None) if place else []
         return canvas.shapes
 
     def _draw_pod(self, pod: NodePod, box: Box, card: Box | None) -> list[Shape]:

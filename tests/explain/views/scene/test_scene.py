@@ -118,6 +118,7 @@ def test_a_pod_is_a_record_first_and_comes_out_of_its_replica_set():
     (moving,) = (one for one in between(before, created, 0.7) if one.key == new.key)
     owner = next(one for one in created if one.text == "ReplicaSet")
     assert owner.x < moving.x < new.x
+    assert all(one.key.startswith(new.key.removesuffix("box")) for one in created if any(one.origin))
 
 
 def test_a_step_does_not_show_a_later_one_of_the_same_instant():
