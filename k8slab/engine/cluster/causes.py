@@ -229,8 +229,15 @@ def _container_states(pod: Any) -> dict[str, str]:
 def _fields(before: Any, after: Any) -> list[str]:
     """Name the first changed fields. Short values are included, unless they may be confidential."""
     texts = []
-    named = (([one for one in steps if isinstance(one, str)], *pair) for steps, *pair in changes(before, after, True))
-    differences = [(path, old, new) for path, old, new in named if path and not {*path} & {*_BOOKKEEPING}]
+    differences = []
+    for steps, old, new in changes(before, after, True):
+        path = [one for one in steps if isinstance(one, str)]
+        if new is None and steps and isinstance(steps[-1], int):
+            # A list that loses an item is removed only if none is left.
+            is_nested = len(path) < len(steps) - 1
+            new = () if is_nested or _at(after, tuple(path)) else None
+        if path and not {*path} & {*_BOOKKEEPING}:
+            differences.append((path, old, new))
     for path, old, new in sorted(differences, key=lambda one: (one[0][0] == "metadata", one[0][-1].endswith("Time"))):
         name = ".".join(path[-2:])
         is_short = all(isinstance(one, str | int | None) and len(str(one)) <= 40 for one in (old, new))

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections import Counter
 from collections.abc import Iterator
 from typing import Any
@@ -16,13 +15,12 @@ from k8slab.explain.views.scene.fields import chip_of
 from k8slab.explain.views.scene.model import Card, Chip, Square, Tone
 from k8slab.explain.views.scene.moments import Moment
 from k8slab.explain.views.scene.past import Past, subject_of
+from k8slab.explain.views.walkthrough import without_hash
 from k8slab.explain.walkthrough.names import plural
 from k8slab.kube.api.endpoint_slices import ready_endpoints
 
 #: With more replicas than this, only the numbers are shown.
 MAX_SQUARES = 24
-#: The template's hash within the name of a Deployment's Pod. Kubernetes generates it without vowels.
-_HASH = re.compile(r"-[b-df-hj-np-tv-xz2-9]{7,10}(?=-\w{5}$)")
 _POD_TONES = {
     state.RUNNING: Tone.GOOD,
     state.SUCCEEDED: Tone.GOOD,
@@ -65,7 +63,7 @@ class Cards:
     def name(self, subject: Subject) -> str:
         """Return an object's name as the sentences have it."""
         name = self._past.privacy.text(subject[2])
-        return (_HASH.sub("", name) if subject[0] == "Pod" else name) or _("(new)")
+        return (without_hash(name) if subject[0] == "Pod" else name) or _("(new)")
 
     def absent(self, subject: Subject, status: str, tone: Tone) -> Card:
         """Return the card of an object that the API server does not have."""

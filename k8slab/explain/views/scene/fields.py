@@ -29,7 +29,9 @@ _VAGUE = frozenset(
     "key name type port path value start cpu memory pods storage effect operator command seconds matchLabels".split()
 )
 #: Controllers add these labels for their own use.
-_GENERATED_LABEL = re.compile(r"pod-template-|controller-|job-name$|.*\b(kubernetes|k8s)\.io/(?!name$|hostname$)")
+_GENERATED_LABEL = re.compile(
+    r"pod-template-|controller-|job-name$|(apps|batch|beta|statefulset)\.kubernetes\.io/|kubernetes\.io/(arch|os|metadata)"
+)
 #: These parts of names and timestamps are left out.
 _OBVIOUS = re.compile(
     r"\b(node|node-role)\.kubernetes\.io/|DuringSchedulingIgnoredDuringExecution|^\d{4}-\d\d-\d\dT(?=[\d:]{8}Z$)"
@@ -45,8 +47,10 @@ _COUNTERPARTS = {
 _ROUTINE = re.compile(
     r"status\b|metadata\.(?!labels|finalizers|annotations|ownerReferences)|metadata\.annotations.*kubernetes\.io/"
 )
-#: A change within one of these is shown as a change of the whole field.
-_WHOLE = re.compile(r".*?\b(labels|selector|nodeSelector|podSelector|taints|tolerations|ownerReferences)\b")
+#: A change within one of these, and a list's added or removed item, is shown as a change of the whole field.
+_WHOLE = re.compile(
+    r".*?\b(labels|selector|nodeSelector|podSelector|taints|tolerations|ownerReferences)\b|.*(?=\[\d+]$)"
+)
 #: The keys of an object that say nothing beside its values.
 _SILENT_KEYS = frozenset("name kind matchLabels matchExpressions labelSelector key operator values".split())
 
@@ -122,7 +126,7 @@ def value_text(past: Past, kind: str, path: str, value: Any) -> str:
     """Return a value in few words, masked."""
     shown = past.value(kind, path, value)
     if path.endswith("labels") and isinstance(shown, dict):
-        shown = {key: item for key, item in shown.items() if not _GENERATED_LABEL.match(key)}
+        shown = {key: item for key, item in shown.items() if not _GENERATED_LABEL.match(key)} or shown
     if path.endswith("tolerations") and isinstance(shown, list):
         shown = [one for one in shown if not _is_default_toleration(one)] or (_("only the defaults") if shown else [])
     if path.endswith("allocatable") and isinstance(shown, dict):
@@ -149,7 +153,8 @@ def _deciding_chip(past: Past, one: Reading, earlier: Any) -> Chip:
         return Chip(one.path, value, Tone.ACTIVE, "", f"{one.name} {one.path}", is_deciding=True)
     label, old = label_of(past, one.source, one.path), ""
     # An index may mean another item in the earlier version, which then has another label.
-    if earlier and field(earlier, one.path) is not None and label_of(past, earlier, one.path) == label:
+    is_same = earlier and earlier.metadata.uid == one.source.metadata.uid
+    if is_same and field(earlier, one.path) is not None and label_of(past, earlier, one.path) == label:
         old = value_text(past, kind, one.path, field(earlier, one.path))
     return Chip(label, value, Tone.ACTIVE, "" if old == value else old, past.privacy.text(one.path), is_deciding=True)
 

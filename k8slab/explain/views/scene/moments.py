@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
-from typing import Any
 
 from k8slab.base.sim.activity import Subject
 from k8slab.engine.cluster.faults.fault_table import Kind, fault_of
@@ -82,11 +81,12 @@ def moments_of(found: Walkthrough) -> list[Moment]:
 
 def _with_exact_subject(one: Occurrence) -> Occurrence:
     """Complete a subject that lacks its namespace, or the name that a refused request would have generated."""
-    obj: Any = one.decision.object if one.decision else None
-    if not is_object(obj) or obj.kind != one.subject[0] or one.subject[2] not in ("", obj.metadata.name):
-        return one
-    kind, namespace, name = subject_of(obj)
-    return replace(one, subject=(kind, namespace or one.subject[1], name))
+    for obj in filter(is_object, (one.decision.object, *one.decision.values.values()) if one.decision else ()):
+        kind, namespace, name = subject_of(obj)
+        is_unnamed = not one.subject[2] and one.details.get("verb") == "create"
+        if kind == one.subject[0] and (is_unnamed or name == one.subject[2]):
+            return replace(one, subject=(kind, one.subject[1] or namespace, name))
+    return one
 
 
 def fault_targets(fault: Occurrence) -> Iterator[Subject]:

@@ -69,7 +69,9 @@ class PageCards:
                 asked = self._asked.setdefault(shown, {})
                 card.chips += fields.still_set(past, objects[shown], asked, card.chips)
                 asked |= dict.fromkeys(chip.path for chip in changes if moment.first.actor == USER)
-            _add_chips(card, [*(chip for subject, chip in deciding if subject and subject == shown), *changes])
+            own = [chip for subject, chip in deciding if subject and subject == shown]
+            # A Pod's card names its node anyway, so an assignment leaves the room to its deciding fields.
+            _add_chips(card, own if own and moment.first.what == "bind" else [*own, *changes])
             if shown in objects:
                 card.chips += fields.counterparts(
                     past, objects[shown], [chip for _subject, chip in deciding], card.chips

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from k8slab.base.i18n import N_, _, ngettext
-from k8slab.base.sim.activity import ACTION
+from k8slab.base.sim.activity import ACTION, STEP
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.duration import format_seconds
 from k8slab.engine.cluster.faults.fault_table import inverse_calls
@@ -133,7 +133,7 @@ class _PageReader:
             next(iter(watched), ""),
             () if places else tuple(dict.fromkeys(changed)),
             places,
-            first.kind == ACTION,
+            first.kind == ACTION and (first.what != STEP or first.is_write or bool(places)),
             _("checks") if first.actor == API_SERVER else _("watches"),
         )
 

@@ -144,6 +144,21 @@ def test_a_changed_field_has_its_old_value_beside_the_new_one():
     assert "image: nginx:1.28 → nginx:1.29" in card(shapes, "Deployment")
 
 
+def test_a_removed_item_is_shown_with_its_whole_list():
+    gated = pod("web", schedulingGates=[{"name": "review"}, {"name": "quota"}])
+    lab = played(gated, """patch pod web --type=json -p '[{"op": "remove", "path": "/spec/schedulingGates/0"}]'""")
+    assert "name=review, name=quota → name=quota" in card(drawn(lab)[1].steps[0], "web")
+    assert "spec.schedulingGates removed" not in lab.walkthrough()[0].text
+
+
+def test_a_replaced_pod_has_no_old_values_from_its_namesake():
+    template = {key: pod("", {"app": "db"})[key] for key in ("metadata", "spec")}
+    spec = {"selector": {"matchLabels": {"app": "db"}}, "template": template}
+    owner = {"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "db"}, "spec": spec}
+    shown = card(at(played(owner, "set image statefulset/db app=nginx:1.28"), "pulls"), "db-0")
+    assert "image: nginx:1.28" in shown and "→" not in shown
+
+
 def test_a_request_is_drawn_against_what_each_node_has_left():
     def asking(cpu):
         return {"resources": {"requests": {"cpu": cpu}}}
