@@ -75,7 +75,7 @@ def _heading(canvas: Canvas, card: Card, x: float, y: float, width: float) -> fl
     if card.squares:
         squares = draw_squares(canvas, card.squares, Box(x, y + 2, width, 0))
         used, top, y = squares.width - 6, y + 1, squares.bottom
-    if used + 8 + width_of(card.note) <= width:
+    if (card.name or card.squares) and used + 8 + width_of(card.note) <= width:
         canvas.text("note0", x + used + 8 if card.squares else x + width, top + 2, card.note, "muted", not card.squares)
         return y
     return y + canvas.paragraph("note", Box(x, y, width, 0), card.note, "muted", most=3)

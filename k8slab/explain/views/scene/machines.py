@@ -9,6 +9,7 @@ from typing import Any
 from k8slab.base.i18n import _
 from k8slab.base.sim.activity import HOLD, Activity, Subject
 from k8slab.engine.cluster.faults.power import power_changes
+from k8slab.engine.kubelet.pod.steps import EXITED
 from k8slab.explain.views.scene.model import Container, Tone
 from k8slab.explain.views.scene.moments import Moment
 from k8slab.explain.views.scene.past import Past, subject_of
@@ -28,6 +29,11 @@ class Runtime:
         for one in past.cluster.trace.log.activities:
             if one.what in CONTAINER_STEPS or _failure(one):
                 self._activities[one.subject].append(one)
+        #: When containers have exited after they were told to stop, which is no step of a walkthrough.
+        self._exits: dict[tuple[str, str], list[int]] = defaultdict(list)
+        for kubelet in past.cluster.kubelets.values():
+            for step in (one for one in kubelet.steps if one.kind == EXITED):
+                self._exits[step.uid, step.container].append(step.time)
         self._faults = [one for one in (*past.cluster.told, *past.cluster.journal) if one.kind == "fault"]
         # Steps may share an instant and a revision, so only their order says which has happened.
         self._fault_steps = {id(one.first.details): one.index for one in moments if one.first.actor == FAULT}
@@ -51,17 +57,28 @@ class Runtime:
             is_later = one.revision == moment.revision and self._steps.get(id(one.details), 0) > moment.index
             if created <= one.revision <= moment.revision and booted <= one.time <= moment.time and not is_later:
                 latest[(one.decision.values if one.decision and one.what == HOLD else one.details)["container"]] = one
-        found = list(self._states(pod, latest, is_reported=is_stored and not booted))
+        exited = {name for name, last in latest.items() if self._has_exited(pod, name, last, moment)}
+        found = list(self._states(pod, latest, exited, is_reported=is_stored and not booted))
         return found if is_stored else [one for one in found if one.is_running and one.tone == Tone.GOOD]
 
-    def _states(self, pod: Any, latest: dict[str, Activity], is_reported: bool) -> Iterator[Container]:
+    def _has_exited(self, pod: Any, container: str, last: Activity, moment: Moment) -> bool:
+        """Return whether a container has exited since its last step. At that step itself, it has not."""
+        times = self._exits.get((pod.metadata.uid, container), ())
+        is_now = self._steps.get(id(last.details)) == moment.index and last.time == moment.time
+        return not is_now and any(last.time <= time <= moment.time for time in times)
+
+    def _states(
+        self, pod: Any, latest: dict[str, Activity], exited: set[str], is_reported: bool
+    ) -> Iterator[Container]:
         reported = (*(pod.status.initContainerStatuses or ()), *(pod.status.containerStatuses or ()))
         states = {one.name: one.state for one in reported}
         inits = pod.spec.initContainers or ()
         for spec in (*inits, *pod.spec.containers):
             last, state = latest.get(spec.name), states.get(spec.name)
             image = self._past.privacy.text(spec.image or "").rpartition("/")[2]
-            found = _recorded(last, state, image) if last else _reported(state if is_reported else None, image)
+            found = _reported(state if is_reported else None, image)
+            if last:
+                found = _recorded(last, state, image, spec.name in exited)
             if spec in inits and found.tone == Tone.PLAIN and state and state.terminated:
                 continue
             is_several = len(inits) + len(pod.spec.containers) > 1
@@ -75,7 +92,7 @@ def _failure(one: Activity) -> str:
     return str(values.get("status", "")) if "container" in values else ""
 
 
-def _recorded(last: Activity, state: Any, image: str) -> Container:
+def _recorded(last: Activity, state: Any, image: str, has_exited: bool) -> Container:
     """Return a container's state after the kubelet's last step."""
     if last.what in ("start", "restart"):
         return Container(image, Tone.GOOD, is_running=True)
@@ -84,7 +101,7 @@ def _recorded(last: Activity, state: Any, image: str) -> Container:
     if last.what == "kill":
         return Container(_("killed"), Tone.BAD)
     if last.what == "stop":
-        has_ended = state is not None and state.running is None
+        has_ended = has_exited or (state is not None and state.running is None)
         return Container(_("stopped"), Tone.PLAIN) if has_ended else Container(_("stopping"), Tone.WAITING, True)
     if last.what == "pull" and not (state and state.waiting and "Image" in (state.waiting.reason or "")):
         return Container(_("pulling the image"), Tone.WAITING)

@@ -170,7 +170,7 @@ def _pod_texts(canvas: Canvas, pod: NodePod, box: Box) -> float:
         fill = one.tone.value if one.is_running else "card"
         canvas.dot(f"container{number}", (box.x + 13, y + 8), 4.5, fill, one.tone.value, line=1.5)
         ink = "ink" if one.tone == Tone.GOOD else one.tone.value
-        y += canvas.paragraph(f"container{number}/", Box(box.x + 23, y, box.width - 27, 0), one.text, ink)
+        y += canvas.paragraph(f"container{number}/", Box(box.x + 23, y, box.width - 27, 0), one.text, ink, most=4)
     return y + 4 - box.y
 
 

@@ -103,9 +103,9 @@ def step_time(sentence: str, previous: str) -> float:
 
     Only the words that the previous sentence did not have count. The reason does not, because the scene draws it.
 
-    >>> sentence = "The ReplicaSet controller creates Pod web-rgkpr for the ReplicaSet web."
+    >>> sentence = "The ReplicaSet controller creates Pod web-rgkpr."
     >>> step_time(sentence, "Node worker-2 loses power."), step_time(sentence.replace("rgkpr", "s9l9f"), sentence)
-    (3.5, 1.8)
+    (2.5, 1.8)
     """
     known = set(_WORD.findall(previous))
     new = [word for word in _WORD.findall(sentence) if word not in known]

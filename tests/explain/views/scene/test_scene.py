@@ -190,8 +190,10 @@ def test_a_refused_pod_is_joined_to_the_missing_object_that_its_deciding_field_n
 
 
 def test_equal_pods_are_stacked():
-    shapes = drawn(played("create deployment web --image=nginx --replicas=12"))[1].steps[-1]
-    assert "12 Running" in card(shapes, "12 Pods")
+    found, drawing = drawn(played("create deployment web --image=nginx --replicas=25"))
+    shapes = drawing.steps[-1]
+    assert "25 Running" in card(shapes, "25 Pods")
+    assert not list(faults_of(found, drawing))
     assert sum(one.key.startswith("card/") and one.key.endswith("/box") for one in shapes) == 3
 
 
