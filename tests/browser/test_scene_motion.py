@@ -22,7 +22,7 @@ MARKUP = '<img src=x onerror="window.injected=1">'
 MADE_UP = [
     [
         Shape("box", "rect", 10, 10, 100, 40, "card", "line", radius=8),
-        Shape("gone", "text", 5, 60, 50, 16, "ink", text="old", is_struck=True),
+        Shape("gone", "text", 5, 60, 50, 16, "ink", text="old", is_bold=True),
         Shape("timer", "arc", 200, 10, 30, 30, stroke="ink", line=5, share=0.9),
         Shape("path", "line", stroke="ink", points=(0, 0, 0, 50, 80, 50), has_arrow=True, phase=Phase.ACT),
         Shape("name", "text", 12, 12, 40, 16, "ink", text="a"),

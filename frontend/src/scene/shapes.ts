@@ -16,7 +16,6 @@ export interface Shape {
   text: string;
   size: number;
   isBold: boolean;
-  isStruck: boolean;
   title: string;
   points: number[];
   hasArrow: boolean;
@@ -61,7 +60,6 @@ const DEFAULTS: Shape = {
   text: "",
   size: 14,
   isBold: false,
-  isStruck: false,
   title: "",
   points: [],
   hasArrow: false,

@@ -86,7 +86,6 @@ function text(shape: Shape, paint: Attributes): Part {
     textLength: shape.width,
     lengthAdjust: "spacingAndGlyphs",
     "font-weight": shape.isBold ? 700 : undefined,
-    "text-decoration": shape.isStruck ? "line-through" : undefined,
   };
   return ["text", { ...attributes, ...paint }, shape.text];
 }

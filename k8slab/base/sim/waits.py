@@ -22,14 +22,12 @@ class WaitRow(NamedTuple):
         countdown: the board's text, which says what happens when the wait runs out. Its only placeholder is `time`.
         is_recurring: whether it repeats for as long as its object is broken or has a schedule. A walkthrough leaves
             out an object that was already repeating it before the command.
-        is_unreported: whether it begins before the Pod's status shows it. The board's step then says so.
     """
 
     key: str
     sentence: str
     countdown: str
     is_recurring: bool = False
-    is_unreported: bool = False
 
 
 class Wait(Enum):
@@ -50,14 +48,12 @@ class Wait(Enum):
         sentence=N_("{actor} waits {duration} before it restarts the container {container} of {objects}."),
         countdown=N_("restart in {time}"),
         is_recurring=True,
-        is_unreported=True,
     )
     PULL_BACK_OFF = WaitRow(
         "pull-back-off",
         sentence=N_("{actor} waits {duration} before it tries to pull the image of {objects} again."),
         countdown=N_("next pull in {time}"),
         is_recurring=True,
-        is_unreported=True,
     )
     PROBE_DELAY = WaitRow(
         "probe-delay",

@@ -7,6 +7,7 @@ from collections.abc import Callable, Sequence
 from k8slab.base.i18n import N_, _
 from k8slab.base.sim.activity import HOLD, WAIT, Subject
 from k8slab.base.sim.waits import Wait
+from k8slab.engine.cluster.faults.fault_table import fault_of
 from k8slab.explain.walkthrough.model import Occurrence
 from k8slab.explain.walkthrough.names import duration_name
 from k8slab.explain.walkthrough.steps import BACK_OFFS, FAILING_PROBES, is_failure
@@ -34,19 +35,6 @@ _PLAIN = {
 }
 #: These phases only accompany the others, so a title names them only if a chapter has no other.
 _MINOR = ("control", "kubelet", "network", "wait")
-_FAULTS = {
-    "fail_node": N_("Power cut"),
-    "shutdown_node": N_("Node shutdown"),
-    "recover_node": N_("Power on"),
-    "partition": N_("Network partition"),
-    "crash": N_("Component crash"),
-    "stop": N_("Component stopped"),
-    "start": N_("Component started"),
-    "pause": N_("Controller paused"),
-    "resume": N_("Controller resumed"),
-    "fail_probe": N_("Probe fault"),
-    "heal": N_("Faults undone"),
-}
 #: The steps that name a phase, the most telling one first, with the titles for one object and for several.
 _BY_STEP = {
     "start": {
@@ -102,7 +90,8 @@ def _name(phase: str, steps: list[Occurrence]) -> str:
     """Return the title for the steps of one phase."""
     first = steps[0]
     if phase == "fault" and len({one.details["verb"] for one in steps}) == 1:
-        return _(_FAULTS.get(first.details["verb"], _PLAIN[phase]))
+        row = fault_of(first.details["verb"])
+        return _((row and row.chapter) or _PLAIN[phase])
     if phase == "failure" and (failure := next((one for one in steps if one.what in _FAILURES), None)):
         return _("Out of memory") if failure.details.get("reason") == "OOMKilled" else _(_FAILURES[failure.what])
     if phase == "wait" and all(one.what != HOLD and one.until is not None for one in steps):

@@ -65,6 +65,8 @@ class Fault(NamedTuple):
     variants: tuple[Variant, ...] = ()
     #: The method's present name, if journals store the fault under an older one. Both names work.
     method: str = ""
+    #: The title of its chapter in a walkthrough. Without one, the chapter has a general title.
+    chapter: str = ""
 
 
 def _links_across(side: Sequence[str], nodes: Sequence[str]) -> list[Sequence[str]]:
@@ -90,34 +92,55 @@ _ETCD_MEMBER = {"machine": Kind.CONTROL_PLANE_NODE}
 FAULTS = {
     # Nodes
     "fail_node": Fault(
-        {"name": Kind.NODE}, N_("power off {name}"), N_("Node {name} loses power."), inverse="recover_node"
+        {"name": Kind.NODE},
+        N_("power off {name}"),
+        N_("Node {name} loses power."),
+        inverse="recover_node",
+        chapter=N_("Power cut"),
     ),
     "shutdown_node": Fault(
-        {"name": Kind.NODE}, N_("shut down {name}"), N_("Node {name} shuts down."), inverse="recover_node"
+        {"name": Kind.NODE},
+        N_("shut down {name}"),
+        N_("Node {name} shuts down."),
+        inverse="recover_node",
+        chapter=N_("Node shutdown"),
     ),
-    "recover_node": Fault({"name": Kind.NODE}, N_("power on {name}"), N_("Node {name} is powered on again.")),
+    "recover_node": Fault(
+        {"name": Kind.NODE}, N_("power on {name}"), N_("Node {name} is powered on again."), chapter=N_("Power on")
+    ),
     # Components and controllers
     "crash": Fault(
         {"component": Kind.COMPONENT},
         N_("crash {component}"),
         N_("The component {component} crashes."),
         inverse="start",
+        chapter=N_("Component crash"),
     ),
     "stop": Fault(
         {"component": Kind.COMPONENT},
         N_("stop {component}"),
         N_("The component {component} is stopped."),
         inverse="start",
+        chapter=N_("Component stopped"),
     ),
-    "start": Fault({"component": Kind.COMPONENT}, N_("start {component}"), N_("The component {component} is started.")),
+    "start": Fault(
+        {"component": Kind.COMPONENT},
+        N_("start {component}"),
+        N_("The component {component} is started."),
+        chapter=N_("Component started"),
+    ),
     "pause": Fault(
         {"controller": Kind.CONTROLLER},
         N_("pause {controller}"),
         N_("The controller {controller} is paused."),
         inverse="resume",
+        chapter=N_("Controller paused"),
     ),
     "resume": Fault(
-        {"controller": Kind.CONTROLLER}, N_("resume {controller}"), N_("The controller {controller} is resumed.")
+        {"controller": Kind.CONTROLLER},
+        N_("resume {controller}"),
+        N_("The controller {controller} is resumed."),
+        chapter=N_("Controller resumed"),
     ),
     # Probes
     "fail_probe": Fault(
@@ -125,6 +148,7 @@ FAULTS = {
         N_("fail the {kind} probe of {pod}"),
         N_("The {kind} probe of Pod {pod} starts to fail."),
         inverse="pass_probe",
+        chapter=N_("Probe fault"),
     ),
     "pass_probe": Fault(
         {"pod": Kind.POD, "kind": Kind.VALUE},
@@ -183,6 +207,7 @@ FAULTS = {
         N_("A network partition separates {machines} from the other nodes."),
         inverse="mend_link",
         inverse_targets=_links_across,
+        chapter=N_("Network partition"),
     ),
     "cut_link": Fault(
         _LINK,
@@ -322,7 +347,7 @@ FAULTS = {
         ),
     ),
     # All of them
-    "heal": Fault({}, N_("undo all faults"), N_("All faults are undone.")),
+    "heal": Fault({}, N_("undo all faults"), N_("All faults are undone."), chapter=N_("Faults undone")),
 }
 _ALIASES = {fault.method: fault for fault in FAULTS.values() if fault.method}
 #: The names that `Faults.apply` accepts.

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from k8slab.base.i18n import _
 from k8slab.base.sim.activity import REFUSAL, WAIT, Subject
@@ -22,10 +22,6 @@ from k8slab.explain.views.scene.story import Story
 from k8slab.explain.walkthrough.model import USER
 from k8slab.explain.walkthrough.names import actor_name
 from k8slab.explain.walkthrough.sentences import VERBS
-
-if TYPE_CHECKING:
-    pass
-
 
 INVALID = 422
 

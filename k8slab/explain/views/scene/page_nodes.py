@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from k8slab.base.sim.activity import Subject
 from k8slab.explain.analysis.graph import selector_of
@@ -21,9 +21,6 @@ from k8slab.explain.views.scene.past import subject_of
 from k8slab.explain.views.scene.story import Story
 from k8slab.explain.views.scene.verdicts import lack_of_room, verdicts
 from k8slab.explain.views.state import roles
-
-if TYPE_CHECKING:
-    pass
 
 MAX_MACHINES = 4
 

@@ -54,7 +54,6 @@ class Shape(Struct, frozen=True, omit_defaults=True, rename="camel"):
     text: str = ""
     size: float = 14
     is_bold: bool = False
-    is_struck: bool = False
     title: str = ""
     points: tuple[float, ...] = ()
     has_arrow: bool = False

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from k8slab.base.i18n import _
 from k8slab.base.sim.activity import Subject
 from k8slab.base.sim.waits import WAITS
@@ -18,9 +16,6 @@ from k8slab.explain.views.scene.past import Past
 from k8slab.explain.views.scene.verdicts import explanations
 from k8slab.explain.walkthrough.model import FAULT, Occurrence
 from k8slab.explain.walkthrough.names import duration_name
-
-if TYPE_CHECKING:
-    pass
 
 
 class Story:

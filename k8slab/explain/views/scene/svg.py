@@ -69,7 +69,6 @@ def _colour(name: str, theme: Theme) -> str:
 
 def _text(shape: Shape, paint: str) -> str:
     style = ' font-weight="700"' if shape.is_bold else ""
-    style += ' text-decoration="line-through"' if shape.is_struck else ""
     return (
         f'<text x="{shape.x:g}" y="{shape.y + BASELINE * shape.size:.1f}" font-size="{shape.size:g}" '
         f'textLength="{shape.width:g}" lengthAdjust="spacingAndGlyphs" {paint}{style}>{esc(shape.text)}</text>'
