@@ -219,6 +219,8 @@ def test_keys_turn_the_pages_and_never_reach_the_notebook(chromium, server, fold
     assert "0/0" in shown.locator(".what-if .table").inner_text()
     page.keyboard.press("PageUp")
     shown.locator(".verdict.right").wait_for()
+    # The slide is back before its scene is. Until then, the bar says Running and keys turn no page.
+    shown.get_by_text("3 / 6", exact=True).wait_for()
     press("r", "0 / 6")
     page.wait_for_function("document.querySelector('.k8slab-clock').textContent === '0.0s'")
     assert page.locator(".jp-Cell").count() == 1
