@@ -218,9 +218,10 @@ def test_keys_turn_the_pages_and_never_reach_the_notebook(chromium, server, fold
     page.keyboard.type("wkubectl scale deployment web --replicas=0\nwait 1s\nkubectl get deployment web\n")
     assert "0/0" in shown.locator(".what-if .table").inner_text()
     page.keyboard.press("PageUp")
-    shown.locator(".verdict.right").wait_for()
-    # The slide is back before its scene is. Until then, the bar says Running and keys turn no page.
+    shown.locator(".verdict.right").wait_for(state="attached")
+    # The slide is back before its scene, which then takes the text's place. Until then, keys turn no page.
     shown.get_by_text("3 / 6", exact=True).wait_for()
+    expect(page.locator(".k8slab-scene svg")).to_be_visible()
     press("r", "0 / 6")
     page.wait_for_function("document.querySelector('.k8slab-clock').textContent === '0.0s'")
     assert page.locator(".jp-Cell").count() == 1
