@@ -2,9 +2,10 @@
 
 - `hints`: help with mistakes in commands and manifests
 - `views`: pure pictures: data in, SVG and HTML out
+- `what_if`: the history that another value of a field would have caused
 - `diagnosis`, `chaos`: rules that trace a symptom or a request to its cause, and the help policy; chaos experiments
 - `walkthrough`: who acted after a command, and why
-- `analysis`: what those three share: the graph of references, findings and fixes, and the table of observed behaviour
+- `analysis`: what the packages above share: the graph of references, findings and fixes, and the table of observed behaviour
 
 It may import `engine`, `programs`, `kube` and `base`.
 """
