@@ -24,6 +24,7 @@ export interface Shape {
   phase: number;
   origin: Point;
   step: number | null;
+  target: string;
 }
 
 export type Point = [x: number, y: number];
@@ -68,6 +69,7 @@ const DEFAULTS: Shape = {
   phase: CHANGE,
   origin: [0, 0],
   step: null,
+  target: "",
 };
 
 /** Return the shapes of each step. Steps that have an equal shape share one object. */

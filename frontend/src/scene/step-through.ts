@@ -6,8 +6,9 @@ import { _ } from "../i18n";
 import { Caption } from "./caption";
 import { detailRows } from "./details";
 import { Picture } from "./picture";
+import { type Question, Quiz } from "./quiz";
 import css from "./step-through.css";
-import type { Question, Step, Walkthrough } from "./steps";
+import type { Step, Walkthrough } from "./steps";
 import { TURN_EVENT } from "./turn";
 
 interface StepActions {
@@ -45,8 +46,7 @@ export class StepThrough {
   private readonly enlarger = button(_("Enlarge"), _("Fill the window"), () => this.enlarge(), undefined);
   private readonly closer = button(_("Close"), _("Close (Esc)"), () => this.leave(), undefined);
   private readonly asks: HTMLInputElement = el("input", { type: "checkbox" });
-  private readonly verdict: HTMLElement = el("p", { class: "k8slab-verdict" });
-  private readonly quiz: HTMLElement = el("div", { class: "k8slab-quiz", role: "group" });
+  private readonly quiz = new Quiz();
   private readonly opener: HTMLButtonElement = el(
     "button",
     { type: "button", class: "k8slab-open-details", "aria-expanded": "false" },
@@ -79,7 +79,7 @@ export class StepThrough {
       el("div", { class: "k8slab-step-buttons" }, this.back, this.next, this.player, this.enlarger, this.closer),
       el("div", { class: "k8slab-step-options" }, position, asks, this.opener),
     );
-    const results = el("div", { "aria-live": "polite" }, this.verdict, this.quiz, this.outcome, this.remarks);
+    const results = el("div", { "aria-live": "polite" }, this.quiz.element, this.outcome, this.remarks);
     const below = el("div", { class: "k8slab-step-results" }, results, this.details);
     this.section = el(
       "section",
@@ -245,25 +245,15 @@ export class StepThrough {
   private turn(direction: number): void {
     this.pause();
     const question = direction > 0 && this.asks.checked && this.steps[this.index + 1]?.question;
-    if (question && !this.quiz.hasChildNodes()) this.ask(question);
+    if (question && !this.quiz.isOpen) this.ask(question);
     else if (this.index + direction < this.steps.length) this.show(this.index + direction);
     else if (this.closer.hidden) this.show(0);
     else this.leave();
   }
 
   /** Stop before the next step until the learner has chosen an answer, or has pressed the button again. */
-  private ask({ text, choices, right }: Question): void {
-    const answer = (chosen: number) => {
-      this.show(this.index + 1);
-      this.verdict.dataset.passed = String(chosen === right);
-      this.verdict.textContent =
-        chosen === right ? _("✓ Correct") : _("✗ You chose: {choice}", { choice: choices[chosen] });
-    };
-    const buttons = choices.map((choice, index) => button(choice, "", () => answer(index), undefined));
-    this.quiz.ariaLabel = text;
-    this.quiz.replaceChildren(el("b", {}, text), ...buttons);
-    this.quiz.scrollIntoView({ block: "nearest" });
-    this.verdict.textContent = "";
+  private ask(question: Question): void {
+    this.quiz.ask(question, () => this.show(this.index + 1));
     this.next.textContent = _("Show the answer");
   }
 
@@ -287,11 +277,9 @@ export class StepThrough {
     const step = steps[index];
     // A button that is removed or disabled would drop the keyboard focus.
     if (this.details.matches(":focus-within")) this.details.focus({ preventScroll: true });
-    else if (this.quiz.matches(":focus-within") || (!index && this.back.matches(":focus")))
-      this.next.focus({ preventScroll: true });
+    else if (this.quiz.hasFocus || (!index && this.back.matches(":focus"))) this.next.focus({ preventScroll: true });
     this.caption.show(step);
-    this.quiz.replaceChildren();
-    this.verdict.textContent = "";
+    this.quiz.clear();
     const { remarks = [], outcome } =
       (index === steps.length - 1 && !this.walkthrough?.stops && this.walkthrough) || {};
     this.remarks.textContent = remarks.join(" ");
@@ -316,7 +304,7 @@ export class StepThrough {
     this.enlarger.hidden = this.dialog.open || !this.walkthrough?.scene;
     this.closer.hidden = !this.dialog.open && !this.actions.close;
     this.back.disabled = !this.index;
-    if (this.quiz.hasChildNodes()) return;
+    if (this.quiz.isOpen) return;
     if (this.index === this.steps.length - 1) this.next.textContent = this.closer.hidden ? _("Restart") : _("Done");
     else this.next.textContent = this.step?.hasTimer ? _("Skip the wait") : _("Next");
   }

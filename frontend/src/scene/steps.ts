@@ -1,6 +1,7 @@
 // The data of a walkthrough, as `k8slab/widgets/step_through.py` sends it.
 
 import type { Details } from "./details";
+import type { Question } from "./quiz";
 import type { Scene } from "./shapes";
 
 export interface Step {
@@ -24,12 +25,6 @@ export interface Step {
   hasTimer: boolean;
   /** What to ask before this step is shown. */
   question: Question | null;
-}
-
-export interface Question {
-  text: string;
-  choices: string[];
-  right: number;
 }
 
 /** A widget's trait. It has no steps while no walkthrough is open. */

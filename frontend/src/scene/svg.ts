@@ -44,7 +44,8 @@ export class ShapeGroup {
 
 function update(group: Element, shape: Shape): void {
   const opacity = shape.opacity < 1 ? shape.opacity.toFixed(2) : undefined;
-  assign(group, { "data-key": shape.key, "data-step": shape.step ?? undefined, opacity });
+  const [step, target] = [shape.step ?? undefined, shape.target || undefined];
+  assign(group, { "data-key": shape.key, "data-step": step, "data-target": target, opacity });
   const parts = partsOf(shape);
   if (shape.title) parts.unshift(["title", {}, shape.title]);
   if (String(parts.map(([tag]) => tag)) !== String([...group.children].map(({ tagName }) => tagName))) {

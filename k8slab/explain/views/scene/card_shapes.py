@@ -115,7 +115,7 @@ def _chip(canvas: Canvas, key: str, chip: Chip, box: Box) -> Box:
     fill, opacity = HIGHLIGHT[:2] if chip.is_deciding else (chip.tone.value, TINT)
     canvas.rect(f"{key}fill", box, fill, radius=7, opacity=opacity, title=chip.path)
     if chip.is_deciding:
-        canvas.rect(f"{key}edge", box, stroke=HIGHLIGHT[2], radius=7)
+        canvas.rect(f"{key}edge", box, stroke=HIGHLIGHT[2], radius=7, target=chip.target)
     canvas.shapes += texts
     return box
 

@@ -13,6 +13,7 @@ from k8slab.explain.analysis.fields import field, steps
 from k8slab.explain.views.scene.model import Chip, Tone
 from k8slab.explain.views.scene.moments import Moment
 from k8slab.explain.views.scene.past import Past, subject_of
+from k8slab.explain.views.scene.shapes import field_target
 from k8slab.explain.walkthrough.model import REPEAT
 from k8slab.explain.walkthrough.reasons import Reading, readings
 from k8slab.kube.api.codec import to_dict
@@ -149,14 +150,16 @@ def _is_default_toleration(one: Any) -> bool:
 def _deciding_chip(past: Past, one: Reading, earlier: Any) -> Chip:
     kind = "" if one.source is None else one.source.kind
     value = value_text(past, kind, one.path, one.value)
+    path = past.privacy.text(one.path)
+    target = field_target(one.name, path)
     if one.source is None:
-        return Chip(one.path, value, Tone.ACTIVE, "", f"{one.name} {one.path}", is_deciding=True)
+        return Chip(one.path, value, Tone.ACTIVE, "", f"{one.name} {one.path}", is_deciding=True, target=target)
     label, old = label_of(past, one.source, one.path), ""
     # An index may mean another item in the earlier version, which then has another label.
     is_same = earlier and earlier.metadata.uid == one.source.metadata.uid
     if is_same and field(earlier, one.path) is not None and label_of(past, earlier, one.path) == label:
         old = value_text(past, kind, one.path, field(earlier, one.path))
-    return Chip(label, value, Tone.ACTIVE, "" if old == value else old, past.privacy.text(one.path), is_deciding=True)
+    return Chip(label, value, Tone.ACTIVE, "" if old == value else old, path, is_deciding=True, target=target)
 
 
 def _value_at(obj: Any, path: str) -> Any:

@@ -23,7 +23,7 @@ class Tone(Enum):
 
 
 class Chip(NamedTuple):
-    """A field on a card, or a setting. ``old`` is its earlier value, and ``path`` its full name."""
+    """A field on a card, or a setting. ``old`` is its earlier value, ``path`` its full name. See `Shape.target`."""
 
     label: str
     value: str
@@ -31,6 +31,7 @@ class Chip(NamedTuple):
     old: str = ""
     path: str = ""
     is_deciding: bool = False
+    target: str = ""
 
 
 class Square(NamedTuple):

@@ -12,6 +12,11 @@ Form = Literal["wide", "narrow"]
 CHAPTER_KEY = "chapter/"
 
 
+def field_target(name: str, path: str) -> str:
+    """Return the `Shape.target` of a field, from the object and the path that `decided_by` lists."""
+    return f"field:{name} {path}"
+
+
 class Phase(IntEnum):
     """The part of a step's motion in which a shape appears or changes."""
 
@@ -37,6 +42,7 @@ class Shape(Struct, frozen=True, omit_defaults=True, rename="camel"):
         share: the part of a full circle that an arc covers.
         origin: the distance in x and y to the place from which the shape moves in.
         step: the index of the step that a click on the shape shows.
+        target: what a user chooses by clicking within the shape, such as ``field:deployment/web spec.replicas``.
     """
 
     key: str
@@ -62,6 +68,7 @@ class Shape(Struct, frozen=True, omit_defaults=True, rename="camel"):
     phase: Phase = Phase.CHANGE
     origin: tuple[float, float] = (0, 0)
     step: int | None = None
+    target: str = ""
 
 
 #: The distance from the top of a text's bounds to its baseline, as a share of the font size.
