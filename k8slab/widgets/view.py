@@ -40,6 +40,7 @@ from k8slab.widgets.traits import LabTime, checked_traits
 if TYPE_CHECKING:
     from k8slab.explain.walkthrough import Walkthrough
     from k8slab.widgets.inspection import Inspection
+    from k8slab.widgets.open_scene import OpenScene
 
 #: The minimum number of seconds between messages that update only the time.
 TICK = 0.2
@@ -84,6 +85,7 @@ class ClusterView(KeptWidget):
     _opens_at: int | None = None
     #: The lab time and the journal's length when **Step through** was pressed.
     _stepped_at: tuple[int, int] | None = None
+    _scene: OpenScene | None = None
     #: A function that may take the lab itself back to a time in place of a new branch, and returns whether it has.
     _rewinds: Callable[[int], bool] | None = None
 
@@ -208,11 +210,14 @@ class ClusterView(KeptWidget):
         """Show an earlier lab time, in seconds, after a pending ``follow`` or ``show_branch`` has taken effect."""
         self._player.ask(self, self._rewind, round(time * SECOND))
 
-    def _open(self, found: Walkthrough, first: int = 0, stops: bool = False) -> None:
+    def _open(self, found: Walkthrough, first: int = 0, stops: bool = False, **lesson: Any) -> None:
+        from k8slab.widgets.open_scene import OpenScene
         from k8slab.widgets.step_through import steps_data
 
         with self._lab.lock:
-            self.walkthrough = steps_data(self._lab.cluster, found) | {"first": first, "stops": stops}
+            self._scene = OpenScene(self._lab, found, **lesson)
+            data = steps_data(self._lab.cluster, found) | self._scene.data()
+            self.walkthrough = data | {"first": first, "stops": stops}
 
     def still(self) -> Display:
         """Return the still picture: an interactive mode as it is shown, or else the board."""
@@ -321,6 +326,10 @@ class ClusterView(KeptWidget):
         verb = intent.get("verb") if isinstance(intent, dict) else None
         if verb in ("hello", "module"):
             self._on_message(self, {"k": verb}, None)
+        elif verb == "answer":
+            self.send({"k": "heard"})
+            if self._scene is not None and self.walkthrough:
+                self._scene.answer(intent.get("args", {}).get("choice"))
         elif verb:
             self.send({"k": "heard"})
             self._player.ask(self, self._act, dict(intent))
@@ -511,12 +520,15 @@ class ClusterView(KeptWidget):
             with self._lab._clicked(Origin.BOARD, verb, f"board: {verb} {target}"):
                 self._say(perform(self._lab, verb, target, args), "info")
 
-    def _step_through(self, found: Walkthrough, first: int = 0, stops: bool = False) -> None:
-        """Open a walkthrough, and stop the clock until Play or terminal input. With `stops`, it ends at `first`."""
+    def _step_through(self, found: Walkthrough, first: int = 0, stops: bool = False, **lesson: Any) -> None:
+        """Open a walkthrough, and stop the clock until Play or terminal input. With `stops`, it ends at `first`.
+
+        A lesson passes the arguments of `OpenScene`: `question`, `on_answer`, `offer` and `on_alternative`.
+        """
         if found.entries:
             self._player.stop()
             self._stepped_at = self._lab.cluster.clock.now, len(self._lab.cluster.journal)
-            self._open(found, first, stops)
+            self._open(found, first, stops, **lesson)
         else:
             self._say(" ".join(found.remarks), "info")
 

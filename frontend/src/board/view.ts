@@ -112,7 +112,10 @@ export class View {
   private readonly speaker: HTMLElement = el("div", { class: "k8slab-hidden", "aria-live": "polite" });
   private readonly loss: HTMLElement = el("p", { class: "k8slab-loss", role: "alert", hidden: true });
   private readonly outage: HTMLElement = el("p", { class: "k8slab-outage", role: "status", hidden: true });
-  private readonly steps = new StepThrough({ close: () => this.closeSteps() });
+  private readonly steps = new StepThrough({
+    close: () => this.closeSteps(),
+    answered: (choice) => this.session.intend("answer", "", { choice }),
+  });
   /** Whether this view's button has asked for a walkthrough that has not arrived yet. */
   private awaitsSteps = false;
   private readonly still = matchMedia("(prefers-reduced-motion: reduce)");

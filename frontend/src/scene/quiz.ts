@@ -2,6 +2,7 @@
 
 import { button, el } from "../../../k8slab/widgets/static/elements.js";
 import { _ } from "../i18n";
+import type { Picture } from "./picture";
 import css from "./quiz.css";
 
 export interface Question {
@@ -14,6 +15,8 @@ export class Quiz {
   private readonly verdict: HTMLElement = el("p", { class: "k8slab-verdict" });
   private readonly choices: HTMLElement = el("div", { class: "k8slab-quiz", role: "group" });
   readonly element: HTMLElement = el("div", {}, el("style", {}, css), this.verdict, this.choices);
+
+  constructor(readonly picture: Picture) {}
 
   /** Whether a question waits for its answer. */
   get isOpen(): boolean {

@@ -16,6 +16,8 @@ interface StepActions {
   close?(): void;
   /** Report that another step is shown. */
   moved?(index: number): void;
+  /** Report the choice for a lesson's question. */
+  answered?(choice: number): void;
 }
 
 /** Playing gives a step this many milliseconds, and more for each character, at about 200 words a minute. */
@@ -46,7 +48,7 @@ export class StepThrough {
   private readonly enlarger = button(_("Enlarge"), _("Fill the window"), () => this.enlarge(), undefined);
   private readonly closer = button(_("Close"), _("Close (Esc)"), () => this.leave(), undefined);
   private readonly asks: HTMLInputElement = el("input", { type: "checkbox" });
-  private readonly quiz = new Quiz();
+  private readonly quiz = new Quiz(this.picture);
   private readonly opener: HTMLButtonElement = el(
     "button",
     { type: "button", class: "k8slab-open-details", "aria-expanded": "false" },
@@ -62,6 +64,8 @@ export class StepThrough {
   private readonly sizes = new ResizeObserver(() => requestAnimationFrame(() => this.fit()));
   private walkthrough: Walkthrough | undefined;
   private index = 0;
+  /** Whether the lesson's question has its answer, so that the scene waits for the later steps. */
+  private isAnswered = false;
   private timer = 0;
   /** The width and text size for which the caption has its height. */
   private measured = "";
@@ -95,8 +99,7 @@ export class StepThrough {
   private listen(): void {
     this.sizes.observe(this.section);
     this.opener.addEventListener("click", () => {
-      this.details.hidden = !this.details.hidden;
-      this.opener.ariaExpanded = String(!this.details.hidden);
+      this.showDetails(Boolean(this.details.hidden));
       this.details.scrollIntoView({ block: "nearest" });
     });
     this.asks.addEventListener("change", () => {
@@ -113,6 +116,11 @@ export class StepThrough {
       // The slides behind the window stay where they are.
       if (hasStep || this.dialog.open) event.preventDefault();
     });
+  }
+
+  private showDetails(shows: boolean): void {
+    this.details.hidden = !shows;
+    this.opener.ariaExpanded = String(shows);
   }
 
   private get steps(): Step[] {
@@ -141,6 +149,7 @@ export class StepThrough {
     const isSame = JSON.stringify(walkthrough) === JSON.stringify(this.walkthrough);
     this.walkthrough = walkthrough;
     if (isSame) return;
+    this.isAnswered = false;
     this.pause();
     this.element.hidden = !this.steps.length;
     this.picture.open(walkthrough?.scene);
@@ -247,6 +256,7 @@ export class StepThrough {
     const question = direction > 0 && this.asks.checked && this.steps[this.index + 1]?.question;
     if (question && !this.quiz.isOpen) this.ask(question);
     else if (this.index + direction < this.steps.length) this.show(this.index + direction);
+    else if (this.quiz.isOpen) return;
     else if (this.closer.hidden) this.show(0);
     else this.leave();
   }
@@ -255,6 +265,18 @@ export class StepThrough {
   private ask(question: Question): void {
     this.quiz.ask(question, () => this.show(this.index + 1));
     this.next.textContent = _("Show the answer");
+    this.showButtons();
+  }
+
+  /** Ask the lesson's question. The kernel judges the answer, and then sends the later steps. */
+  private askForLesson(question: Question): void {
+    this.quiz.ask(question, (choice) => {
+      this.isAnswered = true;
+      this.show(this.index);
+      this.actions.answered?.(choice);
+    });
+    this.next.textContent = _("Next");
+    this.showButtons();
   }
 
   private toggle(): void {
@@ -297,6 +319,8 @@ export class StepThrough {
     this.showButtons();
     this.fit();
     this.picture.show(index);
+    const question = this.walkthrough?.stops && index === steps.length - 1 && this.walkthrough.question;
+    if (question && !this.isAnswered) this.askForLesson(question);
     this.actions.moved?.(index);
   }
 
@@ -304,6 +328,12 @@ export class StepThrough {
     this.enlarger.hidden = this.dialog.open || !this.walkthrough?.scene;
     this.closer.hidden = !this.dialog.open && !this.actions.close;
     this.back.disabled = !this.index;
+    // The details name the deciding fields, which may be the answer.
+    this.opener.disabled = this.quiz.isOpen;
+    if (this.quiz.isOpen) this.showDetails(false);
+    const awaitsAnswer = this.quiz.isOpen && this.index === this.steps.length - 1;
+    if (awaitsAnswer && this.next.matches(":focus")) this.focus({ preventScroll: true });
+    this.next.disabled = awaitsAnswer;
     if (this.quiz.isOpen) return;
     if (this.index === this.steps.length - 1) this.next.textContent = this.closer.hidden ? _("Restart") : _("Done");
     else this.next.textContent = this.step?.hasTimer ? _("Skip the wait") : _("Next");

@@ -39,6 +39,10 @@ export interface Walkthrough {
   first?: number;
   /** Whether the later steps are left out, because a lesson asks about them. */
   stops?: boolean;
+  /** The lesson's question, which is asked after step `first` while `stops` is true. */
+  question?: Question;
+  /** The field whose **What if…?** a lesson proposes, with the value to try. */
+  offer?: { step: number; target: string; value: string };
   /** Whether the board moves to the step's time when the walkthrough closes. */
   keepsTime?: boolean;
 }
