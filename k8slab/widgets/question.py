@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from typing import Any
 
 import anywidget
@@ -31,8 +32,15 @@ class QuestionCard(anywidget.AnyWidget):
     chosen = traitlets.Int(0).tag(sync=True)
     right = traitlets.Int(0).tag(sync=True)
     status = traitlets.Unicode().tag(sync=True)
+    #: The label of a button below the status, which calls `on_action`. Without a label, there is no button.
+    action = traitlets.Unicode().tag(sync=True)
     #: The marker of the output with the question as plain HTML, which the card hides.
     kept = traitlets.Unicode().tag(sync=True)
+
+    def __init__(self, **traits: Any) -> None:
+        super().__init__(**traits)
+        self.on_action: Callable[[], object] = lambda: None
+        self.on_msg(lambda *_message: self.action and self.on_action())
 
     @traitlets.default("status")
     def _first_status(self) -> str:
@@ -46,4 +54,4 @@ class QuestionCard(anywidget.AnyWidget):
     def show(self, right: int, notes: list[str]) -> None:
         """Reveal the number of the correct choice, and a note on each choice."""
         with self.hold_sync():
-            self.notes, self.right, self.status = notes, right, ""
+            self.notes, self.right, self.status, self.action = notes, right, "", ""

@@ -97,7 +97,7 @@ def estimated_minutes(name):
     code = [cell for cell in shown if cell["cell_type"] == "code"]
     words, questions = (
         len(re.findall(r"\S*\w\S*", text)),
-        len(re.findall(r"lesson\.(?:predict|recall|what_next)\(", text)),
+        len(re.findall(r"lesson\.(?:predict|recall|what_next|what_if)\(", text)),
     )
     tasks = sum(bool(task_of(cell)) for cell in code) + 2 * actions(name)[MANIFEST]
     # A task's given lines are read together with it.

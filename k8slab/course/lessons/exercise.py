@@ -43,7 +43,7 @@ from k8slab.course.lessons.feedback import Feedback as Feedback
 from k8slab.course.lessons.file_tracker import tracker_of
 from k8slab.course.lessons.learner_values import TaskText, learner_here, own_values
 from k8slab.course.lessons.predict import Prediction, Reveal
-from k8slab.course.lessons.questions import Question, load_questions
+from k8slab.course.lessons.questions import question_in
 from k8slab.course.lessons.short_tasks import load_tasks
 from k8slab.course.lessons.steps import lesson_link, step_after
 from k8slab.course.lessons.track_choice import chosen_track
@@ -536,7 +536,7 @@ class Lesson(Exercise, ExperimentMethods):
         Raises:
             ExerciseError: The lesson has no such question.
         """
-        self._asked[name] = self._recorded(_question(self.folder, name).asked(self.folder), name)
+        self._asked[name] = self._recorded(question_in(self.folder, name).asked(self.folder), name)
         return self._asked[name]
 
     def reveal(self, name: str) -> Reveal:
@@ -584,7 +584,7 @@ class Lesson(Exercise, ExperimentMethods):
         if folder is None:
             print(_("This course does not include the lesson {name}, so go on to the next cell.").format(name=lesson))
             return None
-        asked = _question(folder, name).standalone().asked(folder)
+        asked = question_in(folder, name).standalone().asked(folder)
         number = lesson_link(lesson).title.partition(". ")[0]
         asked.lead = _("From lesson {number}:").format(number=number) if number.isdigit() else _("From earlier:")
         asked.is_instant = True
@@ -608,6 +608,20 @@ class Lesson(Exercise, ExperimentMethods):
 
         return self._recorded(question_about(running_shell(), actor, about, since), f"next-{actor}-{about or 'step'}")
 
+    def what_if(self, name: str) -> Prediction:
+        """Show a walkthrough as a scene, ask what another value would change, and let the learner try that value.
+
+        Args:
+            name: The name of a question with the field ``what_if`` in the lesson's ``questions.yaml``.
+
+        Raises:
+            ExerciseError: The lesson has no such question, or its field decides no step.
+        """
+        from k8slab.course.lessons.what_if import what_if_about
+
+        has_own_solution = self._hooks is not None and self._hooks.verdicts.has_own_solution
+        return self._recorded(what_if_about(running_shell(), self.folder, name, has_own_solution), name)
+
     def _recorded(self, asked: Prediction, item: str) -> Prediction:
         """Record the learner's answers to a question. While a lesson is restored, select the recorded answer."""
         if results.restoring and (stored := self._records.results(self.name).get(item)) and stored.answer.isdigit():
@@ -622,13 +636,6 @@ class Lesson(Exercise, ExperimentMethods):
 
         asked.on_answer = note
         return asked
-
-
-def _question(folder: Path, name: str) -> Question:
-    questions = load_questions(folder / "questions.yaml")
-    if name not in questions:
-        raise ExerciseError(f"{folder.name} has no question {name!r}: it has {', '.join(questions) or 'none'}")
-    return questions[name]
 
 
 def load_checks(path: Path, text: str | None = None, public: Path | None = None) -> list[Check]:

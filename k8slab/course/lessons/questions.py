@@ -13,6 +13,7 @@ restarted-or-not:
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 from typing import Any
 
@@ -20,6 +21,7 @@ import msgspec
 
 from k8slab.base import textfile
 from k8slab.base.i18n import translate
+from k8slab.course.lessons.errors import ExerciseError
 from k8slab.course.lessons.predict import Prediction
 from k8slab.course.lessons.variants import Replay, mapped
 from k8slab.errors import K8sLabError
@@ -30,16 +32,49 @@ class QuestionError(K8sLabError):
     """A questions file is missing or invalid."""
 
 
+class FieldChange(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
+    """The `what_if` field of a question: a deciding field, and the value that the question is about.
+
+    Attributes:
+        object, field: Patterns for an item of `Entry.decided_by`, in which only `*` is special.
+        since: The lab time at which the walkthrough starts, or the name of a variable that has it.
+        shows: A regular expression that matches the other history's walkthrough, and not the original's.
+    """
+
+    object: str
+    field: str
+    value: Any
+    since: float | str | None = None
+    shows: str = ""
+
+    def __post_init__(self) -> None:
+        try:
+            re.compile(self.shows)
+        except re.error as error:
+            raise ValueError(f"`shows` is not a regular expression: {error}") from None
+
+    def matches(self, name: str, path: str) -> bool:
+        """Return whether an object's field is the one to change."""
+        pairs = (self.object, name), (self.field, path)
+        return all(re.fullmatch(".*".join(map(re.escape, pattern.split("*"))), text) for pattern, text in pairs)
+
+
 class Question:
     """A question, its choices, the number of the correct one, and an explanation of each.
 
-    `review` says how the review asks the question on a new cluster.
+    `review` says how the review asks the question on a new cluster, and `what_if` which field the learner changes.
     """
 
     def __init__(
-        self, text: str, choices: tuple[str, ...], right: int, notes: tuple[str, ...], review: Replay | None = None
+        self,
+        text: str,
+        choices: tuple[str, ...],
+        right: int,
+        notes: tuple[str, ...],
+        review: Replay | None = None,
+        what_if: FieldChange | None = None,
     ) -> None:
-        self.review = review
+        self.review, self.what_if = review, what_if
         self.text, self.choices, self.right, self.notes = text, choices, right, notes
 
     def asked(self, *folders: Path) -> Prediction:
@@ -69,6 +104,14 @@ def load_questions(path: Path) -> dict[str, Question]:
     return questions | {found["formerly"]: questions[name] for name, found in table.items() if "formerly" in found}
 
 
+def question_in(folder: Path, name: str) -> Question:
+    """Return a question of the lesson with this support folder. Raises ExerciseError if it has no such question."""
+    questions = load_questions(folder / "questions.yaml")
+    if name not in questions:
+        raise ExerciseError(f"{folder.name} has no question {name!r}: it has {', '.join(questions) or 'none'}")
+    return questions[name]
+
+
 def _question(path: Path, name: str, found: Any) -> Question:
     try:
         choices = [(str(one["text"]), bool(one.get("right")), str(one.get("why", ""))) for one in found["choices"]]
@@ -82,5 +125,9 @@ def _question(path: Path, name: str, found: Any) -> Question:
         review = msgspec.convert(mapped(found["review"], str), Replay) if "review" in found else None
     except msgspec.ValidationError as error:
         raise QuestionError(f"{path}: the review of {name}: {error}") from None
+    try:
+        what_if = msgspec.convert(found["what_if"], FieldChange) if "what_if" in found else None
+    except msgspec.ValidationError as error:
+        raise QuestionError(f"{path}: the what_if of {name}: {error}") from None
     texts, _rights, notes = zip(*choices, strict=True)
-    return Question(text, texts, right[0], notes, review)
+    return Question(text, texts, right[0], notes, review, what_if)

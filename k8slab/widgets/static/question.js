@@ -57,6 +57,13 @@ function render({ model, el }) {
     const status = document.createElement("p");
     status.className = "status";
     status.textContent = model.get("status");
+    if (model.get("action")) {
+      const button = document.createElement("button");
+      button.textContent = model.get("action");
+      button.addEventListener("click", () => model.send({}));
+      status.classList.add("next");
+      status.append(" ", button);
+    }
     el.replaceChildren(head, list, status);
     takePlace(el, model.get("kept"));
     if (focused) (el.querySelector("input:checked:enabled") ?? el).focus({ preventScroll: true });

@@ -7,6 +7,7 @@ CELLS = [
     ('%load_ext k8slab\nlesson = Lesson("a")', "setup", True),
     ('guess = lesson.predict("a")\nguess', "question", True),
     ('lesson.what_next(\n    "kubelet",\n)', "question", True),
+    ('lesson.what_if("a")', "question", True),
     ('lab.run("1s")\nlesson.predict("a")', "question", False),
     ('lesson.reveal("a")', "reveal", True),
     ('lab.run("1s")\nlesson.reveal("a")', "run", False),

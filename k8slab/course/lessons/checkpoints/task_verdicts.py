@@ -6,6 +6,7 @@ from collections.abc import Callable
 from typing import Any
 
 from k8slab.base.i18n import N_, _
+from k8slab.course.lessons.cell_roles import code_lines
 from k8slab.course.lessons.checkpoints.checkpoint import Checkpoint, Variables, is_simulated
 from k8slab.course.lessons.checkpoints.navigator import Navigator
 from k8slab.course.lessons.checkpoints.task_trials import Answer, TaskTrials
@@ -46,6 +47,12 @@ class TaskVerdicts:
     @property
     def _lab(self) -> Any:
         return self._workspace.lab
+
+    @property
+    def has_own_solution(self) -> bool:
+        """Whether the learner has solved a task with other code than the lesson's answer."""
+        answers = {index: self._tasks[self._cells[index].task].answer for index in self.solutions}
+        return any(code_lines(source) != code_lines(answers[index]) for index, source in self.solutions.items())
 
     def outside_answer(self) -> tuple[Cell, Answer] | None:
         """Return the open task's cell and an answer for it, if the learner has solved it in another way."""
