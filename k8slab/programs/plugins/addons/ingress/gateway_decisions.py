@@ -7,9 +7,11 @@ from typing import Any
 
 from k8slab.base.sim.decisions import N_, Decision, Field, Rule
 from k8slab.programs.plugins.addons.ingress import attachment, listeners
-from k8slab.programs.plugins.addons.ingress.attachment import CLASSES, GATEWAYS, GROUP, Spec
+from k8slab.programs.plugins.addons.ingress.attachment import CLASSES, GATEWAYS, GROUP
 from k8slab.programs.plugins.addons.ingress.references import backend_problem, namespace_of
 from k8slab.programs.plugins.addons.ingress.routing import Objects
+
+_ADMITTED = Field("spec.listeners[{listener}].allowedRoutes.namespaces.from", of="host")
 
 CLASS_ACCEPTED = Rule(
     "gateway/class-accepted",
@@ -60,7 +62,7 @@ BAD_LISTENER = Rule(
 ATTACHED = Rule(
     "gateway/attached",
     N_("a listener of the Gateway {gateway} in its parentRefs accepts it, and its backendRefs resolve"),
-    {"parent": Field("spec.parentRefs[{index}]")},
+    {"parent": Field("spec.parentRefs[{index}]"), "admitted": _ADMITTED},
     writes="HTTPRoute",
     sentence=N_("{actor} attaches {objects} to its Gateway."),
 )
@@ -83,7 +85,7 @@ NO_LISTENER = Rule(
 NOT_ALLOWED = Rule(
     "gateway/not-allowed",
     N_("none of the listeners that it names admits HTTPRoutes from the namespace {home} (allowedRoutes)"),
-    {"home": Field("metadata.namespace"), "parent": Field("spec.parentRefs[{index}]")},
+    {"admitted": _ADMITTED, "home": Field("metadata.namespace"), "parent": Field("spec.parentRefs[{index}]")},
     sentence=N_("{actor} does not attach {objects} to the Gateway {gateway}."),
     until=N_("a listener admits the route"),
     is_stuck=True,
@@ -160,27 +162,40 @@ def _of_gateway(known: Objects, gateway: Any, ports: Collection[int]) -> Decisio
 
 def _of_route(known: Objects, route: Any, own: list[Any]) -> Decision | None:
     attached = None
-    for index, parent in enumerate(route.spec.get("parentRefs") or ()):
-        rule = _of_parent(known, route, parent, own)
-        if rule is None:
+    for index in range(len(route.spec.get("parentRefs") or ())):
+        decision = _of_parent(known, route, index, own)
+        if decision is None:
             continue
-        decision = rule.on(route, index=index, gateway=parent.get("name"), namespace=namespace_of(route, parent))
-        if rule is not ATTACHED:
+        if decision.rule is not ATTACHED:
             return decision
         attached = attached or decision
     return attached and (_of_backends(known, route) or attached)
 
 
-def _of_parent(known: Objects, route: Any, parent: Spec, own: list[Any]) -> Rule | None:
+def _of_parent(known: Objects, route: Any, index: int, own: list[Any]) -> Decision | None:
+    parent = route.spec["parentRefs"][index]
+    values = {"index": index, "gateway": parent.get("name"), "namespace": namespace_of(route, parent)}
     gateway = next((each for each in own if attachment.is_parent(each, route, parent)), None)
     if gateway is None:
         is_gateway = (parent.get("group", GROUP), parent.get("kind", "Gateway")) == (GROUP, "Gateway")
         exists = any(attachment.is_parent(each, route, parent) for each in known.objects(GATEWAYS))
-        return NO_GATEWAY if is_gateway and not exists else None
-    refusals = {attachment.refusal(known, gateway, each, route) for each in attachment.named(gateway, route, parent)}
-    if "" in refusals:
-        return ATTACHED
-    return OTHER_HOSTS if attachment.OTHER_HOSTS in refusals else NOT_ALLOWED if refusals else NO_LISTENER
+        return NO_GATEWAY.on(route, **values) if is_gateway and not exists else None
+    named = list(attachment.named(gateway, route, parent))
+    # The first listener that gives each answer. An empty answer means that it accepts the route.
+    answers: dict[str, int] = {}
+    for listener in filter(attachment.takes_http_routes, named):
+        answer = attachment.refusal(known, gateway, listener, route)
+        answers.setdefault(answer, gateway.spec["listeners"].index(listener))
+    if "" in answers:
+        return ATTACHED.on(route, host=gateway, listener=answers[""], **values)
+    if attachment.OTHER_HOSTS in answers:
+        return OTHER_HOSTS.on(route, **values)
+    if not named:
+        return NO_LISTENER.on(route, **values)
+    # A listener that takes no HTTPRoutes at all does not look at their namespace.
+    return NOT_ALLOWED.on(
+        route, host=gateway if answers else None, listener=answers.get(attachment.NOT_ALLOWED), **values
+    )
 
 
 def _of_backends(known: Objects, route: Any) -> Decision | None:

@@ -110,7 +110,9 @@ class GatewayReports:
             because = decide(self, obj, self.settings.gateways, self.settings.ports)
             with trace.acting(ACTOR, (revision_of(obj),)):
                 if because is not None and because.rule.until:
-                    trace.hold(subject_of(obj), because, repr((obj.metadata.generation, because.values)))
+                    # A write to the status of a route's Gateway is no new decision.
+                    values = {name: value for name, value in because.values.items() if name != "host"}
+                    trace.hold(subject_of(obj), because, repr((obj.metadata.generation, values)))
                 else:
                     trace.release(subject_of(obj))
 
