@@ -590,13 +590,17 @@ class Lesson(Exercise, ExperimentMethods):
         asked.is_instant = True
         return self._recorded(asked, f"recall-{name}")
 
-    def what_next(self, actor: str, about: Subject | None = None, since: float | str | None = None) -> Prediction:
+    def what_next(
+        self, actor: str, about: Subject | None = None, since: float | str | None = None, *, rule: str = ""
+    ) -> Prediction:
         """Show the walkthrough of the last command on ``lab`` up to a component's step, and ask what happens next.
 
         Args:
             actor: The component, as in the entries of ``lab.walkthrough()``, such as ``"kube-scheduler"``.
-            about: ``"who"``, ``"what"`` or ``"wait"``. By default, the first question that suits the step is asked.
+            about: ``"who"``, ``"what"``, ``"wait"``, ``"where"`` (on which node) or ``"why"`` (which field decides).
+                By default, it is the first of ``"wait"``, ``"who"`` and ``"what"`` that suits the step.
             since: An earlier lab time at which the walkthrough starts.
+            rule: The step's rule, as in the entries, such as ``"kubelet/restart-always"``. By default, any rule.
 
         Returns:
             The question. Choosing an answer shows the right one, and the rest of the walkthrough.
@@ -606,7 +610,8 @@ class Lesson(Exercise, ExperimentMethods):
         """
         from k8slab.course.lessons.what_next import question_about
 
-        return self._recorded(question_about(running_shell(), actor, about, since), f"next-{actor}-{about or 'step'}")
+        asked = question_about(running_shell(), actor, about, since, rule)
+        return self._recorded(asked, f"next-{rule.replace('/', '-') or actor}-{about or 'step'}")
 
     def what_if(self, name: str) -> Prediction:
         """Show a walkthrough as a scene, ask what another value would change, and let the learner try that value.

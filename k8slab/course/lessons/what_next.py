@@ -14,7 +14,7 @@ from k8slab.explain.views.result_box import collapsed
 from k8slab.explain.views.walkthrough import full_html, questions_of, walkthrough_html, walkthrough_text
 from k8slab.explain.walkthrough import Walkthrough
 from k8slab.explain.walkthrough.model import FAULT, USER
-from k8slab.explain.walkthrough.questions import Question, Subject
+from k8slab.explain.walkthrough.questions import Placement, Question, Subject
 from k8slab.widgets.dock import dock_of
 
 if TYPE_CHECKING:
@@ -24,7 +24,9 @@ if TYPE_CHECKING:
 MAX_BEFORE = 4
 
 
-def question_about(shell: Any, actor: str, subject: Subject | None, since: float | str | None) -> WhatNext:
+def question_about(
+    shell: Any, actor: str, subject: Subject | None, since: float | str | None, rule: str = ""
+) -> WhatNext:
     """Return the first question about an actor in the walkthrough of a shell's `lab`. Raises ExerciseError."""
     lab: Any = shell.user_ns.get("lab") if shell else None
     if not hasattr(lab, "walkthrough"):
@@ -32,23 +34,36 @@ def question_about(shell: Any, actor: str, subject: Subject | None, since: float
     if subject not in (None, *get_args(Subject)):
         raise ExerciseError(_("`about` must be one of {choices}").format(choices=", ".join(get_args(Subject))))
     found = lab.walkthrough(since)._found
-    questions = questions_of(found, subject)
+    questions = questions_of(found, subject, _placements(lab, found) if subject == "where" else None)
     indices = [index for index in questions if found.entries[index].actor == actor]
+    indices = [index for index in indices if rule in ("", found.entries[index].rule)]
     if not indices and any(entry.actor == actor for entry in found.entries):
         # A learner's own solution to the task above may leave no fair question about this step.
-        questions = questions_of(found)
+        questions = questions_of(found, None)
         indices = list(questions)
     if since is None:
         # Of several commands with no time between them, the last one is directly above the question.
         last = max((index for index, entry in enumerate(found.entries) if entry.actor in (USER, FAULT)), default=0)
         indices = [index for index in indices if index > last] or indices
     # A step such as the scheduler's filtering only prepares the decision that the question is meant to ask about.
-    indices.sort(key=lambda index: found.groups[index][0].what in (STEP, "ruled-out"))
+    preparing = (STEP,) if subject == "where" else (STEP, "ruled-out")
+    indices.sort(key=lambda index: found.groups[index][0].what in preparing)
+    indices.sort(key=lambda index: rule not in ("", found.entries[index].rule))
     if indices:
         return WhatNext(shell, lab, found, indices[0], questions[indices[0]])
     actors = ", ".join(dict.fromkeys(found.entries[index].actor for index in questions)) or _("(none)")
     text = _("the last command led to no such step of {actor}. Run the cells above, or ask about: {actors}")
     raise ExerciseError(text.format(actor=actor, actors=actors))
+
+
+def _placements(lab: Lab, found: Walkthrough) -> dict[int, Placement]:
+    from k8slab.explain.views.scene.moments import moments_of
+    from k8slab.explain.views.scene.past import Past, Privacy
+    from k8slab.explain.views.scene.verdicts import explanations, placements
+
+    with lab.lock:
+        past, moments = Past(lab.cluster, Privacy()), moments_of(found)
+        return placements(past, moments, explanations(past, moments))
 
 
 class WhatNext(Prediction):

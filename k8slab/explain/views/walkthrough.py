@@ -6,9 +6,9 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from itertools import pairwise
-from typing import TYPE_CHECKING, Any, SupportsIndex, overload
+from typing import TYPE_CHECKING, Any, Literal, SupportsIndex, overload
 from urllib.parse import quote
 
 from k8slab.base.i18n import _
@@ -19,7 +19,7 @@ from k8slab.explain.views.display import Display
 from k8slab.explain.views.frame import details
 from k8slab.explain.views.panel import div, heading, line, panel, span
 from k8slab.explain.walkthrough import Entry, Walkthrough
-from k8slab.explain.walkthrough.questions import Order, Question, Subject, question_before
+from k8slab.explain.walkthrough.questions import Order, Placement, Question, Subject, mixed_questions, question_before
 
 if TYPE_CHECKING:
     from k8slab.explain.views.scene.model import Storyboard
@@ -208,10 +208,19 @@ def _details(entry: Entry) -> str:
     return details(_("Details"), *parts) if parts else ""
 
 
-def questions_of(found: Walkthrough, subject: Subject | None = None) -> dict[int, Question]:
-    """Return the fair questions about a walkthrough, by the index of their entry."""
+def questions_of(
+    found: Walkthrough,
+    subject: Subject | Literal["mixed"] | None = "mixed",
+    placements: Mapping[int, Placement] | None = None,
+) -> dict[int, Question]:
+    """Return the fair questions about a walkthrough, by the index of their entry.
+
+    `question_before` says what None asks about. A question about a node needs the scheduler's `placements`.
+    """
     named = found._replace(entries=without_hashes(found.entries))
-    order = Order(named)
+    order = Order(named, placements)
+    if subject == "mixed":
+        return mixed_questions(named, order)
     asked = {index: question_before(named, index, subject, order) for index in range(len(found.entries))}
     return {index: question for index, question in asked.items() if question is not None}
 

@@ -1,4 +1,6 @@
-"""The question "What happens next?" before an entry of a walkthrough: who acts, what happens, or how long it waits.
+"""The question "What happens next?" before an entry of a walkthrough.
+
+It asks who acts, what happens, how long it waits, on which node, or which field decides.
 
 Components work at the same time, so an entry's place in the list can be chance. No wrong choice is something that
 could equally have come next.
@@ -8,13 +10,15 @@ from __future__ import annotations
 
 import re
 from bisect import bisect_left, bisect_right
+from collections.abc import Mapping, Sequence
 from itertools import accumulate, islice
-from typing import Literal, NamedTuple
+from typing import Any, Literal, NamedTuple
 
 from k8slab.base.i18n import _
 from k8slab.base.sim.activity import WAIT
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.seed import Streams
+from k8slab.explain.walkthrough.field_choices import field_choices, is_named
 from k8slab.explain.walkthrough.model import (
     API_SERVER,
     FAULT,
@@ -22,12 +26,15 @@ from k8slab.explain.walkthrough.model import (
     REPEAT,
     SCHEDULER,
     USER,
+    Entry,
     Occurrence,
     Walkthrough,
 )
 from k8slab.explain.walkthrough.names import actor_name, duration_name
+from k8slab.explain.walkthrough.reasons import Reading, readings
+from k8slab.explain.walkthrough.targets import actor_target, field_target, node_target
 
-Subject = Literal["who", "what", "wait"]
+Subject = Literal["who", "what", "wait", "where", "why"]
 
 #: Within this time, the order of independent steps is chance. Two leader elections can be that far apart.
 _SAME_TIME = 20 * SECOND
@@ -42,21 +49,58 @@ _NEVER_WRONG = (USER, FAULT, API_SERVER, "etcd", _MANAGER)
 _WELL_KNOWN = (SCHEDULER, KUBELET, "replicaset-controller", "deployment-controller")
 #: The seconds of the wrong waits. Each differs from the right one by at least this factor.
 _WAITS, _FACTOR = (2, 10, 30, 60, 300, 1800, 7200), 3
+#: With these rules, an earlier step has already named the Pod's node.
+_NODE_IS_TOLD = ("scheduler/named-node", "scheduler/nominated-node")
 
 
-class Question(NamedTuple):
-    """A question, its choices, and the index of the right one."""
-
+class _QuestionFields(NamedTuple):
     text: str
     choices: list[str]
     right: int
 
 
-class Order:
-    """An index of a walkthrough's occurrences by time, so that a question reads only those near its entry."""
+class Question(_QuestionFields):
+    """A question, its choices, and the index of the right one.
 
-    def __init__(self, found: Walkthrough) -> None:
-        self._groups = found.groups
+    Attributes:
+        subject: what it asks about.
+        options: what each choice stands for: an actor, a node's name, or a field's `Reading`.
+        targets: the `Shape.target` of each choice, or nothing if the choices are not things in the scene.
+    """
+
+    # Programs unpack a question into three values, so these attributes are not items of the tuple.
+    subject: Subject = "what"
+    options: Sequence[Any] = ()
+    targets: Sequence[str] = ()
+
+    def data(self) -> dict[str, Any]:
+        """Return the question as `frontend/src/scene/quiz.ts` takes it."""
+        return self._asdict() | {"subject": self.subject, "targets": list(self.targets)}
+
+
+class Placement(NamedTuple):
+    """The node that the scheduler chose for a Pod, and those that did not fit or had a lower score."""
+
+    pod: tuple[str, ...]
+    name: str
+    node: str
+    worse: list[str]
+
+
+class _Choice(NamedTuple):
+    text: str
+    option: Any = None
+    target: str = ""
+
+
+class Order:
+    """An index of a walkthrough's occurrences by time, so that a question reads only those near its entry.
+
+    `placements` has the scheduler's decision on the first Pod of an entry, by the entry's index.
+    """
+
+    def __init__(self, found: Walkthrough, placements: Mapping[int, Placement] | None = None) -> None:
+        self._groups, self.placements = found.groups, placements or {}
         self.actors = [*dict.fromkeys([*(one.actor for one in found.entries), *_WELL_KNOWN])]
         firsts: dict[tuple[str, ...], int] = {}
         for number, group in enumerate(found.groups):
@@ -72,7 +116,11 @@ class Order:
         #: For each entry, the earliest time in it or in any entry below it.
         self._earliest = [*accumulate(reversed(starts), min)][::-1]
         self._mentions: dict[tuple[str, ...], list[tuple[int, int]]] = {}
+        #: The scheduler's steps for each Pod with their entries' indexes, except those that find no node.
+        self.scheduling: dict[tuple[str, ...], list[tuple[int, Occurrence]]] = {}
         for number, one in self._sorted:
+            if one.component == SCHEDULER and one.what != "unschedulable":
+                self.scheduling.setdefault(one.subject, []).append((number, one))
             mentions = self._mentions.setdefault(one.subject, [])
             if not mentions or number < mentions[-1][0]:
                 mentions.append((number, one.time))
@@ -102,6 +150,15 @@ class Order:
                     new.add(one.subject)
         return rivals
 
+    def group(self, index: int) -> list[Occurrence]:
+        """Return an entry's occurrences."""
+        return self._groups[index]
+
+    def placing(self, index: int) -> list[int]:
+        """Return the indexes of the entries in which the scheduler finds a node for the Pod of an entry's placement."""
+        placement = self.placements.get(index)
+        return [number for number, _one in self.scheduling.get(placement.pod, ())] if placement else []
+
     def _is_known(self, subject: tuple[str, ...], index: int, time: int) -> bool:
         return any(number < index and since <= time for number, since in self._mentions[subject])
 
@@ -120,11 +177,41 @@ def question_before(
     timer = _wait(found, index) if subject in (None, "wait") else None
     if timer or subject == "wait":
         return timer
+    if subject == "why":
+        return _why(found, index)
     order = order or Order(found)
     if order.is_crowded(index):
         return None
+    if subject == "where":
+        return _where(index, order)
     asks_who = subject == "who" if subject else entry.actor != found.entries[index - 1].actor
     return _who(found, index, order) if asks_who else _what(found, index, order)
+
+
+def mixed_questions(found: Walkthrough, order: Order) -> dict[int, Question]:
+    """Return one question for each entry that has a fair one. Those about a field alternate with the others."""
+    indexes = range(len(found.entries))
+    exact = {
+        index: question_before(found, index, "wait") or question_before(found, index, "where", order)
+        for index in indexes
+    }
+    # A sentence among the choices of an earlier question would tell its duration or its node.
+    told = {number for index in indexes if exact[index] for number in (index, *order.placing(index))}
+    order.firsts = [index for index in order.firsts if index not in told]
+    questions, is_turn = {}, False
+    shown: set[tuple[str, str]] = set()
+    rules: set[str] = set()
+    for index, entry in enumerate(found.entries):
+        # The scene has explained a rule or highlighted a field by its second step.
+        why = None if entry.rule in rules else question_before(found, index, "why")
+        if why and (why.options[why.right].name, why.options[why.right].path) in shown:
+            why = None
+        question = exact[index] or (why if is_turn else None) or question_before(found, index, None, order) or why
+        if question:
+            questions[index], is_turn = question, question is not why
+        shown.update(one[:2] for one in entry.decided_by)
+        rules.add(entry.rule)
+    return questions
 
 
 def _who(found: Walkthrough, index: int, order: Order) -> Question | None:
@@ -135,8 +222,10 @@ def _who(found: Walkthrough, index: int, order: Order) -> Question | None:
         return _what(found, index, order)
     excluded = {entry.actor, *_NEVER_WRONG, *(one.component for one in order.rivals(index))}
     wrong = islice((actor for actor in order.actors if actor not in excluded), _WRONG)
-    names = [re.sub("^the ", "The ", actor_name(actor)) for actor in (entry.actor, *wrong)]
-    return _shuffled(_("Which component acts?"), names, entry.text)
+    choices = [
+        _Choice(re.sub("^the ", "The ", actor_name(one)), one, actor_target(one)) for one in (entry.actor, *wrong)
+    ]
+    return _shuffled("who", _("Which component acts?"), choices, entry.text)
 
 
 def _what(found: Walkthrough, index: int, order: Order) -> Question | None:
@@ -144,7 +233,58 @@ def _what(found: Walkthrough, index: int, order: Order) -> Question | None:
     later = (order.firsts[at] for at in range(bisect_right(order.firsts, index), len(order.firsts)))
     wrong = (found.entries[number].text for number in later if id(found.groups[number][0]) not in rivals)
     text = found.entries[index].text
-    return _shuffled(_("Which of these happens first?"), [text, *islice(wrong, _WRONG - 1)], text)
+    choices = [_Choice(one) for one in (text, *islice(wrong, _WRONG - 1))]
+    return _shuffled("what", _("Which of these happens first?"), choices, text)
+
+
+def _where(index: int, order: Order) -> Question | None:
+    """Ask before the scheduler's first step for a Pod, because even its filtering shows which nodes are left."""
+    placement, steps = order.placements.get(index), order.placing(index)
+    if placement is None or not steps or min(steps) != index:
+        return None
+    binding = order.scheduling[placement.pod][-1][1]
+    if binding.details.get("node") != placement.node or (
+        binding.decision and binding.decision.rule.key in _NODE_IS_TOLD
+    ):
+        return None
+    # A Pod that is assigned at about the same time could have come first, and the two could have swapped nodes.
+    beside = (*order.group(max(steps)), *order.rivals(index))
+    taken = {one.details["node"] for one in beside if one.what == "bind"}
+    wrong = [name for name in placement.worse if name not in taken][:_WRONG]
+    names = sorted([placement.node, *wrong], key=lambda name: (len(name), name))
+    text = _("Which of these nodes does the scheduler choose for Pod {name}?").format(name=placement.name)
+    choices = [_Choice(name, name, node_target(name)) for name in names]
+    return _question("where", text, choices, names.index(placement.node)) if wrong else None
+
+
+def _why(found: Walkthrough, index: int) -> Question | None:
+    entry, above, decision = found.entries[index], found.entries[index - 1], found.groups[index][0].decision
+    if decision is None:
+        return None
+    # An export leaves some fields out of the entry. The path of a field in the status says little about it.
+    listed = {one[:2] for one in entry.decided_by if not one.field.startswith("status.")}
+    deciding = [one for one in readings(decision).values() if (one.name, one.path) in listed]
+    deciding = [one for one in deciding if not _is_told(one, entry, above)]
+    # Nearly every rule of a workload reads its replicas, so another field says more about this one.
+    deciding.sort(key=lambda one: (one.value is None, one.source is not decision.object, one.path == "spec.replicas"))
+    for right in deciding:
+        if wrong := list(islice(field_choices(entry, right), _WRONG - 1)):
+            text = (
+                _("{sentence} Which of these flags decides that?")
+                if right.source is None
+                else _("{sentence} Which of these fields of the {kind} decides that?")
+            ).format(sentence=entry.text, kind=getattr(right.source, "kind", ""))
+            choices = [_Choice(one.path, one, field_target(one.name, one.path)) for one in (right, *wrong)]
+            return _shuffled("why", text, choices, entry.text)
+    return None
+
+
+def _is_told(one: Reading, entry: Entry, above: Entry) -> bool:
+    """Return whether a step's own sentence or the step above it gives a deciding field away."""
+    # A name such as "replicas" is also an ordinary word in a reason, in contrast to "maxSurge" or a flag.
+    is_technical = re.search(r"[A-Z-][\w-]*$", one.path) is not None
+    is_above = any(other[:2] == (one.name, one.path) for other in above.decided_by)
+    return is_above or is_named(one.path, f"{entry.text} {above.text} {above.reason}" if is_technical else entry.text)
 
 
 def _wait(found: Walkthrough, index: int) -> Question | None:
@@ -161,12 +301,19 @@ def _wait(found: Walkthrough, index: int) -> Question | None:
     others = [wait for wait in _WAITS if not 1 / _FACTOR < wait / entry.duration < _FACTOR]
     waits = sorted([right, *Streams(0).stream(entry.text).sample(others, _WRONG)])
     text = _("{sentence} For about how long?").format(sentence=sentence)
-    return Question(text, [duration_name(round(wait * SECOND)) for wait in waits], waits.index(right))
+    return _question("wait", text, [_Choice(duration_name(round(wait * SECOND))) for wait in waits], waits.index(right))
 
 
-def _shuffled(text: str, choices: list[str], seed: str) -> Question | None:
+def _shuffled(subject: Subject, text: str, choices: list[_Choice], seed: str) -> Question | None:
     """Return a question whose first choice is the right one, in an order that depends only on `seed`."""
     if len(choices) < 2:
         return None
     order = Streams(0).stream(seed).sample(range(len(choices)), len(choices))
-    return Question(text, [choices[at] for at in order], order.index(0))
+    return _question(subject, text, [choices[at] for at in order], order.index(0))
+
+
+def _question(subject: Subject, text: str, choices: list[_Choice], right: int) -> Question:
+    question = Question(text, [one.text for one in choices], right)
+    question.subject, question.options = subject, [one.option for one in choices]
+    question.targets = [one.target for one in choices if one.target]
+    return question

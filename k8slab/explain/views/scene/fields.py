@@ -13,9 +13,9 @@ from k8slab.explain.analysis.fields import field, steps
 from k8slab.explain.views.scene.model import Chip, Tone
 from k8slab.explain.views.scene.moments import Moment
 from k8slab.explain.views.scene.past import Past, subject_of
-from k8slab.explain.views.scene.shapes import field_target
 from k8slab.explain.walkthrough.model import REPEAT
 from k8slab.explain.walkthrough.reasons import Reading, readings
+from k8slab.explain.walkthrough.targets import field_target
 from k8slab.kube.api.codec import to_dict
 from k8slab.kube.api.differences import changed_fields
 

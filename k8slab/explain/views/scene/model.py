@@ -8,6 +8,9 @@ from typing import NamedTuple
 
 from k8slab.explain.walkthrough.model import Chapter
 
+#: A page draws at most this many nodes.
+MAX_MACHINES = 4
+
 
 class Tone(Enum):
     """The meaning of a colour. The values are names in `views/theme.py`."""

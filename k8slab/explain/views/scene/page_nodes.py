@@ -11,6 +11,7 @@ from k8slab.explain.views.board.cells import SYSTEM_NAMESPACES
 from k8slab.explain.views.scene import paths
 from k8slab.explain.views.scene.cards import endpoints_of
 from k8slab.explain.views.scene.model import (
+    MAX_MACHINES,
     Machine,
     NodePod,
     Requests,
@@ -21,8 +22,6 @@ from k8slab.explain.views.scene.past import subject_of
 from k8slab.explain.views.scene.story import Story
 from k8slab.explain.views.scene.verdicts import lack_of_room, verdicts
 from k8slab.explain.views.state import roles
-
-MAX_MACHINES = 4
 
 
 class PageNodes:

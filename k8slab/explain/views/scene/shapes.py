@@ -12,11 +12,6 @@ Form = Literal["wide", "narrow"]
 CHAPTER_KEY = "chapter/"
 
 
-def field_target(name: str, path: str) -> str:
-    """Return the `Shape.target` of a field, from the object and the path that `decided_by` lists."""
-    return f"field:{name} {path}"
-
-
 class Phase(IntEnum):
     """The part of a step's motion in which a shape appears or changes."""
 

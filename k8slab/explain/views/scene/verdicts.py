@@ -11,10 +11,13 @@ from k8slab.base.sim.activity import HOLD
 from k8slab.engine.scheduler.explanation import Explanation, NodeVerdict, explain
 from k8slab.engine.scheduler.snapshot import Snapshot
 from k8slab.explain.analysis.fields import field
-from k8slab.explain.views.scene.model import Bar, Tone, Verdict
+from k8slab.explain.views.scene.model import MAX_MACHINES, Bar, Tone, Verdict
 from k8slab.explain.views.scene.moments import Moment
 from k8slab.explain.views.scene.past import Past, subject_of
+from k8slab.explain.views.state import roles
+from k8slab.explain.views.walkthrough import without_hash
 from k8slab.explain.walkthrough.model import SCHEDULER
+from k8slab.explain.walkthrough.questions import Placement
 from k8slab.kube.api.resources import amounts, pod_requests
 
 _STEPS = ("bind", "ruled-out", "unschedulable", HOLD)
@@ -36,6 +39,24 @@ def explanations(past: Past, moments: list[Moment]) -> dict[int, Explanation]:
     wanted.sort(key=lambda one: (one[1].time, one[1].position))
     snapshot = Snapshot()
     return {index: explain(scheduler, attempt, count, snapshot) for index, attempt, count in wanted}
+
+
+def placements(past: Past, moments: list[Moment], found: dict[int, Explanation]) -> dict[int, Placement]:
+    """Return the scheduler's choices among the workers, from its `explanations`.
+
+    Of a larger cluster, a scene draws the nodes that get Pods, which would give the choice away. So it has none.
+    """
+    placed = {}
+    for moment in (one for one in moments if one.index in found):
+        explanation, pod = found[moment.index], moment.first.subject
+        nodes = past.all("Node", "", moment.revision)
+        workers = [one.metadata.name for one in nodes if "control-plane" not in roles(one)]
+        if explanation.node in workers and len(workers) <= MAX_MACHINES:
+            best = explanation.of(explanation.node).total or 0
+            examined = (one for one in explanation.nodes if one.examined and one.name in workers)
+            worse = [one.name for one in examined if not one.feasible or (one.total or 0) < best]
+            placed[moment.index] = Placement(pod, without_hash(pod[2]), explanation.node, worse)
+    return placed
 
 
 def verdicts(past: Past, moment: Moment, found: Explanation, names: list[str]) -> dict[str, Verdict]:

@@ -42,7 +42,7 @@ def test_a_long_walkthrough_collapses_its_earlier_steps(asking):
 
 @pytest.mark.parametrize(
     ("arguments", "told"),
-    [(["scheduler"], "ask about: deployment"), (["kubelet", "why"], "who, what, wait")],
+    [(["scheduler"], "ask about: deployment"), (["kubelet", "how"], "who, what, wait, where, why")],
 )
 def test_an_authors_mistake_is_named(asking, arguments, told):
     with pytest.raises(ExerciseError, match=told):
