@@ -68,6 +68,7 @@ from k8slab.engine.cluster.topology import (
 from k8slab.engine.controllers import ControllerManager, StorageDrivers
 from k8slab.engine.controllers.cloud import Cloud
 from k8slab.engine.kubelet import Kubelet
+from k8slab.engine.kubelet.config.configuration import PATH as KUBELET_CONFIGURATION
 from k8slab.engine.kubelet.host.addon_manifests import ADDRESS
 from k8slab.engine.kubelet.host.kubeadm_manifests import control_plane_manifests
 from k8slab.engine.kubelet.node import KUBELET_PORT
@@ -94,6 +95,7 @@ if TYPE_CHECKING:
 
 with lazy_imports(globals()):
     from k8slab.engine.cluster import built_images
+    from k8slab.engine.cluster.controlplane import setup_flags
     from k8slab.engine.controllers import CloudControllerManager
     from k8slab.engine.controllers import desktop as desktop_controllers
     from k8slab.engine.controllers.cloud.roles import manifests as cloud_roles
@@ -144,6 +146,7 @@ class Cluster:
     default StorageClass, or "" for none. A ``desktop`` cluster has one node, and publishes its Services on localhost.
     ``node_groups`` has the settings of each of the cloud's node groups (``node_groups.checked_groups``).
     ``kubernetes`` is the version with which the cluster and its nodes are installed, which ``version`` keeps.
+    ``flags`` has the values with which components run from the start (``setup_flags.Flags``).
     With a saved ``past`` (``persistence.load``), the cluster resumes instead of booting.
 
     For a resumed cluster, ``told`` holds the earlier inputs, for explanations, and ``origin`` holds the time and state
@@ -170,6 +173,7 @@ class Cluster:
         desktop: bool = False,
         node_groups: Mapping[str, NodeShape] | None = None,
         kubernetes: str = GIT_VERSION,
+        flags: Mapping[str, Mapping[str, Any]] | None = None,
         past: Kept | None = None,
     ) -> None:
         self.version = checked_version(kubernetes) if past is None else past.version
@@ -198,6 +202,8 @@ class Cluster:
         self.setup |= {"desktop": True} if desktop else {}
         self.setup |= {"node_groups": msgspec.to_builtins(node_groups)} if groups else {}
         self.setup |= {"kubernetes": self.version} if self.version != GIT_VERSION else {}
+        if flags is not None and flags != {}:
+            self.setup["flags"] = setup_flags.checked_flags(flags, parts, specs, groups)
         self.compactor = Compactor(self, WINDOW if history is None else parse_duration(history))
         self.seed = seed
         self.clock: Clock = Clock(start=-BOOT, epoch=EPOCH_US if epoch is None else unix_seconds(epoch) * SECOND)
@@ -290,6 +296,8 @@ class Cluster:
             for component, host in instances(name, count, control_plane_names(self.setup["control_planes"])):
                 self.components[component] = self._make(name, host, network)
                 self.places[component] = (host, name)
+                if words := self.control_plane.setup_flags(name):
+                    self.control_plane.apply_flags(component, words)
         if DRIVERS in parts:
             client = self.component_client(DRIVERS)
             self.components[DRIVERS] = StorageDrivers(client, self.clock, self.streams, self.trace)
@@ -367,6 +375,8 @@ class Cluster:
         kubelet.control_plane, kubelet.authority = self.control_plane, self.authority.certificate
         if spec.role == "control-plane":
             self.control_plane.install(kubelet, self._manifests(spec.name, parts))
+        if "flags" in self.setup and (text := setup_flags.kubelet_file(self.setup["flags"], spec)):
+            kubelet.files[KUBELET_CONFIGURATION] = text
         self.kubelets[spec.name] = kubelet
         for name, service in kubelet.services.items():
             self.components[f"{name}/{spec.name}"] = service
@@ -399,6 +409,9 @@ class Cluster:
         if self.masters is not None:
             addresses = {name: door.address for name, door in self.masters.doors.items()}
         manifests = control_plane_manifests(parts, addresses[host], addresses)
+        for name, values in self.setup.get("flags", {}).items():
+            if f"{name}.yaml" in manifests:
+                manifests[f"{name}.yaml"] = setup_flags.with_command_flags(manifests[f"{name}.yaml"], values)
         return {name: retagged(text, self.version) for name, text in manifests.items()}
 
     def _init(self, network: str) -> None:

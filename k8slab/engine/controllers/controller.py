@@ -40,7 +40,7 @@ class Options(Struct, frozen=True):
     horizontal_pod_autoscaler_cpu_initialization_period: int = 300 * SECOND
     horizontal_pod_autoscaler_initial_readiness_delay: int = 30 * SECOND
     horizontal_pod_autoscaler_tolerance: float = 0.1
-    pv_claim_binder_sync_period: int = 15 * SECOND
+    pvclaimbinder_sync_period: int = 15 * SECOND
     resource_quota_sync_period: int = 300 * SECOND
     root_ca: str = ""
     """The CA bundle (PEM) that in-cluster clients trust; "" means the certificate of `cluster_signing`."""

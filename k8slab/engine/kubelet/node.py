@@ -52,6 +52,7 @@ class NodeSpec:
         image_gc_high, image_gc_low: the disk usage, in percent, at which image garbage collection starts and stops.
         shutdown_grace_period, shutdown_grace_period_critical_pods: the duration of a graceful node shutdown, and the
             part of it reserved for critical Pods. Real kubelets default to 0.
+        sync_frequency, eviction_transition: syncFrequency and evictionPressureTransitionPeriod. 0s is the default.
         version: the kubelet version; on an existing node, the installed package determines it.
         installed_version: the version of the Kubernetes packages and images with which the machine was set up.
         cloud_provider: with `external`, Pods wait until a cloud controller has initialized the Node (--cloud-provider).
@@ -88,6 +89,8 @@ class NodeSpec:
     version: str = KUBELET_VERSION
     dedicated: bool = True
     installed_version: str = GIT_VERSION
+    sync_frequency: str = "0s"
+    eviction_transition: str = "0s"
 
 
 Machine = NodeSpec

@@ -565,7 +565,7 @@ REFRESH_DELAY = Rule(
     "kubelet/refresh-delay",
     N_(
         "{kind} {source} has changed, and the kubelet updates a Pod's volumes at the Pod's next sync, which "
-        "comes about once a minute (syncFrequency), or sooner if the Pod changes"
+        "comes about every {period} (syncFrequency), or sooner if the Pod changes"
     ),
     {"period": Flag("kubelet", "syncFrequency")},
 )

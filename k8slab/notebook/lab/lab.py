@@ -87,12 +87,15 @@ class Lab(Stage):
         kubernetes: The version to install, such as ``"1.36"`` to practice an upgrade. It sets the version numbers of
             packages and images, but not the API's behavior. The default is the newest minor version, or in a lesson or
             an exercise the one that its ``scenario.py`` states.
+        flags: The flags with which components run from the start, by component, such as
+            ``{"kube-controller-manager": {"node-monitor-grace-period": "20s"}}``. ``"kubelet"`` has fields of every
+            worker's configuration file, and ``"kubelet/NODE"`` those of one node.
 
     Attributes:
         namespace (str): The namespace that commands and methods use by default.
 
     Raises:
-        TopologyError: The nodes, the components or the version are invalid.
+        TopologyError: The nodes, the components, their flags or the version are invalid.
         ConfigurationError: kube-scheduler would reject ``scheduler_config``.
         CommandError: ``files`` is not a folder, or is too large.
 
@@ -124,12 +127,13 @@ class Lab(Stage):
         files: str | Path | None = None,
         node_groups: Mapping[str, NodeShape] | None = None,
         kubernetes: str | None = None,
+        flags: Mapping[str, Mapping[str, Any]] | None = None,
     ) -> None:
         if workers is None:
             workers = 0 if desktop or node_groups else 3
         options: dict[str, Any] = {"worker": worker, "components": components, "scheduler_config": scheduler_config}
         options |= {"replicas": replicas, "cloud": cloud, "epoch": epoch, "images": images, "history": history}
-        options |= {"desktop": desktop, "node_groups": node_groups}
+        options |= {"desktop": desktop, "node_groups": node_groups, "flags": flags}
         options["kubernetes"] = checked_version(default_version() if kubernetes is None else kubernetes)
         options["network"] = network or default_network(components)
         options["storage_class"] = default_storage_class(components) if storage_class is None else storage_class

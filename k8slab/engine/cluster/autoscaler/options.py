@@ -47,6 +47,8 @@ class Options:
     skip_nodes_with_system_pods: bool = True
     expendable_pods_priority_cutoff: int = -10
     max_graceful_termination_sec: int = 600
+    ok_total_unready_count: int = 3
+    max_total_unready_percentage: float = 45
     nodes: dict[str, tuple[int, int]] = field(default_factory=dict)
     ignored: list[str] = field(default_factory=list)
 
@@ -76,6 +78,8 @@ PARSERS: dict[str, Callable[[str], Any]] = {
     "skip-nodes-with-system-pods": _boolean,
     "expendable-pods-priority-cutoff": int,
     "max-graceful-termination-sec": int,
+    "ok-total-unready-count": int,
+    "max-total-unready-percentage": float,
 }
 _SWITCHES = [name for name, parser in PARSERS.items() if parser is _boolean]
 _EXPECTED: dict[object, str] = {

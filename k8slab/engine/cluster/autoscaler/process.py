@@ -42,7 +42,6 @@ NAMESPACE, STATUS = "kube-system", "cluster-autoscaler-status"
 MAX_PROVISION_TIME = 15 * MINUTE
 #: The age that the oldest unschedulable Pod must have, because more Pods of its workload may follow.
 NEW_POD_BUFFER = 2 * SECOND
-OK_UNREADY_COUNT, MAX_UNREADY_SHARE = 3, 0.45
 STARTUP_TAINTS = (UNINITIALIZED, "node.kubernetes.io/not-ready", "node.kubernetes.io/network-unavailable")
 
 
@@ -185,9 +184,10 @@ class Autoscaler:
         nodes = {name: self._node(name) for name in names if name not in upcoming and not self.cloud.is_deleted(name)}
         self._name_ignored_annotations([*nodes.values(), *self.pods()])
         unready = sum(not self._is_ready(name) for name in nodes)
-        if unready > max(OK_UNREADY_COUNT, MAX_UNREADY_SHARE * len(nodes)):
+        count, percent = self.options.ok_total_unready_count, self.options.max_total_unready_percentage
+        if unready > max(count, percent / 100 * len(nodes)):
             self.error = "Cluster is unhealthy"
-            limits = {"count": OK_UNREADY_COUNT, "percent": round(100 * MAX_UNREADY_SHARE)}
+            limits = {"count": count, "percent": percent if percent % 1 else round(percent)}
             because = UNHEALTHY.on(None, unready=unready, nodes=len(nodes), **limits)
             self.recorder.warn(self.status, "ClusterUnhealthy", self.error, because)
             self.scale_down.unneeded.clear()

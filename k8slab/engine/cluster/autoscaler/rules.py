@@ -15,13 +15,13 @@ _RECHECK = N_("a later check finds that all of the node's Pods can move")
 SCALE_UP = Rule(
     "cluster-autoscaler/scale-up",
     N_("no existing node is suitable, a new node of this group would be, and the group may have {most:node}"),
-    {"most": Flag(NAME, "--nodes (maximum)")},
+    {"nodes": Flag(NAME, "--nodes")},
     sentence=N_("The cluster autoscaler grows the node group {group} from {old} to {new} for {objects}."),
 )
 AT_MAXIMUM = Rule(
     "cluster-autoscaler/at-maximum",
     N_("the node group {group} has reached its maximum of {most:node}, and no other group can help"),
-    {"most": Flag(NAME, "--nodes (maximum)")},
+    {"nodes": Flag(NAME, "--nodes")},
     sentence=_NO_NODE,
     until=N_("a node has room, or the maximum is raised"),
 )

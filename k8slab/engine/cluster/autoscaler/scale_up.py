@@ -67,7 +67,7 @@ class ScaleUp:
                 return rules.BACKOFF.on(pod, group=name)
         for name, group in groups.items():
             if self._autoscaler.size(name) >= group.max:
-                return rules.AT_MAXIMUM.on(pod, group=name, most=group.max)
+                return rules.AT_MAXIMUM.on(pod, group=name, most=group.max, nodes=_limits(group))
         return rules.NO_GROUP.on(pod, reasons=reasons)
 
     def _rejections(self, simulation: Simulation, group: NodeGroup, pods: list[Any]) -> list[tuple[str, ...]]:
@@ -102,7 +102,9 @@ class ScaleUp:
             for pod in pods:
                 autoscaler.recorder.event(pod, "Normal", "TriggeredScaleUp", message)
                 autoscaler.awaiting[pod.metadata.uid] = name
-                because = rules.SCALE_UP.on(pod, group=name, old=old, new=new, most=limit)
+                because = rules.SCALE_UP.on(
+                    pod, group=name, old=old, new=new, most=limit, nodes=_limits(expansion.group)
+                )
                 autoscaler.client.trace.step(subject_of(pod), because)
         causes = tuple(revision_of(pods[0]) for pods in expansion.nodes)
         with autoscaler.acting(f"Pods fit no node, so the node group {name} grows from {old} to {new}", causes):
@@ -110,6 +112,11 @@ class ScaleUp:
         for instance in instances:
             instance.causes = (revision_of(autoscaler.status),)
         return True
+
+
+def _limits(group: NodeGroup) -> str:
+    """Return a group's limits as the value of `--nodes`."""
+    return f"{group.min}:{group.max}:{group.name}"
 
 
 def _template_name(number: int) -> str:

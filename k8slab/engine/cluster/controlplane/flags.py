@@ -17,6 +17,7 @@ from typing import Any, NamedTuple
 
 from msgspec import structs
 
+from k8slab.base.sim.clock import MILLISECOND
 from k8slab.engine.controllers.controller import Options
 from k8slab.engine.kubelet.config.flag_support import INERT_PLUGINS
 from k8slab.errors import quote
@@ -25,6 +26,7 @@ from k8slab.kube.api.durations import parse
 from k8slab.kube.apiserver.admission.chain import PLUGINS
 from k8slab.kube.apiserver.bootstrap import SECURE_PORT
 from k8slab.kube.apiserver.registry.allocator import NODE_PORTS
+from k8slab.kube.client.leaderelection import JITTER_FACTOR, LEASE_DURATION, RENEW_DEADLINE, RETRY_PERIOD
 from k8slab.programs.machine.pki_paths import PKI
 
 LOGS = (
@@ -171,6 +173,13 @@ PAIRS = (("cert-file", "key-file"), ("peer-cert-file", "peer-key-file"), ("tls-c
 MODES = ("AlwaysAllow", "AlwaysDeny", "ABAC", "Webhook", "RBAC", "Node")
 """The valid values of `--authorization-mode`."""
 PLAIN_PLUGINS = frozenset(INERT_PLUGINS)
+ELECTION = {
+    "leader-elect-lease-duration": LEASE_DURATION,
+    "leader-elect-renew-deadline": RENEW_DEADLINE,
+    "leader-elect-retry-period": RETRY_PERIOD,
+}
+"""The flags of leader election, with their defaults."""
+MIN_RETRY_PERIOD = 100 * MILLISECOND
 
 
 EVERYTHING = "Everything is forbidden."
@@ -255,6 +264,21 @@ def node_ports(words: Iterable[str]) -> tuple[int, int]:
     return (int(found[1]), int(found[2])) if found else NODE_PORTS
 
 
+def election_periods(values: Mapping[str, str]) -> tuple[int, int, int]:
+    """Return the lease duration, renew deadline and retry period that valid flags give, in microseconds."""
+    lease, renew, retry = (parse(values[name]) if name in values else usual for name, usual in ELECTION.items())
+    # A candidate that retries all the time would keep the lab from advancing.
+    return lease, renew, max(retry, MIN_RETRY_PERIOD)
+
+
+def _invalid_election(values: Mapping[str, str]) -> str:
+    """Return the error of client-go's `NewLeaderElector` for periods that do not fit together, or ""."""
+    lease, renew, retry = election_periods(values)
+    if lease <= renew:
+        return "leaseDuration must be greater than renewDeadline"
+    return "renewDeadline must be greater than retryPeriod*JitterFactor" if renew <= retry * JITTER_FACTOR else ""
+
+
 def distrust(server: Mapping[str, str], store: Mapping[str, str]) -> str:
     """Return the TLS error if the API server's and etcd's flags use different CAs, otherwise an empty string."""
     if len({_signer(server.get("etcd-cafile", "")), _signer(store.get("cert-file", ""))} - {""}) > 1:
@@ -311,6 +335,8 @@ def complaint(program: str, words: list[str], found_at: Callable[[str], str | bo
             return _usage(program, f'invalid argument "{value}" for "--{name}" flag: {problem}')
         values[name] = value
     if program == "kube-apiserver" and (problem := _unknown_guard(words) or _invalid(values)):
+        return _failed(program, problem)
+    if values.get("leader-elect") not in FALSE and (problem := _invalid_election(values)):
         return _failed(program, problem)
     for cidr in filter(None, values.get("cluster-cidr", "").split(",")):
         if not _is_range(cidr):

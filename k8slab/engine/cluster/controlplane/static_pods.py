@@ -39,6 +39,7 @@ from k8slab.engine.cluster.controlplane.flags import (
     changed_options,
     complaint,
     distrust,
+    election_periods,
     flags_of,
     guards,
     hears_others,
@@ -95,6 +96,7 @@ class Composed(System, Protocol):
     """A cluster that knows where its components run."""
 
     version: str
+    setup: dict[str, Any]
     authority: Authority
     places: dict[str, tuple[str, str]]
     replicas: dict[str, int]
@@ -435,7 +437,7 @@ class ControlPlane:
             self._cluster.server.guard(*self.guards)
 
     def _configure(self, component: str, place: Place) -> None:
-        """Apply manifest changes to a component: a controller manager's flags or a scheduler's config file."""
+        """Apply a component's manifest: its flags, and a scheduler's config file."""
         manager = self._cluster.components[component]
         if isinstance(manager, Scheduler):
             text = text_of(self._cluster.kubelets[place[0]], self.containers[place], "config")
@@ -443,14 +445,22 @@ class ControlPlane:
             wanted = usual if text is None else text
             if wanted != manager.source:
                 manager.configure(wanted)
-            return
-        if not isinstance(manager, ControllerManager):
-            return
-        usual = self.options.setdefault(component, manager.options)
-        kubeadms = self.installed.get(place[0], {}).get(f"{place[1]}.yaml", "")
-        changed = [word for word in self.containers[place].argv if f"- {word}\n" not in kubeadms]
-        choice = next((word.partition("=")[2] for word in changed if word.startswith("--controllers=")), "*")
-        manager.configure(changed_options(usual, changed), choice)
+        installed, own = self.installed.get(place[0], {}).get(f"{place[1]}.yaml", ""), self.setup_flags(place[1])
+        argv = self.containers[place].argv
+        self.apply_flags(component, [word for word in argv if word in own or f"- {word}\n" not in installed])
+
+    def setup_flags(self, program: str) -> list[str]:
+        """Return the flags that the cluster's set-up adds to kubeadm's for a program."""
+        return [f"--{name}={value}" for name, value in self._cluster.setup.get("flags", {}).get(program, {}).items()]
+
+    def apply_flags(self, component: str, changed: list[str]) -> None:
+        """Give a component the flags that differ from kubeadm's, for its next start."""
+        process = self._cluster.components[component]
+        if isinstance(process, Candidate) and (elector := process.elector) is not None:
+            elector.lease_duration, elector.renew_deadline, elector.retry_period = election_periods(flags_of(changed))
+        if isinstance(process, ControllerManager):
+            usual = self.options.setdefault(component, process.options)
+            process.configure(changed_options(usual, changed), flags_of(changed).get("controllers", "*"))
 
     def ask_to_end(self, place: Place, words: str) -> None:
         """Make a component exit with this log line. The kubelet then restarts it."""

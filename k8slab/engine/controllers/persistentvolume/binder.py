@@ -286,9 +286,7 @@ class PersistentVolumeBinder(Controller):
         self.classes = self.informer("storageclasses")
         self.classes.add_handler(self._class_added)
         self.pods = self.informer("pods")
-        self.every(
-            self.options.pv_claim_binder_sync_period, self._look_at_all, self.options.pv_claim_binder_sync_period
-        )
+        self.every(self.options.pvclaimbinder_sync_period, self._look_at_all, self.options.pvclaimbinder_sync_period)
 
     def _volume_updated(self, old: PersistentVolume, new: PersistentVolume) -> None:
         self.enqueue(new)
@@ -311,7 +309,7 @@ class PersistentVolumeBinder(Controller):
     def _await_next_check(self, claim: PersistentVolumeClaim, news: Any) -> None:
         """Replace the hold on a claim, because a new volume or class may have outdated its reason."""
         if self.is_holding(claim):
-            self.hold(claim, NEXT_CHECK.on(news, period=f"{self.options.pv_claim_binder_sync_period / SECOND:g}s"))
+            self.hold(claim, NEXT_CHECK.on(news, period=f"{self.options.pvclaimbinder_sync_period / SECOND:g}s"))
 
     def _volume_deleted(self, volume: PersistentVolume) -> None:
         self.release(volume)

@@ -10,10 +10,11 @@ from typing import Any
 import yaml
 
 from k8slab.base.lazy import lazy_imports
+from k8slab.base.sim.clock import SECOND
 from k8slab.engine.kubelet.eviction.thresholds import thresholds
 from k8slab.engine.kubelet.node import CLUSTER_DNS, NodeSpec
 from k8slab.errors import K8sLabError
-from k8slab.kube.api import documents, quantity
+from k8slab.kube.api import documents, durations, quantity
 
 with lazy_imports(globals()):
     from k8slab.engine.kubelet.config import field_types
@@ -35,6 +36,8 @@ FIELDS = {
     "imageGCLowThresholdPercent": "image_gc_low",
     "shutdownGracePeriod": "shutdown_grace_period",
     "shutdownGracePeriodCriticalPods": "shutdown_grace_period_critical_pods",
+    "syncFrequency": "sync_frequency",
+    "evictionPressureTransitionPeriod": "eviction_transition",
 }
 """The configuration fields that a node honors, each with its `NodeSpec` attribute."""
 LENGTHS = {
@@ -97,6 +100,11 @@ def data(spec: NodeSpec) -> dict[str, Any]:
         "staticPodPath": STATIC_PODS,
     }
     return dict(sorted({**dict.fromkeys(LENGTHS, "0s"), **fixed, **own}.items()))
+
+
+def period(spec: NodeSpec, name: str) -> int:
+    """Return a duration of `LENGTHS` that a node honors, in microseconds. It is at least a second."""
+    return max(durations.parse(getattr(spec, FIELDS[name])) or durations.parse(LENGTHS[name]), SECOND)
 
 
 def text(spec: NodeSpec) -> str:

@@ -34,7 +34,11 @@ class Support(NamedTuple):
     partly: Mapping[str, tuple[str, str]] = {}
 
 
-_MANAGER = "controllers kubeconfig profiling secure-port cluster-cidr node-monitor-period kube-api-qps kube-api-burst"
+_ELECTION = "leader-elect-lease-duration leader-elect-renew-deadline leader-elect-retry-period"
+_MANAGER = (
+    f"{_ELECTION} controllers kubeconfig profiling secure-port cluster-cidr node-monitor-period kube-api-qps "
+    "kube-api-burst"
+)
 _READ_ONLY_PORT = ("0|10255", "0 and 10255")
 SUPPORT = {
     "etcd": Support("data-dir force-new-cluster"),
@@ -60,11 +64,11 @@ SUPPORT = {
         "horizontal-pod-autoscaler-downscale-stabilization horizontal-pod-autoscaler-initial-readiness-delay "
         "horizontal-pod-autoscaler-sync-period horizontal-pod-autoscaler-tolerance large-cluster-size-threshold "
         "legacy-service-account-token-clean-up-period node-cidr-mask-size node-eviction-rate node-monitor-grace-period "
-        "node-startup-grace-period resource-quota-sync-period secondary-node-eviction-rate "
+        "node-startup-grace-period pvclaimbinder-sync-period resource-quota-sync-period secondary-node-eviction-rate "
         "terminated-pod-gc-threshold unhealthy-zone-threshold"
     ),
     "cloud-controller-manager": Support(_MANAGER),
-    "kube-scheduler": Support("config kubeconfig profiling secure-port"),
+    "kube-scheduler": Support(f"{_ELECTION} config kubeconfig profiling secure-port"),
     EXTRA_SCHEDULER: Support(
         "config kubeconfig leader-elect leader-elect-resource-name leader-elect-resource-namespace secure-port"
     ),

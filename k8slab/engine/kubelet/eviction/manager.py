@@ -11,7 +11,9 @@ from typing import Any, Protocol
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.decisions import Decision
+from k8slab.base.sim.duration import format_duration
 from k8slab.engine.kubelet import rules
+from k8slab.engine.kubelet.config import configuration
 from k8slab.engine.kubelet.eviction.disk_usage import may_fill
 from k8slab.engine.kubelet.eviction.thresholds import HARD, Observation, Threshold, amount, thresholds
 from k8slab.engine.kubelet.interfaces import Host, Worker
@@ -26,9 +28,6 @@ from k8slab.kube.api.resources import pod_requests
 with lazy_imports(globals()):
     from k8slab.engine.kubelet.eviction.evictor import evict, message, of_ranking, over_its_limits
 
-TRANSITION = 300 * SECOND
-"""How long a condition persists after the pressure ends (evictionPressureTransitionPeriod)."""
-TRANSITION_SETTING = f"{TRANSITION // (60 * SECOND)}m"
 SYSTEM_PIDS = 200
 EVENTS = {
     "MemoryPressure": ("NodeHasSufficientMemory", "NodeHasInsufficientMemory"),
@@ -53,9 +52,10 @@ class Eviction:
         bounds: the maximum memory usage of each running container, by container ID, or None if it is unbounded.
         observed: when each active pressure condition was last observed.
         since: when each threshold was first seen as met.
+        transition: how long a condition persists after the pressure ends.
     """
 
-    __slots__ = ("bounds", "kubelet", "observed", "since", "system", "thresholds", "unbounded", "worst")
+    __slots__ = ("bounds", "kubelet", "observed", "since", "system", "thresholds", "transition", "unbounded", "worst")
 
     def __init__(self, kubelet: Pressed) -> None:
         self.kubelet = kubelet
@@ -73,6 +73,7 @@ class Eviction:
         self.thresholds = thresholds(
             node.eviction_hard, node.eviction_soft, node.eviction_soft_grace, node.eviction_minimum_reclaim
         )
+        self.transition = configuration.period(node, "evictionPressureTransitionPeriod")
 
     def began(self, worker: Worker, container: Container, bound: int | None) -> None:
         """Record that a container has started, with its memory bound."""
@@ -159,15 +160,15 @@ class Eviction:
             periods = {met[0].signal: node.eviction_soft_grace.get(met[0].signal)}
             trace.hold(subject, rules.SOFT_GRACE.on(None, grace=met[0].grace, periods=periods, **self.settings(met[0])))
         elif self.observed and not met:
-            kept = tuple(self.observed)
-            trace.hold(subject, rules.PRESSURE_KEPT.on(None, condition=kept, period=TRANSITION_SETTING), " ".join(kept))
+            kept, period = tuple(self.observed), format_duration(self.transition)
+            trace.hold(subject, rules.PRESSURE_KEPT.on(None, condition=kept, period=period), " ".join(kept))
         else:
             trace.release(subject)
 
     def decision(self, condition: str) -> Decision | None:
         """Return why a pressure condition is set or cleared, or None if it only outlasts its shortage."""
         if condition not in self.observed:
-            return rules.PRESSURE_OVER.on(None, condition=condition, period=TRANSITION_SETTING)
+            return rules.PRESSURE_OVER.on(None, condition=condition, period=format_duration(self.transition))
         met = next((each for each in self.since if each.condition == condition), None)
         return None if met is None else rules.PRESSURE.on(None, **self.settings(met))
 
@@ -176,7 +177,7 @@ class Eviction:
         for condition in EVENTS:
             if condition in found:
                 self.observed[condition] = now
-            elif now - self.observed.get(condition, now) >= TRANSITION:
+            elif now - self.observed.get(condition, now) >= self.transition:
                 del self.observed[condition]
             holds = condition in self.observed
             if holds != (condition in pressure):

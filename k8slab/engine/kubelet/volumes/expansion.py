@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from k8slab.base.sim.clock import SECOND
+from k8slab.engine.kubelet.config import configuration
 from k8slab.engine.kubelet.pod.stages import ACTIVE, STARTING
 from k8slab.errors import ApiError
 from k8slab.kube.api import core_v1 as core
@@ -15,7 +15,6 @@ from k8slab.kube.api import core_v1 as core
 if TYPE_CHECKING:
     from k8slab.engine.kubelet.interfaces import Worker
 
-SYNC_PERIOD, SYNC_SPREAD = 60 * SECOND, 30 * SECOND
 PENDING = "FileSystemResizePending"
 ABOUT_SIZE = ("Resizing", PENDING)
 
@@ -24,8 +23,13 @@ def mounted(worker: Worker, claims: list[str]) -> None:
     """Expand the newly mounted claims that have a pending resize, and start the periodic check."""
     for name in claims:
         _grow(worker, name)
-    wait = SYNC_PERIOD + int(worker.kubelet.rng.random() * SYNC_SPREAD)
-    worker.later(wait, _Look(worker, claims).again)
+    worker.later(_until_sync(worker), _Look(worker, claims).again)
+
+
+def _until_sync(worker: Worker) -> int:
+    """Return the time until a Pod's next sync: syncFrequency, and up to half as much again."""
+    period = configuration.period(worker.kubelet.node, "syncFrequency")
+    return period + int(worker.kubelet.rng.random() * (period // 2))
 
 
 class _Look:
@@ -46,7 +50,7 @@ class _Look:
         if not worker.deaf and worker.stage == ACTIVE:
             for name in self.claims:
                 _grow(worker, name)
-        worker.later(SYNC_PERIOD + int(worker.kubelet.rng.random() * SYNC_SPREAD), self.again)
+        worker.later(_until_sync(worker), self.again)
 
 
 def _grow(worker: Worker, name: str) -> None:

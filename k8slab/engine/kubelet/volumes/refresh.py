@@ -14,9 +14,11 @@ from typing import TYPE_CHECKING, Any
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.activity import ACTION, HOLD, STEP, WAIT, Activity
 from k8slab.base.sim.causes import Trace
-from k8slab.base.sim.clock import MILLISECOND, SECOND
+from k8slab.base.sim.clock import MILLISECOND
+from k8slab.base.sim.duration import format_duration
 from k8slab.base.sim.waits import Wait
 from k8slab.engine.kubelet import rules
+from k8slab.engine.kubelet.config import configuration
 from k8slab.engine.kubelet.pod.container import RUNNING
 from k8slab.engine.kubelet.pod.environment import ConfigError, Lookup, references
 from k8slab.engine.kubelet.pod.stages import ACTIVE
@@ -34,7 +36,6 @@ with lazy_imports(globals()):
 if TYPE_CHECKING:
     from k8slab.engine.kubelet.interfaces import Host, Worker
 
-SYNC_PERIOD = 60 * SECOND
 SYNC_SPREAD = 0.5
 """The jitter of the sync period, as the largest fraction by which a sync may be late."""
 CHANGES = (ADDED, MODIFIED, DELETED)
@@ -144,7 +145,7 @@ class Refresher:
                 self._report_delay(worker, found, delay)
 
     def _report_delay(self, worker: Worker, source: Any, delay: int) -> None:
-        kubelet, period = self.kubelet, f"{SYNC_PERIOD // (60 * SECOND)}m"
+        kubelet, period = self.kubelet, format_duration(configuration.period(self.kubelet.node, "syncFrequency"))
         because = rules.REFRESH_DELAY.on(worker.stored, kind=source.kind, source=source.metadata.name, period=period)
         with kubelet.acting("", (int(source.metadata.resourceVersion),)):
             kubelet.trace.wait(Wait.VOLUME_REFRESH, worker.subject, kubelet.clock.now + delay, because=because)
@@ -152,7 +153,9 @@ class Refresher:
     def _until_sync(self) -> int:
         """Return a random delay until a Pod's next sync, which may be at any point in its period."""
         rng = self.kubelet.rng
-        return int(rng.random() * SYNC_PERIOD * (1 + SYNC_SPREAD * rng.random()))
+        return int(
+            rng.random() * configuration.period(self.kubelet.node, "syncFrequency") * (1 + SYNC_SPREAD * rng.random())
+        )
 
     def _schedule(self, worker: Worker, delay: int) -> None:
         self._cancel(worker)

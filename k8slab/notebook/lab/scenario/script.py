@@ -87,6 +87,7 @@ LAB_SETTINGS: dict[str, Any] = {
     "files": str | None,
     "node_groups": dict[str, _Shape] | None,
     "kubernetes": str | None,
+    "flags": dict[str, dict[str, Any]] | None,
 }
 
 

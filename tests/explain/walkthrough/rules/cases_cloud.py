@@ -125,7 +125,7 @@ def needed_again(cpu):
     return after(shrinking(unneeded="10m0s"), deployment(cpu=cpu), 15)
 
 
-THRESHOLD, MAXIMUM = "--scale-down-utilization-threshold", "--nodes (maximum)"
+THRESHOLD, MAXIMUM = "--scale-down-utilization-threshold", "--nodes"
 CIDRS = ["10.244.2.0/24"]
 KEEPS = "keeps Node pool-.*"
 # fmt: off
