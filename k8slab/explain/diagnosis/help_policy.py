@@ -131,6 +131,11 @@ class HelpPolicy:
             self.count(found.target)
         return found
 
+    def request_what_if(self) -> None:
+        """Raise K8sLabError unless help is free, because a what-if can try a fix without counting as one."""
+        if not self.shows_causes:
+            raise K8sLabError(_("A what-if is not available during an exam or an incident, or where help is limited."))
+
     def request_walkthrough(self) -> None:
         """Count a walkthrough, which may name the fault of an incident. Raises K8sLabError if help is off."""
         if not self.gives_hints:

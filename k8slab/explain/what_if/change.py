@@ -1,7 +1,5 @@
 """The description of what `Lab.what_if` changed."""
 
-# i18n: engine-errors
-
 from __future__ import annotations
 
 from typing import Any, NamedTuple

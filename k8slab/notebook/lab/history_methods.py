@@ -29,6 +29,7 @@ with lazy_imports(globals()):
 
 if TYPE_CHECKING:
     from k8slab.engine.cluster.cluster import Cluster
+    from k8slab.explain.what_if.change import Change
     from k8slab.notebook.lab.chaos_report import ChaosReport
     from k8slab.notebook.lab.lab import Lab
     from k8slab.notebook.lab.real_cluster.mirror import Mirror
@@ -37,6 +38,9 @@ if TYPE_CHECKING:
 
 class Travel(Core):
     """The methods of `Lab` that copy, save and load it, and inspect it at an earlier time."""
+
+    change: Change | None = None
+    """What ``what_if`` has changed to make this lab, or None if it did not make it."""
 
     def at(self, time: Duration | None = None, revision: int | None = None) -> Snapshot:
         """Return a read-only snapshot of the cluster at an earlier time or revision.
@@ -130,6 +134,43 @@ class Travel(Core):
             restore_actions(again, actions)
         audit_log.resume(again, logs)
         return self._fork_with(again)
+
+    def what_if(
+        self, object: str, field: str, value: Any, *, namespace: str | None = None, since: Duration | None = None
+    ) -> Self:
+        """Return a fork in which a field had another value from the start, and you did everything else alike.
+
+        The fork is at the same lab time, and its ``change`` says what differs. This lab does not change.
+
+        Args:
+            object: ``kind/name``, or a component for one of its flags. For an object that a controller has made, the
+                value goes into the template of its workload.
+            field: The field's path, such as ``"spec.replicas"`` or ``"containers[0].image"``, or the flag.
+            value: The value as plain data. None removes the field.
+            namespace: The object's namespace. The default is the lab's, or the only one with such an object.
+            since: The lab time from which the field has the value. The default is the start.
+
+        Raises:
+            K8sLabError: The object or the field does not exist, the cluster refuses the value, or help is limited.
+
+        Examples:
+            >>> lab = Lab()
+            >>> _ = lab.kubectl("create deployment web --image=nginx --replicas=2", echo=False)
+            >>> lab.run("10s")
+            >>> other = lab.what_if("deployment/web", "spec.replicas", 3)
+            >>> len(lab.list("pods", "default")), len(other.list("pods", "default"))
+            (2, 3)
+        """
+        from k8slab.explain.what_if.history import Question, other_history
+
+        self._help.request_what_if()
+        start = None if since is None else self._past(since)
+        with seldom():
+            question = Question(object, field, value, namespace, start)
+            cluster, change = other_history(self.cluster, question, self.namespace)
+        fork = self._fork_with(cluster)
+        fork.namespace, fork.contexts, fork.change = self.namespace, twin(self.contexts), change
+        return fork
 
     def sweep(
         self,

@@ -1,0 +1,117 @@
+"""The other history for a question such as "What if the Deployment had had five replicas?"."""
+
+# i18n: engine-errors
+
+from __future__ import annotations
+
+import json
+from typing import Any, NamedTuple
+
+from k8slab.base.i18n import _
+from k8slab.base.sim.duration import format_duration
+from k8slab.engine.cluster.cluster import Cluster, begin
+from k8slab.engine.cluster.extensions.components import Library
+from k8slab.explain.analysis.commands import compact
+from k8slab.explain.what_if.change import Change, WhatIfError
+from k8slab.explain.what_if.instructions import change_of
+from k8slab.explain.what_if.origin import Origin, namespaces_of, origin_of
+from k8slab.explain.what_if.override import Override
+from k8slab.explain.what_if.paths import value_at
+from k8slab.explain.what_if.record import Record
+from k8slab.explain.what_if.replay import Replay
+from k8slab.kube.api.codec import to_dict
+
+
+class Question(NamedTuple):
+    """The arguments of `Lab.what_if`. ``since`` is in microseconds."""
+
+    object: str
+    field: str
+    value: Any
+    namespace: str | None = None
+    since: int | None = None
+
+
+def other_history(original: Cluster, question: Question, namespace: str) -> tuple[Cluster, Change]:
+    """Return a replayed cluster and what differs in it. ``namespace`` is the default one. Raises K8sLabError."""
+    if not isinstance(question.object, str) or not isinstance(question.field, str) or not question.field:
+        raise WhatIfError("what_if needs an object and a field, such as what_if('deployment/web', 'spec.replicas', 5)")
+    question = question._replace(value=_plain(question.value))
+    with original.gate.lock:
+        record = Record(original)
+        if "/" in question.object:
+            origin = _origin(record, question, namespace)
+            change = change_of(original, origin)
+    if "/" not in question.object:
+        return _with_flag(record, question)
+    cluster = begin(record.first, Library(record.extensions))
+    notes = []
+    if origin.is_unchanged and (question.since is None or origin.is_constant):
+        Replay(record, cluster, None, has_parted=False).run()
+        text = _("{field} has this value already, so nothing differs.").format(field=question.field)
+        return cluster, change._replace(notes=(text,))
+    if record.first.kind == "state" and not origin.is_created and (question.since or 0) < record.first.time:
+        text = _("This lab was opened from its state at {time}, so the field has the value only from then on.")
+        notes.append(text.format(time=format_duration(record.first.time)))
+    override = Override(cluster, origin, record.first.time if not question.since else question.since)
+    replay = Replay(record, cluster, override, has_parted=False)
+    replay.run()
+    return cluster, change._replace(notes=(*notes, *replay.notes, *_later_changes(override, replay, change)))
+
+
+def _with_flag(record: Record, question: Question) -> tuple[Cluster, Change]:
+    from k8slab.explain.what_if import flags
+
+    if not flags.is_component(question.object):
+        raise WhatIfError(
+            f"{question.object!r} is no component and no object's name: use kind/name, such as 'deployment/web'"
+        )
+    if question.since:
+        raise WhatIfError("a flag has its other value from the start: leave out `since`")
+    places = [at for at, past in enumerate(record.inputs) if not past.is_refused]
+    entries = [record.first, *(record.inputs[at].entry for at in places)]
+    changed, change = flags.with_flag(list(entries), question.object, question.field, question.value)
+    for at, entry in zip(places, changed[1:], strict=True):
+        record.inputs[at] = record.inputs[at]._replace(entry=entry)
+    cluster = begin(changed[0], Library(record.extensions))
+    replay = Replay(record, cluster, None, has_parted=changed != entries)
+    replay.run()
+    return cluster, change._replace(notes=(*change.notes, *replay.notes))
+
+
+def _plain(value: Any) -> Any:
+    """Return a copy of a value as a manifest has it."""
+    try:
+        return json.loads(compact(value), parse_constant=int)
+    except (TypeError, ValueError, AttributeError, RecursionError):
+        raise WhatIfError(
+            "the value must be plain data, as in a manifest: a number, a string, a list or a dict"
+        ) from None
+
+
+def _origin(record: Record, question: Question, default: str) -> Origin:
+    kind, _slash, name = question.object.partition("/")
+    resource = record.scheme.resource(kind)
+    found = namespaces_of(record, resource, name)
+    namespace = question.namespace or (found[0] if len(found) == 1 else default)
+    if not found:
+        raise WhatIfError(f"{resource.singular}/{name} has never existed in this lab: check its name")
+    if resource.namespaced and namespace not in found:
+        raise WhatIfError(
+            f"{resource.singular}/{name} is not in the namespace {namespace}: pass namespace={found[0]!r}"
+        )
+    return origin_of(record, resource, name, namespace, question.field, question.value)
+
+
+def _later_changes(override: Override, replay: Replay, change: Change) -> list[str]:
+    """Return a note if the object lacks the value in the end. Raises WhatIfError if it never had it."""
+    origin, stored = override.origin, override.stored()
+    if not replay.written:
+        raise WhatIfError(f"{origin.name} is never stored in the other history, so it cannot have this value")
+    (written,) = replay.written
+    if written is None and origin.value and stored is not None:
+        raise WhatIfError(f"the API server does not keep this value in {change.field} of {origin.name}")
+    if stored is None or value_at(to_dict(stored), origin.path) == written:
+        return []
+    text = _("The cluster itself later changed {field} of {object} again.")
+    return [text.format(field=change.field, object=origin.name)]

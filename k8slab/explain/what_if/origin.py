@@ -1,0 +1,203 @@
+"""The place where a field gets its value: in its own object, or in the template of the workload that made that."""
+
+# i18n: engine-errors
+
+from __future__ import annotations
+
+import re
+from itertools import pairwise
+from typing import Any, NamedTuple
+
+from k8slab.base.sim.journal import Entry
+from k8slab.errors import K8sLabError
+from k8slab.explain.analysis.graph import POD_SPECS, Key, key_of
+from k8slab.explain.what_if.change import WhatIfError
+from k8slab.explain.what_if.paths import Item, Path, identified, parsed, text_of, value_at, without_defaults
+from k8slab.explain.what_if.record import Record
+from k8slab.kube.api.codec import load_documents, to_dict
+from k8slab.kube.api.decoding import contents
+from k8slab.kube.api.ownership import controller_of
+from k8slab.kube.api.scheme import Resource
+
+#: The fields that identify an object, or in which the cluster reports a state.
+_REPORTED = re.compile(
+    r"(status|kind|apiVersion|metadata\.(?!labels|annotations|finalizers|ownerReferences)\w+)\b|metadata$"
+)
+#: The path of the template from which a controller makes an object, by the kinds of the owner and the object.
+_TEMPLATES: dict[tuple[str, str], Path] = {
+    **{(kind, "Pod"): ("spec", "template") for kind in POD_SPECS if kind not in ("Pod", "CronJob")},
+    ("Deployment", "ReplicaSet"): (),
+    ("CronJob", "Job"): ("spec", "jobTemplate"),
+}
+
+
+class Origin(NamedTuple):
+    """The field that a what-if writes.
+
+    Attributes:
+        manifest: the object's newest version, or the request for it if it was never stored.
+        is_created: whether the user's requests create the object.
+        is_unchanged: whether the field that was asked about has that value already.
+        is_constant: whether the written field has had only one value.
+        changed_by: the numbers of the user's actions that changed it.
+    """
+
+    key: Key
+    resource: Resource
+    path: Path
+    value: Any
+    manifest: dict[str, Any]
+    is_created: bool
+    is_unchanged: bool
+    is_constant: bool
+    changed_by: frozenset[int]
+
+    @property
+    def name(self) -> str:
+        """The object as ``kind/name``."""
+        return f"{self.key.kind.lower()}/{self.key.name}"
+
+
+def is_changeable(name: str, field: str) -> bool:
+    """Return whether a deciding field or flag is a setting, in contrast to a state that the cluster reports."""
+    if "/" in name:
+        return not _REPORTED.match(field)
+    from k8slab.explain.what_if import flags
+
+    return flags.is_component(name) and flags.is_changeable(name, field)
+
+
+def origin_of(record: Record, resource: Resource, name: str, namespace: str, field: str, value: Any) -> Origin:
+    """Return where to write so that an object's field has a value. Raises WhatIfError."""
+    key = Key(resource.kind, namespace if resource.namespaced else "", name)
+    manifest = to_dict(record.newest(key)) if key in record.versions else _created(record, resource, key)
+    assert manifest is not None
+    path = identified(parsed(_completed(field, resource), resource), manifest, value)
+    is_unchanged, changed_by = value_at(manifest, path) == value, _changed_by(record, key, path)
+    if _REPORTED.match(text_of(path)) and not (changed_by and path[0] == "status") and not is_unchanged:
+        raise WhatIfError(
+            f"{text_of(path)} is not a setting of {resource.singular}/{name}: the cluster reports a state there, "
+            "or identifies the object by it. Change a field that caused that state, such as one in spec"
+        )
+    # The items of the first version include those that admission adds.
+    first = to_dict(record.versions[key][0].object) if key in record.versions else manifest
+    path = _with_defaults_of(path, first, manifest)
+    while not changed_by and _created(record, resource, key) is None and (found := _template(record, key, path)):
+        owner, above = found
+        written = to_dict(owner)
+        value = _without_additions(value, value_at(manifest, path), value_at(written, above))
+        key, resource, manifest, path = key_of(owner), record.scheme.of(owner), written, above
+        path = without_defaults(path, (to_dict(one.object) for one in record.versions[key]))
+        changed_by = _changed_by(record, key, path)
+    values = [value_at(to_dict(one.object), path) for one in record.versions.get(key, ())]
+    is_created = _created(record, resource, key) is not None
+    return Origin(key, resource, path, value, manifest, is_created, is_unchanged, values[1:] == values[:-1], changed_by)
+
+
+def namespaces_of(record: Record, resource: Resource, name: str) -> list[str]:
+    """Return each namespace in which an object of that name has existed, or was refused."""
+    found = [key.namespace for key in record.versions if (key.kind, key.name) == (resource.kind, name)]
+    for past in record.inputs:
+        if _creates(past.entry, resource) and _name_in(past.entry) == name:
+            found.append(past.entry.data.get("namespace") or "")
+    return list(dict.fromkeys(found))
+
+
+def body_of(body: Any) -> Any:
+    """Return a request's body as plain data. A client may have sent JSON or YAML text."""
+    if not isinstance(body, str):
+        return body
+    try:
+        return next(iter(load_documents(body)), None)
+    except K8sLabError:
+        return None
+
+
+def _completed(field: str, resource: Resource) -> str:
+    """Return a path with the beginning that the user may leave out, as in ``containers[0].image``."""
+    if resource.custom or resource.untyped or re.split(r"[.[]", field)[0] in contents(resource.cls):
+        return field
+    for prefix in ("spec", POD_SPECS.get(resource.kind, "spec"), "metadata"):
+        try:
+            parsed(f"{prefix}.{re.split(r'[.[]', field)[0]}", resource)
+        except WhatIfError:
+            continue
+        return f"{prefix}.{field}"
+    return field
+
+
+def _creates(entry: Entry, resource: Resource) -> bool:
+    data = entry.data
+    if entry.kind != "request" or (data["resource"], data.get("group", "")) != (resource.plural, resource.group):
+        return False
+    is_applied = data["verb"] == "patch" and "apply-patch" in data.get("content_type", "")
+    is_dry = data.get("options", {}).get("dry_run")
+    return (data["verb"] == "create" or is_applied) and not data.get("subresource") and not is_dry
+
+
+def _name_in(entry: Entry) -> str:
+    return entry._replace(data=entry.data | {"body": body_of(entry.data.get("body"))}).name
+
+
+def _created(record: Record, resource: Resource, key: Key) -> dict[str, Any] | None:
+    """Return the body of the user's last request that creates an object, unless something else made it first."""
+    if key in record.versions and not record.versions[key][0].is_own:
+        return None
+    for entry in (past.entry for past in reversed(record.inputs) if _creates(past.entry, resource)):
+        if _name_in(entry) == key.name and key.namespace in ("", entry.data.get("namespace")):
+            body: dict[str, Any] = body_of(entry.data["body"])
+            return body
+    return None
+
+
+def _changed_by(record: Record, key: Key, path: Path) -> frozenset[int]:
+    """Return the numbers of the user's actions that changed a field of an existing object."""
+    actions = set()
+    for old, new in pairwise(record.versions.get(key, ())):
+        if new.action is not None and value_at(to_dict(old.object), path) != value_at(to_dict(new.object), path):
+            actions.add(new.action)
+    return frozenset(actions)
+
+
+def _with_defaults_of(path: Path, first: dict[str, Any], newest: dict[str, Any]) -> Path:
+    """Return a path that adds only the items that an object had from its creation, and a new one."""
+    steps = list(path)
+    for depth, step in enumerate(path):
+        above = path[: depth + 1]
+        if isinstance(step, Item) and value_at(first, above) is None and value_at(newest, above) is not None:
+            steps[depth] = step._replace(default=None)
+    return tuple(steps)
+
+
+def _template(record: Record, key: Key, path: Path) -> tuple[Any, Path] | None:
+    """Return the owner whose template has an object's field, and the field's path there."""
+    obj = record.newest(key)
+    reference = controller_of(record.versions[key][0].object) if obj is not None else None
+    if reference is None:
+        return _claim_template(record, key, path)
+    owner = record.newest(Key(str(reference.kind), key.namespace, str(reference.name)))
+    prefix = _TEMPLATES.get((str(reference.kind), key.kind))
+    if owner is None or prefix is None or path[:2] == ("metadata", "ownerReferences"):
+        return _claim_template(record, key, path)
+    # A ReplicaSet has no template of its own in its Deployment, and shares only the fields of the spec.
+    return (owner, (*prefix, *path)) if prefix or path[0] == "spec" else None
+
+
+def _claim_template(record: Record, key: Key, path: Path) -> tuple[Any, Path] | None:
+    """Return the StatefulSet whose template made a claim, which is named ``TEMPLATE-SET-ORDINAL``."""
+    if key.kind != "PersistentVolumeClaim":
+        return None
+    for other in record.versions:
+        if other[:2] == ("StatefulSet", key.namespace):
+            for index, one in enumerate(record.newest(other).spec.volumeClaimTemplates or ()):
+                if key.name.rpartition("-")[0] == f"{one.metadata.name}-{other.name}":
+                    return record.newest(other), ("spec", "volumeClaimTemplates", Item(index), *path)
+    return None
+
+
+def _without_additions(value: Any, made: Any, written: Any) -> Any:
+    """Return a map without the keys that a controller adds to its template's, such as ``pod-template-hash``."""
+    if not (isinstance(value, dict) and isinstance(made, dict) and isinstance(written, dict)):
+        return value
+    kept = {name: one for name, one in value.items() if name in written or made.get(name) != one}
+    return {name: _without_additions(one, made.get(name), written.get(name)) for name, one in kept.items()}

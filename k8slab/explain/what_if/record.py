@@ -1,0 +1,104 @@
+"""All that a what-if reads from the original cluster. It is read once, so the replay needs no lock."""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Iterator
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from k8slab.base.sim.deep_copy import twin
+from k8slab.base.sim.journal import Entry
+from k8slab.base.sim.user_actions import Input, UserAction
+from k8slab.explain.analysis.graph import Key, key_of
+from k8slab.kube.etcd.store import Event
+
+if TYPE_CHECKING:
+    from k8slab.engine.cluster.cluster import Cluster
+
+
+class Version(NamedTuple):
+    """An object as a write stored it. ``action`` is the number of the user's action that sent that write, or None."""
+
+    object: Any
+    action: int | None
+
+    @property
+    def is_own(self) -> bool:
+        """Whether the user sent the write."""
+        return self.action is not None
+
+
+class PastInput(NamedTuple):
+    """A journal entry or a refused request, with the action to which it belongs if that is known."""
+
+    entry: Entry
+    action: UserAction | None = None
+    input: Input | None = None
+    is_refused: bool = False
+
+
+class Record:
+    """The inputs of a cluster, and the versions of its objects. The caller holds the lock while it is made.
+
+    Attributes:
+        first: the journal's first entry: the set-up, or a saved state.
+        inputs: the other entries and the refused requests, in their order.
+        forgotten: the actions with refused requests that the cluster no longer keeps.
+    """
+
+    def __init__(self, cluster: Cluster) -> None:
+        self.first, *entries = cluster.whole_journal()
+        self.now, self.scheme = cluster.clock.now, cluster.server.scheme
+        self.extensions = cluster.extensions.brought
+        actions = list(twin(cluster.gate.actions))
+        self.inputs = _in_order(entries, cluster, actions)
+        own: dict[int, int] = {}
+        for action in actions:
+            for one in action.inputs:
+                own.update(dict.fromkeys(range(one.revision + 1, one.last + 1), action.number))
+        self.versions: dict[Key, list[Version]] = {}
+        for revision, obj in _stored(cluster):
+            if hasattr(obj, "metadata"):
+                self.versions.setdefault(key_of(obj), []).append(Version(obj, own.get(revision)))
+        kept = {id(one.input) for one in self.inputs}
+        self.forgotten = [
+            action
+            for action in actions
+            if any(one.entry is None and one.position >= 0 and id(one) not in kept for one in action.inputs)
+        ]
+
+    def newest(self, key: Key) -> Any:
+        """Return the last version of an object, also of a deleted one, or None."""
+        return self.versions[key][-1].object if key in self.versions else None
+
+
+def _stored(cluster: Cluster) -> Iterator[tuple[int, Any]]:
+    """Yield each stored value with its revision, without the automatic renewals of Leases and Nodes."""
+    store = cluster.store
+    for kv in store.range("/registry/", store.compacted) if store.compacted else ():
+        yield kv.mod_revision, kv.value
+    for event in store.entries(store.compacted + 1):
+        if isinstance(event, Event):
+            yield event.kv.mod_revision, event.kv.value
+
+
+def _in_order(entries: list[Entry], cluster: Cluster, actions: list[UserAction]) -> list[PastInput]:
+    journalled: dict[int, tuple[UserAction, Input]] = {}
+    refused: dict[tuple[int, int], deque[tuple[UserAction, Input]]] = {}
+    for action in actions:
+        for one in action.inputs:
+            if one.entry is None:
+                refused.setdefault((one.time, one.position), deque()).append((action, one))
+            else:
+                journalled[one.position] = action, one
+    ordered = []
+    for position, entry in enumerate(entries):
+        # The journal merges consecutive advances, so a refused request may lie within one.
+        time = entry.data["until"] if entry.kind == "advance" else entry.time
+        ordered.append(((time, position, 1), PastInput(entry, *journalled.get(position, (None, None)))))
+    for refusal in cluster.gate.refusals:
+        alike = refused.get((refusal.time, refusal.position))
+        action, known = alike.popleft() if alike else (None, None)
+        past = PastInput(Entry(refusal.time, "request", refusal.request), action, known, is_refused=True)
+        ordered.append(((refusal.time, refusal.position, 0), past))
+    return [past for _place, past in sorted(ordered, key=lambda pair: pair[0])]
