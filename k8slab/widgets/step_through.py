@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.base.i18n import _
 from k8slab.base.sim.activity import HOLD, WAIT
-from k8slab.explain.views.walkthrough import offset, questions_of, without_hashes
+from k8slab.explain.views.walkthrough import offset, without_hashes
 from k8slab.explain.walkthrough import Entry, Walkthrough
 from k8slab.explain.walkthrough.folding import first_round
 from k8slab.explain.walkthrough.model import FAULT, REPEAT, USER, Occurrence
@@ -49,7 +49,7 @@ def drawn_steps(found: Walkthrough, story: Storyboard) -> dict[str, Any]:
     """Return the scene, and the steps with the texts that the entries have, which an export masks beforehand."""
     from k8slab.explain.views.scene.encoding import scene_data
 
-    rounds, questions = [first_round(group) for group in found.groups], questions_of(found)
+    rounds, prompts = [first_round(group) for group in found.groups], story.prompts
     titles = {index: one.title for one in found.chapters for index in range(one.start, one.end)}
     steps, time = [], 0
     for index, (shown, group) in enumerate(zip(without_hashes(found.entries), rounds, strict=True)):
@@ -68,7 +68,7 @@ def drawn_steps(found: Walkthrough, story: Storyboard) -> dict[str, Any]:
                 "details": _details(entry),
                 "isTrigger": group[0].what != REPEAT and group[0].details.get("sender", entry.actor) in (USER, FAULT),
                 "hasTimer": group[0].until is not None and group[0].what != HOLD,
-                "question": questions[index]._asdict() if index in questions else None,
+                "question": prompts[index].question.data() if index in prompts else None,
             }
         )
     scene = scene_data(story) if steps else None

@@ -5,10 +5,16 @@ import { _ } from "../i18n";
 import type { Picture } from "./picture";
 import css from "./quiz.css";
 
+/** `k8slab/explain/walkthrough/questions.py` makes it. */
 export interface Question {
   text: string;
   choices: string[];
   right: number;
+  subject?: "who" | "what" | "wait" | "where" | "why";
+  /** The target of each choice's shape, if the choices are in the picture. */
+  targets?: string[];
+  /** The answer that a lesson's question already has. */
+  chosen?: number;
 }
 
 export class Quiz {
@@ -16,7 +22,7 @@ export class Quiz {
   private readonly choices: HTMLElement = el("div", { class: "k8slab-quiz", role: "group" });
   readonly element: HTMLElement = el("div", {}, el("style", {}, css), this.verdict, this.choices);
 
-  constructor(readonly picture: Picture) {}
+  constructor(private readonly picture: Picture) {}
 
   /** Whether a question waits for its answer. */
   get isOpen(): boolean {
@@ -27,23 +33,44 @@ export class Quiz {
     return this.choices.matches(":focus-within");
   }
 
-  /** Ask a question. `answered` shows the next step, before the verdict appears. */
-  ask({ text, choices, right }: Question, answered: (chosen: number) => void): void {
+  /** Ask a question after the picture's step. `answered` shows the next step, before the verdict appears. */
+  ask(question: Question, answered: (chosen: number) => void): void {
+    const { text, choices, targets = [] } = question;
     const answer = (chosen: number) => {
       answered(chosen);
-      this.verdict.dataset.passed = String(chosen === right);
-      this.verdict.textContent =
-        chosen === right ? _("✓ Correct") : _("✗ You chose: {choice}", { choice: choices[chosen] });
+      this.judge(question, chosen);
     };
-    const buttons = choices.map((choice, index) => button(choice, "", () => answer(index), undefined));
+    const buttons = choices.map((choice, index) => {
+      const made = button(choice, "", () => answer(index), undefined);
+      for (const type of ["pointerenter", "focus"]) made.addEventListener(type, () => this.picture.light(targets[index]));
+      for (const type of ["pointerleave", "blur"]) made.addEventListener(type, () => this.picture.light(undefined));
+      return made;
+    });
+    const hint = el("span", { class: "k8slab-quiz-hint", "aria-hidden": "true" }, hintFor(question));
     this.choices.ariaLabel = text;
-    this.choices.replaceChildren(el("b", {}, text), ...buttons);
-    this.choices.scrollIntoView({ block: "nearest" });
+    this.choices.replaceChildren(el("b", {}, text), hint, ...buttons);
     this.verdict.textContent = "";
+    // The question takes room from the picture, which then scrolls to the choices.
+    hint.hidden = !this.picture.ask((target) => answer(targets.indexOf(target)));
+    this.choices.scrollIntoView({ block: "nearest" });
+  }
+
+  /** Say whether a choice was right, and mark it and the right one in the picture. */
+  judge({ choices, right, targets = [] }: Question, chosen: number): void {
+    this.verdict.dataset.passed = String(chosen === right);
+    this.verdict.textContent =
+      chosen === right ? _("✓ Correct") : _("✗ You chose: {choice}", { choice: choices[chosen] });
+    this.picture.judge(targets[right], targets[chosen]);
   }
 
   clear(): void {
     this.choices.replaceChildren();
     this.verdict.textContent = "";
   }
+}
+
+function hintFor({ subject }: Question): string {
+  if (subject === "who") return _("Click a component in the picture, or choose here:");
+  if (subject === "where") return _("Click a node in the picture, or choose here:");
+  return _("Click a field in the picture, or choose here:");
 }

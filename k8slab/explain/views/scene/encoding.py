@@ -19,10 +19,15 @@ def scene_data(story: Storyboard) -> dict[str, Any]:
 def _encoded(drawing: Drawing) -> dict[str, Any]:
     indexes: dict[Shape, int] = {}
     steps = [[indexes.setdefault(shape, len(indexes)) for shape in step] for step in drawing.steps]
+    questions = {
+        str(index): {"shapes": [indexes.setdefault(one, len(indexes)) for one in frame.shapes], "focus": [*frame.focus]}
+        for index, frame in drawing.questions.items()
+    }
     return {
         "width": drawing.width,
         "height": drawing.height,
         "shapes": msgspec.json.decode(msgspec.json.encode(list(indexes))),
         "steps": steps,
         "focus": [list(one) for one in drawing.focus],
+        "questions": questions,
     }

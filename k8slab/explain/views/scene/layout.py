@@ -5,14 +5,18 @@ from __future__ import annotations
 import math
 from collections.abc import Iterator
 
+from msgspec.structs import replace
+
 from k8slab.base.i18n import _, ngettext
 from k8slab.explain.views.scene import chapter_shapes
+from k8slab.explain.views.scene.actor_shapes import draw_actor
 from k8slab.explain.views.scene.canvas import TINT, Box, Canvas
 from k8slab.explain.views.scene.card_shapes import HIGHLIGHT, draw_card, draw_chips
-from k8slab.explain.views.scene.model import Actor, Page, Step, Storyboard, Tone
+from k8slab.explain.views.scene.model import Page, Step, Storyboard, Tone
 from k8slab.explain.views.scene.places import FORMS, HEADING, LABELS, STUB, Places
+from k8slab.explain.views.scene.question_shapes import question_frame
 from k8slab.explain.views.scene.shapes import Drawing, Form, Phase, Shape
-from k8slab.explain.views.scene.text import LINE, width_of, wrapped
+from k8slab.explain.views.scene.text import width_of
 
 
 def lay_out(story: Storyboard, form: Form) -> Drawing:
@@ -22,13 +26,17 @@ def lay_out(story: Storyboard, form: Form) -> Drawing:
     height = math.ceil(max((places.height for _page, places in pages), default=0))
     bar, count = Box(4, height, width - 8, chapter_shapes.HEIGHT), sum(len(page.steps) for page in story.pages)
     steps: list[list[Shape]] = []
-    focus = []
+    focus, frames = [], {}
     for page, places in pages:
         for number, step in enumerate(page.steps):
             picture = _Picture(page, places, number, step)
-            steps.append([*picture.shapes(), *chapter_shapes.draw_chapters(story, len(steps), count, bar)])
+            shapes = picture.shapes()
+            steps.append([*shapes, *chapter_shapes.draw_chapters(story, len(steps), count, bar)])
             focus.append(picture.focus())
-    return Drawing(width, round(bar.bottom), steps, focus)
+            prompt = story.prompts.get(len(steps))
+            if prompt and (frame := question_frame(prompt, places, number, step, shapes)):
+                frames[len(steps)] = frame
+    return Drawing(width, round(bar.bottom), steps, focus, frames)
 
 
 class _Picture:
@@ -99,13 +107,14 @@ class _Picture:
             is_changed = key in self._path.cards
             outline = self._path.tone if is_changed or key == self._path.watched else None
             self._drawn[key] = draw_card(canvas, card, place, outline, is_changed)
-            yield from canvas.shapes
+            yield from _as_spoilers(canvas.shapes) if card.is_spoiler else canvas.shapes
 
     def _links(self) -> list[Shape]:
-        canvas = Canvas("link/")
+        canvas, cards = Canvas("link/"), self._step.cards
         for link in self._step.links:
             route = self._places.link(link, self._drawn)
-            canvas.line(f"{link.source}/{link.target}", route, "faint", is_dashed=not link.is_ownership)
+            key, is_spoiler = f"{link.source}/{link.target}", any(cards[end].is_spoiler for end in link[:2])
+            canvas.line(key, route, "faint", is_dashed=not link.is_ownership, is_spoiler=is_spoiler)
         return list({shape.key: shape for shape in canvas.shapes}.values())
 
     def _machines(self) -> Iterator[Shape]:
@@ -149,14 +158,15 @@ class _Picture:
         return canvas.shapes
 
     def _actors(self) -> list[Shape]:
-        canvas = Canvas("actor/", Phase.WATCH)
+        canvas, later = Canvas("actor/", Phase.WATCH), Canvas("actor/", Phase.WATCH)
         for key, actor in self._page.actors.items():
             if key == self._path.actor:
-                _draw_actor(canvas, key if self._is_wide else "", self._step.actor, self._actor, self._path.tone)
+                draw_actor(canvas, key if self._is_wide else "", self._step.actor, self._actor, self._path.tone)
             elif self._is_wide:
-                _draw_actor(canvas, key, actor, self._places.actors[key], None)
+                has_acted = self._places.first_steps[key] < self._number
+                draw_actor(canvas if has_acted else later, key, actor, self._places.actors[key], None)
         draw_chips(canvas, self._step.settings, self._places.settings)
-        return canvas.shapes
+        return [*canvas.shapes, *_as_spoilers(later.shapes)]
 
     def _arrows(self) -> list[Shape]:
         path, places, actor, colour = self._path, self._places, self._actor, self._path.tone.value
@@ -181,12 +191,5 @@ class _Picture:
         return [*watch.shapes, *act.shapes]
 
 
-def _draw_actor(canvas: Canvas, key: str, actor: Actor, box: Box, tone: Tone | None) -> None:
-    fill, ink, detail = (tone.value, "card", "card") if tone else ("card", "ink", "muted")
-    canvas.rect(f"{key}/box", box, fill, fill if tone else "line", radius=min(box.height / 2, 20))
-    width, pitch = box.width - 20, LINE - 2
-    lines = [(line, ink, True) for line in wrapped(actor.name, width, 3, is_bold=True)]
-    lines += [(line, detail, False) for line in wrapped(actor.detail, width + 6, 1)]
-    for number, (text, colour, is_bold) in enumerate(lines):
-        y = box.middle + (number - len(lines) / 2) * pitch
-        canvas.text(f"{key}/{number}", box.x + box.width / 2, y, text, colour, 0.5, is_bold=is_bold)
+def _as_spoilers(shapes: list[Shape]) -> list[Shape]:
+    return [replace(shape, is_spoiler=True) for shape in shapes]

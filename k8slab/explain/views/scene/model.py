@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from enum import Enum
 from typing import NamedTuple
 
 from k8slab.explain.walkthrough.model import Chapter
+from k8slab.explain.walkthrough.questions import Question
 
 #: A page draws at most this many nodes.
 MAX_MACHINES = 4
@@ -61,6 +63,7 @@ class Card:
         title: its full name.
         is_absent: whether the API server does not have it: it was refused, is missing, or has just been removed.
         owner: the key of the card from which it comes when it appears.
+        is_spoiler: whether it is on the page only because a later step reads it.
     """
 
     kind: str
@@ -75,6 +78,7 @@ class Card:
     is_absent: bool = False
     is_stack: bool = False
     owner: str = ""
+    is_spoiler: bool = False
 
 
 class Link(NamedTuple):
@@ -143,10 +147,11 @@ class Requests(NamedTuple):
 
 
 class Actor(NamedTuple):
-    """A component or a person, in two lines."""
+    """A component or a person, in two lines. See `Shape.target`."""
 
     name: str
     detail: str = ""
+    target: str = ""
 
 
 class Path(NamedTuple):
@@ -194,10 +199,29 @@ class Page:
     steps: list[Step]
 
 
+class Prompt(NamedTuple):
+    """A question with its choices as the picture has them: actors, the keys of nodes, or the chips of a card.
+
+    ``card_key`` is the key of the same object's card in the step before the question, if it has one.
+    """
+
+    question: Question
+    actors: Sequence[Actor] = ()
+    machines: Sequence[str] = ()
+    card: Card | None = None
+    card_key: str = ""
+
+
 class Storyboard(NamedTuple):
-    """A walkthrough as pages. ``outcome`` is the word that ends the bar of chapters."""
+    """A walkthrough as pages.
+
+    Attributes:
+        outcome: the word that ends the bar of chapters.
+        prompts: the questions, by the index of the step that answers them.
+    """
 
     pages: list[Page]
     chapters: tuple[Chapter, ...]
     outcome: str = ""
     outcome_tone: Tone = Tone.PLAIN
+    prompts: Mapping[int, Prompt] = {}

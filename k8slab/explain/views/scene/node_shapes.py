@@ -10,6 +10,7 @@ from k8slab.explain.views.scene.card_shapes import HIGHLIGHT
 from k8slab.explain.views.scene.model import Bar, Machine, NodePod, Page, Tone
 from k8slab.explain.views.scene.shapes import Shape
 from k8slab.explain.views.scene.text import LINE, width_of
+from k8slab.explain.walkthrough.targets import node_target
 
 _PADDING, _TITLE, _GAP, _SQUARE = 10, 36, 8, 20
 _POD_WIDTH, _MAX_CONTAINERS = 130, 3
@@ -75,7 +76,8 @@ class NodeLayout:
         canvas = Canvas(f"node/{key}/")
         outline = outline or (Tone.ACTIVE if machine.verdict and machine.verdict.is_chosen else None)
         stroke, line = (outline.value, 2.5) if outline else ("line", 1)
-        canvas.rect("box", box, "off" if machine.is_off else "card", stroke, line=line, radius=12)
+        target = node_target(machine.name)
+        canvas.rect("box", box, "off" if machine.is_off else "card", stroke, line=line, radius=12, target=target)
         pill = kubelet_box(box)
         title = Box(box.x + _PADDING + 2, box.y + 9, pill.x - box.x - _PADDING - 6, 0)
         size = 16 if width_of(machine.name, 16, True) <= title.width else 14

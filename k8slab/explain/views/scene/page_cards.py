@@ -17,7 +17,7 @@ from k8slab.explain.views.scene.model import (
     Tone,
 )
 from k8slab.explain.views.scene.moments import Moment
-from k8slab.explain.views.scene.pages import Chosen, owners_of
+from k8slab.explain.views.scene.pages import OWNS, Chosen, owners_of
 from k8slab.explain.views.scene.story import Story
 from k8slab.explain.walkthrough.model import USER
 from k8slab.explain.walkthrough.names import actor_name
@@ -73,6 +73,9 @@ class PageCards:
                     past, objects[shown], [chip for _subject, chip in deciding], card.chips
                 )
             card.timer = timers.get(shown) if shown else next((timers[one] for one in members if one in timers), None)
+            # Workloads are the state from which a learner predicts. Any other card hints at the step that reads it.
+            is_later = min(self._chosen.subjects[one] for one in members) > moment.index
+            card.is_spoiler = is_later and members[0][0] not in (*OWNS, "Pod", "Service")
             cards[key] = card
         if subjects and (key := self._keys.get(subjects[0], "")) in cards:
             cards[key].chips += self._failure(moment, has_fields=bool(deciding))

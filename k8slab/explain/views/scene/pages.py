@@ -44,10 +44,13 @@ _CLUSTER_CA = "kube-root-ca.crt"
 
 @dataclass
 class Chosen:
-    """The moments of one page, and the objects of each of its cards, by the card's key."""
+    """The moments of one page, and the objects of each of its cards, by the card's key.
+
+    ``subjects`` has the index of the first moment that concerns each object.
+    """
 
     moments: list[Moment] = field(default_factory=list)
-    subjects: dict[Subject, None] = field(default_factory=dict)
+    subjects: dict[Subject, int] = field(default_factory=dict)
     cards: dict[str, list[Subject]] = field(default_factory=dict)
     columns: list[list[str]] = field(default_factory=list)
 
@@ -81,7 +84,7 @@ class Chooser:
             if not page.moments:
                 workload = root
             page.moments.append(moment)
-            page.subjects |= subjects
+            page.subjects |= {one: moment.index for one in subjects if one not in page.subjects}
         for page in pages:
             page.cards = self._stacked(page.subjects)
             page.columns = self._columns(page.cards)

@@ -8,6 +8,7 @@ from k8slab.explain.views.scene.model import Actor, Tone
 from k8slab.explain.views.scene.moments import Moment
 from k8slab.explain.walkthrough.model import API_SERVER, FAULT, KUBELET, REPEAT, SCHEDULER, USER, Occurrence
 from k8slab.explain.walkthrough.names import short_name
+from k8slab.explain.walkthrough.targets import actor_target
 
 #: These change the network rules on the nodes, and not the objects that their steps are about.
 NODE_AGENTS = ("kube-proxy", "network-plugin")
@@ -65,16 +66,14 @@ def actor_key(moment: Moment) -> str:
 
 def actor_of(key: str) -> Actor:
     """Return how an actor is listed."""
+    name, detail = short_name(key) or _("a client"), ""
     if key == USER:
-        return Actor(_("You"), "kubectl")
-    if key in _ACTORS:
-        return Actor(_(_ACTORS[key][0]))
-    name = short_name(key)
-    return (
-        Actor(name[0].upper() + name[1:], _("controller"))
-        if key.endswith("-controller")
-        else Actor(name or _("a client"))
-    )
+        name, detail = _("You"), "kubectl"
+    elif key in _ACTORS:
+        name = _(_ACTORS[key][0])
+    elif key.endswith("-controller"):
+        name, detail = name[0].upper() + name[1:], _("controller")
+    return Actor(name, detail, actor_target(key))
 
 
 def acting(moment: Moment) -> Actor:

@@ -8,12 +8,12 @@ from __future__ import annotations
 from abc import ABC, abstractmethod
 from collections.abc import Mapping
 
+from k8slab.explain.views.scene.actor_shapes import actor_height
 from k8slab.explain.views.scene.canvas import Box, Canvas
 from k8slab.explain.views.scene.card_shapes import draw_card, draw_chips
 from k8slab.explain.views.scene.model import Link, Page
 from k8slab.explain.views.scene.node_shapes import NodeLayout
 from k8slab.explain.views.scene.svg import Point
-from k8slab.explain.views.scene.text import LINE, wrapped
 
 #: The height of an area's heading, and the width of the arrows' labels beside the actor.
 HEADING, LABELS = 26, 96
@@ -48,6 +48,8 @@ class Places(ABC):
 
     def __init__(self, page: Page) -> None:
         self._page = page
+        #: The number of each actor's first step on the page.
+        self.first_steps = {step.path.actor: number for number, step in reversed([*enumerate(page.steps)])}
         self._has_requests = any(step.requests for step in page.steps)
 
     @abstractmethod
@@ -79,8 +81,7 @@ class Places(ABC):
 
     def _actor_height(self, key: str, width: float) -> float:
         actors = {self._page.actors[key], *(step.actor for step in self._page.steps if step.path.actor == key)}
-        lines = max(len(wrapped(one.name, width - 20, 3, is_bold=True)) + bool(one.detail) for one in actors)
-        return max(lines * (LINE - 2) + 7, 32)
+        return max(actor_height(one, width) for one in actors)
 
 
 class _Wide(Places):

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from enum import IntEnum
 from typing import Literal, NamedTuple
 
@@ -10,6 +11,8 @@ from msgspec import Struct
 Form = Literal["wide", "narrow"]
 #: The keys of the shapes in the bar of chapters begin with this text. A question hides them.
 CHAPTER_KEY = "chapter/"
+#: The keys of the shapes that a question adds begin with this text. Those with a target are its choices.
+CHOICE_KEY = "choice/"
 
 
 class Phase(IntEnum):
@@ -38,6 +41,7 @@ class Shape(Struct, frozen=True, omit_defaults=True, rename="camel"):
         origin: the distance in x and y to the place from which the shape moves in.
         step: the index of the step that a click on the shape shows.
         target: what a user chooses by clicking within the shape, such as ``field:deployment/web spec.replicas``.
+        is_spoiler: whether it is drawn only because of a later step. It is hidden while questions are asked.
     """
 
     key: str
@@ -64,10 +68,18 @@ class Shape(Struct, frozen=True, omit_defaults=True, rename="camel"):
     origin: tuple[float, float] = (0, 0)
     step: int | None = None
     target: str = ""
+    is_spoiler: bool = False
 
 
 #: The distance from the top of a text's bounds to its baseline, as a share of the font size.
 BASELINE = 0.92
+
+
+class Frame(NamedTuple):
+    """The picture of an open question, with the top and bottom of its choices."""
+
+    shapes: list[Shape]
+    focus: tuple[float, float]
 
 
 class Drawing(NamedTuple):
@@ -76,9 +88,11 @@ class Drawing(NamedTuple):
     Attributes:
         steps: the shapes of each entry, from back to front.
         focus: for each entry, the top and bottom of what changes, which a window that scrolls keeps in view.
+        questions: the frames of the questions whose choices are in the picture, by the index of the answering step.
     """
 
     width: int
     height: int
     steps: list[list[Shape]]
     focus: list[tuple[float, float]]
+    questions: Mapping[int, Frame] = {}

@@ -27,6 +27,7 @@ from k8slab.explain.views.scene.page_cards import PageCards
 from k8slab.explain.views.scene.page_nodes import PageNodes
 from k8slab.explain.views.scene.pages import Chooser, Chosen
 from k8slab.explain.views.scene.past import Past, Privacy
+from k8slab.explain.views.scene.prompts import prompts
 from k8slab.explain.views.scene.story import Story
 from k8slab.explain.walkthrough.model import API_SERVER, FAULT, REPEAT, USER, Occurrence
 
@@ -52,7 +53,8 @@ def storyboard(cluster: Cluster, found: Walkthrough, privacy: Privacy | None = N
     word, tone = _OUTCOMES[found.outcome.state] if found.outcome else ("", Tone.PLAIN)
     if tone == Tone.BAD and moments[-1].first.details.get("sender") == USER:
         word = N_("Refused")
-    return Storyboard([_PageReader(story, page).page() for page in chosen], found.chapters, word and _(word), tone)
+    pages = [_PageReader(story, page).page() for page in chosen]
+    return Storyboard(pages, found.chapters, word and _(word), tone, prompts(story, found, chosen))
 
 
 class _PageReader:
@@ -78,7 +80,7 @@ class _PageReader:
         cards = self._cards.cards(moment, objects, chips)
         machines = self._nodes.machines(moment, objects)
         actor = paths.acting(moment)
-        actor = actor._replace(name=text(actor.name), detail=text(actor.detail))
+        actor = actor._replace(name=text(actor.name), detail=text(actor.detail), target=text(actor.target))
         if settings := [chip for subject, chip in chips if subject is None]:
             settings.insert(0, Chip("", _("{actor} is set to:").format(actor=actor.name)))
         for fault in self._story.faults(moment):
