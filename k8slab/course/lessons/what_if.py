@@ -94,8 +94,6 @@ class Story:
     @cached_property
     def other(self) -> Lab:
         """The lab in which the field has the question's value. Raises K8sLabError."""
-        if not hasattr(self._copy, "what_if"):
-            raise K8sLabError("Lab.what_if has not arrived yet")
         return self._copy.what_if(self.field.object, self.field.field, self.change.value)
 
     def other_walkthrough(self) -> Walkthrough:

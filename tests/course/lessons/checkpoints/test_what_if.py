@@ -1,0 +1,162 @@
+"""`lesson.what_if` asks for a prediction about the step above it, and reveals the answer after a try in the scene."""
+
+import pytest
+
+from k8slab.course.lessons.errors import ExerciseError
+from k8slab.course.lessons.questions import FieldChange, QuestionError
+from k8slab.course.lessons.what_if import WhatIf
+from k8slab.explain.diagnosis.help_policy import HelpPolicy
+from tests.course.lessons.checkpoints.conftest import CELLS
+
+QUESTIONS = """
+more:
+  question: What if `replicas` were 2?
+  choices:
+  - {text: Two Pods, right: true}
+  - {text: One Pod}
+  what_if: {object: replicaset/web-*, field: spec.replicas, value: 2, since: began, shows: should have 2 Pods}
+"""
+TASKS = """
+web:
+  answer: kubectl create deployment web --image=nginx
+  wait: 0s
+  checks:
+  - {get: "pods,deployments", hint: Start something.}
+"""
+LESSON = {
+    "setup": CELLS["setup"] + "\nbegan = lab.now",
+    "task-web": "# task: web\nkubectl create deployment web --image=nginx",
+    "wait": 'lab.run("10s")',
+    "ask": 'asked = lesson.what_if("more")\nasked',
+    "later": "kubectl create configmap later",
+}
+
+
+class Scene:
+    """A dock that records what it is asked to show."""
+
+    def __init__(self, lab):
+        self.lab, self.view, self.opened = lab, self, []
+
+    def _step_through(self, found, first=0, **options):
+        self.opened.append((found.entries[first].actor, options))
+
+    def try_value(self, value, **more):
+        _actor, options = self.opened[-1]
+        options["on_alternative"]({"target": options["offer"][1], "value": value, **more})
+
+
+@pytest.fixture
+def asking(page, tmp_path, monkeypatch):
+    monkeypatch.setattr("k8slab.course.lessons.predict._CHOSEN", {})
+    (tmp_path / "support/mine/questions.yaml").write_text(QUESTIONS)
+    (tmp_path / "support/mine/tasks.yaml").write_text(TASKS)
+    page.release(LESSON)
+    page.play("task-web")
+    return page
+
+
+@pytest.fixture
+def scene(asking, monkeypatch):
+    scene = Scene(asking.lab)
+    monkeypatch.setattr("k8slab.course.lessons.what_if.dock_of", lambda _shell: scene)
+    return scene
+
+
+def card_of(page):
+    page.run("ask")
+    return page.shell.user_ns["asked"].card()
+
+
+def test_only_the_questions_value_reveals_the_answer(asking, scene):
+    asking.type("kubectl create configmap mine")
+    card = card_of(asking)
+    assert scene.opened == [("kubectl", {})]
+    card.chosen = 2
+    actor, options = scene.opened[-1]
+    assert (actor, options["offer"][2]) == ("replicaset-controller", "2")
+    scene.try_value("5")
+    scene.try_value("2", error="refused")
+    assert not card.right and "experiment" in card.status and asking.records["more"] == (None, None)
+    scene.try_value("2 ")
+    assert card.right == 1 and not card.action and asking.records["more"] == (False, False)
+
+
+def test_the_button_reveals_the_answer_without_a_try(asking, scene):
+    card = card_of(asking)
+    assert not card.action
+    card.chosen = 1
+    card._handle_custom_msg({}, [])
+    assert card.right == 1 and asking.records["more"] == (True, True)
+
+
+def test_a_late_answer_is_about_the_cluster_of_its_step(asking, scene, capsys):
+    card = card_of(asking)
+    asking.type("kubectl delete deployment web")
+    card.chosen = 1
+    assert card.right == 1 and len(scene.opened) == 1
+    shown = capsys.readouterr().out
+    assert "should have 2 Pods" in shown and "deletes" not in shown
+
+
+def test_without_a_dock_the_output_has_both_histories_and_the_change(asking):
+    shown = asking.run("ask")
+    assert shown.index("should have 1 Pod") < shown.index("What if") < shown.index("should have 2 Pods")
+    assert "replicas: 2" in shown
+    card = asking.shell.user_ns["asked"].card()
+    card.chosen = 1
+    assert card.right == 1
+
+
+def test_a_what_if_in_a_cell_is_no_attempt_and_no_change(asking):
+    asking.play("later")
+    asking.shell.run_cell('other = lab.what_if("deployment/web", "spec.replicas", 3)').raise_error()
+    assert asking.shell.k8slab_tasks.place == "lesson"
+    assert "set aside" not in asking.run("later")
+    assert len(asking.lab.list("pods", namespace="default")) == 1 and asking.records == {"task-web": (True, True)}
+
+
+def test_a_solution_without_the_field_leaves_a_plain_question(asking):
+    assert "✓" in asking.run("task-web", "# task: web\nkubectl run web --image=nginx")
+    card = card_of(asking)
+    assert not isinstance(asking.shell.user_ns["asked"], WhatIf)
+    card.chosen = 1
+    assert card.right == 1
+
+
+@pytest.mark.parametrize(("replicas", "right"), [(2, 0), (3, 1)])
+def test_a_prediction_is_judged_only_if_the_learners_cluster_supports_the_answer(asking, replicas, right):
+    asking.run("task-web", f"{LESSON['task-web']} --replicas={replicas}")
+    card = card_of(asking)
+    card.chosen = 2
+    assert card.right == right and asking.records["more"][0] is (False if right else None)
+
+
+@pytest.mark.parametrize("mode", ["off", "counted"])
+def test_limited_help_leaves_a_plain_question_and_counts_no_hint(asking, mode):
+    counted = []
+    asking.lab._help = HelpPolicy(mode, counted.append)
+    shown = asking.run("ask")
+    assert "What if" in shown and "should have" not in shown and counted == []
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "told"),
+    [
+        ("spec.replicas", "spec.paused", r"ask about: .*replicaset/web-\w+ spec\.replicas"),
+        ("began", "begun", "no variable `begun`"),
+        ("what_if", "unused", "needs the field `what_if`"),
+        ("value: 2, ", "", "what_if of more: .*`value`"),
+        ("should", "(should", "not a regular expression"),
+    ],
+)
+def test_an_authors_mistake_is_named(asking, tmp_path, old, new, told):
+    asking.play("ask")
+    (tmp_path / "support/mine/questions.yaml").write_text(QUESTIONS.replace(old, new))
+    with pytest.raises((ExerciseError, QuestionError), match=told):
+        asking.shell.user_ns["lesson"].what_if("more")
+
+
+def test_only_the_star_is_special_in_a_pattern():
+    change = FieldChange("pod/*", "spec.containers[0].*", 1)
+    assert change.matches("pod/a", "spec.containers[0].image") and not change.matches("pod/a", "spec.containers0.image")
