@@ -448,12 +448,19 @@ class Check:
         hint: str,
         task: int | None = None,
         all_objects: bool | None = None,
+        replaces: Check | None = None,
     ) -> None:
         self.function, self.title, self.points = function, title, points
         self.answers, self.hint, self.task = tuple(answers), hint, task
-        self.all_objects = all_objects
-        self.name = function.__name__
+        self.all_objects, self.replaces = all_objects, replaces
+        # Progress is stored by name, so a learner who has passed the earlier check keeps that result.
+        self.name: str = replaces.name if replaces else function.__name__
+        self._edition: int = replaces._edition + 1 if replaces else 1
         self.__doc__ = function.__doc__
+
+    def _in_edition(self, edition: int) -> Check:
+        """Return this check, or the earlier one that a lesson's notebook of this edition asks for."""
+        return self.replaces._in_edition(edition) if self.replaces and edition < self._edition else self
 
     @using(ENGLISH)  # A verdict is stored and compared, so it is translated only when it is shown.
     def run(self, case: Case) -> Verdict:
@@ -476,6 +483,7 @@ def check(
     hint: str = "",
     task: int | None = None,
     all_objects: bool | None = None,
+    replaces: Check | None = None,
 ) -> Callable[[Callable[[Case], object]], Check]:
     r"""Turn a function that takes a ``Case`` into a check. The check passes if the function returns.
 
@@ -488,6 +496,8 @@ def check(
         all_objects: Whether the check fails if the cluster rejects any object when a learner's Git repository is
             graded. With False, the check continues with the accepted objects. The default is True for a check function
             that only applies the manifest, and False for any other.
+        replaces: The check of a lesson's earlier challenge. Notebooks with an earlier ``edition`` still get that one,
+            and progress in it counts for this one.
 
     Examples:
         >>> @check("The namespace shop exists", points=2, answers=("manifest",))
@@ -500,14 +510,15 @@ def check(
     """
 
     def wrap(function: Callable[[Case], object]) -> Check:
-        return Check(function, title, points, answers, hint, task, all_objects)
+        return Check(function, title, points, answers, hint, task, all_objects, replaces)
 
     return wrap
 
 
 def checks_of(namespace: dict[str, Any]) -> list[Check]:
-    """Return the checks that a module defines, in order, and then those in its list ``CHECKS``."""
-    return [value for value in (*namespace.values(), *_listed(namespace.get("CHECKS"))) if isinstance(value, Check)]
+    """Return the checks that a module defines, in order, and then those in its list ``CHECKS``, except replaced ones."""
+    found = [value for value in (*namespace.values(), *_listed(namespace.get("CHECKS"))) if isinstance(value, Check)]
+    return [one for one in found if all(other.replaces is not one for other in found)]
 
 
 def _listed(value: object) -> list[Any]:

@@ -3,14 +3,12 @@
 from __future__ import annotations
 
 import builtins
-import functools
 import os
 import sys
 import textwrap
 from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
-from types import ModuleType
 from typing import TYPE_CHECKING, Any
 from weakref import WeakKeyDictionary
 
@@ -29,13 +27,15 @@ from k8slab.course.checks.answers import (
     opened,
     pin,
 )
-from k8slab.course.checks.check import Check, Verdict, checks_of, run_checks
+from k8slab.course.checks.check import Check, Verdict, run_checks
 from k8slab.course.checks.desired_state import Start
 from k8slab.course.checks.prepared import prepare, scenario_of, version_of
 from k8slab.course.lessons import answer_notes, help_log, rehearsal
 from k8slab.course.lessons.assessment import KEY, assessment_of
 from k8slab.course.lessons.caller_variables import caller_variables, require_found
 from k8slab.course.lessons.cell_history import CellHistory, history_of
+from k8slab.course.lessons.check_files import PUBLIC_MODULE as PUBLIC_MODULE
+from k8slab.course.lessons.check_files import load_checks as load_checks
 from k8slab.course.lessons.errors import ExerciseError as ExerciseError
 from k8slab.course.lessons.experiment_methods import ExperimentMethods
 from k8slab.course.lessons.feedback import START_AGAIN
@@ -74,7 +74,6 @@ LATER = "Checked once the whole notebook has run."
 REHEARSING = False
 #: The seed of the labs that public checks create.
 CHECK_SEED = 11
-PUBLIC_MODULE = "public_checks"
 
 
 def _runs_for_answers() -> bool:
@@ -484,6 +483,8 @@ class Lesson(Exercise, ExperimentMethods):
     With ``checkpoints=True``, each cell above the challenge starts from the cluster that the step above it left.
     Whatever else you do is an experiment, which the next cell sets aside.
 
+    A notebook whose challenge has replaced an earlier one passes ``edition=2``, as ``replaces`` of ``check`` describes.
+
     Examples:
         >>> lesson = Lesson("pods")
         >>> guess = lesson.predict("done-or-not")
@@ -500,8 +501,10 @@ class Lesson(Exercise, ExperimentMethods):
         learner: str = "",
         language: str = "",
         checkpoints: bool = False,
+        edition: int = 1,
     ) -> None:
         super().__init__(name, folder, learner, language)
+        self._edition = edition
         self._records = results.Records(self._progress.root)
         self._asked: dict[str, Prediction] = {}
         if (shell := running_shell()) is not None:
@@ -510,6 +513,10 @@ class Lesson(Exercise, ExperimentMethods):
             defined = load_tasks(self.folder, with_retired=True)
             tasks = {name: task.translated(self.folder) for name, task in defined.items()}
             self._hooks = attach_hooks(shell, name, tasks, self._records, checkpoints, self._is_stage, self.folder)
+
+    @property
+    def _checks(self) -> list[Check]:
+        return [one._in_edition(self._edition) for one in super()._checks]
 
     def _feedback(self, verdicts: list[Verdict], footer: str, notes: Sequence[str] = ()) -> Feedback:
         # A stage's checks run on labs of their own, so a reset would not change their result.
@@ -641,39 +648,6 @@ class Lesson(Exercise, ExperimentMethods):
 
         asked.on_answer = note
         return asked
-
-
-def load_checks(path: Path, text: str | None = None, public: Path | None = None) -> list[Check]:
-    """Load the checks from a Python file, or from ``text`` if given. Raises ExerciseError if that fails.
-
-    If ``public`` is the exercise's folder, the file can import its public checks as the module ``public_checks``.
-    """
-    found = checks_of(vars(_load(path, text, public)))
-    if not found:
-        raise ExerciseError(f"{path} defines no check")
-    return found
-
-
-def _load(path: Path, text: str | None = None, public: Path | None = None) -> ModuleType:
-    """Run a Python file of the course and return it as a module."""
-    module = ModuleType(f"k8slab_{path.stem}_{path.parent.name.replace('-', '_')}")
-    module.__file__ = str(path)
-    if public is not None:
-        # Every exercise has its own `public_checks`, so that module cannot be in `sys.modules`.
-        public_module = functools.cache(lambda: _load(public / "checks.py"))
-
-        def import_module(name: str, *arguments: Any, **options: Any) -> ModuleType:
-            return public_module() if name == PUBLIC_MODULE else __import__(name, *arguments, **options)
-
-        vars(module)["__builtins__"] = {**vars(builtins), "__import__": import_module}
-    try:
-        # This runs only trusted course code, never a submission.
-        exec(compile(path.read_bytes() if text is None else text, str(path), "exec"), module.__dict__)
-    except OSError as error:
-        raise ExerciseError(f"cannot read the {path.stem}: {error}") from None
-    except Exception as error:
-        raise ExerciseError(f"the {path.stem} in {path} does not load: {type(error).__name__}: {error}") from error
-    return module
 
 
 def running_shell() -> Any:
