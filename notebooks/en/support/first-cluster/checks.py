@@ -1,4 +1,4 @@
-"""The challenge: scale a Deployment and drain a node."""
+"""The challenge: shorten the outage after a node fails. In earlier notebooks: scale a Deployment and drain a node."""
 
 from k8slab.course import check, observe
 
@@ -26,3 +26,49 @@ def moved(case):
     case.expect(
         ready == 5, f"{ready} of 5 replicas are ready", hint="Check `kubectl get nodes`: is another worker ready?"
     )
+
+
+#: The longest outage, and the time for which a restarting node is away, in seconds.
+LIMIT, RESTART = 180, 90
+
+
+@check("The outage ends within 3 minutes, and a restart evicts no Pod", answers=("journal",), replaces=moved)
+def shortened(case):
+    lab = case.replay()
+    hello = observe.find(lab, "deployments", "hello")
+    case.expect(hello, "there is no Deployment named hello", hint="Run the cell with the manifest.")
+    pods = observe.deployed(lab, "hello")
+    case.expect(
+        hello.spec.replicas == len(pods) == 3,
+        f"hello needs 3 ready replicas, but has {len(pods)}",
+        hint="Change only the number after `tolerationSeconds`.",
+    )
+    node = pods[0].spec.nodeName
+    seconds = outage(lab.fork(), node)
+    too_long = "The node gets its taint about 50 seconds after the power cut. `tolerationSeconds` is added to that."
+    case.expect(seconds, f"10 minutes after a power cut on {node}, a replica is still missing", hint=too_long)
+    case.expect(
+        seconds <= LIMIT,
+        f"after a power cut on {node}, a replica is missing for about {seconds} seconds, but the limit is 180",
+        hint=too_long,
+    )
+    restarted = lab.fork()
+    restarted.fail_node(node)
+    restarted.run(RESTART)
+    restarted.recover_node(node)
+    restarted.run("1m")
+    case.expect(
+        pods[0].metadata.name in [pod.metadata.name for pod in observe.deployed(restarted, "hello", ready=False)],
+        f"{node} was back after 90 seconds, but its Pod was evicted",
+        hint="The node gets its taint after about 50 seconds. The Pod must tolerate it until the node is ready again.",
+    )
+
+
+def outage(lab, node):
+    """Cut a node's power, and return the seconds until three replicas are ready elsewhere, or None."""
+    lab.fail_node(node)
+    for seconds in range(2, 601, 2):
+        lab.run("2s")
+        if sum(pod.spec.nodeName != node for pod in observe.deployed(lab, "hello")) == 3:
+            return seconds
+    return None

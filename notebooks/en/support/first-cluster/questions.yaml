@@ -39,6 +39,23 @@ dead-node:
     shows: \ANAME.*\n(.*Running.*\n)+NAME(.*\n)*.*Terminating
     vary: {hello: name, worker-2: [worker-1, worker-2, worker-3], 3: [3, 4, 5]}
 
+sooner:
+  question: What if `tolerationSeconds` were 30 instead of 300? How long after the power cut is the Pod replaced?
+  choices:
+  - text: After 30 seconds
+    why: The toleration starts only when the node gets its taint, about 50 seconds after the power cut.
+  - text: After about 80 seconds
+    right: true
+    why: The cluster still waits about 50 seconds for a heartbeat. Then the Pod tolerates the taint for 30 seconds.
+  - text: Still after about six minutes
+    why: The five minutes are only a default. Each Pod can have its own value.
+  what_if:
+    object: pod/hello-*
+    field: '*tolerationSeconds'
+    value: 30
+    shows: \[\+1m(1[5-9]|2[0-5])s\] The ReplicaSet controller creates Pod hello
+
+# Only earlier notebooks ask this question.
 uneven:
   question: '`worker-2` is healthy again, but runs no Pod of `hello`. Another worker runs two. What happens in the next ten minutes?'
   choices:

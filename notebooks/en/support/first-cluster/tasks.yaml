@@ -37,7 +37,50 @@ nodes:
       hint: Put `nodes` after `kubectl get`.
     wrong: kubectl get pods
 
+delete:
+  hint: Copy a name from the list of Pods above, and write it after `kubectl delete pod`.
+  answer: |
+    kubectl delete pod --all
+    lab.run("30s")
+    kubectl get pods
+  checks:
+  - get: deployment/hello .spec.replicas
+    is: 3
+    hint: Delete only Pods. The Deployment `hello` must keep its three replicas.
+    wrong: {pod --all: deployment hello}
+  - sent: api
+    has: '^delete pods default hello-'
+    hint: The cell did not delete a Pod of `hello`. Use a whole name from the list of Pods, or `--all`.
+    wrong: {--all: hello}
+  - python: len(observe.deployed(lab, "hello"))
+    is: 3
+    hint: Only {found} replicas of `hello` are ready. Delete Pods, and change nothing else.
+
+drain:
+  hint: Write the node's name after `kubectl drain`, and then the flag for DaemonSets.
+  answer: |
+    kubectl drain worker-1 --ignore-daemonsets
+    lab.run("15s")
+    kubectl get pods -o wide
+  done: The Pods were replaced within seconds, because nothing had to wait for a heartbeat.
+  checks:
+  - get: node/worker-1 .spec.unschedulable
+    is: 'true'
+    hint: '`worker-1` still accepts new Pods. Write its name after `kubectl drain`.'
+    wrong: {worker-1: worker-3}
+  - python: all(pod.spec.nodeName != "worker-1" for pod in observe.deployed(lab, "hello", ready=False))
+    hint: '`worker-1` still runs a Pod of `hello`. `kubectl drain` evicts it only with the flag `--ignore-daemonsets`.'
+    wrong: {" --ignore-daemonsets": ""}
+  - python: len(observe.deployed(lab, "hello"))
+    is: 3
+    hint: '`hello` needs 3 ready replicas on the other workers, but has {found}.'
+  - get: nodes --field-selector spec.unschedulable=true .items[*].metadata.name
+    is: worker-1
+    hint: Drain only `worker-1`.
+    wrong: {worker-1: worker-1 worker-2}
+
 fork:
+  retired: true
   hint: The Pod is replaced after about 50 + 300 seconds. Choose a positive number well below that, without a unit.
   answer: |
     what_if = lab.fork(at=failed_at + 120)
@@ -66,6 +109,7 @@ fork:
     wrong: {"120": "400"}
 
 cache:
+  retired: true
   hint: 'Adapt the command that created `hello`: `kubectl create deployment NAME --image=IMAGE --replicas=NUMBER`.'
   answer: |
     kubectl create deployment cache --image=redis:8.2 --replicas=2

@@ -51,3 +51,19 @@ two-databases:
     why: The Service forwards each connection to one of two separate databases, and only one of them has saved the order.
   - text: The order is always there, because the new Pod is only a spare
     why: The Service uses all its ready Pods, so the new one gets connections too.
+
+second-database:
+  question: What if `db` had had two replicas, on different nodes? How long would its Service have had no ready endpoint?
+  choices:
+  - text: Five minutes, until the lost Pod is replaced
+    why: The replacement takes as long as before, but the Service does not need it while another Pod is ready.
+  - text: Never, because the other Pod stays ready
+    right: true
+    why: For about 50 seconds, some connections still go to the lost Pod. Then the Service drops it, and uses only the other one.
+  - text: Until you give the Service the other Pod's address
+    why: A Service finds its Pods by their label, so nobody has to enter an address.
+  what_if:
+    object: replicaset/db-*
+    field: spec.replicas
+    value: 2
+    shows: (?s)\A(?!.*no ready endpoint).*from the ready endpoints of Service db
