@@ -3,8 +3,9 @@
 import { el, svgEl } from "../../../k8slab/widgets/static/elements.js";
 import { _ } from "../i18n";
 import { between } from "./motion";
-import { CHAPTER_KEY, type Drawing, type Form, type Scene, type Shape, stepsOf } from "./shapes";
+import { CHAPTER_KEY, CHOICE_KEY, type Drawing, type Form, type Scene, type Shape, shapesOf } from "./shapes";
 import { ShapeGroup } from "./svg";
+import { marksOf } from "./verdict";
 
 /** The milliseconds of the motion to the next step, and of that to any other. */
 const [FORWARD, QUICK] = [1100, 450];
@@ -34,11 +35,16 @@ export class Picture {
   private readonly still = matchMedia("(prefers-reduced-motion: reduce)");
   private scene: Scene | undefined;
   private drawing: Drawing | undefined;
-  private steps: Shape[][] = [];
+  /** The drawing's shapes. Steps that have an equal shape share one object, which is then not drawn again. */
+  private all: Shape[] = [];
   private index = 0;
   private scale = 1;
   private frame = 0;
   private hidesChapters = false;
+  /** The function that takes the choice, while a question is open. */
+  private answer: ((target: string) => void) | undefined;
+  /** The targets of the highlighted choice, and after the answer those of the right and of a wrong one. */
+  private marked: { lit?: string; right?: string; wrong?: string } = {};
 
   /** `choose` is called with the index of a step whose chapter was clicked. */
   constructor(choose: (index: number) => void) {
@@ -46,13 +52,16 @@ export class Picture {
     this.svg.addEventListener("click", (event) => {
       const step = (event.target as Element).closest<SVGElement>("[data-step]")?.dataset.step;
       if (step) choose(Number(step));
+      const target = (event.target as Element).closest<SVGElement>(`[data-key^="${CHOICE_KEY}"]`)?.dataset.target;
+      if (target) this.answer?.(target);
     });
   }
 
   /** Replace the scene. It is drawn by the next call of `fit`. */
   open(scene: Scene | undefined): void {
     this.stop();
-    [this.scene, this.drawing, this.steps] = [scene, undefined, []];
+    [this.scene, this.drawing, this.all] = [scene, undefined, []];
+    [this.answer, this.marked] = [undefined, {}];
     this.element.hidden = !scene;
     this.shapes.draw([]);
   }
@@ -76,7 +85,7 @@ export class Picture {
       marginLeft: `${Math.floor((width - drawing.width * scale) / 2)}px`,
     });
     if (isSame) return;
-    if (drawing !== this.drawing) this.steps = stepsOf(drawing);
+    if (drawing !== this.drawing) this.all = shapesOf(drawing);
     [this.drawing, this.scale] = [drawing, scale];
     this.svg.setAttribute("viewBox", `0 0 ${drawing.width} ${drawing.height}`);
     this.finish();
@@ -85,28 +94,64 @@ export class Picture {
 
   /** Move to a step. A motion that is still under way ends at once. */
   show(index: number): void {
-    const [before, duration] = [this.index, index === this.index + 1 ? FORWARD : QUICK];
-    const moves = index !== before && this.drawing && !this.still.matches && !document.hidden;
+    const [before, duration] = [this.present, index === this.index + 1 ? FORWARD : QUICK];
+    const moves = index !== this.index && this.drawing && !this.still.matches && !document.hidden;
+    this.marked = {};
     this.finish();
-    this.index = index;
+    [this.index, this.answer] = [index, undefined];
     this.reveal(moves ? "smooth" : "instant");
     if (moves) this.move(before, duration);
     else this.finish();
   }
 
-  private move(before: number, duration: number): void {
+  /** Mark the choices of the question about the next step. Return whether they are in the picture. */
+  ask(answer: (target: string) => void): boolean {
+    const isDrawn = Boolean(this.scene?.wide.questions?.[this.index + 1]);
+    [this.answer, this.marked] = [answer, {}];
+    this.finish();
+    this.reveal("instant");
+    return isDrawn;
+  }
+
+  /** Highlight one choice of the open question, or none. */
+  light(target: string | undefined): void {
+    if (!this.answer) return;
+    this.marked = { lit: target };
+    this.finish();
+  }
+
+  /** Mark the right answer and the learner's choice until another step is shown. */
+  judge(right: string | undefined, chosen: string | undefined): void {
+    this.marked = { right, wrong: chosen === right ? undefined : chosen };
+    if (!this.element.classList.contains("is-moving")) this.finish();
+  }
+
+  /** The frame of the open question, if its choices are in the picture. */
+  private get question() {
+    return this.answer && this.drawing?.questions?.[this.index + 1];
+  }
+
+  /** The shapes of the open question, or else of the step. */
+  private get present(): Shape[] {
+    const indexes = this.question?.shapes ?? this.drawing?.steps[this.index] ?? [];
+    const shapes = indexes.map((index) => this.all[index]);
+    return this.hidesChapters ? shapes.filter((one) => !one.isSpoiler && !one.key.startsWith(CHAPTER_KEY)) : shapes;
+  }
+
+  private move(before: Shape[], duration: number): void {
+    const after = this.present;
     let start = 0;
     const advance = (now: number) => {
       start ||= now;
       if (now - start >= duration) return this.finish();
-      this.draw(between(this.steps[before], this.steps[this.index], (now - start) / duration));
+      this.draw(between(before, after, (now - start) / duration));
       this.frame = requestAnimationFrame(advance);
     };
     this.element.classList.add("is-moving");
     this.frame = requestAnimationFrame(advance);
   }
 
-  /** Hide or show the bar of chapters, whose titles could give away the answer to a question. */
+  /** Hide or show what could give away an answer: the chapters, and the actors and cards of later steps. */
   hideChapters(hides: boolean): void {
     this.hidesChapters = hides;
     this.finish();
@@ -119,16 +164,19 @@ export class Picture {
 
   private finish(): void {
     this.stop();
-    this.draw(this.steps[this.index] ?? []);
+    this.draw(this.present);
   }
 
   private draw(shapes: Shape[]): void {
-    this.shapes.draw(this.hidesChapters ? shapes.filter(({ key }) => !key.startsWith(CHAPTER_KEY)) : shapes);
+    const { lit, right, wrong } = this.marked;
+    const isLit = ({ key, target }: Shape) => target === lit && key.startsWith(CHOICE_KEY);
+    const shown = shapes.map((shape) => (isLit(shape) ? { ...shape, line: 4, isDashed: false } : shape));
+    this.shapes.draw([...shown, ...marksOf(shapes, wrong, false), ...marksOf(shapes, right, true)]);
   }
 
   /** Scroll as little as possible to what changes in this step. If that is too tall, its top is shown. */
   private reveal(behavior: ScrollBehavior): void {
-    const focus = this.drawing?.focus[this.index];
+    const focus = this.question?.focus ?? this.drawing?.focus[this.index];
     if (!focus) return;
     const { scrollTop, clientHeight } = this.element;
     const [top, bottom] = [focus[0] * this.scale - MARGIN, focus[1] * this.scale + MARGIN];

@@ -25,6 +25,7 @@ export interface Shape {
   origin: Point;
   step: number | null;
   target: string;
+  isSpoiler: boolean;
 }
 
 export type Point = [x: number, y: number];
@@ -35,8 +36,12 @@ export interface Drawing {
   height: number;
   shapes: Partial<Shape>[];
   steps: number[][];
-  focus: [top: number, bottom: number][];
+  focus: Focus[];
+  /** The frames of the questions whose choices are in the picture, by the index of the step that answers them. */
+  questions?: Record<number, { shapes: number[]; focus: Focus }>;
 }
+
+export type Focus = [top: number, bottom: number];
 
 export type Form = "wide" | "narrow";
 export type Scene = Record<Form, Drawing>;
@@ -44,8 +49,10 @@ export type Scene = Record<Form, Drawing>;
 export const [WATCH, ACT, CHANGE] = [0, 1, 2];
 /** The keys of the shapes in the bar of chapters begin with this text. */
 export const CHAPTER_KEY = "chapter/";
+/** The keys of the shapes that a question adds begin with this text. Those with a target are its choices. */
+export const CHOICE_KEY = "choice/";
 
-const DEFAULTS: Shape = {
+export const DEFAULTS: Shape = {
   key: "",
   kind: "rect",
   x: 0,
@@ -70,12 +77,12 @@ const DEFAULTS: Shape = {
   origin: [0, 0],
   step: null,
   target: "",
+  isSpoiler: false,
 };
 
-/** Return the shapes of each step. Steps that have an equal shape share one object. */
-export function stepsOf(drawing: Drawing): Shape[][] {
-  const shapes = drawing.shapes.map((shape) => ({ ...DEFAULTS, ...shape }));
-  return drawing.steps.map((step) => step.map((index) => shapes[index]));
+/** Return a drawing's shapes with their default values. */
+export function shapesOf(drawing: Drawing): Shape[] {
+  return drawing.shapes.map((shape) => ({ ...DEFAULTS, ...shape }));
 }
 
 /** Return a line's points as pairs. */

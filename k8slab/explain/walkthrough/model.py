@@ -9,6 +9,7 @@ from k8slab.base.sim.activity import Subject
 from k8slab.base.sim.decisions import Decision
 
 if TYPE_CHECKING:
+    from k8slab.explain.walkthrough.questions import Question
     from k8slab.explain.walkthrough.reasons import DecidingField
 
 #: The actors that are not components: the user's commands, and injected faults.
@@ -155,3 +156,5 @@ class Walkthrough(NamedTuple):
     remarks: list[str]
     chapters: tuple[Chapter, ...] = ()
     outcome: Outcome | None = None
+    #: The only questions that its scene asks, by the entry's index. By default, the scene chooses them.
+    questions: dict[int, Question] | None = None

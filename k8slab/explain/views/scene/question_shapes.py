@@ -78,7 +78,9 @@ def _with_nodes(prompt: Prompt, places: Places, number: int, step: Step, shapes:
 def _with_fields(canvas: Canvas, card: Card, key: str, places: Places, shapes: list[Shape]) -> _Marked:
     """Draw a card with only the choices, in front of the picture. Its own place has no room for them."""
     highlights = (HIGHLIGHT[0], HIGHLIGHT[2])
-    kept = [one for one in _without(shapes, f"card/{key}/") if one.fill not in highlights and one.stroke not in highlights]
+    kept = [
+        one for one in _without(shapes, f"card/{key}/") if one.fill not in highlights and one.stroke not in highlights
+    ]
     height = _draw_choices(Canvas(), card, Box(0, 0, _CARD_WIDTH, 0))[-1].bottom + PADDING
     store = places.store
     near = places.cards.get(key) or store._replace(y=store.y + 2 * _GAP)
