@@ -12,12 +12,14 @@ from k8slab.base.sim.duration import format_duration
 from k8slab.engine.cluster.cluster import Cluster, begin
 from k8slab.engine.cluster.extensions.components import Library
 from k8slab.explain.analysis.commands import compact
+from k8slab.explain.analysis.graph import key_of
+from k8slab.explain.analysis.secret_masking import MASK
 from k8slab.explain.what_if.change import Change, WhatIfError
 from k8slab.explain.what_if.instructions import change_of
 from k8slab.explain.what_if.origin import Origin, namespaces_of, origin_of
 from k8slab.explain.what_if.override import Override
 from k8slab.explain.what_if.paths import value_at
-from k8slab.explain.what_if.record import Record
+from k8slab.explain.what_if.record import Record, stored_objects
 from k8slab.explain.what_if.replay import Replay
 from k8slab.kube.api.codec import to_dict
 
@@ -56,7 +58,8 @@ def other_history(original: Cluster, question: Question, namespace: str) -> tupl
     override = Override(cluster, origin, record.first.time if not question.since else question.since)
     replay = Replay(record, cluster, override, has_parted=False)
     replay.run()
-    return cluster, change._replace(notes=(*notes, *replay.notes, *_later_changes(override, replay, change)))
+    notes += [*replay.notes, *_other_values(cluster, origin, replay.written, change.field)]
+    return cluster, change._replace(notes=tuple(notes))
 
 
 def _with_flag(record: Record, question: Question) -> tuple[Cluster, Change]:
@@ -103,15 +106,35 @@ def _origin(record: Record, question: Question, default: str) -> Origin:
     return origin_of(record, resource, name, namespace, question.field, question.value)
 
 
-def _later_changes(override: Override, replay: Replay, change: Change) -> list[str]:
-    """Return a note if the object lacks the value in the end. Raises WhatIfError if it never had it."""
-    origin, stored = override.origin, override.stored()
-    if not replay.written:
-        raise WhatIfError(f"{origin.name} is never stored in the other history, so it cannot have this value")
-    (written,) = replay.written
-    if written is None and origin.value and stored is not None:
-        raise WhatIfError(f"the API server does not keep this value in {change.field} of {origin.name}")
-    if stored is None or value_at(to_dict(stored), origin.path) == written:
+def _other_values(cluster: Cluster, origin: Origin, written: int, field: str) -> list[str]:
+    """Return a note if the object lacks the value at some time. Raises WhatIfError if it never has the field."""
+    if not written:
+        raise WhatIfError(f"none of your requests can carry {field} to {origin.name} in the other history")
+    values: list[Any] = []
+    for revision, obj in stored_objects(cluster):
+        if key_of(obj) == origin.key:
+            value = value_at(to_dict(obj), origin.path)
+            if revision <= written:
+                values.clear()
+            values.append(value)
+    # The API server moves a Secret's stringData to its data.
+    if not values or origin.path[0] == "stringData":
         return []
-    text = _("The cluster itself later changed {field} of {object} again.")
-    return [text.format(field=change.field, object=origin.name)]
+    if values[0] is None and origin.value:
+        raise WhatIfError(f"the API server does not keep this value in {field} of {origin.name}")
+    if not _includes(values[0], origin.value):
+        shown = MASK if origin.key.kind == "Secret" else compact(values[0])
+        text = _("The API server stored {value} in {field} of {object}.")
+        return [text.format(value=shown, field=field, object=origin.name)]
+    if all(_includes(one, values[0]) for one in values):
+        return []
+    return [_("The cluster itself later changed {field} of {object} again.").format(field=field, object=origin.name)]
+
+
+def _includes(stored: Any, wanted: Any) -> bool:
+    """Return whether a stored value is the wanted one, apart from the defaults that the API server has added."""
+    if isinstance(stored, dict) and isinstance(wanted, dict):
+        return all(_includes(stored.get(name), one) for name, one in wanted.items())
+    if isinstance(stored, list) and isinstance(wanted, list) and len(stored) == len(wanted):
+        return all(map(_includes, stored, wanted))
+    return bool(stored == wanted or (not stored and not wanted and None in (stored, wanted)))

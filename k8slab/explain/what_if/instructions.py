@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.base.i18n import _
 from k8slab.base.sim.deep_copy import twin
+from k8slab.errors import K8sLabError
 from k8slab.explain.analysis import commands
 from k8slab.explain.what_if.change import Change
 from k8slab.explain.what_if.origin import Origin
@@ -28,7 +29,7 @@ def change_of(cluster: Cluster, origin: Origin) -> Change:
     metadata = {"name": key.name} | ({"namespace": key.namespace} if key.namespace not in ("", "default") else {})
     excerpt = {"apiVersion": origin.resource.api_version, "kind": key.kind, "metadata": metadata}
     part = _excerpt(changed, origin.path) or {}
-    yaml = encode_yaml(excerpt | part | {"metadata": metadata | part.get("metadata", {})})
+    yaml = encode_yaml(excerpt | part | {"metadata": metadata | (part.get("metadata") or {})})
     command, is_immutable = _command(cluster, origin)
     if origin.value is None:
         yaml, sentence = "", _("Remove {field} from the manifest of {kind} {name}.")
@@ -61,13 +62,14 @@ def _command(cluster: Cluster, origin: Origin) -> tuple[str, bool]:
     if stored is None or origin.path[0] == "status":
         return "", False
     before = to_dict(stored)
-    patch, kind = difference(before, with_value(before, origin.path, origin.value), origin.resource)
+    try:
+        patch, kind = difference(before, with_value(before, origin.path, origin.value), origin.resource)
+        trial = twin(cluster)
+    except (K8sLabError, TypeError, AttributeError, pickle.PicklingError):
+        # The value has the wrong form, which the replay reports, or a user's controller cannot be copied.
+        return "", False
     patch = _without_order(patch)
     if not patch:
-        return "", False
-    try:
-        trial = twin(cluster)
-    except (TypeError, pickle.PicklingError):  # A user's controller holds something that cannot be copied.
         return "", False
     request = Override(trial, origin, 0).patch().replace(body=patch, content_type=kind)
     response = trial.gate.handle(request)

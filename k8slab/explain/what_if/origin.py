@@ -29,6 +29,12 @@ _TEMPLATES: dict[tuple[str, str], Path] = {
     ("Deployment", "ReplicaSet"): (),
     ("CronJob", "Job"): ("spec", "jobTemplate"),
 }
+#: The fields that the API server copies into a Pod: the Pod's field that names the source, its kind, and its field.
+_COPIED: dict[Path, tuple[str, str, Path]] = {
+    ("spec", "priority"): ("priorityClassName", "PriorityClass", ("value",)),
+    ("spec", "preemptionPolicy"): ("priorityClassName", "PriorityClass", ("preemptionPolicy",)),
+    ("spec", "overhead"): ("runtimeClassName", "RuntimeClass", ("overhead", "podFixed")),
+}
 
 
 class Origin(NamedTuple):
@@ -74,7 +80,7 @@ def origin_of(record: Record, resource: Resource, name: str, namespace: str, fie
     assert manifest is not None
     path = identified(parsed(_completed(field, resource), resource), manifest, value)
     is_unchanged, changed_by = value_at(manifest, path) == value, _changed_by(record, key, path)
-    if _REPORTED.match(text_of(path)) and not (changed_by and path[0] == "status") and not is_unchanged:
+    if _REPORTED.match(text_of(path)) and not is_unchanged and not _has_own_status(record, resource, key, path):
         raise WhatIfError(
             f"{text_of(path)} is not a setting of {resource.singular}/{name}: the cluster reports a state there, "
             "or identifies the object by it. Change a field that caused that state, such as one in spec"
@@ -82,7 +88,7 @@ def origin_of(record: Record, resource: Resource, name: str, namespace: str, fie
     # The items of the first version include those that admission adds.
     first = to_dict(record.versions[key][0].object) if key in record.versions else manifest
     path = _with_defaults_of(path, first, manifest)
-    while not changed_by and _created(record, resource, key) is None and (found := _template(record, key, path)):
+    while not changed_by and (found := _copied(record, key, path) or _template(record, key, path)):
         owner, above = found
         written = to_dict(owner)
         value = _without_additions(value, value_at(manifest, path), value_at(written, above))
@@ -159,6 +165,13 @@ def _changed_by(record: Record, key: Key, path: Path) -> frozenset[int]:
     return frozenset(actions)
 
 
+def _has_own_status(record: Record, resource: Resource, key: Key, path: Path) -> bool:
+    """Return whether a path is in a status that the user has written, as a controller would."""
+    wanted = {"resource": resource.plural, "name": key.name, "subresource": "status"}
+    writes = (past.entry.data for past in record.inputs if past.entry.kind == "request")
+    return path[0] == "status" and any(wanted.items() <= data.items() for data in writes)
+
+
 def _with_defaults_of(path: Path, first: dict[str, Any], newest: dict[str, Any]) -> Path:
     """Return a path that adds only the items that an object had from its creation, and a new one."""
     steps = list(path)
@@ -169,10 +182,20 @@ def _with_defaults_of(path: Path, first: dict[str, Any], newest: dict[str, Any])
     return tuple(steps)
 
 
+def _copied(record: Record, key: Key, path: Path) -> tuple[Any, Path] | None:
+    """Return the object from which the API server has copied a Pod's field, and the field's path there."""
+    if key.kind != "Pod" or key not in record.versions or path[:2] not in _COPIED:
+        return None
+    reference, kind, source_path = _COPIED[path[:2]]
+    source = record.newest(Key(kind, "", getattr(record.newest(key).spec, reference) or ""))
+    return None if source is None else (source, (*source_path, *path[2:]))
+
+
 def _template(record: Record, key: Key, path: Path) -> tuple[Any, Path] | None:
     """Return the owner whose template has an object's field, and the field's path there."""
-    obj = record.newest(key)
-    reference = controller_of(record.versions[key][0].object) if obj is not None else None
+    if key not in record.versions or record.versions[key][0].is_own:
+        return None
+    reference = controller_of(record.versions[key][0].object)
     if reference is None:
         return _claim_template(record, key, path)
     owner = record.newest(Key(str(reference.kind), key.namespace, str(reference.name)))

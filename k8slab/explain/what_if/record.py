@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import deque
 from collections.abc import Iterator
+from itertools import chain
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.base.sim.deep_copy import twin
@@ -57,9 +58,8 @@ class Record:
             for one in action.inputs:
                 own.update(dict.fromkeys(range(one.revision + 1, one.last + 1), action.number))
         self.versions: dict[Key, list[Version]] = {}
-        for revision, obj in _stored(cluster):
-            if hasattr(obj, "metadata"):
-                self.versions.setdefault(key_of(obj), []).append(Version(obj, own.get(revision)))
+        for revision, obj in stored_objects(cluster):
+            self.versions.setdefault(key_of(obj), []).append(Version(obj, own.get(revision)))
         kept = {id(one.input) for one in self.inputs}
         self.forgotten = [
             action
@@ -72,14 +72,14 @@ class Record:
         return self.versions[key][-1].object if key in self.versions else None
 
 
-def _stored(cluster: Cluster) -> Iterator[tuple[int, Any]]:
-    """Yield each stored value with its revision, without the automatic renewals of Leases and Nodes."""
+def stored_objects(cluster: Cluster) -> Iterator[tuple[int, Any]]:
+    """Yield each version of each object with its revision, without the automatic renewals of Leases and Nodes."""
     store = cluster.store
-    for kv in store.range("/registry/", store.compacted) if store.compacted else ():
-        yield kv.mod_revision, kv.value
-    for event in store.entries(store.compacted + 1):
-        if isinstance(event, Event):
-            yield event.kv.mod_revision, event.kv.value
+    oldest = store.range("/registry/", store.compacted) if store.compacted else ()
+    later = (event.kv for event in store.entries(store.compacted + 1) if isinstance(event, Event))
+    for kv in chain(oldest, later):
+        if hasattr(kv.value, "metadata"):
+            yield kv.mod_revision, kv.value
 
 
 def _in_order(entries: list[Entry], cluster: Cluster, actions: list[UserAction]) -> list[PastInput]:

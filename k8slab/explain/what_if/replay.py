@@ -21,7 +21,6 @@ from k8slab.explain.what_if.override import Override
 from k8slab.explain.what_if.paths import text_of, value_at
 from k8slab.explain.what_if.record import PastInput, Record
 from k8slab.explain.what_if.selecting import RepeatedCommand, selecting_words
-from k8slab.kube.api.codec import to_dict
 from k8slab.kube.api.request import Options, Request, Response
 
 
@@ -30,7 +29,7 @@ class Replay:
 
     Attributes:
         notes: a sentence for each action that was not repeated exactly.
-        written: the field's value as the API server stored it after the user's last write, in a list of one.
+        written: the revision at which the object first had the value, or 0.
     """
 
     def __init__(self, record: Record, cluster: Cluster, override: Override | None, has_parted: bool) -> None:
@@ -45,7 +44,7 @@ class Replay:
         self._sessions: dict[int, int] = {}
         self._session_offset = 0
         self._refusal = ""
-        self.written: list[object] = []
+        self.written = 0
         self.notes: list[str] = []
 
     def run(self) -> None:
@@ -97,7 +96,7 @@ class Replay:
                 with self._gate.action(Origin.CALL, "kubectl patch"):
                     self._check_value(self._gate.handle(request, waited=True), was_accepted=True)
             else:
-                self.written = [value_at(to_dict(self._override.stored()), self._override.origin.path)]
+                self.written = self._cluster.store.revision
 
     # -- inputs -------------------------------------------------------------------------------------------------------
 
@@ -146,7 +145,7 @@ class Replay:
         if rewritten is not request:
             self._has_parted = True
             self._drop_text()
-        was_written = bool(self.written)
+        was_written = self.written > 0
         response = self._gate.handle(rewritten, waited=True)
         if response.is_success or rewritten is not request:
             self._check_value(response, was_accepted)
@@ -193,12 +192,10 @@ class Replay:
             if was_accepted and not self.written:
                 raise WhatIfError(self._refusal)
             return
-        stored = self._override.stored()
-        value = None if stored is None else value_at(to_dict(stored), origin.path)
         unknown = [one for one in response.warnings if one.startswith(f'unknown field "{text_of(origin.path)}')]
         if unknown:
             raise WhatIfError(unknown[0])
-        self.written = [value]
+        self.written = self.written or self._cluster.store.revision
 
     # -- the record of actions ----------------------------------------------------------------------------------------
 
