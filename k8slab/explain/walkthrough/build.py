@@ -55,4 +55,6 @@ def walkthrough(
         return Walkthrough([], [], [*remarks, _("Nothing has happened in this time.")])
     outcome = outcome_of(cluster, span, timeline, occurrences, wording, is_whole)
     chapters = chapters_of(groups, timeline.workload)
-    return Walkthrough(list(map(wording.entry, groups)), groups, remarks, chapters, outcome)
+    entries = list(map(wording.entry, groups))
+    now, actions = cluster.clock.now, cluster.gate.actions.count
+    return Walkthrough(entries, groups, remarks, chapters, outcome, span=span, now=now, actions=actions)

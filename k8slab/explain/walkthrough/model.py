@@ -11,6 +11,7 @@ from k8slab.base.sim.decisions import Decision
 if TYPE_CHECKING:
     from k8slab.explain.walkthrough.questions import Question
     from k8slab.explain.walkthrough.reasons import DecidingField
+    from k8slab.explain.walkthrough.span import Span
 
 #: The actors that are not components: the user's commands, and injected faults.
 USER, FAULT = "kubectl", "fault"
@@ -149,7 +150,12 @@ class Outcome(NamedTuple):
 
 
 class Walkthrough(NamedTuple):
-    """The entries of a walkthrough, each with its occurrences, and remarks on what is missing from them."""
+    """The entries of a walkthrough, each with its occurrences, and remarks on what is missing from them.
+
+    Attributes:
+        span: the part of the history that it explains.
+        now, actions: the lab time at which it was made, and the number of the user's actions by then.
+    """
 
     entries: list[Entry]
     groups: list[list[Occurrence]]
@@ -158,3 +164,6 @@ class Walkthrough(NamedTuple):
     outcome: Outcome | None = None
     #: The only questions that its scene asks, by the entry's index. By default, the scene chooses them.
     questions: dict[int, Question] | None = None
+    span: Span | None = None
+    now: int = 0
+    actions: int = 0

@@ -110,6 +110,11 @@ def label_of(past: Past, obj: Any, path: str) -> str:
     """Return the shortest end of a path that names its field. A condition is named by its type."""
     if re.fullmatch(r"status\.conditions\[\d+]\.status", path):
         return past.privacy.text(str(field(obj, path.removesuffix("status") + "type", "status")))
+    return past.privacy.text(short_path(path))
+
+
+def short_path(path: str) -> str:
+    """Return the shortest end of a path that names its field."""
     names = [one for one in steps(path) if isinstance(one, str)] or [path]
     if probe := re.search(r"\w+Probe\b.*", path):
         return probe[0]
@@ -117,10 +122,8 @@ def label_of(past: Past, obj: Any, path: str) -> str:
     while count < min(len(names), 3) and (names[-count] in _VAGUE or names[-count].startswith("required")):
         count += 1
     if keyed := re.search(r"\b(labels|annotations|data|hard|used|requests|limits|allocatable)[.\[].*", path):
-        return past.privacy.text(keyed[0])
-    return past.privacy.text(
-        _OBVIOUS.sub("", ".".join(one for one in names[-count:] if one not in ("spec", "metadata")))
-    )
+        return keyed[0]
+    return _OBVIOUS.sub("", ".".join(one for one in names[-count:] if one not in ("spec", "metadata")))
 
 
 def value_text(past: Past, kind: str, path: str, value: Any) -> str:

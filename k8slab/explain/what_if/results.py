@@ -1,0 +1,260 @@
+"""A history's result in a few words: when the objects of its story last reached their desired state, or why not."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from dataclasses import field as dataclass_field
+from typing import TYPE_CHECKING, Any, Literal, NamedTuple
+
+from k8slab.base.i18n import N_, _, ngettext
+from k8slab.base.sim.activity import REFUSAL, Subject, subject_of
+from k8slab.base.sim.clock import MINUTE, SECOND
+from k8slab.explain.analysis.fields import field, matches
+from k8slab.explain.walkthrough.model import USER, Walkthrough
+from k8slab.explain.walkthrough.names import duration_name
+from k8slab.explain.walkthrough.unfinished import bad_end, work_left
+from k8slab.kube.api.ownership import controller_of
+
+if TYPE_CHECKING:
+    from k8slab.engine.cluster.cluster import Cluster
+
+State = Literal["finished", "waiting", "stuck"]
+#: A time is given in whole minutes if that changes it by at most this share.
+_ROUNDING = 0.05
+_REPLICATED = ("Deployment", "ReplicaSet", "ReplicationController", "StatefulSet")
+#: The reasons of containers that are starting as usual.
+_STARTING = ("ContainerCreating", "PodInitializing")
+#: The topics of the facts that describe the steps, and not their result.
+_MINOR = ("node", "last", "steps")
+
+
+class Result(NamedTuple):
+    """How a history ended.
+
+    Attributes:
+        facts: further true phrases by topic, for two histories whose texts are the same.
+        exact: the text with a time that is not rounded to minutes.
+    """
+
+    state: State
+    text: str
+    facts: dict[str, str] = {}
+    exact: str = ""
+
+
+@dataclass
+class _Versions:
+    """The versions of an object within a story, each with the lab time of its write. None means that it is absent."""
+
+    initial: Any
+    written: list[tuple[int, Any]] = dataclass_field(default_factory=list)
+
+    @property
+    def last(self) -> Any:
+        return self.written[-1][1]
+
+    @property
+    def existing(self) -> list[Any]:
+        return [one for one in (self.initial, *(obj for _time, obj in self.written)) if one is not None]
+
+    def settled(self) -> int | None:
+        """Return when the object last reached its desired state or was removed, or None if it never left that state."""
+        time, was_behind = None, self.initial is not None and bool(work_left(self.initial))
+        for written, obj in self.written:
+            is_behind = obj is not None and bool(work_left(obj))
+            if obj is None or (was_behind and not is_behind):
+                time = written
+            was_behind = is_behind
+        return time
+
+
+def result_of(cluster: Cluster, found: Walkthrough, start: int) -> Result:
+    """Return a walkthrough's result, with times since the lab time ``start``. The caller holds the lab's lock."""
+    if not found.groups or found.span is None:
+        return Result("finished", _("Nothing happens"))
+    story = _Story(cluster, found, found.span.after, found.span.last)
+    last = max(one.time for group in found.groups for one in group)
+    facts = dict(story.facts()) | {"last": _("last step after {time}").format(time=_time_name(last - start))}
+    facts["steps"] = ngettext("{n} step", "{n} steps", len(found.entries)).format(n=len(found.entries))
+    if unfinished := story.unfinished():
+        return Result(*unfinished, facts)
+    times = [time for one in story.main if (time := one.settled()) is not None]
+    # An export may have left out the outcome, and then it is not known whether all work is done.
+    plain = N_("Finished after {time}") if found.outcome else N_("Last step after {time}")
+    text, time = _(story.achievement() if times else plain), max(times, default=last) - start
+    exact = text.format(time=duration_name(time)) if time >= MINUTE else ""
+    return Result("finished", text.format(time=_time_name(time)), facts, exact)
+
+
+def is_different(ours: Result, theirs: Result) -> bool:
+    """Return whether two results differ in their texts, or in a fact about their objects."""
+    facts = [{topic: fact for topic, fact in one.facts.items() if topic not in _MINOR} for one in (ours, theirs)]
+    return ours.text != theirs.text or facts[0] != facts[1]
+
+
+def told_apart(ours: Result, theirs: Result) -> tuple[str, str]:
+    """Return the texts of two histories that differ. If they read the same, each gets the first fact that differs."""
+    if ours.text != theirs.text:
+        return ours.text, theirs.text
+    for topic, fact in ours.facts.items():
+        if topic == "last" and ours.exact != theirs.exact:
+            return ours.exact or ours.text, theirs.exact or theirs.text
+        if theirs.facts.get(topic, fact) != fact:
+            both = _("{result}; {fact}")
+            return both.format(result=ours.text, fact=fact), both.format(result=ours.text, fact=theirs.facts[topic])
+    return ours.text, theirs.text
+
+
+def _time_name(time: int) -> str:
+    seconds, minutes = round(time / SECOND), round(time / MINUTE)
+    if time < SECOND:
+        return _("less than a second")
+    if seconds < 120:
+        return ngettext("{n} second", "{n} seconds", seconds).format(n=seconds)
+    if minutes < 120 and abs(minutes * MINUTE - time) <= _ROUNDING * time:
+        return ngettext("{n} minute", "{n} minutes", minutes).format(n=minutes)
+    return duration_name(time)
+
+
+class _Story:
+    """The objects that a walkthrough is about.
+
+    Attributes:
+        main: the versions of those objects, with each workload in place of its Pods and ReplicaSets.
+    """
+
+    def __init__(self, cluster: Cluster, found: Walkthrough, after: int, last: int) -> None:
+        self._found = found
+        self._versions: dict[Subject, _Versions] = {}
+        for change in cluster.history.changes(after, last):
+            if getattr(change.object, "metadata", None) is not None:
+                versions = self._versions.setdefault(subject_of(change.object), _Versions(change.before))
+                versions.written.append((change.write.time, change.after))
+        named = dict.fromkeys(one.subject for group in found.groups for one in group)
+        self._pods = [self._versions[one] for one in named if one[0] == "Pod" and one in self._versions]
+        workloads = dict.fromkeys(map(self._workload, named))
+        self.main = [self._versions[one] for one in workloads if one in self._versions]
+        self._replicated = [one for one in self.main if one.existing[0].kind in _REPLICATED]
+
+    def unfinished(self) -> tuple[State, str] | None:
+        """Return the state and the text of a story whose objects have failed or are not in their desired state."""
+        outcome = self._found.outcome
+        last = [one.last for one in self.main if one.last is not None]
+        behind = [obj for obj in last if work_left(obj)]
+        if outcome and outcome.state != "finished" and self._is_refused(outcome.objects):
+            return "stuck", _("Refused")
+        if failed := [one for one in self.main if one.last is not None and _has_failed(one.last)]:
+            return "stuck", _("The {kind} has failed").format(kind=failed[0].last.kind)
+        if not behind and (outcome is None or outcome.state == "finished" or self._is_only_leftover(outcome.objects)):
+            return None
+        cause = next(self._causes(behind), "")
+        if outcome and outcome.state == "stuck" and not self._is_only_leftover(outcome.objects):
+            return "stuck", _("Stuck: {cause}").format(cause=cause) if cause else _("Stuck")
+        return "waiting", _("Waiting: {cause}").format(cause=cause) if cause else _("Still waiting")
+
+    def achievement(self) -> str:
+        """Return the phrase for what has been achieved, which has the placeholder ``time``."""
+        moved = [one for one in self.main if one.settled() is not None]
+        kept = [one for one in moved if one.initial is not None and one.last is not None]
+        if any(field(one.initial, "spec.template") != field(one.last, "spec.template") for one in kept):
+            return N_("Rolled out after {time}")
+        if any(field(one.initial, "spec.replicas") != field(one.last, "spec.replicas") for one in kept):
+            return N_("Scaled after {time}")
+        if all(one.last is None for one in moved):
+            return N_("Deleted after {time}")
+        if any(_is_complete(one.last) for one in moved):
+            return N_("Completed after {time}")
+        if any(one.initial is None for one in moved):
+            return N_("Ready after {time}")
+        has_new_pod = any(len({pod.metadata.uid for pod in one.existing}) > bool(one.initial) for one in self._pods)
+        if has_new_pod and any(one.initial and not _is_live(one.last, one.initial) for one in self._pods):
+            return N_("Replaced after {time}")
+        return N_("Ready after {time}")
+
+    def facts(self) -> Iterator[tuple[str, str]]:
+        """Yield what may tell two stories apart, the most telling first, each with its topic."""
+        if len(self._replicated) == 1:
+            versions = self._replicated[0].existing
+            ready = [field(one, "status.readyReplicas", 0) for one in versions]
+            most = max(field(one, "status.replicas", 0) for one in versions)
+            yield "ready", ngettext("{n} replica ready", "{n} replicas ready", ready[-1]).format(n=ready[-1])
+            yield "fewest", _("fewest ready replicas: {n}").format(n=min(ready))
+            yield "most", _("most replicas at once: {n}").format(n=most)
+        restarts = sum(_restarts(one.existing[-1]) - _restarts(one.initial) for one in self._pods)
+        yield "restarts", ngettext("{n} restart", "{n} restarts", restarts).format(n=restarts)
+        created = sum(one.initial is None for one in self._pods)
+        yield "created", ngettext("{n} new Pod", "{n} new Pods", created).format(n=created)
+        steps = [one for group in self._found.groups for one in group]
+        added = sum(one.what == "add-endpoint" for one in steps)
+        yield "endpoints", ngettext("{n} endpoint added", "{n} endpoints added", added).format(n=added)
+        if len(nodes := [one.details["node"] for one in steps if one.what == "bind"]) == 1:
+            yield "node", _("the Pod is on {node}").format(node=nodes[0])
+
+    def _workload(self, subject: Subject) -> Subject:
+        """Return the object whose status sums up that of a Pod or a ReplicaSet, or else the object itself."""
+        for kind in ("Pod", "ReplicaSet"):
+            versions = self._versions.get(subject)
+            owner = controller_of(versions.existing[-1]) if versions and subject[0] == kind else None
+            if owner and (found := (owner.kind or "", subject[1], owner.name or "")) in self._versions:
+                subject = found
+        return subject
+
+    def _is_refused(self, objects: tuple[Subject, ...]) -> bool:
+        """Return whether the outcome is about a request of the user that was refused."""
+        refusals = (one for group in self._found.groups for one in group if one.kind == REFUSAL)
+        last = {one.subject: one for one in refusals}
+        return any(last[one].details.get("sender") == USER for one in objects if one in last)
+
+    def _is_only_leftover(self, objects: tuple[Subject, ...]) -> bool:
+        """Return whether the outcome is only about terminating Pods, which their workloads no longer count."""
+        pods = [self._versions[one].last for one in objects if one[0] == "Pod" and self._workload(one) != one]
+        return 0 < len(pods) == len(objects) and all(pod and pod.metadata.deletionTimestamp for pod in pods)
+
+    def _causes(self, behind: list[Any]) -> Iterator[str]:
+        """Yield short descriptions of what is not done, the most specific first."""
+        pods = [one.last for one in self._pods if one.last is not None and work_left(one.last)]
+        live = [pod for pod in pods if pod.metadata.deletionTimestamp is None]
+        if count := sum(not pod.spec.nodeName for pod in live):
+            yield ngettext("{n} Pod is not scheduled", "{n} Pods are not scheduled", count).format(n=count)
+        for pod in live:
+            for path in ("status.initContainerStatuses[]", "status.containerStatuses[]"):
+                reasons = (reason for _path, reason in matches(pod, f"{path}.state.waiting.reason"))
+                yield from (reason for reason in reasons if reason not in _STARTING)
+        for obj in behind:
+            ready, desired = field(obj, "status.readyReplicas", 0), field(obj, "spec.replicas", 0)
+            if obj.metadata.deletionTimestamp is not None:
+                yield _("the {kind} is still being deleted").format(kind=obj.kind)
+            elif obj.kind in _REPLICATED and ready < desired:
+                yield _("{ready} of {desired} replicas ready").format(ready=ready, desired=desired)
+            elif obj.kind == "Job" or (obj.kind == "Pod" and _is_ready(obj)):
+                yield _("the {kind} is not complete").format(kind=obj.kind)
+            elif obj.kind == "Pod":
+                yield _("the Pod is not ready")
+            elif obj.kind == "PersistentVolumeClaim":
+                yield _("the claim is not bound")
+            else:
+                yield _("the {kind} is not in its desired state").format(kind=obj.kind)
+
+
+def _has_failed(obj: Any) -> bool:
+    # A node that is down is the cause of a story, and not its result.
+    return obj.kind != "Node" and bool(bad_end(obj))
+
+
+def _is_complete(obj: Any) -> bool:
+    return field(obj, "kind") == "Job" or field(obj, "status.phase") == "Succeeded"
+
+
+def _is_live(pod: Any, initial: Any) -> bool:
+    """Return whether a Pod is still the initial one, and still counts as a replica."""
+    is_same = pod is not None and pod.metadata.uid == initial.metadata.uid
+    return is_same and pod.metadata.deletionTimestamp is None and pod.status.phase not in ("Failed", "Succeeded")
+
+
+def _is_ready(pod: Any) -> bool:
+    return any((one.type, one.status) == ("Ready", "True") for one in pod.status.conditions or ())
+
+
+def _restarts(pod: Any) -> int:
+    return sum(count for _path, count in matches(pod, "status.containerStatuses[].restartCount"))
