@@ -13,7 +13,7 @@ from benchmarks.site_start import KERNEL, LESSON, ROOT, SITE, visit
 #: The board sets `data-time` when it has painted. The time counts from the start of the top page's navigation.
 _WATCH_REPLAY = """new MutationObserver(() => (top.paintedAt ??= top.performance.now()))
   .observe(document, { subtree: true, attributeFilter: ["data-time"] })"""
-_EXECUTE = """async code => {
+EXECUTE = """async code => {
   const { content } = await jupyterapp.shell.currentWidget.sessionContext.session.kernel.requestExecute({ code }).done;
   if (content.status !== "ok") throw new Error(content.evalue); }"""
 
@@ -37,7 +37,7 @@ def _practice(page: Any, address: str) -> list[Figure]:
     times = []
     for seed in sized((1, 2, 3), (1,)):
         began = time.monotonic()
-        page.evaluate(_EXECUTE, f"from k8slab.course import Incident\nIncident(seed={seed}, level={seed}).lab.now")
+        page.evaluate(EXECUTE, f"from k8slab.course import Incident\nIncident(seed={seed}, level={seed}).lab.now")
         times.append(time.monotonic() - began)
     found = [Figure(f"the slowest of {len(times)} incidents, in a started kernel", max(times), "s")]
     page.goto(f"{address}tree/index.html?practice=cka&seed=7")
