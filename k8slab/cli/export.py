@@ -9,7 +9,20 @@ from k8slab.cli.common import Commands, add_scenario_trust
 from k8slab.errors import CommandError, K8sLabError
 
 _SCENARIO_FILES = (".yaml", ".yml")
-_OPTIONS = ("start", "end", "time", "title", "mode", "namespace", "system", "selected", "theme", "speed", "paused")
+_OPTIONS = (
+    "start",
+    "end",
+    "time",
+    "title",
+    "mode",
+    "namespace",
+    "system",
+    "selected",
+    "theme",
+    "speed",
+    "paused",
+    "what_if",
+)
 
 
 def add(commands: Commands) -> None:
@@ -39,6 +52,9 @@ def add(commands: Commands) -> None:
     export.add_argument("--play", dest="paused", action="store_const", const=False, help="play when the page opens")
     export.add_argument(
         "--no-mask", dest="mask", action="store_false", help="keep what looks secret in commands and their output"
+    )
+    export.add_argument(
+        "--what-if", action="store_const", const=True, help="add other histories, with suggested values, to a replay"
     )
     add_scenario_trust(export)
     export.set_defaults(run=_export, extra="widgets")

@@ -80,6 +80,12 @@ class ReplayMask:
         self._places: dict[str, list[Place]] = {}
         self._listed: dict[str, None] = {}
 
+    def for_cluster(self, cluster: Cluster) -> ReplayMask:
+        """Return the mask with the same options and sources for a cluster, such as that of another history."""
+        if cluster is self._cluster:
+            return self
+        return ReplayMask(cluster, self.scope.namespace, self._sources, self._is_on, self._is_strict)
+
     def text(self, text: str) -> str:
         """Mask a text of the cluster. Do this before the text is cut, because a part of a value is not recognized."""
         if text not in self._masked:

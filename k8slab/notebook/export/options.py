@@ -45,7 +45,7 @@ def board_options(options: Mapping[str, Any]) -> dict[str, Any]:
     """Validate the board's options, and return them with their defaults. ``time`` becomes microseconds."""
     for name in options:
         if name not in (*_VIEW, *_PLAYBACK):
-            known = ", ".join(("start", "end", "title", "commands", *_VIEW, *_PLAYBACK))
+            known = ", ".join(("start", "end", "title", "commands", "what_if", *_VIEW, *_PLAYBACK))
             raise ExportError(f"export() has no option {name!r}: choose from {known}")
     time, speed = options.get("time"), options.get("speed")
     if speed is not None and not (isinstance(speed, int | float) and MIN_SPEED <= speed <= MAX_SPEED):
@@ -57,6 +57,12 @@ def board_options(options: Mapping[str, Any]) -> dict[str, Any]:
         "speed": speed,
         "paused": bool(options.get("paused", True)),
     }
+
+
+def check_what_if(what_if: object) -> None:
+    """Raise ExportError unless the option ``what_if`` is a Boolean."""
+    if not isinstance(what_if, bool):
+        raise ExportError(f"what_if must be True or False, not {what_if!r}")
 
 
 def check_time(time: int | None, first: int, last: int) -> None:

@@ -14,7 +14,14 @@ from k8slab.notebook.export.command_log import NONE, CommandLog, lab_mask, log_l
 from k8slab.notebook.export.drawings import RECORDED_MODES, drawings_over_time, masked, mentions_other
 from k8slab.notebook.export.masking import ReplayMask
 from k8slab.notebook.export.moment import Moment, changes_between, moment_at
-from k8slab.notebook.export.options import ExportError, board_options, check_namespace, check_time, time_range
+from k8slab.notebook.export.options import (
+    ExportError,
+    board_options,
+    check_namespace,
+    check_time,
+    check_what_if,
+    time_range,
+)
 from k8slab.notebook.export.page import masked_page
 from k8slab.notebook.export.recording import MAX_CHANGES, Recorder
 from k8slab.notebook.export.result import Exported
@@ -52,10 +59,12 @@ def replay_file(
     limit: int = MAX_CHANGES,
     mask: bool = True,
     commands: str | None = None,
+    what_if: bool = False,
     **options: Any,
 ) -> Exported:
     """Return the page of `replay_page`, with what looks secret in its commands, and what it leaves out."""
     commands = log_level(commands, mask)
+    check_what_if(what_if)
     asked = board_options(options)
     options = on_board(asked) | {"stepping": asked["mode"] == WALKTHROUGH}
     with lab.lock:
@@ -71,7 +80,8 @@ def replay_file(
         parts[-1]["problems"] = recorder.problems(problems)
         log = CommandLog(lab, first, last, recorder.mask, commands)
         recording = {"parts": parts, "drawings": drawings, "log": log.entries, **recorder.details()}
-        steps = _steps(lab, first, last, recorder.mask) if commands != NONE or options["stepping"] else None
+        has_steps = commands != NONE or options["stepping"]
+        steps = _steps(lab, first, last, recorder.mask, what_if) if has_steps else None
         if steps:
             recording["walkthrough"] = steps
         elif options["stepping"]:
@@ -81,6 +91,8 @@ def replay_file(
             options["selected"] = _target(options["selected"], namespace, recording["cards"])
         title = str(title) or _("Replay of a Kubernetes cluster")
         page, remarks = masked_page(title, {**recording, "options": options}, recorder.mask)
+    if what_if and not (steps and steps["prepared"]):
+        remarks.append(_("The replay has no what-if, because none of its steps has a suggested value."))
     return Exported(page, [*remarks, *log.remarks], log.secrets)
 
 
@@ -94,7 +106,7 @@ def _drawings(lab: Lab, options: Mapping[str, Any], first: Moment, last: Moment,
     return [(time, masked(drawing, mask)) for time, drawing in drawings]
 
 
-def _steps(lab: Lab, first: Moment, last: Moment, mask: ReplayMask) -> dict[str, Any] | None:
+def _steps(lab: Lab, first: Moment, last: Moment, mask: ReplayMask, what_if: bool) -> dict[str, Any] | None:
     """Return the data of **Step through**, or None if there are no steps or they may not be shown."""
     if not lab._help.shows_causes or hasattr(lab, "_mirror_state"):
         return None
@@ -104,6 +116,10 @@ def _steps(lab: Lab, first: Moment, last: Moment, mask: ReplayMask) -> dict[str,
         found.remarks.append(_("The later steps are left out, because the history is long."))
         found = found._replace(outcome=None)
     steps = masked_steps(lab.cluster, found, mask)
+    if what_if:
+        from k8slab.notebook.export.what_ifs import prepared_what_ifs
+
+        steps |= prepared_what_ifs(lab, found, mask)
     return steps if steps["steps"] else None
 
 

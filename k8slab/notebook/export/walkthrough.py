@@ -30,7 +30,11 @@ _PRIVATE = frozenset("annotations args binaryData command data env httpHeaders s
 
 def masked_steps(cluster: Cluster, found: Walkthrough, mask: ReplayMask) -> dict[str, Any]:
     """Return the data of **Step through** for a replay."""
-    masked = masked_walkthrough(cluster, found, mask)
+    return drawn_masked(cluster, masked_walkthrough(cluster, found, mask), mask)
+
+
+def drawn_masked(cluster: Cluster, masked: Walkthrough, mask: ReplayMask) -> dict[str, Any]:
+    """Return the data of **Step through** for what `masked_walkthrough` has returned."""
     data = drawn_steps(masked, masked_storyboard(cluster, masked, mask))
     for step in data["steps"]:
         step["question"] = mask.data(step["question"])
@@ -56,6 +60,16 @@ def masked_walkthrough(cluster: Cluster, found: Walkthrough, mask: ReplayMask) -
         chapters=tuple(one._replace(title=mask.text(one.title)) for one in found.chapters),
         outcome=found.outcome and found.outcome._replace(text=_masked_text(found.outcome.text, mask)),
     )
+
+
+def is_public(path: str, value: Any, mask: ReplayMask) -> bool:
+    """Return whether an export may show the whole value of a field."""
+    return bool(_masked_field(DecidingField("", path, value), mask).value == value)
+
+
+def names_private_field(text: str) -> bool:
+    """Return whether YAML or JSON has a field whose value no export has."""
+    return not _PRIVATE.isdisjoint(re.findall(r'(\w+)"?:', text))
 
 
 def _within(cluster: Cluster, found: Walkthrough, scope: Scope) -> Walkthrough:

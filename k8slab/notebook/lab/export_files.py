@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -34,7 +34,7 @@ def export_lab(lab: Lab, path: str | Path, mask: bool = True, **options: Any) ->
     path = Path(path)
     if not isinstance(mask, bool):
         raise ExportError(f"mask must be True or False, not {mask!r}")
-    suffix = _suffix(path)
+    suffix = _suffix(path, options)
     if suffix in _VIDEOS:
         return _write_video(path, lambda: lab_video(lab, suffix == ".png", mask=mask, **options), mask)
     if suffix in _SCENARIOS:
@@ -49,7 +49,7 @@ def export_scenario(
 ) -> Path:
     """Write a scenario's replay or video, or a picture of its last step. ``Lab.present`` describes ``trust``."""
     path = Path(path)
-    suffix = _suffix(path)
+    suffix = _suffix(path, options)
     if suffix in _SCENARIOS:
         raise ExportError(f'"{scenario}" is a scenario already: export it to .html for a replay, or to .svg')
     found = find(scenario, trust)
@@ -62,12 +62,14 @@ def export_scenario(
     return _write(path, _picture(lab, mask, **options))
 
 
-def _suffix(path: Path) -> str:
+def _suffix(path: Path, options: Mapping[str, Any]) -> str:
     if path.suffix.lower() not in (".html", ".htm", ".svg", *_VIDEOS, *_SCENARIOS):
         raise ExportError(
             f'"{path}" must end in .html for a replay, in .svg or .png for a picture, in .gif or .mp4 for a video, '
             "or in .yaml for a scenario"
         )
+    if "what_if" in options and path.suffix.lower() not in (".html", ".htm"):
+        raise ExportError("only a replay can carry what-ifs: export to .html, or leave out that option")
     return path.suffix.lower()
 
 

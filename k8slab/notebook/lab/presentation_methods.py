@@ -183,6 +183,7 @@ class Stage(Explanation):
             **options: The page's ``title``, and options of ``view``, such as ``mode``, ``namespace``, ``system``,
                 ``theme``, ``selected`` and ``speed``. A replay opens at ``time``, and plays at once with
                 ``paused=False``. With ``commands="all"``, it also shows logs and manifests that commands printed.
+                With ``what_if=True``, it carries the other histories for the suggested values of **What if…?**.
 
         Returns:
             The path of the file.

@@ -14,11 +14,12 @@ from k8slab.notebook.export.commands import output_within
 from k8slab.notebook.export.drawings import RECORDED_MODES, Drawer, Drawing, masked, mentions_other
 from k8slab.notebook.export.masking import ReplayMask, Sources, mapped, texts_in
 from k8slab.notebook.export.moment import Moment, moment_at
-from k8slab.notebook.export.options import ExportError, board_options, check_namespace
+from k8slab.notebook.export.options import ExportError, board_options, check_namespace, check_what_if
 from k8slab.notebook.export.page import masked_page
 from k8slab.notebook.export.recording import Recorder
 from k8slab.notebook.export.result import Exported
 from k8slab.notebook.export.walkthrough import masked_steps
+from k8slab.notebook.export.what_ifs import prepared_what_ifs
 from k8slab.notebook.lab.lab import Lab
 from k8slab.notebook.lab.scenario import Page, Performance, Scenario, ScenarioError, find, lab_for, missed
 from k8slab.programs.kubectl import seen_secrets
@@ -64,11 +65,14 @@ def slides_page(lab: Lab, scenario: Scenario, title: str = "", **options: Any) -
     return slides_file(lab, scenario, title, **options).text
 
 
-def slides_file(lab: Lab, scenario: Scenario, title: str = "", mask: bool = True, **options: Any) -> Exported:
+def slides_file(
+    lab: Lab, scenario: Scenario, title: str = "", mask: bool = True, what_if: bool = False, **options: Any
+) -> Exported:
     """Return the page of `slides_page`, with what looks secret on its slides. Only with ``mask`` is that masked."""
     if options.keys() - set(_OPTIONS):
-        known = ", ".join(("title", *_OPTIONS))
+        known = ", ".join(("title", "what_if", *_OPTIONS))
         raise ExportError(f"a scenario's replay takes only the options {known}: its steps decide the rest")
+    check_what_if(what_if)
     opening = board_options(options)
     with lab.lock:
         slides, pages, replay_mask, secrets = play_slides(Performance(lab, scenario), options, mask)
@@ -82,6 +86,8 @@ def slides_file(lab: Lab, scenario: Scenario, title: str = "", mask: bool = True
             part["drawings"] = [masked(drawing, replay_mask) for drawing in drawings]
             if slide.page.walkthrough:
                 part["walkthrough"] = masked_steps(lab.cluster, slide.page.walkthrough, replay_mask)
+                if what_if:
+                    part["walkthrough"] |= prepared_what_ifs(lab, slide.page.walkthrough, replay_mask)
             part["problems"] = recorder.problems(slide.problems)
         recording = {"parts": parts, "drawings": [], "options": opening, **recorder.details()}
         return Exported(*masked_page(str(title) or translate(scenario.title), recording, replay_mask), secrets)
