@@ -41,25 +41,33 @@ def other_history(original: Cluster, question: Question, namespace: str) -> tupl
     question = question._replace(value=_plain(question.value))
     with original.gate.lock:
         record = Record(original)
-        if "/" in question.object:
-            origin = _origin(record, question, namespace)
-            change = change_of(original, origin)
     if "/" not in question.object:
         return _with_flag(record, question)
+    origin = _origin(record, question, namespace)
     cluster = begin(record.first, Library(record.extensions))
-    notes = []
     if origin.is_unchanged and (question.since is None or origin.is_constant):
         Replay(record, cluster, None, has_parted=False).run()
-        text = _("{field} has this value already, so nothing differs.").format(field=question.field)
-        return cluster, change._replace(notes=(text,))
-    if record.first.kind == "state" and not origin.is_created and (question.since or 0) < record.first.time:
-        text = _("This lab was opened from its state at {time}, so the field has the value only from then on.")
-        notes.append(text.format(time=format_duration(record.first.time)))
-    override = Override(cluster, origin, record.first.time if not question.since else question.since)
-    replay = Replay(record, cluster, override, has_parted=False)
+        notes = [_("{field} has this value already, so nothing differs.").format(field=question.field)]
+        if not origin.is_constant:
+            notes.append(_("It had another value earlier. To change that one, pass `since`."))
+    else:
+        notes = _replayed(record, cluster, origin, question.since)
+    with original.gate.lock:
+        return cluster, change_of(original, cluster, origin)._replace(notes=tuple(notes))
+
+
+def _replayed(record: Record, cluster: Cluster, origin: Origin, since: int | None) -> list[str]:
+    """Replay a record with a field's other value, and return the notes."""
+    replay = Replay(record, cluster, Override(cluster, origin, since or record.first.time), has_parted=False)
     replay.run()
-    notes += [*replay.notes, *_other_values(cluster, origin, replay.written, change.field)]
-    return cluster, change._replace(notes=tuple(notes))
+    notes = [*replay.notes, *_other_values(cluster, origin, replay.written)]
+    if not replay.has_parted and not notes:
+        text = _("Nothing differs, because {field} of {object} has this value already.")
+        notes.append(text.format(field=origin.field, object=origin.name))
+    if record.first.kind == "state" and not origin.is_created and (since or 0) < record.first.time:
+        text = _("This lab was opened from its state at {time}, so the field has the value only from then on.")
+        notes.insert(0, text.format(time=format_duration(record.first.time)))
+    return notes
 
 
 def _with_flag(record: Record, question: Question) -> tuple[Cluster, Change]:
@@ -106,8 +114,9 @@ def _origin(record: Record, question: Question, default: str) -> Origin:
     return origin_of(record, resource, name, namespace, question.field, question.value)
 
 
-def _other_values(cluster: Cluster, origin: Origin, written: int, field: str) -> list[str]:
+def _other_values(cluster: Cluster, origin: Origin, written: int) -> list[str]:
     """Return a note if the object lacks the value at some time. Raises WhatIfError if it never has the field."""
+    field = origin.field
     if not written:
         raise WhatIfError(f"none of your requests can carry {field} to {origin.name} in the other history")
     values: list[Any] = []

@@ -3,16 +3,16 @@
 from __future__ import annotations
 
 import pickle
+import re
 from typing import TYPE_CHECKING, Any
 
 from k8slab.base.i18n import _
 from k8slab.base.sim.deep_copy import twin
-from k8slab.errors import K8sLabError
 from k8slab.explain.analysis import commands
 from k8slab.explain.what_if.change import Change
 from k8slab.explain.what_if.origin import Origin
 from k8slab.explain.what_if.override import Override
-from k8slab.explain.what_if.paths import Item, Path, located, text_of, value_at, with_value
+from k8slab.explain.what_if.paths import Item, Path, value_at, with_value
 from k8slab.kube.api.codec import encode_yaml, to_dict
 from k8slab.kube.api.request import MERGE_PATCH
 from k8slab.programs.kubectl.verbs.patch import difference
@@ -21,16 +21,18 @@ if TYPE_CHECKING:
     from k8slab.engine.cluster.cluster import Cluster
 
 
-def change_of(cluster: Cluster, origin: Origin) -> Change:
-    """Return the description of a change to the original cluster. The caller holds its lock."""
-    changed = with_value(origin.manifest, origin.path, origin.value)
-    path = located(origin.path, origin.manifest if origin.value is None else changed)
-    field, key = text_of(path), origin.key
+#: The words with which the API server refuses an update of a field that is set once.
+_IMMUTABLE = re.compile(r"immutable|may not change|updates to .* are forbidden|cannot change|updates may not")
+
+
+def change_of(cluster: Cluster, other: Cluster, origin: Origin) -> Change:
+    """Return the description of a change to a cluster, whose lock the caller holds. ``other`` has the change."""
+    changed, field, key = with_value(origin.manifest, origin.path, origin.value), origin.field, origin.key
     metadata = {"name": key.name} | ({"namespace": key.namespace} if key.namespace not in ("", "default") else {})
     excerpt = {"apiVersion": origin.resource.api_version, "kind": key.kind, "metadata": metadata}
     part = _excerpt(changed, origin.path) or {}
     yaml = encode_yaml(excerpt | part | {"metadata": metadata | (part.get("metadata") or {})})
-    command, is_immutable = _command(cluster, origin)
+    command, is_immutable = _command(cluster, other, origin)
     if origin.value is None:
         yaml, sentence = "", _("Remove {field} from the manifest of {kind} {name}.")
     else:
@@ -56,32 +58,37 @@ def _excerpt(data: Any, path: Path) -> Any:
     return [inner]
 
 
-def _command(cluster: Cluster, origin: Origin) -> tuple[str, bool]:
-    """Return a command that works on a copy of the cluster, and whether the API server refuses such an update."""
-    stored = Override(cluster, origin, 0).stored()
+def _command(cluster: Cluster, other: Cluster, origin: Origin) -> tuple[str, bool]:
+    """Return a command that works on a copy of the cluster, and whether the field is immutable."""
+    stored, wanted = (Override(one, origin, 0).stored() for one in (cluster, other))
     if stored is None or origin.path[0] == "status":
         return "", False
-    before = to_dict(stored)
     try:
-        patch, kind = difference(before, with_value(before, origin.path, origin.value), origin.resource)
         trial = twin(cluster)
-    except (K8sLabError, TypeError, AttributeError, pickle.PicklingError):
-        # The value has the wrong form, which the replay reports, or a user's controller cannot be copied.
+    except (TypeError, pickle.PicklingError):  # A user's controller holds something that cannot be copied.
         return "", False
-    patch = _without_order(patch)
-    if not patch:
-        return "", False
-    request = Override(trial, origin, 0).patch().replace(body=patch, content_type=kind)
-    response = trial.gate.handle(request)
-    if not response.is_success:
-        return "", response.code == 422
-    options = ["--type=merge"] if kind == MERGE_PATCH else []
-    key = origin.key._replace(namespace="" if origin.key.namespace == "default" else origin.key.namespace)
-    return commands.kubectl("patch", key, *options, "-p", commands.compact(patch)), False
+    before, parent = to_dict(stored), origin.path[:-1]
+    manifests = [with_value(before, origin.path, origin.value)]
+    if wanted is not None and len(parent) > 1:
+        # Defaults beside the field may have to go with it, as `rollingUpdate` does for the strategy Recreate.
+        manifests.append(with_value(before, parent, value_at(to_dict(wanted), parent)))
+    for manifest in manifests:
+        patch, kind = difference(before, manifest, origin.resource)
+        if not (patch := _without_hints(patch)):
+            break
+        response = trial.gate.handle(Override(trial, origin, 0).patch().replace(body=patch, content_type=kind))
+        if response.is_success:
+            key = origin.key._replace(namespace="" if origin.key.namespace == "default" else origin.key.namespace)
+            options = ["--type=merge"] if kind == MERGE_PATCH else []
+            return commands.kubectl("patch", key, *options, "-p", commands.compact(patch)), False
+        if _IMMUTABLE.search(str(response.body.get("message"))):
+            return "", True
+    return "", False
 
 
-def _without_order(patch: Any) -> Any:
-    """Return a strategic merge patch without the order of its lists, which stays as it is."""
+def _without_hints(patch: Any) -> Any:
+    """Return a strategic merge patch without the directives that list what stays as it is."""
     if isinstance(patch, dict):
-        return {name: _without_order(one) for name, one in patch.items() if not name.startswith("$setElementOrder/")}
-    return [_without_order(one) for one in patch] if isinstance(patch, list) else patch
+        kept = (name for name in patch if not name.startswith(("$setElementOrder/", "$retainKeys")))
+        return {name: _without_hints(patch[name]) for name in kept}
+    return [_without_hints(one) for one in patch] if isinstance(patch, list) else patch

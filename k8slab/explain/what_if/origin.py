@@ -12,7 +12,17 @@ from k8slab.base.sim.journal import Entry
 from k8slab.errors import K8sLabError
 from k8slab.explain.analysis.graph import POD_SPECS, Key, key_of
 from k8slab.explain.what_if.change import WhatIfError
-from k8slab.explain.what_if.paths import Item, Path, identified, parsed, text_of, value_at, without_defaults
+from k8slab.explain.what_if.paths import (
+    Item,
+    Path,
+    identified,
+    located,
+    parsed,
+    text_of,
+    value_at,
+    with_value,
+    without_defaults,
+)
 from k8slab.explain.what_if.record import Record
 from k8slab.kube.api.codec import load_documents, to_dict
 from k8slab.kube.api.decoding import contents
@@ -62,6 +72,12 @@ class Origin(NamedTuple):
     def name(self) -> str:
         """The object as ``kind/name``."""
         return f"{self.key.kind.lower()}/{self.key.name}"
+
+    @property
+    def field(self) -> str:
+        """The field's path, with the indexes that it has in the object."""
+        changed = self.manifest if self.value is None else with_value(self.manifest, self.path, self.value)
+        return text_of(located(self.path, changed))
 
 
 def is_changeable(name: str, field: str) -> bool:

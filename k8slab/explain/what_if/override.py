@@ -58,15 +58,17 @@ class Override:
 
     def rewritten(self, request: Request) -> Request:
         """Return a request that leaves the field with its other value. It is the same one if it does so already."""
-        is_whole = request.verb != "patch" or request.content_type.startswith(APPLY_PATCH)
-        if is_whole:
+        stored = self.stored()
+        if request.subresource == "scale" and stored is not None:
+            # A Scale without replicas means 0, whereas the object without them has its default.
+            replicas = value_at(to_dict(stored), _REPLICAS) if self.origin.value is None else self.origin.value
+            if value_at(body_of(request.body), _REPLICAS) == replicas:
+                return request
+            return request.replace(verb="patch", body={"spec": {"replicas": replicas}}, content_type=MERGE_PATCH)
+        if request.verb != "patch" or request.content_type.startswith(APPLY_PATCH):
             body = body_of(request.body)
             changed = self._with_value(body) if isinstance(body, dict) else body
             return request if changed == body else request.replace(body=changed)
-        if request.subresource == "scale":
-            body = {"spec": {"replicas": self.origin.value}}
-            return request if request.body == body else request.replace(body=body, content_type=MERGE_PATCH)
-        stored = self.stored()
         if stored is None:
             return request
         try:

@@ -18,7 +18,7 @@ from k8slab.errors import K8sLabError
 from k8slab.explain.what_if.change import WhatIfError
 from k8slab.explain.what_if.counterparts import Counterparts
 from k8slab.explain.what_if.override import Override
-from k8slab.explain.what_if.paths import text_of, value_at
+from k8slab.explain.what_if.paths import value_at
 from k8slab.explain.what_if.record import PastInput, Record
 from k8slab.explain.what_if.selecting import RepeatedCommand, selecting_words
 from k8slab.kube.api.request import Options, Request, Response
@@ -28,13 +28,14 @@ class Replay:
     """One replay of a record. Without an override, the cluster's set-up is all that can differ.
 
     Attributes:
+        has_parted: whether the histories may differ by now.
         notes: a sentence for each action that was not repeated exactly.
         written: the revision at which the object first had the value, or 0.
     """
 
     def __init__(self, record: Record, cluster: Cluster, override: Override | None, has_parted: bool) -> None:
         self._record, self._cluster, self._gate, self._override = record, cluster, cluster.gate, override
-        self._has_parted = has_parted
+        self.has_parted = has_parted
         self._counterparts = Counterparts(record, cluster)
         #: This replay's action for each of the original's, by their numbers.
         self._actions: dict[int, UserAction] = {}
@@ -92,7 +93,7 @@ class Replay:
         if self._override is not None and self._awaits_object() and self._override.is_due():
             request = self._override.patch()
             if request.body:
-                self._has_parted = True
+                self.has_parted = True
                 with self._gate.action(Origin.CALL, "kubectl patch"):
                     self._check_value(self._gate.handle(request, waited=True), was_accepted=True)
             else:
@@ -107,12 +108,12 @@ class Replay:
         is_request = entry.kind == "request"
         if not (is_request and self._override and self._override.concerns(load_request(entry.data))):
             self._patch_if_due()
-        if self._has_parted and action and action.number not in self._actions and selecting_words(action):
+        if self.has_parted and action and action.number not in self._actions and selecting_words(action):
             command = self._repeated[action.number] = RepeatedCommand(self._cluster, action, self._send_again)
             self._running.append(command)
             self._resume(command)
             return
-        data = self._counterparts.followed(entry.data) if self._has_parted and entry.kind != "image" else entry.data
+        data = self._counterparts.followed(entry.data) if self.has_parted and entry.kind != "image" else entry.data
         with self._performing(action):
             if data is not entry.data:
                 self._drop_text()
@@ -125,12 +126,12 @@ class Replay:
         was_accepted = not past.is_refused and not (past.input and past.input.is_refused)
         request = request.replace(command=past.input.command if past.input else None)
         opened = self._cluster.sessions.opened
-        response = self._send(self._current(request) if self._has_parted else request, past.action, was_accepted)
+        response = self._send(self._current(request) if self.has_parted else request, past.action, was_accepted)
         if request.subresource in SESSIONS and request.resource == "pods":
             if was_accepted:
                 self._sessions[opened + 1 - self._session_offset] = opened + 1 if response.is_success else -1
             self._session_offset += response.is_success - was_accepted
-        if was_accepted and self._has_parted and not response.is_success and request.subresource != "proxy":
+        if was_accepted and self.has_parted and not response.is_success and request.subresource != "proxy":
             self._note_failure(past.action, past.entry, _message(response))
 
     def _send_again(self, request: Request) -> Response:
@@ -143,7 +144,7 @@ class Replay:
             return self._gate.handle(request, waited=True)
         rewritten = override.rewritten(request)
         if rewritten is not request:
-            self._has_parted = True
+            self.has_parted = True
             self._drop_text()
         was_written = self.written > 0
         response = self._gate.handle(rewritten, waited=True)
@@ -151,7 +152,7 @@ class Replay:
             self._check_value(response, was_accepted)
         if was_written and response.is_success and action and action.number in override.origin.changed_by:
             text = _("{action} changed {field} in your lab. Here it keeps the other value.")
-            self._note(text.format(action=_name(action), field=text_of(override.origin.path)))
+            self._note(text.format(action=_name(action), field=override.origin.field))
         return response
 
     def _current(self, request: Request) -> Request:
@@ -192,7 +193,7 @@ class Replay:
             if was_accepted and not self.written:
                 raise WhatIfError(self._refusal)
             return
-        unknown = [one for one in response.warnings if one.startswith(f'unknown field "{text_of(origin.path)}')]
+        unknown = [one for one in response.warnings if one.startswith(f'unknown field "{origin.field}')]
         if unknown:
             raise WhatIfError(unknown[0])
         self.written = self.written or self._cluster.store.revision
@@ -210,7 +211,7 @@ class Replay:
             action.namespace = original.namespace
             if original.command is not None:
                 # The output may show what the other history does not have.
-                action.command = replace(original.command, output="") if self._has_parted else original.command
+                action.command = replace(original.command, output="") if self.has_parted else original.command
         with self._gate.actions.performing(self._actions[original.number]):
             yield
 
@@ -230,7 +231,7 @@ class Replay:
             command.stop()
             if not command.action.is_refused:
                 self._note(_("{action} has not finished in this history.").format(action=_name(command.action)))
-        for action in self._record.forgotten if self._has_parted else ():
+        for action in self._record.forgotten if self.has_parted else ():
             if action.number not in self._repeated:
                 text = _("{action} was refused in your lab, too long ago to be tried again.")
                 self._note(text.format(action=_name(action)))
