@@ -174,7 +174,7 @@ def test_a_learner_can_be_asked_before_each_step(live):
     expect(steps).to_contain_text("✗ You chose: The scheduler")
     expect(steps.locator(".k8slab-sentence")).to_contain_text("The Deployment controller creates")
     live.page.keyboard.press("Enter")
-    steps.get_by_role("button", name="The ReplicaSet controller").click()
+    steps.get_by_role("button", name="spec.replicas").click()
     expect(steps).to_contain_text("✓ Correct")
     live.page.keyboard.press("Enter")
     steps.get_by_role("button", name="Show the answer").click()

@@ -42,7 +42,8 @@ export class Quiz {
     };
     const buttons = choices.map((choice, index) => {
       const made = button(choice, "", () => answer(index), undefined);
-      for (const type of ["pointerenter", "focus"]) made.addEventListener(type, () => this.picture.light(targets[index]));
+      for (const type of ["pointerenter", "focus"])
+        made.addEventListener(type, () => this.picture.light(targets[index]));
       for (const type of ["pointerleave", "blur"]) made.addEventListener(type, () => this.picture.light(undefined));
       return made;
     });

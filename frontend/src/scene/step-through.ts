@@ -321,6 +321,8 @@ export class StepThrough {
     this.picture.show(index);
     const question = this.walkthrough?.stops && index === steps.length - 1 && this.walkthrough.question;
     if (question && !this.isAnswered) this.askForLesson(question);
+    const told = index === this.walkthrough?.first ? this.walkthrough.question : undefined;
+    if (told?.chosen !== undefined) this.quiz.judge(told, told.chosen);
     this.actions.moved?.(index);
   }
 

@@ -75,6 +75,7 @@ class WhatNext(Prediction):
         self._shell, self._lab, self._found, self._index = shell, lab, found, index
         #: Called when the answer is shown.
         self.on_reveal: Callable[[], None] = lambda: None
+        self._question, self._is_revealed = question, False
         self._moment = self._present()
 
     @property
@@ -99,15 +100,32 @@ class WhatNext(Prediction):
     def reveal(self, actual: str | int | None = None) -> Any:
         """Show the answer and the rest of the walkthrough, and return the verdict on the choice."""
         verdict = super().reveal(actual)
+        self._is_revealed = True
         self.on_reveal()
         self.show_on_board()
         return verdict
 
     def show_on_board(self) -> None:
-        """Show the walkthrough's scene in the dock: up to the question, and all of it after an answer."""
-        dock, is_open = dock_of(self._shell), self._chosen is None
-        if dock is not None and dock.view is not None and dock.lab is self._lab and self._present() == self._moment:
-            dock.view._step_through(self._found, self._index - 1 if is_open else self._index, stops=is_open)
+        """Show the walkthrough's scene in the dock. It asks the question too, and has all steps after an answer."""
+        dock = dock_of(self._shell)
+        if dock is None or dock.view is None or dock.lab is not self._lab or self._present() != self._moment:
+            return
+        question = self._question.data()
+        if self._is_revealed:
+            question |= {"chosen": self.choices.index(self._chosen)} if self._chosen else {}
+            dock.view._step_through(self._found, self._index, question=question)
+            return
+        found = self._found._replace(questions={self._index: self._question})
+        dock.view._step_through(found, self._index - 1, stops=True, question=question, on_answer=self._answer_in_scene)
+        if self._question.targets:
+            self.card().status = _("Click your answer in the picture, or choose it here.")
+
+    def _answer_in_scene(self, index: int) -> None:
+        """Answer through the card, so that both show the same choice and it is recorded once."""
+        if self._chosen is None:
+            self.card().chosen = index + 1
+        if not self._is_revealed:
+            self.reveal()
 
     def _present(self) -> tuple[int, int]:
         return self._lab.cluster.clock.now, len(self._lab.cluster.journal)

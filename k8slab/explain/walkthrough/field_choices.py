@@ -19,7 +19,7 @@ _PLACING = "scheduler/(?!victim|awaits-victims)|taint-eviction/|ownership/|endpo
 _PULLING = "kubelet/(pull-|image-(not-found|denied)|invalid-image|never-pull)"
 _PROBING = "kubelet/(probe-delay|ready|unready-|readiness-failed|failing-)"
 _ENDING = "kubelet/(restart-(always|failed)|crash-back-off|no-restart|failed|succeeded|out-of-memory|over-memory)"
-_STOPPING = "kubelet/(stop-deleted|grace|kill|pre-stop|remove|unhealthy|stop-unhealthy)"
+_STOPPING = "kubelet/(stop-deleted|grace|kill|remove|unhealthy|stop-unhealthy)"
 _COUNTING = "replicaset/(too-|replace|keeps-pods|min-ready|.*-first)"
 _SCALING = "deployment/(first-replicaset|replicas|paused|min-ready)"
 _DAEMONS = "daemonset/(missing|no-node|skip-|leave-)"
@@ -99,6 +99,14 @@ def field_choices(entry: Entry, deciding: Reading) -> Iterator[Reading]:
         is_alike = source is None or (value is None) == (deciding.value is None)
         if re.match(rules, entry.rule) and is_alike and not is_involved:
             yield deciding._replace(path=path, value=value)
+
+
+def is_background(entry: Entry, deciding: Reading) -> bool:
+    """Return whether another deciding field, if there is one, says more about an entry."""
+    # Nearly every rule of a workload reads its replicas. A probe's address says why one check fails, but its threshold
+    # says why the kubelet acts now.
+    is_after_probes = re.match("kubelet/(unhealthy|stop-unhealthy|readiness-failed)", entry.rule) is not None
+    return deciding.path == "spec.replicas" or (is_after_probes and not deciding.path.endswith("failureThreshold"))
 
 
 def is_named(path: str, text: str) -> bool:

@@ -18,7 +18,7 @@ from k8slab.base.i18n import _
 from k8slab.base.sim.activity import WAIT
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.seed import Streams
-from k8slab.explain.walkthrough.field_choices import field_choices, is_named
+from k8slab.explain.walkthrough.field_choices import field_choices, is_background, is_named
 from k8slab.explain.walkthrough.model import (
     API_SERVER,
     FAULT,
@@ -115,6 +115,8 @@ class Order:
         self._starts = sorted(starts)
         #: For each entry, the earliest time in it or in any entry below it.
         self._earliest = [*accumulate(reversed(starts), min)][::-1]
+        #: For each entry, the newest revision that its picture or an earlier one shows.
+        self._drawn = [*accumulate((entry.revision for entry in found.entries), max)]
         self._mentions: dict[tuple[str, ...], list[tuple[int, int]]] = {}
         #: The scheduler's steps for each Pod with their entries' indexes, except those that find no node.
         self.scheduling: dict[tuple[str, ...], list[tuple[int, Occurrence]]] = {}
@@ -149,6 +151,10 @@ class Order:
                 if not self._is_known(one.subject, index, time):
                     new.add(one.subject)
         return rivals
+
+    def is_drawn_early(self, index: int, one: Occurrence) -> bool:
+        """Return whether a picture before an entry shows the cluster after an occurrence, because steps interleave."""
+        return index > 0 and one.revision - one.is_write < self._drawn[index - 1]
 
     def group(self, index: int) -> list[Occurrence]:
         """Return an entry's occurrences."""
@@ -206,7 +212,9 @@ def mixed_questions(found: Walkthrough, order: Order) -> dict[int, Question]:
         why = None if entry.rule in rules else question_before(found, index, "why")
         if why and (why.options[why.right].name, why.options[why.right].path) in shown:
             why = None
-        question = exact[index] or (why if is_turn else None) or question_before(found, index, None, order) or why
+        is_early = order.is_drawn_early(index, found.groups[index][0])
+        usual = None if is_early else question_before(found, index, None, order)
+        question = exact[index] or (why if is_turn else None) or usual or why
         if question:
             questions[index], is_turn = question, question is not why
         shown.update(one[:2] for one in entry.decided_by)
@@ -247,6 +255,8 @@ def _where(index: int, order: Order) -> Question | None:
         binding.decision and binding.decision.rule.key in _NODE_IS_TOLD
     ):
         return None
+    if order.is_drawn_early(index, binding):
+        return None
     # A Pod that is assigned at about the same time could have come first, and the two could have swapped nodes.
     beside = (*order.group(max(steps)), *order.rivals(index))
     taken = {one.details["node"] for one in beside if one.what == "bind"}
@@ -265,8 +275,7 @@ def _why(found: Walkthrough, index: int) -> Question | None:
     listed = {one[:2] for one in entry.decided_by if not one.field.startswith("status.")}
     deciding = [one for one in readings(decision).values() if (one.name, one.path) in listed]
     deciding = [one for one in deciding if not _is_told(one, entry, above)]
-    # Nearly every rule of a workload reads its replicas, so another field says more about this one.
-    deciding.sort(key=lambda one: (one.value is None, one.source is not decision.object, one.path == "spec.replicas"))
+    deciding.sort(key=lambda one: (one.value is None, one.source is not decision.object, is_background(entry, one)))
     for right in deciding:
         if wrong := list(islice(field_choices(entry, right), _WRONG - 1)):
             text = (
