@@ -12,14 +12,12 @@ first-cluster:
     - [kubectl get node worker, did not list]
     - ["kubectl get nodes -o jsonpath='{.items[9]}'", did not list]
     - [kubectl get node worker-3, Leave out names, Put `nodes`]
-  fork:
-    right: [{-o wide: -o name}, {"120": "1"}]
-    wrong:
-    - [{failed_at + 120: "0"}, too early]
-    - [{"120": "9999"}, future, unit]
-  cache:
-    right: ["kubectl create deploy cache --image redis:8.2\nkubectl scale deploy/cache --replicas 2"]
-    wrong: [[{"=2": =2 --dry-run=client}, no Deployment], [{"=2": "=3"}, but has 3]]
+  delete:
+    right: [{--all: --field-selector spec.nodeName=worker-3}, "k delete $(kubectl get pods -o name | head -1)"]
+    wrong: [[{--all: --all --dry-run=client}, did not delete], [kubectl scale deployment hello --replicas=2, Delete only Pods]]
+  drain:
+    right: [{--ignore-daemonsets: --ignore-daemonsets=true --force}]
+    wrong: [[{drain worker-1 --ignore-daemonsets: cordon worker-1}, still runs]]
 node-autoscaling:
   class:
     right: [{"-10": "-1"}]

@@ -1,4 +1,4 @@
-"""Notebooks and course folders from release 0.2.0 keep working."""
+"""Notebooks and course folders from earlier releases keep working."""
 
 import json
 from pathlib import Path
@@ -6,10 +6,11 @@ from pathlib import Path
 import pytest
 
 from k8slab.course.lessons.path import DONE, CoursePath
+from k8slab.course.lessons.short_tasks import load_tasks, solved
 from k8slab.course.publishing.folder import fingerprint, prepare
 from tests.notebooks.lessons import COURSE, load
 
-#: The cells of each lesson of that release that use its support files: set-up, questions, challenge and check.
+#: The cells of each lesson of release 0.2.0 that use its support files: set-up, questions, challenge and check.
 EARLIER = load(Path(__file__).parent / "earlier_lessons.json")
 
 
@@ -45,3 +46,17 @@ def test_the_patch_upgrade_in_an_earlier_kubeadm_lesson_still_passes(shell, run_
     for source in load(Path(__file__).parent / "earlier_kubeadm.json").values():
         assert "k8slab:" not in run_cell(source)[2]
     assert [result.passed for result in shell.k8slab_tasks.results] == [True] * 3
+
+
+def test_the_first_lesson_of_release_1_3_keeps_its_tasks_its_challenge_and_its_progress(shell, run_cell, tmp_path):
+    prepare(tmp_path)
+    sources = load(Path(__file__).parent / "earlier_first_cluster.json")
+    cells = [{"cell_type": "code", "id": name, "source": text, "metadata": {}} for name, text in sources.items()]
+    (tmp_path / "first-cluster.ipynb").write_text(json.dumps({"cells": cells, "metadata": {}}), encoding="utf-8")
+    tasks = load_tasks(COURSE.entry("first-cluster").support, with_retired=True)
+    *_, feedback = (run_cell(solved(source, tasks))[0] for source in sources.values())
+    assert [result.passed for result in shell.k8slab_tasks.results] == [True] * 4
+    assert feedback.passed and "worker-1 is drained" in repr(feedback)
+    assert json.loads((tmp_path / ".k8slab/progress.json").read_bytes())["first-cluster"] == ["moved"]
+    overview = CoursePath(tmp_path, tmp_path)
+    assert overview.standing(overview.course.entry("first-cluster")).mark == DONE

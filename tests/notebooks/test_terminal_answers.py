@@ -13,7 +13,7 @@ from tests.tiers import thorough_except
 
 FIRST_TRACKS = {step for track in COURSE.tracks[:2] for step in track.steps if step in NAMES}
 #: In these tasks the learner types numbers, and the guided view shows the Python around them as a sentence.
-ONLY_NUMBERS = {("first-cluster", "fork"), ("outage-liveness", "replicas")}
+ONLY_NUMBERS = {("outage-liveness", "replicas")}
 #: One command: a here-document, or a line with its continuations.
 COMMAND = re.compile(r"^.*<<'?EOF'?\n(?s:.*?)^EOF$|(?:.*\\\n)*.+", re.M)
 PYTHON = re.compile(r'\w+\.\w+[.(]|\w+ = |""", ')

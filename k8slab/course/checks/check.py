@@ -516,7 +516,7 @@ def check(
 
 
 def checks_of(namespace: dict[str, Any]) -> list[Check]:
-    """Return the checks that a module defines, in order, and then those in its list ``CHECKS``, except replaced ones."""
+    """Return a module's checks in order, and then those in its list ``CHECKS``, except replaced ones."""
     found = [value for value in (*namespace.values(), *_listed(namespace.get("CHECKS"))) if isinstance(value, Check)]
     return [one for one in found if all(other.replaces is not one for other in found)]
 
