@@ -33,6 +33,8 @@ from k8slab.kube.api.scheme import Resource
 _REPORTED = re.compile(
     r"(status|kind|apiVersion|metadata\.(?!labels|annotations|finalizers|ownerReferences)\w+)\b|metadata$"
 )
+#: A deletion sets this field to the Pod's own grace period, unless the request has one.
+_GRACE = "metadata.deletionGracePeriodSeconds"
 #: The path of the template from which a controller makes an object, by the kinds of the owner and the object.
 _TEMPLATES: dict[tuple[str, str], Path] = {
     **{(kind, "Pod"): ("spec", "template") for kind in POD_SPECS if kind not in ("Pod", "CronJob")},
@@ -83,7 +85,7 @@ class Origin(NamedTuple):
 def is_changeable(name: str, field: str) -> bool:
     """Return whether a deciding field or flag is a setting, in contrast to a state that the cluster reports."""
     if "/" in name:
-        return not _REPORTED.match(field)
+        return not _REPORTED.match(field) or (field == _GRACE and name.startswith("pod/"))
     from k8slab.explain.what_if import flags
 
     return flags.is_component(name) and flags.is_changeable(name, field)
@@ -94,6 +96,8 @@ def origin_of(record: Record, resource: Resource, name: str, namespace: str, fie
     key = Key(resource.kind, namespace if resource.namespaced else "", name)
     manifest = to_dict(record.newest(key)) if key in record.versions else _created(record, resource, key)
     assert manifest is not None
+    if (resource.kind, field) == ("Pod", _GRACE) and not _was_deleted_with_grace(record, key):
+        field = "spec.terminationGracePeriodSeconds"
     path = identified(parsed(_completed(field, resource), resource), manifest, value)
     is_unchanged, changed_by = value_at(manifest, path) == value, _changed_by(record, key, path)
     if _REPORTED.match(text_of(path)) and not is_unchanged and not _has_own_status(record, resource, key, path):
@@ -179,6 +183,16 @@ def _changed_by(record: Record, key: Key, path: Path) -> frozenset[int]:
         if new.action is not None and value_at(to_dict(old.object), path) != value_at(to_dict(new.object), path):
             actions.add(new.action)
     return frozenset(actions)
+
+
+def _was_deleted_with_grace(record: Record, key: Key) -> bool:
+    """Return whether a request of the user has deleted a Pod with a grace period of its own."""
+    for data in (past.entry.data for past in record.inputs if past.entry.kind == "request"):
+        if (data["resource"], data.get("namespace"), data.get("name") or key.name) == ("pods", *key[1:]):
+            options = value_at(data, ("body", "deleteOptions")) or {}
+            if "grace_period_seconds" in data.get("options", {}) or "gracePeriodSeconds" in options:
+                return True
+    return False
 
 
 def _has_own_status(record: Record, resource: Resource, key: Key, path: Path) -> bool:

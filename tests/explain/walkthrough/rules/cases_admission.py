@@ -26,7 +26,7 @@ from tests.explain.walkthrough.rules.cases_api_server import (
 )
 from tests.explain.walkthrough.rules.cases_credentials import CLIENT, KUBELET, csr
 from tests.explain.walkthrough.rules.cases_scheduler import after, claim, manifest, pod
-from tests.explain.walkthrough.rules.harness import Case
+from tests.explain.walkthrough.rules.harness import ACTION, Case
 
 SIGNER = "example.com/signer"
 NODE = "--as system:node:worker-1 --as-group system:nodes"
@@ -192,7 +192,15 @@ CASES = [
         {"pods": "0"},
         "not counted the usage of ResourceQuota cap",
     ),
-    Case(rules.BUDGET_NOT_COUNTED, evicting_early, "status.observedGeneration", None, 1, "not processed .* keep yet"),
+    Case(
+        rules.BUDGET_NOT_COUNTED,
+        evicting_early,
+        "status.observedGeneration",
+        None,
+        1,
+        "not processed .* keep yet",
+        ACTION,
+    ),
     Case(rules.OWN_PRIORITY, lambda value: send(pod(priority=value)), "spec.priority", 7, 0, "priority to 7.* gets 0"),
     Case(
         rules.SECOND_DEFAULT,
@@ -340,6 +348,7 @@ CASES = [
         "reader",
         None,
         "no longer gives User jane the Role reader",
+        ACTION,
     ),
     Case(effects.POLICY_DELETED, deleting, "", "quota cap", "role reader", "not apply ResourceQuota cap"),
 ]

@@ -11,7 +11,7 @@ from k8slab.kube.apiserver.rbac import reasons
 from k8slab.kube.apiserver.verbs.delete import FINALIZER
 from k8slab.kube.client import leaderelection
 from tests.explain.walkthrough.rules.cases_scheduler import after, claim, manifest, pod
-from tests.explain.walkthrough.rules.harness import Case
+from tests.explain.walkthrough.rules.harness import ACTION, Case
 
 ADMISSION = "admissionregistration.k8s.io/v1"
 RBAC = "rbac.authorization.k8s.io/v1"
@@ -194,9 +194,18 @@ CASES = [
         "default",
         "shop",
         "needs the namespace default",
+        ACTION,
     ),
     Case(rules.NO_NAMESPACE, lambda name: after(f"{RUN} -n {name}"), "", "shop", "default", "shop does not exist"),
-    Case(rules.TERMINATING_NAMESPACE, terminating, "status.phase", "Terminating", "Active", "shop is being deleted"),
+    Case(
+        rules.TERMINATING_NAMESPACE,
+        terminating,
+        "status.phase",
+        "Terminating",
+        "Active",
+        "shop is being deleted",
+        ACTION,
+    ),
     Case(
         rules.NO_ACCOUNT,
         lambda name: attempt(after(), pod(serviceAccountName=name)),
@@ -451,6 +460,7 @@ CASES = [
         PODS,
         [],
         "calls the webhook guard.example.com",
+        ("validatingwebhookconfiguration/guard", "webhooks[0]", None),
     ),
     Case(leaderelection.EXPIRED, standby, DURATION, "15s", None, "becomes the leader.* no renewal.* for 15s"),
     Case(leaderelection.STANDBY, standby, DURATION, "15s", None, "on standby.* no renewal for 15s"),

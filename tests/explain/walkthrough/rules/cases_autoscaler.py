@@ -2,7 +2,7 @@
 
 from k8slab.engine.controllers.podautoscaler import rules
 from tests.explain.walkthrough.rules.cases_workloads import workload
-from tests.explain.walkthrough.rules.harness import Case
+from tests.explain.walkthrough.rules.harness import ACTION, Case
 from tests.explain.walkthrough.situations import played
 
 TARGET, NAME = "spec.metrics[0].external.target.averageValue", "spec.scaleTargetRef.name"
@@ -174,7 +174,7 @@ CASES = [
         "other",
         "another autoscaler selects the same Pods",
     ),
-    Case(rules.NO_METRICS, without_metric, TARGET, "10", "20", "no usable value for the metric queue"),
+    Case(rules.NO_METRICS, without_metric, TARGET, "10", "20", "no usable value for the metric queue", ACTION),
     Case(
         rules.NO_REQUEST,
         lambda t: by_cpu(t, {}),
@@ -182,5 +182,6 @@ CASES = [
         50,
         None,
         "50% is a share of the cpu request, and the container app has none",
+        ("hpa/web", "spec.metrics[0].resource.target", {"type": "AverageValue", "averageValue": "50m"}),
     ),
 ]

@@ -10,7 +10,7 @@ from k8slab.engine.controllers.cloud import lifecycle, node, route
 from k8slab.engine.controllers.cloud import service as balancer
 from k8slab.engine.network import decisions as network
 from tests.explain.walkthrough.rules.cases_network import WEB, after, manifest, service
-from tests.explain.walkthrough.rules.harness import Case
+from tests.explain.walkthrough.rules.harness import ACTION, Case
 
 NOT_SAFE = {"cluster-autoscaler.kubernetes.io/safe-to-evict": "false"}
 SCRATCH = [{"name": "scratch", "emptyDir": {}}]
@@ -135,7 +135,7 @@ CASES = [
     Case(balancer.DELETING, unbalanced, "spec.type", "LoadBalancer", "NodePort", "Service is being deleted"),
     Case(balancer.RETYPED, retyped, "spec.type", "NodePort", "LoadBalancer", "delete the load balancer of Service"),
     Case(balancer.DELETED, finalized, "metadata.finalizers", ["service.kubernetes.io/load-balancer-cleanup"], None,
-         "deletion of Service web.*load-balancer-clean"),
+         "deletion of Service web.*load-balancer-clean", ("service/web", "spec.type", "NodePort")),
     Case(balancer.CLOUD_FAILS, failing, "", "loadbalancers", "routes", "keeps retrying.*answers with an error"),
     Case(network.OTHER_BALANCER, lambda name: cloud(service(type="LoadBalancer", loadBalancerClass=name)),
          "spec.loadBalancerClass", "example.com/own", None, "stays pending.*example.com/own"),
@@ -144,9 +144,9 @@ CASES = [
     Case(lifecycle.READY_AGAIN, restarted, "", "start_machine", "delete_machine", "removes the taint .*shutdown"),
     Case(node.INITIALIZED, growing, "", "1500m", "100m", "removes the taint .*uninitialized.*zone"),
     Case(route.ROUTED, lambda cidrs: route_quota(3 if cidrs else 2), "spec.podCIDRs", CIDRS, None,
-         "network of Node pool-1 as available.*10.244.2.0/24"),
+         "network of Node pool-1 as available.*10.244.2.0/24", ACTION),
     Case(route.NOT_ROUTED, lambda cidrs: route_quota(2 if cidrs else 3), "spec.podCIDRs", CIDRS, None,
-         "marks Node pool-1 as NetworkUnavailable"),
+         "marks Node pool-1 as NetworkUnavailable", ACTION),
     Case(desktop.PUBLISHED, on_desktop, "spec.type", "LoadBalancer", "NodePort", "the address localhost"),
     Case(desktop.PORT_TAKEN, lambda port: on_desktop(port=port), "spec.ports[0].port", 6443, 80,
          "does not publish Service web.*port 6443"),
@@ -165,9 +165,10 @@ CASES = [
          "loadbalancers", "uncordons Node pool-.*failed"),
     Case(autoscaler.NOT_SAFE, lambda annotations: shrinking(deployment(annotations=annotations)),
          "metadata.annotations", NOT_SAFE, None, KEEPS + "safe-to-evict=false"),
-    Case(autoscaler.NOT_REPLICATED, bare_pod, "metadata.ownerReferences", None, "ReplicaSet", KEEPS + "Pod web had no"),
+    Case(autoscaler.NOT_REPLICATED, bare_pod, "metadata.ownerReferences", None, "ReplicaSet", KEEPS + "Pod web had no",
+         ACTION),
     Case(autoscaler.SYSTEM_POD, lambda namespace: shrinking(deployment(namespace=namespace)), "metadata.namespace",
-         "kube-system", "default", KEEPS + "no PodDisruptionBudget"),
+         "kube-system", "default", KEEPS + "no PodDisruptionBudget", ACTION),
     Case(autoscaler.LOCAL_STORAGE, lambda volume: shrinking(deployment(volumes=[volume] if volume else None)),
          "spec.volumes[0]", SCRATCH[0], None, KEEPS + "local volume scratch"),
     Case(autoscaler.BUDGET, budgeted, "spec.minAvailable", 1, 0, KEEPS + "PodDisruptionBudget web had no disruption"),

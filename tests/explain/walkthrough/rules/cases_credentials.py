@@ -14,7 +14,7 @@ from k8slab.engine.controllers import (
 from k8slab.engine.controllers.certificates import approving, cleaner, signing
 from k8slab.engine.controllers.serviceaccounts import accounts, tokens
 from k8slab.engine.controllers.serviceaccounts import cleaner as token_cleaner
-from tests.explain.walkthrough.rules.harness import Case
+from tests.explain.walkthrough.rules.harness import ACTION, Case
 from tests.explain.walkthrough.rules.labs import flags, patched, small, thing
 
 CLIENT, KUBELET = "kubernetes.io/kube-apiserver-client", "kubernetes.io/kube-apiserver-client-kubelet"
@@ -128,8 +128,10 @@ def checking(expression):
 
 
 CASES = [
-    Case(accounts.MISSING, emptied, "status.phase", "Active", "Terminating", "creates ServiceAccount default"),
-    Case(rootca.MISSING, emptied, "status.phase", "Active", "Terminating", "creates ConfigMap kube-root-ca.crt"),
+    Case(accounts.MISSING, emptied, "status.phase", "Active", "Terminating", "creates ServiceAccount default", ACTION),
+    Case(
+        rootca.MISSING, emptied, "status.phase", "Active", "Terminating", "creates ConfigMap kube-root-ca.crt", ACTION
+    ),
     Case(rootca.DIFFERENT, editing, "", "kube-root-ca.crt", "other", "overwrites ConfigMap kube-root-ca.crt"),
     Case(tokens.FILLED, with_account, "type", TOKEN, "Opaque", "fills Secret token.*ServiceAccount bot"),
     Case(tokens.NO_ACCOUNT, without_account, "type", TOKEN, "Opaque", "deletes Secret token.*does not exist"),
@@ -138,10 +140,12 @@ CASES = [
     Case(signing.SIGNED, approved, SIGNER, CLIENT, "example.com/ca", "issues the certificate.*is approved"),
     Case(signing.INVALID, approved_for, "spec.usages", ["server auth"], USAGES, "as Failed.*server auth"),
     Case(signing.UNAPPROVED, requested, SIGNER, CLIENT, KUBELET, "no certificate.*nobody has approved"),
-    Case(signing.DENIED, decided, "status.conditions[0].type", "Denied", "Approved", "no certificate.*denied"),
+    Case(signing.DENIED, decided, "status.conditions[0].type", "Denied", "Approved", "no certificate.*denied", ACTION),
     Case(signing.OTHER_SIGNER, requested, SIGNER, "example.com/ca", CLIENT, "no built-in signer example.com/ca"),
-    Case(approving.APPROVED, requested_by, "spec.username", "ann", "jane", "approves.*allows ann"),
-    Case(approving.UNAUTHORIZED, requested_by, "spec.username", "jane", "ann", "does not approve.*not allow jane"),
+    Case(approving.APPROVED, requested_by, "spec.username", "ann", "jane", "approves.*allows ann", ACTION),
+    Case(
+        approving.UNAUTHORIZED, requested_by, "spec.username", "jane", "ann", "does not approve.*not allow jane", ACTION
+    ),
     Case(approving.NOT_A_KUBELET, kubelet_request, "spec.usages", ["server auth"], USAGES, "does not approve.*usages"),
     Case(
         cleaner.EXPIRED,
@@ -150,6 +154,7 @@ CASES = [
         "Denied",
         None,
         "deletes CertificateSigningRequest new",
+        ACTION,
     ),
     Case(
         clusterroleaggregation.AGGREGATED,

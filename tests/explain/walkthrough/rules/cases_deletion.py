@@ -2,7 +2,7 @@
 
 from k8slab.engine.controllers import namespace
 from k8slab.engine.controllers.garbagecollector import garbagecollector as collector
-from tests.explain.walkthrough.rules.harness import Case
+from tests.explain.walkthrough.rules.harness import ACTION, Case
 from tests.explain.walkthrough.rules.labs import small, thing
 from tests.explain.walkthrough.situations import pod
 
@@ -113,6 +113,7 @@ CASES = [
         MADE_UP,
         None,
         "deletes ConfigMap child.*UID",
+        ("configmap/child", "metadata.ownerReferences", None),
     ),
     Case(
         collector.OWNER_ELSEWHERE,
@@ -121,16 +122,35 @@ CASES = [
         "kube-public",
         "default",
         "deletes ConfigMap child.*in the namespace default",
+        ACTION,
     ),
     Case(collector.OTHER_OWNER, with_second_owner, OWNER, "b", "a", "keeps ConfigMap child.*ConfigMap b still exists"),
     Case(
-        collector.OWNER_WAITS, cascade, "metadata.finalizers", FOREGROUND, [], "deletes ConfigMap child.*deleted first"
+        collector.OWNER_WAITS,
+        cascade,
+        "metadata.finalizers",
+        FOREGROUND,
+        [],
+        "deletes ConfigMap child.*deleted first",
+        ACTION,
     ),
     Case(
-        collector.HAS_DEPENDENTS, slow_cascade, "metadata.finalizers", FOREGROUND, [], "keeps ConfigMap a.*dependents"
+        collector.HAS_DEPENDENTS,
+        slow_cascade,
+        "metadata.finalizers",
+        FOREGROUND,
+        [],
+        "keeps ConfigMap a.*dependents",
+        ACTION,
     ),
     Case(
-        collector.NO_DEPENDENTS, cascade, "metadata.finalizers", FOREGROUND, [], "completes the deletion of ConfigMap a"
+        collector.NO_DEPENDENTS,
+        cascade,
+        "metadata.finalizers",
+        FOREGROUND,
+        [],
+        "completes the deletion of ConfigMap a",
+        ACTION,
     ),
     Case(
         collector.ORPHANED,
@@ -139,9 +159,16 @@ CASES = [
         ["orphan"],
         [],
         "releases ConfigMap child.*without its dependents",
+        ACTION,
     ),
     Case(
-        collector.ALL_ORPHANED, cascade, "metadata.finalizers", ["orphan"], [], "completes the deletion of ConfigMap a"
+        collector.ALL_ORPHANED,
+        cascade,
+        "metadata.finalizers",
+        ["orphan"],
+        [],
+        "completes the deletion of ConfigMap a",
+        ACTION,
     ),
     Case(
         namespace.SETTLING,
@@ -150,8 +177,9 @@ CASES = [
         "Terminating",
         "Active",
         "waits before it empties Namespace shop.*5s",
+        ACTION,
     ),
-    Case(namespace.PODS_FIRST, in_phase, "status.phase", "Terminating", "Active", "deletes Pod app.*first"),
+    Case(namespace.PODS_FIRST, in_phase, "status.phase", "Terminating", "Active", "deletes Pod app.*first", ACTION),
     Case(
         namespace.OTHER_CONTENT,
         in_phase,
@@ -159,6 +187,7 @@ CASES = [
         "Terminating",
         "Active",
         "deletes ServiceAccount default.*no Pods",
+        ACTION,
     ),
     Case(namespace.PODS_REMAIN, with_pod, "spec.terminationGracePeriodSeconds", 30, 0, "shop Terminating.*Pod app"),
     Case(
@@ -177,6 +206,11 @@ CASES = [
         "nowhere",
         None,
         "APIService v1.shop.example.com was not available",
+        (
+            "apiservice/v1.shop.example.com",
+            "spec",
+            {"group": "shop.example.com", "version": "v1", "groupPriorityMinimum": 1, "versionPriority": 1},
+        ),
     ),
     Case(
         namespace.EMPTY,
@@ -185,6 +219,7 @@ CASES = [
         ["kubernetes"],
         [],
         "completes the deletion of Namespace shop.*empty",
+        ACTION,
     ),
     Case(
         namespace.OWN_FINALIZERS,

@@ -6,7 +6,7 @@ from k8slab import Lab
 from k8slab.programs.plugins.addons.ingress import gateway_decisions as rules
 from tests.engine.network.gateways import gateway, http, https, manifest, route
 from tests.explain.walkthrough.rules.cases_network import after, service
-from tests.explain.walkthrough.rules.harness import Case
+from tests.explain.walkthrough.rules.harness import ACTION, Case
 
 GROUP, TRAEFIK = "gateway.networking.k8s.io", "traefik.io/gateway-controller"
 PARENT, BACKEND = "spec.parentRefs[0]", "spec.rules[0].backendRefs[0]"
@@ -54,14 +54,15 @@ CASES = [
     Case(rules.PORT_UNAVAILABLE, lambda port: applied(gateway("new", http(port=port))), "spec.listeners[0].port", 81,
          80, "listener http of Gateway new.*port is 81"),
     Case(rules.BAD_CERTIFICATE, secure, "spec.listeners[0].tls.certificateRefs",
-         [{"group": "", "kind": "Secret", "name": "missing"}], None, "no certificate"),
+         [{"group": "", "kind": "Secret", "name": "missing"}], None, "no certificate",
+         ("gateway/new", "spec.listeners[0].tls", None)),
     Case(rules.BAD_LISTENER, lambda listener: applied(gateway("new", listener)), "spec.listeners[0]", listening("UDP"),
          listening("HTTP"), "Accepted is False.*UnsupportedProtocol"),
     Case(rules.ATTACHED, routed, PARENT, LOCAL, LOCAL | {"name": "typo"}, "attaches HTTPRoute web.*Gateway local"),
     Case(rules.NO_GATEWAY, routed, PARENT, LOCAL | {"name": "typo"}, LOCAL, "Gateway typo.*default has no Gateway"),
     Case(rules.NO_LISTENER, routed, PARENT, LOCAL | {"sectionName": "typo"}, LOCAL, "no listener.*sectionName"),
     Case(rules.NOT_ALLOWED, lambda home: routed(LOCAL | {"namespace": "default"}, name=f"{home}/web"),
-         "metadata.namespace", "team", "default", "namespace team .allowedRoutes"),
+         "metadata.namespace", "team", "default", "namespace team .allowedRoutes", ACTION),
     Case(rules.OTHER_HOSTS, lambda hosts: routed(hostnames=hosts), "spec.hostnames", ["other.test"], ["shop.test"],
          "matches other.test"),
     Case(rules.NO_SERVICE, to_backend, BACKEND, WEB | {"name": "typo"}, WEB, "backend typo.*has no Service"),

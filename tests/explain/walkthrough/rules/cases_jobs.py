@@ -5,7 +5,7 @@ import json
 from k8slab.engine.controllers.cronjob import rules as cron
 from k8slab.engine.controllers.job import rules
 from tests.explain.walkthrough.rules.cases_workloads import on_pod, patch
-from tests.explain.walkthrough.rules.harness import Case
+from tests.explain.walkthrough.rules.harness import ACTION, Case
 from tests.explain.walkthrough.situations import job, played
 
 SUCCEEDS, FAILS, SLEEPS = ["true"], ["false"], ["sleep", "600"]
@@ -83,6 +83,7 @@ JOBS = [
         ["batch.kubernetes.io/job-tracking"],
         None,
         "completes the deletion.*job-tracking",
+        ACTION,
     ),
     Case(
         rules.COMPLETE,
@@ -99,6 +100,7 @@ JOBS = [
         [{"succeededCount": 1}],
         None,
         "as Complete.*successPolicy",
+        ("job/task", "spec.successPolicy", None),
     ),
     Case(
         rules.BACKOFF_LIMIT,
@@ -266,6 +268,7 @@ CRON_JOBS = [
         "0 5 * * *",
         "",
         r"next run.*0 5 \* \* \*",
+        ("cronjob/report", "spec.suspend", True),
     ),
     Case(
         cron.SUSPENDED,

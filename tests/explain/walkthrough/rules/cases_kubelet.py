@@ -6,7 +6,7 @@ from k8slab import Program
 from k8slab.engine.kubelet import rules
 from k8slab.engine.kubelet.pod import admission
 from k8slab.engine.kubelet.prober import probes
-from tests.explain.walkthrough.rules.harness import Case
+from tests.explain.walkthrough.rules.harness import ACTION, Case
 from tests.explain.walkthrough.situations import played, pod
 
 NODE = "worker-1"
@@ -241,7 +241,15 @@ STARTS = [
     Case(rules.NOT_ATTACHED, disk, "", True, False, "volume data was not yet attached"),
     Case(rules.NO_NETWORK, broken_node, "", CNI, "true", "network plugin"),
     Case(rules.NO_SANDBOX, broken_node, "", "systemctl stop containerd", "true", "sandbox"),
-    Case(rules.PULL_MISSING, IMAGE, f"{APP}.image", "nginx:1.29", "busybox:1.37", "does not have this image"),
+    Case(
+        rules.PULL_MISSING,
+        IMAGE,
+        f"{APP}.image",
+        "nginx:1.29",
+        "busybox:1.37",
+        "does not have this image",
+        ("pod/app", "spec.containers[0].imagePullPolicy", "Never"),
+    ),
     Case(rules.PULL_ALWAYS, PULL_POLICY, f"{APP}.imagePullPolicy", "Always", "IfNotPresent", "is Always"),
     Case(rules.NEVER_PULL, PULL_POLICY, f"{APP}.imagePullPolicy", "Never", "IfNotPresent", "ErrImageNeverPull"),
     Case(rules.IMAGE_NOT_FOUND, IMAGE, f"{APP}.image", "nginx:nope", "nginx:1.29", "ErrImagePull.*no image nginx:nope"),
@@ -292,9 +300,33 @@ STARTS = [
         "cannot run its command",
     ),
     Case(rules.START, one_pod(lambda node: bound(nodeName=node)), "spec.nodeName", NODE, "elsewhere", "assigned"),
-    Case(rules.START_INIT, one_pod(named_init), f"{INIT}.name", "first", None, "init containers run first"),
-    Case(rules.INIT_RUNNING, one_pod(named_init), f"{INIT}.name", "first", None, "until that container exits"),
-    Case(rules.START_AFTER_INIT, one_pod(named_init, "25s"), f"{INIT}.name", "first", None, "are done"),
+    Case(
+        rules.START_INIT,
+        one_pod(named_init),
+        f"{INIT}.name",
+        "first",
+        None,
+        "init containers run first",
+        ("pod/app", "spec.initContainers", None),
+    ),
+    Case(
+        rules.INIT_RUNNING,
+        one_pod(named_init),
+        f"{INIT}.name",
+        "first",
+        None,
+        "until that container exits",
+        ("pod/app", "spec.initContainers", None),
+    ),
+    Case(
+        rules.START_AFTER_INIT,
+        one_pod(named_init, "25s"),
+        f"{INIT}.name",
+        "first",
+        None,
+        "are done",
+        ("pod/app", "spec.initContainers", None),
+    ),
     Case(rules.START_SIDECAR, one_pod(sidecar), f"{INIT}.restartPolicy", "Always", None, "sidecar.*keeps running"),
     Case(rules.START_AFTER_SIDECAR, one_pod(sidecar), f"{INIT}.restartPolicy", "Always", None, "first has started"),
     Case(rules.START_EPHEMERAL, debugged, "spec.ephemeralContainers[0].name", "probe", None, "ephemeral"),
@@ -424,7 +456,7 @@ def failing(kind, status, refused, timeout, command, other):
             2,
             "no answer within 1s",
         ),
-        # A command never appears among the deciding fields, so these two change the period as well.
+        # A command never appears among the deciding fields, so these two list the period.
         Case(
             command,
             scripted(
@@ -434,6 +466,7 @@ def failing(kind, status, refused, timeout, command, other):
             1,
             2,
             "exits with code 1",
+            ("pod/app", f"{probe}.exec.command", ["true"]),
         ),
         Case(
             other,
@@ -617,8 +650,8 @@ DEADLINE = one_pod(lambda seconds: bound(activeDeadlineSeconds=seconds, terminat
 HOOK = one_pod(lambda command: bound(shell(lifecycle={"postStart": {"exec": {"command": [command]}}})))
 HARD = {"memory.available": "1Gi"}, {"memory.available": "1Mi"}
 STOPS = [
-    Case(rules.STOP_DELETED, deleted, DELETION, 2, None, "SIGTERM.*being deleted"),
-    Case(rules.REMOVE, deleted, DELETION, 2, 30, "completes the deletion"),
+    Case(rules.STOP_DELETED, deleted, DELETION, 2, None, "SIGTERM.*being deleted", ACTION),
+    Case(rules.REMOVE, deleted, DELETION, 2, 30, "completes the deletion", ACTION),
     Case(rules.KILL, deleted, DELETION, 2, 30, "SIGKILL"),
     Case(rules.GRACE, grace(), GRACE, 20, 1, "20s between SIGTERM and SIGKILL"),
     Case(
@@ -628,6 +661,7 @@ STOPS = [
         20,
         2,
         "waits 3s.*before SIGTERM",
+        ("pod/app", "spec.containers[0].lifecycle", None),
     ),
     Case(rules.GRACE_LEFT, shutdown, "", "25s", "0s", "15s between SIGTERM and SIGKILL"),
     Case(rules.STOP_GONE, deleted_unseen, "", f"{DELETE} --force", DELETE, "no longer exists"),

@@ -9,7 +9,7 @@ from k8slab.engine.controllers.endpointslice import endpoints, endpointslice, mi
 from k8slab.engine.network import decisions as network
 from k8slab.programs.plugins.addons import metallb
 from k8slab.programs.plugins.addons.ingress import status as ingress_status
-from tests.explain.walkthrough.rules.harness import Case
+from tests.explain.walkthrough.rules.harness import ACTION, Case
 from tests.programs.plugins.addons.test_metallb import MANIFEST, POOLS
 
 WEB, OTHER = {"app": "web"}, {"app": "other"}
@@ -158,10 +158,11 @@ CASES = [
     Case(endpointslice.PUBLISHED, lambda on: running(service(publishNotReadyAddresses=on), port=81),
          "spec.publishNotReadyAddresses", True, False, "adds Pod web .*even if it is not ready"),
     Case(endpointslice.NOT_READY, probe_result, "status.conditions[2].status", "False", "True",
-         "removes Pod web .*Ready condition is False"),
+         "removes Pod web .*Ready condition is False", ACTION),
     Case(endpointslice.TERMINATING, pod_deleted, "metadata.deletionTimestamp", "2026-01-01T00:00:41Z", None,
-         "removes Pod web .*being deleted"),
-    Case(endpointslice.FINISHED, pod_ends, "status.phase", "Succeeded", "Running", "removes Pod web .*Succeeded"),
+         "removes Pod web .*being deleted", ACTION),
+    Case(endpointslice.FINISHED, pod_ends, "status.phase", "Succeeded", "Running", "removes Pod web .*Succeeded",
+         ("pod/web", "spec.containers[0].command", ["sleep", "99"])),
     Case(endpointslice.GONE, pod_removed, "", True, False, "removes Pod web .*no longer exists"),
     Case(endpointslice.UNSELECTED, lambda selector: exposed(service(selector, 81)), "spec.selector", OTHER, WEB,
          "removes Pod web from the endpoints .*selector app=other does not match the labels app=web"),
@@ -209,8 +210,8 @@ CASES = [
     Case(ingress_status.IGNORED, with_controller, "spec.ingressClassName", "other", "nginx", "ignores Ingress web"),
     Case(ingress_status.SERVED, with_controller, "spec.ingressClassName", "nginx", "other", "Ingress web the address"),
     Case(servicecidr.IN_USE, range_deleted, "spec.cidrs", USED, FREE, "delays the deletion.*address in 10.200.0.0/24"),
-    Case(servicecidr.IN_GRACE, range_deleted, "spec.cidrs", FREE, USED, "delays the deletion.*10s have passed"),
+    Case(servicecidr.IN_GRACE, range_deleted, "spec.cidrs", FREE, USED, "delays the deletion.*10s have passed", ACTION),
     Case(servicecidr.UNUSED, lambda cidrs: range_deleted(cidrs, 11), "spec.cidrs", FREE, USED,
-         "completes the deletion of ServiceCIDR extra"),
+         "completes the deletion of ServiceCIDR extra", ACTION),
 ]
 # fmt: on

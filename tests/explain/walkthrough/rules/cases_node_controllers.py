@@ -6,7 +6,7 @@ from ipaddress import IPv4Network
 from k8slab.base.sim.clock import SECOND
 from k8slab.engine.controllers import nodeipam, podgc, tainteviction
 from k8slab.engine.controllers.nodelifecycle import nodelifecycle as lifecycle
-from tests.explain.walkthrough.rules.harness import Case
+from tests.explain.walkthrough.rules.harness import ACTION, Case
 from tests.explain.walkthrough.rules.labs import flags, patched, small, thing
 from tests.explain.walkthrough.situations import fail, pod
 
@@ -181,6 +181,7 @@ CASES = [
         "Unknown",
         "True",
         "Pod app as not ready.*worker-1 is Unknown",
+        ACTION,
     ),
     Case(lifecycle.EVICTING, from_ready, READY, "Unknown", "True", "unreachable:NoExecute.*Ready is Unknown"),
     Case(lifecycle.READY_AGAIN, from_not_ready, READY, "True", "False", "removes the taint.*NoExecute.*True again"),
@@ -230,7 +231,15 @@ CASES = [
         60,
         "does not evict Pod app.*unreachable without a time limit",
     ),
-    Case(tainteviction.TAINT_REMOVED, untainted, "spec.taints", None, ["repair"], "cancels the eviction of Pod app"),
+    Case(
+        tainteviction.TAINT_REMOVED,
+        untainted,
+        "spec.taints",
+        None,
+        ["repair"],
+        "cancels the eviction of Pod app",
+        ("node/worker-1", "spec.taints", [{"key": "repair", "effect": "NoExecute"}]),
+    ),
     Case(podgc.TOO_MANY_FINISHED, finished, "--terminated-pod-gc-threshold", 1, 2, "deletes Pod a.*2 finished Pods"),
     Case(
         podgc.NODE_OUT_OF_SERVICE,

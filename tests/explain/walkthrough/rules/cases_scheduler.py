@@ -3,7 +3,7 @@
 from k8slab import Lab
 from k8slab.engine.scheduler import filter_rules, rules
 from k8slab.engine.scheduler.rules import REQUIRED_NODES
-from tests.explain.walkthrough.rules.harness import Case
+from tests.explain.walkthrough.rules.harness import ACTION, Case
 
 HOST = "kubernetes.io/hostname"
 REQUIRED, PREFERRED = (f"{word}DuringSchedulingIgnoredDuringExecution" for word in ("required", "preferred"))
@@ -208,6 +208,7 @@ CASES = [
         "worker-1",
         None,
         "nominated for worker-1",
+        ("priorityclass/urgent", "value", 0),
     ),
     Case(rules.TIE, workers, "", 2, 1, "2 nodes fit and have the same score"),
     Case(
@@ -217,6 +218,7 @@ CASES = [
         {"requests": {"cpu": "1"}},
         {},
         "to worker-2.*emptier",
+        ACTION,
     ),
     Case(
         rules.BY_PACKING,
@@ -225,6 +227,7 @@ CASES = [
         {"requests": {"cpu": "1"}},
         {},
         "to worker-1.*fuller",
+        ACTION,
     ),
     Case(rules.BY_IMAGE, with_image, "spec.containers[0].image", POSTGRES, "nginx", "to worker-1.* images"),
     Case(
@@ -283,7 +286,7 @@ CASES = [
     Case(
         filter_rules.FULL, beside, CPU, "1", "100m", r"no node.* cpu 1,.* already request 1\d00m of the allocatable 2"
     ),
-    Case(filter_rules.TOO_MANY_PODS, crowded, "status.allocatable.pods", "3", "20", "worker-1 allows 3,"),
+    Case(filter_rules.TOO_MANY_PODS, crowded, "status.allocatable.pods", "3", "20", "worker-1 allows 3,", ACTION),
     Case(
         filter_rules.TAINT,
         tainted,

@@ -18,7 +18,7 @@ from tests.explain.walkthrough.rules.cases_scheduler import (
     volumes,
     with_affinity,
 )
-from tests.explain.walkthrough.rules.harness import Case
+from tests.explain.walkthrough.rules.harness import ACTION, Case
 
 STORAGE, ZONE, CSI = "storage.k8s.io/v1", "topology.kubernetes.io/zone", "disk.example.com"
 SELECTED, NO_PROVISIONER = "volume.kubernetes.io/selected-node", "kubernetes.io/no-provisioner"
@@ -259,6 +259,7 @@ CASES = [
         0,
         None,
         "data, which is being deleted",
+        ACTION,
     ),
     Case(
         filter_rules.NO_DEVICE_CLASS,
@@ -275,6 +276,7 @@ CASES = [
         None,
         {"nodeSelector": terms("ssd")},
         "no devices allocated",
+        ACTION,
     ),
     Case(
         filter_rules.DEVICES_ELSEWHERE,

@@ -5,7 +5,7 @@ from k8slab.engine.controllers import ephemeral, expand
 from k8slab.engine.controllers.attachdetach import attachdetach
 from k8slab.engine.controllers.csi import attacher, installer, provisioner, resizer
 from k8slab.engine.controllers.persistentvolume import binder, protection
-from tests.explain.walkthrough.rules.harness import Case
+from tests.explain.walkthrough.rules.harness import ACTION, Case
 from tests.explain.walkthrough.rules.labs import flags, patched, small, thing
 from tests.explain.walkthrough.situations import fail, pod
 
@@ -299,6 +299,7 @@ CASES = [
         "Released",
         "Bound",
         "new pending.*disk.*Released.*claimRef.*data",
+        ACTION,
     ),
     Case(binder.NEAREST_TOO_SMALL, asking, SIZE, "10Gi", "1Gi", "data pending.*requests 10Gi.*huge.*only 9Gi"),
     Case(
@@ -370,7 +371,13 @@ CASES = [
         "data Terminating.*Pod app still uses",
     ),
     Case(
-        protection.VOLUME_IN_USE, deleting_volume, "status.phase", "Bound", "Available", "disk Terminating.*claim data"
+        protection.VOLUME_IN_USE,
+        deleting_volume,
+        "status.phase",
+        "Bound",
+        "Available",
+        "disk Terminating.*claim data",
+        ACTION,
     ),
     Case(
         protection.ATTRIBUTES_IN_USE,
@@ -415,8 +422,24 @@ CASES = [
         "Retain",
         "does not delete.*attached to worker-1",
     ),
-    Case(attacher.ATTACHED, used_on, "spec.nodeName", "worker-1", "nowhere", "attaches the volume pvc-.* to worker-1"),
-    Case(attacher.DETACHED, leaving, "spec.nodeName", "worker-1", "nowhere", "deletion of VolumeAttachment.*detached"),
+    Case(
+        attacher.ATTACHED,
+        used_on,
+        "spec.nodeName",
+        "worker-1",
+        "nowhere",
+        "attaches the volume pvc-.* to worker-1",
+        ("pod/app", "spec.nodeName", "nowhere"),
+    ),
+    Case(
+        attacher.DETACHED,
+        leaving,
+        "spec.nodeName",
+        "worker-1",
+        "nowhere",
+        "deletion of VolumeAttachment.*detached",
+        ("pod/app", "spec.nodeName", "nowhere"),
+    ),
     Case(
         attacher.UNATTACHED,
         detaching_deleted_volume,
@@ -424,6 +447,7 @@ CASES = [
         ["external-attacher/hostpath-csi-k8s-io"],
         None,
         "deletion of PersistentVolume disk.*attached to no node",
+        ACTION,
     ),
     Case(installer.NEEDED, needing, "", DISK, "example.com/disks", f"creates CSIDriver {DISK}"),
     Case(resizer.EXPANDED, growing, SIZE, "2Gi", "1Gi", "expands.*to 2Gi.*only 1Gi"),
@@ -434,10 +458,19 @@ CASES = [
         "NodeResizePending",
         None,
         "old capacity.*kubelet",
+        ("storageclass/fast", "provisioner", "nfs.csi.k8s.io"),
     ),
     Case(resizer.MODIFIED, modifying, ATTRIBUTES, "gold", "silver", "attributes of the VolumeAttributesClass gold"),
     Case(resizer.CLASS_MISSING, modifying, ATTRIBUTES, "silver", "gold", "silver does not exist"),
-    Case(expand.NO_RESIZER, growing_with, "spec.csi.driver", None, DISK, "old capacity.*no CSI driver"),
+    Case(
+        expand.NO_RESIZER,
+        growing_with,
+        "spec.csi.driver",
+        None,
+        DISK,
+        "old capacity.*no CSI driver",
+        ("storageclass/fast", "provisioner", "hostpath.csi.k8s.io"),
+    ),
     Case(
         attachdetach.NEEDED,
         used_on,
@@ -461,6 +494,7 @@ CASES = [
         "disks.example.com",
         DISK,
         "cannot get the volume disk attached",
+        ("persistentvolume/disk", "spec.csi.driver", "hostpath.csi.k8s.io"),
     ),
     Case(
         attachdetach.UNNEEDED,
@@ -469,8 +503,17 @@ CASES = [
         "worker-1",
         "nowhere",
         "deletes VolumeAttachment.*no Pod on worker-1",
+        ("pod/app", "spec.nodeName", "nowhere"),
     ),
-    Case(attachdetach.STILL_MOUNTED, stranded_briefly, "spec.nodeName", "worker-1", "worker-2", "does not detach.*6m"),
+    Case(
+        attachdetach.STILL_MOUNTED,
+        stranded_briefly,
+        "spec.nodeName",
+        "worker-1",
+        "worker-2",
+        "does not detach.*6m",
+        ("pod/app", "spec.nodeName", "worker-2"),
+    ),
     Case(
         attachdetach.OUT_OF_SERVICE,
         stranded_out_of_service,
@@ -478,6 +521,7 @@ CASES = [
         "worker-1",
         "worker-2",
         "deletes VolumeAttachment.*out-of-service",
+        ("pod/app", "spec.nodeName", "worker-2"),
     ),
     Case(
         attachdetach.UNMOUNT_OVERDUE,
@@ -486,6 +530,7 @@ CASES = [
         "worker-1",
         "worker-2",
         "deletes VolumeAttachment.*within 6m",
+        ("pod/app", "spec.nodeName", "worker-2"),
     ),
     Case(
         ephemeral.NEEDED,
@@ -494,6 +539,7 @@ CASES = [
         "files",
         None,
         "creates PersistentVolumeClaim app-files",
+        ("pod/app", "spec.volumes[0]", {"name": "files", "emptyDir": {}}),
     ),
     Case(
         ephemeral.NAME_TAKEN,
@@ -502,5 +548,6 @@ CASES = [
         "files",
         "cache",
         "no claim for Pod app.*app-files already",
+        ("pod/app", "spec.volumes[0]", {"name": "files", "emptyDir": {}}),
     ),
 ]

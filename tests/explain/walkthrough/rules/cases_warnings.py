@@ -20,7 +20,7 @@ from tests.explain.walkthrough.rules.cases_cloud import cloud, fault
 from tests.explain.walkthrough.rules.cases_deletion import in_namespace
 from tests.explain.walkthrough.rules.cases_network import WEB, after, exposed, install_metallb, running, service
 from tests.explain.walkthrough.rules.cases_workloads import fail_pod, on_pod, patch, workload
-from tests.explain.walkthrough.rules.harness import Case
+from tests.explain.walkthrough.rules.harness import ACTION, Case
 from tests.explain.walkthrough.rules.labs import patched, small, thing
 from tests.explain.walkthrough.situations import played, pod
 from tests.programs.plugins.addons.test_metallb import MANIFEST
@@ -274,7 +274,7 @@ CASES = [
     Case(scaler.DEFAULT_STEP, lambda behavior: cases_autoscaler.scaling(60, behavior=behavior), "spec.behavior", None,
          cases_autoscaler.AT_ONCE, "from 2 to 4.*6 replicas.*twice the replicas"),
     Case(scaler.SKIPPED_METRIC, second_metric, "spec.metrics[1].external.target.averageValue", "20", "10",
-         "without the metric unknown.*not lower"),
+         "without the metric unknown.*not lower", ("hpa/web", "spec.metrics[1].external.metric.name", "queue")),
     Case(scaler.NO_SELECTOR, scaling_custom, "spec.scaleTargetRef.kind", "Site", "Deployment", "gives no selector"),
     Case(cron.NEVER, lambda schedule: cases_jobs.cron_job(["true"], "2s", schedule=schedule), "spec.schedule",
          "0 0 31 2 *", "0 0 28 2 *", "starts no Job.*does not occur"),
@@ -289,7 +289,8 @@ CASES = [
     Case(replicaset.REPLACE_ENDED,
          lambda n: small(workload("ReplicaSet"), "5s", f"scale rs web --replicas={n}", fail_pod("Failed"), "1s"),
          "spec.replicas", 1, 0, "creates Pod.*has ended does not count"),
-    Case(daemonset.BACK_OFF, failing_daemon, "status.phase", "Failed", "Succeeded", "worker-1 yet.*1s up to 15m"),
+    Case(daemonset.BACK_OFF, failing_daemon, "status.phase", "Failed", "Succeeded", "worker-1 yet.*1s up to 15m",
+         ACTION),
     Case(daemonset.NODE_GONE, pending_daemon, "", "delete node worker-2", "cordon worker-2", "worker-2, which no"),
     Case(stateful.CLAIM_DELETED, claim_kept, "metadata.finalizers", KEEP, None, "web-0.*disk-web-0 was being deleted"),
     Case(stateful.CLAIM_STALE, claim_left, "spec.persistentVolumeClaimRetentionPolicy.whenScaled", "Delete", "Retain",
@@ -299,7 +300,7 @@ CASES = [
     Case(binder.NOT_RECYCLABLE, recycling_csi, RECLAIM, "Recycle", "Retain", "only hostPath and nfs"),
     Case(binder.RECYCLER_FAILED, recycler_fails, RECLAIM, "Recycle", "Retain", "erase its files has failed"),
     Case(binder.EARLIER_CLAIM, claimed_again, "spec.claimRef.name", "data", "other", "earlier claim of the same name"),
-    Case(endpointslice.NO_ADDRESS, address_lost, "status.podIP", None, "kept", "removes Pod web.*lost its IP"),
+    Case(endpointslice.NO_ADDRESS, address_lost, "status.podIP", None, "kept", "removes Pod web.*lost its IP", ACTION),
     Case(topology.NO_ZONES, lambda zones: zoned(2, zones=zones), "", "aa", "ab", "at least two zones"),
     Case(topology.TOO_FEW, zoned, "", 1, 2, "fewer ready endpoints than the 2 zones"),
     Case(topology.TOO_UNEVEN, zoned, "", 3, 4, "more than 20%"),
@@ -316,7 +317,7 @@ CASES = [
     Case(metallb.NOT_AVAILABLE, lambda ip: running(install_metallb, service(type="LoadBalancer", loadBalancerIP=ip), 2),
          "spec.loadBalancerIP", "192.0.2.1", "172.18.255.201", "192.0.2.1, which is not a free address"),
     Case(nodes.UNHEALTHY, unready, "--ok-total-unready-count", 3, 4, "4 of 6 nodes are not ready"),
-    Case(nodes.ABANDONED, marked_for_removal, "spec.taints", MARKED, None, "no removal of it is in progress"),
+    Case(nodes.ABANDONED, marked_for_removal, "spec.taints", MARKED, None, "no removal of it is in progress", ACTION),
     Case(nodes.DRAIN_FAILED, evictions_refused, "", "ab", "a", "kept refusing to evict Pod web-"),
     Case(kubelet.IMAGE_GC_FAILED, filling, "imageGCHighThresholdPercent", 85, None, "at least 85% full.*80%"),
     Case(kubelet.REGISTER, registering, "", "delete node worker-1", "1s", "creates Node worker-1.*registers"),

@@ -7,7 +7,7 @@ from k8slab.engine.controllers.daemonset import daemonset, placement, updating
 from k8slab.engine.controllers.deployment import rules as deploy
 from k8slab.engine.controllers.replicaset import replicaset
 from k8slab.engine.controllers.statefulset import rules as stateful
-from tests.explain.walkthrough.rules.harness import Case
+from tests.explain.walkthrough.rules.harness import ACTION, Case
 from tests.explain.walkthrough.situations import played, pod
 
 GOOD, NEXT, BAD = "nginx:1.28", "nginx:1.29", "nginx:no-such-tag"
@@ -126,6 +126,7 @@ REPLICA_SETS = [
         "Pending",
         "Running",
         "not Running yet go first",
+        ("replicaset/web", "spec.template.spec.containers[0].image", "nginx:1.28"),
     ),
     Case(
         replicaset.UNREADY_FIRST,
@@ -210,7 +211,15 @@ def first_rollout(replicas):
 
 
 DEPLOYMENTS = [
-    Case(deploy.FIRST, first_rollout, "spec.replicas", 2, 3, "creates ReplicaSet.*2 replicas, and has no ReplicaSet"),
+    Case(
+        deploy.FIRST,
+        first_rollout,
+        "spec.replicas",
+        2,
+        3,
+        "creates ReplicaSet.*2 replicas, and has no ReplicaSet",
+        ("deployment/web", "spec.paused", True),
+    ),
     Case(
         deploy.NEW_TEMPLATE,
         lambda image: updated(image=image),
@@ -361,6 +370,7 @@ STATEFUL_SETS = [
         "Failed",
         "Running",
         "deletes Pod web-0.*Failed",
+        ACTION,
     ),
     Case(
         stateful.IDENTITY,
@@ -377,6 +387,7 @@ STATEFUL_SETS = [
         "data",
         "",
         "creates PersistentVolumeClaim data-web-0.*its own claim",
+        ("statefulset/web", "spec.volumeClaimTemplates", None),
     ),
     Case(
         stateful.RETENTION,
@@ -433,6 +444,7 @@ STATEFUL_SETS = [
         "2026-01-01T00:00:45Z",
         None,
         "does not create Pod web-0.*same name",
+        ACTION,
     ),
     Case(
         stateful.ONE_AT_A_TIME,
@@ -560,7 +572,15 @@ DAEMON_SETS = [
         "deletes Pod.*does not tolerate the taint gpu:NoExecute",
     ),
     Case(updating.DUPLICATE, second_pod, "", "worker-1", "no-such-node", "deletes Pod stray.*only one Pod on a node"),
-    Case(updating.OUTDATED, lambda n: surging(1 - n), LIMIT + "Unavailable", 1, 0, "deletes.*may leave 1 node without"),
+    Case(
+        updating.OUTDATED,
+        lambda n: surging(1 - n),
+        LIMIT + "Unavailable",
+        1,
+        0,
+        "deletes.*may leave 1 node without",
+        ("daemonset/web", "spec.updateStrategy.rollingUpdate", {"maxSurge": 1, "maxUnavailable": 0}),
+    ),
     Case(
         updating.UNAVAILABLE,
         lambda image: rolled(container={"image": image}),
@@ -569,8 +589,24 @@ DAEMON_SETS = [
         GOOD,
         "deletes 2 Pods.*not available",
     ),
-    Case(updating.SURGE, surging, LIMIT + "Surge", 1, 0, "creates.*starts before its old one stops"),
-    Case(updating.REPLACED, surging, LIMIT + "Surge", 1, 0, "deletes.*once its replacement is available"),
+    Case(
+        updating.SURGE,
+        surging,
+        LIMIT + "Surge",
+        1,
+        0,
+        "creates.*starts before its old one stops",
+        ("daemonset/web", "spec.updateStrategy.rollingUpdate", {"maxSurge": 0, "maxUnavailable": 1}),
+    ),
+    Case(
+        updating.REPLACED,
+        surging,
+        LIMIT + "Surge",
+        1,
+        0,
+        "deletes.*once its replacement is available",
+        ("daemonset/web", "spec.updateStrategy.rollingUpdate", {"maxSurge": 0, "maxUnavailable": 1}),
+    ),
     Case(
         updating.UPDATE_WAITS,
         lambda n: rolled(BAD, **rolling(0, n)),

@@ -1,4 +1,4 @@
-"""What every rule's test does: it changes the deciding field, and sees another decision.
+"""What every rule's test does: it changes the deciding field with `lab.what_if`, and sees another decision.
 
 A module `cases_*.py` of this folder has a list `CASES`.
 """
@@ -19,6 +19,9 @@ from tests.explain.walkthrough.rules.evidence import Evidence
 #: A placeholder that was not filled in, or a Python value in place of words.
 _UNFINISHED = re.compile(r"\{[a-z_]+(:\w+)?\}|<[A-Z]\w+ \S+>|\b[A-Z]\w+\(\w+=|\(['\"]\w+['\"],| object at 0x")
 
+#: The `Case.cause` of a state that an action, a fault or the lab's set-up brings about, so that no field undoes it.
+ACTION = "action"
+
 
 class Case(NamedTuple):
     """A situation in which a rule applies with one value of a field, and not with another.
@@ -27,6 +30,8 @@ class Case(NamedTuple):
         situation: a function that takes the value, and returns the lab after the last command and a wait.
         field: the path or the flag that `decided_by` must list with `value`. It is "" if the rule has no field.
         says: a regular expression for the entry's text and reason, from the documented behaviour of Kubernetes.
+        cause: the arguments of the what-if that undoes the rule, if `other` in `field` alone cannot. That field may
+            report a state, or need another field to change with it.
     """
 
     rule: Rule
@@ -35,6 +40,7 @@ class Case(NamedTuple):
     value: Any
     other: Any
     says: str
+    cause: Any = None
 
 
 def cases():

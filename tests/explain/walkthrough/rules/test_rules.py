@@ -4,19 +4,47 @@ import re
 
 import pytest
 
-from tests.explain.walkthrough.rules.harness import cases, defined_rules, told
+from k8slab.explain.walkthrough.reasons import plain, readings
+from tests.explain.walkthrough.rules.harness import ACTION, cases, defined_rules, told
 
 CASES = cases()
+CHANGED = [case for case in CASES if case.field and case.cause != ACTION]
+
+
+def what_if(case, lab, found):
+    """Return the fork in which the field that decided the case's rule has the other value."""
+    if case.cause:
+        return lab.what_if(*case.cause)
+    decisions = (one.decision for group in found.groups for one in group if one.decision)
+    read = (one for each in decisions if each.rule.key == case.rule.key for one in readings(each).values())
+    one = next(one for one in read if (one.path, plain(one.value)) == (case.field, case.value))
+    return lab.what_if(one.name, one.path, case.other, namespace=one.source and one.source.metadata.namespace)
+
+
+def rules(found):
+    return [one.rule for one in found.entries]
 
 
 @pytest.mark.parametrize("case", CASES, ids=[case.rule.key for case in CASES])
 def test_another_value_gives_another_decision(case):
-    entries = [one for one in told(case.situation(case.value)).entries if one.rule == case.rule.key]
+    lab = case.situation(case.value)
+    found = told(lab)
+    entries = [one for one in found.entries if one.rule == case.rule.key]
     assert any(re.search(case.says, f"{one.text} {one.reason}") for one in entries), entries
     assert bool(case.field) == bool(case.rule.fields)
     if case.field:
         assert (case.field, case.value) in [(path, value) for one in entries for _, path, value in one.decided_by]
-    assert case.rule.key not in [one.rule for one in told(case.situation(case.other)).entries]
+    if case.field and case.cause != ACTION:
+        other = told(what_if(case, lab, found), found.groups[0][0].time)
+    else:
+        other = told(case.situation(case.other))
+    assert case.rule.key not in rules(other)
+
+
+@pytest.mark.thorough
+@pytest.mark.parametrize("case", CHANGED, ids=[case.rule.key for case in CHANGED])
+def test_a_lab_that_really_has_the_other_value_agrees(case):
+    assert case.rule.key not in rules(told(case.situation(case.other)))
 
 
 def test_every_rule_has_a_case_and_a_key_of_its_own():
