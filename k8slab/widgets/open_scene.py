@@ -5,6 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
+from k8slab.base.i18n import _
+from k8slab.widgets.alternatives import Alternatives, changeable_fields
+
 if TYPE_CHECKING:
     from k8slab.explain.walkthrough import Walkthrough
 
@@ -23,12 +26,18 @@ class OpenScene:
         on_answer: Callable[[int], object] | None = None,
     ) -> None:
         self._lab, self._found = lab, found
+        self._alternatives = Alternatives(lab, found)
         self._offer, self._on_alternative = offer, on_alternative
         self._question, self._on_answer = question, on_answer
 
+    @property
+    def _is_allowed(self) -> bool:
+        """Whether the lab gives free help, and no question is open that a what-if could answer."""
+        return bool(self._lab._help.shows_causes) and self._question is None
+
     def data(self) -> dict[str, Any]:
         """Return what the scene needs besides its steps and drawings."""
-        data: dict[str, Any] = {}
+        data: dict[str, Any] = {"fields": changeable_fields(self._found)} if self._is_allowed else {}
         if self._question is not None:
             data["question"] = self._question
         if self._offer is not None:
@@ -41,3 +50,20 @@ class OpenScene:
             self._question = None
             if self._on_answer is not None:
                 self._on_answer(choice)
+
+    def respond(self, request: dict[str, Any], send: Callable[[dict[str, Any]], object]) -> None:
+        """Send a field's control, or the other history if the request has a value. See `scene/requests.ts`."""
+        step, target, value = int(request.get("step", -1)), str(request.get("target")), request.get("value")
+        reply = {"k": "what-if", "id": request.get("id")}
+        part = "control" if value is None else "alternative"
+        if not self._is_allowed:
+            refusal = _("What if…? is off during an exam, where help is limited, and while a question is open.")
+            send(reply | {part: {"target": target, "value": value, "error": refusal}})
+        elif value is None:
+            suggestion = self._offer[2] if self._offer and self._offer[:2] == (step, target) else None
+            send(reply | {part: self._alternatives.control(step, target, suggestion)})
+        else:
+            alternative = self._alternatives.alternative(step, target, str(value))
+            send(reply | {part: alternative})
+            if self._on_alternative is not None:
+                self._on_alternative(alternative)

@@ -511,6 +511,9 @@ class ClusterView(KeptWidget):
             self._player.pause()
         elif verb == "walkthrough":
             self._step_through(self._lab._walkthrough())
+        elif verb == "what-if":
+            if self._scene is not None and self.walkthrough:
+                self._scene.respond(args, self._send_plain)
         elif verb == "branch":
             self._choose(int(args.get("at", 0)))
         elif isinstance(args.get("past"), int):

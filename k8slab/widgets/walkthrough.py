@@ -11,6 +11,7 @@ import traitlets
 from k8slab.explain.views.walkthrough import WalkthroughDisplay
 from k8slab.widgets.embeddable import Embeddable
 from k8slab.widgets.frontend_bundles import WALKTHROUGH, loader_text, module_message
+from k8slab.widgets.open_scene import OpenScene
 from k8slab.widgets.options import THEMES
 from k8slab.widgets.static_fallback import Kept
 from k8slab.widgets.step_through import drawn_steps
@@ -44,6 +45,8 @@ class WalkthroughView(WalkthroughDisplay, Embeddable, anywidget.AnyWidget, metac
     def __init__(self, lab: Any, shown: WalkthroughDisplay, **traits: Any) -> None:
         checked_traits(type(self), traits)
         self._plain = shown
+        # A copy of a walkthrough has no lab that could run another history.
+        self._scene = None if lab is None else OpenScene(lab, shown._found)
         self.__dict__.update(vars(shown))
         anywidget.AnyWidget.__init__(self, **traits)
         self.on_msg(WalkthroughView._on_message)
@@ -53,7 +56,8 @@ class WalkthroughView(WalkthroughDisplay, Embeddable, anywidget.AnyWidget, metac
         return max(0, min(int(proposal["value"]), len(self) - 1))
 
     def _fill(self) -> None:
-        self.scene_data, self.fallback = drawn_steps(*self._read()), self.html
+        offered = self._scene.data() if self._scene else {}
+        self.scene_data, self.fallback = drawn_steps(*self._read()) | offered, self.html
 
     def _on_message(self, content: Any, _buffers: Any) -> None:
         if isinstance(content, dict) and content.get("k") == "module":
@@ -61,7 +65,11 @@ class WalkthroughView(WalkthroughDisplay, Embeddable, anywidget.AnyWidget, metac
 
     @traitlets.observe("intent")
     def _on_intent(self, change: Any) -> None:
-        self._on_message({"k": change["new"].get("verb")}, None)
+        verb, args = change["new"].get("verb"), change["new"].get("args")
+        if verb == "what-if" and self._scene and isinstance(args, dict):
+            self._scene.respond(args, self.send)
+        else:
+            self._on_message({"k": verb}, None)
 
     def still(self) -> WalkthroughDisplay:
         """Return the list of entries, which a notebook shows when it has no kernel."""

@@ -15,6 +15,7 @@ import { Tip } from "../../../k8slab/widgets/static/tip.js";
 import type { FlightMessage } from "../diagram/model";
 import { Stage } from "../diagram/stage";
 import { onRestartNotice, restartNotice } from "../restart-notice";
+import { KernelRequests } from "../scene/requests";
 import { StepThrough } from "../scene/step-through";
 import { Board, type Space } from "./board";
 import { CatchUp } from "./catch-up";
@@ -112,7 +113,9 @@ export class View {
   private readonly speaker: HTMLElement = el("div", { class: "k8slab-hidden", "aria-live": "polite" });
   private readonly loss: HTMLElement = el("p", { class: "k8slab-loss", role: "alert", hidden: true });
   private readonly outage: HTMLElement = el("p", { class: "k8slab-outage", role: "status", hidden: true });
+  private readonly requests = new KernelRequests((verb, args) => this.session.intend(verb, "", args));
   private readonly steps = new StepThrough({
+    ask: this.requests.ask,
     close: () => this.closeSteps(),
     answered: (choice) => this.session.intend("answer", "", { choice }),
   });
@@ -179,6 +182,8 @@ export class View {
       this.save("mode", "board");
       this.board.choose({ kind: "node", slot: node.slot });
     });
+    this.model.on("msg:custom", this.requests.receive);
+    this.closing.signal.addEventListener("abort", () => this.model.off("msg:custom", this.requests.receive));
     this.model.on("change:walkthrough", actions.refresh);
     this.model.on("change:unfolds_system", actions.refresh);
     this.legend.element.append(this.loadKey);

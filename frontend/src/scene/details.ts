@@ -29,7 +29,7 @@ export function detailRows({ message, fields, names, moreFields, moreNames } = N
 }
 
 /** Return a button that copies a text, and the text. */
-function copyable(text: string): (HTMLElement | string)[] {
+export function copyable(text: string): (HTMLElement | string)[] {
   const shown: HTMLElement = el("span", {}, text);
   const copy: HTMLElement = el(
     "button",

@@ -5,8 +5,10 @@ import { passOn } from "../../../k8slab/widgets/static/host.js";
 import { _ } from "../i18n";
 import { Caption } from "./caption";
 import { detailRows } from "./details";
+import { Histories } from "./histories";
 import { Picture } from "./picture";
 import { type Question, Quiz } from "./quiz";
+import type { Ask } from "./requests";
 import css from "./step-through.css";
 import type { Step, Walkthrough } from "./steps";
 import { TURN_EVENT } from "./turn";
@@ -18,6 +20,8 @@ interface StepActions {
   moved?(index: number): void;
   /** Report the choice for a lesson's question. */
   answered?(choice: number): void;
+  /** Send a request of **What if…?** to the kernel. */
+  ask?: Ask;
 }
 
 /** Playing gives a step this many milliseconds, and more for each character, at about 200 words a minute. */
@@ -62,6 +66,11 @@ export class StepThrough {
     hidden: true,
   });
   private readonly sizes = new ResizeObserver(() => requestAnimationFrame(() => this.fit()));
+  private readonly histories: Histories;
+  /** The latest value of the widget's trait, and the first one that was equal to it. */
+  private received: Walkthrough | undefined;
+  private original: Walkthrough | undefined;
+  /** The history that is shown: the original, or the other one of a what-if. */
   private walkthrough: Walkthrough | undefined;
   private index = 0;
   /** Whether the lesson's question has its answer, so that the scene waits for the later steps. */
@@ -73,6 +82,12 @@ export class StepThrough {
   private origin: HTMLElement | undefined;
 
   constructor(private readonly actions: StepActions) {
+    const stage = {
+      present: (walkthrough: Walkthrough, step: number, plays = false) => this.present(walkthrough, step, plays),
+      fit: () => this.fit(),
+      focus: () => this.focus({ preventScroll: true }),
+    };
+    this.histories = new Histories(this.picture.element, stage, actions.ask);
     this.next.classList.add("k8slab-next");
     this.closer.classList.add("k8slab-close-steps");
     const position = el("span", { class: "k8slab-position" }, this.position, this.chapter);
@@ -84,7 +99,7 @@ export class StepThrough {
       el("div", { class: "k8slab-step-options" }, position, asks, this.opener),
     );
     const results = el("div", { "aria-live": "polite" }, this.quiz.element, this.outcome, this.remarks);
-    const below = el("div", { class: "k8slab-step-results" }, results, this.details);
+    const below = el("div", { class: "k8slab-step-results" }, results, this.histories.element, this.details);
     this.section = el(
       "section",
       { class: "k8slab-walkthrough", "aria-label": _("Step through"), tabindex: -1 },
@@ -103,7 +118,7 @@ export class StepThrough {
       this.details.scrollIntoView({ block: "nearest" });
     });
     this.asks.addEventListener("change", () => {
-      this.picture.hideChapters(this.isSecretive);
+      this.histories.close();
       this.show(this.index);
     });
     // The browser closes the dialog itself at a phone's back gesture.
@@ -145,28 +160,44 @@ export class StepThrough {
 
   /** Open the walkthrough at its first step if it is another one. If a button asked for it, it fills the window. */
   update(walkthrough: Walkthrough | undefined, origin?: HTMLElement): void {
-    if (walkthrough === this.walkthrough) return;
-    const isSame = JSON.stringify(walkthrough) === JSON.stringify(this.walkthrough);
-    this.walkthrough = walkthrough;
-    if (isSame) return;
+    if (walkthrough === this.received) return;
+    this.received = walkthrough;
+    if (JSON.stringify(walkthrough) === JSON.stringify(this.original)) return;
+    this.original = walkthrough;
     this.isAnswered = false;
+    this.histories.reset(walkthrough);
+    this.present(walkthrough, walkthrough?.first ?? 0);
+    if (!this.steps.length) this.shrink();
+    else if (origin) this.enlarge(origin);
+  }
+
+  /** Show a history at the step that is nearest to an index. With `plays`, the later steps follow by themselves. */
+  private present(walkthrough: Walkthrough | undefined, index: number, plays = false): void {
     this.pause();
-    this.element.hidden = !this.steps.length;
-    this.picture.open(walkthrough?.scene);
-    this.picture.hideChapters(this.isSecretive);
-    this.list.replaceChildren(...this.steps.map(({ text }) => el("li", {}, text)));
-    this.measured = "";
-    if (!this.steps.length) {
-      this.shrink();
-      return;
+    const isNew = walkthrough !== this.walkthrough;
+    this.walkthrough = walkthrough;
+    const nearest = Math.min(index, this.steps.length - 1);
+    if (isNew) {
+      this.element.hidden = !this.steps.length;
+      this.picture.open(walkthrough?.scene);
+      // The picture must not move from a step of another scene.
+      this.picture.show(nearest);
+      this.list.replaceChildren(...this.steps.map(({ text }) => el("li", {}, text)));
+      this.measured = "";
     }
-    this.show(walkthrough?.first ?? 0);
-    if (origin) this.enlarge(origin);
-    else this.fit();
+    if (!this.steps.length) return;
+    this.show(nearest);
+    if (plays && this.steps[nearest + 1]) this.play(nearest + 1);
+  }
+
+  /** Show a step of the original history, because the widget's trait has changed. */
+  follow(index: number): void {
+    if (!this.histories.showsOriginal) this.histories.close();
+    this.go(index);
   }
 
   /** Show the step that is nearest to an index, and stop playing. */
-  go(index: number): void {
+  private go(index: number): void {
     const nearest = Math.max(0, Math.min(index, this.steps.length - 1));
     if (nearest === this.index) return;
     this.pause();
@@ -181,6 +212,7 @@ export class StepThrough {
   close(): void {
     this.pause();
     this.picture.stop();
+    this.histories.reset();
     this.sizes.disconnect();
   }
 
@@ -228,9 +260,11 @@ export class StepThrough {
     // What appears below the picture is not measured, so that the picture keeps its size in all steps.
     const [caption, bar] = [this.caption.element.offsetHeight, this.bar.offsetHeight];
     const above = form === "wide" ? Math.max(caption, bar) : isBeside ? 0 : caption + bar;
-    const taken = number("padding-top") + above + number("--k8slab-spare") * number("font-size");
+    const spare = number("--k8slab-spare") * number("font-size");
+    const taken = number("padding-top") + above + (isBeside ? spare : Math.max(spare, this.histories.height));
     const height = number("--k8slab-fills") ? section.clientHeight - taken - 1 : Infinity;
     this.picture.fit(form, { height, minScale: number("--k8slab-min-scale") });
+    this.histories.fit();
   }
 
   private press(event: KeyboardEvent): void {
@@ -239,8 +273,10 @@ export class StepThrough {
     if (event.key !== "Tab") event.stopPropagation();
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     const direction = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
-    if (event.key === "Escape") this.leave();
-    else if (!direction) return;
+    const isTyping = (event.target as Element).matches('input:not([type="checkbox"])');
+    if (event.key === "Escape" && this.histories.isOpen) this.histories.close();
+    else if (event.key === "Escape") this.leave();
+    else if (!direction || isTyping) return;
     else if (this.steps[this.index + direction]) this.turn(direction);
     event.preventDefault();
   }
@@ -316,14 +352,19 @@ export class StepThrough {
       item.ariaCurrent = at === index ? "step" : null;
     }
     this.section.classList.toggle("is-under-way", index > 0);
+    this.histories.show(index, this.isSecretive);
+    this.section.classList.toggle("has-what-if", this.histories.isOpen);
+    this.section.classList.toggle("has-comparison", this.histories.isComparing);
+    this.picture.hideChapters(this.isSecretive || this.histories.isComparing);
     this.showButtons();
     this.fit();
     this.picture.show(index);
+    this.histories.fit();
     const question = this.walkthrough?.stops && index === steps.length - 1 && this.walkthrough.question;
     if (question && !this.isAnswered) this.askForLesson(question);
     const told = index === this.walkthrough?.first ? this.walkthrough.question : undefined;
     if (told?.chosen !== undefined) this.quiz.judge(told, told.chosen);
-    this.actions.moved?.(index);
+    if (this.histories.showsOriginal) this.actions.moved?.(index);
   }
 
   private showButtons(): void {

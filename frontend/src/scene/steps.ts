@@ -1,5 +1,6 @@
 // The data of a walkthrough, as `k8slab/widgets/step_through.py` sends it.
 
+import type { ChangeableField, Prepared } from "./alternatives";
 import type { Details } from "./details";
 import type { Question } from "./quiz";
 import type { Scene } from "./shapes";
@@ -41,6 +42,10 @@ export interface Walkthrough {
   stops?: boolean;
   /** The lesson's question, which is asked after step `first` while `stops` is true. */
   question?: Question;
+  /** The fields of each step that offer **What if…?**. */
+  fields?: ChangeableField[][];
+  /** The other histories that a replay carries, by their field's target. */
+  prepared?: Record<string, Prepared>;
   /** The field whose **What if…?** a lesson proposes, with the value to try. */
   offer?: { step: number; target: string; value: string };
   /** Whether the board moves to the step's time when the walkthrough closes. */

@@ -3,10 +3,16 @@
 import type { RenderProps } from "@anywidget/types";
 import { el } from "../../../k8slab/widgets/static/elements.js";
 import { keepCell, takePlace } from "../../../k8slab/widgets/static/host.js";
+import { KernelRequests } from "./requests";
 import { StepThrough } from "./step-through";
 
 function render({ model, el: host }: Pick<RenderProps, "model" | "el">): () => void {
+  const requests = new KernelRequests((verb, args) => {
+    model.set("intent", { verb, args });
+    model.save_changes();
+  });
   const steps = new StepThrough({
+    ask: requests.ask,
     moved: (index) => {
       if (index === model.get("step")) return;
       model.set("step", index);
@@ -14,11 +20,12 @@ function render({ model, el: host }: Pick<RenderProps, "model" | "el">): () => v
     },
   });
   const root: HTMLElement = el("div", { class: "k8slab-view", "data-lm-suppress-shortcuts": "true" }, steps.element);
-  const follow = () => steps.go(model.get("step"));
+  const follow = () => steps.follow(model.get("step"));
   const showTheme = () => {
     if (model.get("theme") === "auto") delete root.dataset.theme;
     else root.dataset.theme = model.get("theme");
   };
+  model.on("msg:custom", requests.receive);
   model.on("change:step", follow);
   model.on("change:theme", showTheme);
   host.classList.add("k8slab-view-host");
@@ -28,6 +35,7 @@ function render({ model, el: host }: Pick<RenderProps, "model" | "el">): () => v
   steps.update({ ...model.get("scene_data"), first: model.get("step") });
   const releaseCell = keepCell(root);
   return () => {
+    model.off("msg:custom", requests.receive);
     model.off("change:step", follow);
     model.off("change:theme", showTheme);
     releaseCell();

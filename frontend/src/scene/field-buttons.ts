@@ -1,0 +1,95 @@
+// The button **What if…?** on each chip of a deciding field that can be changed.
+
+import { el } from "../../../k8slab/widgets/static/elements.js";
+import { _ } from "../i18n";
+import type { ChangeableField } from "./alternatives";
+
+/** The pixels between a chip and its button's label, and the height below which a rectangle may be a chip. */
+const [GAP, CHIP_HEIGHT] = [4, 26];
+
+function overlaps(a: DOMRect, b: DOMRect): boolean {
+  return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+}
+
+export class FieldButtons {
+  /** The buttons of the fields that have no chip in the picture, such as those of Pods that are drawn as a group. */
+  readonly others: HTMLElement = el("div", { class: "k8slab-other-fields" });
+  private readonly layer: HTMLElement = el("div", { class: "k8slab-field-buttons" });
+  private readonly motions = new MutationObserver(() => this.place());
+  private buttons = new Map<ChangeableField, HTMLElement>();
+
+  /** `picture` is the element that scrolls. It has the class `is-moving` until a step's shapes are in place. */
+  constructor(
+    private readonly picture: HTMLElement,
+    private readonly choose: (field: ChangeableField) => void,
+  ) {
+    picture.append(this.layer);
+    this.motions.observe(picture, { attributeFilter: ["class"] });
+  }
+
+  get hasFocus(): boolean {
+    return [...this.buttons.values()].some((button) => button.matches(":focus"));
+  }
+
+  show(fields: ChangeableField[]): void {
+    this.buttons = new Map(fields.map((field) => [field, this.buttonFor(field)]));
+    this.layer.replaceChildren();
+    this.others.replaceChildren();
+    this.place();
+  }
+
+  /** Mark the button of the field whose panel is open. */
+  mark(target: string | undefined): void {
+    for (const [field, button] of this.buttons) button.ariaExpanded = String(field.target === target);
+  }
+
+  /** Give a field's button the keyboard focus, and return whether it has taken it. */
+  focus(target: string): boolean {
+    for (const [field, button] of this.buttons) if (field.target === target) button.focus();
+    return this.hasFocus;
+  }
+
+  /** Put each button on its chip. Its label goes where it covers nothing, or else shrinks to a question mark. */
+  place(): void {
+    const { picture, layer } = this;
+    if (!this.buttons.size || picture.classList.contains("is-moving") || !picture.offsetWidth) return;
+    const origin = layer.getBoundingClientRect();
+    // A replay or a slide may be magnified.
+    const zoom = origin.width / layer.offsetWidth;
+    const chips = [...picture.querySelectorAll<SVGElement>("svg [data-target]")];
+    const taken = this.obstacles();
+    for (const [{ target }, button] of this.buttons) {
+      const box = chips.find(({ dataset }) => dataset.target === target)?.getBoundingClientRect();
+      const parent = box ? layer : this.others;
+      if (button.parentElement !== parent) parent.append(button);
+      button.className = box ? "k8slab-field-button" : "k8slab-button";
+      if (!box) continue;
+      const pixels = { left: box.left - origin.left, top: box.top - origin.top, width: box.width, height: box.height };
+      for (const [name, value] of Object.entries(pixels)) button.style.setProperty(name, `${value / zoom}px`);
+      const side = ["right", "below", "left"].find((side) => {
+        button.dataset.side = side;
+        const label = button.children[0].getBoundingClientRect();
+        const isInside = label.left >= origin.left && label.right + GAP <= origin.right;
+        return isInside && !taken.some((other) => overlaps(label, other)) && taken.push(label);
+      });
+      button.dataset.side = side ?? "edge";
+    }
+  }
+
+  private obstacles(): DOMRect[] {
+    const shapes = [...this.picture.querySelectorAll<SVGGraphicsElement>("svg :is(text, rect)")];
+    return shapes
+      .filter((shape) => shape.tagName === "text" || shape.getBBox().height < CHIP_HEIGHT)
+      .map((shape) => shape.getBoundingClientRect());
+  }
+
+  private buttonFor(field: ChangeableField): HTMLElement {
+    const name = `${_("What if…?")} ${field.label}`;
+    return el(
+      "button",
+      { type: "button", title: name, "aria-label": name, "aria-expanded": "false", onclick: () => this.choose(field) },
+      el("span", {}, _("What if…?")),
+      el("b", {}, field.label),
+    );
+  }
+}

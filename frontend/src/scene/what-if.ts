@@ -1,0 +1,189 @@
+// The panel of **What if…?**: another value for a deciding field, and the comparison of the two histories.
+
+import { button, el } from "../../../k8slab/widgets/static/elements.js";
+import { _ } from "../i18n";
+import type { Alternative, ChangeableField, FieldControl } from "./alternatives";
+import { copyable } from "./details";
+import { HistoryBars, OTHER } from "./history-bars";
+import type { Ask, Reply } from "./requests";
+import type { Walkthrough } from "./steps";
+import { type ValueInput, valueInput, valueText } from "./value-input";
+
+/** The milliseconds after which the panel says that the kernel has not answered. */
+const PATIENCE = 15000;
+
+export interface PanelActions {
+  ask: Ask;
+  /** Show the other history, or without one the original. Without a step, it stays near the one that is shown. */
+  show(other: Walkthrough | undefined, step?: number): void;
+  /** Play the other history from where it parts from the original. */
+  play(other: Walkthrough): void;
+  /** Lay the scene out again, because the panel's height has changed. */
+  resized(): void;
+  close(): void;
+}
+
+export class WhatIfPanel {
+  readonly element: HTMLElement;
+  private readonly entry: HTMLElement = el("div", { class: "k8slab-entry" });
+  private readonly suggestion: HTMLElement = el("div", { class: "k8slab-suggestion" });
+  private readonly status: HTMLElement = el("p", { class: "k8slab-try-status", role: "status" });
+  private readonly comparison: HTMLElement = el("div", { class: "k8slab-compared", "aria-live": "polite" });
+  private readonly links: HTMLElement = el("div", { class: "k8slab-try-links" });
+  private readonly change: HTMLElement = el("div", { class: "k8slab-change", hidden: true });
+  private input: ValueInput | undefined;
+  private bars: HistoryBars | undefined;
+  private suggested: string | null = null;
+  private timer = 0;
+  private isClosed = false;
+
+  /** `step` is the step of the original history that the field decides. `isFixed` allows only the suggested value. */
+  constructor(
+    readonly field: ChangeableField,
+    readonly step: number,
+    private readonly actions: PanelActions,
+    private readonly isFixed: boolean,
+  ) {
+    const text = _("What if {field} were not {value}?", { field: field.label, value: field.value });
+    const question = field.value === "null" ? _("What if {field} were set?", { field: field.label }) : text;
+    const name = _("Close and return to the original history");
+    const closer = el(
+      "button",
+      { type: "button", class: "k8slab-close-what-if", title: name, "aria-label": name },
+      "✕",
+    );
+    closer.addEventListener("click", () => actions.close());
+    this.element = el(
+      "div",
+      { class: "k8slab-alternative", role: "group", "aria-label": question, tabindex: -1 },
+      el("p", { class: "k8slab-try-question" }, question),
+      el("div", { class: "k8slab-try" }, this.suggestion, this.entry),
+      this.status,
+      this.comparison,
+      this.links,
+      this.change,
+      closer,
+    );
+    this.request(undefined, _("Looking for a value that changes the result…"));
+  }
+
+  get isComparing(): boolean {
+    return Boolean(this.bars);
+  }
+
+  /** Whether it has another history, or waits for one. */
+  get isInUse(): boolean {
+    return this.isComparing || this.element.dataset.awaits === "history";
+  }
+
+  get hasFocus(): boolean {
+    return this.element.matches(":focus-within");
+  }
+
+  focus(): void {
+    (this.suggestion.querySelector("button") ?? this.element).focus({ preventScroll: true });
+  }
+
+  /** Mark the history and the step that the scene shows. */
+  mark(history: number, index: number): void {
+    this.bars?.mark(history, index);
+  }
+
+  close(): void {
+    this.isClosed = true;
+    clearTimeout(this.timer);
+    this.element.remove();
+  }
+
+  private request(value: string | undefined, working: string): void {
+    clearTimeout(this.timer);
+    const late = _("The kernel has not responded yet. It may be busy. If you restarted it, run the cell again.");
+    this.timer = window.setTimeout(() => this.say(late, "working"), PATIENCE);
+    this.element.dataset.awaits = value === undefined ? "control" : "history";
+    this.say(working, "working");
+    this.actions.ask({ step: this.step, target: this.field.target, value }, (reply) => this.receive(reply));
+  }
+
+  private receive({ control, alternative }: Reply): void {
+    if (this.isClosed) return;
+    clearTimeout(this.timer);
+    delete this.element.dataset.awaits;
+    const error = control?.error ?? alternative?.error;
+    this.say(error ?? "", "error");
+    if (control && !error) this.showControl(control);
+    if (alternative) this.compare(alternative);
+    else this.actions.resized();
+  }
+
+  private say(text: string, kind: "working" | "error"): void {
+    this.status.textContent = text;
+    this.status.dataset.kind = kind;
+  }
+
+  private showControl(control: FieldControl): void {
+    const { label, value } = this.field;
+    if (!this.isFixed) {
+      this.input = valueInput(control, label, (chosen) => this.attempt(chosen));
+      this.input.set(value);
+      this.entry.replaceChildren(el("span", { "aria-hidden": "true" }, label), this.input.element);
+    }
+    this.suggested = control.suggestion;
+    this.showSuggestion();
+    if (this.element.matches(":focus")) this.focus();
+  }
+
+  private showSuggestion(): void {
+    const { suggested } = this;
+    const hadFocus = this.suggestion.matches(":focus-within");
+    this.suggestion.replaceChildren();
+    if (suggested !== null && !this.bars) {
+      const text = suggested === "null" ? _("Try without it") : _("Try {value}", { value: suggested });
+      this.suggestion.append(button(text, "", () => this.attempt(suggested), undefined));
+    }
+    if (hadFocus && this.bars) this.bars.focus();
+    else if (hadFocus) this.focus();
+  }
+
+  private attempt(value: string): void {
+    this.input?.set(value);
+    this.request(value, _("Running the history again with {value}…", { value: valueText(value) }));
+  }
+
+  /** Show the comparison with another history. A refused value ends the previous comparison. */
+  private compare({ walkthrough, bars, partsAt = null, notes = [], change }: Alternative): void {
+    const choose = (history: number, step?: number) =>
+      this.actions.show(history === OTHER ? walkthrough : undefined, step);
+    const hadFocus = [this.comparison, this.links, this.change].some((part) => part.matches(":focus-within"));
+    this.bars = walkthrough && bars && new HistoryBars(bars, partsAt, walkthrough.first ?? 0, choose);
+    this.element.classList.toggle("is-comparing", Boolean(this.bars));
+    const remarks = notes.map((note) => el("p", { class: "k8slab-try-note" }, note));
+    this.comparison.replaceChildren(...(this.bars ? [this.bars.element, ...remarks] : []));
+    this.showChange(change);
+    this.showSuggestion();
+    if (hadFocus) this.focus();
+    if (!walkthrough) this.actions.show(undefined, this.step);
+    else if (partsAt === null) this.actions.show(walkthrough, this.step);
+    else this.actions.play(walkthrough);
+  }
+
+  private showChange(change: Alternative["change"]): void {
+    this.links.replaceChildren();
+    this.change.replaceChildren();
+    if (!change) return;
+    const expanded = String(!this.change.hidden);
+    const opener: HTMLElement = el(
+      "button",
+      { type: "button", class: "k8slab-open-details", "aria-expanded": expanded },
+      _("Show the change"),
+    );
+    opener.addEventListener("click", () => {
+      this.change.hidden = !this.change.hidden;
+      opener.ariaExpanded = String(!this.change.hidden);
+      this.change.scrollIntoView({ block: "nearest" });
+    });
+    this.links.append(opener);
+    const texts = [change.yaml, change.command].filter(Boolean);
+    const blocks = texts.map((text) => el("pre", {}, ...copyable(text.trimEnd())));
+    this.change.append(el("p", {}, change.instruction), ...blocks);
+  }
+}
