@@ -66,7 +66,7 @@ export class FieldButtons {
       if (!box) continue;
       const pixels = { left: box.left - origin.left, top: box.top - origin.top, width: box.width, height: box.height };
       for (const [name, value] of Object.entries(pixels)) button.style.setProperty(name, `${value / zoom}px`);
-      const side = ["right", "below", "left"].find((side) => {
+      const side = ["right", "below"].find((side) => {
         button.dataset.side = side;
         const label = button.children[0].getBoundingClientRect();
         const isInside = label.left >= origin.left && label.right + GAP <= origin.right;

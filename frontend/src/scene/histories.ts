@@ -13,8 +13,6 @@ import css from "./what-if.css";
 export interface Stage {
   /** Show a walkthrough at a step, and play the later steps if `plays` is true. */
   present(walkthrough: Walkthrough, step: number, plays?: boolean): void;
-  /** Fit the picture into the room that the panel leaves. */
-  fit(): void;
   focus(): void;
 }
 
@@ -112,11 +110,12 @@ export class Histories {
       ask: prepared || !this.ask ? recall : this.ask,
       show: (other: Walkthrough | undefined, step = this.index) => this.present(other, step),
       play: (other: Walkthrough) => this.present(other, other.first ?? 0, true),
-      resized: () => this.stage.fit(),
+      resized: () => this.stage.present(this.other ?? this.original, this.index),
       close: () => this.close(),
     };
     this.panel = new WhatIfPanel(field, this.index, actions, Boolean(prepared));
     this.element.append(this.panel.element);
+    this.panel.start();
     return this.panel;
   }
 

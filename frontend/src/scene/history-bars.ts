@@ -46,6 +46,7 @@ function timeText(time: number): string {
 
 export class HistoryBars {
   readonly element: HTMLElement = el("div", { class: "k8slab-histories" });
+  private readonly current: HTMLElement = el("span", { "aria-hidden": "true" });
   private readonly headings: HTMLElement[];
   private readonly chapters: HTMLElement[][];
 
@@ -68,6 +69,7 @@ export class HistoryBars {
   mark(shown: number, index: number): void {
     for (const [history, { chapters }] of this.bars.entries()) {
       const current = history === shown ? chapters.findLastIndex(({ step }) => step <= index) : -1;
+      if (history === shown) this.current.textContent = chapters[current]?.title ?? "";
       this.headings[history].ariaPressed = String(history === shown);
       for (const [at, button] of this.chapters[history].entries()) button.ariaCurrent = at === current ? "step" : null;
     }
@@ -80,7 +82,7 @@ export class HistoryBars {
 
   private heading(history: number): HTMLElement {
     const { label, result, state } = this.bars[history];
-    const name = history === ORIGINAL ? _("Original") : _("What if");
+    const name = history === ORIGINAL ? _("Original:") : _("What if:");
     const title = history === ORIGINAL ? _("Show the original history") : _("Show the other history");
     return el(
       "button",
@@ -112,7 +114,7 @@ export class HistoryBars {
     });
   }
 
-  /** Return the row between the bars, with the mark where they part and the time at which the scale ends. */
+  /** Return the row between the bars, with the mark where they part and the title of the current chapter. */
   private axis(scale: Scale, partsAt: number | null, common: number): HTMLElement {
     const axis: HTMLElement = el("div", { class: "k8slab-axis" });
     if (partsAt === null) {
@@ -120,12 +122,12 @@ export class HistoryBars {
       return axis;
     }
     const shared = this.bars[OTHER].chapters.filter(({ start, step }) => start === partsAt && step <= common);
-    const text = el("b", {}, _("They part at {time}", { time: timeText(partsAt) }));
+    const text = el("b", {}, _("The histories part at {time}", { time: timeText(partsAt) }));
     const [before, after] = [el("span", { class: "k8slab-parting" }), el("span")];
     before.style.width = scale.at(partsAt, shared.length);
     const isLate = partsAt > 0.4 * scale.end;
     (isLate ? before : after).append(text);
-    if (partsAt < 0.8 * scale.end) after.append(el("span", {}, timeText(scale.end)));
+    after.append(this.current);
     axis.append(before, after);
     return axis;
   }

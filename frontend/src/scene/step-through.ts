@@ -84,7 +84,6 @@ export class StepThrough {
   constructor(private readonly actions: StepActions) {
     const stage = {
       present: (walkthrough: Walkthrough, step: number, plays = false) => this.present(walkthrough, step, plays),
-      fit: () => this.fit(),
       focus: () => this.focus({ preventScroll: true }),
     };
     this.histories = new Histories(this.picture.element, stage, actions.ask);

@@ -18,7 +18,7 @@ export interface PanelActions {
   show(other: Walkthrough | undefined, step?: number): void;
   /** Play the other history from where it parts from the original. */
   play(other: Walkthrough): void;
-  /** Lay the scene out again, because the panel's height has changed. */
+  /** Stop playing and lay the scene out again, because the panel shows something else. */
   resized(): void;
   close(): void;
 }
@@ -30,7 +30,7 @@ export class WhatIfPanel {
   private readonly status: HTMLElement = el("p", { class: "k8slab-try-status", role: "status" });
   private readonly comparison: HTMLElement = el("div", { class: "k8slab-compared", "aria-live": "polite" });
   private readonly links: HTMLElement = el("div", { class: "k8slab-try-links" });
-  private readonly change: HTMLElement = el("div", { class: "k8slab-change", hidden: true });
+  private readonly change: HTMLElement = el("div", { class: "k8slab-change", tabindex: 0, hidden: true });
   private input: ValueInput | undefined;
   private bars: HistoryBars | undefined;
   private suggested: string | null = null;
@@ -64,6 +64,10 @@ export class WhatIfPanel {
       this.change,
       closer,
     );
+  }
+
+  /** Ask how the field takes a value, and which one to suggest. */
+  start(): void {
     this.request(undefined, _("Looking for a value that changes the result…"));
   }
 
@@ -125,8 +129,9 @@ export class WhatIfPanel {
     if (!this.isFixed) {
       this.input = valueInput(control, label, (chosen) => this.attempt(chosen));
       this.input.set(value);
-      this.entry.replaceChildren(el("span", { "aria-hidden": "true" }, label), this.input.element);
+      this.entry.append(this.input.element);
     }
+    this.entry.prepend(el("span", { title: label }, label));
     this.suggested = control.suggestion;
     this.showSuggestion();
     if (this.element.matches(":focus")) this.focus();
@@ -154,7 +159,9 @@ export class WhatIfPanel {
     const choose = (history: number, step?: number) =>
       this.actions.show(history === OTHER ? walkthrough : undefined, step);
     const hadFocus = [this.comparison, this.links, this.change].some((part) => part.matches(":focus-within"));
-    this.bars = walkthrough && bars && new HistoryBars(bars, partsAt, walkthrough.first ?? 0, choose);
+    // The row above the bars has the field's name, and the dock has no room to repeat it.
+    const short = bars?.map((bar) => ({ ...bar, label: bar.label.replace(`${this.field.label}: `, "") }));
+    this.bars = walkthrough && short && new HistoryBars(short, partsAt, walkthrough.first ?? 0, choose);
     this.element.classList.toggle("is-comparing", Boolean(this.bars));
     const remarks = notes.map((note) => el("p", { class: "k8slab-try-note" }, note));
     this.comparison.replaceChildren(...(this.bars ? [this.bars.element, ...remarks] : []));
@@ -169,21 +176,24 @@ export class WhatIfPanel {
   private showChange(change: Alternative["change"]): void {
     this.links.replaceChildren();
     this.change.replaceChildren();
+    this.change.hidden = true;
+    this.comparison.hidden = false;
     if (!change) return;
-    const expanded = String(!this.change.hidden);
     const opener: HTMLElement = el(
       "button",
-      { type: "button", class: "k8slab-open-details", "aria-expanded": expanded },
+      { type: "button", class: "k8slab-open-details", "aria-expanded": "false" },
       _("Show the change"),
     );
     opener.addEventListener("click", () => {
       this.change.hidden = !this.change.hidden;
+      // The change takes the place of the bars, because the dock has no room for both.
+      this.comparison.hidden = !this.change.hidden;
       opener.ariaExpanded = String(!this.change.hidden);
-      this.change.scrollIntoView({ block: "nearest" });
+      this.actions.resized();
     });
     this.links.append(opener);
     const texts = [change.yaml, change.command].filter(Boolean);
-    const blocks = texts.map((text) => el("pre", {}, ...copyable(text.trimEnd())));
-    this.change.append(el("p", {}, change.instruction), ...blocks);
+    const blocks = texts.map((text) => el("pre", {}, ...copyable(text.trimEnd()).filter((part) => part !== " ")));
+    this.change.append(el("p", {}, change.instruction), el("div", {}, ...blocks));
   }
 }
