@@ -29,7 +29,7 @@ export class Picture {
   private readonly svg: SVGElement = svgEl("svg", { "aria-hidden": "true" });
   readonly element: HTMLElement = el(
     "div",
-    { class: "k8slab-scene", role: "img", "aria-label": _("Picture of this step"), tabindex: 0 },
+    { class: "k8slab-scene", role: "group", "aria-label": _("Picture of this step"), tabindex: 0 },
     this.svg,
   );
   private readonly still = matchMedia("(prefers-reduced-motion: reduce)");

@@ -354,7 +354,7 @@ export class StepThrough {
     this.histories.show(index, this.isSecretive);
     this.section.classList.toggle("has-what-if", this.histories.isOpen);
     this.section.classList.toggle("has-comparison", this.histories.isComparing);
-    this.picture.hideChapters(this.isSecretive || this.histories.isComparing);
+    this.picture.hideChapters(this.isSecretive);
     this.showButtons();
     this.fit();
     this.picture.show(index);
