@@ -97,7 +97,7 @@ def test_the_widget_shows_a_refusal_as_text_and_ignores_an_outdated_reply(live):
     assert walk.model_id
     live.show("<div id=here></div>", walkthrough=walk, board=lab.view())
     steps = live.page.locator(".k8slab-walkthrough:visible")
-    steps.get_by_role("button", name="What if…? image").click()
+    steps.get_by_role("button", name="What if…? image", exact=True).click()
     live.sync()
     field = steps.get_by_role("textbox", name="image")
     for value in ("nginx:1.29", "' <i>x</i>'"):
