@@ -29,11 +29,12 @@ class OpenScene:
         self._alternatives = Alternatives(lab, found)
         self._offer, self._on_alternative = offer, on_alternative
         self._question, self._on_answer = question, on_answer
+        self._is_asking = question is not None and question.get("chosen") is None
 
     @property
     def _is_allowed(self) -> bool:
         """Whether the lab gives free help, and no question is open that a what-if could answer."""
-        return bool(self._lab._help.shows_causes) and self._question is None
+        return bool(self._lab._help.shows_causes) and not self._is_asking
 
     def data(self) -> dict[str, Any]:
         """Return what the scene needs besides its steps and drawings."""
@@ -46,8 +47,8 @@ class OpenScene:
 
     def answer(self, choice: object) -> None:
         """Pass on the index of the choice that the learner has made. A question takes only one answer."""
-        if self._question is not None and type(choice) is int and 0 <= choice < len(self._question["choices"]):
-            self._question = None
+        if self._is_asking and self._question and type(choice) is int and 0 <= choice < len(self._question["choices"]):
+            self._is_asking = False
             if self._on_answer is not None:
                 self._on_answer(choice)
 

@@ -55,3 +55,4 @@ def test_an_open_question_refuses_what_ifs_and_takes_one_valid_answer(lab):
     for choice in (2, -1, "0", None, 1, 0):
         scene.answer(choice)
     assert answers == [1]
+    assert "fields" in OpenScene(lab, lab._walkthrough(), question=QUESTION | {"chosen": 0}).data()

@@ -110,7 +110,7 @@ export class Histories {
       ask: prepared || !this.ask ? recall : this.ask,
       show: (other: Walkthrough | undefined, step = this.index) => this.present(other, step),
       play: (other: Walkthrough) => this.present(other, other.first ?? 0, true),
-      resized: () => this.stage.present(this.other ?? this.original, this.index),
+      resized: () => this.present(this.other, this.index),
       close: () => this.close(),
     };
     this.panel = new WhatIfPanel(field, this.index, actions, Boolean(prepared));
@@ -120,8 +120,10 @@ export class Histories {
   }
 
   private present(other: Walkthrough | undefined, step: number, plays = false): void {
-    this.other = other;
-    this.stage.present(other ?? this.original, step, plays);
+    // If nothing happens in the other history, its bar says so, and the original stays in view.
+    const isEmpty = other?.steps?.length === 0;
+    this.other = isEmpty ? undefined : other;
+    this.stage.present(this.other ?? this.original, isEmpty ? this.index : step, plays && !isEmpty);
   }
 
   private dropPanel(): void {
