@@ -55,10 +55,6 @@ def three_workers(lab):
     assert kubectl(lab, "get nodes").count("worker-") == 3
 
 
-def one_pod_is_new(lab):
-    assert len({pod.metadata.creationTimestamp for pod in observe.pods(lab)}) == 2
-
-
 def node_failure_timing(lab):
     lab.recover_node("worker-2")
     lab.run("1m")

@@ -92,10 +92,11 @@ def test_the_afternoon_needs_no_edited_task(name, shell):
         if task := learner.tasks.get(task_of(cell)):
             typed = in_terminal(task.answer)
             text = None if typed else with_answer(task_of(cell), task.answer)
-            type_lines(ShellSession(shell.user_ns["lab"]), f"kubectl cordon worker-1\nkubectl get pods\n{typed}")
+            node = "worker-2" if "drain worker-1" in typed else "worker-1"
+            type_lines(ShellSession(shell.user_ns["lab"]), f"kubectl cordon {node}\nkubectl get pods\n{typed}")
         result, output, errors = learner.run(cell, text)
         assert not task or learner.verdict.passed, learner.log[-1]
-        assert not task or "Your experiment (cordon nodes/worker-1) was set aside." in output, learner.log[-1]
+        assert not task or f"Your experiment (cordon nodes/{node}) was set aside." in output, learner.log[-1]
         assert task or contradicted(facts(name).get(cell["id"], ()), output + errors) == [], learner.log[-1]
     assert result.passed, result
 

@@ -7,7 +7,6 @@ import pytest
 from k8slab.course.lessons.questions import load_questions
 from k8slab.course.lessons.what_if import WhatIf
 from k8slab.course.structure.syllabus import LessonEntry
-from k8slab.explain.views.walkthrough import walkthrough_text
 from tests.notebooks.lessons import COURSE, NAMES, cells, source, task_of
 from tests.notebooks.trial import Learner
 from tests.tiers import thorough_except
@@ -28,9 +27,10 @@ def test_the_field_decides_and_only_the_other_history_shows_the_answer(name, she
             continue
         assert isinstance(asked, WhatIf), "the cell ends with the call"
         story = asked._story
-        original, other = walkthrough_text(story.found), walkthrough_text(story.other_walkthrough())
+        original, other = story.texts()
         assert story.change.shows and re.search(story.change.shows, other), other
         assert not re.search(story.change.shows, original), original
+        assert "error" not in story.alternative and story.is_tried(story.alternative)
         assert not shell.k8slab_tasks.workspace.changes()
         if not (left := left[1:]):
             break

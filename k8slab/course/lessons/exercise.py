@@ -504,7 +504,7 @@ class Lesson(Exercise, ExperimentMethods):
         edition: int = 1,
     ) -> None:
         super().__init__(name, folder, learner, language)
-        self._edition = edition
+        self._edition, self._wants_checkpoints = edition, checkpoints
         self._records = results.Records(self._progress.root)
         self._asked: dict[str, Prediction] = {}
         if (shell := running_shell()) is not None:
@@ -631,8 +631,9 @@ class Lesson(Exercise, ExperimentMethods):
         """
         from k8slab.course.lessons.what_if import what_if_about
 
-        has_own_solution = self._hooks is not None and self._hooks.verdicts.has_own_solution
-        return self._recorded(what_if_about(running_shell(), self.folder, name, has_own_solution), name)
+        # A host without a saved notebook has no checkpoints, so the learner's experiments stay there.
+        may_differ = self._hooks.verdicts.has_own_solution if self._hooks else self._wants_checkpoints
+        return self._recorded(what_if_about(running_shell(), self.folder, name, may_differ), name)
 
     def _recorded(self, asked: Prediction, item: str) -> Prediction:
         """Record the learner's answers to a question. While a lesson is restored, select the recorded answer."""

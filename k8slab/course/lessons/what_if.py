@@ -11,27 +11,36 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 from uuid import uuid4  # noqa: TID251 (an output's ID must differ between kernels, and is no part of a history)
 
-from k8slab.base.i18n import _, using
+from k8slab.base.i18n import ENGLISH, _, using
 from k8slab.course.lessons.errors import ExerciseError
 from k8slab.course.lessons.predict import Prediction, Reveal, marked
 from k8slab.course.lessons.questions import FieldChange, question_in
+from k8slab.course.records import results
 from k8slab.errors import K8sLabError
 from k8slab.explain.views.result_box import block, code_block, collapsed, result_box
 from k8slab.explain.views.walkthrough import full_html, walkthrough_text
 from k8slab.explain.walkthrough import Walkthrough
-from k8slab.kube.api import yaml_reader
-from k8slab.kube.api.documents import dump
+from k8slab.explain.walkthrough.targets import field_target
+from k8slab.explain.what_if.controls import control_of
+from k8slab.explain.what_if.experiment import Experiment
+from k8slab.explain.what_if.offered import Offered, offered_fields
+from k8slab.widgets.alternatives import Alternatives
 from k8slab.widgets.dock import dock_of
 
 if TYPE_CHECKING:
-    from k8slab.explain.walkthrough.reasons import DecidingField
     from k8slab.notebook.lab import Lab
 
+#: The result of a what-if, as `frontend/src/scene/alternatives.ts` describes it.
+Alternative = dict[str, Any]
+#: The guided view offers Continue only when this class has gone, so that the answer is seen.
+_UNANSWERED = '<div class="k8slab-unanswered">{}</div>'
 
-def what_if_about(shell: Any, folder: Path, name: str, has_own_solution: bool) -> Prediction:
+
+def what_if_about(shell: Any, folder: Path, name: str, may_differ: bool) -> Prediction:
     """Return a lesson's question as a what-if about a shell's `lab`. Raises ExerciseError.
 
-    If help is limited, or if the field decides nothing after the learner's own solution, it stays a plain question.
+    If help is limited, or if the field decides nothing on a cluster that `may_differ` from the author's, it stays a
+    plain question.
     """
     question = question_in(folder, name)
     asked, change = question.asked(folder), question.what_if
@@ -45,13 +54,13 @@ def what_if_about(shell: Any, folder: Path, name: str, has_own_solution: bool) -
         return asked
     since = _start(change.since, shell.user_ns)
     found = lab.walkthrough(since)._found
-    for step, entry in enumerate(found.entries):
-        for field in entry.decided_by:
-            if change.matches(field.object, field.field):
-                return WhatIf(shell, asked, Story(lab, since, found, step, field, change), has_own_solution)
-    if has_own_solution:
+    offered = [(step, field) for step in range(len(found.entries)) for field in offered_fields(found, step)]
+    for step, field in offered:
+        if change.matches(field.object, field.path):
+            return WhatIf(shell, asked, Story(lab, since, found, step, field, change), may_differ)
+    if may_differ:
         return asked
-    fields = dict.fromkeys(f"{one.object} {one.field}" for entry in found.entries for one in entry.decided_by)
+    fields = dict.fromkeys(f"{field.object} {field.path}" for _step, field in offered)
     text = _("{field} decides no step of the walkthrough. Run the cells above, or ask about: {fields}")
     raise ExerciseError(text.format(field=f"{change.object} {change.field}", fields=", ".join(fields) or _("(none)")))
 
@@ -66,23 +75,17 @@ def _start(since: float | str | None, variables: dict[str, Any]) -> float | str 
 
 
 class Story:
-    """A lab's walkthrough, the first step that the question's field decides, and the other history."""
+    """A lab's walkthrough, and the question's field with the first step that it decides."""
 
     def __init__(
-        self,
-        lab: Lab,
-        since: float | str | None,
-        found: Walkthrough,
-        step: int,
-        field: DecidingField,
-        change: FieldChange,
+        self, lab: Lab, since: float | str | None, found: Walkthrough, step: int, field: Offered, change: FieldChange
     ) -> None:
-        self.lab, self.found, self.step, self.field, self.change = lab, found, step, field, change
-        self.target, self.value = f"field:{field.object} {field.field}", _as_yaml(change.value)
+        self.lab, self.found, self.step, self.change = lab, found, step, change
+        self.target, self.value = field_target(field.object, field.path), control_of(field).text(change.value)
         # The learner may answer after the lab has gone on, or has returned to a checkpoint.
-        self._copy, self._since, self._moment = lab.fork(), since, self._present()
+        self._copy, self._since, self._field, self._moment = lab.fork(), since, field, self._present()
 
-    def _present(self) -> tuple[object, int, int]:
+    def _present(self) -> tuple[int, int, int]:
         cluster = self.lab.cluster
         return id(cluster), cluster.clock.now, len(cluster.journal)
 
@@ -92,69 +95,80 @@ class Story:
         return self._present() == self._moment
 
     @cached_property
-    def other(self) -> Lab:
-        """The lab in which the field has the question's value. Raises K8sLabError."""
-        return self._copy.what_if(self.field.object, self.field.field, self.change.value)
+    def alternative(self) -> Alternative:
+        """The other history for the question's value, as the scene gets it."""
+        return Alternatives(self._copy, self.found).alternative(self.step, self.target, self.value)
 
-    def other_walkthrough(self) -> Walkthrough:
-        """Return the walkthrough of the other history. Raises K8sLabError."""
-        return self.other.walkthrough(self._since)._found
+    @using(ENGLISH)
+    def texts(self) -> tuple[str, str]:
+        """Return the original and the other walkthrough, as `shows` sees them. Raises K8sLabError."""
+        found = self._copy.walkthrough(self._since)._found
+        trial = Experiment(self._copy, found).trial(self._field, self.change.value)
+        return walkthrough_text(found), walkthrough_text(trial.found)
 
     def supports_answer(self) -> bool:
         """Return whether only the other history has what the question's `shows` describes."""
-        with using("en"), suppress(K8sLabError):
-            texts = [walkthrough_text(one.walkthrough(self._since)._found) for one in (self._copy, self.other)]
-            return not self.change.shows or [bool(re.search(self.change.shows, one)) for one in texts] == [False, True]
+        with suppress(K8sLabError):
+            shows = self.change.shows
+            return not shows or [bool(re.search(shows, text)) for text in self.texts()] == [False, True]
         return False
 
-    def is_tried(self, alternative: dict[str, Any]) -> bool:
-        """Return whether an alternative from the scene has the question's field and value."""
-        name, _space, path = alternative["target"].removeprefix("field:").partition(" ")
-        if alternative.get("error") or not self.change.matches(name, path):
+    def is_tried(self, alternative: Alternative) -> bool:
+        """Return whether an alternative that the scene has shown has the question's field and value."""
+        if not self.change.matches(*alternative["target"].removeprefix("field:").split(" ", 1)):
             return False
-        with suppress(yaml_reader.YamlError):
-            return _as_yaml(yaml_reader.load(alternative["value"])) == self.value
+        control = control_of(self._field)
+        with suppress(K8sLabError):
+            return bool(control.parse(alternative["value"]) == control.parse(self.value))
         return False
 
-    def result(self) -> dict[str, str]:
-        """Return the other history and the change for a real cluster, as a MIME bundle."""
-        try:
-            other, change = self.other_walkthrough(), self.other.change
-        except K8sLabError as error:
-            return {"text/plain": str(error), "text/html": result_box("notice", None, escape(str(error)))}
-        assert change is not None
-        code = change.yaml or change.command
-        html = collapsed(_("The other history"), full_html(other))
-        html += collapsed(_("Show the change"), block("row", marked(change.instruction)) + code_block(code))
-        return {"text/plain": "\n".join([walkthrough_text(other), change.instruction, code]), "text/html": html}
 
-
-def _as_yaml(value: Any) -> str:
-    return dump(value).removesuffix("...\n").strip()
+def result_of(alternative: Alternative) -> dict[str, str]:
+    """Return both results, the other history's steps and the change for a real cluster, as a MIME bundle."""
+    if error := alternative.get("error"):
+        return {"text/plain": error, "text/html": result_box("notice", None, escape(error))}
+    rows = [f"`{bar['label']}` → {bar['result']}" for bar in alternative["bars"]]
+    steps = [f"[{step['offset']}] {step['text']}" for step in alternative["walkthrough"]["steps"]]
+    change = alternative["change"]
+    code = change["yaml"] or change["command"]
+    html = result_box(
+        "what-if",
+        None,
+        *(block("row", marked(one)) for one in rows),
+        collapsed(_("The other history"), "".join(block("row small", escape(one)) for one in steps)) if steps else "",
+        collapsed(_("Show the change"), block("row", marked(change["instruction"])) + code_block(code)),
+    )
+    return {"text/plain": "\n".join([*rows, *steps, change["instruction"], code]), "text/html": html}
 
 
 class WhatIf(Prediction):
     """A prediction whose answer is revealed when the learner has tried the question's value in the scene."""
 
-    def __init__(self, shell: Any, asked: Prediction, story: Story, has_own_solution: bool) -> None:
+    def __init__(self, shell: Any, asked: Prediction, story: Story, may_differ: bool) -> None:
         super().__init__(asked.question, asked.choices, asked._right, asked._notes)
-        self._shell, self._story, self._has_own_solution = shell, story, has_own_solution
+        self._shell, self._story, self._may_differ = shell, story, may_differ
         self._is_revealed = False
         self._show_result: Callable[[], None] = lambda: None
 
-    def _view(self) -> Any:
-        """Return the dock's view if it can show the story, or else None."""
+    @property
+    def _has_scene(self) -> bool:
+        """Whether a dock can show the story."""
         dock = dock_of(self._shell)
-        return dock.view if dock is not None and dock.lab is self._story.lab and self._story.is_current else None
+        return dock is not None and dock.view is not None and dock.lab is self._story.lab and self._story.is_current
+
+    def _open(self, step: int, **options: Any) -> None:
+        dock: Any = dock_of(self._shell)
+        dock.view._step_through(self._story.found, step, **options)
+        if dock.browser or dock.chaos:
+            dock._show_tab("board")
 
     def card(self) -> Any:
         """Return the question's widget. Raises ImportError if widgets are not installed."""
         if self._card is None:
             card = super().card()
             card.on_action = self.reveal
-            if not card.chosen:
-                card.status = _("Step through the scene on the board, then choose an answer.") if self._view() else ""
-                card.status = card.status or _("Choose an answer.")
+            in_scene = _("Step through the scene on the board, then choose an answer.")
+            card.status = in_scene if self._has_scene else _("Choose an answer.")
         return self._card
 
     def _clicked(self, change: Any) -> None:
@@ -164,19 +178,18 @@ class WhatIf(Prediction):
 
     def _offer(self) -> None:
         """Go to the deciding step and offer the field. Without a scene, reveal the answer."""
-        story, view = self._story, self._view()
-        if view is None or self._is_revealed:
+        story = self._story
+        if not self._has_scene or self._is_revealed:
             self.reveal()
             return
-        view._step_through(
-            story.found, story.step, offer=(story.step, story.target, story.value), on_alternative=self._tried
-        )
+        self._open(story.step, offer=(story.step, story.target, story.value), on_alternative=self._tried)
         self._say(_("Now test your prediction: in the scene on the board, try the value {value}."))
 
-    def _tried(self, alternative: dict[str, Any]) -> None:
+    def _tried(self, alternative: Alternative) -> None:
         if self._is_revealed or alternative.get("error"):
             return
         if self._story.is_tried(alternative):
+            self._story.alternative = alternative
             self.reveal()
         else:
             self._say(_("That was an experiment of your own. To test your prediction, try the value {value}."))
@@ -188,7 +201,7 @@ class WhatIf(Prediction):
     def reveal(self, actual: str | int | None = None) -> Reveal:
         """Show the answer and the other history, and return the verdict on the choice."""
         self._is_revealed = True
-        if self._has_own_solution and not self._story.supports_answer():
+        if self._may_differ and not self._story.supports_answer():
             # The lesson's answer may be false for this cluster, so it must not judge the prediction.
             verdict = Reveal(None, self._text(self._right))
             if self._card is not None:
@@ -202,22 +215,24 @@ class WhatIf(Prediction):
     def _ipython_display_(self) -> None:
         from IPython.display import display
 
-        story, view, output = self._story, self._view(), uuid4().hex
-        if view is None:
+        story, has_scene, output = self._story, self._has_scene, uuid4().hex
+        if not has_scene:
             display({"text/plain": walkthrough_text(story.found), "text/html": full_html(story.found)}, raw=True)
         super()._ipython_display_()
 
         def rest() -> dict[str, str]:
             if self._is_revealed:
-                return story.result()
-            # The guided view offers Continue only when this class has gone, so that the answer is seen.
-            result = story.result() if view is None else {"text/plain": "", "text/html": ""}
-            hidden = collapsed(_("Show the answer"), result["text/html"]) if view is None else ""
-            return result | {"text/html": f'<div class="k8slab-unanswered">{hidden}</div>'}
+                return result_of(story.alternative)
+            if has_scene:
+                return {"text/html": _UNANSWERED.format("")}
+            result = result_of(story.alternative)
+            return result | {"text/html": _UNANSWERED.format(collapsed(_("Show the answer"), result["text/html"]))}
 
         display(rest(), raw=True, display_id=output)
         self._show_result = lambda: display(rest(), raw=True, display_id=output, update=True)
-        if self.chosen:
+        if self.chosen and results.restoring:
+            self.reveal()
+        elif self.chosen:
             self._offer()
-        elif view is not None:
-            view._step_through(story.found)
+        elif has_scene:
+            self._open(0)

@@ -24,14 +24,13 @@ task-declare:
   output: service/db +ClusterIP .* 6379/TCP
 repeat:
 - says: Five replicas are running on healthy nodes
-  output: shop-\S+ +1/1 +Running .* 10\.244\.\S+ +worker-[12]
+  output: shop-\S+ +1/1 +Running
   times: 5
 - says: orders are being saved
   output: order saved
   times: 3
 - says: The only database Pod was on the failed node
   output: db-\S+ +1/1 +Terminating
-  once: true
 - says: about 70
   output: (?m)^(6[5-9]|7[0-5])$
   once: true

@@ -26,6 +26,10 @@ const LINES: Sentences = [
   ],
   [/^load\.stop\(\)$/, N_("Stop sending, and show the result")],
   [/^\w+ = lab\.list\("pods", .*\)\[0\]\.status\.podIP$/, N_("Remember the IP address of one Pod")],
+  [
+    /^lab\.fail_node\(lab\.list\("pods", selector="app=(?<name>[\w-]+)"\)\[0\]\.spec\.nodeName\)$/,
+    N_("Power off the node on which {name} runs"),
+  ],
   [/^\w+ = lab\.get\("(?<target>[^"]+)"\)\.spec\.clusterIP$/, N_("Remember the cluster IP of {target}")],
 ];
 

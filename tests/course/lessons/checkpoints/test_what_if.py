@@ -6,6 +6,7 @@ from k8slab.course.lessons.errors import ExerciseError
 from k8slab.course.lessons.questions import FieldChange, QuestionError
 from k8slab.course.lessons.what_if import WhatIf
 from k8slab.explain.diagnosis.help_policy import HelpPolicy
+from k8slab.widgets.alternatives import Alternatives
 from tests.course.lessons.checkpoints.conftest import CELLS
 
 QUESTIONS = """
@@ -37,13 +38,15 @@ class Scene:
 
     def __init__(self, lab):
         self.lab, self.view, self.opened = lab, self, []
+        self.browser = self.chaos = None
 
     def _step_through(self, found, first=0, **options):
+        self.alternatives = Alternatives(self.lab, found)
         self.opened.append((found.entries[first].actor, options))
 
-    def try_value(self, value, **more):
+    def try_value(self, value):
         _actor, options = self.opened[-1]
-        options["on_alternative"]({"target": options["offer"][1], "value": value, **more})
+        options["on_alternative"](self.alternatives.alternative(*options["offer"][:2], value))
 
 
 @pytest.fixture
@@ -76,9 +79,10 @@ def test_only_the_questions_value_reveals_the_answer(asking, scene):
     actor, options = scene.opened[-1]
     assert (actor, options["offer"][2]) == ("replicaset-controller", "2")
     scene.try_value("5")
-    scene.try_value("2", error="refused")
+    scene.try_value("-1")
     assert not card.right and "experiment" in card.status and asking.records["more"] == (None, None)
     scene.try_value("2 ")
+    assert asking.shell.k8slab_tasks.place == "lesson"
     assert card.right == 1 and not card.action and asking.records["more"] == (False, False)
 
 
@@ -96,12 +100,12 @@ def test_a_late_answer_is_about_the_cluster_of_its_step(asking, scene, capsys):
     card.chosen = 1
     assert card.right == 1 and len(scene.opened) == 1
     shown = capsys.readouterr().out
-    assert "should have 2 Pods" in shown and "deletes" not in shown
+    assert "creates 2 Pods" in shown and "deletes" not in shown
 
 
 def test_without_a_dock_the_output_has_both_histories_and_the_change(asking):
     shown = asking.run("ask")
-    assert shown.index("should have 1 Pod") < shown.index("What if") < shown.index("should have 2 Pods")
+    assert shown.index("should have 1 Pod") < shown.index("What if") < shown.index("creates 2 Pods")
     assert "replicas: 2" in shown
     card = asking.shell.user_ns["asked"].card()
     card.chosen = 1
