@@ -30,13 +30,15 @@ MAX_PREPARED, MAX_SEARCHED = 12, 40
 
 def changeable_fields(found: Walkthrough) -> list[list[Data]]:
     """Return the `ChangeableField` objects of each step. This replays nothing."""
-    return [
-        [
-            {"target": _target(one), "label": short_path(one.path), "value": control_of(one).text(one.value)}
-            for one in offered_fields(found, step)
-        ]
-        for step in range(len(found.entries))
-    ]
+    texts: dict[tuple[str, str], str] = {}  # Replicas have the same values, and writing YAML is slow.
+
+    def data(one: Offered) -> Data:
+        key = one.path, repr(one.value)
+        if key not in texts:
+            texts[key] = control_of(one).text(one.value)
+        return {"target": _target(one), "label": short_path(one.path), "value": texts[key]}
+
+    return [list(map(data, offered_fields(found, step))) for step in range(len(found.entries))]
 
 
 class Alternatives:

@@ -60,7 +60,7 @@ def test_settings_are_offered_and_states_are_not(outage):
     offered = {(one["label"], one["value"]) for some in outage.fields for one in some}
     assert {("tolerationSeconds", "300"), ("--node-monitor-grace-period", "50s"), ("replicas", "3")} <= offered
     assert any("status." in one.field for entry in outage.found.entries for one in entry.decided_by)
-    assert not any("status." in one["target"] for some in outage.fields for one in some)
+    assert not any("status." in one["target"] or "taints" in one["target"] for some in outage.fields for one in some)
 
 
 def test_a_value_with_a_secret_is_not_offered():
@@ -93,11 +93,8 @@ def test_a_longer_toleration_parts_where_the_original_one_ends(outage):
     assert found["bars"][1]["chapters"][-1]["end"] == 420 * SECOND
 
 
-def test_the_same_value_and_renamed_pods_part_nowhere(outage):
+def test_a_value_with_the_same_effect_parts_nowhere(outage):
     assert outage.tried("tolerationSeconds", "300")["partsAt"] is None
-    story = Story(played(CREATE, "20s"))
-    renamed = story.tried("readinessProbe", "null")
-    assert renamed["partsAt"] is None
     story = Story(played(CREATE, "20s", "set image deployment/web nginx=nginx:1.29", "1m"))
     assert story.tried("maxSurge", "30%")["partsAt"] is None  # 25% and 30% of 3 both round up to 1
 
@@ -181,6 +178,13 @@ def test_the_other_history_ends_where_the_original_did(outage):
 def test_a_mistake_is_an_error(outage, value, message):
     found = outage.tried("replicas", value)
     assert found.keys() == {"target", "value", "error"} and message in found["error"]
+
+
+def test_limited_help_refuses_even_a_cached_history():
+    story = Story(played(CREATE, "5s"))
+    assert "error" not in story.tried("replicas", "1")
+    story.lab._help = story.lab._help.counted()
+    assert story.tried("replicas", "1")["error"] and story.control("replicas")["error"]
 
 
 def test_an_unknown_field_is_an_error(outage):

@@ -22,6 +22,15 @@ _PER_RULE = 2
 _LONG = 10
 #: Controllers add these labels, whose values differ between histories.
 _GENERATED_LABELS = ("pod-template-", "controller-", "batch.kubernetes.io/", "job-name")
+#: Values with opposite effects, by the end of a field's path.
+_USUAL: dict[str, tuple[Any, ...]] = {
+    "tolerations": ([{"operator": "Exists"}],),
+    "httpGet.path": ("/", "/missing"),
+    "Probe": ({"exec": {"command": ["false"]}},),
+    "runAsUser": (1000, 0),
+    "schedule": ("* * * * *", "*/5 * * * *"),
+    "].resources": ({"requests": {"cpu": "100m", "memory": "64Mi"}, "limits": {"cpu": "100m", "memory": "64Mi"}},),
+}
 
 
 def candidates(cluster: Cluster, offered: Offered, control: Control, earlier: Any = None) -> list[Any]:
@@ -33,8 +42,8 @@ def candidates(cluster: Cluster, offered: Offered, control: Control, earlier: An
         # A command with the earlier value would do nothing, which shows less than another amount does.
         found = [*_amounts(offered.value, control), earlier]
     else:
-        found = []
-        for rule in (_counterparts, _references, _other_readings, _neighbours):
+        found = _different([[one] for one in control.choices], offered.value)
+        for rule in (_counterparts, _references, _other_readings, _usual, _neighbours):
             found += _different(list(rule(cluster, offered)), offered.value)[:_PER_RULE]
         found = [*found[:_PER_RULE], earlier, *found[_PER_RULE:]]
     found = _different([one for one in found if one is not None], offered.value)
@@ -70,8 +79,8 @@ def _amounts(value: Any, control: Control) -> list[Any]:
 
 
 def _counterparts(cluster: Cluster, offered: Offered) -> Iterator[Any]:
-    """Yield values that match what the field is compared with: labels, taints, ports and images."""
-    source, path, name = offered.source, offered.path, offered.path.rpartition(".")[2]
+    """Yield values that match what the field is compared with: labels, ports and images."""
+    source, name = offered.source, offered.path.rpartition(".")[2]
     if source is None:
         return
     if name == "nodeSelector":
@@ -79,10 +88,11 @@ def _counterparts(cluster: Cluster, offered: Offered) -> Iterator[Any]:
             labels = node.metadata.labels or {}
             keys = [key for key in offered.value or () if key in labels] or ["kubernetes.io/hostname"]
             yield {key: labels[key] for key in keys if key in labels}
+    elif name == "labels" and source.kind == "Node":
+        wanted = (one.value for one in readings(offered.decision).values() if one.path.endswith("nodeSelector"))
+        yield from ((offered.value or {}) | plain(one) for one in wanted if one)
     elif name == "nodeName":
         yield from (node.metadata.name for node in reversed(_objects(cluster, "Node", None)))
-    elif name == "tolerations":
-        yield [{"operator": "Exists"}]
     elif name in ("selector", "podSelector"):
         labels = [_own_labels(pod) for pod in _objects(cluster, "Pod", offered.namespace)]
         for one in (*filter(None, labels), {"app": "other"}):
@@ -94,10 +104,13 @@ def _counterparts(cluster: Cluster, offered: Offered) -> Iterator[Any]:
     elif name == "image" and isinstance(offered.value, str):
         repository = offered.value.rpartition(":")[0] if ":" in offered.value.rpartition("/")[2] else offered.value
         yield from (repository, f"{repository}:no-such-tag")
-    elif path.endswith("httpGet.path"):
-        yield from ("/", "/missing")
-    elif name.endswith("Probe") and offered.value is None:
-        yield {"exec": {"command": ["false"]}}
+
+
+def _usual(_cluster: Cluster, offered: Offered) -> Iterator[Any]:
+    """Yield the usual values of a field that is compared with nothing in the cluster."""
+    for end, values in _USUAL.items():
+        if offered.path.endswith(end):
+            yield from values
 
 
 def _references(cluster: Cluster, offered: Offered) -> Iterator[Any]:
@@ -119,7 +132,8 @@ def _other_readings(_cluster: Cluster, offered: Offered) -> Iterator[Any]:
 def _neighbours(cluster: Cluster, offered: Offered) -> Iterator[Any]:
     """Yield the field's values in other objects of the same kind and namespace, except those of the same owner."""
     source = offered.source
-    if source is None or offered.path == "metadata.name":
+    # Another node's labels include its host name.
+    if source is None or (source.kind, offered.path) == ("Node", "metadata.labels"):
         return
     owner = controller_of(source)
     for one in _objects(cluster, source.kind, offered.namespace):

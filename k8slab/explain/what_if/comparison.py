@@ -59,7 +59,7 @@ def compare(original: History, other: History, end: int) -> Comparison:
     start = min((one.found.groups[0][0].time for one in (original, other) if one.found.groups), default=end)
     ours, theirs = (result_of(one.cluster, one.found, start) for one in (original, other))
     parting = divergence(original.found, other.found, end)
-    texts = told_apart(ours, theirs) if parting else (ours.text, theirs.text)
+    texts = told_apart(ours, theirs, parting.step) if parting else (ours.text, theirs.text)
     bars = _bar(original.found, ours, texts[0], start, end), _bar(other.found, theirs, texts[1], start, end)
     if parting is None:
         return Comparison(bars, None, max(len(other.found.entries) - 1, 0), False, False)

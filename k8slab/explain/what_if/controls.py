@@ -64,7 +64,7 @@ _KINDS_OF_VALUES = {bool: "bool", int: "int64", float: "float", str: "str"}
 
 
 class Control(NamedTuple):
-    """A field's type, with the values of a choice."""
+    """A field's type, with the values of a choice, or those that the items of a list can have."""
 
     type: Type
     choices: tuple[Any, ...] = ()
@@ -112,7 +112,7 @@ class Control(NamedTuple):
         """Return the value of a text. ``null`` and an empty text remove the field. Raises WhatIfError."""
         text = text.strip()
         is_string = self.type in (Type.STRING, Type.CPU, Type.BYTES, Type.AMOUNT, Type.DURATION)
-        is_string = is_string or any(isinstance(one, str) for one in self.choices)
+        is_string = is_string or (self.type is Type.CHOICE and isinstance(self.choices[0], str))
         if is_string and text not in ("", "null") and not text.startswith(("'", '"')):
             return text
         try:
@@ -139,7 +139,7 @@ def control_of(field: Offered) -> Control:
     if kind in ("int32", "int64", "int-or-string") and not _IDENTIFIER.search(name):
         is_percent = name.endswith(("Utilization", "Percent"))
         return Control(Type.SECONDS if "seconds" in name.lower() else Type.PERCENT if is_percent else Type.COUNT)
-    return Control({"float": Type.FRACTION, "str": Type.STRING}.get(kind, Type.YAML))
+    return Control({"float": Type.FRACTION, "str": Type.STRING}.get(kind, Type.YAML), choices)
 
 
 def _declared(source: Any, path: str) -> tuple[str, tuple[str, ...]]:

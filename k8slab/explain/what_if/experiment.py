@@ -29,12 +29,13 @@ from k8slab.explain.what_if.replay import Replay
 from k8slab.kube.api.ownership import controller_of
 
 if TYPE_CHECKING:
+    from k8slab.explain.diagnosis.help_policy import HelpPolicy
     from k8slab.explain.walkthrough.span import Span
 
 #: The search for a suggestion tries at most this many values, which together replay at most this many revisions.
 MAX_TRIES, MAX_REVISIONS = 6, 30_000
-#: This many other histories are kept. Each holds a whole cluster.
-MAX_KEPT = 8
+#: Besides the tries of one search, this many other histories are kept. Each holds a whole cluster.
+MORE_KEPT = 2
 
 
 class Lab(Protocol):
@@ -48,6 +49,9 @@ class Lab(Protocol):
 
     @property
     def change(self) -> Change | None: ...
+
+    @property
+    def _help(self) -> HelpPolicy: ...
 
     def _fork_with(self, replayed: Cluster) -> Self: ...
 
@@ -90,6 +94,8 @@ class Experiment:
     def trial(self, offered: Offered, value: Any) -> Trial:
         """Return the history in which a field has a value. Raises K8sLabError if the lab refuses it."""
         with self._lab.lock:
+            # Help may have been limited since a trial was cached.
+            self._lab._help.request_what_if()
             lab, span = self._lab_at_end(), self._span()
             with lab.lock:
                 edit = _edit_of(lab.cluster, self._found, offered)
@@ -99,7 +105,7 @@ class Experiment:
                     fork = lab.what_if(offered.object, offered.path, value, namespace=offered.namespace, since=since)
                     self._trials[key] = self._compared(lab, fork, span, value)
             self._trials[key] = self._trials.pop(key)
-            if len(self._trials) > MAX_KEPT:
+            if len(self._trials) > _tries(lab.cluster) + MORE_KEPT:
                 del self._trials[next(iter(self._trials))]
             return self._trials[key]
 
@@ -114,7 +120,7 @@ class Experiment:
             with lab.lock:
                 edit = _edit_of(lab.cluster, self._found, offered)
                 values = candidates(lab.cluster, offered, control_of(offered), edit and edit.before)
-                tries = min(MAX_TRIES, MAX_REVISIONS // lab.cluster.store.revision)
+                tries = _tries(lab.cluster)
             best, is_accepted = None, False
             for trial in self._accepted(offered, [*filter(is_allowed, values)][:tries]):
                 is_accepted = True
@@ -164,6 +170,10 @@ class Experiment:
         return Trial(value, fork, found, comparison)
 
 
+def _tries(cluster: Cluster) -> int:
+    return min(MAX_TRIES, MAX_REVISIONS // cluster.store.revision)
+
+
 def _replayed(record: Record, now: int, actions: int) -> Cluster:
     """Return a cluster as it was at a lab time, after some of the user's actions, with their refused requests."""
     inputs = [one for one in record.inputs if one.entry.kind != "advance" and one.entry.time <= now]
@@ -197,7 +207,7 @@ def _edit_of(cluster: Cluster, found: Walkthrough, offered: Offered) -> _Edit | 
     writes = [one for one in writes if one.time <= offered.time and one.revision > cluster.store.compacted]
     owners = _owners(cluster, offered.source) if writes else []
     for one in reversed(writes):
-        if one.subject not in owners:
+        if one.subject not in owners or one.what == "delete":
             continue
         for change in cluster.history.changes(one.revision - 1, one.revision):
             path = _path_in(one.subject[0], offered.source.kind, offered.path)

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import re
 from typing import TYPE_CHECKING, Any, NamedTuple
 
+from k8slab.explain.analysis.fields import matches
 from k8slab.explain.analysis.secret_masking import MASK
-from k8slab.explain.walkthrough.reasons import plain, readings
+from k8slab.explain.walkthrough.reasons import Reading, plain, readings
 from k8slab.explain.what_if.origin import is_changeable
 
 if TYPE_CHECKING:
@@ -48,8 +50,19 @@ def offered_fields(found: Walkthrough, step: int) -> list[Offered]:
             break
         if one.decision is None:
             continue
-        for source, name, path, value in readings(one.decision).values():
-            if (name, path) in shown and not name.startswith("secret/") and is_changeable(name, path):
+        for reading in readings(one.decision).values():
+            source, name, path, value = reading
+            if (name, path) in shown and _is_setting(reading):
                 offered.append(Offered(name, path, plain(value), source, one.decision, one.time))
             shown.discard((name, path))
     return offered
+
+
+def _is_setting(one: Reading) -> bool:
+    if one.name.startswith("secret/") or not is_changeable(one.name, one.path):
+        return False
+    if taints := re.match(r"spec\.taints(\[\d+])?", one.path):
+        # Controllers add the taints with this prefix to report a node's conditions.
+        keys = [key for _path, key in matches(one.source, f"{taints[0]}{'' if taints[1] else '[]'}.key")]
+        return not (keys and all(key.startswith("node.kubernetes.io/") for key in keys))
+    return True

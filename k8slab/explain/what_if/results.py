@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
 State = Literal["finished", "waiting", "stuck"]
 #: A time is given in whole minutes if that changes it by at most this share.
-_ROUNDING = 0.05
+_ROUNDING = 0.03
 _REPLICATED = ("Deployment", "ReplicaSet", "ReplicationController", "StatefulSet")
 #: The reasons of containers that are starting as usual.
 _STARTING = ("ContainerCreating", "PodInitializing")
@@ -93,17 +93,20 @@ def is_different(ours: Result, theirs: Result) -> bool:
     return ours.text != theirs.text or facts[0] != facts[1]
 
 
-def told_apart(ours: Result, theirs: Result) -> tuple[str, str]:
-    """Return the texts of two histories that differ. If they read the same, each gets the first fact that differs."""
+def told_apart(ours: Result, theirs: Result, step: int) -> tuple[str, str]:
+    """Return the texts of two histories that differ. If they read the same, each gets the first fact that differs.
+
+    ``step`` is the index of the other history's first step that differs.
+    """
     if ours.text != theirs.text:
         return ours.text, theirs.text
+    both = _("{result}; {fact}")
     for topic, fact in ours.facts.items():
         if topic == "last" and ours.exact != theirs.exact:
             return ours.exact or ours.text, theirs.exact or theirs.text
         if theirs.facts.get(topic, fact) != fact:
-            both = _("{result}; {fact}")
             return both.format(result=ours.text, fact=fact), both.format(result=ours.text, fact=theirs.facts[topic])
-    return ours.text, theirs.text
+    return ours.text, both.format(result=theirs.text, fact=_("differs from step {n} on").format(n=step + 1))
 
 
 def _time_name(time: int) -> str:
@@ -186,6 +189,8 @@ class _Story:
         created = sum(one.initial is None for one in self._pods)
         yield "created", ngettext("{n} new Pod", "{n} new Pods", created).format(n=created)
         steps = [one for group in self._found.groups for one in group]
+        refused = sum(one.kind == REFUSAL and one.what == "request" for one in steps)
+        yield "refused", ngettext("{n} request refused", "{n} requests refused", refused).format(n=refused)
         added = sum(one.what == "add-endpoint" for one in steps)
         yield "endpoints", ngettext("{n} endpoint added", "{n} endpoints added", added).format(n=added)
         if len(nodes := [one.details["node"] for one in steps if one.what == "bind"]) == 1:

@@ -1,0 +1,41 @@
+"""Two histories part only where Kubernetes acts differently, and equal results say what differs."""
+
+import pytest
+
+from k8slab.explain.walkthrough import walkthrough
+from k8slab.explain.what_if.comparison import History, compare
+from tests.explain.walkthrough.situations import played
+
+CREATE = "create deployment web --image=nginx:1.28 --replicas=3"
+PROBE = """patch deployment web -p '{"spec":{"template":{"spec":{"containers":[{"name":"nginx",
+"readinessProbe":{"httpGet":{"port":80}}}]}}}}'""".replace("\n", "")
+STORIES = {
+    "start": ("expose deployment web --port=80", "scale deployment web --replicas=5", "20s"),
+    "rollout": ("set image deployment/web nginx=nginx:1.29", "1m"),
+    "probes": (PROBE, "90s"),
+    "broken": ("set image deployment/web nginx=nginx:typo", "2m"),
+    "outage": (lambda lab: lab.fail_node("worker-1"), "7m"),
+}
+
+
+def compared(lab, field, value):
+    other = lab.what_if("deployment/web", field, value)
+    with lab.lock, other.lock:
+        histories = [History(one.cluster, walkthrough(one.cluster)) for one in (lab, other)]
+        return compare(*histories, lab.cluster.clock.now), histories
+
+
+@pytest.mark.parametrize("story", STORIES)
+def test_other_names_of_pods_are_no_difference(story):
+    """An annotation in the template changes its hash, and nothing that a component decides."""
+    lab = played(CREATE, "20s", *STORIES[story], workers=3, seed=1)
+    found, (ours, theirs) = compared(lab, "spec.template.metadata.annotations", {"note": "a"})
+    assert [one.text for one in ours.found.entries] != [one.text for one in theirs.found.entries]
+    assert found.parts_at is None
+
+
+def test_equal_results_get_the_fact_that_differs():
+    """Of three replicas, maxUnavailable 25% rounds down to none, and 2 leaves one."""
+    lab = played(CREATE, "20s", "set image deployment/web nginx=nginx:typo", "20s")
+    found, _histories = compared(lab, "spec.strategy.rollingUpdate.maxUnavailable", 2)
+    assert [bar.result.partition("; ")[2] for bar in found.bars] == ["3 replicas ready", "1 replica ready"]
