@@ -131,13 +131,31 @@ def for_masters(signer):
     return send(own)
 
 
-def image_checked(image="nginx", allows=False, host="images.example.com"):
+def image_checked(image):
     lab = Lab(workers=1)
     server = lab.cluster.server
-    server.image_policy = ImagePolicy(f"https://{host}", allows)
+    server.image_policy = ImagePolicy("https://images.example.com", False)
     server.webhooks["https://images.example.com"] = SimpleNamespace(latency=0, answer=only_nginx)
     server.admission = Chain(extra=["ImagePolicyWebhook"])
     return send(pod(image=image), lab=lab)
+
+
+def image_unchecked(allows):
+    """Configure ImagePolicyWebhook on the control plane node, with a backend that does not exist."""
+    lab = Lab(workers=1)
+    node, folder = lab.node("control-plane-1"), "/etc/kubernetes/pki"
+    backend = {
+        "clusters": [{"name": "images", "cluster": {"server": "https://typo.example.com"}}],
+        "contexts": [{"name": "images", "context": {"cluster": "images"}}],
+        "current-context": "images",
+    }
+    policy = {"kubeConfigFile": f"{folder}/backend.conf", "defaultAllow": allows}
+    node.files[f"{folder}/backend.conf"] = json.dumps(backend)
+    node.files[f"{folder}/admission.json"] = json.dumps({"imagePolicy": policy})
+    flags = f"NodeRestriction,ImagePolicyWebhook\n    - --admission-control-config-file={folder}/admission.json"
+    node.manifests["kube-apiserver.yaml"] = node.manifests["kube-apiserver.yaml"].replace("NodeRestriction", flags)
+    lab.run("40s")
+    return send(pod(), lab=lab)
 
 
 def only_nginx(review):
@@ -308,7 +326,7 @@ CASES = [
     Case(rules.IMAGE_DENIED, image_checked, "spec.containers[0].image", "redis", "nginx", "denies .* not nginx"),
     Case(
         rules.IMAGE_UNCHECKED,
-        lambda allows: image_checked(allows=allows, host="typo.example.com"),
+        image_unchecked,
         "imagePolicy.defaultAllow",
         False,
         True,

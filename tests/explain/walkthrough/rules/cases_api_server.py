@@ -150,10 +150,9 @@ def bind(name):
 
 
 def standby(duration):
-    """Cut the power of the leading scheduler's node, or with no duration, of a worker."""
-    lab = Lab(workers=1, control_planes=3)
-    holder = lab.client.get("leases.coordination.k8s.io", "kube-scheduler", "kube-system").spec.holderIdentity
-    lab.fail_node(holder.partition("_")[0] if duration else "worker-1")
+    """Crash the first of three schedulers, which leads."""
+    lab = Lab(workers=1, control_planes=3, flags={"kube-scheduler": {DURATION.lstrip("-"): duration}})
+    lab.faults.crash("kube-scheduler")
     lab.run("25s")
     return lab
 
@@ -462,7 +461,7 @@ CASES = [
         "calls the webhook guard.example.com",
         ("validatingwebhookconfiguration/guard", "webhooks[0]", None),
     ),
-    Case(leaderelection.EXPIRED, standby, DURATION, "15s", None, "becomes the leader.* no renewal.* for 15s"),
-    Case(leaderelection.STANDBY, standby, DURATION, "15s", None, "on standby.* no renewal for 15s"),
+    Case(leaderelection.EXPIRED, standby, DURATION, "15s", "60s", "becomes the leader.* no renewal.* for 15s"),
+    Case(leaderelection.STANDBY, standby, DURATION, "15s", "60s", "on standby.* no renewal for 15s"),
     Case(leaderelection.RELEASED, holder, "spec.holderIdentity", "", "other", "becomes the leader.* no holder"),
 ]

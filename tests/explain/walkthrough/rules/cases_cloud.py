@@ -89,12 +89,12 @@ def growing(cpu, *first):
     return autoscaled(*first, 1, deployment(cpu=cpu), 20)
 
 
-def two_large_pods(most):
-    return autoscaled(deployment(2, "1500m"), 25, most=most)
+def two_large_pods(limits):
+    return autoscaled(deployment(2, "1500m"), 25, most=int(limits.split(":")[1]))
 
 
-def third_large_pod(most):
-    return after(two_large_pods(most), deployment(3, "1500m"), 15)
+def third_large_pod(limits):
+    return after(two_large_pods(limits), deployment(3, "1500m"), 15)
 
 
 def route_quota(routes):
@@ -150,8 +150,10 @@ CASES = [
     Case(desktop.PUBLISHED, on_desktop, "spec.type", "LoadBalancer", "NodePort", "the address localhost"),
     Case(desktop.PORT_TAKEN, lambda port: on_desktop(port=port), "spec.ports[0].port", 6443, 80,
          "does not publish Service web.*port 6443"),
-    Case(autoscaler.SCALE_UP, third_large_pod, MAXIMUM, 3, 2, "grows the node group pool from 2 to 3 for Pod web-"),
-    Case(autoscaler.AT_MAXIMUM, two_large_pods, MAXIMUM, 1, 2, "adds no node for Pod web-.*maximum of 1 node"),
+    Case(autoscaler.SCALE_UP, third_large_pod, MAXIMUM, "0:3:pool", "0:2:pool",
+         "grows the node group pool from 2 to 3 for Pod web-"),
+    Case(autoscaler.AT_MAXIMUM, two_large_pods, MAXIMUM, "0:1:pool", "0:2:pool",
+         "adds no node for Pod web-.*maximum of 1 node"),
     Case(autoscaler.BACKOFF, lambda api: growing("1500m", fault("fail_cloud", api, "no capacity")), "", "instances",
          "loadbalancers", "adds no node.*cloud refused"),
     Case(autoscaler.NO_GROUP, growing, "", "3", "1500m", "adds no node.*Insufficient cpu"),

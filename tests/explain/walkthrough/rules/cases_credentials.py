@@ -15,7 +15,7 @@ from k8slab.engine.controllers.certificates import approving, cleaner, signing
 from k8slab.engine.controllers.serviceaccounts import accounts, tokens
 from k8slab.engine.controllers.serviceaccounts import cleaner as token_cleaner
 from tests.explain.walkthrough.rules.harness import ACTION, Case
-from tests.explain.walkthrough.rules.labs import flags, patched, small, thing
+from tests.explain.walkthrough.rules.labs import manager_flags, patched, small, thing
 
 CLIENT, KUBELET = "kubernetes.io/kube-apiserver-client", "kubernetes.io/kube-apiserver-client-kubelet"
 TOKEN, SIGNER, PERIOD = (
@@ -50,15 +50,12 @@ def without_account(kind):
 
 
 def unused_token(period, *lines):
-    """Run the cleaner's daily check after two hours, with a short period."""
-
-    def check(lab):
-        lab.cluster.manager.controllers[token_cleaner.LegacyTokenCleaner.name]._clean()
-
+    """Wait for the cleaner's first daily check, a day after the boot."""
     since = patched("configmaps", token_cleaner.TRACKING, {"data": {"since": "2020-01-01"}}, "kube-system")
     account = thing("ServiceAccount", "bot", secrets=[{"name": "token"}])
-    short = flags(legacy_service_account_token_clean_up_period=int(period[:-1]) * HOUR)
-    return small(account, secret(TOKEN), since, short, *lines, "61m", "create configmap mark", check, "1s", workers=0)
+    flags = manager_flags(legacy_service_account_token_clean_up_period=period)
+    wait = ["23h58m", "create configmap mark", "2m"]
+    return small(account, secret(TOKEN), since, *lines, *wait, workers=0, flags=flags)
 
 
 def invalid_token(period):
@@ -135,8 +132,8 @@ CASES = [
     Case(rootca.DIFFERENT, editing, "", "kube-root-ca.crt", "other", "overwrites ConfigMap kube-root-ca.crt"),
     Case(tokens.FILLED, with_account, "type", TOKEN, "Opaque", "fills Secret token.*ServiceAccount bot"),
     Case(tokens.NO_ACCOUNT, without_account, "type", TOKEN, "Opaque", "deletes Secret token.*does not exist"),
-    Case(token_cleaner.UNUSED, unused_token, PERIOD, "1h", "2h", "changes Secret token.*not been used for 1h"),
-    Case(token_cleaner.INVALID, invalid_token, PERIOD, "1h", "2h", "deletes Secret token.*invalid for 1h"),
+    Case(token_cleaner.UNUSED, unused_token, PERIOD, "1h", "48h", "changes Secret token.*not been used for 1h"),
+    Case(token_cleaner.INVALID, invalid_token, PERIOD, "1h", "48h", "deletes Secret token.*invalid for 1h"),
     Case(signing.SIGNED, approved, SIGNER, CLIENT, "example.com/ca", "issues the certificate.*is approved"),
     Case(signing.INVALID, approved_for, "spec.usages", ["server auth"], USAGES, "as Failed.*server auth"),
     Case(signing.UNAPPROVED, requested, SIGNER, CLIENT, KUBELET, "no certificate.*nobody has approved"),

@@ -96,7 +96,8 @@ def soft(periods):
 
 
 def pressure_ends(wait):
-    return lambda period: pressed(wait, threshold="1Gi" if period else "1Mi")
+    """Return a situation with the default transition period."""
+    return lambda _period: pressed(wait)
 
 
 def sysctl(settings):
@@ -723,8 +724,8 @@ def static(text):
     """Return a situation in which the kubelet's staticPodPath is a value, and a file is in the usual folder."""
 
     def situation(folder):
-        configure = on_node(f"sed -i 's|{FOLDER}|{folder}|' /var/lib/kubelet/config.yaml; systemctl restart kubelet")
-        return play(configure, "2s", write(f"{FOLDER}/app.yaml", text), "2s")
+        flags = {"kubelet": {"staticPodPath": folder}}
+        return played("2s", write(f"{FOLDER}/app.yaml", text), "2s", workers=1, flags=flags)
 
     return situation
 
@@ -807,10 +808,10 @@ OTHERS = [
     ),
     Case(
         rules.REFRESH_DELAY,
-        lambda period: mounts(change=CHANGE if period else "1s"),
+        lambda _period: mounts(),
         "syncFrequency",
         "1m",
-        None,
+        "1s",
         "ConfigMap settings has changed",
     ),
     Case(rules.REFRESH, mounts, SUB_PATH, None, "mode", "updates the files under /config.*not restarted"),
@@ -841,7 +842,7 @@ OTHERS = [
         pressure_ends("40s"),
         "evictionPressureTransitionPeriod",
         "5m",
-        None,
+        "1s",
         "keeps the condition MemoryPressure",
     ),
     Case(
@@ -849,7 +850,7 @@ OTHERS = [
         pressure_ends("6m"),
         "evictionPressureTransitionPeriod",
         "5m",
-        None,
+        "10m",
         "clears the condition MemoryPressure",
     ),
     Case(

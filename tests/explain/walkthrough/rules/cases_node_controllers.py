@@ -1,32 +1,27 @@
 """The rules of the controllers that watch nodes: lifecycle, taint eviction, Pod garbage collection and IPAM."""
 
 import json
-from ipaddress import IPv4Network
 
-from k8slab.base.sim.clock import SECOND
 from k8slab.engine.controllers import nodeipam, podgc, tainteviction
 from k8slab.engine.controllers.nodelifecycle import nodelifecycle as lifecycle
 from tests.explain.walkthrough.rules.harness import ACTION, Case
-from tests.explain.walkthrough.rules.labs import flags, patched, small, thing
+from tests.explain.walkthrough.rules.labs import manager_flags, patched, small, thing
 from tests.explain.walkthrough.situations import fail, pod
 
 UNREACHABLE, OUT_OF_SERVICE = "node.kubernetes.io/unreachable", "node.kubernetes.io/out-of-service"
 READY, SECONDS = "status.conditions[0].status", "spec.tolerations[0].tolerationSeconds"
 GRACE, RATE = "--node-monitor-grace-period", "--node-eviction-rate"
 APP = pod(nodeName="worker-1")
+IMPATIENT = manager_flags(node_monitor_grace_period="15s")
 
 
 def silent(grace):
     """Fail a node for 40s. The controller reports its wait once the next heartbeat is overdue."""
-    return small(flags(node_monitor_grace_period=int(grace[:-1]) * SECOND), "20s", fail("worker-1"), "40s")
-
-
-def awaiting(grace):
-    return silent(grace) if grace else small("20s", "label node worker-1 a=b", "40s")
+    return small("20s", fail("worker-1"), "40s", flags=manager_flags(node_monitor_grace_period=grace))
 
 
 def without_kubelet(grace):
-    return small(flags(node_startup_grace_period=int(grace[:-1]) * SECOND), "1s", thing("Node", "ghost"), "20s")
+    return small("1s", thing("Node", "ghost"), "20s", flags=manager_flags(node_startup_grace_period=grace))
 
 
 def cordoned(value):
@@ -55,8 +50,8 @@ def from_not_ready(status):
 
 
 def losing(status):
-    lines = [APP, flags(node_monitor_grace_period=15 * SECOND), "11s"]
-    return small(*lines, fail("worker-1") if status == "Unknown" else "label node worker-1 a=b", "30s")
+    last = fail("worker-1") if status == "Unknown" else "label node worker-1 a=b"
+    return small(APP, "11s", last, "30s", flags=IMPATIENT)
 
 
 def restarted(is_restarted):
@@ -68,14 +63,14 @@ def restarted(is_restarted):
 def all_fail(includes_control_plane):
     """Fail the only worker, and then perhaps the kubelet of the control plane, which still serves requests."""
     second = "control-plane-1" if includes_control_plane else "worker-2"
-    lines = [flags(node_monitor_grace_period=15 * SECOND), "11s", fail("worker-1"), "30s"]
+    lines = ["11s", fail("worker-1"), "30s"]
     stop = [lambda lab: lab.faults.stop(f"kubelet/{second}"), "35s"]
-    return small(*lines, *stop, workers=1 if includes_control_plane else 2)
+    return small(*lines, *stop, workers=1 if includes_control_plane else 2, flags=IMPATIENT)
 
 
 def three_of_four_fail(**options):
-    lines = [flags(node_monitor_grace_period=15 * SECOND, **options), "11s", fail("worker-1", "worker-2", "worker-3")]
-    return small(*lines, "35s", workers=3)
+    flags = manager_flags(node_monitor_grace_period="15s", **options)
+    return small("11s", fail("worker-1", "worker-2", "worker-3"), "35s", workers=3, flags=flags)
 
 
 def with_threshold(threshold):
@@ -87,9 +82,8 @@ def with_large_size(size):
 
 
 def with_rate(rate):
-    """Fail two nodes at once, or with no rate only one, which need not wait."""
-    nodes = ["worker-1", "worker-2"] if rate else ["worker-1"]
-    return small(flags(node_monitor_grace_period=15 * SECOND), "11s", fail(*nodes), "35s", workers=2)
+    flags = manager_flags(node_monitor_grace_period="15s", node_eviction_rate=rate)
+    return small("11s", fail("worker-1", "worker-2"), "35s", workers=2, flags=flags)
 
 
 def tolerating(key, seconds):
@@ -112,9 +106,7 @@ def retainted_with(key):
 
 
 def failed_for(seconds):
-    return small(
-        tolerating(UNREACHABLE, seconds), flags(node_monitor_grace_period=15 * SECOND), "11s", fail("worker-1"), "35s"
-    )
+    return small(tolerating(UNREACHABLE, seconds), "11s", fail("worker-1"), "35s", flags=IMPATIENT)
 
 
 def untainted(taints):
@@ -124,7 +116,7 @@ def untainted(taints):
 
 def finished(threshold):
     runs = [f"run {name} --image=busybox:1.37 --restart=Never -- true" for name in "ab"]
-    return small(flags(terminated_pod_gc_threshold=threshold), "1s", *runs, "21s")
+    return small("1s", *runs, "21s", flags=manager_flags(terminated_pod_gc_threshold=threshold))
 
 
 def out_of_service(key):
@@ -143,16 +135,12 @@ def deleted_on(node):
 
 
 def with_range(cidr):
-    def limit(lab):
-        flags(cluster_cidr=cidr)(lab)
-        lab.cluster.manager.controllers[nodeipam.NodeIPAMController.name].network = IPv4Network(cidr)
-
-    return small("1s", limit, thing("Node", "ghost"), "1s")
+    return small("1s", thing("Node", "ghost"), "1s", flags=manager_flags(cluster_cidr=cidr))
 
 
 CASES = [
     Case(
-        lifecycle.AWAITING_HEARTBEAT, awaiting, GRACE, "45s", None, "for a heartbeat from Node worker-1.*silent for 45s"
+        lifecycle.AWAITING_HEARTBEAT, silent, GRACE, "45s", "10s", "for a heartbeat from Node worker-1.*silent for 45s"
     ),
     Case(lifecycle.SILENT, silent, GRACE, "25s", "90s", "worker-1 as NotReady.*no heartbeat for more than 25s"),
     Case(
@@ -204,9 +192,7 @@ CASES = [
         50,
         "only 0.01 nodes per second",
     ),
-    Case(
-        lifecycle.RATE_LIMITED, with_rate, RATE, 0.1, None, "does not give Node worker-.*at most 0.1 nodes per second"
-    ),
+    Case(lifecycle.RATE_LIMITED, with_rate, RATE, 0.1, 100, "does not give Node worker-.*at most 0.1 nodes per second"),
     Case(
         tainteviction.NOT_TOLERATED,
         tainted_with,

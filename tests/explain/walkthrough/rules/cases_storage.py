@@ -1,12 +1,11 @@
 """The rules of the controllers of volumes."""
 
-from k8slab.base.sim.clock import SECOND
 from k8slab.engine.controllers import ephemeral, expand
 from k8slab.engine.controllers.attachdetach import attachdetach
 from k8slab.engine.controllers.csi import attacher, installer, provisioner, resizer
 from k8slab.engine.controllers.persistentvolume import binder, protection
 from tests.explain.walkthrough.rules.harness import ACTION, Case
-from tests.explain.walkthrough.rules.labs import flags, patched, small, thing
+from tests.explain.walkthrough.rules.labs import manager_flags, patched, small, thing
 from tests.explain.walkthrough.situations import fail, pod
 
 API, DISK = "storage.k8s.io/v1", "hostpath.csi.k8s.io"
@@ -97,9 +96,8 @@ def with_modes(modes):
 
 
 def late_volume(period):
-    """Create a volume after its claim, or with no period before it."""
-    first, second = (claim(), volume()) if period else (volume(), claim())
-    return small(first, "1s", second, "1s")
+    """Create a volume after its claim."""
+    return small(claim(), "1s", volume(), "1s", flags=manager_flags(pvclaimbinder_sync_period=period))
 
 
 def bound(*lines, **spec):
@@ -244,8 +242,9 @@ def attached_by(driver):
 
 def stranded(node, *lines):
     """Force the deletion of a Pod with a disk after worker-1 has failed."""
-    start = [flags(node_monitor_grace_period=15 * SECOND), user(node), "11s", fail("worker-1"), "30s"]
-    return provisioned(*start, "delete pod app --force", *lines, workers=2)
+    start = [user(node), "11s", fail("worker-1"), "30s"]
+    flags = manager_flags(node_monitor_grace_period="15s")
+    return provisioned(*start, "delete pod app --force", *lines, workers=2, flags=flags)
 
 
 def stranded_briefly(node):
@@ -343,7 +342,7 @@ CASES = [
         late_volume,
         "--pvclaimbinder-sync-period",
         "15s",
-        None,
+        "1s",
         "data pending.*disk is available now.*every 15s",
     ),
     Case(binder.LOST, without_volume, NAME, "disk", "spare", "ClaimLost.*disk, which no longer exists"),

@@ -226,9 +226,9 @@ def address_lost(address):
 # Nodes
 
 
-def unready(tolerated):
-    """Return a lab with four nodes that are not ready, or with fewer if that many would be tolerated."""
-    lost = [thing("Node", f"lost-{number}") for number in range(4 if tolerated < 4 else 2)]
+def unready(_tolerated):
+    """Return a lab with four nodes that are not ready. The autoscaler tolerates three by default."""
+    lost = [thing("Node", f"lost-{number}") for number in range(4)]
     return cases_cloud.autoscaled(
         fault("pause", "cloud-node-lifecycle-controller"), "create configmap note -n kube-system", *lost, 12
     )
@@ -244,8 +244,8 @@ def evictions_refused(names):
 
 
 def filling(percent):
-    fill = cases_kubelet.on_node("fallocate -l 8G /var/big" if percent == 85 else "true")
-    return cases_kubelet.play("1s", fill, "6m", ephemeral_storage="10Gi")
+    fill = cases_kubelet.on_node("fallocate -l 8G /var/big")
+    return cases_kubelet.play("1s", fill, "6m", ephemeral_storage="10Gi", image_gc_high=percent)
 
 
 def registering(line):
@@ -319,7 +319,7 @@ CASES = [
     Case(nodes.UNHEALTHY, unready, "--ok-total-unready-count", 3, 4, "4 of 6 nodes are not ready"),
     Case(nodes.ABANDONED, marked_for_removal, "spec.taints", MARKED, None, "no removal of it is in progress", ACTION),
     Case(nodes.DRAIN_FAILED, evictions_refused, "", "ab", "a", "kept refusing to evict Pod web-"),
-    Case(kubelet.IMAGE_GC_FAILED, filling, "imageGCHighThresholdPercent", 85, None, "at least 85% full.*80%"),
+    Case(kubelet.IMAGE_GC_FAILED, filling, "imageGCHighThresholdPercent", 85, 100, "at least 85% full.*80%"),
     Case(kubelet.REGISTER, registering, "", "delete node worker-1", "1s", "creates Node worker-1.*registers"),
     Case(kubelet.PRE_STOP_FAILED, pre_stop, "", "false", "true", "preStop hook of the container app.*not retried"),
     Case(kubelet.PULL_SECRET_MISSING, pulling, "spec.imagePullSecrets", [{"name": "typo"}], [{"name": "known"}],

@@ -1,7 +1,5 @@
 """Labs and manifests for the cases of the cluster's own controllers."""
 
-from msgspec.structs import replace
-
 from tests.explain.walkthrough.situations import played
 
 
@@ -14,14 +12,9 @@ def thing(kind, name, api="v1", metadata=None, **fields):
     return {"apiVersion": api, "kind": kind, "metadata": {"name": name, **(metadata or {})}, **fields}
 
 
-def flags(**options):
-    """Return a line that gives the running controllers other flags, which saves the wait for their restart."""
-
-    def change(lab):
-        for controller in lab.cluster.manager.controllers.values():
-            controller.options = replace(controller.options, **options)
-
-    return change
+def manager_flags(**values):
+    """Return the `flags` of a lab whose kube-controller-manager has these values."""
+    return {"kube-controller-manager": {name.replace("_", "-"): value for name, value in values.items()}}
 
 
 def patched(resource, name, patch, namespace=None, subresource=""):
