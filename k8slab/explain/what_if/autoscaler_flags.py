@@ -54,9 +54,7 @@ def with_flag(entries: list[Entry], name: str, value: Any) -> tuple[list[Entry],
     changed = rewritten(entries, data, {})
     for position, entry in requests.items():
         changed[position] = entry._replace(data=entry.data | {"body": edit.of_body(entry.data["body"])})
-    if not edit.has_effect:
-        changed = entries
-    return changed, _described(name, text, data is not None)._replace(value=value)
+    return changed if edit.has_effect else entries, _described(name, text, data is not None)._replace(value=value)
 
 
 def _is_of_autoscaler(entry: Entry) -> bool:
@@ -69,7 +67,7 @@ class _Edit:
     """Sets one flag in the bodies of requests.
 
     Attributes:
-        has_effect: whether any of them had given the flag another value.
+        has_effect: whether the last of them that gave the autoscaler its arguments had another value.
     """
 
     def __init__(self, setup: Setup, name: str, text: str | None) -> None:
@@ -98,16 +96,22 @@ class _Edit:
     def _set(self, holder: dict[str, Any]) -> None:
         """Set the flag in a container, in an operation of a JSON patch, or in kubectl's last applied configuration."""
         if isinstance(holder.get(_LAST_APPLIED), str):
+            has_effect = self.has_effect
             holder[_LAST_APPLIED] = self.of_body(holder[_LAST_APPLIED]) + "\n"
+            self.has_effect = has_effect
         place = _ARGUMENTS.search(str(holder.get("path", ""))) if holder.get("op") in ("add", "replace") else None
         if place and place[2] and self._is_own(word := str(holder.get("value"))):
-            holder["value"] = (self._arguments([word]) or ["--v=0"])[-1]
+            # The operation must stay, because later ones may count the arguments.
+            holder["value"] = (self._arguments([word]) or [f"--cloud-provider={options.FIXED['cloud-provider']}"])[-1]
         elif place and isinstance(holder.get("value"), list):
-            holder["value"] = self._arguments(holder["value"], is_last=place[1] == "args")
+            holder["value"] = self._arguments(holder["value"])
         elif holder.get("name") == NAME or NAME in str(holder.get("image", "")):
             lists = [key for key in ("command", "args") if isinstance(holder.get(key), list)]
-            for key in lists:
-                holder[key] = self._arguments(holder[key], is_last=key == lists[-1])
+            if lists:
+                # A flag in `command` stays there. Otherwise it goes into the last list.
+                own = [key for key in lists if any(map(self._is_own, _joined(holder[key])))]
+                for key in own or lists[-1:]:
+                    holder[key] = self._arguments(holder[key])
 
     def _is_own(self, word: str) -> bool:
         """Return whether a word sets the flag. ``--nodes`` is given once for each group."""
@@ -115,19 +119,17 @@ class _Edit:
         is_group = self._name != NODES or self._text is None or value.endswith(":" + self._text.split(":", 2)[-1])
         return flag.lstrip("-") == self._name and flag != self._name and is_group
 
-    def _arguments(self, given: list[Any], is_last: bool = True) -> list[str]:
-        """Return arguments with the flag. It is added only to a container's last list, so that it occurs once."""
-        words = _joined([str(word) for word in given])
+    def _arguments(self, given: list[Any]) -> list[str]:
+        """Return a list of arguments with the flag."""
+        words = _joined(given)
         kept = [word for word in words if not self._is_own(word)]
-        if not is_last and kept == words:
-            return given
         if self._text is not None:
             # The autoscaler manages only the groups that --nodes names, if there is one.
             if self._name == NODES and not any(word.startswith(f"--{NODES}=") for word in words):
                 others = (f"--{NODES}={low}:{high}:{group}" for group, (low, high) in self._limits.items())
                 kept += [word for word in others if not self._is_own(word)]
             kept.append(f"--{self._name}={self._text}")
-        self.has_effect |= self._meaning(kept) != self._meaning(words)
+        self.has_effect = self._meaning(kept) != self._meaning(words)
         return kept
 
     def _meaning(self, words: list[str]) -> object:
@@ -140,10 +142,10 @@ class _Edit:
         return (parsed.nodes or self._limits) if self._name == NODES else getattr(parsed, self._name.replace("-", "_"))
 
 
-def _joined(words: list[str]) -> list[str]:
+def _joined(words: list[Any]) -> list[str]:
     """Join each simulated flag whose value is the next word, as ``--name=value``."""
     joined: list[str] = []
-    for word in words:
+    for word in map(str, words):
         is_open = joined and FLAG.match(joined[-1]) and joined[-1].lstrip("-") in NAMES
         if is_open and not FLAG.match(word):
             joined[-1] += f"={word}"

@@ -60,9 +60,10 @@ def with_kubelet_field(entries: list[Entry], component: str, name: str, value: A
     specs = [spec for spec in specs if (spec.name == node if node else spec.name not in others)]
     if not specs:
         raise WhatIfError("this lab has no workers: name one node's kubelet, as in kubelet/control-plane-1")
-    before = {spec.name: _kubelet_value(_kubelet_file(setup.flags, spec), name) for spec in specs}
+    current = {spec.name: _kubelet_value(_kubelet_file(setup.flags, spec), name) for spec in specs}
     after = {spec.name: _kubelet_value(_kubelet_file(data["flags"], spec), name) for spec in specs}
-    texts, notes, previous = {}, [], dict(before)
+    shown = after[specs[0].name] if isinstance(value, dict) else value
+    texts, notes = {}, []
     overriding = [f"--{flag}" for flag, field in KUBELET_FLAGS.items() if field == name]
     for file in written_files(entries):
         if file.node != node if node else file.node in others:
@@ -73,13 +74,14 @@ def with_kubelet_field(entries: list[Entry], component: str, name: str, value: A
         with suppress(configuration.ConfigurationError):
             old = _kubelet_value(file.text, name)
             text = setup_flags.with_fields(file.text, {name: value})
-            if _kubelet_value(text, name) != old:
+            new = _kubelet_value(text, name)
+            if new != old:
                 texts[file.position] = text
-                notes += [file.changed_note(name)] if old != previous.get(file.node, old) else []
-                previous[file.node] = old
-    shown = after[specs[0].name] if isinstance(value, dict) else value
+            if file.path == configuration.PATH:
+                notes += [file.changed_note(name)] if old not in (new, current.get(file.node, old)) else []
+                current[file.node], after[file.node] = old, new
     change = Change(component, name, value, *_kubelet_instruction(node, name, shown), tuple(notes))
-    return rewritten(entries, None if after == before else data, texts), change
+    return entries if after == current else rewritten(entries, data, texts), change
 
 
 def _with_kubelet_flag(setup: Setup, component: str, name: str, value: Any, others: set[str]) -> setup_flags.Flags:

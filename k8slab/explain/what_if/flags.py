@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from k8slab.base.i18n import _
 from k8slab.base.sim.journal import Entry
 from k8slab.engine.cluster.autoscaler.rules import NAME as AUTOSCALER
 from k8slab.engine.cluster.controlplane import setup_flags
@@ -45,7 +46,7 @@ def is_changeable(component: str, flag: str) -> bool:
 def with_flag(entries: list[Entry], component: str, flag: str, value: Any) -> tuple[list[Entry], Change]:
     """Return a journal's entries with another value of a flag, and the description of that change.
 
-    The entries keep their number and order. They are unchanged if the flag has had this value all the time.
+    The entries keep their number and order. They are unchanged if the flag has this value now.
 
     Args:
         entries: a whole journal, which starts with the set-up or a saved state.
@@ -59,11 +60,15 @@ def with_flag(entries: list[Entry], component: str, flag: str, value: Any) -> tu
     if not is_component(component):
         raise WhatIfError(f"there is no component {component!r}: choose from {', '.join(COMPONENTS)}")
     try:
-        return _changed(list(entries), component, flag.lstrip("-"), value)
+        changed, change = _changed(list(entries), component, flag.lstrip("-"), value)
     except WhatIfError:
         raise
     except K8sLabError as error:
         raise WhatIfError(str(error)) from None
+    if changed == list(entries):
+        note = _("{field} has this value already, so nothing differs.").format(field=change.field)
+        change = change._replace(notes=(note,))
+    return changed, change
 
 
 def _changed(entries: list[Entry], component: str, name: str, value: Any) -> tuple[list[Entry], Change]:

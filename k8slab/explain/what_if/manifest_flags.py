@@ -42,21 +42,25 @@ def with_flag(entries: list[Entry], component: str, name: str, value: Any) -> tu
     text = setup.with_flags(flags)["flags"][component][name]
     if value is None or _meaning(name, text) == _meaning(name, kubeadms):
         del own[name]
-    written = own.get(name) is not None
-    wanted, texts, notes = _meaning(name, text if written else kubeadms), {}, []
-    previous: dict[str, object] = {}
+    new = text if name in own else kubeadms
+    wanted, texts, notes = _meaning(name, new), {}, []
+    current = {spec.name: before for spec in setup.nodes if spec.role == "control-plane"}
     for file in written_files(entries):
         if not _is_manifest(file.text, component):
             continue
         found = command_flags(file.text)
         if not found or (found.get(name) == "" and name not in SWITCHES):
             notes.append(file.kept_note(f"--{name}"))
-        elif (meaning := _meaning(name, found.get(name))) != wanted:
-            texts[file.position] = with_command_flags(file.text, {name: text if written else kubeadms})
-            if meaning != previous.get(file.node, before):
-                notes.append(file.changed_note(f"--{name}"))
-            previous[file.node] = meaning
-    changed = rewritten(entries, None if wanted == before else setup.with_flags(flags), texts)
+            continue
+        meaning = _meaning(name, found.get(name))
+        if meaning != wanted:
+            texts[file.position] = with_command_flags(file.text, {name: new})
+        if file.path.rpartition("/")[0] in ("", STATIC_PODS):
+            notes += [file.changed_note(f"--{name}")] if meaning not in (wanted, current.get(file.node)) else []
+            current[file.node] = meaning
+    changed = entries
+    if any(meaning != wanted for meaning in current.values() or [before]):
+        changed = rewritten(entries, None if wanted == before else setup.with_flags(flags), texts)
     change = _described(component, name, None if value is None else text, kubeadms is not None)
     return changed, change._replace(value=value, notes=tuple(notes))
 

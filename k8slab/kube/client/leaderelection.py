@@ -30,7 +30,11 @@ LAG = 317
 """Minimum offset of a leader's renewals from the start of its work, in microseconds."""
 
 _DURATION = "--leader-elect-lease-duration"
-_FIELDS: dict[str, Any] = {"holder": Field("spec.holderIdentity"), "duration": Flag("leader election", _DURATION)}
+# `LeaderElector._decision` replaces the component with its own.
+_FIELDS: dict[str, Any] = {
+    "holder": Field("spec.holderIdentity"),
+    "duration": Flag("kube-controller-manager", _DURATION),
+}
 EXPIRED = Rule(
     "leader-election/expired",
     N_("it has seen no renewal of the Lease by the previous leader, on {host}, for {duration}"),

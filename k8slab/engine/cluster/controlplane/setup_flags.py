@@ -11,6 +11,7 @@ import json
 import re
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
+from ipaddress import IPv4Network
 from typing import Any
 
 import yaml
@@ -20,10 +21,12 @@ from k8slab.engine.cluster.controlplane.flags import FLAGS, complaint, flags_of,
 from k8slab.engine.cluster.controlplane.processes import API_SERVER, ETCD, KUBELET, REPLICATED
 from k8slab.engine.cluster.node_groups import NodeGroup
 from k8slab.engine.cluster.topology import TopologyError
+from k8slab.engine.controllers.controller import Options
 from k8slab.engine.kubelet.config import configuration, field_types
 from k8slab.engine.kubelet.config.flag_support import SUPPORT, unsimulated
 from k8slab.engine.kubelet.host.kubeadm_manifests import control_plane_manifests
 from k8slab.engine.kubelet.node import NodeSpec
+from k8slab.errors import quote
 from k8slab.kube.api import documents, durations
 
 Flags = dict[str, dict[str, Any]]
@@ -142,7 +145,23 @@ def _checked_command(program: str, values: Mapping[str, Any]) -> dict[str, str]:
             raise TopologyError(f"the value {text!r} of --{name} has a character that no valid value has")
         if name.endswith(LOOP_PERIODS) and durations.parse(text) < SECOND:
             raise TopologyError(f"a value of --{name} below 1s is not simulated")
+    if "cluster-cidr" in usual:
+        _check_pod_network(program, usual | texts)
     return texts
+
+
+def _check_pod_network(program: str, values: Mapping[str, str]) -> None:
+    """Raise TopologyError unless the nodes' Pod CIDRs can be cut from ``--cluster-cidr``."""
+    cidr, size = values["cluster-cidr"], int(values.get("node-cidr-mask-size", Options().node_cidr_mask_size))
+    try:
+        network = IPv4Network(cidr)
+    except ValueError:
+        raise TopologyError(f"--cluster-cidr={cidr} is not simulated: give one IPv4 network") from None
+    if size > network.max_prefixlen:
+        raise TopologyError(f"--node-cidr-mask-size must be at most {network.max_prefixlen}, not {size}")
+    if size < network.prefixlen:
+        why = "mask size of cluster CIDR must be less than or equal to --node-cidr-mask-size as configured in CIDR"
+        raise TopologyError(f"{program} would not start: {why}: {quote(cidr)}")
 
 
 def _check_kubelet(flags: Flags, spec: NodeSpec) -> None:

@@ -96,8 +96,12 @@ def soft(periods):
 
 
 def pressure_ends(wait):
-    """Return a situation with the default transition period."""
-    return lambda _period: pressed(wait)
+    def situation(period):
+        settings = {"evictionHard": HARD[0], "evictionPressureTransitionPeriod": period}
+        lines = [program(memory="3Gi"), bound({"image": "shop:1"}), wait]
+        return played(*lines, workers=[{"memory": "4Gi"}], flags={"kubelet": settings})
+
+    return situation
 
 
 def sysctl(settings):

@@ -226,12 +226,13 @@ def address_lost(address):
 # Nodes
 
 
-def unready(_tolerated):
-    """Return a lab with four nodes that are not ready. The autoscaler tolerates three by default."""
+def unready(tolerated):
+    """Return a lab with four nodes that are not ready."""
     lost = [thing("Node", f"lost-{number}") for number in range(4)]
-    return cases_cloud.autoscaled(
+    lab = cases_cloud.autoscaled(
         fault("pause", "cloud-node-lifecycle-controller"), "create configmap note -n kube-system", *lost, 12
     )
+    return lab.what_if("cluster-autoscaler", "--ok-total-unready-count", tolerated)
 
 
 def marked_for_removal(taints):
