@@ -16,6 +16,7 @@ from k8slab.engine.cluster.persistence.load import load
 from k8slab.engine.cluster.topology import TopologyError
 from k8slab.explain.what_if import flags
 from k8slab.explain.what_if.change import WhatIfError
+from k8slab.notebook.sandbox.share_link import create_link, open_link
 from tests.explain.walkthrough.rules.harness import cases
 
 MANAGER, GRACE, AUTOSCALER = "kube-controller-manager", "--node-monitor-grace-period", "cluster-autoscaler"
@@ -84,7 +85,8 @@ def test_the_values_survive_forks_files_and_a_saved_state(tmp_path):
     lab.save(tmp_path / "lab.k8slab")
     with lab.lock:
         resumed = Lab._of(load(map(encode_record, dump(lab.cluster))))
-    for copy in (lab.fork(), lab.fork(at="5s"), Lab.load(tmp_path / "lab.k8slab"), resumed):
+    shared, _notice = open_link(create_link(lab))
+    for copy in (shared, lab.fork(), lab.fork(at="5s"), Lab.load(tmp_path / "lab.k8slab"), resumed):
         copy.run("20s")
         assert max_pods(copy) == 30
         assert not is_ready(after_failure(copy))
@@ -136,7 +138,7 @@ def test_the_documented_default_changes_nothing(failed, component, flag, value):
         (MANAGER, "--cluster-cidr", "10.0.0.0", "invalid CIDR address: 10.0.0.0"),
         (MANAGER, "--cluster-cidr", "fd00::/48", "give one IPv4 network"),
         (MANAGER, "--node-cidr-mask-size", 8, "mask size of cluster CIDR must be less than or equal"),
-        (MANAGER, "--node-cidr-mask-size", 33, "at most 32"),
+        (MANAGER, "--node-cidr-mask-size", 32, "above 29"),
         (MANAGER, "--cluster-cidr", None, "give a value"),
         (MANAGER, "--node-monitor-grace", "1s", "has no setting --node-monitor-grace"),
         (MANAGER, "--cluster-name", "a", "is not simulated"),

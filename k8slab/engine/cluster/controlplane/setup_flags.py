@@ -45,6 +45,8 @@ FIXED_AT_BOOT = frozenset(
 #: The suffixes of flags that set how often a loop runs. A very short period would keep a lab from advancing.
 LOOP_PERIODS = ("-monitor-period", "-sync-period", "-retry-period")
 MAX_VALUE = 1000
+#: A smaller Pod CIDR has no addresses for the Pods of CoreDNS.
+MAX_MASK_SIZE = 29
 _PLAIN_WORD = re.compile(r"[\w.,:*/+=-]*(?<!:)", re.ASCII)
 _FLAG_LINE = re.compile(r"""^( *- )["']?--([\w-]+)(?:=.*?)?["']? *$""", re.MULTILINE)
 
@@ -157,8 +159,8 @@ def _check_pod_network(program: str, values: Mapping[str, str]) -> None:
         network = IPv4Network(cidr)
     except ValueError:
         raise TopologyError(f"--cluster-cidr={cidr} is not simulated: give one IPv4 network") from None
-    if size > network.max_prefixlen:
-        raise TopologyError(f"--node-cidr-mask-size must be at most {network.max_prefixlen}, not {size}")
+    if size > MAX_MASK_SIZE:
+        raise TopologyError(f"a lab cannot boot with a --node-cidr-mask-size above {MAX_MASK_SIZE}")
     if size < network.prefixlen:
         why = "mask size of cluster CIDR must be less than or equal to --node-cidr-mask-size as configured in CIDR"
         raise TopologyError(f"{program} would not start: {why}: {quote(cidr)}")
