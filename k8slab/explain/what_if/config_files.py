@@ -103,7 +103,7 @@ def _kubelet_value(text: str, name: str) -> object:
     """Return the value with which a kubelet runs, in a form that can be compared. Raises ConfigurationError."""
     if configuration.KIND not in text:
         raise configuration.ConfigurationError(text[:80])
-    value = field_types.settings(configuration.read(text)).get(name)
+    value: Any = field_types.settings(configuration.read(text)).get(name)
     if value is None:
         value = getattr(NodeSpec(""), configuration.FIELDS.get(name, ""), name == "failSwapOn" or None)
     if field_types.TYPES[name] == field_types.TIME:

@@ -3,7 +3,7 @@
 import pytest
 
 from k8slab import Lab
-from k8slab.engine.cluster.controlplane.flags import changed_options, complaint, normalized
+from k8slab.engine.cluster.controlplane.flags import ELECTION, changed_options, complaint, normalized
 from k8slab.engine.cluster.controlplane.unsimulated_flags import fields
 from k8slab.engine.controllers.controller import Options
 from k8slab.engine.kubelet.config.flag_support import SUPPORT, unsimulated
@@ -31,7 +31,7 @@ def test_the_table_names_only_settings_that_exist():
 
 
 def test_each_simulated_flag_of_the_controller_manager_changes_an_option():
-    others = {"controllers", "kubeconfig", "profiling", "secure-port"}
+    others = {"controllers", "kubeconfig", "profiling", "secure-port", *ELECTION}
     for flag in set(SUPPORT["kube-controller-manager"].simulated.split()) - others:
         value = "7s" if flag.endswith(("period", "duration", "delay", "stabilization")) else "7"
         assert changed_options(Options(), [f"--{flag}={value}"]) != Options(), flag

@@ -201,7 +201,9 @@ def test_the_users_own_value_is_replaced_with_a_note():
 
 
 def test_a_kubelets_field_is_for_all_workers_or_for_one_node():
-    lab = Lab(workers=2).what_if("kubelet/worker-2", "maxPods", 20)
+    lab = Lab(workers=2)
+    entries, _change = flags.with_flag(lab.cluster.whole_journal().entries, "kubelet/worker-2", "maxPods", 20)
+    lab = Lab._of(from_setup(entries[0].data))
     assert [max_pods(lab, node) for node in (MASTER, "worker-1", "worker-2")] == [110, 110, 20]
     lab = lab.what_if("kubelet", "--max-pods", 30)
     assert [max_pods(lab, node) for node in (MASTER, "worker-1", "worker-2")] == [110, 30, 30]

@@ -140,8 +140,8 @@ def _checked_command(program: str, values: Mapping[str, Any]) -> dict[str, str]:
     if lines := complaint(program, words, bool):
         raise TopologyError(f"{program} would not start: {lines[-1].removeprefix('Error: ')}")
     texts = flags_of(normalized([program, *given])[1:])
-    if lines := unsimulated(program, texts, usual):
-        raise TopologyError(lines[0].removeprefix("k8slab: "))
+    if notices := unsimulated(program, texts, usual):
+        raise TopologyError(notices[0].removeprefix("k8slab: "))
     for name, text in texts.items():
         if not _PLAIN_WORD.fullmatch(text):
             raise TopologyError(f"the value {text!r} of --{name} has a character that no valid value has")

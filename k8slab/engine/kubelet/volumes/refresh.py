@@ -152,10 +152,8 @@ class Refresher:
 
     def _until_sync(self) -> int:
         """Return a random delay until a Pod's next sync, which may be at any point in its period."""
-        rng = self.kubelet.rng
-        return int(
-            rng.random() * configuration.period(self.kubelet.node, "syncFrequency") * (1 + SYNC_SPREAD * rng.random())
-        )
+        rng, period = self.kubelet.rng, configuration.period(self.kubelet.node, "syncFrequency")
+        return int(rng.random() * period * (1 + SYNC_SPREAD * rng.random()))
 
     def _schedule(self, worker: Worker, delay: int) -> None:
         self._cancel(worker)

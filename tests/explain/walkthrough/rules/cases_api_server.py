@@ -150,9 +150,9 @@ def bind(name):
 
 
 def standby(duration):
-    """Crash the first of three schedulers, which leads."""
-    lab = Lab(workers=1, control_planes=3, flags={"kube-scheduler": {DURATION.lstrip("-"): duration}})
-    lab.faults.crash("kube-scheduler")
+    """Crash the first of three schedulers, which leads, or with no duration, one that does not."""
+    lab = Lab(workers=1, control_planes=3, flags={"kube-scheduler": {DURATION.lstrip("-"): duration or "15s"}})
+    lab.faults.crash("kube-scheduler" if duration else "kube-scheduler-2")
     lab.run("25s")
     return lab
 
@@ -462,6 +462,7 @@ CASES = [
         ("validatingwebhookconfiguration/guard", "webhooks[0]", None),
     ),
     Case(leaderelection.EXPIRED, standby, DURATION, "15s", "60s", "becomes the leader.* no renewal.* for 15s"),
-    Case(leaderelection.STANDBY, standby, DURATION, "15s", "60s", "on standby.* no renewal for 15s"),
+    # Another duration only changes how long a candidate stays on standby.
+    Case(leaderelection.STANDBY, standby, DURATION, "15s", None, "on standby.* no renewal for 15s", ACTION),
     Case(leaderelection.RELEASED, holder, "spec.holderIdentity", "", "other", "becomes the leader.* no holder"),
 ]

@@ -812,11 +812,12 @@ OTHERS = [
     ),
     Case(
         rules.REFRESH_DELAY,
-        lambda _period: mounts(),
+        lambda period: mounts(change=CHANGE if period else "1s"),
         "syncFrequency",
         "1m",
-        "1s",
+        None,
         "ConfigMap settings has changed",
+        ACTION,  # Another frequency only changes how long the kubelet waits.
     ),
     Case(rules.REFRESH, mounts, SUB_PATH, None, "mode", "updates the files under /config.*not restarted"),
     Case(rules.SUB_PATH_KEPT, mounts, SUB_PATH, "mode", None, "does not update /config.*subPath"),
