@@ -49,6 +49,16 @@ export class FieldButtons {
     return this.hasFocus;
   }
 
+  /** Scroll the picture as little as possible to a field's chip. */
+  reveal(target: string): void {
+    const { picture, layer } = this;
+    for (const [field, button] of this.buttons) {
+      if (field.target !== target || button.offsetParent !== layer) continue;
+      const lowest = button.offsetTop + 2 * button.offsetHeight - picture.clientHeight;
+      picture.scrollTop = Math.min(button.offsetTop - 2 * button.offsetHeight, Math.max(picture.scrollTop, lowest));
+    }
+  }
+
   /** Put each button on its chip. Its label goes where it covers nothing, or else shrinks to a question mark. */
   place(): void {
     const { picture, layer } = this;

@@ -74,9 +74,10 @@ export class Histories {
     this.panel?.mark(this.other ? OTHER : ORIGINAL, index);
   }
 
-  /** Move the buttons to their chips, because the picture has another size. */
+  /** Move the buttons to their chips, and keep the chip of an open panel in view. */
   fit(): void {
     this.buttons.place();
+    if (this.panel && !this.isComparing) this.buttons.reveal(this.panel.field.target);
   }
 
   /** Close the panel, and return to the original history at the step that the field decides. */

@@ -6,6 +6,7 @@ import { _ } from "../i18n";
 import type { ChapterBar } from "./alternatives";
 
 export const [ORIGINAL, OTHER] = [0, 1];
+const SECOND = 1e6;
 
 /**
  * The scale that both bars share. Length is proportional to time, except that each chapter's start takes the room of
@@ -35,13 +36,20 @@ class Scale {
     return `calc(${this.dotsBefore(time) + dots - share * this.total} * ${dot} + ${100 * share}%)`;
   }
 
+  /** Return roughly which share of the scale is before a time, at the width of the dock. */
+  share(time: number): number {
+    const dots = this.end ? Math.min(0.04 * this.total, 0.6) : 1;
+    return (dots * this.dotsBefore(time)) / (this.total || 1) + ((1 - dots) * time) / (this.end || 1);
+  }
+
   private dotsBefore(time: number): number {
     return [...this.dots].reduce((sum, [start, count]) => sum + (start < time ? count : 0), 0);
   }
 }
 
 function timeText(time: number): string {
-  return clockText(time).replace(/\.0s$/, "s").replace(/m00s$/, "m");
+  const rounded = time < 10 * SECOND ? time : Math.round(time / SECOND) * SECOND;
+  return clockText(rounded).replace(/\.0s$/, "s").replace(/m00s$/, "m");
 }
 
 export class HistoryBars {
@@ -125,7 +133,7 @@ export class HistoryBars {
     const text = el("b", {}, _("The histories part at {time}", { time: timeText(partsAt) }));
     const [before, after] = [el("span", { class: "k8slab-parting" }), el("span")];
     before.style.width = scale.at(partsAt, shared.length);
-    const isLate = partsAt > 0.4 * scale.end;
+    const isLate = scale.share(partsAt) > 0.5;
     (isLate ? before : after).append(text);
     after.append(this.current);
     axis.append(before, after);
