@@ -18,7 +18,7 @@ from k8slab.explain.what_if.change import Change, WhatIfError
 from k8slab.explain.what_if.instructions import change_of
 from k8slab.explain.what_if.origin import Origin, namespaces_of, origin_of
 from k8slab.explain.what_if.override import Override
-from k8slab.explain.what_if.paths import value_at
+from k8slab.explain.what_if.paths import has_items, value_at
 from k8slab.explain.what_if.record import Record, stored_objects
 from k8slab.explain.what_if.replay import Replay
 from k8slab.kube.api.codec import to_dict
@@ -118,11 +118,13 @@ def _other_values(cluster: Cluster, origin: Origin, written: int) -> list[str]:
     """Return a note if the object lacks the value at some time. Raises WhatIfError if it never has the field."""
     field = origin.field
     if not written:
-        raise WhatIfError(f"none of your requests can carry {field} to {origin.name} in the other history")
+        raise WhatIfError(
+            f"only the cluster itself writes {field} of {origin.name}: change a field that you could have set"
+        )
     values: list[Any] = []
     for revision, obj in stored_objects(cluster):
-        if key_of(obj) == origin.key:
-            value = value_at(to_dict(obj), origin.path)
+        if key_of(obj) == origin.key and has_items(manifest := to_dict(obj), origin.path):
+            value = value_at(manifest, origin.path)
             if revision <= written:
                 values.clear()
             values.append(value)

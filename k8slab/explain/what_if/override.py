@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.errors import ApiError, K8sLabError
 from k8slab.explain.what_if.origin import Origin, body_of
-from k8slab.explain.what_if.paths import value_at, with_value
+from k8slab.explain.what_if.paths import has_items, value_at, with_value
 from k8slab.kube.api.codec import to_dict
 from k8slab.kube.api.request import APPLY_PATCH, MERGE_PATCH, Options, Request
 from k8slab.kube.apiserver.verbs.patch import apply, read_patch
@@ -35,6 +35,11 @@ class Override:
             )
         except ApiError:  # The CustomResourceDefinition does not exist yet.
             return None
+
+    def has_items(self) -> bool:
+        """Return whether the object has the container or other item to which the field belongs, or is gone."""
+        stored = self.stored()
+        return stored is None or has_items(to_dict(stored), self.origin.path)
 
     def is_due(self) -> bool:
         """Return whether the object exists, and should have the value by now."""

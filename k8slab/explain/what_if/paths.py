@@ -126,6 +126,14 @@ def without_defaults(path: Path, manifests: Iterable[dict[str, Any]]) -> Path:
     return tuple(steps)
 
 
+def has_items(manifest: dict[str, Any], path: Path) -> bool:
+    """Return whether a manifest has each item above a field that only the user adds."""
+    for depth, step in enumerate(path[:-1]):
+        if isinstance(step, Item) and step.default is None and value_at(manifest, path[: depth + 1]) is None:
+            return False
+    return True
+
+
 def located(path: Path, manifest: dict[str, Any]) -> Path:
     """Return a path with the indexes that its items have in a manifest."""
     steps = list(path)

@@ -45,6 +45,7 @@ class Replay:
         self._sessions: dict[int, int] = {}
         self._session_offset = 0
         self._refusal = ""
+        self._has_begun = False
         self.written = 0
         self.notes: list[str] = []
 
@@ -85,7 +86,7 @@ class Replay:
     def _awaits_object(self) -> bool:
         """Return whether the value may still need a request of its own, because none of the user's has carried it."""
         override = self._override
-        if override is None or self.written:
+        if override is None or self._has_begun:
             return False
         return not override.origin.is_created or override.since > self._record.first.time
 
@@ -97,7 +98,7 @@ class Replay:
                 with self._gate.action(Origin.CALL, "kubectl patch"):
                     self._check_value(self._gate.handle(request, waited=True), was_accepted=True)
             else:
-                self.written = self._cluster.store.revision
+                self._note_written()
 
     # -- inputs -------------------------------------------------------------------------------------------------------
 
@@ -196,7 +197,12 @@ class Replay:
         unknown = [one for one in response.warnings if one.startswith(f'unknown field "{origin.field}')]
         if unknown:
             raise WhatIfError(unknown[0])
-        self.written = self.written or self._cluster.store.revision
+        self._note_written()
+
+    def _note_written(self) -> None:
+        self._has_begun = True
+        if not self.written and self._override is not None and self._override.has_items():
+            self.written = self._cluster.store.revision
 
     # -- the record of actions ----------------------------------------------------------------------------------------
 
