@@ -93,10 +93,10 @@ class Alternatives:
             },
         }
 
-    def prepared(self) -> dict[str, Data]:
-        """Return a `Prepared` by target for the first fields that have a suggested value."""
+    def prepared(self, ending: str = "") -> dict[str, Data]:
+        """Return a `Prepared` by target for the first fields that have a suggested value, and this end of a path."""
         prepared: dict[str, Data] = {}
-        for number, (step, target) in enumerate(self._different_fields()):
+        for number, (step, target) in enumerate(self._different_fields(ending)):
             if number >= MAX_SEARCHED or len(prepared) >= MAX_PREPARED:
                 break
             control = self.control(step, target)
@@ -118,13 +118,13 @@ class Alternatives:
     def _change(self, cluster: Cluster, change: Change) -> Change:
         return change
 
-    def _different_fields(self) -> Iterator[tuple[int, str]]:
+    def _different_fields(self, ending: str) -> Iterator[tuple[int, str]]:
         """Yield each field's first step and its target. One replica stands for the others."""
         seen = set()
         for step in range(len(self._found.entries)):
             for one in offered_fields(self._found, step):
                 name = one.object if one.source is None else one.source.metadata.generateName or one.object
-                if (name, one.path) not in seen:
+                if one.path.endswith(ending) and (name, one.path) not in seen:
                     seen.add((name, one.path))
                     yield step, _target(one)
 

@@ -44,7 +44,7 @@ class Offered(NamedTuple):
 def offered_fields(found: Walkthrough, step: int) -> list[Offered]:
     """Return the fields of a step that can be changed, without those whose values are masked."""
     shown = {(one.object, one.field) for one in found.entries[step].decided_by if MASK not in repr(one.value)}
-    offered = []
+    offered: list[Offered] = []
     for one in found.groups[step]:
         if not shown or len(offered) >= MAX_OFFERED:
             break

@@ -60,9 +60,9 @@ def board_options(options: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def check_what_if(what_if: object) -> None:
-    """Raise ExportError unless the option ``what_if`` is a Boolean."""
-    if not isinstance(what_if, bool):
-        raise ExportError(f"what_if must be True or False, not {what_if!r}")
+    """Raise ExportError unless the option ``what_if`` is a Boolean or the end of a field's path."""
+    if not isinstance(what_if, bool | str):
+        raise ExportError(f"what_if must be True, False or a field's name, not {what_if!r}")
 
 
 def check_time(time: int | None, first: int, last: int) -> None:

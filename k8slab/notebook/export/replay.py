@@ -59,7 +59,7 @@ def replay_file(
     limit: int = MAX_CHANGES,
     mask: bool = True,
     commands: str | None = None,
-    what_if: bool = False,
+    what_if: bool | str = False,
     **options: Any,
 ) -> Exported:
     """Return the page of `replay_page`, with what looks secret in its commands, and what it leaves out."""
@@ -106,7 +106,7 @@ def _drawings(lab: Lab, options: Mapping[str, Any], first: Moment, last: Moment,
     return [(time, masked(drawing, mask)) for time, drawing in drawings]
 
 
-def _steps(lab: Lab, first: Moment, last: Moment, mask: ReplayMask, what_if: bool) -> dict[str, Any] | None:
+def _steps(lab: Lab, first: Moment, last: Moment, mask: ReplayMask, what_if: bool | str) -> dict[str, Any] | None:
     """Return the data of **Step through**, or None if there are no steps or they may not be shown."""
     if not lab._help.shows_causes or hasattr(lab, "_mirror_state"):
         return None
@@ -119,7 +119,7 @@ def _steps(lab: Lab, first: Moment, last: Moment, mask: ReplayMask, what_if: boo
     if what_if:
         from k8slab.notebook.export.what_ifs import prepared_what_ifs
 
-        steps |= prepared_what_ifs(lab, found, mask)
+        steps |= prepared_what_ifs(lab, found, mask, what_if)
     return steps if steps["steps"] else None
 
 

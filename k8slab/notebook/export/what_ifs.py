@@ -16,10 +16,10 @@ if TYPE_CHECKING:
     from k8slab.notebook.export.masking import ReplayMask
 
 
-def prepared_what_ifs(lab: Any, found: Walkthrough, mask: ReplayMask) -> dict[str, Any]:
+def prepared_what_ifs(lab: Any, found: Walkthrough, mask: ReplayMask, what_if: bool | str) -> dict[str, Any]:
     """Return ``fields`` and ``prepared`` for the data of a walkthrough. The caller holds the lab's lock."""
     masked = masked_walkthrough(lab.cluster, found, mask)
-    prepared = _MaskedAlternatives(lab, masked, mask).prepared()
+    prepared = _MaskedAlternatives(lab, masked, mask).prepared(what_if if isinstance(what_if, str) else "")
     fields = [[one for one in step if one["target"] in prepared] for step in changeable_fields(masked)]
     return {"fields": fields, "prepared": prepared}
 

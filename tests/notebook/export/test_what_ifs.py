@@ -25,7 +25,8 @@ def prepared(steps, label):
 def test_a_replay_has_what_ifs_only_on_request():
     lab = played("label node worker-2 disk=ssd", pod(nodeSelector={"disk": "tape"}), "10s")
     assert not recording_of(replay_page(lab))["walkthrough"].keys() & {"prepared", "fields"}
-    steps = recording_of(replay_page(lab, what_if=True))["walkthrough"]
+    steps = recording_of(replay_page(lab, what_if="nodeSelector"))["walkthrough"]
+    assert list(steps["prepared"]) == ["field:pod/app spec.nodeSelector"]
     found = prepared(steps, "nodeSelector")
     assert found["control"]["suggestion"] == found["alternative"]["value"] == "{disk: ssd}"
     assert found["alternative"]["bars"][1]["result"].startswith("Ready after")
@@ -55,7 +56,7 @@ def test_the_change_leaves_out_private_values_beside_the_field():
     app = pod(nodeName="worker-1", tolerations=[toleration, {"key": SECRET, "operator": "Exists"}])
     secret = f"create secret generic key --from-literal=word={SECRET}"
     lab = played(secret, app, "5s", "taint node worker-1 repair:NoExecute", "12s")
-    page = replay_page(lab, start="5s", what_if=True)
+    page = replay_page(lab, start="5s", what_if="tolerationSeconds")
     change = prepared(recording_of(page)["walkthrough"], "tolerationSeconds")["alternative"]["change"]
     assert "[REDACTED]" in change["command"] and SECRET not in all_text(page)
 
@@ -69,7 +70,7 @@ def test_a_slide_compares_only_its_own_step(tmp_path):
     assert "from 1 to 3" in told and "delete" not in told
 
 
-@pytest.mark.parametrize(("name", "value", "message"), [("a.svg", True, "only a replay"), ("a.html", "yes", "True or")])
+@pytest.mark.parametrize(("name", "value", "message"), [("a.svg", True, "only a replay"), ("a.html", 1, "True, False")])
 def test_a_wrong_option_is_refused(tmp_path, name, value, message):
     with pytest.raises(ExportError, match=message):
         played().export(tmp_path / name, what_if=value)

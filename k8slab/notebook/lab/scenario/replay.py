@@ -66,7 +66,7 @@ def slides_page(lab: Lab, scenario: Scenario, title: str = "", **options: Any) -
 
 
 def slides_file(
-    lab: Lab, scenario: Scenario, title: str = "", mask: bool = True, what_if: bool = False, **options: Any
+    lab: Lab, scenario: Scenario, title: str = "", mask: bool = True, what_if: bool | str = False, **options: Any
 ) -> Exported:
     """Return the page of `slides_page`, with what looks secret on its slides. Only with ``mask`` is that masked."""
     if options.keys() - set(_OPTIONS):
@@ -87,7 +87,7 @@ def slides_file(
             if slide.page.walkthrough:
                 part["walkthrough"] = masked_steps(lab.cluster, slide.page.walkthrough, replay_mask)
                 if what_if:
-                    part["walkthrough"] |= prepared_what_ifs(lab, slide.page.walkthrough, replay_mask)
+                    part["walkthrough"] |= prepared_what_ifs(lab, slide.page.walkthrough, replay_mask, what_if)
             part["problems"] = recorder.problems(slide.problems)
         recording = {"parts": parts, "drawings": [], "options": opening, **recorder.details()}
         return Exported(*masked_page(str(title) or translate(scenario.title), recording, replay_mask), secrets)
