@@ -193,7 +193,7 @@ def with_default_allow(entries: list[Entry], value: Any) -> tuple[list[Entry], C
     if not path:
         raise WhatIfError(
             "no file that you wrote in this lab has an imagePolicy. Configure the admission plugin ImagePolicyWebhook "
-            "with --admission-control-config-file first"
+            "first"
         )
     instruction = _(
         "On each control plane node, set this in {file}, and restart kube-apiserver. A managed cluster usually does "

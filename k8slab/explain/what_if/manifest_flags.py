@@ -93,7 +93,7 @@ def _described(component: str, name: str, text: str | None, is_kubeadms: bool) -
     """Return how to set a flag on a kubeadm cluster, or with no text, how to remove it."""
     path, word = f"{STATIC_PODS}/{component}.yaml", f"--{name}={text}"
     if text is None and is_kubeadms:
-        raise WhatIfError(f"kubeadm sets --{name} of {component}, and removing it is not simulated: give a value")
+        raise WhatIfError(f"removing the flag --{name} of {component} is not simulated: give a value")
     if text is None:
         instruction, script = _("On each control plane node, remove the flag from {file}."), f"/- --{name}=/d"
     elif is_kubeadms:

@@ -158,9 +158,9 @@ def _check_pod_network(program: str, values: Mapping[str, str]) -> None:
     try:
         network = IPv4Network(cidr)
     except ValueError:
-        raise TopologyError(f"--cluster-cidr={cidr} is not simulated: give one IPv4 network") from None
+        raise TopologyError(f"the cluster CIDR {cidr} is not simulated: give one IPv4 network") from None
     if size > MAX_MASK_SIZE:
-        raise TopologyError(f"a lab cannot boot with a --node-cidr-mask-size above {MAX_MASK_SIZE}")
+        raise TopologyError(f"a lab cannot boot with a node CIDR mask size above {MAX_MASK_SIZE}")
     if size < network.prefixlen:
         why = "mask size of cluster CIDR must be less than or equal to --node-cidr-mask-size as configured in CIDR"
         raise TopologyError(f"{program} would not start: {why}: {quote(cidr)}")
