@@ -104,13 +104,16 @@ export class Picture {
     else this.finish();
   }
 
-  /** Mark the choices of the question about the next step. Return whether they are in the picture. */
-  ask(answer: (target: string) => void): boolean {
-    const isDrawn = Boolean(this.scene?.wide.questions?.[this.index + 1]);
+  /** Whether the question about the next step has its choices in the picture. */
+  get hasChoices(): boolean {
+    return Boolean(this.scene?.wide.questions?.[this.index + 1]);
+  }
+
+  /** Mark the choices of the question about the next step. `answer` gets the target of the one that is clicked. */
+  ask(answer: (target: string) => void): void {
     [this.answer, this.marked] = [answer, {}];
     this.finish();
     this.reveal("instant");
-    return isDrawn;
   }
 
   /** Highlight one choice of the open question, or none. */
@@ -124,6 +127,7 @@ export class Picture {
   judge(right: string | undefined, chosen: string | undefined): void {
     this.marked = { right, wrong: chosen === right ? undefined : chosen };
     if (!this.element.classList.contains("is-moving")) this.finish();
+    this.reveal("instant");
   }
 
   /** The frame of the open question, if its choices are in the picture. */
@@ -174,9 +178,11 @@ export class Picture {
     this.shapes.draw([...shown, ...marksOf(shapes, wrong, false), ...marksOf(shapes, right, true)]);
   }
 
-  /** Scroll as little as possible to what changes in this step. If that is too tall, its top is shown. */
+  /** Scroll as little as possible to the answer, the choices or what changes. If that is too tall, its top is shown. */
   private reveal(behavior: ScrollBehavior): void {
-    const focus = this.question?.focus ?? this.drawing?.focus[this.index];
+    const right = this.present.find(({ target }) => target === this.marked.right);
+    const answer = right && [right.y - MARGIN, right.y + right.height + 2 * MARGIN];
+    const focus = answer ?? this.question?.focus ?? this.drawing?.focus[this.index];
     if (!focus) return;
     const { scrollTop, clientHeight } = this.element;
     const [top, bottom] = [focus[0] * this.scale - MARGIN, focus[1] * this.scale + MARGIN];

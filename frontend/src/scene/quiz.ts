@@ -13,6 +13,8 @@ export interface Question {
   subject?: "who" | "what" | "wait" | "where" | "why";
   /** The target of each choice's shape, if the choices are in the picture. */
   targets?: string[];
+  /** Whether a lesson lists the choices beside the scene. */
+  isListed?: boolean;
   /** The answer that a lesson's question already has. */
   chosen?: number;
 }
@@ -47,12 +49,14 @@ export class Quiz {
       for (const type of ["pointerleave", "blur"]) made.addEventListener(type, () => this.picture.light(undefined));
       return made;
     });
-    const hint = el("span", { class: "k8slab-quiz-hint", "aria-hidden": "true" }, hintFor(question));
+    const isDrawn = this.picture.hasChoices;
+    const hint = el("span", { class: "k8slab-quiz-hint", "aria-hidden": "true", hidden: !isDrawn }, hintFor(question));
     this.choices.ariaLabel = text;
     this.choices.replaceChildren(el("b", {}, text), hint, ...buttons);
     this.verdict.textContent = "";
-    // The question takes room from the picture, which then scrolls to the choices.
-    hint.hidden = !this.picture.ask((target) => answer(targets.indexOf(target)));
+    this.choices.classList.toggle("is-listed", isDrawn && Boolean(question.isListed));
+    // The question has taken room from the picture, which now scrolls to the choices.
+    this.picture.ask((target) => answer(targets.indexOf(target)));
     this.choices.scrollIntoView({ block: "nearest" });
   }
 
@@ -71,7 +75,7 @@ export class Quiz {
 }
 
 function hintFor({ subject }: Question): string {
-  if (subject === "who") return _("Click a component in the picture, or choose here:");
-  if (subject === "where") return _("Click a node in the picture, or choose here:");
-  return _("Click a field in the picture, or choose here:");
+  if (subject === "who") return _("Click a component in the picture.");
+  if (subject === "where") return _("Click a node in the picture.");
+  return _("Click a field in the picture.");
 }

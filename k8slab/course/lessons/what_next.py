@@ -110,7 +110,7 @@ class WhatNext(Prediction):
         dock = dock_of(self._shell)
         if dock is None or dock.view is None or dock.lab is not self._lab or self._present() != self._moment:
             return
-        question = self._question.data()
+        question = self._question.data() | {"isListed": True}
         if self._is_revealed:
             question |= {"chosen": self.choices.index(self._chosen)} if self._chosen else {}
             dock.view._step_through(self._found, self._index, question=question)
@@ -118,7 +118,7 @@ class WhatNext(Prediction):
         found = self._found._replace(questions={self._index: self._question})
         dock.view._step_through(found, self._index - 1, stops=True, question=question, on_answer=self._answer_in_scene)
         if self._question.targets:
-            self.card().status = _("Click your answer in the picture, or choose it here.")
+            self.card().status = _("Choose an answer here, or click it in the picture.")
 
     def _answer_in_scene(self, index: int) -> None:
         """Answer through the card, so that both show the same choice and it is recorded once."""

@@ -30,7 +30,7 @@ def faults_of(found, drawing):
     """Yield what is wrong with a drawing."""
     assert len(drawing.steps) == len(found.entries)
     for entry, group, shapes in zip(found.entries, found.groups, drawing.steps, strict=True):
-        for fault in (*_missing(first_round(group)[0], shapes), *_collisions(shapes, drawing)):
+        for fault in (*_missing(first_round(group)[0], shapes), *collisions(shapes, drawing)):
             yield f"{fault}, at: {entry.text}"
 
 
@@ -44,7 +44,8 @@ def _missing(first, shapes):
             yield f"no field: {one.name} {one.path}"
 
 
-def _collisions(shapes, drawing):
+def collisions(shapes, drawing):
+    """Yield the shapes that overlap, leave their box or are cut off."""
     yield from (f"key twice: {key}" for key, count in Counter(one.key for one in shapes).items() if count > 1)
     texts = [one for one in shapes if one.kind == "text"]
     boxes = {one.key.removesuffix("box"): one for one in shapes if one.key.endswith("/box")}

@@ -1,0 +1,89 @@
+"""An experiment on the wrong choices of "Which field decides?": another value in one must leave the step as it is.
+
+`python -m tests.explain.walkthrough.fairness 0 40` runs it on those generated sequences.
+"""
+
+import sys
+from collections import Counter
+
+from k8slab.errors import K8sLabError
+from k8slab.explain.views.walkthrough import questions_of
+from k8slab.explain.walkthrough import walkthrough
+from tests.explain.walkthrough.rules.sequences import Sequence
+
+#: For the last name of a path, values of which one differs from the field's own.
+VALUES = {
+    "terminationGracePeriodSeconds": (7,),
+    "restartPolicy": ("OnFailure", "Never"),
+    "imagePullPolicy": ("Always", "IfNotPresent"),
+    "dnsPolicy": ("Default",),
+    "livenessProbe": ({"exec": {"command": ["true"]}},),
+    "ports": ([{"containerPort": 8080}],),
+    "preStop": ({"sleep": {"seconds": 1}},),
+    "maxUnavailable": (2,),
+    "progressDeadlineSeconds": (900,),
+    "revisionHistoryLimit": (3,),
+    "whenDeleted": ("Delete",),
+    "concurrencyPolicy": ("Forbid", "Allow"),
+    "successfulJobsHistoryLimit": (9,),
+    "failedJobsHistoryLimit": (9,),
+    "minReplicas": (1, 2),
+    "maxReplicas": (9,),
+    "port": (8080,),
+    "sessionAffinity": ("ClientIP",),
+    "internalTrafficPolicy": ("Local",),
+    "accessModes": (["ReadWriteOncePod"],),
+    "reclaimPolicy": ("Retain",),
+    "allowVolumeExpansion": (False, True),
+    "--node-eviction-rate": (0.5,),
+    "--node-startup-grace-period": ("10s",),
+    "--terminated-pod-gc-threshold": (100,),
+}
+
+
+def steps(lab):
+    """Return what each occurrence of a history is, without the names and times that any other value may shift."""
+    with lab.lock:
+        found = walkthrough(lab.cluster, 0)
+    return found, {(one.what, one.subject[0], one.decision.rule.key) for group in found.groups for one in group if one.decision}
+
+
+def verdict(lab, first, choice, values=VALUES):
+    """Return whether the step of an occurrence is the "same" or "changed" with another value, or why it is untried."""
+    value = next((one for one in values.get(choice.path.rpartition(".")[2], ()) if one != choice.value), None)
+    if value is None:
+        return "no value"
+    namespace = choice.source and choice.source.metadata.namespace
+    try:
+        other = lab.what_if(choice.name, choice.path, value, namespace=namespace)
+    except K8sLabError:
+        return "refused"
+    return "same" if (first.what, first.subject[0], first.decision.rule.key) in steps(other)[1] else "changed"
+
+
+def verdicts(lab):
+    """Yield the rule, the path and the verdict of each wrong choice in a lab's history, once for each rule."""
+    found, tried = steps(lab)[0], set()
+    for index, question in questions_of(found, "why").items():
+        rule = found.entries[index].rule
+        for number, choice in enumerate(question.options):
+            if number != question.right and (rule, choice.path) not in tried:
+                tried.add((rule, choice.path))
+                yield rule, choice.path, verdict(lab, found.groups[index][0], choice)
+
+
+def sequence_verdicts(seed):
+    """Return the verdicts at the end of a generated sequence."""
+    sequence = Sequence(seed)
+    list(sequence.play())
+    return list(verdicts(sequence.lab))
+
+
+if __name__ == "__main__":
+    counts = Counter()
+    for number in range(*map(int, sys.argv[1:])):
+        for rule, path, result in sequence_verdicts(number):
+            counts[result] += 1
+            if result != "same":
+                print(number, result, rule, path, flush=True)
+    print(dict(counts))
