@@ -1,6 +1,7 @@
 """A learner in the guided view of a lesson, who checks after each action that its result is on the screen."""
 
 import json
+import re
 
 from k8slab.course.lessons.short_tasks import load_tasks, solved
 from tests.notebooks.lessons import COURSE, load, source, tags
@@ -129,10 +130,12 @@ class GuidedLearner:
             choices = self.cell(self.active).get_by_role("radio")
             self.expect_in_view()
             choices.first.press("Space")
+            if is_what_if := "lesson.what_if(" in self.answers[self.active]:
+                self.page.locator(".k8slab-walkthrough").get_by_role("button", name=re.compile("^Try ")).click()
             self.button("Continue").wait_for()
             # A question from an earlier lesson shows its answer at once, and must keep the keyboard.
             self.cell(self.active).get_by_text("Choose an answer").filter(visible=True).wait_for(state="hidden")
-            assert self.cell(self.active).evaluate("cell => cell.contains(document.activeElement)")
+            assert is_what_if or self.cell(self.active).evaluate("cell => cell.contains(document.activeElement)")
         assert "Continue" in self.buttons(), self.cell(self.active).inner_text()
         count = self.count
         while self.count == count:
