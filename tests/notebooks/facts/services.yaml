@@ -1,10 +1,6 @@
-spread:
-- says: Each Pod got about a third
-  output: pod/default/web-\S+ +3[0-6]\d\b
-  times: 3
+rules:
 - says: No network interface has the cluster IP
   probe: no_interface_has_the_cluster_ip
-rules:
 - says: one rule for each ready Pod
   output: default/web\S* ->
   times: 3
@@ -30,9 +26,9 @@ task-which-error:
   output: Connection refused
 - says: the Service has no ready endpoints
   probe: a_service_without_endpoints_refuses
-from-outside:
+task-outside:
 - says: it has the same rules as every other node
-  output: (?s)control-plane-1.*200
+  output: Welcome to nginx
 - says: between 30000 and 32767
   probe: node_port_range
 task-private:

@@ -44,3 +44,19 @@ unlisted-port:
   - text: It reaches no Pod, although the name resolves
     right: true
     why: The rules match the cluster IP together with port 9000. A packet for port 80 keeps its virtual destination, where no server listens.
+
+other-selector:
+  question: 'What if the Service selected `app: shop`, a label that no Pod has?'
+  choices:
+  - text: The API server rejects it
+    why: A selector may match nothing, because the Pods can come later.
+  - text: It still finds the Deployment `web`
+    why: Only labels connect a Service to Pods. Equal names mean nothing.
+  - text: It gets a cluster IP, but no endpoints
+    right: true
+    why: Only matching Pods become endpoints. Without any, the rules refuse connections.
+  what_if:
+    object: service/web
+    field: spec.selector
+    value: {app: shop}
+    shows: finds no Pod for Service web

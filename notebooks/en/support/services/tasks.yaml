@@ -2,6 +2,7 @@ web:
   hint: '`kubectl expose` creates a Service for a Deployment. nginx listens on the standard port for HTTP.'
   given: |
     kubectl create deployment web --image=nginx:1.29 --replicas=3
+    lab.run("10s")
   answer: |
     kubectl expose deployment web --port=80
     kubectl run client --image=busybox:1.37 -- sh -c "while sleep 1; do wget -T 3 -qO- http://web; done"
