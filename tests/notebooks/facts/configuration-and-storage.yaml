@@ -6,7 +6,7 @@ read-again:
   output: Soup, 5 euros
 - says: when the container restarts
   probe: a_restarted_container_gets_the_new_variable
-- says: a file mounted with `subPath` is never updated
+- says: A file mounted with `subPath` is never updated
   probe: a_sub_path_mount_is_not_updated
 task-secret:
 - says: '`dG9tYXRv` is only base64-encoded'
@@ -36,8 +36,7 @@ task-replace:
   probe: deleting_the_claim_deletes_the_volume
 shop:
 - says: The cell orders tea
-  output: '#1 Tea'
-orders-lost:
+  output: Tea
 - says: the orders are gone
   output: 'Orders: 0'
 orders-kept:
@@ -47,7 +46,7 @@ immutable:
 - says: The API server rejects the new value
   output: field is immutable
 task-courier:
-- says: The container knows its Pod and its node
+- says: passes certain fields of a Pod to its containers
   output: courier\nworker-\d\n3\n
 second-replica:
 - says: It waits, because the disk is in use

@@ -87,3 +87,19 @@ second-replica:
     why: This `ReadWriteOnce` disk can be attached to one node at a time. Replicas on different nodes need a shared database, or storage that supports `ReadWriteMany`. A rolling update can get stuck in the same way, so give such a Deployment the strategy `Recreate`, which removes the old Pod first.
   - text: It starts, and sees the same orders
     why: That would work on the same node. This disk cannot be attached to a second one.
+
+retain:
+  question: What if the volume's reclaim policy were `Retain`?
+  choices:
+  - text: The claim cannot be deleted
+    why: The policy concerns the volume. Only a Pod that uses the claim delays its deletion.
+  - text: The volume stays, free for the next claim
+    why: It still holds the photos, so Kubernetes does not hand it to another claim.
+  - text: The volume stays, but no claim gets it
+    right: true
+    why: It stays `Released`, with its data, until an administrator acts.
+  what_if:
+    object: persistentvolume/pvc-*
+    field: spec.persistentVolumeReclaimPolicy
+    value: Retain
+    shows: neither deleted nor given to another claim
