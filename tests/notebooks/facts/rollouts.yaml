@@ -13,10 +13,6 @@ task-bounds:
   probe: both_bounds_cannot_be_zero
 - says: each old Pod leaves only after a new one is ready
   probe: a_bad_image_now_costs_no_capacity
-typo-again:
-- says: all four old Pods keep running
-  output: 1/1 +Running
-  times: 4
 rolling:
 - says: it changes between versions 1.0 and 1.1
   probe: both_versions_answer_halfway

@@ -2,7 +2,7 @@ bad-image:
   question: You update four replicas to an image that does not exist. Which Pods are there two minutes later?
   choices:
   - text: Four old Pods, and one new Pod that cannot start
-    why: "That needs `maxUnavailable: 0`. With four replicas, the default allows one to be unavailable."
+    why: With four replicas, the default allows one to be unavailable.
   - text: Three old Pods, and two new Pods that cannot start
     right: true
     why: One replica may be unavailable, and there may be one extra Pod.
@@ -49,3 +49,19 @@ green-gone:
   - text: They fail, until you restore green or change the selector
     right: true
     why: Kubernetes does not know that blue and green belong together. Switching back is quick, but you or a tool must do it.
+
+none-unavailable:
+  question: What if `maxUnavailable` were 0? Which Pods would there be?
+  choices:
+  - text: Four old Pods, and no new one
+    why: '`maxSurge` still allows a fifth Pod, so the update can begin.'
+  - text: Four old Pods, and one new one
+    right: true
+    why: Four must stay available, and at most five may exist.
+  - text: Four old Pods, and two new ones
+    why: That makes six. The second new Pod had room only because an old one left.
+  what_if:
+    object: deployment/shop
+    field: '*maxUnavailable'
+    value: 0
+    shows: needs 4 Pods available
