@@ -6,9 +6,9 @@ blocked:
   output: (?s)Welcome to nginx.*timed out
 - says: the rule must allow 8080
   probe: a_rule_names_the_target_port
-dropped:
-- says: its packets are dropped
-  output: api-from-web
+task-trace:
+- says: The client sees only a timeout
+  output: timed out
 task-added-up:
 - says: Yes, one policy that allows it is enough
   output: Welcome to nginx
@@ -33,3 +33,6 @@ no-dns:
 relabeled:
 - says: Only the one to `api`
   output: (?s)Welcome to nginx.*timed out
+what-if-other-pod:
+- says: Both `web` and `blog`
+  probe: a_policy_for_web_leaves_api_open

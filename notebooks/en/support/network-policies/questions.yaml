@@ -71,3 +71,19 @@ relabeled:
   - text: Only the one to `api`
     right: true
     why: Both the ingress and the egress policies now treat `blog` like `web`. So anyone who may label Pods in this namespace can give them access to `api`.
+
+other-pod:
+  question: 'What if the policy''s own `podSelector` were `app: web`? Who could reach `api`?'
+  choices:
+  - text: Nobody
+    why: A Pod needs a rule only if a policy selects it, and none would select `api`.
+  - text: Only `web`
+    why: This selector names the Pods to protect. Only the one under `from` names clients.
+  - text: Both `web` and `blog`
+    right: true
+    why: The policy would protect `web`, and leave `api` open.
+  what_if:
+    object: networkpolicy/api-from-web
+    field: spec.podSelector
+    value: {matchLabels: {app: web}}
+    shows: isolates Pod web for incoming
