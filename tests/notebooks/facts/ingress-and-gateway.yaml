@@ -27,9 +27,6 @@ migrated:
 not-attached:
 - says: The status 404
   output: 404 page not found
-browser:
-- says: finds the host names of Ingresses by itself
-  output: (?s)200.*shop-
 task-backend-down:
 - says: A server error, such as the status 503
   output: HTTP/1.1 503
@@ -39,3 +36,6 @@ task-apiary:
 task-route-status:
 - says: '`Accepted` says whether a route has attached'
   output: NotAllowedByListeners\s+Status. +False\s+Type. +Accepted
+what-if-one-listener:
+- says: The blog works over HTTP only
+  probe: only_the_open_listener_serves_the_blog

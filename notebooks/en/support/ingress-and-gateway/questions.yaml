@@ -40,3 +40,19 @@ backend-down:
     why: The request's host name and path select the rule for `/api`, as before. The proxy then has no endpoint to forward it to.
   - text: Nothing, because the connection is refused
     why: The client connects to the proxy, which is still running. It does not connect to the Service `api` itself.
+
+one-listener:
+  question: What if the listener `http` allowed routes from all namespaces, but `https` did not?
+  choices:
+  - text: The route stays unattached
+    why: The route names no listener, so one that allows it is enough.
+  - text: The blog works over HTTP only
+    right: true
+    why: Each listener decides for itself, and the route attaches to those that allow it.
+  - text: The blog works over HTTP and HTTPS
+    why: The setting belongs to one listener, not to the whole Gateway.
+  what_if:
+    object: gateway/public
+    field: spec.listeners[0].allowedRoutes.namespaces.from
+    value: All
+    shows: attaches HTTPRoute blog to its Gateway

@@ -129,6 +129,7 @@ blog:
   given: |
     kubectl create namespace blog
     kubectl create deployment blog -n blog --image=hashicorp/http-echo:1.0 -- /http-echo -text=blog
+    lab.run("10s")
   answer: |
     kubectl expose deployment blog -n blog --port=80 --target-port=5678
   checks:
