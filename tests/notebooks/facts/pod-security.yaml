@@ -27,10 +27,9 @@ consumed:
 task-enforce:
 - says: kubectl warns you that the existing Pods violate the standard
   output: existing pods in namespace "secure" violate
-still-running:
+outage:
 - says: They keep running
   output: web +2/2
-outage:
 - says: The application is down
   output: web +0/2
 task-violations:

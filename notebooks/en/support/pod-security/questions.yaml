@@ -40,3 +40,19 @@ container-exit:
     why: The kubelet applies the Pod's security context. It does not check the namespace's standard.
   - text: The Pod is deleted, and its replacement is rejected
     why: A Deployment's Pod is not deleted when its container exits, so no replacement is needed.
+
+baseline:
+  question: What if the namespace enforced `baseline`? nginx still runs as root.
+  choices:
+  - text: The API server rejects the new Pods
+    why: '`baseline` forbids privileged containers, but running as root does not make a container privileged.'
+  - text: They start, as another user
+    why: Pod Security admission accepts or rejects a Pod. It never changes one.
+  - text: They start, as root
+    right: true
+    why: '`baseline` allows a Pod with the default settings, even as root.'
+  what_if:
+    object: namespace/secure
+    field: metadata.labels
+    value: {kubernetes.io/metadata.name: secure, pod-security.kubernetes.io/enforce: baseline}
+    shows: creates 2 Pods
