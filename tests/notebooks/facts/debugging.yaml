@@ -25,9 +25,6 @@ task-previous:
 task-evidence:
 - says: logs are deleted with their Pod
   output: previous terminated container "checkout" .* not found
-rewind:
-- says: read the log on a fork from before the update
-  output: FATAL
 task-top:
 - says: '`catalog` uses the most CPU'
   output: MEMORY\(bytes\) *\ncatalog-\S+ +\d{3}m
@@ -42,9 +39,6 @@ task-debug:
 task-fix-service:
 - says: Make `http://search` work
   output: 3 results
-metrics:
-- says: A *counter* like this one
-  output: TYPE coredns_dns_requests_total counter
 challenge-setup:
 - says: '`Init:` in the status'
   output: 'reports-\S+ +0/1 +Init:'

@@ -23,3 +23,19 @@ loopback:
   - text: Through port forwarding, but not the Service
     right: true
     why: The tunnel connects to `localhost`, but the Service uses the Pod's IP address. So a working tunnel does not prove that other Pods can connect. To fix it, listen on `0.0.0.0`.
+
+probed:
+  question: What if `preview` had a readiness probe for port 5678?
+  choices:
+  - text: The Pod becomes ready
+    why: The kubelet probes the Pod's IP address, not `localhost` inside the Pod.
+  - text: It runs, but is never ready
+    right: true
+    why: The kubelet probes the Pod's IP address, so the status and the events now show the problem.
+  - text: Its container keeps restarting
+    why: A failed liveness probe restarts a container. A readiness probe never does.
+  what_if:
+    object: pod/preview
+    field: '*readinessProbe'
+    value: {tcpSocket: {port: 5678}}
+    shows: connection to port 5678 is refused
