@@ -3,7 +3,7 @@ task-which-nodes:
   output: shop-.* worker-[12]
   times: 6
 failure:
-- says: Every request fails from that moment on
+- says: Every request fails
   output: (?s)shop +0/6.* 1,[46]\d\d lost
 task-blocked:
 - says: None
@@ -19,12 +19,9 @@ failure-again:
   output: shop +4/6
 - says: About a third of the requests fail until the control plane notices the failure
   output: ' 3\d\d lost'
-- says: two replicas in each zone
+- says: Spread the shop over the zones
   output: shop-\S+ +worker-[34]
   times: 4
-sweep:
-- says: '4'
-  output: 3 +6\n4 +6\n5 +4\n6 +4
 task-recover:
 - says: six ready replicas now
   output: shop +6/6
@@ -36,3 +33,6 @@ task-zone-returns:
 task-spread:
 - says: Otherwise a drained zone counts as the emptiest one, and the replacements stay `Pending`
   probe: replacements_wait_if_taints_are_ignored
+blocked-again:
+- says: it blocks the drain again
+  output: Cannot evict pod

@@ -40,3 +40,19 @@ zone-returns:
     why: The constraint is a rule for placing new Pods. No built-in controller evicts Pods to restore it.
   - text: Two, because the old Pods start again with their nodes
     why: Those Pods were marked for deletion and replaced. The returning kubelets finish deleting them.
+
+as-many-as-survive:
+  question: What if `minAvailable` were 4, exactly as many as survive? How many of the two lost Pods would the drain evict?
+  choices:
+  - text: None
+    why: The budget would allow no eviction of a ready Pod, but these two are not ready.
+  - text: One
+    why: Evicting a Pod that is not ready does not use up the budget.
+  - text: Both
+    right: true
+    why: A Pod that is not ready may be evicted as long as the budget is met, and four Pods are ready.
+  what_if:
+    object: poddisruptionbudget/shop
+    field: spec.minAvailable
+    value: 4
+    shows: evicts 2 Pods
