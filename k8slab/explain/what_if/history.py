@@ -118,9 +118,7 @@ def _other_values(cluster: Cluster, origin: Origin, written: int) -> list[str]:
     """Return a note if the object lacks the value at some time. Raises WhatIfError if it never has the field."""
     field = origin.field
     if not written:
-        raise WhatIfError(
-            f"only the cluster itself writes {field} of {origin.name}: change a field that you could have set"
-        )
+        raise WhatIfError(f"only the cluster itself writes {field} of {origin.name}: change one that you can set")
     values: list[Any] = []
     for revision, obj in stored_objects(cluster):
         if key_of(obj) == origin.key and has_items(manifest := to_dict(obj), origin.path):

@@ -18,7 +18,7 @@ from k8slab.errors import K8sLabError
 from k8slab.explain.what_if.change import WhatIfError
 from k8slab.explain.what_if.counterparts import Counterparts
 from k8slab.explain.what_if.override import Override
-from k8slab.explain.what_if.paths import value_at
+from k8slab.explain.what_if.paths import value_at, with_value
 from k8slab.explain.what_if.record import PastInput, Record
 from k8slab.explain.what_if.selecting import RepeatedCommand, selecting_words
 from k8slab.kube.api.request import Options, Request, Response
@@ -157,17 +157,20 @@ class Replay:
         return response
 
     def _current(self, request: Request) -> Request:
-        """Return a request without the original's resource version, which is another one here."""
-        body, version = request.body, value_at(request.body, ("metadata", "resourceVersion"))
+        """Return a request with this cluster's resource version in place of the original's."""
         if request.options.preconditions:
             request = request.replace(options=msgspec.structs.replace(request.options, preconditions=None))
-        if not version or request.verb not in ("update", "patch"):
+        body, path = request.body, ("metadata", "resourceVersion")
+        if isinstance(body, list):
+            # A JSON patch needs no version.
+            kept = [one for one in body if value_at(one, ("path",)) != "/metadata/resourceVersion"]
+            return request.replace(body=kept)
+        if not value_at(body, path) or request.verb not in ("update", "patch"):
             return request
         found = self._gate.read(request.replace(verb="get", subresource="", body=None, options=Options()))
         if not found.is_success:
             return request
-        metadata = body["metadata"] | {"resourceVersion": found.body.metadata.resourceVersion}
-        return request.replace(body=body | {"metadata": metadata})
+        return request.replace(body=with_value(body, path, found.body.metadata.resourceVersion))
 
     def _other_input(self, past: PastInput, data: dict[str, object]) -> None:
         if past.entry.kind == "stream" and data.get("session") in self._sessions:

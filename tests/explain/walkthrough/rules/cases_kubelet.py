@@ -334,7 +334,15 @@ STARTS = [
     ),
     Case(rules.START_SIDECAR, one_pod(sidecar), f"{INIT}.restartPolicy", "Always", None, "sidecar.*keeps running"),
     Case(rules.START_AFTER_SIDECAR, one_pod(sidecar), f"{INIT}.restartPolicy", "Always", None, "first has started"),
-    Case(rules.START_EPHEMERAL, debugged, "spec.ephemeralContainers[0].name", "probe", None, "ephemeral"),
+    Case(
+        rules.START_EPHEMERAL,
+        debugged,
+        "spec.ephemeralContainers[0].name",
+        "probe",
+        None,
+        "ephemeral",
+        ("pod/app", "spec.ephemeralContainers[0].image", "nginx:no-such-tag"),
+    ),
     Case(
         rules.SOURCE_ARRIVED, after(env_from("settings"), "1s"), "", SETTINGS, "create configmap other", "next attempt"
     ),
@@ -657,7 +665,7 @@ HARD = {"memory.available": "1Gi"}, {"memory.available": "1Mi"}
 STOPS = [
     Case(rules.STOP_DELETED, deleted, DELETION, 2, None, "SIGTERM.*being deleted", ACTION),
     Case(rules.REMOVE, deleted, DELETION, 2, 30, "completes the deletion", ACTION),
-    Case(rules.KILL, deleted, DELETION, 2, 30, "SIGKILL"),
+    Case(rules.KILL, deleted, DELETION, 2, 30, "SIGKILL", ACTION),
     Case(rules.GRACE, grace(), GRACE, 20, 1, "20s between SIGTERM and SIGKILL"),
     Case(
         rules.PRE_STOP,
