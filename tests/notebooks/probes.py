@@ -69,14 +69,6 @@ def no_controller_owns_a_pod(lab):
     assert len(lab.list("pods", namespace="default")) == 4
 
 
-def apply_leaves_unlisted_fields_alone(lab):
-    manifest = kubectl(lab, "apply view-last-applied deployment web")
-    assert "replicas" not in manifest
-    kubectl(lab, "scale deployment web --replicas=5")
-    kubectl(lab, "apply -f -", manifest)
-    assert lab.get("deployment/web").spec.replicas == 5
-
-
 def containers_have_their_own_files(lab):
     assert "No such file" in kubectl(lab, "exec site -c clock -- ls /usr/share/nginx/html")
 

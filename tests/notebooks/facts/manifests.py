@@ -1,6 +1,7 @@
 """Probes for the lesson on manifests."""
 
 from tests.notebooks.lessons import COURSE, load, source
+from tests.notebooks.probes import kubectl
 
 
 def the_four_mistakes_give_their_errors(lab):
@@ -19,3 +20,13 @@ def the_map_shows_both_pods(lab):
     text = lab.map().text
     assert "Pod/page" in text
     assert "Pod/help" in text
+
+
+def apply_leaves_unlisted_fields_alone(lab):
+    manifest = kubectl(lab, "create deployment new --image=nginx:1.29 --dry-run=client -o yaml")
+    assert "  replicas: 1\n" in manifest
+    manifest = manifest.replace("  replicas: 1\n", "")
+    kubectl(lab, "apply -f -", manifest)
+    kubectl(lab, "scale deployment new --replicas=5")
+    kubectl(lab, "apply -f -", manifest)
+    assert lab.get("deployment/new").spec.replicas == 5

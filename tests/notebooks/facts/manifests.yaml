@@ -24,9 +24,6 @@ scale:
 after-apply:
 - says: Three, as the manifest says
   output: web +3/3
-after-removal:
-- says: One, the default
-  output: web +1/1
 - says: leave it out of the manifest **from the start**
   probe: apply_leaves_unlisted_fields_alone
 renamed:

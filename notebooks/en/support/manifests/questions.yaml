@@ -22,6 +22,7 @@ who-wins:
     shows: web +3/3
     vary: {web: name}
 
+# Other lessons, the review and the notebooks of earlier releases ask this question.
 line-removed:
   question: "Three replicas are running. You remove `replicas: 3` and apply the manifest. How many replicas are there afterwards?"
   choices:
@@ -55,3 +56,19 @@ renamed:
   - text: Both, because `apply` does not look at `page`
     right: true
     why: '`apply` finds no Pod named `help`, and creates one. It keeps no record of your files, so you must delete `page` yourself.'
+
+without-replicas:
+  question: What if your second manifest had no `replicas` line? The first said 3, and five replicas were running. How many are left?
+  choices:
+  - text: Five, because the manifest no longer mentions the field
+    why: "`apply` remembers that the field was in your previous manifest."
+  - text: Three, as in the first manifest
+    why: "`apply` does not restore earlier values."
+  - text: One, the default
+    right: true
+    why: "`apply` clears a field that you removed, and `replicas` defaults to 1."
+  what_if:
+    object: deployment/web
+    field: spec.replicas
+    value: null
+    shows: scales Deployment web from 5 to 1
