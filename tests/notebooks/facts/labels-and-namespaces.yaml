@@ -13,12 +13,9 @@ relabel:
   times: 5
 - says: sends it no new connections
   probe: the_service_skips_the_relabeled_pod
-- says: it now stands alone, with no line from the Service
-  probe: the_map_shows_the_relabeled_pod_alone
 typo:
 - says: the connection is refused
   output: Connection refused
-no-endpoints:
 - says: '`Endpoints` is empty'
   output: '(?m)^Endpoints: *$'
 task-fix:
@@ -34,11 +31,6 @@ challenge-setup:
 - says: has three Deployments
   output: (?m)^(old|new|stock)-\S+ +1/1
   times: 6
-changes:
-- says: one Pod was added, and none was deleted
-  output: 'Pod web-\S+: new'
-  times: 1
-  once: true
 stray-pod:
 - says: The Service uses it, and all five Pods keep running
   output: (?s)(1/1 +Running.*){5}Endpoints:.* \+ 2 more

@@ -39,3 +39,19 @@ stray-pod:
     why: A Service knows nothing about Deployments. It selects Pods by their labels, whoever created them.
   - text: The ReplicaSet counts five Pods, and deletes one of them
     why: The ReplicaSet's selector also requires `pod-template-hash`, which the test Pod does not have.
+
+debug-selector:
+  question: What if the Service's selector had been `app=debug` from the start? Which Pods get its requests now?
+  choices:
+  - text: None, because no Pod matched at first
+    why: The endpoints are updated whenever labels change.
+  - text: None, because Kubernetes rejects such a Service
+    why: A selector may match nothing, because Pods can come later.
+  - text: Only the relabeled Pod
+    right: true
+    why: It becomes an endpoint as soon as its label matches.
+  what_if:
+    object: service/web
+    field: spec.selector
+    value: {app: debug}
+    shows: (?s)releases Pod (\S+) .*adds Pod \1 to the endpoints
