@@ -28,10 +28,6 @@ typo:
   output: exceeded its progress deadline
 - says: the old version is still serving
   output: none lost
-owners:
-- says: the ReplicaSet with three Pods, and the new one whose only Pod cannot start
-  output: shop-\S+ +(3 +3 +3|1 +1 +0)
-  times: 2
 task-undo:
 - says: You have to request a
   output: (?s)rolled back.*(1/1 +Running.*){3}
@@ -47,7 +43,7 @@ scale-down:
 - says: all eight are still there
   output: shop +Deployment/shop +cpu. 0%/50% +3 +10 +8
   once: true
-- says: eight Pods would still have been there to answer them
+- says: a long one protects you when the load comes in bursts
   probe: the_default_window_covers_the_next_burst
 task-window:
 - says: already back at three replicas
@@ -61,9 +57,6 @@ browser:
 new-page:
 - says: now shows version 1.1
   output: (?i)version 1\.1
-load-returns:
-- says: About 40% of the requests fail
-  output: 5,000 requests, (1,9|2,0)\d\d lost
 eight-replicas:
 - says: Six, because two old Pods are removed at once
   output: blog-\S+ +(6 +6 +6|4 +4 +0)

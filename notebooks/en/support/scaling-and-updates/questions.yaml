@@ -45,3 +45,19 @@ eight-replicas:
     why: '25% of eight is two, so a stuck rollout costs a quarter of the capacity. To keep all eight, set `maxUnavailable: 0`.'
   - text: Four, because four new Pods replace old ones
     why: There are four new Pods, but two of them are the extra Pods that `maxSurge` allows.
+
+all-unavailable:
+  question: What if `maxUnavailable` had been 100%? How many Pods serve the shop after the mistyped update?
+  choices:
+  - text: Three, because no new Pod becomes ready
+    why: Only `maxUnavailable` makes the rollout wait for new Pods.
+  - text: One, because the last Pod is always kept
+    why: A Deployment has no such rule.
+  - text: None
+    right: true
+    why: All old Pods are deleted at once, and no new Pod can start.
+  what_if:
+    object: deployment/shop
+    field: '*maxUnavailable'
+    value: 100%
+    shows: scales ReplicaSet \S+ from 3 to 0
