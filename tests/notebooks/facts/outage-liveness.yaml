@@ -10,20 +10,13 @@ trigger:
   times: 4
 - says: the outage continues
   probe: the_outage_continues
+- says: collapses with 2 seconds, and survives with 5
+  probe: the_tipping_point_is_between_two_and_five_seconds
 diagnose:
 - says: The kubelet stopped it each time
   output: livenessProbe
 - says: as the diagnosis has tested on a fork
   output: (?s)Fix \(works, with side effects.*tcpSocket.*may no longer notice a failure
-trigger-again:
-- says: No container restarts
-  output: 1/1 +Running +0 +\d
-  times: 4
-- says: and then the queues drain
-  output: none lost
-sweep:
-- says: It collapses with 3 seconds, and survives with 4
-  output: \n3 +[\d,]{3,} +[1-9]\n4 +0 +0\n8 +0 +0
 task-replicas:
 - says: Five replicas survive the loss of one Pod
   output: \n4 +\d{3} +[1-9]\n5 +0 +0

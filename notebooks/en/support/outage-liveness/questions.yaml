@@ -27,3 +27,19 @@ no-delay:
     why: A server that is still starting fails the probe too, and each restart begins the 20 seconds again. Keep the delay, or add a `startupProbe`, which holds back the other probes until it succeeds.
   - text: They restart once, and become ready on the second attempt
     why: The restarted container needs the full 20 seconds again, and fails the same probe.
+
+longer-timeout:
+  question: What if the probe had waited 8 seconds, as the users do? Three Pods still get more requests than they can serve.
+  choices:
+  - text: The same outage begins a little later
+    why: The new Pod is ready before the queues are that long.
+  - text: No container restarts, and the shop recovers
+    right: true
+    why: Responses are slow until the new Pod is ready, and then the queues drain.
+  - text: No container restarts, but the shop stays overloaded
+    why: Four replicas can serve 40 requests per second, so they catch up.
+  what_if:
+    object: pod/shop-*
+    field: '*livenessProbe.timeoutSeconds'
+    value: 8
+    shows: (?s)\A(?!.*liveness probe).*Finished

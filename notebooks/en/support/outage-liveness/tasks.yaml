@@ -64,7 +64,7 @@ timeout:
     vary: {8: [5, 6, 7]}
 
 replicas:
-  hint: List the numbers to compare, separated by a comma, like the list `timeout` in the sweep above.
+  hint: List the numbers to compare, separated by a comma, as in `[1, 2]`.
   answer: |
     lab.sweep("""
         kubectl scale deployment shop --replicas={replicas}
