@@ -11,9 +11,6 @@ given-job-log:
 site-ready:
 - says: '`2/2` means'
   output: site +2/2 +Running
-given-localhost:
-- says: nginx answered
-  output: Welcome
 task-localhost:
 - says: nginx answered
   output: ' UTC 20'
@@ -32,7 +29,7 @@ task-two-pods:
 restart-one:
 - says: only `web` was restarted
   output: site +2/2 +Running +1
-- says: the Pod kept its IP address and its volume
+- says: The Pod kept its IP address and its volume
   probe: one_container_restarts_alone
 report-status:
 - says: It keeps running, because `helper` has not exited

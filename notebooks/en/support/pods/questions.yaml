@@ -39,3 +39,19 @@ job-with-helper:
     why: The first container has no special role here. Nothing in this manifest marks the second as a helper.
   - text: It fails, because one of its containers has stopped
     why: Exit code 0 is a success, so nothing has failed.
+
+no-sidecar:
+  question: 'What if `clock` had no `restartPolicy: Always`?'
+  choices:
+  - text: Both run, but `clock` would not be restarted
+    why: Only that field lets an init container run alongside the application.
+  - text: '`web` never starts'
+    right: true
+    why: An ordinary init container must finish first, and this loop never ends.
+  - text: The kubelet stops `clock`, and starts `web`
+    why: By default, an init container has no time limit.
+  what_if:
+    object: pod/site
+    field: spec.initContainers[1].restartPolicy
+    value: null
+    shows: starts the init container clock

@@ -48,15 +48,13 @@ job:
       greeting: name
 
 localhost:
-  hint: Copy the command above, and add the file's name after the last `/` of the URL.
-  given: |
-    kubectl exec site -c clock -- wget -qO- http://localhost/
+  hint: Use `kubectl exec POD -c CONTAINER -- wget -qO- URL`. The sidecar is `clock`.
   answer: |
     kubectl exec site -c clock -- wget -qO- http://localhost/time.html
   checks:
   - sent: http
     has: ^pod/default/site \S+/time\.html\S* 200$
-    hint: No request from the Pod `site` got `time.html`. Copy the first command, and add `time.html` to the end of its URL.
+    hint: No request from the Pod `site` got `time.html`. The URL is `http://localhost/time.html`.
     wrong:
       localhost/time.html: time.html
 
