@@ -28,7 +28,7 @@ task-no-execute:
   output: web-.* worker-3
   times: 0
 reports-placed:
-- says: Both replicas run on `worker-3`
+- says: '`nodeSelector` **requires** a node with a certain label'
   output: Running .* worker-3
   times: 2
 challenge-setup:

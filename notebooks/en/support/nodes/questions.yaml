@@ -56,3 +56,19 @@ no-requests:
   - text: It runs on `worker-1`, which is fully reserved
     right: true
     why: A Pod that requests nothing still fits. It can use idle CPU, but gets very little when the other Pods use what they reserved.
+
+larger-requests:
+  question: What if each replica had requested 2.5 CPUs (`2500m`)? How many of the eight run after this taint?
+  choices:
+  - text: Eight, because the other workers are almost idle
+    why: The scheduler counts requests, not usage.
+  - text: Eight, because two stay on `worker-3` until there is room
+    why: The eviction does not wait for replacements.
+  - text: Six
+    right: true
+    why: Three fit into each worker's 8 CPUs. Two stay `Pending`.
+  what_if:
+    object: pod/web-*
+    field: '*requests.cpu'
+    value: 2500m
+    shows: leaves 2 Pods .* pending
