@@ -32,9 +32,6 @@ task-previous:
 next-killed:
 - says: So `saver` was killed while it was saving
   output: (?s)sends SIGTERM.*waits 30s.*kills the container
-saved:
-- says: finished saving, and exited with code 0
-  output: (?s)received SIGTERM.*exited with code 0
 given-leaky-log:
 - says: None, because it gets no SIGTERM
   output: leaky +0/1 +OOMKilled

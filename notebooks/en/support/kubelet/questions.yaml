@@ -54,3 +54,19 @@ oom-grace:
     why: The kubelet does not stop this container. It only finds out afterwards.
   - text: 60 seconds, as its Pod specifies
     why: That applies when you delete the Pod, for example. But the kernel enforces memory limits, not the kubelet.
+
+longer-grace:
+  question: What if `terminationGracePeriodSeconds` had been 120? When is the Pod gone?
+  choices:
+  - text: After about 45 seconds
+    right: true
+    why: The grace period is a maximum. The container finishes saving and exits, and the kubelet stops waiting.
+  - text: After 120 seconds
+    why: Only a container that keeps running uses the whole period.
+  - text: After 165 seconds
+    why: SIGTERM comes at the start of the period, not at its end.
+  what_if:
+    object: pod/saver
+    field: spec.terminationGracePeriodSeconds
+    value: 120
+    shows: the wait ends early, after 45s
