@@ -122,7 +122,24 @@ def test_a_lesson_offers_its_value_but_not_while_the_learner_is_asked(live):
     field = found.entries[step].decided_by[-1]
     view._step_through(found, step, offer=(step, f"field:{field.object} {field.field}", "45"))
     live.sync()
+    expect(live.view).to_contain_text("Looking for a value")
     live.sync()
     expect(live.page.get_by_role("button", name="Try 45")).to_be_in_viewport()
     live.page.get_by_label("Ask me what happens next").check()
     expect(live.page.locator(".k8slab-field-button, .k8slab-alternative")).to_have_count(0)
+
+
+def test_a_lessons_what_if_fills_a_phones_window(live):
+    lab, found, step = failed_node()
+    live.page.set_viewport_size({"width": 390, "height": 760})
+    live.show(DOCK.replace("100vh", "220px"), board=(view := lab.view()))
+    view._step_through(found, step)
+    live.sync()
+    place, button = live.view.bounding_box(), live.page.get_by_role("button", name="Enlarge").bounding_box()
+    assert button["y"] + button["height"] <= place["y"] + place["height"]
+    field = found.entries[step].decided_by[-1]
+    view._step_through(found, step, offer=(step, f"field:{field.object} {field.field}", "30"))
+    live.sync()
+    expect(live.page.get_by_role("dialog", name="Step through")).to_be_visible()
+    live.sync()
+    expect(live.page.get_by_role("button", name="Try 30")).to_be_in_viewport(ratio=1)

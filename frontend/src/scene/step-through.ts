@@ -29,6 +29,8 @@ const PAUSE = 1500;
 const PER_CHARACTER = 50;
 /** From this width in pixels on, the caption is beside the narrow form, which then gets the whole height. */
 const BESIDE_FROM = 660;
+/** Below this height in pixels, as above a lesson on a phone, a lesson's what-if fills the window. */
+const WHAT_IF_FROM = 320;
 
 export class StepThrough {
   /** Its place on the page, which keeps its height while the walkthrough fills the window. */
@@ -168,6 +170,13 @@ export class StepThrough {
     this.present(walkthrough, walkthrough?.first ?? 0);
     if (!this.steps.length) this.shrink();
     else if (origin) this.enlarge(origin);
+    // The board gives the scene its place only after this call.
+    else if (walkthrough?.offer) requestAnimationFrame(() => this.isCramped && this.enlarge());
+  }
+
+  private get isCramped(): boolean {
+    const height = this.element.offsetHeight;
+    return !this.dialog.open && height > 0 && height < WHAT_IF_FROM;
   }
 
   /** Show a history at the step that is nearest to an index. With `plays`, the later steps follow by themselves. */
