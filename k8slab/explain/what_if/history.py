@@ -16,7 +16,7 @@ from k8slab.explain.analysis.graph import key_of
 from k8slab.explain.analysis.secret_masking import MASK
 from k8slab.explain.what_if.change import Change, WhatIfError
 from k8slab.explain.what_if.instructions import change_of
-from k8slab.explain.what_if.origin import Origin, namespaces_of, origin_of
+from k8slab.explain.what_if.origin import Origin, is_component, namespaces_of, origin_of
 from k8slab.explain.what_if.override import Override
 from k8slab.explain.what_if.paths import has_items, value_at
 from k8slab.explain.what_if.record import Record, stored_objects
@@ -41,7 +41,7 @@ def other_history(original: Cluster, question: Question, namespace: str) -> tupl
     question = question._replace(value=_plain(question.value))
     with original.gate.lock:
         record = Record(original)
-    if "/" not in question.object:
+    if is_component(question.object):
         return _with_flag(record, question)
     origin = _origin(record, question, namespace)
     cluster = begin(record.first, Library(record.extensions))
@@ -60,6 +60,8 @@ def _replayed(record: Record, cluster: Cluster, origin: Origin, since: int | Non
     """Replay a record with a field's other value, and return the notes."""
     replay = Replay(record, cluster, Override(cluster, origin, since or record.first.time), has_parted=False)
     replay.run()
+    if not replay.has_begun:
+        raise WhatIfError(f"{origin.name} does not exist in the other history from that time on: leave out `since`")
     notes = [*replay.notes, *_other_values(cluster, origin, replay.written)]
     if not replay.has_parted and not notes:
         text = _("Nothing differs, because {field} of {object} has this value already.")

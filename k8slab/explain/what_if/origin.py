@@ -82,9 +82,14 @@ class Origin(NamedTuple):
         return text_of(located(self.path, changed))
 
 
+def is_component(name: str) -> bool:
+    """Return whether a name is meant as that of a component, such as ``kubelet/worker-1``, and not of an object."""
+    return "/" not in name or name.startswith("kubelet/")
+
+
 def is_changeable(name: str, field: str) -> bool:
     """Return whether a deciding field or flag is a setting, in contrast to a state that the cluster reports."""
-    if "/" in name:
+    if not is_component(name):
         return not _REPORTED.match(field) or (field == _GRACE and name.startswith("pod/"))
     from k8slab.explain.what_if import flags
 

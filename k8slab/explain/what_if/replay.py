@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import replace
@@ -23,12 +24,15 @@ from k8slab.explain.what_if.record import PastInput, Record
 from k8slab.explain.what_if.selecting import RepeatedCommand, selecting_words
 from k8slab.kube.api.request import Options, Request, Response
 
+_QUOTED_OBJECT = re.compile(r'^ "" is invalid: patch: Invalid value: ".*}": ')
+
 
 class Replay:
     """One replay of a record. Without an override, the cluster's set-up is all that can differ.
 
     Attributes:
         has_parted: whether the histories may differ by now.
+        has_begun: whether the object has existed at a time when it should have the value.
         notes: a sentence for each action that was not repeated exactly.
         written: the revision at which the object first had the value, or 0.
     """
@@ -45,7 +49,7 @@ class Replay:
         self._sessions: dict[int, int] = {}
         self._session_offset = 0
         self._refusal = ""
-        self._has_begun = False
+        self.has_begun = False
         self.written = 0
         self.notes: list[str] = []
 
@@ -86,7 +90,7 @@ class Replay:
     def _awaits_object(self) -> bool:
         """Return whether the value may still need a request of its own, because none of the user's has carried it."""
         override = self._override
-        if override is None or self._has_begun:
+        if override is None or self.has_begun:
             return False
         return not override.origin.is_created or override.since > self._record.first.time
 
@@ -203,7 +207,7 @@ class Replay:
         self._note_written()
 
     def _note_written(self) -> None:
-        self._has_begun = True
+        self.has_begun = True
         if not self.written and self._override is not None and self._override.has_items():
             self.written = self._cluster.store.revision
 
@@ -264,4 +268,6 @@ def _name(action: UserAction) -> str:
 
 
 def _message(response: Response) -> str:
-    return str(response.body.get("message") if isinstance(response.body, dict) else response.code)
+    """Return the API server's message, without the whole object that it quotes for a patch of the wrong type."""
+    message = str(response.body.get("message") if isinstance(response.body, dict) else response.code)
+    return _QUOTED_OBJECT.sub("", message)

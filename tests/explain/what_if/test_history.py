@@ -219,6 +219,7 @@ def test_an_object_that_was_refused_can_have_another_value():
         (("deployment/web", "spec.replicas", object()), "must be plain data"),
         (("deployment/web", "spec.replicas", float("nan")), "must be plain data"),
         (("deployment/db", "spec.replicas", 1), "deployment/db has never existed"),
+        (("node/worker-1", "spec.unschedulable", 7), "^json: cannot unmarshal number into Go struct field NodeSpec"),
         (("web", "spec.replicas", 1), "use kind/name"),
         (("thing/web", "spec.replicas", 1), 'doesn\'t have a resource type "thing"'),
         ((None, None, None), "needs an object and a field"),
@@ -234,6 +235,15 @@ def test_a_value_that_a_controller_replaces_is_named():
     assert lab.what_if("deployment/web", "spec.replicas", 9).change.notes == (
         "The cluster itself later changed spec.replicas of deployment/web again.",
     )
+
+
+def test_an_object_that_is_gone_at_that_time_cannot_change():
+    with pytest.raises(K8sLabError, match="does not exist in the other history from that time on"):
+        played(WEB, "delete deployment web", "5s").what_if("deployment/web", "replicas", 3, since="2s")
+
+
+def test_one_nodes_kubelet_is_a_component():
+    assert played("1s").what_if("kubelet/worker-2", "maxPods", 7).get("node/worker-2").status.capacity["pods"] == "7"
 
 
 def test_the_namespace_is_found_unless_there_are_two():

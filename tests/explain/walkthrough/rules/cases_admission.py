@@ -323,7 +323,9 @@ CASES = [
         "team",
         "worker-1 is a kubelet",
     ),
-    Case(rules.IMAGE_DENIED, image_checked, "spec.containers[0].image", "redis", "nginx", "denies .* not nginx"),
+    Case(
+        rules.IMAGE_DENIED, image_checked, "spec.containers[0].image", "redis", "nginx", "denies .* not nginx", ACTION
+    ),
     Case(
         rules.IMAGE_UNCHECKED,
         image_unchecked,

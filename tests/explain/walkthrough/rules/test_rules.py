@@ -47,5 +47,14 @@ def test_a_lab_that_really_has_the_other_value_agrees(case):
     assert case.rule.key not in rules(told(case.situation(case.other)))
 
 
+@pytest.mark.thorough
+@pytest.mark.parametrize("case", CHANGED, ids=[case.rule.key for case in CHANGED])
+def test_a_replay_without_the_change_keeps_the_decision(case):
+    lab = case.situation(case.value)
+    labels = dict(lab.get("namespace/default").metadata.labels)
+    same = lab.what_if("namespace/default", "metadata.labels", labels)
+    assert case.rule.key in rules(told(same, told(lab).groups[0][0].time))
+
+
 def test_every_rule_has_a_case_and_a_key_of_its_own():
     assert sorted(defined_rules()) == sorted({case.rule.key for case in CASES})
