@@ -139,7 +139,7 @@ def test_the_command_of_the_story_gets_the_value():
     found = Story(played(CREATE, "20s", "scale deployment web --replicas=5", "20s")).tried("replicas", "4")
     assert "from 3 to 4" in " ".join(step["text"] for step in found["walkthrough"]["steps"])
     assert all(bar["result"].startswith("Scaled") for bar in found["bars"]) and found["partsAt"] == 0
-    assert found["bars"][0]["result"] != found["bars"][1]["result"]
+    assert [bar["result"].partition("; ")[2] for bar in found["bars"]] == ["5 replicas ready", "4 replicas ready"]
 
 
 def test_a_command_that_changes_nothing_has_an_empty_history():
@@ -151,6 +151,12 @@ def test_a_rollout_gets_stuck_with_an_image_that_does_not_exist():
     story = Story(played(CREATE, "20s", "set image deployment/web nginx=nginx:1.29", "1m"))
     done, stuck = story.results("image", "nginx:typo")
     assert done.startswith("Rolled out after") and stuck in ("Stuck: ImagePullBackOff", "Stuck: ErrImagePull")
+
+
+def test_results_name_the_endpoints_that_a_selector_finds():
+    story = Story(played(CREATE, "run debug --image=nginx", "20s", "expose deployment web --port=80", "5s"))
+    facts = [one.partition("; ")[2] for one in story.results("selector", "run: debug")]
+    assert facts == ["3 endpoints ready", "1 endpoint ready"]
 
 
 def test_a_job_fails_or_completes():

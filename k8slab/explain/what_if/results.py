@@ -25,6 +25,9 @@ _ROUNDING = 0.03
 _REPLICATED = ("Deployment", "ReplicaSet", "ReplicationController", "StatefulSet")
 #: The reasons of containers that are starting as usual.
 _STARTING = ("ContainerCreating", "PodInitializing")
+_ENDPOINT_STEPS = ("add-endpoint", "remove-endpoint")
+#: The topics of the facts that matter as much as the time of a result.
+_MAIN = ("ready", "endpoints", "restarts")
 #: The topics of the facts that describe the steps, and not their result.
 _MINOR = ("node", "last", "steps")
 
@@ -94,18 +97,20 @@ def is_different(ours: Result, theirs: Result) -> bool:
 
 
 def told_apart(ours: Result, theirs: Result, step: int) -> tuple[str, str]:
-    """Return the texts of two histories that differ. If they read the same, each gets the first fact that differs.
+    """Return the texts of two histories that differ, each with the first fact that tells them apart.
 
-    ``step`` is the index of the other history's first step that differs.
+    Texts that differ anyway get only a main fact. ``step`` is the other history's first step that differs.
     """
-    if ours.text != theirs.text:
-        return ours.text, theirs.text
-    both = _("{result}; {fact}")
+    both, is_same = _("{result}; {fact}"), ours.text == theirs.text
+    # The text of an unfinished history may have the number of ready replicas already.
+    main = _MAIN if ours.state == theirs.state == "finished" else ("restarts",)
     for topic, fact in ours.facts.items():
-        if topic == "last" and ours.exact != theirs.exact:
+        if is_same and topic == "last" and ours.exact != theirs.exact:
             return ours.exact or ours.text, theirs.exact or theirs.text
-        if theirs.facts.get(topic, fact) != fact:
-            return both.format(result=ours.text, fact=fact), both.format(result=ours.text, fact=theirs.facts[topic])
+        if (is_same or topic in main) and theirs.facts.get(topic, fact) != fact:
+            return both.format(result=ours.text, fact=fact), both.format(result=theirs.text, fact=theirs.facts[topic])
+    if not is_same:
+        return ours.text, theirs.text
     return ours.text, both.format(result=theirs.text, fact=_("differs from step {n} on").format(n=step + 1))
 
 
@@ -128,7 +133,7 @@ class _Story:
     """
 
     def __init__(self, cluster: Cluster, found: Walkthrough, after: int, last: int) -> None:
-        self._found = found
+        self._cluster, self._found, self._last = cluster, found, last
         self._versions: dict[Subject, _Versions] = {}
         for change in cluster.history.changes(after, last):
             if getattr(change.object, "metadata", None) is not None:
@@ -184,6 +189,8 @@ class _Story:
             yield "ready", ngettext("{n} replica ready", "{n} replicas ready", ready[-1]).format(n=ready[-1])
             yield "fewest", _("fewest ready replicas: {n}").format(n=min(ready))
             yield "most", _("most replicas at once: {n}").format(n=most)
+        if (count := self._endpoints()) is not None:
+            yield "endpoints", ngettext("{n} endpoint ready", "{n} endpoints ready", count).format(n=count)
         restarts = sum(_restarts(one.existing[-1]) - _restarts(one.initial) for one in self._pods)
         yield "restarts", ngettext("{n} restart", "{n} restarts", restarts).format(n=restarts)
         created = sum(one.initial is None for one in self._pods)
@@ -191,10 +198,23 @@ class _Story:
         steps = [one for group in self._found.groups for one in group]
         refused = sum(one.kind == REFUSAL and one.what == "request" for one in steps)
         yield "refused", ngettext("{n} request refused", "{n} requests refused", refused).format(n=refused)
-        added = sum(one.what == "add-endpoint" for one in steps)
-        yield "endpoints", ngettext("{n} endpoint added", "{n} endpoints added", added).format(n=added)
         if len(nodes := [one.details["node"] for one in steps if one.what == "bind"]) == 1:
             yield "node", _("the Pod is on {node}").format(node=nodes[0])
+
+    def _endpoints(self) -> int | None:
+        """Return the number of ready endpoints at the end, if the story is about one Service."""
+        steps = [one for group in self._found.groups for one in group]
+        services = {one.subject[1:] for one in steps if one.subject[0] == "Service"}
+        services |= {(one.subject[1], one.details["service"]) for one in steps if one.what in _ENDPOINT_STEPS}
+        if len(services) != 1 or self._last < self._cluster.store.compacted:
+            return None
+        ((namespace, name),) = services
+        slices = self._cluster.snapshot(revision=self._last).list("endpointslices", namespace)
+        own = [one for one in slices if field(one, "metadata.labels", {}).get("kubernetes.io/service-name") == name]
+        # A Service with two IP families has an endpoint for each Pod in two slices.
+        endpoints = [each for one in own for _path, each in matches(one, "endpoints[]")]
+        ready = [one for one in endpoints if field(one, "conditions.ready", True)]
+        return len({field(one, "targetRef.name") or field(one, "addresses[0]") for one in ready})
 
     def _workload(self, subject: Subject) -> Subject:
         """Return the object whose status sums up that of a Pod or a ReplicaSet, or else the object itself."""
