@@ -30,7 +30,7 @@ class Version(NamedTuple):
 
 
 class PastInput(NamedTuple):
-    """A journal entry or a refused request, with the action to which it belongs if that is known."""
+    """A journal entry, a refused request or a note for a command's start, with its action if that is known."""
 
     entry: Entry
     action: UserAction | None = None
@@ -96,9 +96,12 @@ def _in_order(entries: list[Entry], cluster: Cluster, actions: list[UserAction])
         # The journal merges consecutive advances, so a refused request may lie within one.
         time = entry.data["until"] if entry.kind == "advance" else entry.time
         ordered.append(((time, position, 1), PastInput(entry, *journalled.get(position, (None, None)))))
+    for action in (one for one in actions if one.command is not None and one.position >= 0):
+        # A command that sent nothing may find objects in the other history.
+        ordered.append(((action.time, action.position, -1), PastInput(Entry(action.time, "note", {}), action)))
     for refusal in cluster.gate.refusals:
         alike = refused.get((refusal.time, refusal.position))
-        action, known = alike.popleft() if alike else (None, None)
-        past = PastInput(Entry(refusal.time, "request", refusal.request), action, known, is_refused=True)
+        sender, known = alike.popleft() if alike else (None, None)
+        past = PastInput(Entry(refusal.time, "request", refusal.request), sender, known, is_refused=True)
         ordered.append(((refusal.time, refusal.position, 0), past))
     return [past for _place, past in sorted(ordered, key=lambda pair: pair[0])]

@@ -108,16 +108,15 @@ class Replay:
 
     def _repeat(self, past: PastInput) -> None:
         entry, action = past.entry, past.action
-        if entry.kind == "note" or (action and action.number in self._repeated):
+        if action and action.number in self._repeated:
+            return
+        if entry.kind == "note":
+            if action and action.number not in self._actions and selecting_words(action):
+                self._run_again(action)
             return
         is_request = entry.kind == "request"
         if not (is_request and self._override and self._override.concerns(load_request(entry.data))):
             self._patch_if_due()
-        if self.has_parted and action and action.number not in self._actions and selecting_words(action):
-            command = self._repeated[action.number] = RepeatedCommand(self._cluster, action, self._send_again)
-            self._running.append(command)
-            self._resume(command)
-            return
         data = self._counterparts.followed(entry.data) if self.has_parted and entry.kind != "image" else entry.data
         with self._performing(action):
             if data is not entry.data:
@@ -126,6 +125,14 @@ class Replay:
                 self._request(past, load_request(data))
             else:
                 self._other_input(past, data)
+
+    def _run_again(self, action: UserAction) -> None:
+        """Run a command that chooses its own objects, unless the histories are still the same."""
+        self._patch_if_due()
+        if self.has_parted:
+            command = self._repeated[action.number] = RepeatedCommand(self._cluster, action, self._send_again)
+            self._running.append(command)
+            self._resume(command)
 
     def _request(self, past: PastInput, request: Request) -> None:
         was_accepted = not past.is_refused and not (past.input and past.input.is_refused)
@@ -246,7 +253,7 @@ class Replay:
                 self._note(_("{action} has not finished in this history.").format(action=_name(command.action)))
         for action in self._record.forgotten if self.has_parted else ():
             if action.number not in self._repeated:
-                text = _("{action} was refused in your lab, too long ago to be tried again.")
+                text = _("{action} was refused in your lab. Its request is no longer kept, so it is not tried again.")
                 self._note(text.format(action=_name(action)))
 
     def _note_failure(self, action: UserAction | None, entry: Entry | None, reason: str) -> None:

@@ -184,6 +184,11 @@ def test_a_command_that_selects_its_objects_selects_them_again(command):
     assert (len(before), before & after, other.change.notes) == (4, set(), ())
 
 
+def test_a_command_that_selected_nothing_may_select_something():
+    lab = played("run app --image=nginx --labels=tier=back", "5s", "delete pods -l tier=front", "5s")
+    assert [len(pods(one)) for one in (lab, lab.what_if("pod/app", "labels.tier", "front"))] == [1, 0]
+
+
 def test_a_drain_that_a_budget_now_blocks_is_named():
     budget = "create pdb web --selector=app=web --min-available=0"
     lab = played(WEB, budget, "5s", "drain worker-1 --ignore-daemonsets", "20s")
