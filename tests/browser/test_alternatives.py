@@ -77,7 +77,7 @@ def test_another_value_plays_the_other_history_above_two_bars(live):
     slider = page.get_by_role("slider", name="tolerationSeconds")
     slider.press("ArrowRight")
     expect(sentence).to_contain_text("waits 5m")
-    expect(steps).to_contain_text("Running the history again with 60")
+    expect(steps).to_contain_text("Running the other history")
     live.sync()
     expect(sentence).to_contain_text("waits 1m")
     page.get_by_role("button", name="Show the change").click()
@@ -143,3 +143,30 @@ def test_a_lessons_what_if_fills_a_phones_window(live):
     expect(live.page.get_by_role("dialog", name="Step through")).to_be_visible()
     live.sync()
     expect(live.page.get_by_role("button", name="Try 30")).to_be_in_viewport(ratio=1)
+
+
+def test_a_replay_offers_only_the_value_that_it_carries(open_page, tmp_path):
+    played(WEB, "20s").export(tmp_path / "replay.html", what_if=True)
+    page = open_page(tmp_path / "replay.html", 1366, 768)
+    page.get_by_role("button", name="Step through").click()
+    page.keyboard.press("ArrowRight")
+    page.keyboard.press("ArrowRight")
+    page.get_by_role("button", name="What if…? replicas").click()
+    panel = page.get_by_role("group", name="What if replicas were not 2?")
+    panel.get_by_role("button", name="Try").click()
+    expect(panel.get_by_role("button", name="What if: ")).to_have_attribute("aria-pressed", "true")
+    expect(panel.locator("input")).to_have_count(0)
+
+
+def test_the_original_stays_in_view_if_nothing_happens_in_the_other_history(live):
+    lab = played(WEB, "20s", "scale deployment web --replicas=3", "20s")
+    found = lab._walkthrough()
+    live.show(DOCK, board=(view := lab.view()))
+    view._step_through(found, 1, offer=(1, "field:deployment/web spec.replicas", "2"))
+    live.sync()
+    expect(live.view).to_contain_text("Looking for a value")
+    live.sync()
+    live.page.get_by_role("button", name="Try 2").click()
+    live.sync()
+    expect(live.page.get_by_role("button", name="What if: 2")).to_contain_text("Nothing happens")
+    expect(live.view.locator(".k8slab-sentence")).to_contain_text("from 2 to 3")

@@ -4,8 +4,14 @@ import { el } from "../../../k8slab/widgets/static/elements.js";
 import { _ } from "../i18n";
 import type { ChangeableField } from "./alternatives";
 
-/** The pixels between a chip and its button's label, and the height below which a rectangle may be a chip. */
+/** The pixels between a label and the picture's edge, and the height below which a rectangle may be a chip. */
 const [GAP, CHIP_HEIGHT] = [4, 26];
+/** The size of the picture's text, before it is scaled. */
+const FONT_SIZE = 14;
+
+function pathOf(target: string): string {
+  return target.slice(target.indexOf(" ") + 1);
+}
 
 function overlaps(a: DOMRect, b: DOMRect): boolean {
   return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
@@ -67,9 +73,18 @@ export class FieldButtons {
     // A replay or a slide may be magnified.
     const zoom = origin.width / layer.offsetWidth;
     const chips = [...picture.querySelectorAll<SVGElement>("svg [data-target]")];
+    const svg = picture.querySelector("svg") as SVGSVGElement;
+    layer.style.fontSize = `${(FONT_SIZE * svg.clientWidth) / svg.viewBox.baseVal.width}px`;
     const taken = this.obstacles();
+    const paths = new Set(chips.map(({ dataset }) => pathOf(dataset.target ?? "")));
     for (const [{ target }, button] of this.buttons) {
       const box = chips.find(({ dataset }) => dataset.target === target)?.getBoundingClientRect();
+      // Replicas have the same fields, so one button stands for all of them.
+      if (!box && paths.has(pathOf(target))) {
+        button.remove();
+        continue;
+      }
+      paths.add(pathOf(target));
       const parent = box ? layer : this.others;
       if (button.parentElement !== parent) parent.append(button);
       button.className = box ? "k8slab-field-button" : "k8slab-button";

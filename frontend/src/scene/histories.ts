@@ -98,8 +98,10 @@ export class Histories {
       this.buttons.focus(field.target);
       return;
     }
-    this.open(field).focus();
+    const panel = this.open(field);
+    panel.focus();
     this.stage.present(this.original, this.index);
+    panel.element.scrollIntoView({ block: "nearest" });
   }
 
   private open(field: ChangeableField): WhatIfPanel {

@@ -95,7 +95,7 @@ export class HistoryBars {
     return el(
       "button",
       { type: "button", class: "k8slab-history", title, onclick: () => this.choose(history) },
-      el("span", {}, el("b", {}, name), " ", label),
+      el("span", { title: label }, el("b", {}, name), " ", label),
       " ",
       el("strong", { "data-state": state }, result),
     );

@@ -19,7 +19,7 @@ export function valueInput(control: FieldControl, label: string, attempt: (value
 }
 
 /** Return a value as it is shown. In YAML, `null` stands for a field that is left out. */
-export function valueText(value: string): string {
+function valueText(value: string): string {
   return value === "null" ? _("not set") : value;
 }
 

@@ -7,10 +7,23 @@ import { copyable } from "./details";
 import { HistoryBars, OTHER } from "./history-bars";
 import type { Ask, Reply } from "./requests";
 import type { Walkthrough } from "./steps";
-import { type ValueInput, valueInput, valueText } from "./value-input";
+import { type ValueInput, valueInput } from "./value-input";
 
 /** The milliseconds after which the panel says that the kernel has not answered. */
 const PATIENCE = 15000;
+/** A value with more characters is left out of sentences and buttons. */
+const LONG = 24;
+
+function questionOf({ label: field, value }: ChangeableField): string {
+  if (value === "null") return _("What if {field} were set?", { field });
+  if (value.length > LONG) return _("What if {field} had another value?", { field });
+  return _("What if {field} were not {value}?", { field, value });
+}
+
+function suggestionText(value: string): string {
+  if (value === "null") return _("Try without it");
+  return value.length > LONG ? _("Try the suggested value") : _("Try {value}", { value });
+}
 
 export interface PanelActions {
   ask: Ask;
@@ -44,8 +57,7 @@ export class WhatIfPanel {
     private readonly actions: PanelActions,
     private readonly isFixed: boolean,
   ) {
-    const text = _("What if {field} were not {value}?", { field: field.label, value: field.value });
-    const question = field.value === "null" ? _("What if {field} were set?", { field: field.label }) : text;
+    const question = questionOf(field);
     const name = _("Close and return to the original history");
     const closer = el(
       "button",
@@ -117,9 +129,10 @@ export class WhatIfPanel {
     if (control && !error) this.showControl(control);
     if (alternative) this.compare(alternative);
     else this.actions.resized();
+    if (this.hasFocus) this.element.scrollIntoView({ block: "nearest" });
   }
 
-  private say(text: string, kind: "working" | "error"): void {
+  private say(text: string, kind: "working" | "error" | "note"): void {
     this.status.textContent = text;
     this.status.dataset.kind = kind;
   }
@@ -133,6 +146,8 @@ export class WhatIfPanel {
     }
     this.entry.prepend(el("span", { title: label }, label));
     this.suggested = control.suggestion;
+    if (this.suggested === null)
+      this.say(_("No value that changes the result was found. Try one of your own."), "note");
     this.showSuggestion();
     if (this.element.matches(":focus")) this.focus();
   }
@@ -142,8 +157,7 @@ export class WhatIfPanel {
     const hadFocus = this.suggestion.matches(":focus-within");
     this.suggestion.replaceChildren();
     if (suggested !== null && !this.bars) {
-      const text = suggested === "null" ? _("Try without it") : _("Try {value}", { value: suggested });
-      this.suggestion.append(button(text, "", () => this.attempt(suggested), undefined));
+      this.suggestion.append(button(suggestionText(suggested), suggested, () => this.attempt(suggested), undefined));
     }
     if (hadFocus && this.bars) this.bars.focus();
     else if (hadFocus) this.focus();
@@ -151,7 +165,7 @@ export class WhatIfPanel {
 
   private attempt(value: string): void {
     this.input?.set(value);
-    this.request(value, _("Running the history again with {value}…", { value: valueText(value) }));
+    this.request(value, _("Running the other history…"));
   }
 
   /** Show the comparison with another history. A refused value ends the previous comparison. */
