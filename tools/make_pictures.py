@@ -31,7 +31,19 @@ from tests.classroom.gradebook.serving import served
 
 DOCS = Path(__file__).parent.parent / "docs"
 IMAGES = DOCS / "images"
-GROUPS = ("animation", "dock", "dashboard", "workbench", "incident", "exam", "report", "marking", "gallery", "home")
+GROUPS = (
+    "animation",
+    "dock",
+    "what_if",
+    "dashboard",
+    "workbench",
+    "incident",
+    "exam",
+    "report",
+    "marking",
+    "gallery",
+    "home",
+)
 #: A code example, and the name of the picture that directly follows it, if any.
 EXAMPLE = re.compile(r"^```(?:python|yaml)\n(.*?)\n```\n(?:\n!\[[^\]]*\]\(images/([\w-]+)\.png\))?", re.S | re.M)
 RUN_CELL = """async index => { jupyterapp.shell.currentWidget.content.activeCellIndex = index;
@@ -85,6 +97,22 @@ class Studio:
             page.get_by_role("button", name="Next", exact=True).click()
         page.wait_for_timeout(4000)
         _save(page.screenshot(), "walkthrough")
+        _close(notebook)
+
+    def what_if(self) -> None:
+        """Save the README's walkthrough with a shorter toleration as its what-if."""
+        notebook = self._open("what-if", [_examples("../README.md")[0][0]], 1366, 768)
+        page, output = notebook.page, _run(notebook, 0)
+        output.get_by_role("button", name="Enlarge").click()
+        offer = page.get_by_role("button", name=re.compile("What if.*tolerationSeconds")).first
+        while not offer.is_visible():
+            page.keyboard.press("ArrowRight")
+            page.wait_for_timeout(2000)
+        offer.click()
+        page.get_by_role("button", name="Try 30").click()
+        page.get_by_role("button", name="Pause").click()
+        page.wait_for_timeout(3000)
+        _save(page.screenshot(), "what-if")
         _close(notebook)
 
     def dashboard(self) -> None:

@@ -238,7 +238,7 @@ def advice_in(result):
 
 def test_every_member_and_mode_is_classified():
     members = {name for name in dir(Lab) if not name.startswith("_")} | {f"mode {mode}" for mode in MODES}
-    assert members == {*VIEWS, "diagnose", "walkthrough", *INDIRECT.split(), *OTHERS.split()}
+    assert members == {*VIEWS, "change", "diagnose", "walkthrough", "what_if", *INDIRECT.split(), *OTHERS.split()}
 
 
 @pytest.mark.parametrize("name", VIEWS)
