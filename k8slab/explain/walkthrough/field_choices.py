@@ -71,7 +71,6 @@ _UNRELATED = {
         "spec.maxReplicas": "autoscaler/(at-minimum|down-to-minimum|no-request|no-metrics)",
     },
     "Service": {
-        "spec.ports[0].port": "endpointslice/(ready|no-pod|none-ready|unselected)",
         "spec.sessionAffinity": "endpointslice/|load-balancer/no-provider",
         "spec.internalTrafficPolicy": "endpointslice/|load-balancer/no-provider",
     },

@@ -202,7 +202,8 @@ def mixed_questions(found: Walkthrough, order: Order) -> dict[int, Question]:
         for index in indexes
     }
     # A sentence among the choices of an earlier question would tell its duration or its node.
-    told = {number for index in indexes if exact[index] for number in (index, *order.placing(index))}
+    placed = {one.pod: one.node for index, one in order.placements.items() if exact[index]}
+    told = {index for index, entry in enumerate(found.entries) if exact[index] or _names_node(entry, placed)}
     order.firsts = [index for index in order.firsts if index not in told]
     questions, is_turn = {}, False
     shown: set[tuple[str, str]] = set()
@@ -220,6 +221,11 @@ def mixed_questions(found: Walkthrough, order: Order) -> dict[int, Question]:
         shown.update(one[:2] for one in entry.decided_by)
         rules.add(entry.rule)
     return questions
+
+
+def _names_node(entry: Entry, nodes: Mapping[tuple[str, ...], str]) -> bool:
+    """Return whether an entry's sentence names the node of one of some Pods."""
+    return any(subject in nodes and nodes[subject] in entry.text for subject in entry.objects)
 
 
 def _who(found: Walkthrough, index: int, order: Order) -> Question | None:

@@ -6,6 +6,7 @@
 import sys
 from collections import Counter
 
+from k8slab.base.sim.clock import SECOND
 from k8slab.errors import K8sLabError
 from k8slab.explain.views.walkthrough import questions_of
 from k8slab.explain.walkthrough import walkthrough
@@ -29,7 +30,6 @@ VALUES = {
     "failedJobsHistoryLimit": (9,),
     "minReplicas": (1, 2),
     "maxReplicas": (9,),
-    "port": (8080,),
     "sessionAffinity": ("ClientIP",),
     "internalTrafficPolicy": ("Local",),
     "accessModes": (["ReadWriteOncePod"],),
@@ -41,11 +41,20 @@ VALUES = {
 }
 
 
-def steps(lab):
-    """Return what each occurrence of a history is, without the names and times that any other value may shift."""
+def story(lab):
     with lab.lock:
-        found = walkthrough(lab.cluster, 0)
-    return found, {(one.what, one.subject[0], one.decision.rule.key) for group in found.groups for one in group if one.decision}
+        return walkthrough(lab.cluster, 0)
+
+
+def rounds(found, first):
+    """Return the occurrences of a step's rule in a history, in order."""
+    alike = (one for group in found.groups for one in group if one.key == first.key)
+    return sorted(alike, key=lambda one: one.time)
+
+
+def length(one):
+    """Return the seconds for which a timer was set. Names and times may shift with any other value."""
+    return one.planned and round((one.planned - one.time) / SECOND)
 
 
 def verdict(lab, first, choice, values=VALUES):
@@ -58,12 +67,14 @@ def verdict(lab, first, choice, values=VALUES):
         other = lab.what_if(choice.name, choice.path, value, namespace=namespace)
     except K8sLabError:
         return "refused"
-    return "same" if (first.what, first.subject[0], first.decision.rule.key) in steps(other)[1] else "changed"
+    number = [one.time for one in rounds(story(lab), first)].index(first.time)
+    again = rounds(story(other), first)[number : number + 1]
+    return "same" if again and length(again[0]) == length(first) else "changed"
 
 
 def verdicts(lab):
     """Yield the rule, the path and the verdict of each wrong choice in a lab's history, once for each rule."""
-    found, tried = steps(lab)[0], set()
+    found, tried = story(lab), set()
     for index, question in questions_of(found, "why").items():
         rule = found.entries[index].rule
         for number, choice in enumerate(question.options):

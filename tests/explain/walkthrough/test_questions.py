@@ -2,8 +2,11 @@
 
 import pytest
 
+from k8slab.explain.views.walkthrough import questions_of
 from k8slab.explain.walkthrough.questions import question_before
-from tests.explain.walkthrough.situations import WEB, played
+from k8slab.widgets.step_through import steps_data
+from tests.explain.walkthrough import fairness
+from tests.explain.walkthrough.situations import EXPOSE, WEB, fail, played
 
 
 def ask(lab, words, subject=None):
@@ -54,3 +57,67 @@ def test_steps_of_one_actor_are_asked_in_their_order():
 @pytest.mark.parametrize(("words", "subject"), [("Your command", None), ("assigns", "wait")])
 def test_some_entries_have_no_question(words, subject):
     assert ask(played(WEB, "20s"), words, subject) is None
+
+
+@pytest.fixture(scope="module")
+def failed():
+    """Three workers have a replica each, and one fails. The two others tie for the replacement."""
+    return played(WEB.replace("--replicas=2", "--replicas=3"), EXPOSE, "20s", fail("worker-1"), "7m", workers=3)
+
+
+def asked_in_scene(lab):
+    with lab.lock:
+        steps = steps_data(lab.cluster, lab.walkthrough()._found)["steps"]
+    return {step["text"]: step["question"] for step in steps if step["question"]}
+
+
+def test_why_tells_the_sentence_and_offers_one_deciding_field(failed):
+    text, right, wrong = ask(failed, "before it deletes", "why")
+    assert "waits 5m" in text and "tolerat" not in text
+    assert right == "spec.tolerations[1].tolerationSeconds"
+    assert wrong == {"spec.restartPolicy", "spec.terminationGracePeriodSeconds"}
+    # The second deciding flag, --node-monitor-period, is no choice.
+    assert ask(failed, "heartbeat", "why")[1:] == (
+        "--node-monitor-grace-period",
+        {"--node-eviction-rate", "--node-startup-grace-period"},
+    )
+
+
+def test_why_is_not_asked_about_a_field_that_the_step_above_has_shown(failed):
+    assert ask(failed, "eviction controller deletes", "why") is None
+
+
+def test_where_is_asked_before_the_filtering_and_a_tied_node_is_no_choice(failed):
+    ((text, question),) = [one for one in asked_in_scene(failed).items() if one[1]["subject"] == "where"]
+    (replacement,) = [one for one in failed.list("pods") if one.metadata.name[-5:] in text]
+    assert "filters" in text
+    assert question["targets"] == ["node:worker-1", f"node:{replacement.spec.nodeName}"] and question["right"] == 1
+
+
+def test_the_scene_mixes_all_subjects_and_no_choice_tells_a_later_answer(failed):
+    questions = asked_in_scene(failed).values()
+    assert {one["subject"] for one in questions} == {"who", "what", "wait", "where", "why"}
+    *earlier, where = [*questions][: [one["subject"] for one in questions].index("where") + 1]
+    choices = " ".join(choice for one in earlier for choice in one["choices"])
+    assert "waits 5m" not in choices and where["choices"][where["right"]] not in choices
+
+
+def test_a_question_unpacks_into_three_values_and_the_default_subjects_stay(failed):
+    questions = questions_of(failed.walkthrough()._found, None).values()
+    assert {len(one) for one in questions} == {3}
+    assert {one.subject for one in questions} == {"who", "what", "wait"}
+
+
+@pytest.mark.thorough(keep_every=4)
+@pytest.mark.parametrize("seed", range(4))
+def test_another_value_in_a_wrong_field_leaves_the_step_as_it_is(seed):
+    verdicts = fairness.sequence_verdicts(seed)
+    assert [one for one in verdicts if one[2] == "changed"] == []
+    assert any(one[2] == "same" for one in verdicts)
+
+
+def test_the_experiment_notices_a_field_that_does_decide(failed):
+    found = fairness.story(failed)
+    index, question = next(one for one in questions_of(found, "why").items() if "waits 5m" in one[1].text)
+    right, values = question.options[question.right], {"tolerationSeconds": (30,)}
+    assert fairness.verdict(failed, found.groups[index][0], right, values) == "changed"

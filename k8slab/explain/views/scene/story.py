@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from itertools import accumulate
+
 from k8slab.base.i18n import _
 from k8slab.base.sim.activity import Subject
 from k8slab.base.sim.waits import WAITS
@@ -26,13 +28,13 @@ class Story:
         self.cards, self.runtime = Cards(past), Runtime(past, moments)
         self.explanations = explanations(past, moments)
         self.start = min(one.before for one in moments)
-        self._waits = [(one.index, each) for one in moments for each in one.occurrences if each.what in WAITS]
+        self._waits, self._faults = _running_waits(moments), self._faults_in_effect()
 
     def timers(self, moment: Moment) -> dict[Subject, Timer]:
         """Return the timers that run at a moment, among those that the story has told."""
         found = {}
-        for index, wait in self._waits:
-            if index <= moment.index and wait.until and (index == moment.index or moment.time < wait.until):
+        for index, wait in self._waits[moment.index]:
+            if wait.until and (index == moment.index or moment.time < wait.until):
                 # A wait that was cancelled has been shortened, but its timer was set for the whole time.
                 deadline = wait.planned or wait.until
                 if wait.time <= moment.time < deadline:
@@ -42,11 +44,31 @@ class Story:
 
     def faults(self, moment: Moment) -> list[Occurrence]:
         """Return the story's faults that are in effect at a moment, and the moment's own."""
-        nodes = [one.metadata.name for one in self.past.all("Node", "", moment.revision)]
+        return self._faults[moment.index]
+
+    def _faults_in_effect(self) -> list[list[Occurrence]]:
+        found = []
         active: list[tuple[Occurrence, list[tuple[str, ...]]]] = []
-        for fault in (one.first for one in self.moments[: moment.index + 1] if one.first.actor == FAULT):
-            verb, targets = fault.details["verb"], fault.details["targets"]
-            active = [one for one in active if verb != "heal" and (verb, *targets) not in one[1]]
-            if (undoing := inverse_calls(verb, targets, nodes)) or fault is moment.first:
-                active.append((fault, undoing))
-        return [fault for fault, _undoing in active]
+        for moment in self.moments:
+            # A fault that nothing undoes is shown only in its own step.
+            active = [one for one in active if one[1]]
+            if (fault := moment.first).actor == FAULT:
+                verb, targets = fault.details["verb"], fault.details["targets"]
+                nodes = [one.metadata.name for one in self.past.all("Node", "", moment.revision)]
+                active = [one for one in active if verb != "heal" and (verb, *targets) not in one[1]]
+                active.append((fault, inverse_calls(verb, targets, nodes)))
+            found.append([one for one, _undoing in active])
+        return found
+
+
+def _running_waits(moments: list[Moment]) -> list[list[tuple[int, Occurrence]]]:
+    """Return for each moment the waits that may still run, each with the index of the moment that tells it."""
+    # Steps interleave, so a later one may show an earlier time.
+    earliest = [*accumulate((one.time for one in reversed(moments)), min)][::-1]
+    found = []
+    running: list[tuple[int, Occurrence]] = []
+    for moment, time in zip(moments, earliest, strict=True):
+        running = [(index, wait) for index, wait in running if wait.until and time < wait.until]
+        running += [(moment.index, one) for one in moment.occurrences if one.what in WAITS]
+        found.append(running)
+    return found

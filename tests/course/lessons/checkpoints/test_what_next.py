@@ -1,9 +1,12 @@
 """`lesson.what_next` asks about the walkthrough of the step above it."""
 
+from types import SimpleNamespace
+
 import pytest
 
 from k8slab.course.lessons.errors import ExerciseError
 from tests.course.lessons.checkpoints.conftest import CELLS
+from tests.explain.walkthrough.situations import played
 
 WEB = 'kubectl create deployment web --image=nginx\nlab.run("20s")'
 
@@ -47,3 +50,42 @@ def test_a_long_walkthrough_collapses_its_earlier_steps(asking):
 def test_an_authors_mistake_is_named(asking, arguments, told):
     with pytest.raises(ExerciseError, match=told):
         asking.shell.user_ns["lesson"].what_next(*arguments)
+
+
+@pytest.fixture
+def view(asking, monkeypatch):
+    """The live view of a dock."""
+    dock = SimpleNamespace(lab=asking.lab, view=asking.lab.view())
+    monkeypatch.setattr("k8slab.course.lessons.what_next.dock_of", lambda _shell: dock)
+    return dock.view
+
+
+@pytest.mark.parametrize("place", ["scene", "card"])
+def test_the_card_and_the_scene_agree_and_only_the_first_answer_counts(asking, view, place):
+    asked = asking.shell.user_ns["lesson"].what_next("replicaset-controller", "why")
+    asked.preselect(0)
+    asked.show_on_board()
+    data, scene, verdicts, record = view.walkthrough, view._scene, [], asked.on_answer
+    asked.on_answer = lambda number, correct: (verdicts.append(correct), record(number, correct))
+    right, wrong = asked.choices.index("spec.replicas"), asked.choices.index("spec.template.spec.restartPolicy")
+    assert data["stops"] and data["question"]["choices"] == list(asked.choices)
+    assert list(data["scene"]["narrow"]["questions"]) == [str(data["first"] + 1)]
+    if place == "card":
+        asked.card().chosen = wrong + 1
+    scene.answer(wrong if place == "scene" else right)
+    assert (asked.card().chosen, asked.card().right) == (wrong + 1, right + 1)
+    assert not view.walkthrough["stops"] and view.walkthrough["question"]["chosen"] == wrong
+    assert verdicts == [None, False] and asking.records == {"next-replicaset-controller-why": (False, False)}
+
+
+def test_a_lesson_selects_a_step_by_its_rule(asking):
+    lesson = asking.shell.user_ns["lesson"]
+    assert "spec.containers[0].imagePullPolicy" in lesson.what_next("kubelet", "why").choices
+    assert "spec.nodeName" in lesson.what_next("kubelet", "why", rule="kubelet/start").choices
+
+
+def test_a_lesson_asks_for_the_node(asking):
+    lab = asking.shell.user_ns["lab"] = played("cordon worker-1", "5s", "run app --image=nginx:1.29", "20s")
+    asked = asking.shell.user_ns["lesson"].what_next("kube-scheduler", "where")
+    assert asked.choices == ("worker-1", "worker-2") and "worker" not in asked.before.partition("creates Pod")[2]
+    assert asked.reveal().actual == lab.list("pods")[0].spec.nodeName == "worker-2"

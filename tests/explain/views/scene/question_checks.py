@@ -25,7 +25,9 @@ def leaks_of(lab, since=None, counts=None):
         drawing = lay_out(story, form)
         for index, prompt in story.prompts.items():
             question, frame = prompt.question, drawing.questions.get(index)
-            before = [one for one in drawing.steps[index - 1] if not (one.is_spoiler or one.key.startswith(CHAPTER_KEY))]
+            before = [
+                one for one in drawing.steps[index - 1] if not (one.is_spoiler or one.key.startswith(CHAPTER_KEY))
+            ]
             faults = [*_later_things(found, index, before), *_told(found, index, question, before)]
             if question.targets and frame is None:
                 faults.append("no frame")
@@ -60,7 +62,9 @@ def _told(found, index, question, shapes):
     if question.subject == "why" and any(one.target == question.targets[question.right] for one in shapes):
         yield "highlighted already"
     if question.subject == "where":
-        for name in (one for one in shapes if one.key.endswith("/name0") and one.text == without_hash(first.subject[2])):
+        for name in (
+            one for one in shapes if one.key.endswith("/name0") and one.text == without_hash(first.subject[2])
+        ):
             if name.key.startswith("pod/") or right in words(shapes, name.key.removesuffix("name0")):
                 yield "on its node already"
     if question.subject == "wait":
