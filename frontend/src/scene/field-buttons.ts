@@ -8,6 +8,8 @@ import type { ChangeableField } from "./alternatives";
 const [GAP, CHIP_HEIGHT] = [4, 26];
 /** The size of the picture's text, before it is scaled. */
 const FONT_SIZE = 14;
+/** The room above and below a marked chip that stays in view, which holds its card's name. */
+const MARGIN = 44;
 
 function pathOf(target: string): string {
   return target.slice(target.indexOf(" ") + 1);
@@ -21,8 +23,9 @@ export class FieldButtons {
   /** The buttons of the fields that have no chip in the picture, such as those of Pods that are drawn as a group. */
   readonly others: HTMLElement = el("div", { class: "k8slab-other-fields" });
   private readonly layer: HTMLElement = el("div", { class: "k8slab-field-buttons" });
-  private readonly motions = new MutationObserver(() => this.place());
+  private readonly motions = new MutationObserver(() => this.settle());
   private buttons = new Map<ChangeableField, HTMLElement>();
+  private marked: string | undefined;
 
   /** `picture` is the element that scrolls. It has the class `is-moving` until a step's shapes are in place. */
   constructor(
@@ -41,11 +44,11 @@ export class FieldButtons {
     this.buttons = new Map(fields.map((field) => [field, this.buttonFor(field)]));
     this.layer.replaceChildren();
     this.others.replaceChildren();
-    this.place();
   }
 
-  /** Mark the button of the field whose panel is open. */
+  /** Mark the field whose panel is open. Its chip stays in view. */
   mark(target: string | undefined): void {
+    this.marked = target;
     for (const [field, button] of this.buttons) button.ariaExpanded = String(field.target === target);
   }
 
@@ -55,26 +58,38 @@ export class FieldButtons {
     return this.hasFocus;
   }
 
-  /** Scroll the picture as little as possible to a field's chip. */
-  reveal(target: string): void {
-    const { picture, layer } = this;
-    for (const [field, button] of this.buttons) {
-      if (field.target !== target || button.offsetParent !== layer) continue;
-      const lowest = button.offsetTop + 2 * button.offsetHeight - picture.clientHeight;
-      picture.scrollTop = Math.min(button.offsetTop - 2 * button.offsetHeight, Math.max(picture.scrollTop, lowest));
-    }
+  /** Place the buttons and show the marked chip, once the picture's shapes are where they stay. */
+  settle(): void {
+    if (this.picture.classList.contains("is-moving") || !this.picture.offsetWidth) return;
+    const chips = [...this.picture.querySelectorAll<SVGElement>("svg [data-target]")];
+    if (this.buttons.size) this.place(chips);
+    // In the other history, the field's object may have another name.
+    const { marked = "" } = this;
+    const alike = chips.filter(({ dataset }) => pathOf(dataset.target ?? "") === pathOf(marked));
+    const chip = alike.find(({ dataset }) => dataset.target === marked) ?? alike[0];
+    if (chip) this.reveal((chip as SVGGraphicsElement).getBBox());
+  }
+
+  /** Scroll the picture as little as possible to a box of the drawing. */
+  private reveal({ y, height }: DOMRect): void {
+    const { scrollTop, clientHeight } = this.picture;
+    const [top, bottom] = [(y - MARGIN) * this.scale, (y + height + MARGIN) * this.scale];
+    const wanted = Math.min(top, Math.max(scrollTop, bottom - clientHeight));
+    if (wanted !== scrollTop) this.picture.scrollTop = wanted;
+  }
+
+  private get scale(): number {
+    const svg = this.picture.querySelector("svg") as SVGSVGElement;
+    return svg.clientWidth / svg.viewBox.baseVal.width;
   }
 
   /** Put each button on its chip. Its label goes where it covers nothing, or else shrinks to a question mark. */
-  place(): void {
-    const { picture, layer } = this;
-    if (!this.buttons.size || picture.classList.contains("is-moving") || !picture.offsetWidth) return;
+  private place(chips: SVGElement[]): void {
+    const { layer } = this;
     const origin = layer.getBoundingClientRect();
     // A replay or a slide may be magnified.
     const zoom = origin.width / layer.offsetWidth;
-    const chips = [...picture.querySelectorAll<SVGElement>("svg [data-target]")];
-    const svg = picture.querySelector("svg") as SVGSVGElement;
-    layer.style.fontSize = `${(FONT_SIZE * svg.clientWidth) / svg.viewBox.baseVal.width}px`;
+    layer.style.fontSize = `${FONT_SIZE * this.scale}px`;
     const taken = this.obstacles();
     const paths = new Set(chips.map(({ dataset }) => pathOf(dataset.target ?? "")));
     for (const [{ target }, button] of this.buttons) {

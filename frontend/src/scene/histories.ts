@@ -76,8 +76,7 @@ export class Histories {
 
   /** Move the buttons to their chips, and keep the chip of an open panel in view. */
   fit(): void {
-    this.buttons.place();
-    if (this.panel && !this.isComparing) this.buttons.reveal(this.panel.field.target);
+    this.buttons.settle();
   }
 
   /** Close the panel, and return to the original history at the step that the field decides. */

@@ -31,14 +31,16 @@ class Scale {
 
   /** Return the CSS position of a time, after a number of its dots. */
   at(time: number, dots = 0): string {
-    const dot = this.end ? `min(1.1em, ${60 / this.total}%)` : `${100 / this.total}%`;
+    // A few dots get more room than they need, and many share most of the bar.
+    const room = `clamp(min(1.1em, ${60 / this.total}%), ${35 / this.total}%, 2.2em)`;
+    const dot = this.end ? room : `${100 / this.total}%`;
     const share = time / (this.end || 1);
     return `calc(${this.dotsBefore(time) + dots - share * this.total} * ${dot} + ${100 * share}%)`;
   }
 
   /** Return roughly which share of the scale is before a time, at the width of the dock. */
   share(time: number): number {
-    const dots = this.end ? Math.min(0.04 * this.total, 0.6) : 1;
+    const dots = this.end ? Math.max(0.35, Math.min(0.04 * this.total, 0.6)) : 1;
     return (dots * this.dotsBefore(time)) / (this.total || 1) + ((1 - dots) * time) / (this.end || 1);
   }
 
@@ -77,7 +79,7 @@ export class HistoryBars {
   mark(shown: number, index: number): void {
     for (const [history, { chapters }] of this.bars.entries()) {
       const current = history === shown ? chapters.findLastIndex(({ step }) => step <= index) : -1;
-      if (history === shown) this.current.textContent = chapters[current]?.title ?? "";
+      if (chapters[current]) this.current.textContent = _("Now: {chapter}", { chapter: chapters[current].title });
       this.headings[history].ariaPressed = String(history === shown);
       for (const [at, button] of this.chapters[history].entries()) button.ariaCurrent = at === current ? "step" : null;
     }

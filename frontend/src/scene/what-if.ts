@@ -16,7 +16,7 @@ const LONG = 24;
 
 function questionOf({ label: field, value }: ChangeableField): string {
   if (value === "null") return _("What if {field} were set?", { field });
-  if (value.length > LONG) return _("What if {field} had another value?", { field });
+  if (value.length > LONG || /^[[{]/.test(value)) return _("What if {field} had another value?", { field });
   return _("What if {field} were not {value}?", { field, value });
 }
 
