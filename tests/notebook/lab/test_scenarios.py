@@ -53,6 +53,9 @@ def test_each_goes_as_it_says(name, fresh):
     assert sum(len(page.checks) for page in pages) >= len(pages) // 2
     assert all(page.say or page.question for page in pages)
     assert [check.text for page in pages for check in page.checks if not check.highlights] == []
+    # The short text of such a step relies on its scene.
+    steps = [step for step in scenario.steps if step.view == "walkthrough"]
+    assert all(page.walkthrough for page in pages if page.say in [step.say for step in steps])
     counts = re.findall(r"last 10 seconds: ([\d,]+)", "\n".join(outputs(pages)))
     assert [int(count.replace(",", "")) / 10 for count in counts] == RATES.get(name, [])
 

@@ -52,10 +52,8 @@ steps:
   wait: 5m
   expect:
     kubectl top pods -l run=php-apache: {CPU(cores): "*"}
-- say: |
-    The load stopped a minute ago, but all replicas are still running.
-
-    The autoscaler waits five minutes before it scales down. This is the stabilization window.
+- view: walkthrough
+  say: The load stopped a minute ago, but all replicas are still running. This wait is the stabilization window.
   do: kubectl delete deployment load
   wait: 1m
   expect:

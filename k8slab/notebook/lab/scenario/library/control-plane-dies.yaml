@@ -55,11 +55,8 @@ steps:
   wait: 2m
   expect:
     kubectl get pods: Unable to connect
-- view: board
-  say: |
-    Now a worker fails too, and the cluster does not react.
-
-    The node is not marked `NotReady`, and its Pods are not replaced.
+- view: walkthrough
+  say: Now a worker fails too. Nothing marks it `NotReady`, and nothing replaces its Pods.
   do: fail_node worker-1
   wait: 8m
   expect:

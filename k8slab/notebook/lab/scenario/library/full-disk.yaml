@@ -60,7 +60,8 @@ steps:
   expect:
     kubectl get node worker-1 -o jsonpath='{.status.conditions[?(@.type=="DiskPressure")].reason}': KubeletHasDiskPressure
     kubectl get node worker-1 -o jsonpath='{.spec.taints[*].key}': node.kubernetes.io/disk-pressure
-- say: The condition clears, and the node accepts new Pods again.
+- view: walkthrough
+  say: The node accepts new Pods again.
   wait: 6m
   expect:
     kubectl get node worker-1 -o jsonpath='{.status.conditions[?(@.type=="DiskPressure")].reason}': KubeletHasNoDiskPressure

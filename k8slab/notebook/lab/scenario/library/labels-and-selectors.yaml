@@ -14,7 +14,8 @@ steps:
   wait: 20s
   expect:
     kubectl get deployment web: 2/2
-- predict:
+- view: walkthrough
+  predict:
     question: You change the label of one Pod to `app=debug`. How many Pods run ten seconds later?
     choices:
     - text: Two, the same as before
@@ -24,14 +25,13 @@ steps:
     - text: Three
       right: true
       why: The ReplicaSet releases the Pod and creates a replacement.
-  say: The Pod keeps running, but it has no owner and gets no requests from the Service.
+  say: The Pod keeps running, but gets no more requests.
   notes: This is how you take a faulty Pod out of service to debug it.
   do: kubectl label $(kubectl get pods -o name | head -n 1) app=debug --overwrite
   wait: 10s
   expect:
     kubectl get pods -L app: debug
-- view: walkthrough
-  predict:
+- predict:
     question: You change the label back to `app=web`. What does the ReplicaSet do?
     choices:
     - text: Nothing, because it no longer owns the Pod

@@ -35,7 +35,8 @@ steps:
   wait: 15s
   expect:
     kubectl get deployment shop: 2/2
-- predict:
+- view: walkthrough
+  predict:
     question: A sale brings 45 requests per second, and we scale to six replicas. How many are ready two minutes later?
     choices:
     - text: Six, on two nodes
@@ -43,7 +44,7 @@ steps:
     - text: Three, and the others are Pending
       right: true
       why: The new node has been requested, but it is still starting.
-  say: The autoscaler has requested a node. Until it arrives, a third of the requests are lost.
+  say: Until the new node arrives, a third of the requests are lost.
   notes: The autoscaler reacts to unschedulable Pods, not to CPU usage.
   do:
   - kubectl scale deployment shop --replicas=6
@@ -52,8 +53,7 @@ steps:
   expect:
     kubectl get deployment shop: 3/6
     traffic: {Lost: "*"}
-- view: walkthrough
-  say: After three minutes, the new node joins.
+- say: After three minutes, the new node joins.
   wait: 105s
   expect:
     kubectl get deployment shop: 6/6

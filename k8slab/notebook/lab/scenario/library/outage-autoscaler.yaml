@@ -36,7 +36,7 @@ steps:
   wait: 40s
   expect:
     traffic: "Lost: 0%"
-- view: board
+- view: walkthrough
   predict:
     question: A spike adds 34 requests per second, for 42 in total. How many replicas are ready 90 seconds later?
     choices:
@@ -47,10 +47,7 @@ steps:
       why: It gets there, but only in a second round. The CPU limit hides how large the spike is.
     - text: Ten, because the Pods are overloaded
       why: The autoscaler does not see lost requests. It only compares the CPU usage with its target.
-  say: |
-    A throttled Pod never shows more than 100%, so the autoscaler first asked for only four.
-
-    The second round of Pods is still starting.
+  say: A throttled Pod never shows more than 100%, so the autoscaler needs two rounds.
   notes: "Desired replicas = current replicas × current usage ÷ target usage."
   do:
   - traffic svc/shop rps=0s=34,3m=34,181s=0 timeout=4s

@@ -7,10 +7,8 @@ steps:
   wait: 20s
   expect:
     kubectl get deployment web: 4/4
-- say: |
-    A rolling update replaces the Pods gradually.
-
-    A new ReplicaSet scales up while the old one scales down. At most one Pod is extra, and at most one is unavailable.
+- view: walkthrough
+  say: A rolling update replaces the Pods gradually. At most one is extra, and at most one is unavailable.
   notes: Both `maxSurge` and `maxUnavailable` default to 25%, which is one Pod out of four.
   do: kubectl set image deployment/web nginx=nginx:1.29
   wait: 40s
@@ -38,10 +36,8 @@ steps:
   expect:
     kubectl get deployment web: {AVAILABLE: "3"}
     kubectl get pods -l app=web: {STATUS: ImagePullBackOff}
-- say: |
-    A rollback takes only seconds.
-
-    The Deployment keeps its old ReplicaSets for this purpose.
+- view: walkthrough
+  say: A rollback takes only seconds.
   do: kubectl rollout undo deployment/web
   wait: 20s
   expect:

@@ -21,7 +21,8 @@ steps:
   wait: 10s
   expect:
     kubectl get deployment crunch: 6/6
-- predict:
+- view: walkthrough
+  predict:
     question: Each worker has about 2 CPUs left, 6 in total. A seventh Pod requests 3. What happens to it?
     choices:
     - text: It is split across two workers
@@ -31,10 +32,7 @@ steps:
       why: No single node has 3 CPUs that are not already requested.
     - text: It runs, and every Pod gets a little less CPU
       why: The scheduler never lets the requests on a node exceed its allocatable CPU.
-  say: |
-    The Pod stays `Pending`.
-
-    The scheduler reports why, and tries again when the cluster changes.
+  say: The Pod stays `Pending` until the cluster changes.
   notes: |
     `lab.explain("pod/crunch")` shows which filter rejected each node.
   do: kubectl scale deployment crunch --replicas=7
@@ -42,8 +40,7 @@ steps:
   expect:
     kubectl get deployment crunch: 6/7
     kubectl get events --field-selector=reason=FailedScheduling -o jsonpath='{.items[0].message}': 3 Insufficient cpu
-- view: walkthrough
-  predict:
+- predict:
     question: A Pod with a higher priority also requests 3 CPUs. What happens to it?
     choices:
     - text: It waits behind the Pod that is already Pending

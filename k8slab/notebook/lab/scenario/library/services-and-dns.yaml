@@ -57,11 +57,8 @@ steps:
   expect:
     kubectl exec client -n shop -- wget -qO- http://web: bad address
     kubectl exec client -n shop -- sh -c 'wget -qO- http://web.default | grep title': Welcome to nginx!
-- view: {mode: map, namespace: default}
-  say: |
-    With a typo in its selector, the Service matches no Pods and has no endpoints.
-
-    Check this first when a Service does not respond.
+- view: walkthrough
+  say: When a Service does not respond, check its selector first.
   do: |
     kubectl set selector service web app=wbe
   wait: 5s

@@ -7,7 +7,8 @@ steps:
   wait: 10s
   expect:
     kubectl get deployment web: 4/4
-- predict:
+- view: walkthrough
+  predict:
     question: "`worker-1` loses power. What status does `kubectl get nodes` show for it 30 seconds later?"
     choices:
     - text: Ready
@@ -17,17 +18,13 @@ steps:
       why: Not yet. A late heartbeat could just mean that the network is busy.
     - text: The node is no longer listed
       why: Only an administrator or a cloud controller deletes a Node, because it might come back.
-  say: |
-    The node is still `Ready`.
-
-    Its containers stopped 30 seconds ago, but the control plane has not noticed.
+  say: The node is still `Ready`, although its containers stopped 30 seconds ago.
   notes: Requests fail during this gap. Ask the audience what would notice sooner (clients and load balancers).
   do: fail_node worker-1
   wait: 30s
   expect:
     kubectl get node worker-1: Ready
-- view: walkthrough
-  say: |
+- say: |
     Now the control plane notices.
 
     Services stop sending traffic to Pods that are not ready.
