@@ -62,7 +62,7 @@ class Home extends Widget {
     const column = (...children: Child[]) => element("div", { class: "is-column" }, ...children);
     this.node.append(
       element("nav", { "aria-label": _("Settings") }, this.slot("languages"), menusButton(app, panel)),
-      element("header", {}, ...text(0, middle), this.slot("replay"), this.slot("continue")),
+      element("header", {}, element("div", {}, ...text(0, middle)), this.slot("continue"), this.slot("replay")),
       this.slot("notices"),
       this.slot("class"),
       this.slot("goals"),
