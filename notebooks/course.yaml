@@ -244,12 +244,12 @@ tracks:
   hours: 3
   steps: [
     first-cluster, orchestration, manifests, labels-and-namespaces, scaling-and-updates, outage-liveness, {incident: 1},
+    {download: manifests},
   ]
   faults: [bad-release]
   afterwards: >-
-    Install kubectl and minikube, which runs a real cluster on your computer, and run `minikube start`. Then run
-    `kubectl create deployment hello --image=nginx:1.29` and `kubectl expose deployment hello --port=80 --type=NodePort`.
-    Finally, `minikube service hello` opens the page in your browser.
+    Open the track's last step, "Take it to a real cluster", and download the manifests that you wrote. Run
+    `minikube start` or `kind create cluster`, and then `kubectl apply -f my-manifests`.
 - name: ship
   title: Ship applications
   summary: Deploy, secure and update a shop of your own, and make it survive failures.

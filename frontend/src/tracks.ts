@@ -3,11 +3,13 @@
 import { _ } from "./i18n";
 import { type Candidate, type Entry, nextStep, type Records, recordsOf } from "./next-step";
 
-/** An incident or a mock exam in a track. `link` has the values of a practice link. */
+/** An incident, a mock exam or the download of the learner's manifests. `link` has the values of a practice link. */
 export interface Practice {
   title: string;
   minutes: number;
   link: { practice: string; level?: number };
+  /** The notebook that opens in place of a practice link, relative to the course's folder. Only the download has one. */
+  notebook?: string;
 }
 
 /** A track, as `k8slab/course/publishing/outline.py` describes it. Without steps, it is the whole course. */
@@ -57,8 +59,11 @@ export const suggestion = ([first]: Track[]): Entry => ({ name: first.name, at: 
 export const isSkipped = ({ names, passed, total }: Candidate, records: Records) =>
   (passed < total || !total) && names.some((name) => records[`placement/${name}`]?.passed === true);
 
-/** Return the records of the solved incidents of a step's level, or of the passed mock exams of its kind. */
-export function successes({ link }: Practice, records: Records): Entry[] {
+export const isDownload = (step: object): step is PracticeStep & { notebook: string } => "notebook" in step;
+
+/** Return the records of the solved incidents of a step's level, of the passed exams of its kind, or of the download. */
+export function successes({ link, notebook }: Practice, records: Records): Entry[] {
+  if (notebook) return recordsOf(records, "download").map(([, one]) => one);
   const isSuccess = (one: Entry) =>
     link.level
       ? one.level === link.level && one.score === 1
@@ -98,7 +103,8 @@ export function progressIn<Step extends Candidate & { minutes: number }>(
   const open = wanted.filter((step, at) =>
     step.total ? step.passed < step.total : next && at >= wanted.indexOf(next),
   );
-  const isFinished = steps.some(({ total }) => total) && !open.some(({ total }) => total);
+  // The download is optional, so a track that was finished before it had that step stays finished.
+  const isFinished = steps.some(({ total }) => total) && !open.some((step) => step.total && !isDownload(step));
   const time = duration(open.reduce((sum, { minutes }) => sum + minutes, 0));
   const left = open.length < steps.length ? _("{time} left", { time }) : time;
   return { track, steps, next, isFinished, time: isFinished ? _("Finished") : left };

@@ -17,6 +17,7 @@ from k8slab.course.lessons.stage import Stage
 # Most lessons need none of these.
 with lazy_exports(globals()):
     from k8slab.course.alerts.alert import Alert
+    from k8slab.course.download.page import ManifestDownload
     from k8slab.course.exams.exam import Exam
     from k8slab.course.incidents import Incident
     from k8slab.course.incidents.validation import problems as incident_problems
@@ -26,9 +27,9 @@ with lazy_exports(globals()):
     from k8slab.course.review.session import Review
 
 __all__ = [
-    "Alert", "Case", "Check", "Exam", "Exercise", "Failed", "Incident", "Lesson", "Placement", "ProjectExercise",
-    "Review", "Stage", "Verdict", "check", "incident_problems", "milestone_checks", "observe", "path", "predict",
-    "replay_without_own_loads", "replicas",
+    "Alert", "Case", "Check", "Exam", "Exercise", "Failed", "Incident", "Lesson", "ManifestDownload", "Placement",
+    "ProjectExercise", "Review", "Stage", "Verdict", "check", "incident_problems", "milestone_checks", "observe",
+    "path", "predict", "replay_without_own_loads", "replicas",
 ]  # fmt: skip
 
 # These functions have the names of moved modules. Importing such a module later would replace the function.

@@ -8,7 +8,7 @@ from difflib import get_close_matches
 from typing import Any
 
 from k8slab.base.lazy import lazy_imports
-from k8slab.kernel.mixed_cell import is_python, with_scripts
+from k8slab.notebook.terminal.mixed_cell import is_python, with_scripts
 from k8slab.notebook.terminal.ssh import HERE_DOCUMENT
 
 with lazy_imports(globals()):

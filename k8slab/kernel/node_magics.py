@@ -10,9 +10,9 @@ from typing import Any
 
 from k8slab.base.i18n import _
 from k8slab.kernel.cells import first_other_line, is_manifest
-from k8slab.kernel.mixed_cell import is_python, with_scripts
 from k8slab.notebook.lab import Output
 from k8slab.notebook.terminal.files.record import has_copy
+from k8slab.notebook.terminal.mixed_cell import is_python, with_scripts
 
 #: The commands that IPython runs on the real disk if a cell has only that line, such as `ls -l`.
 _AUTOMAGIC = re.compile(r"(ls|pwd|cd|cat|less|more|cp|mv|rm|rmdir|mkdir)([ \t]+[^\s=,].*)?")

@@ -4,7 +4,7 @@
   /** JupyterLab's locale for each language of the course. The site builder fills it in. */
   const locales = @locales@;
   const [folder] = (new URLSearchParams(location.search).get("path") ?? "").split("/");
-  const isEnglish = ["lessons", "exercises", "practice", "start.ipynb", "review.ipynb", "placement.ipynb"].includes(folder);
+  const isEnglish = ["lessons", "exercises", "practice", "start.ipynb", "review.ipynb", "placement.ipynb", "my-manifests.ipynb"].includes(folder);
   let language = Object.hasOwn(locales, folder) ? folder : isEnglish ? "en" : "";
   try {
     language ||= localStorage.getItem("k8slab-language");

@@ -3,7 +3,9 @@
 Both sides have an API server, a controller manager and the lesson's Node objects. Neither has a scheduler or kubelets,
 so Pods stay Pending. The real side uses the real kubectl. `differences.yaml` lists the accepted differences.
 
-    python -m tests.real_cluster.conformance [LESSON ...]
+It then applies the download of "Take it to a real cluster" (`download.py`), which has the name `download`.
+
+    python -m tests.real_cluster.conformance [LESSON ... | download]
 """
 
 import contextlib
@@ -25,6 +27,7 @@ from k8slab import Lab
 from k8slab.course.checks.prepared import prepare
 from k8slab.kernel.cells import is_manifest
 from tests.notebooks.lessons import COURSE, NAMES, STAGES, cells, source, tags
+from tests.real_cluster import download
 from tests.real_cluster.control_plane import MISSING, VERSION, ControlPlane, eventually
 
 #: Stages need the learner's Python components. Outages need kubelets, traffic and `lab.fork`.
@@ -302,6 +305,15 @@ def compare_until_equal(name, sides, root):
 def main(names):
     if MISSING:
         return MISSING
+    lessons = [name for name in names if name != "download"]
+    status = compare_lessons(lessons) if lessons or not names else 0
+    if "download" in names or not names:
+        with tempfile.TemporaryDirectory() as root:
+            print(download.apply_download(Path(root), node("worker-1")))
+    return status
+
+
+def compare_lessons(names):
     counts, listed = Counter(), Counter()
     with tempfile.TemporaryDirectory() as root, ControlPlane(root, scheduler=False) as plane:
         sides = (Real(plane), Simulated())

@@ -15,7 +15,7 @@ from k8slab.course.records.progress import course_root
 from k8slab.course.structure.content import CourseError, is_handed_out
 from k8slab.course.structure.links import START
 from k8slab.course.structure.syllabus import read_course
-from k8slab.course.structure.tracks import Practice
+from k8slab.course.structure.tracks import DOWNLOAD_NOTEBOOK, Practice
 
 
 class LessonLink(NamedTuple):
@@ -60,6 +60,8 @@ def step_after(name: str) -> LessonLink | None:
     """Return the step that follows ``name`` in the track or the course, or None if the learner has no copy of it."""
     if chosen := chosen_track():
         step = chosen.after(name)
+        if isinstance(step, Practice) and step.download:
+            return _step(step.title, chosen.course.root / DOWNLOAD_NOTEBOOK)
         if isinstance(step, Practice):
             return LessonLink(step.title, f"#{urlencode(step.query)}")
         return home_link() if step is None else _step(chosen.title(step), step.path)

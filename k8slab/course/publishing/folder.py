@@ -3,6 +3,7 @@
     start.ipynb                  the course overview
     review.ipynb                 the daily review
     placement.ipynb              the placement test, if a track has one
+    my-manifests.ipynb           "Take it to a real cluster", if a track has that step
     lessons/04-pods.ipynb        the lessons, numbered by the course file
     lessons/support/pods/        each lesson's checks, questions and pictures
     exercises/sidecar/
@@ -41,6 +42,7 @@ from k8slab.course.structure.release import (
     with_original,
 )
 from k8slab.course.structure.syllabus import COURSE_FILE, LESSONS, SUPPORT, Course, Entry, LessonEntry, read_course
+from k8slab.course.structure.tracks import DOWNLOAD_NOTEBOOK, Practice
 from k8slab.course.translation import edition
 
 __all__ = ["START", "CourseError", "fingerprint", "notebook_bytes", "prepare", "refresh", "released_files"]
@@ -58,6 +60,7 @@ _ABOUT_PLACEMENT = N_(
     "right, you can skip it. Its exercises stay in your track. "
     'To let time pass in a cluster, add a line such as `lab.run("15s")` to your answer.'
 )
+_ABOUT_DOWNLOAD = N_("What you wrote in the lessons also works on a real cluster. Download it, and try it there.")
 
 
 def prepare(folder: Path, source: Path | None = None, warn: Warn = print) -> list[Path]:
@@ -182,11 +185,14 @@ def released_files(course: Course, language: str = ENGLISH) -> Iterator[tuple[st
         notebooks = {REVIEW: _review_notebook("Review", _("Review"), _(_ABOUT_REVIEW))}
         if any(track.placement for track in course.tracks):
             notebooks[PLACEMENT] = _review_notebook("Placement", _("Placement test"), _(_ABOUT_PLACEMENT))
+        if any(Practice(download="manifests") in track.steps for track in course.tracks):
+            title = Practice(download="manifests").title
+            notebooks[DOWNLOAD_NOTEBOOK] = _review_notebook("ManifestDownload", title, _(_ABOUT_DOWNLOAD))
     yield from notebooks.items()
 
 
 def _review_notebook(class_name: str, title: str, about: str) -> bytes:
-    """Return the notebook of the review or the placement test. The JupyterLab extension runs and hides its cell."""
+    """Return a notebook with one code cell, such as the review. The JupyterLab extension runs and hides that cell."""
     text = f"# {title}\n\n{about}\n\n[{_('Course overview and your progress')}]({START})"
     code = f"%load_ext k8slab\nfrom k8slab.course import {class_name}\n\n{class_name}()"
     cells: list[dict[str, Any]] = [

@@ -19,7 +19,7 @@ from k8slab.course.project.files import MILESTONES
 from k8slab.course.publishing.home_replay import home_replay
 from k8slab.course.review.items import review_items
 from k8slab.course.structure.syllabus import OUTLINE, REPLAY, Course, Entry, LessonEntry, read_course
-from k8slab.course.structure.tracks import Practice
+from k8slab.course.structure.tracks import DOWNLOAD_NOTEBOOK, Practice
 
 
 def write_outline(overview: CoursePath) -> None:
@@ -46,7 +46,9 @@ def track_outlines(course: Course) -> list[dict[str, Any]]:
     def describe(step: str | Practice) -> object:
         if isinstance(step, str):
             return course.renamed.get(step, step)
-        return {"title": step.title, "minutes": step.minutes, "link": step.query}
+        link = {"practice": "download"} if step.download else step.query
+        place = {"notebook": DOWNLOAD_NOTEBOOK} if step.download else {}
+        return {"title": step.title, "minutes": step.minutes, "link": link, **place}
 
     fields = ("name", "title", "summary", "afterwards", "placement", "follows")
     return [

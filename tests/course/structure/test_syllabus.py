@@ -45,6 +45,7 @@ def test_the_file_list_is_in_course_order(tmp_path):
         ".k8slab",
         "exercises",
         "lessons",
+        "my-manifests.ipynb",
         "placement.ipynb",
         "review.ipynb",
         "start.ipynb",

@@ -6,7 +6,7 @@ import { Widget } from "@lumino/widgets";
 import { _, language, ngettext } from "../../i18n";
 import { recordsOf } from "../../next-step";
 import { element } from "../../terminal/dom";
-import { isSkipped, type PracticeStep, progressIn, successes, type TrackProgress } from "../../tracks";
+import { isDownload, isSkipped, type PracticeStep, progressIn, successes, type TrackProgress } from "../../tracks";
 import { isOnHub } from "../hub/service";
 import { copyButton, incidentOf } from "../workbench/share-link";
 import css from "./finish.css";
@@ -20,6 +20,7 @@ const ONE_COLUMN = 16;
 const row = (...cells: Child[]) => element("li", {}, ...cells.map((cell) => element("span", {}, cell)));
 
 function practiceRow({ records }: Course, step: PracticeStep): HTMLElement {
+  if (isDownload(step)) return row(step.passed ? "✓" : "○", step.title, "");
   if (!step.passed) return row("○", step.title, step.link.level ? _("Not solved") : _("Not passed"));
   const [latest] = successes(step, records);
   const hints = Number(latest.hints);

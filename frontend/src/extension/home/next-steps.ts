@@ -5,7 +5,7 @@ import { PathExt } from "@jupyterlab/coreutils";
 import type { Contents } from "@jupyterlab/services";
 import { _ } from "../../i18n";
 import { element } from "../../terminal/dom";
-import { isSkipped } from "../../tracks";
+import { isDownload, isSkipped } from "../../tracks";
 import { type AnyStep, type Course, isFinished, isMilestone, isNotebook, readCourse } from "./outline";
 import { link, stepAnchor } from "./parts";
 
@@ -15,6 +15,7 @@ function lineOf(step: AnyStep): string {
   if ("exercises" in step) return _("Next lesson: {link} ({minutes} min)", values);
   if (isMilestone(step)) return _("Milestone: {link} ({minutes} min)", values);
   if (isNotebook(step)) return _("Exercise: {link} ({minutes} min)", values);
+  if (isDownload(step)) return _("Last step: {link} ({minutes} min)", values);
   return _("Practice: {link} ({minutes} min)", values);
 }
 

@@ -6,6 +6,7 @@ import { _ } from "../../i18n";
 import type { Candidate, Records } from "../../next-step";
 import {
   CHOICE,
+  isDownload,
   isSkipped,
   type PracticeStep,
   pendingChoice,
@@ -87,8 +88,10 @@ export const isNotebook = (step: AnyStep): step is Step => "path" in step;
 export const isLesson = (step: AnyStep): boolean => "exercises" in step;
 export const isMilestone = (step: AnyStep) => isNotebook(step) && Boolean(step.isMilestone);
 
+const kindOfPart = (step: AnyStep) => (isDownload(step) ? _("After the lab") : _("Practice"));
+
 export function kindOf(step: AnyStep): string {
-  if (!isNotebook(step)) return _("Practice");
+  if (!isNotebook(step)) return kindOfPart(step);
   return isLesson(step) ? _("Lesson") : step.isMilestone ? _("Project") : _("Exercise");
 }
 
@@ -106,7 +109,7 @@ export function partsOf({ chosen, steps, parts }: Course): { title: string; rows
   for (const step of chosen?.steps ?? steps) {
     const group = groups.at(-1);
     const row = group?.rows.at(-1);
-    const title = parts.find(({ lessons }) => lessons.includes(step as Lesson))?.title ?? _("Practice");
+    const title = parts.find(({ lessons }) => lessons.includes(step as Lesson))?.title ?? kindOfPart(step);
     const followsLesson = row && isNotebook(row.step) && isNotebook(step) && !isLesson(step);
     if (followsLesson && !step.isMilestone) row.exercises.push(step);
     else if (group && (followsLesson || group.title === title)) group.rows.push({ step, exercises: [] });

@@ -3,7 +3,7 @@
 import { PathExt } from "@jupyterlab/coreutils";
 import { _ } from "../../i18n";
 import { element } from "../../terminal/dom";
-import { queryOf } from "../../tracks";
+import { isDownload, queryOf } from "../../tracks";
 import { addressOf } from "../notebook/course-links";
 import { type AnyStep, type Course, isNotebook } from "./outline";
 
@@ -23,6 +23,7 @@ export function practiceLink(values: object, className: string, ...children: Chi
 /** Return a link that opens a step of a track. */
 export function stepAnchor(course: Course, step: AnyStep, className: string, ...children: Child[]): HTMLElement {
   if (isNotebook(step)) return link(course, step.path, className, ...children);
+  if (isDownload(step)) return link(course, step.notebook, className, ...children);
   return practiceLink(step.link, className, ...children);
 }
 

@@ -3,7 +3,7 @@
 import { _, ngettext } from "../../i18n";
 import { recordsOf } from "../../next-step";
 import { button, element } from "../../terminal/dom";
-import { isSkipped } from "../../tracks";
+import { isDownload, isSkipped } from "../../tracks";
 import { isOnHub } from "../hub/service";
 import {
   type AnyStep,
@@ -62,6 +62,11 @@ export function continueCard(course: Course, next: AnyStep | undefined, saved: S
     element("div", { class: "is-buttons" }, ...first),
     ...pointsAndTime(course),
   ];
+  if (next && isDownload(next) && chosen?.isFinished) {
+    const results = button(_("See your results"), actions.showFinish, { class: "is-button" });
+    const finished = _("You have finished “{title}”", { title: chosen.track.title });
+    return card("continue", finished, ...body(stepAnchor(course, next, primary, next.title), results));
+  }
   if (!next) {
     if (!chosen) return card("continue", _("You have passed every check in the course."), ...body());
     const finish = button(_("See your results"), actions.showFinish, { class: primary });

@@ -1,4 +1,4 @@
-// The notebooks of the review and the placement test, which run by themselves and show no code.
+// The notebooks of the review, the placement test and the download of manifests, which run by themselves and show no code.
 
 import { CodeCell } from "@jupyterlab/cells";
 import type { NotebookPanel } from "@jupyterlab/notebook";
@@ -9,11 +9,12 @@ const cellOf = ({ content }: NotebookPanel) => content.widgets.find(({ model }) 
 async function run(panel: NotebookPanel): Promise<void> {
   const cell = cellOf(panel);
   // Any notebook can have such a name, so only the code that `k8slab/course/publishing/folder.py` writes runs without a click.
-  const known = /^%load_ext k8slab\nfrom k8slab\.course import (Review|Placement)\n\n\1\(\)$/;
+  const known = /^%load_ext k8slab\nfrom k8slab\.course import (Review|Placement|ManifestDownload)\n\n\1\(\)$/;
   const isKnown = cell instanceof CodeCell && known.test(cell.model.sharedModel.source);
   if (!isKnown) return;
   cell.addClass("k8slab-review-cell");
-  cell.node.dataset.waiting = _("Preparing the cluster…");
+  const isDownload = panel.context.path.endsWith("my-manifests.ipynb");
+  cell.node.dataset.waiting = isDownload ? _("Collecting your manifests…") : _("Preparing the cluster…");
   cell.model.outputs.clear();
   await panel.sessionContext.ready;
   await CodeCell.execute(cell, panel.sessionContext).catch(console.warn);
@@ -36,7 +37,7 @@ function keepInView(panel: NotebookPanel): void {
 /** Run a review's cell now, and after each restart of its kernel. */
 export async function startReview(panel: NotebookPanel): Promise<void> {
   // The name decides, because a review from an earlier release has no metadata.
-  if (!/(^|\/)(review|placement)\.ipynb$/.test(panel.context.path)) return;
+  if (!/(^|\/)(review|placement|my-manifests)\.ipynb$/.test(panel.context.path)) return;
   await panel.context.ready;
   keepInView(panel);
   let isRestarting = false;
@@ -50,7 +51,7 @@ export async function startReview(panel: NotebookPanel): Promise<void> {
   void run(panel);
 }
 
-/** Start a new round in a notebook that still shows the result of an earlier one. */
+/** Run the cell again if a notebook still shows the result of an earlier round, or an earlier download. */
 export function restartFinishedReview(panel: NotebookPanel): void {
-  if (panel.node.querySelector(".k8slab-review.is-finished")) void run(panel);
+  if (panel.node.querySelector(".k8slab-review.is-finished, .k8slab-manifests")) void run(panel);
 }

@@ -3,6 +3,7 @@
 import type { JupyterFrontEnd } from "@jupyterlab/application";
 import { PathExt } from "@jupyterlab/coreutils";
 import type { NotebookPanel } from "@jupyterlab/notebook";
+import { isDownload } from "../../tracks";
 import { showFinish } from "../home/finish";
 import { isNotebook, readCourse } from "../home/outline";
 import { readSaved, unfinishedAttempt } from "../home/practice";
@@ -22,6 +23,7 @@ export async function continueTrack(app: JupyterFrontEnd, panel: NotebookPanel, 
       return;
     }
     if (isNotebook(next)) return showNotebook(app, PathExt.join(root, next.path));
+    if (isDownload(next)) return showNotebook(app, PathExt.join(root, next.notebook));
     const attempt = unfinishedAttempt(course, saved, next);
     // A learner who has given up on this incident gets a new one.
     if (attempt && PathExt.join(root, attempt) !== panel.context.path)

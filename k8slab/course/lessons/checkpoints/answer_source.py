@@ -133,12 +133,16 @@ def _title(action: LearnerAction) -> str:
     return (action.text or ", ".join(action.changes or paths) or "…").splitlines()[0]
 
 
+def recording_in(source: str) -> str:
+    """Return the actions that `with_recording` has stored in a source, as the body of a `%%recorded` cell."""
+    # Blank lines keep the line numbers in error messages right.
+    return "\n".join(line.removeprefix(_PREFIX) if line.startswith(_PREFIX) else "" for line in source.split("\n")[1:])
+
+
 def replay_recording(lab: Lab, source: str) -> None:
     """Replay the actions that `with_recording` has stored in a source, and print what fails."""
-    # Blank lines keep the line numbers in error messages right.
-    lines = [line.removeprefix(_PREFIX) if line.startswith(_PREFIX) else "" for line in source.split("\n")[1:]]
     try:
-        failures = recorded_cell.replay(lab, recorded_cell.parse("\n".join(lines)))
+        failures = recorded_cell.replay(lab, recorded_cell.parse(recording_in(source)))
     except recorded_cell.RecordingError as error:
         failures = [translate_engine(str(error))]
     for failure in failures:

@@ -17,7 +17,7 @@ _MAX_LINES = 30
 def with_scripts(lines: list[str], is_script: Callable[[list[str]], bool]) -> list[str]:
     """Return a cell in which each script between Python statements runs in the terminal's shell."""
     result = []
-    for part, is_statement in _parts(lines):
+    for part, is_statement in cell_parts(lines):
         if is_statement or not is_script(part):
             result += part
         else:
@@ -35,7 +35,7 @@ def is_python(text: str) -> bool:
     return True
 
 
-def _parts(lines: list[str]) -> Iterator[tuple[list[str], bool]]:
+def cell_parts(lines: list[str]) -> Iterator[tuple[list[str], bool]]:
     """Yield the unmistakable Python statements of a cell, and the groups of lines between them."""
     start = at = 0
     while at < len(lines):
