@@ -18,9 +18,9 @@ export function marksOf(shapes: Shape[], target: string | undefined, isRight: bo
   const [x, y] = [shape.x - MARGIN, shape.y - MARGIN];
   const [width, height] = [shape.width + 2 * MARGIN, shape.height + 2 * MARGIN];
   const base = { ...DEFAULTS, opacity: shape.opacity };
-  // A chip has texts above and below it, and an actor has the arrows' labels on its right.
+  // A chip has texts above and below it. On the right are its **What if…?** and an actor's arrows.
   const isChip = shape.target.startsWith("field:");
-  const [left, top] = isChip ? [x + width - MARGIN, y + (height - BADGE) / 2] : [Math.max(x - 8, 0), y - 8];
+  const [left, top] = isChip ? [x - BADGE + MARGIN, y + (height - BADGE) / 2] : [Math.max(x - 8, 0), y - 8];
   const strokes = (isRight ? CHECK : CROSS).map((points, number): Shape => {
     const moved = points.map((value, at) => value + (at % 2 ? top : left));
     return { ...base, key: `${key}${number}`, kind: "line", points: moved, stroke: "card", line: 2.5 };

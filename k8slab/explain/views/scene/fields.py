@@ -154,7 +154,7 @@ def _deciding_chip(past: Past, one: Reading, earlier: Any) -> Chip:
     kind = "" if one.source is None else one.source.kind
     value = value_text(past, kind, one.path, one.value)
     path = past.privacy.text(one.path)
-    target = field_target(one.name, path)
+    target = field_target(past.privacy.text(one.name), path)
     if one.source is None:
         return Chip(one.path, value, Tone.ACTIVE, "", f"{one.name} {one.path}", is_deciding=True, target=target)
     label, old = label_of(past, one.source, one.path), ""

@@ -206,6 +206,8 @@ class Prompt(NamedTuple):
     """
 
     question: Question
+    #: The question's targets, masked.
+    targets: Sequence[str] = ()
     actors: Sequence[Actor] = ()
     machines: Sequence[str] = ()
     card: Card | None = None

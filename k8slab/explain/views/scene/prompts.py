@@ -24,15 +24,18 @@ def prompts(story: Story, found: Walkthrough, pages: list[Chosen]) -> dict[int, 
 
 def _prompt(story: Story, question: Question, page: Chosen) -> Prompt:
     past, options, text = story.past, question.options, story.past.privacy.text
+    targets = [text(one) for one in question.targets]
     if question.subject == "who":
-        return Prompt(question, actors=[paths.actor_of(text(one)) for one in options])
+        return Prompt(question, targets, actors=[paths.actor_of(text(one)) for one in options])
     if question.subject == "where":
-        return Prompt(question, machines=[past.key(("machine", name)) for name in options])
+        return Prompt(question, targets, machines=[past.key(("machine", name)) for name in options])
     if question.subject != "why":
         return Prompt(question)
     if (source := options[0].source) is None:
         # A decision records only the flags that it reads, so no flag shows its value.
-        return Prompt(question, card=Card("", options[0].name, "", chips=[Chip("", one.path) for one in options]))
+        return Prompt(
+            question, targets, card=Card("", options[0].name, "", chips=[Chip("", one.path) for one in options])
+        )
     subject, chips = subject_of(source), [fields.chip_of(past, source, one.path) for one in options]
     card = Card(text(subject[0]), story.cards.name(subject), text(subject[2]), chips=chips)
-    return Prompt(question, card=card, card_key=page.keys.get(subject, ""))
+    return Prompt(question, targets, card=card, card_key=page.keys.get(subject, ""))

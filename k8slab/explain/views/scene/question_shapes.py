@@ -24,7 +24,7 @@ def question_frame(prompt: Prompt, places: Places, number: int, step: Step, shap
     """Return the frame that follows the step ``number`` of a page, or None if the choices are only texts."""
     # An arrow would point at some choices and not at others.
     kept = [one for one in shapes if not (one.is_spoiler or one.key.startswith("path/"))]
-    canvas, targets = Canvas(CHOICE_KEY, Phase.WATCH), prompt.question.targets
+    canvas, targets = Canvas(CHOICE_KEY, Phase.WATCH), prompt.targets
     if prompt.actors:
         kept, marks = _with_actors(canvas, prompt, places, step, kept)
     elif prompt.machines and step.machines.keys() >= {*prompt.machines}:
